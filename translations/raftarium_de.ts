@@ -295,6 +295,10 @@
         <source>The maximum wait of a reordered packet must be greater than 0.</source>
         <translation>Die maximale Wartezeit eines umgeordneten Pakets muss größer als 0 sein.</translation>
     </message>
+    <message>
+        <source>Your program acted differently at event %1 when it ran again, so this run does not repeat. It may read files, or range over a map whose keys are pointers.</source>
+        <translation>Ihr Programm hat sich bei der Wiederholung in Ereignis %1 anders verhalten, daher ist dieser Lauf nicht wiederholbar. Vielleicht liest es Dateien oder iteriert über eine Map mit Zeigern als Schlüsseln.</translation>
+    </message>
 </context>
 <context>
     <name>RaftNode</name>
@@ -509,6 +513,13 @@
             <numerusform>Wiederholt die Befehle eines Laufs mit %n Knoten zu den ursprünglichen Zeiten. Befehle für den Leader gehen an den aktuellen Leader.</numerusform>
             <numerusform>Wiederholt die Befehle eines Laufs mit %n Knoten zu den ursprünglichen Zeiten. Befehle für den Leader gehen an den aktuellen Leader.</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>ScenarioTr</name>
+    <message>
+        <source>The item failed: %1.</source>
+        <translation>Der Prüffall ist fehlgeschlagen: %1.</translation>
     </message>
 </context>
 <context>
@@ -1430,6 +1441,10 @@
     <message>
         <source>Recordings (*.raftlog *.raftlog.gz);;All files (*)</source>
         <translation>Aufzeichnungen (*.raftlog *.raftlog.gz);;Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>Your Raft has its own rules and timers. Change its code, and run it again.</source>
+        <translation>Ihr Raft hat eigene Regeln und Timer. Ändern Sie den Code und führen Sie ihn erneut aus.</translation>
     </message>
 </context>
 <context>
@@ -2832,8 +2847,12 @@
         <translation>%1 ließ sich nicht nachstellen: %2</translation>
     </message>
     <message>
-        <source>Passed: %1. Failed: %2. Not staged: %3. Passing proves nothing beyond these items.</source>
-        <translation>Bestanden: %1. Fehlgeschlagen: %2. Nicht nachgestellt: %3. Das Bestehen beweist nichts über diese Prüffälle hinaus.</translation>
+        <source>Building your Raft for virtual time. The first build can take a minute.</source>
+        <translation>Ihr Raft wird für virtuelle Zeit gebaut. Beim ersten Mal kann das eine Minute dauern.</translation>
+    </message>
+    <message>
+        <source>Your Raft runs in virtual time. Pause it, step it, or rewind and act differently.</source>
+        <translation>Ihr Raft läuft in virtueller Zeit. Halten Sie es an, gehen Sie schrittweise vor oder spulen Sie zurück und handeln Sie anders.</translation>
     </message>
 </context>
 <context>
@@ -3221,6 +3240,10 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Click to ask why.</source>
         <translation>Klicken Sie, um nach dem Grund zu fragen.</translation>
+    </message>
+    <message>
+        <source>Your Raft runs in the Lab, in virtual time from seed %1. Only what it reveals is shown.</source>
+        <translation>Ihr Raft läuft im Labor, in virtueller Zeit mit Seed %1. Zu sehen ist nur, was es offenlegt.</translation>
     </message>
 </context>
 <context>
@@ -4951,6 +4974,10 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>Only a run in the Lab can be repeated from a link.</source>
         <translation>Nur ein Lauf im Labor lässt sich aus einem Link wiederholen.</translation>
     </message>
+    <message>
+        <source>A link cannot hold your program. Record the run instead.</source>
+        <translation>Ein Link kann Ihr Programm nicht enthalten. Zeichnen Sie stattdessen den Lauf auf.</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -6438,6 +6465,22 @@ Exit-Code: 0 = Fenster geschlossen, 1 = kein Display, 2 = ungültige Argumente.<
     <message>
         <source>Stage this scenario, or all in this folder, in place of the exam&apos;s own. May be repeated.</source>
         <translation>Statt der mitgelieferten Prüffälle dieses Szenario oder alle in diesem Ordner nachstellen. Mehrfach möglich.</translation>
+    </message>
+    <message>
+        <source>Run the lab in virtual time. The same seed gives the same run.</source>
+        <translation>Führt das Lab in virtueller Zeit aus. Derselbe Seed ergibt denselben Lauf.</translation>
+    </message>
+    <message>
+        <source>With --play, call Snapshot() after every N entries.</source>
+        <translation>Mit --play: Snapshot() nach jeweils N Einträgen aufrufen.</translation>
+    </message>
+    <message>
+        <source>Stage only what is due up to this part of the course&apos;s lab. A has elections, B the log, C persistence and D snapshots.</source>
+        <translation>Nur nachstellen, was bis zu diesem Teil der Kursaufgabe verlangt ist. A umfasst Wahlen, B das Log, C die Persistenz und D Snapshots.</translation>
+    </message>
+    <message>
+        <source>--snapshot-entries needs --play</source>
+        <translation>--snapshot-entries braucht --play</translation>
     </message>
 </context>
 <context>
@@ -8153,10 +8196,6 @@ Am Ende jedes Laufs wird eine zufällige Mehrheit entstört. Sie muss einen Lead
         <translation>Die Tests so oft ausführen und die Fehlschläge nach Diagnose gruppieren.</translation>
     </message>
     <message>
-        <source>--jobs needs --runs</source>
-        <translation>--jobs braucht --runs</translation>
-    </message>
-    <message>
         <source>--runs cannot be used with --play, --until-failure, --trace, --for or faults</source>
         <translation>--runs ist nicht mit --play, --until-failure, --trace, --for oder Störungen kombinierbar</translation>
     </message>
@@ -8253,6 +8292,67 @@ Exit-Code: 0 = kein Fehlschlag, 1 = ein Prüffall ist fehlgeschlagen, 2 = ungül
     <message>
         <source>“%1” is a selector, so it cannot be the name of a new node. Choose a name such as S%2.</source>
         <translation>„%1“ ist ein Selektor und kann daher nicht der Name eines neuen Knotens sein. Wählen Sie einen Namen wie S%2.</translation>
+    </message>
+    <message>
+        <source>%1 failed: %2</source>
+        <comment>an item, why</comment>
+        <translation>%1 ist fehlgeschlagen: %2</translation>
+    </message>
+    <message>
+        <source>It ran in virtual time, so --seed %1 repeats it. Other seeds may find more.</source>
+        <translation>Sie lief in virtueller Zeit, daher wiederholt --seed %1 sie. Andere Seeds finden vielleicht mehr.</translation>
+    </message>
+    <message>
+        <source>The seed for random loss and jitter, or with --virtual for the whole run.</source>
+        <translation>Der Seed für zufälligen Verlust und Jitter, mit --virtual für den ganzen Lauf.</translation>
+    </message>
+    <message>
+        <source>--jobs needs --runs or --virtual</source>
+        <translation>--jobs braucht --runs oder --virtual</translation>
+    </message>
+    <message>
+        <source>with --virtual, --for and faults need --play, because the tests inject their own</source>
+        <translation>mit --virtual brauchen --for und Störungen --play, weil die Tests ihre eigenen Störungen erzeugen</translation>
+    </message>
+    <message>
+        <source>Your Raft runs in virtual time, with --seed %1.</source>
+        <translation>Ihr Raft läuft in virtueller Zeit, mit --seed %1.</translation>
+    </message>
+    <message>
+        <source>Run it again: %1</source>
+        <translation>Noch einmal ausführen: %1</translation>
+    </message>
+    <message>
+        <source>%1 failed outside a cluster.</source>
+        <translation>%1 ist außerhalb eines Clusters fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>Tests: %1, failed: %2. They took %3 s of virtual time.</source>
+        <translation>Tests: %1, fehlgeschlagen: %2. Sie dauerten %3 s virtueller Zeit.</translation>
+    </message>
+    <message>
+        <source>Stopped before all tests had run.</source>
+        <translation>Beendet, bevor alle Tests gelaufen waren.</translation>
+    </message>
+    <message>
+        <source>Too slow under the long delays of an even seed, and so not counted: %1.</source>
+        <translation>Unter den langen Verzögerungen eines geraden Seeds zu langsam und deshalb nicht gezählt: %1.</translation>
+    </message>
+    <message>
+        <source>Computing takes no time here, so run the tests in real time too before you submit.</source>
+        <translation>Rechnen kostet hier keine Zeit. Vor der Abgabe müssen die Tests deshalb auch in Echtzeit laufen.</translation>
+    </message>
+    <message>
+        <source>Tests</source>
+        <translation>Tests</translation>
+    </message>
+    <message>
+        <source>With --virtual, the tests take seconds, and each failure can be repeated.</source>
+        <translation>Mit --virtual dauern die Tests Sekunden, und jeder Fehlschlag lässt sich wiederholen.</translation>
+    </message>
+    <message>
+        <source>The seed of the faults, and of a lab&apos;s timers and goroutines.</source>
+        <translation>Der Seed der Störungen sowie der Timer und Goroutinen eines Labs.</translation>
     </message>
 </context>
 <context>
@@ -8941,6 +9041,81 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>It asks about “values”, “durable” or “voters”, which only Raftarium&apos;s own nodes show.</source>
         <translation>Er fragt nach „values“, „durable“ oder „voters“, was nur Raftariums eigene Knoten zeigen.</translation>
+    </message>
+    <message>
+        <source>The exam gives the commands.</source>
+        <translation>Die Prüfung gibt die Befehle.</translation>
+    </message>
+    <message>
+        <source>Passed: %1. Failed: %2. Not staged: %3.</source>
+        <translation>Bestanden: %1. Fehlgeschlagen: %2. Nicht nachgestellt: %3.</translation>
+    </message>
+    <message>
+        <source>%1 Passing proves nothing beyond these items.</source>
+        <comment>the tally</comment>
+        <translation>%1 Das Bestehen beweist nichts über diese Prüffälle hinaus.</translation>
+    </message>
+    <message>
+        <source>Item %1 of %2. %3</source>
+        <comment>then the tally</comment>
+        <translation>Prüffall %1 von %2. %3</translation>
+    </message>
+    <message>
+        <source>The item gets no further. All links work again.</source>
+        <translation>Der Prüffall kommt nicht weiter. Alle Verbindungen funktionieren wieder.</translation>
+    </message>
+    <message>
+        <source>The item gets no further. All links work again, and a client keeps writing.</source>
+        <translation>Der Prüffall kommt nicht weiter. Alle Verbindungen funktionieren wieder, und ein Client schreibt fortlaufend.</translation>
+    </message>
+    <message>
+        <source>The machine is too busy: Raftarium was %1 ms late. Use fewer --jobs.</source>
+        <translation>Der Rechner ist überlastet: Raftarium war %1 ms zu spät. Mit weniger --jobs versuchen.</translation>
+    </message>
+    <message>
+        <source>%1, but %2 answered “%3”</source>
+        <comment>what was expected, a node, its error</comment>
+        <translation>%1, aber %2 antwortete „%3“</translation>
+    </message>
+    <message>
+        <source>unexpected violation of %1 (%2)</source>
+        <translation>unerwartete Verletzung von %1 (%2)</translation>
+    </message>
+    <message>
+        <source>expected that a leader is elected within 10 s on a healthy network</source>
+        <translation>erwartet: In einem intakten Netzwerk wird innerhalb von 10 s ein Leader gewählt</translation>
+    </message>
+    <message>
+        <source>expected that a new entry reaches every node within 10 s on a healthy network</source>
+        <translation>erwartet: In einem intakten Netzwerk erreicht ein neuer Eintrag innerhalb von 10 s jeden Knoten</translation>
+    </message>
+    <message>
+        <source>The nodes neither save nor send snapshots yet.</source>
+        <translation>Die Knoten speichern und senden noch keine Snapshots.</translation>
+    </message>
+    <message>
+        <source>The leader changed after the last write.</source>
+        <translation>Der Leader hat nach dem letzten Schreibvorgang gewechselt.</translation>
+    </message>
+    <message>
+        <source>Missing feature. %1</source>
+        <translation>Fehlende Funktion. %1</translation>
+    </message>
+    <message>
+        <source>Bad luck. %1</source>
+        <translation>Pech. %1</translation>
+    </message>
+    <message>
+        <source>--part: expected A, B, C or D</source>
+        <translation>--part: A, B, C oder D erwartet</translation>
+    </message>
+    <message>
+        <source>none of these items is due in part %1</source>
+        <translation>keiner dieser Prüffälle gehört schon zu Teil %1</translation>
+    </message>
+    <message>
+        <source>expected that the item ends within %1 events</source>
+        <translation>erwartet: Der Prüffall endet innerhalb von %1 Ereignissen</translation>
     </message>
 </context>
 <context>
@@ -10233,20 +10408,98 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>muss eine Zeit von mindestens 1 ms sein</translation>
     </message>
     <message>
-        <source>The run got no further than this: %1</source>
-        <translation>Der Lauf kam nur bis hierher: %1</translation>
-    </message>
-    <message>
-        <source>The run did not reach its first caption within %1.</source>
-        <translation>Der Lauf erreichte seine erste Erläuterung nicht innerhalb von %1.</translation>
-    </message>
-    <message>
         <source>this is not a submission; “Hand in” saves one</source>
         <translation>dies ist keine Abgabe; „Abgeben“ speichert eine</translation>
     </message>
     <message>
         <source>line %1: a quote (&quot;) is not closed; remove it, or close it in the same cell</source>
         <translation>Zeile %1: ein Anführungszeichen (&quot;) wird nicht geschlossen; entfernen Sie es oder schließen Sie es in derselben Zelle</translation>
+    </message>
+    <message>
+        <source>a node</source>
+        <translation>ein Knoten</translation>
+    </message>
+    <message>
+        <source>another node</source>
+        <translation>einem anderen Knoten</translation>
+    </message>
+    <message>
+        <source>a message</source>
+        <translation>eine Nachricht</translation>
+    </message>
+    <message>
+        <source>a reply to %1</source>
+        <translation>eine Antwort auf %1</translation>
+    </message>
+    <message>
+        <source>“%1” is in %2 logs, and not only in %3</source>
+        <translation>„%1“ steht in %2 Logs und nicht nur in %3</translation>
+    </message>
+    <message>
+        <source>%1 becomes the leader</source>
+        <translation>%1 wird Leader</translation>
+    </message>
+    <message>
+        <source>%1 starts an election</source>
+        <translation>%1 beginnt eine Wahl</translation>
+    </message>
+    <message>
+        <source>a client&apos;s request succeeds</source>
+        <translation>die Anfrage eines Clients gelingt</translation>
+    </message>
+    <message>
+        <source>%1 gets the entry “%2”</source>
+        <translation>%1 erhält den Eintrag „%2“</translation>
+    </message>
+    <message>
+        <source>%1 sends %2 to %3</source>
+        <translation>%1 sendet %3 %2</translation>
+    </message>
+    <message>
+        <source>%1 receives %2 from %3</source>
+        <translation>%1 empfängt %2 von %3</translation>
+    </message>
+    <message>
+        <source>%1 (%2 of %3 times)</source>
+        <translation>%1 (%2 von %3 Mal)</translation>
+    </message>
+    <message>
+        <source>%1 is up</source>
+        <translation>%1 läuft</translation>
+    </message>
+    <message>
+        <source>%1 is in term %2</source>
+        <translation>%1 ist in Term %2</translation>
+    </message>
+    <message>
+        <source>the log of %1 reaches index %2</source>
+        <translation>das Log von %1 erreicht Index %2</translation>
+    </message>
+    <message>
+        <source>entry %1 is applied by %2</source>
+        <translation>Eintrag %1 wird von %2 angewendet</translation>
+    </message>
+    <message>
+        <source>%1 gets a snapshot</source>
+        <translation>%1 erhält einen Snapshot</translation>
+    </message>
+    <message>
+        <source>the number of leaders is %1</source>
+        <translation>die Zahl der Leader ist %1</translation>
+    </message>
+    <message>
+        <source>%1, and %2</source>
+        <comment>two conditions</comment>
+        <translation>%1, und %2</translation>
+    </message>
+    <message>
+        <source>%1, or %2</source>
+        <comment>two conditions</comment>
+        <translation>%1, oder %2</translation>
+    </message>
+    <message>
+        <source>This did not happen within %1: %2.</source>
+        <translation>Dies geschah nicht innerhalb von %1: %2.</translation>
     </message>
 </context>
 <context>
@@ -10258,10 +10511,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>A node without a disk would forget its vote and its log. Use --disks if your nodes persist them.</source>
         <translation>Ein Knoten ohne Festplatte würde Stimme und Log vergessen. Verwenden Sie --disks, wenn Ihre Knoten beides persistieren.</translation>
-    </message>
-    <message>
-        <source>A lab&apos;s node cannot be paused. Isolate it instead.</source>
-        <translation>Ein Knoten eines Labs lässt sich nicht anhalten. Isolieren Sie ihn stattdessen.</translation>
     </message>
     <message>
         <source>Another program&apos;s messages cannot be corrupted. Drop them instead.</source>
@@ -10450,6 +10699,98 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>Raftarium&apos;s hooks do not fit this tester. It tries again without them.</source>
         <translation>Die Hooks von Raftarium passen nicht zu diesem Tester. Raftarium versucht es ohne sie erneut.</translation>
+    </message>
+    <message>
+        <source>A lab&apos;s node can only be paused with --play in virtual time. Isolate it instead.</source>
+        <translation>Ein Knoten eines Labs lässt sich nur mit --play in virtueller Zeit anhalten. Isolieren Sie ihn stattdessen.</translation>
+    </message>
+    <message>
+        <source>The program panicked: %1</source>
+        <translation>Das Programm brach mit einer Panic ab: %1</translation>
+    </message>
+    <message>
+        <source>The program exited with code %1.</source>
+        <translation>Das Programm hat sich mit Code %1 beendet.</translation>
+    </message>
+    <message>
+        <source>The program computed for %1 s of real time without blocking.</source>
+        <translation>Das Programm hat %1 s Echtzeit lang gerechnet, ohne zu blockieren.</translation>
+    </message>
+    <message>
+        <source>The program computed for %1 s of real time without blocking, at %2.</source>
+        <translation>Das Programm hat %1 s Echtzeit lang gerechnet, ohne zu blockieren, bei %2.</translation>
+    </message>
+    <message>
+        <source>The exam gives the commands.</source>
+        <translation>Die Prüfung gibt die Befehle.</translation>
+    </message>
+    <message>
+        <source>With -cover, Go ignores Raftarium&apos;s hooks in the tester, so the diagnosis knows less. Leave that flag out.</source>
+        <translation>Mit -cover ignoriert Go die Hooks von Raftarium im Tester, sodass die Diagnose weniger weiß. Ohne diese Option ist sie vollständig.</translation>
+    </message>
+    <message>
+        <source>The tests could not be built.</source>
+        <translation>Die Tests ließen sich nicht bauen.</translation>
+    </message>
+    <message>
+        <source>The build was stopped.</source>
+        <translation>Das Bauen wurde abgebrochen.</translation>
+    </message>
+    <message>
+        <source>Go cannot build a program.</source>
+        <translation>Go kann kein Programm bauen.</translation>
+    </message>
+    <message>
+        <source>Virtual time does not work with %1, so this runs in real time.</source>
+        <translation>Virtuelle Zeit funktioniert nicht mit %1, deshalb läuft dies in Echtzeit.</translation>
+    </message>
+    <message>
+        <source>Virtual time needs a command that runs the “go” on the PATH, so this runs in real time.</source>
+        <translation>Virtuelle Zeit braucht einen Befehl, der das „go“ aus dem PATH aufruft, deshalb läuft dies in Echtzeit.</translation>
+    </message>
+    <message>
+        <source>Virtual time needs an installed Go, not one that Go has downloaded, so this runs in real time.</source>
+        <translation>Virtuelle Zeit braucht ein installiertes Go, keines, das Go selbst heruntergeladen hat. Deshalb läuft dies in Echtzeit.</translation>
+    </message>
+    <message>
+        <source>Virtual time does not fit this Go (%1), so this runs in real time.</source>
+        <translation>Virtuelle Zeit passt nicht zu diesem Go (%1), deshalb läuft dies in Echtzeit.</translation>
+    </message>
+    <message>
+        <source>Virtual time does not fit this lab (%1), so this runs in real time.</source>
+        <translation>Virtuelle Zeit passt nicht zu diesem Lab (%1), deshalb läuft dies in Echtzeit.</translation>
+    </message>
+    <message>
+        <source>This failure did not repeat under seed %1. The lab may range over a map with pointers as keys, or read real input.</source>
+        <translation>Dieser Fehlschlag hat sich mit Seed %1 nicht wiederholt. Vielleicht iteriert das Lab über eine Map mit Zeigern als Schlüsseln oder liest echte Eingaben.</translation>
+    </message>
+    <message>
+        <source>It also failed in all %1 other schedules that were tried.</source>
+        <translation>Der Test schlug auch in allen %1 anderen versuchten Abläufen fehl.</translation>
+    </message>
+    <message>
+        <source>Repeat it: %1</source>
+        <translation>Wiederholen: %1</translation>
+    </message>
+    <message>
+        <source>Watch it: %1</source>
+        <translation>Ansehen: %1</translation>
+    </message>
+    <message>
+        <source>The tests could not be listed.</source>
+        <translation>Die Tests ließen sich nicht auflisten.</translation>
+    </message>
+    <message>
+        <source>The command selects no test.</source>
+        <translation>Der Befehl wählt keinen Test aus.</translation>
+    </message>
+    <message>
+        <source>%1 was ended, because its virtual clock stood still for %2 s. It may be computing, or waiting for real input. Run it without --virtual.</source>
+        <translation>%1 wurde beendet, weil die virtuelle Uhr %2 s lang stillstand. Vielleicht rechnet der Test oder wartet auf echte Eingaben. Ohne --virtual kann er laufen.</translation>
+    </message>
+    <message>
+        <source>%1 failed under seed %2.</source>
+        <translation>%1 ist mit Seed %2 fehlgeschlagen.</translation>
     </message>
 </context>
 <context>
@@ -12630,6 +12971,15 @@ Zum Neustarten klicken.</translation>
     <message>
         <source>SOURCE</source>
         <translation>QUELLE</translation>
+    </message>
+    <message>
+        <source>ran: %1</source>
+        <comment>a line of code</comment>
+        <translation>ausgeführt: %1</translation>
+    </message>
+    <message>
+        <source>Choose the folder with your Raft&apos;s Go files</source>
+        <translation>Ordner mit den Go-Dateien des Raft wählen</translation>
     </message>
 </context>
 <context>
@@ -15010,6 +15360,38 @@ Zum Neustarten klicken.</translation>
         <source>add %1</source>
         <comment>you …; a packet rule that …</comment>
         <translation>ergänzen %1</translation>
+    </message>
+    <message>
+        <source>call %1: a clerk gets %2</source>
+        <translation>Aufruf %1: Ein Clerk liest %2</translation>
+    </message>
+    <message>
+        <source>call %1: a clerk sets %2 to %3</source>
+        <translation>Aufruf %1: Ein Clerk setzt %2 auf %3</translation>
+    </message>
+    <message>
+        <source>call %1: a clerk appends %3 to %2</source>
+        <translation>Aufruf %1: Ein Clerk hängt %3 an %2 an</translation>
+    </message>
+    <message>
+        <source>call %1 returns</source>
+        <translation>Aufruf %1 kehrt zurück</translation>
+    </message>
+    <message>
+        <source>answers a request at %1: %2</source>
+        <translation>beantwortet bei %1 eine Anfrage: %2</translation>
+    </message>
+    <message>
+        <source>the test runs in virtual time, with seed %1</source>
+        <translation>der Test läuft in virtueller Zeit, mit Seed %1</translation>
+    </message>
+    <message>
+        <source>is delayed for %1 before the lock at %2</source>
+        <translation>wird vor der Sperre bei %2 um %1 verzögert</translation>
+    </message>
+    <message>
+        <source>the run is lost: every fork from here failed too</source>
+        <translation>der Lauf ist verloren: Auch jede Abzweigung ab hier schlug fehl</translation>
     </message>
 </context>
 <context>
@@ -18629,6 +19011,38 @@ ab %2</translation>
         <source>PROOF OF THE VIOLATION</source>
         <translation>BEWEIS DER VERLETZUNG</translation>
     </message>
+    <message>
+        <source>PATH THROUGH YOUR CODE</source>
+        <translation>WEG DURCH DEN CODE</translation>
+    </message>
+    <message>
+        <source>%1 has changed since this run, so its lines are not shown. Run the test again to see them.</source>
+        <translation>%1 hat sich seit diesem Lauf geändert, daher werden die Zeilen nicht gezeigt. Ein neuer Testlauf zeigt sie wieder.</translation>
+    </message>
+    <message>
+        <source>%1 is not in the current folder or beside the recording.</source>
+        <translation>%1 liegt weder im aktuellen Ordner noch neben der Aufzeichnung.</translation>
+    </message>
+    <message>
+        <source>Choose the lab&apos;s folder…</source>
+        <translation>Ordner des Labs wählen…</translation>
+    </message>
+    <message>
+        <source>role</source>
+        <translation>Rolle</translation>
+    </message>
+    <message>
+        <source>snapshot up to</source>
+        <translation>Snapshot bis</translation>
+    </message>
+    <message>
+        <source>IN MEMORY BEFORE THE CRASH</source>
+        <translation>IM SPEICHER VOR DEM ABSTURZ</translation>
+    </message>
+    <message>
+        <source>Last change: %1 %2</source>
+        <translation>Letzte Änderung: %1 %2</translation>
+    </message>
 </context>
 <context>
     <name>ui::machines</name>
@@ -18808,6 +19222,89 @@ ab %2</translation>
     <message>
         <source>The last change was rejected: %1.</source>
         <translation>Die letzte Änderung wurde abgelehnt: %1.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::probetext</name>
+    <message>
+        <source>%1 (term %2)</source>
+        <comment>an entry</comment>
+        <translation>%1 (Term %2)</translation>
+    </message>
+    <message>
+        <source>a log that ends at index %1</source>
+        <translation>ein Log, das bei Index %1 endet</translation>
+    </message>
+    <message>
+        <source>changes its state in %1</source>
+        <translation>ändert seinen Zustand in %1</translation>
+    </message>
+    <message>
+        <source>has %1 after %2</source>
+        <comment>values, a function</comment>
+        <translation>hat nach %2: %1</translation>
+    </message>
+    <message>
+        <source>gets %1 for index %2 in Snapshot(), with checksum %3</source>
+        <translation>erhält in Snapshot() %1 für Index %2, mit Prüfsumme %3</translation>
+    </message>
+    <message>
+        <source>sends a snapshot of %1 for index %2, with checksum %3</source>
+        <translation>sendet für Index %2 einen Snapshot von %1, mit Prüfsumme %3</translation>
+    </message>
+    <message>
+        <source>applies a snapshot of %1 for index %2, with checksum %3</source>
+        <translation>wendet für Index %2 einen Snapshot von %1 an, mit Prüfsumme %3</translation>
+    </message>
+    <message>
+        <source>saves a snapshot of %1, with checksum %2</source>
+        <translation>speichert einen Snapshot von %1, mit Prüfsumme %2</translation>
+    </message>
+    <message>
+        <source>finds a snapshot of %1 in its persister, with checksum %2</source>
+        <translation>findet in seinem Persister einen Snapshot von %1, mit Prüfsumme %2</translation>
+    </message>
+    <message>
+        <source>nobody</source>
+        <comment>votedFor</comment>
+        <translation>niemand</translation>
+    </message>
+    <message>
+        <source>has no variable that Raftarium recognizes</source>
+        <translation>hat keine Variable, die Raftarium erkennt</translation>
+    </message>
+    <message>
+        <source>lets Raftarium read %1</source>
+        <translation>lässt Raftarium %1 lesen</translation>
+    </message>
+    <message>
+        <source>an unknown function</source>
+        <translation>einer unbekannten Funktion</translation>
+    </message>
+    <message>
+        <source>has dealt with the %1 reply of %2 in %3</source>
+        <translation>hat die %1-Antwort von %2 in %3 verarbeitet</translation>
+    </message>
+    <message>
+        <source>returns from %1 at line %2</source>
+        <translation>kehrt in Zeile %2 aus %1 zurück</translation>
+    </message>
+    <message>
+        <source>returns from %1</source>
+        <translation>kehrt aus %1 zurück</translation>
+    </message>
+    <message>
+        <source>Raftarium read %1 from your Raft.</source>
+        <translation>Raftarium hat %1 aus dem Raft gelesen.</translation>
+    </message>
+    <message>
+        <source>Raftarium found no field for %1. Name one with an option such as --field myField=%2.</source>
+        <translation>Raftarium hat kein Feld für %1 gefunden. Eine Option wie --field myField=%2 benennt eines.</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>two sentences</comment>
+        <translation>%1 %2</translation>
     </message>
 </context>
 <context>
@@ -21630,52 +22127,8 @@ ab %2</translation>
         <translation>Warum ist %1 noch Leader?</translation>
     </message>
     <message>
-        <source>%4 after %1 had heard of term %2, it still acted as leader of term %3.</source>
-        <translation>%1 hatte von Term %2 erfahren und trat %4 später noch als Leader von Term %3 auf.</translation>
-    </message>
-    <message>
-        <source>%1 heard nothing from the leader %2.</source>
-        <translation>%1 hörte nichts vom Leader %2.</translation>
-    </message>
-    <message>
         <source>The leader %1 sent %2 nothing for %3.</source>
         <translation>Der Leader %1 sendete %3 lang nichts an %2.</translation>
-    </message>
-    <message>
-        <source>Another of its requests had got no reply.</source>
-        <translation>Eine andere seiner Anfragen war unbeantwortet geblieben.</translation>
-    </message>
-    <message>
-        <source>Entry %1 is from an earlier term, so the leader %2 may commit it only with a new entry.</source>
-        <translation>Eintrag %1 stammt aus einem früheren Term, daher darf der Leader %2 ihn nur zusammen mit einem neuen Eintrag committen.</translation>
-    </message>
-    <message>
-        <source>Entry %1 reached a majority, but the leader %2 never announced its commit.</source>
-        <translation>Eintrag %1 erreichte eine Mehrheit, aber der Leader %2 gab den Commit nie bekannt.</translation>
-    </message>
-    <message>
-        <source>%1 had entry %2 of the current term, and leaderCommit was still %3 after %4.</source>
-        <translation>Eintrag %2 aus dem aktuellen Term lag auf %1, doch leaderCommit war nach %4 immer noch %3.</translation>
-    </message>
-    <message>
-        <source>A former leader did not step down.</source>
-        <translation>Ein früherer Leader trat nicht zurück.</translation>
-    </message>
-    <message>
-        <source>The leader kept changing, although nothing had cut it off.</source>
-        <translation>Der Leader wechselte ständig, obwohl er nicht abgeschnitten war.</translation>
-    </message>
-    <message>
-        <source>%1 took the command in term %2, but lost its leadership before the entry was committed.</source>
-        <translation>%1 nahm den Befehl in Term %2 an, verlor aber die Leader-Rolle, bevor der Eintrag committet war.</translation>
-    </message>
-    <message>
-        <source>The test was still making progress.</source>
-        <translation>Der Test kam noch voran.</translation>
-    </message>
-    <message>
-        <source>A command waited about %1 before it was sent.</source>
-        <translation>Ein Befehl wartete etwa %1, bevor er gesendet wurde.</translation>
     </message>
     <message>
         <source>This test had run for %1.</source>
@@ -21686,136 +22139,16 @@ ab %2</translation>
         <translation>%1 Anfragen wiederholten Einträge, die ihr Empfänger schon bestätigt hatte.</translation>
     </message>
     <message>
-        <source>In the last second, each node got about %1 requests.</source>
-        <translation>In der letzten Sekunde erhielt jeder Knoten etwa %1 Anfragen.</translation>
-    </message>
-    <message>
-        <source>Entry %1 was committed, but the tester never got it from %2.</source>
-        <translation>Eintrag %1 war committet, aber der Tester erhielt ihn nie von %2.</translation>
-    </message>
-    <message>
         <source>%1 sent entry %2 on applyCh with CommandValid false.</source>
         <translation>%1 sendete Eintrag %2 mit CommandValid false auf applyCh.</translation>
-    </message>
-    <message>
-        <source>Start() returned index %1 for %2, and %3 applied it at index %4.</source>
-        <translation>Start() gab für %2 Index %1 zurück, aber %3 wendete den Befehl bei Index %4 an.</translation>
-    </message>
-    <message>
-        <source>%1 applied %2 at index %3, and never the command %4.</source>
-        <translation>%1 wendete bei Index %3 den Befehl %2 an, aber nie den Befehl %4.</translation>
-    </message>
-    <message>
-        <source>%1 knew for %2 that entry %3 was committed, and applied only up to index %4.</source>
-        <translation>%1 wusste seit %2, dass Eintrag %3 committet war, wendete Einträge aber nur bis Index %4 an.</translation>
-    </message>
-    <message>
-        <source>A goroutine waits at %1.</source>
-        <translation>Eine Goroutine wartet bei %1.</translation>
-    </message>
-    <message>
-        <source>%1 did not apply its entries in order.</source>
-        <translation>%1 wendete seine Einträge nicht der Reihe nach an.</translation>
-    </message>
-    <message>
-        <source>After its start, %1 first applied index %2, and index %3 was due.</source>
-        <translation>Nach seinem Start wendete %1 zuerst Index %2 an, obwohl Index %3 an der Reihe war.</translation>
-    </message>
-    <message>
-        <source>%1 applied index %2 when index %3 was due.</source>
-        <translation>%1 wendete Index %2 an, als Index %3 an der Reihe war.</translation>
-    </message>
-    <message>
-        <source>After a snapshot, %1 applied index %2, and index %3 was due.</source>
-        <translation>Nach einem Snapshot wendete %1 Index %2 an, obwohl Index %3 an der Reihe war.</translation>
-    </message>
-    <message>
-        <source>%1 applied index %2 before the tester had installed the snapshot before it.</source>
-        <translation>%1 wendete Index %2 an, bevor der Tester den vorangehenden Snapshot installiert hatte.</translation>
-    </message>
-    <message>
-        <source>%1 applied %2 at index %3, but the leader sent it for index %4.</source>
-        <translation>%1 wendete %2 bei Index %3 an, aber der Leader hatte den Befehl für Index %4 gesendet.</translation>
-    </message>
-    <message>
-        <source>%1 applied an empty command at index %2.</source>
-        <translation>%1 wendete bei Index %2 einen leeren Befehl an.</translation>
-    </message>
-    <message>
-        <source>%1 applied entry %2 when only %3 had it.</source>
-        <translation>%1 wendete Eintrag %2 an, als dieser erst auf %3 lag.</translation>
-    </message>
-    <message>
-        <source>%1 accepted a new entry for index %2, and then applied its old one.</source>
-        <translation>%1 nahm für Index %2 einen neuen Eintrag an und wendete dann seinen alten an.</translation>
-    </message>
-    <message>
-        <source>%1 applied its own entry %2 after a request with leaderCommit %3 that it had not accepted.</source>
-        <translation>%1 wendete seinen eigenen Eintrag %2 an, nachdem er eine Anfrage mit leaderCommit %3 erhalten, aber nicht angenommen hatte.</translation>
-    </message>
-    <message>
-        <source>%1 applied its own entry %2 after a request that confirmed its log only up to index %3.</source>
-        <translation>%1 wendete seinen eigenen Eintrag %2 nach einer Anfrage an, die sein Log nur bis Index %3 bestätigte.</translation>
-    </message>
-    <message>
-        <source>%1 accepted prevLogIndex %2, although its entry %3 is not the leader&apos;s.</source>
-        <translation>%1 nahm prevLogIndex %2 an, obwohl sein Eintrag %3 nicht der des Leaders ist.</translation>
-    </message>
-    <message>
-        <source>%1 did not read its persister after the restart.</source>
-        <translation>%1 las nach dem Neustart seinen Persister nicht.</translation>
     </message>
     <message>
         <source>The persister of %1 was empty at the restart.</source>
         <translation>Der Persister von %1 war beim Neustart leer.</translation>
     </message>
     <message>
-        <source>%1 read back these numbers and [lengths of lists]: %2.</source>
-        <translation>%1 las diese Zahlen und [Listenlängen] wieder ein: %2.</translation>
-    </message>
-    <message>
-        <source>%1 had applied entry %2, which its persisted log lacked at the restart.</source>
-        <translation>%1 hatte Eintrag %2 angewendet, der beim Neustart in seinem persistierten Log fehlte.</translation>
-    </message>
-    <message>
-        <source>%1 had restarted from a snapshot, and had applied nothing since.</source>
-        <translation>%1 war mit einem Snapshot neu gestartet und hatte seitdem nichts angewendet.</translation>
-    </message>
-    <message>
-        <source>%1 was handling prevLogIndex %2, and its log ends at index %3.</source>
-        <translation>%1 verarbeitete gerade prevLogIndex %2, und sein Log endet bei Index %3.</translation>
-    </message>
-    <message>
-        <source>%1 was handling prevLogIndex %2, and its snapshot reaches index %3.</source>
-        <translation>%1 verarbeitete gerade prevLogIndex %2, und sein Snapshot reicht bis Index %3.</translation>
-    </message>
-    <message>
-        <source>%1 was handling lastLogIndex %2, and its log ends at index %3.</source>
-        <translation>%1 verarbeitete gerade lastLogIndex %2, und sein Log endet bei Index %3.</translation>
-    </message>
-    <message>
-        <source>%1 had sent %2 prevLogIndex 0, which was not accepted.</source>
-        <translation>%1 hatte prevLogIndex 0 an %2 gesendet, was nicht angenommen wurde.</translation>
-    </message>
-    <message>
-        <source>Before that, %1 was given a snapshot up to index %2.</source>
-        <translation>Zuvor hatte %1 einen Snapshot bis Index %2 erhalten.</translation>
-    </message>
-    <message>
-        <source>%1 had discarded entries for a snapshot, and then saved its state without one.</source>
-        <translation>%1 hatte Einträge für einen Snapshot verworfen und speicherte dann seinen Zustand ohne Snapshot.</translation>
-    </message>
-    <message>
         <source>%1 sent a snapshot of %2 with index %3 on applyCh.</source>
         <translation>%1 sendete einen Snapshot (%2) mit Index %3 auf applyCh.</translation>
-    </message>
-    <message>
-        <source>%1 persists %2.</source>
-        <translation>%1 persistiert %2.</translation>
-    </message>
-    <message>
-        <source>%1 was given a snapshot up to index %2, and still persists %3 entries.</source>
-        <translation>%1 erhielt einen Snapshot bis Index %2 und persistiert immer noch %3 Einträge.</translation>
     </message>
     <message>
         <source>%1 holds its lock at %2 while it waits for a channel or a timer.</source>
@@ -21826,10 +22159,6 @@ ab %2</translation>
         <translation>%1 wartet bei %2 auf eine Sperre, die dieselbe Goroutine hält.</translation>
     </message>
     <message>
-        <source>%1 holds its lock at %2 while it sends on applyCh.</source>
-        <translation>%1 hält bei %2 seine Sperre, während er auf applyCh sendet.</translation>
-    </message>
-    <message>
         <source>%1 holds its lock at %2 while it waits for a reply.</source>
         <translation>%1 hält bei %2 seine Sperre, während er auf eine Antwort wartet.</translation>
     </message>
@@ -21838,32 +22167,8 @@ ab %2</translation>
         <translation>%1 hält bei %2 eine Sperre, während er auf eine andere wartet.</translation>
     </message>
     <message>
-        <source>%1 holds its lock and keeps running at %2.</source>
-        <translation>%1 hält seine Sperre und läuft bei %2 immer weiter.</translation>
-    </message>
-    <message>
-        <source>Another goroutine waits for the lock at %1.</source>
-        <translation>Eine andere Goroutine wartet bei %1 auf die Sperre.</translation>
-    </message>
-    <message>
-        <source>%1 stopped answering at %2. Requests that reached it and got no reply: %3.</source>
-        <translation>%1 antwortete ab %2 nicht mehr. Angekommene, aber unbeantwortete Anfragen: %3.</translation>
-    </message>
-    <message>
-        <source>%1 could not work, because its lock was not free.</source>
-        <translation>%1 konnte nicht arbeiten, weil seine Sperre nicht frei war.</translation>
-    </message>
-    <message>
-        <source>%1 waits for its lock at %2, and no goroutine is using it.</source>
-        <translation>%1 wartet bei %2 auf seine Sperre, aber keine Goroutine arbeitet gerade mit ihr.</translation>
-    </message>
-    <message>
         <source>A function can return without unlocking at %1.</source>
         <translation>Bei %1 kann eine Funktion zurückkehren, ohne die Sperre freizugeben.</translation>
-    </message>
-    <message>
-        <source>%1 sends on a channel at %2, and nothing receives from it.</source>
-        <translation>%1 sendet bei %2 auf einem Channel, von dem niemand empfängt.</translation>
     </message>
     <message>
         <source>%1 has left a request from %2 unanswered for %3.</source>
@@ -21874,98 +22179,6 @@ ab %2</translation>
         <translation>%1 hatte in Term %2 die Mehrheit der Stimmen, sendete aber %3 lang kein AppendEntries.</translation>
     </message>
     <message>
-        <source>The log of %1 reaches %2, but its RequestVote says %3.</source>
-        <translation>Das Log von %1 reicht bis %2, aber sein RequestVote nennt %3.</translation>
-    </message>
-    <message>
-        <source>%1 denied %2 its vote, although it had never voted and its log was empty.</source>
-        <translation>%1 verweigerte %2 die Stimme, obwohl er noch nie abgestimmt hatte und sein Log leer war.</translation>
-    </message>
-    <message>
-        <source>%1 denied %2 its vote in term %3, although its own log ends at %4 and the candidate&apos;s at %5.</source>
-        <translation>%1 verweigerte %2 in Term %3 die Stimme, obwohl sein eigenes Log bei %4 endet und das des Kandidaten bei %5.</translation>
-    </message>
-    <message>
-        <source>Votes were denied %1 times by nodes that had not voted in that term and had no better log, last by %2 in term %3.</source>
-        <translation>%1-mal verweigerten Knoten die Stimme, die im jeweiligen Term noch nicht abgestimmt und kein besseres Log hatten, zuletzt %2 in Term %3.</translation>
-    </message>
-    <message>
-        <source>%1 could win, but started no election for %2. It denied %3 requests of candidates that could not.</source>
-        <translation>%1 hätte gewinnen können, startete aber %2 lang keine Wahl. Er lehnte %3 Anfragen von Kandidaten ab, die nicht gewinnen konnten.</translation>
-    </message>
-    <message>
-        <source>%1 had heard of term %2, and then started an election for term %3.</source>
-        <translation>%1 hatte von Term %2 erfahren und startete dann eine Wahl für Term %3.</translation>
-    </message>
-    <message>
-        <source>In %1 elections, the candidate asked a reachable node late or not at all.</source>
-        <translation>In %1 Wahlen fragte der Kandidat einen erreichbaren Knoten spät oder gar nicht.</translation>
-    </message>
-    <message>
-        <source>Elections began about every %1.</source>
-        <translation>Etwa alle %1 begann eine Wahl.</translation>
-    </message>
-    <message>
-        <source>In %1 of %2 terms, several candidates started within 30 ms of each other.</source>
-        <translation>In %1 von %2 Terms traten mehrere Kandidaten innerhalb von 30 ms an.</translation>
-    </message>
-    <message>
-        <source>After the election for term %1, no node started another for %2.</source>
-        <translation>Nach der Wahl für Term %1 startete %2 lang kein Knoten eine weitere.</translation>
-    </message>
-    <message>
-        <source>The first election began %1 after the last fault.</source>
-        <translation>Die erste Wahl begann %1 nach der letzten Störung.</translation>
-    </message>
-    <message>
-        <source>%1 led term %2 and was answered, but started an election.</source>
-        <translation>%1 war Leader von Term %2 und erhielt Antworten, startete aber eine Wahl.</translation>
-    </message>
-    <message>
-        <source>The leader %1 sent %2 nothing for %3, so %2 started an election.</source>
-        <translation>Der Leader %1 sendete %3 lang nichts an %2, daher startete %2 eine Wahl.</translation>
-    </message>
-    <message>
-        <source>%1 was a candidate in term %2, heard from the leader %3, and started another election.</source>
-        <translation>%1 war Kandidat in Term %2, hörte vom Leader %3 und startete trotzdem eine weitere Wahl.</translation>
-    </message>
-    <message>
-        <source>%1 started an election only %2 after it had answered the leader %3.</source>
-        <translation>%1 startete schon %2 nach seiner Antwort an den Leader %3 eine Wahl.</translation>
-    </message>
-    <message>
-        <source>%1 could reach each other, but had no leader for the last %2.</source>
-        <translation>%1 konnten einander erreichen, hatten aber zuletzt %2 lang keinen Leader.</translation>
-    </message>
-    <message>
-        <source>No node started an election for %1.</source>
-        <translation>Kein Knoten startete eine Wahl, und das %1 lang.</translation>
-    </message>
-    <message>
-        <source>%1 had led term %2, and never asked for votes in term %3.</source>
-        <translation>%1 war Leader von Term %2 gewesen und bat in Term %3 nie um Stimmen.</translation>
-    </message>
-    <message>
-        <source>%1 had got a vote in term %2, which it never led.</source>
-        <translation>%1 hatte in Term %2 eine Stimme erhalten, war dort aber nie Leader.</translation>
-    </message>
-    <message>
-        <source>%1 led term %2, but told the tester that its term is %3.</source>
-        <translation>%1 war Leader von Term %2, meldete dem Tester aber Term %3.</translation>
-    </message>
-    <message>
-        <source>%1 told the tester that it leads term %2, in which it had no majority of the votes.</source>
-        <translation>%1 meldete sich dem Tester als Leader von Term %2, hatte dort aber keine Mehrheit der Stimmen.</translation>
-    </message>
-    <message>
-        <source>%1 sent AppendEntries in term %2, but told the tester that it does not lead.</source>
-        <translation>%1 sendete in Term %2 AppendEntries, meldete dem Tester aber, er sei kein Leader.</translation>
-    </message>
-    <message>
-        <source>%1 had heard of term %2, but told the tester that its term is %3.</source>
-        <translation>%1 hatte von Term %2 erfahren, meldete dem Tester aber Term %3.</translation>
-    </message>
-    <message>
         <source>a place outside your code</source>
         <translation>einer Stelle außerhalb Ihres Codes</translation>
     </message>
@@ -21974,32 +22187,12 @@ ab %2</translation>
         <translation>%1 sendete %2</translation>
     </message>
     <message>
-        <source>%1 returned index %2 from Start().</source>
-        <translation>%1 gab in Start() Index %2 zurück.</translation>
-    </message>
-    <message>
-        <source>No majority of the nodes could reach each other.</source>
-        <translation>Es gab keine Mehrheit von Knoten, die einander erreichen konnten.</translation>
-    </message>
-    <message>
-        <source>In its last ten seconds, the test did not get to run for %1.</source>
-        <translation>In seinen letzten zehn Sekunden bekam der Test %1 lang keine Rechenzeit.</translation>
-    </message>
-    <message>
         <source>The program panicked at %1: %2.</source>
         <translation>Das Programm brach bei %1 mit einer Panic ab: %2.</translation>
     </message>
     <message>
         <source>Go found a data race between %1 and %2.</source>
         <translation>Go fand ein Data Race zwischen %1 und %2.</translation>
-    </message>
-    <message>
-        <source>Since %1, these nodes could reach each other: %2.</source>
-        <translation>Seit %1 konnten diese Knoten einander erreichen: %2.</translation>
-    </message>
-    <message>
-        <source>%1 has led term %2 since %3. Its log ends at index %4, and it announced commits up to index %5.</source>
-        <translation>%1 ist seit %3 Leader von Term %2. Sein Log endet bei Index %4, und er hat Commits bis Index %5 bekannt gegeben.</translation>
     </message>
     <message>
         <source>Proven: %1</source>
@@ -22065,50 +22258,6 @@ ab %2</translation>
     <message>
         <source>No known cause fits. This is what did happen:</source>
         <translation>Keine bekannte Ursache passt. Folgendes ist geschehen:</translation>
-    </message>
-    <message>
-        <source>The leader %1 sent prevLogTerm %2 with prevLogIndex %3, but no entry at that index has that term.</source>
-        <translation>Der Leader %1 sendete prevLogTerm %2 mit prevLogIndex %3, aber kein Eintrag bei diesem Index hat diesen Term.</translation>
-    </message>
-    <message>
-        <source>%1 kept sending %2 the snapshot up to index %3 (%4 times), and no later entry was accepted.</source>
-        <translation>%1 sendete den Snapshot bis Index %3 immer wieder an %2 (%4-mal), und kein späterer Eintrag wurde angenommen.</translation>
-    </message>
-    <message>
-        <source>After %2 rejections in %1, the leader %3 had lowered prevLogIndex only from %4 to %5.</source>
-        <translation>In %1 und nach %2 Ablehnungen senkte der Leader %3 prevLogIndex nur von %4 auf %5.</translation>
-    </message>
-    <message>
-        <source>%1 rejected prevLogIndex %2 for %4 (%3 times), and the leader %5 never tried a lower index.</source>
-        <translation>%1 lehnte %4 lang prevLogIndex %2 ab (%3-mal), und der Leader %5 versuchte nie einen niedrigeren Index.</translation>
-    </message>
-    <message>
-        <source>%1 kept rejecting prevLogIndex %2 (%3 times), although its log matches there.</source>
-        <translation>%1 lehnte prevLogIndex %2 immer wieder ab (%3-mal), obwohl sein Log dort übereinstimmt.</translation>
-    </message>
-    <message>
-        <source>%1 accepted every request for %2, but the leader %3 never sent it entry %4.</source>
-        <translation>%1 nahm %2 lang jede Anfrage an, aber der Leader %3 sendete ihm Eintrag %4 nie.</translation>
-    </message>
-    <message>
-        <source>After %1 requests, %2 had only reached entry %3.</source>
-        <translation>Nach %1 Anfragen hatte %2 erst Eintrag %3 erreicht.</translation>
-    </message>
-    <message>
-        <source>%1 never caught up.</source>
-        <translation>%1 holte nie auf.</translation>
-    </message>
-    <message>
-        <source>%1 times, a leader answered a rejection by %2 with a prevLogIndex that was no lower.</source>
-        <translation>%1-mal reagierte ein Leader auf eine Ablehnung von %2 mit einem prevLogIndex, der nicht niedriger war.</translation>
-    </message>
-    <message>
-        <source>The leader %1 has a snapshot up to index %2, and never sent it to %3.</source>
-        <translation>Der Leader %1 hat einen Snapshot bis Index %2, sendete ihn aber nie an %3.</translation>
-    </message>
-    <message>
-        <source>There was no agreement on entry %1, because %2 never caught up.</source>
-        <translation>Über Eintrag %1 kam keine Einigung zustande, weil %2 nie aufholte.</translation>
     </message>
     <message>
         <source>a function that locks is called with the lock held. Go&apos;s mutexes are not reentrant.</source>
@@ -22235,10 +22384,6 @@ ab %2</translation>
         <translation>GetState() oder Start() liest die Rolle falsch, oder ein früherer Leader sendet weiter.</translation>
     </message>
     <message>
-        <source>AppendEntries from the leader does not reset the election timer (Figure 2, Followers).</source>
-        <translation>AppendEntries vom Leader setzt den Wahl-Timer nicht zurück (Abbildung 2, Follower).</translation>
-    </message>
-    <message>
         <source>a candidate does not become a follower when the leader of its term sends AppendEntries (Figure 2, Candidates).</source>
         <translation>Ein Kandidat wird nicht Follower, wenn der Leader seines Terms AppendEntries sendet (Abbildung 2, Kandidaten).</translation>
     </message>
@@ -22271,16 +22416,8 @@ ab %2</translation>
         <translation>nextIndex fällt unter 1. Senken Sie ihn nur, wenn die aktuelle Anfrage abgelehnt wurde, und nicht nach einem fehlgeschlagenen Aufruf.</translation>
     </message>
     <message>
-        <source>the follower&apos;s hint, or the leader&apos;s use of it, leads back to an index that was rejected.</source>
-        <translation>Der Hinweis des Followers oder seine Auswertung durch den Leader führt zu einem schon abgelehnten Index zurück.</translation>
-    </message>
-    <message>
         <source>nextIndex falls too slowly. Skip a whole term with each rejection, and retry at once.</source>
         <translation>nextIndex sinkt zu langsam. Überspringen Sie bei jeder Ablehnung einen ganzen Term, und senden Sie sofort erneut.</translation>
-    </message>
-    <message>
-        <source>the entries of a request do not begin right after prevLogIndex. Take both from nextIndex (Figure 2, AppendEntries).</source>
-        <translation>Die Einträge einer Anfrage beginnen nicht direkt nach prevLogIndex. Leiten Sie beides aus nextIndex ab (Abbildung 2, AppendEntries).</translation>
     </message>
     <message>
         <source>prevLogTerm is not the term of the entry at prevLogIndex (Figure 2, AppendEntries).</source>
@@ -22363,10 +22500,6 @@ ab %2</translation>
         <translation>Der Leader zählt die Replikate falsch oder setzt matchIndex höher, als eine Antwort bestätigt hat (Abbildung 2, Leader).</translation>
     </message>
     <message>
-        <source>the follower keeps entries that conflict with new ones (Figure 2, AppendEntries rule 3).</source>
-        <translation>Der Follower behält Einträge, die mit neuen in Konflikt stehen (Abbildung 2, AppendEntries-Regel 3).</translation>
-    </message>
-    <message>
         <source>the follower appends entries that it already has, or not right after prevLogIndex (Figure 2, AppendEntries rule 4).</source>
         <translation>Der Follower hängt Einträge an, die er schon hat, oder er hängt sie nicht direkt nach prevLogIndex an (Abbildung 2, AppendEntries-Regel 4).</translation>
     </message>
@@ -22377,10 +22510,6 @@ ab %2</translation>
     <message>
         <source>the follower commits beyond the last new entry of the request (Figure 2, AppendEntries rule 5).</source>
         <translation>Der Follower committet über den letzten neuen Eintrag der Anfrage hinaus (Abbildung 2, AppendEntries-Regel 5).</translation>
-    </message>
-    <message>
-        <source>the follower does not compare prevLogTerm, or not in heartbeats (Figure 2, AppendEntries rule 2).</source>
-        <translation>Der Follower vergleicht prevLogTerm gar nicht oder nicht bei Heartbeats (Abbildung 2, AppendEntries-Regel 2).</translation>
     </message>
     <message>
         <source>currentTerm, votedFor or the log changes without being persisted (Figure 2, State).</source>
@@ -22439,16 +22568,8 @@ ab %2</translation>
         <translation>Die Bytes eines Snapshots fehlen oder gehören nicht zu seinem Index (Abbildung 13).</translation>
     </message>
     <message>
-        <source>The tester waited for index %1, but %2 never applied the command there.</source>
-        <translation>Der Tester wartete auf Index %1, aber %2 hat den Befehl dort nie angewendet.</translation>
-    </message>
-    <message>
         <source>lastApplied or commitIndex does not begin at the snapshot&apos;s index after a restart.</source>
         <translation>lastApplied oder commitIndex beginnt nach einem Neustart nicht beim Index des Snapshots.</translation>
-    </message>
-    <message>
-        <source>%1 had no entry of term %2, but named it as its lastLogTerm.</source>
-        <translation>%1 hatte keinen Eintrag aus Term %2, nannte diesen aber als lastLogTerm.</translation>
     </message>
     <message>
         <source>No known cause fits.</source>
@@ -23333,6 +23454,638 @@ ab %2</translation>
     <message>
         <source>%1 did not win term %2.</source>
         <translation>%1 hat die Wahl für Term %2 nicht gewonnen.</translation>
+    </message>
+    <message>
+        <source>%1 holds its lock at %2 while it sends on a channel.</source>
+        <translation>%1 hält bei %2 seine Sperre, während er auf einem Channel sendet.</translation>
+    </message>
+    <message>
+        <source>%1 holds its lock at %2, and is not waiting for anything.</source>
+        <translation>%1 hält bei %2 seine Sperre und wartet auf nichts.</translation>
+    </message>
+    <message>
+        <source>A goroutine of %1 waits for a lock at %2.</source>
+        <translation>Eine Goroutine von %1 wartet bei %2 auf eine Sperre.</translation>
+    </message>
+    <message>
+        <source>A goroutine of %1 waits to send on a channel at %2.</source>
+        <translation>Eine Goroutine von %1 wartet bei %2 darauf, auf einem Channel zu senden.</translation>
+    </message>
+    <message>
+        <source>%1 could reach each other, but heard from no leader for %2.</source>
+        <translation>%1 konnten einander erreichen, hörten aber %2 lang von keinem Leader.</translation>
+    </message>
+    <message>
+        <source>Leaders were elected %1 times in the last %2.</source>
+        <translation>In den letzten %2 wurde %1-mal ein Leader gewählt.</translation>
+    </message>
+    <message>
+        <source>%1 did not acknowledge entry %2 in the last %3.</source>
+        <translation>Von %1 kam in den letzten %3 keine Bestätigung für Eintrag %2.</translation>
+    </message>
+    <message>
+        <source>The leader %1 never announced the commit of entry %2 in term %3.</source>
+        <translation>Der Leader %1 gab den Commit von Eintrag %2 in Term %3 nie bekannt.</translation>
+    </message>
+    <message>
+        <source>The tester never got %2 at index %3 from %1.</source>
+        <translation>Der Tester bekam %2 bei Index %3 nie von %1.</translation>
+    </message>
+    <message>
+        <source>For the last %2, these nodes could reach each other: %1.</source>
+        <translation>In den letzten %2 konnten diese Knoten einander erreichen: %1.</translation>
+    </message>
+    <message>
+        <source>%1 started no election for %2.</source>
+        <translation>Von %1 ging %2 lang keine Wahl aus.</translation>
+    </message>
+    <message>
+        <source>%1 started an election for term %2.</source>
+        <translation>%1 begann eine Wahl für Term %2.</translation>
+    </message>
+    <message>
+        <source>%1 had not asked for votes in term %2.</source>
+        <translation>%1 hatte in Term %2 nicht um Stimmen gebeten.</translation>
+    </message>
+    <message>
+        <source>The RequestVote of %1 says that its log ends at index %2 (term %3).</source>
+        <translation>Laut seinem RequestVote endet das Log von %1 bei Index %2 (Term %3).</translation>
+    </message>
+    <message>
+        <source>%1 had neither led term %2 nor been sent an entry of it.</source>
+        <translation>%1 war weder Leader von Term %2 gewesen, noch war ihm ein Eintrag daraus gesendet worden.</translation>
+    </message>
+    <message>
+        <source>In term %3, %1 did not ask %2 for its vote within %4.</source>
+        <translation>In Term %3 bat %1 nicht innerhalb von %4 um die Stimme von %2.</translation>
+    </message>
+    <message>
+        <source>%1 elections began within %2.</source>
+        <translation>Innerhalb von %2 begannen %1 Wahlen.</translation>
+    </message>
+    <message>
+        <source>In %1 terms, two candidates started within %2 of each other.</source>
+        <translation>In %1 Terms begannen zwei Kandidaten im Abstand von höchstens %2.</translation>
+    </message>
+    <message>
+        <source>%1 denied %2 its vote in term %3.</source>
+        <translation>%1 verweigerte %2 in Term %3 seine Stimme.</translation>
+    </message>
+    <message>
+        <source>In that time, %1 denied its vote %2 times.</source>
+        <translation>In dieser Zeit verweigerte %1 %2-mal seine Stimme.</translation>
+    </message>
+    <message>
+        <source>%1 had not voted in term %2.</source>
+        <translation>%1 hatte in Term %2 noch nicht abgestimmt.</translation>
+    </message>
+    <message>
+        <source>%1 had never voted.</source>
+        <translation>%1 hatte noch nie abgestimmt.</translation>
+    </message>
+    <message>
+        <source>The log of %1 was no more up to date than one that ends at index %2 (term %3).</source>
+        <translation>Das Log von %1 war nicht aktueller als eines, das bei Index %2 (Term %3) endet.</translation>
+    </message>
+    <message>
+        <source>%1 had got a vote in term %2.</source>
+        <translation>%1 hatte in Term %2 eine Stimme bekommen.</translation>
+    </message>
+    <message>
+        <source>The votes for %1 in term %2, with its own, came to %3.</source>
+        <translation>Stimmen für %1 in Term %2, mit der eigenen: %3.</translation>
+    </message>
+    <message>
+        <source>%1 was still without a reply to a request to %2.</source>
+        <translation>%1 hatte auf eine Anfrage an %2 noch keine Antwort.</translation>
+    </message>
+    <message>
+        <source>%1 had heard of term %2.</source>
+        <translation>%1 hatte von Term %2 gehört.</translation>
+    </message>
+    <message>
+        <source>%1 sent a request as the leader of term %2.</source>
+        <translation>%1 sendete als Leader von Term %2 eine Anfrage.</translation>
+    </message>
+    <message>
+        <source>%3 later, %1 still acted as the leader of term %2.</source>
+        <translation>%3 später handelte %1 noch als Leader von Term %2.</translation>
+    </message>
+    <message>
+        <source>%1 started an election only %2 after a request of the leader %3 had reached it.</source>
+        <translation>%1 begann eine Wahl, nur %2 nachdem ihn eine Anfrage des Leaders %3 erreicht hatte.</translation>
+    </message>
+    <message>
+        <source>%1 told the tester that it leads term %2.</source>
+        <translation>%1 meldete dem Tester, er sei Leader von Term %2.</translation>
+    </message>
+    <message>
+        <source>%1 told the tester that it does not lead.</source>
+        <translation>%1 meldete dem Tester, er sei nicht Leader.</translation>
+    </message>
+    <message>
+        <source>%1 told the tester that its term is %2.</source>
+        <translation>%1 meldete dem Tester Term %2.</translation>
+    </message>
+    <message>
+        <source>The leader %1 sent prevLogIndex %2 with prevLogTerm %3.</source>
+        <translation>Der Leader %1 sendete prevLogIndex %2 mit prevLogTerm %3.</translation>
+    </message>
+    <message>
+        <source>No node ever started or sent an entry with index %1 and term %2.</source>
+        <translation>Kein Knoten hat je einen Eintrag mit Index %1 und Term %2 angelegt oder gesendet.</translation>
+    </message>
+    <message>
+        <source>The leader %1 sent %2 for index %3.</source>
+        <translation>Der Leader %1 sendete %2 für Index %3.</translation>
+    </message>
+    <message>
+        <source>%1 sent a request of term %2 with entries whose terms fall, or exceed that term.</source>
+        <translation>%1 sendete eine Anfrage aus Term %2 mit Einträgen, deren Terms fallen oder diesen Term übersteigen.</translation>
+    </message>
+    <message>
+        <source>%1 rejected prevLogIndex %2.</source>
+        <translation>%1 lehnte prevLogIndex %2 ab.</translation>
+    </message>
+    <message>
+        <source>%1 had acknowledged entry %2 (term %3).</source>
+        <translation>%1 hatte Eintrag %2 (Term %3) bestätigt.</translation>
+    </message>
+    <message>
+        <source>%1 accepted a request with leaderCommit %2 that ended at index %3.</source>
+        <translation>%1 nahm eine Anfrage mit leaderCommit %2 an, die bei Index %3 endete.</translation>
+    </message>
+    <message>
+        <source>After a rejection by %1, leaders sent it %2 more requests with a prevLogIndex that was no lower, and never a lower one in that term.</source>
+        <translation>Nach einer Ablehnung durch %1 sendeten Leader ihm %2 weitere Anfragen mit einem nicht niedrigeren prevLogIndex, und in jenem Term nie einen niedrigeren.</translation>
+    </message>
+    <message>
+        <source>%1 rejected %2 requests in %3, and prevLogIndex fell only from %4 to %5.</source>
+        <translation>%1 lehnte in %3 %2 Anfragen ab, und prevLogIndex sank nur von %4 auf %5.</translation>
+    </message>
+    <message>
+        <source>The leader %1 did not send %2 entry %3 in the last %4.</source>
+        <translation>Der Leader %1 sendete Eintrag %3 in den letzten %4 nicht an %2.</translation>
+    </message>
+    <message>
+        <source>%1 sent %2 entry %3 in %4 requests.</source>
+        <translation>%1 sendete Eintrag %3 in %4 Anfragen an %2.</translation>
+    </message>
+    <message>
+        <source>The nodes sent %1 requests in the last %2.</source>
+        <translation>Die Knoten sendeten in den letzten %2 %1 Anfragen.</translation>
+    </message>
+    <message>
+        <source>After Start(), %1 waited %3 before it sent entry %2.</source>
+        <translation>Nach Start() wartete %1 %3, bevor er Eintrag %2 sendete.</translation>
+    </message>
+    <message>
+        <source>%1 was handling a request with prevLogIndex %2.</source>
+        <translation>%1 bearbeitete gerade eine Anfrage mit prevLogIndex %2.</translation>
+    </message>
+    <message>
+        <source>%1 was handling a request with lastLogIndex %2.</source>
+        <translation>%1 bearbeitete gerade eine Anfrage mit lastLogIndex %2.</translation>
+    </message>
+    <message>
+        <source>The log of %1 ended at index %2 or before.</source>
+        <translation>Das Log von %1 endete spätestens bei Index %2.</translation>
+    </message>
+    <message>
+        <source>With the leader, these nodes had acknowledged entry %1: %2.</source>
+        <translation>Mit dem Leader hatten diese Knoten Eintrag %1 bestätigt: %2.</translation>
+    </message>
+    <message>
+        <source>%1 sent leaderCommit %2.</source>
+        <translation>%1 sendete leaderCommit %2.</translation>
+    </message>
+    <message>
+        <source>%3 later, %1 still sent leaderCommit %2.</source>
+        <translation>%3 später sendete %1 noch immer leaderCommit %2.</translation>
+    </message>
+    <message>
+        <source>%1 got a request with leaderCommit %2.</source>
+        <translation>%1 bekam eine Anfrage mit leaderCommit %2.</translation>
+    </message>
+    <message>
+        <source>The highest leaderCommit that had reached %1 was %2.</source>
+        <translation>Der höchste leaderCommit, der %1 erreicht hatte, war %2.</translation>
+    </message>
+    <message>
+        <source>%1 took %2 in Start(), and returned index %3.</source>
+        <translation>%1 nahm %2 in Start() an und gab Index %3 zurück.</translation>
+    </message>
+    <message>
+        <source>%1 applied %2 at index %3.</source>
+        <translation>%1 wendete %2 bei Index %3 an.</translation>
+    </message>
+    <message>
+        <source>Since its start, %1 had applied no entry after index %2.</source>
+        <translation>Seit seinem Start hatte %1 keinen Eintrag nach Index %2 angewendet.</translation>
+    </message>
+    <message>
+        <source>%1 restarted.</source>
+        <translation>%1 startete neu.</translation>
+    </message>
+    <message>
+        <source>After the restart, %1 did not read its persister.</source>
+        <translation>Nach dem Neustart las %1 seinen Persister nicht.</translation>
+    </message>
+    <message>
+        <source>The longest list that %1 read back had length %2.</source>
+        <translation>Die längste Liste, die %1 zurücklas, hatte die Länge %2.</translation>
+    </message>
+    <message>
+        <source>%1 read back these values, with the length of each list in brackets: %2.</source>
+        <translation>%1 las diese Werte zurück, mit der Länge jeder Liste in Klammern: %2.</translation>
+    </message>
+    <message>
+        <source>The number %2 is not among the values that %1 read back.</source>
+        <translation>Die Zahl %2 ist nicht unter den Werten, die %1 zurücklas.</translation>
+    </message>
+    <message>
+        <source>%1 restarted with a snapshot of %2.</source>
+        <translation>%1 startete mit einem Snapshot von %2 neu.</translation>
+    </message>
+    <message>
+        <source>The longest list that %1 saved had length %2.</source>
+        <translation>Die längste Liste, die %1 speicherte, hatte die Länge %2.</translation>
+    </message>
+    <message>
+        <source>%1 saved a Raft state of %2.</source>
+        <translation>%1 speicherte einen Raft-Zustand von %2.</translation>
+    </message>
+    <message>
+        <source>%1 saved its state with a snapshot of %2.</source>
+        <translation>%1 speicherte seinen Zustand mit einem Snapshot von %2.</translation>
+    </message>
+    <message>
+        <source>%1 saved its state without a snapshot.</source>
+        <translation>%1 speicherte seinen Zustand ohne Snapshot.</translation>
+    </message>
+    <message>
+        <source>Snapshot() gave %1 a snapshot of %2 up to index %3.</source>
+        <translation>Snapshot() gab %1 einen Snapshot von %2 bis Index %3.</translation>
+    </message>
+    <message>
+        <source>The leader %1 sent %2 a snapshot up to index %3.</source>
+        <translation>Der Leader %1 sendete %2 einen Snapshot bis Index %3.</translation>
+    </message>
+    <message>
+        <source>The leader %1 sent %2 the snapshot up to index %3 in %4 requests, which were all accepted.</source>
+        <translation>Der Leader %1 sendete %2 den Snapshot bis Index %3 in %4 Anfragen, die alle angenommen wurden.</translation>
+    </message>
+    <message>
+        <source>No leader sent %1 a snapshot in the last %2.</source>
+        <translation>In den letzten %2 sendete kein Leader einen Snapshot an %1.</translation>
+    </message>
+    <message>
+        <source>%2 times, %1 accepted a snapshot and then rejected the request that begins at its last index.</source>
+        <translation>%2-mal nahm %1 einen Snapshot an und lehnte dann die Anfrage ab, die bei dessen letztem Index beginnt.</translation>
+    </message>
+    <message>
+        <source>Shortly before its end, the test did not get to run for %1.</source>
+        <translation>Kurz vor seinem Ende kam der Test %1 lang nicht zum Laufen.</translation>
+    </message>
+    <message>
+        <source>%1 committed entry %2 as a follower, beyond leaderCommit. Figure 2, AppendEntries rule 5: commitIndex becomes the smaller of leaderCommit and the index of the last new entry.</source>
+        <translation>%1 hat Eintrag %2 als Follower über leaderCommit hinaus committet. Abbildung 2, AppendEntries-Regel 5: commitIndex wird das Minimum aus leaderCommit und dem Index des letzten neuen Eintrags.</translation>
+    </message>
+    <message>
+        <source>the follower keeps an entry that conflicts with a new one. Check the last entry of its log too (Figure 2, AppendEntries rule 3).</source>
+        <translation>Der Follower behält einen Eintrag, der einem neuen widerspricht. Auch der letzte Eintrag seines Logs muss geprüft werden (Abbildung 2, AppendEntries-Regel 3).</translation>
+    </message>
+    <message>
+        <source>a voter that denies its vote does not adopt the candidate&apos;s higher term. Compare the terms first (Figure 2, All Servers).</source>
+        <translation>Ein Knoten, der seine Stimme verweigert, übernimmt den höheren Term des Kandidaten nicht. Die Terms müssen zuerst verglichen werden (Abbildung 2, Alle Server).</translation>
+    </message>
+    <message>
+        <source>Also found: %1</source>
+        <translation>Außerdem gefunden: %1</translation>
+    </message>
+    <message>
+        <source>Also found, but not proven: %1</source>
+        <translation>Außerdem gefunden, aber nicht bewiesen: %1</translation>
+    </message>
+    <message>
+        <source>Something is wrong.</source>
+        <translation>Etwas stimmt nicht.</translation>
+    </message>
+    <message>
+        <source>The run was lost by this moment: every fork from here failed too.</source>
+        <translation>Spätestens hier war der Lauf verloren: Auch jede Abzweigung ab hier schlug fehl.</translation>
+    </message>
+    <message>
+        <source>the service applies a request that a clerk sent again. Filter duplicates by the clerk&apos;s number for the request, when they come out of the log.</source>
+        <translation>Der Dienst wendet eine Anfrage an, die ein Clerk erneut gesendet hat. Filtern Sie Duplikate anhand der Anfragenummer des Clerks, wenn sie aus dem Log kommen.</translation>
+    </message>
+    <message>
+        <source>the service applies a request twice, because its snapshot lacks the table with which it filters duplicates.</source>
+        <translation>Der Dienst wendet eine Anfrage zweimal an, weil seinem Snapshot die Tabelle fehlt, mit der er Duplikate filtert.</translation>
+    </message>
+    <message>
+        <source>the service applies an entry that its state already has. Apply each index once, and give Snapshot() the last index that the snapshot contains.</source>
+        <translation>Der Dienst wendet einen Eintrag an, den sein Zustand schon enthält. Wenden Sie jeden Index einmal an, und übergeben Sie Snapshot() den letzten Index, den der Snapshot enthält.</translation>
+    </message>
+    <message>
+        <source>the server waits only for the index from Start(). A new leader can put another command there, so check that it is still the same request.</source>
+        <translation>Der Server wartet nur auf den Index aus Start(). Ein neuer Leader kann dort einen anderen Befehl ablegen. Prüfen Sie daher, ob es noch dieselbe Anfrage ist.</translation>
+    </message>
+    <message>
+        <source>the server reports success before the request has come out of the log. Start() does not promise that it will be committed.</source>
+        <translation>Der Server meldet Erfolg, bevor die Anfrage aus dem Log gekommen ist. Start() verspricht nicht, dass sie committet wird.</translation>
+    </message>
+    <message>
+        <source>a stale read. The server answers a Get from its own state, which can be old even if it thinks that it leads. Put each Get in the log, and answer when it is applied.</source>
+        <translation>Veraltetes Lesen. Der Server beantwortet ein Get aus seinem eigenen Zustand, der alt sein kann, selbst wenn er sich für den Leader hält. Schreiben Sie jedes Get ins Log, und antworten Sie, wenn es angewendet ist.</translation>
+    </message>
+    <message>
+        <source>the service loses a write. It takes a new request for a duplicate, or leaves the write out of a snapshot.</source>
+        <translation>Der Dienst verliert einen Schreibzugriff. Er hält eine neue Anfrage für ein Duplikat oder lässt den Schreibzugriff in einem Snapshot aus.</translation>
+    </message>
+    <message>
+        <source>the clerk returns ErrVersion for a Put that it sent again, although the first copy took effect. Return ErrMaybe after any resend.</source>
+        <translation>Der Clerk liefert ErrVersion für ein erneut gesendetes Put, obwohl die erste Kopie gewirkt hat. Liefern Sie nach jedem erneuten Senden stattdessen ErrMaybe.</translation>
+    </message>
+    <message>
+        <source>A Get of key %1 returned %2 more often than it was appended.</source>
+        <translation>Ein Get des Schlüssels %1 lieferte %2 öfter, als es angehängt wurde.</translation>
+    </message>
+    <message>
+        <source>The tester found %1 more than once in one value.</source>
+        <translation>Der Tester fand %1 mehrmals in einem Wert.</translation>
+    </message>
+    <message>
+        <source>A Get of key %1 does not show the write of %2, which had returned before the Get began.</source>
+        <translation>Ein Get des Schlüssels %1 zeigt das Schreiben von %2 nicht, obwohl dieses vor Beginn des Get abgeschlossen war.</translation>
+    </message>
+    <message>
+        <source>A Get of key %1 returned something that the writes to this key do not explain.</source>
+        <translation>Ein Get des Schlüssels %1 lieferte etwas, das die Schreibzugriffe auf diesen Schlüssel nicht erklären.</translation>
+    </message>
+    <message>
+        <source>The write of %2 to key %1 returned, although no node had applied it.</source>
+        <translation>Das Schreiben von %2 in den Schlüssel %1 kehrte zurück, obwohl kein Knoten es angewendet hatte.</translation>
+    </message>
+    <message>
+        <source>Every Put of key %1 with version %2 returned ErrVersion, but the key got past that version.</source>
+        <translation>Jedes Put des Schlüssels %1 mit Version %2 lieferte ErrVersion, aber der Schlüssel kam über diese Version hinaus.</translation>
+    </message>
+    <message>
+        <source>The same request is in the log at indexes %1 and %2: %3</source>
+        <translation>Dieselbe Anfrage steht bei Index %1 und %2 im Log: %3</translation>
+    </message>
+    <message>
+        <source>That write is in the log only once, at index %1.</source>
+        <translation>Dieser Schreibzugriff steht nur einmal im Log, bei Index %1.</translation>
+    </message>
+    <message>
+        <source>%1 went on from a snapshot up to index %2.</source>
+        <translation>%1 setzte auf einem Snapshot bis Index %2 auf.</translation>
+    </message>
+    <message>
+        <source>%1 had received that write on applyCh, at index %2.</source>
+        <translation>%1 hatte diesen Schreibzugriff mit Index %2 auf applyCh erhalten.</translation>
+    </message>
+    <message>
+        <source>%1 answered %2 with %3.</source>
+        <translation>%1 beantwortete %2 mit %3.</translation>
+    </message>
+    <message>
+        <source>Start() had put that request at index %2, but %1 received another command for that index: %3</source>
+        <translation>Start() hatte diese Anfrage bei Index %2 abgelegt, aber %1 erhielt für diesen Index einen anderen Befehl: %3</translation>
+    </message>
+    <message>
+        <source>Start() had put that request at index %2, which %1 had not yet received on applyCh.</source>
+        <translation>Start() hatte diese Anfrage bei Index %2 abgelegt, den %1 noch nicht auf applyCh erhalten hatte.</translation>
+    </message>
+    <message>
+        <source>That write is at index %2, which %1 had not received on applyCh since it started.</source>
+        <translation>Dieser Schreibzugriff steht bei Index %2, den %1 seit seinem Start nicht auf applyCh erhalten hatte.</translation>
+    </message>
+    <message>
+        <source>Raft itself behaved correctly, as far as this run shows: it violated no safety property.</source>
+        <translation>Raft selbst verhielt sich korrekt, soweit dieser Lauf es zeigt: Es verletzte keine Sicherheitseigenschaft.</translation>
+    </message>
+    <message>
+        <source>the entries of a request do not fit its prevLogIndex or its term. Take them from nextIndex on, and copy them while you hold the lock (Figure 2, AppendEntries).</source>
+        <translation>Die Einträge einer Anfrage passen nicht zu ihrem prevLogIndex oder ihrem Term. Sie müssen bei nextIndex beginnen und unter der Sperre kopiert werden (Abbildung 2, AppendEntries).</translation>
+    </message>
+    <message>
+        <source>the follower&apos;s conflict hint, or the leader&apos;s use of it, leads back to an index that was rejected. Take the hint from the entry at prevLogIndex, not from the end of the log.</source>
+        <translation>Der Konflikthinweis des Followers oder seine Verwendung durch den Leader führt zu einem schon abgelehnten Index zurück. Der Hinweis muss vom Eintrag bei prevLogIndex stammen, nicht vom Ende des Logs.</translation>
+    </message>
+    <message>
+        <source>AppendEntries from the leader does not reset the election timer. It must do so even if the logs do not match (Figure 2, Followers).</source>
+        <translation>AppendEntries vom Leader setzt den Wahl-Timer nicht zurück. Das muss auch geschehen, wenn die Logs nicht übereinstimmen (Abbildung 2, Follower).</translation>
+    </message>
+    <message>
+        <source>persist() does not save this variable, or Make does not restore it (Figure 2, State).</source>
+        <translation>persist() speichert diese Variable nicht, oder Make stellt sie nicht wieder her (Abbildung 2, Zustand).</translation>
+    </message>
+    <message>
+        <source>the snapshot that is saved does not belong to the log that is saved with it (Figure 13, rule 5).</source>
+        <translation>Der gespeicherte Snapshot gehört nicht zu dem Log, das mit ihm gespeichert wird (Abbildung 13, Regel 5).</translation>
+    </message>
+    <message>
+        <source>the leader sends other bytes than Snapshot() got for lastIncludedIndex (Figure 13).</source>
+        <translation>Der Leader sendet andere Bytes, als Snapshot() für lastIncludedIndex erhalten hat (Abbildung 13).</translation>
+    </message>
+    <message>
+        <source>the snapshot that goes to applyCh does not belong to its SnapshotIndex (Figure 13, rule 8).</source>
+        <translation>Der Snapshot, der an applyCh geht, gehört nicht zu seinem SnapshotIndex (Abbildung 13, Regel 8).</translation>
+    </message>
+    <message>
+        <source>a snapshot replaces a newer one. Ignore one that ends before the node&apos;s own (Figure 13, rule 5).</source>
+        <translation>Ein Snapshot ersetzt einen neueren. Einer, der vor dem eigenen endet, muss ignoriert werden (Abbildung 13, Regel 5).</translation>
+    </message>
+    <message>
+        <source>a vote is granted without setting votedFor (Figure 2, RequestVote).</source>
+        <translation>Eine Stimme wird vergeben, ohne votedFor zu setzen (Abbildung 2, RequestVote).</translation>
+    </message>
+    <message>
+        <source>votedFor is cleared although the term stays the same. Only a new term frees the vote (Figure 2, State).</source>
+        <translation>votedFor wird gelöscht, obwohl der Term gleich bleibt. Erst ein neuer Term gibt die Stimme frei (Abbildung 2, Zustand).</translation>
+    </message>
+    <message>
+        <source>the voter does not compare the candidate&apos;s last entry with its own: first the term, then the index (Figure 2, RequestVote).</source>
+        <translation>Der Wähler vergleicht den letzten Eintrag des Kandidaten nicht mit seinem eigenen: erst den Term, dann den Index (Abbildung 2, RequestVote).</translation>
+    </message>
+    <message>
+        <source>the follower deletes entries that do not conflict with the request (Figure 2, AppendEntries rule 3; Figure 13, rule 6).</source>
+        <translation>Der Follower löscht Einträge, die der Anfrage nicht widersprechen (Abbildung 2, AppendEntries-Regel 3; Abbildung 13, Regel 6).</translation>
+    </message>
+    <message>
+        <source>matchIndex does not come from the request that was answered. It is prevLogIndex plus the number of its entries (Figure 2, Leaders).</source>
+        <translation>matchIndex stammt nicht aus der beantworteten Anfrage. Er ist prevLogIndex plus die Zahl ihrer Einträge (Abbildung 2, Leader).</translation>
+    </message>
+    <message>
+        <source>matchIndex is not updated after a successful reply (Figure 2, Leaders).</source>
+        <translation>matchIndex wird nach einer erfolgreichen Antwort nicht aktualisiert (Abbildung 2, Leader).</translation>
+    </message>
+    <message>
+        <source>%1 (%2) returned at line %3 without changing %4.</source>
+        <translation>%1 (%2) kehrte in Zeile %3 zurück, ohne %4 zu ändern.</translation>
+    </message>
+    <message>
+        <source>%1 (%2) did not change %3.</source>
+        <translation>%1 (%2) hat %3 nicht geändert.</translation>
+    </message>
+    <message>
+        <source>%1 (%2) returned at line %3.</source>
+        <translation>%1 (%2) kehrte in Zeile %3 zurück.</translation>
+    </message>
+    <message>
+        <source>%1 (%2) answered for %3.</source>
+        <translation>Für %3 antwortete %1 (%2).</translation>
+    </message>
+    <message>
+        <source>%1 (%2) dealt with the reply of %3.</source>
+        <translation>%1 (%2) verarbeitete die Antwort von %3.</translation>
+    </message>
+    <message>
+        <source>%1 (%2) started %3.</source>
+        <translation>%1 (%2) startete %3.</translation>
+    </message>
+    <message>
+        <source>%1 (%2) changed %3 of %4, at %5.</source>
+        <translation>%1 (%2) änderte %3 von %4, in %5.</translation>
+    </message>
+    <message>
+        <source>%1 (%2) changed %3 of %4.</source>
+        <translation>%1 (%2) änderte %3 von %4.</translation>
+    </message>
+    <message>
+        <source>These bytes came from %1 (%2).</source>
+        <translation>Diese Bytes kamen aus %1 (%2).</translation>
+    </message>
+    <message>
+        <source>Among the branches that it took: %1.</source>
+        <translation>Unter den genommenen Zweigen: %1.</translation>
+    </message>
+    <message>
+        <source>%1 saw term %2 in a request (%3) and stayed in term %4.</source>
+        <translation>%1 sah Term %2 in einer Anfrage (%3) und blieb in Term %4.</translation>
+    </message>
+    <message>
+        <source>%1 accepted %2 as the leader of term %3, and did not become a follower.</source>
+        <translation>%1 akzeptierte %2 als Leader von Term %3 und wurde nicht Follower.</translation>
+    </message>
+    <message>
+        <source>%1 granted %2 its vote in term %3, but its votedFor was not %2 afterward.</source>
+        <translation>%1 gab %2 in Term %3 seine Stimme, aber sein votedFor war danach nicht %2.</translation>
+    </message>
+    <message>
+        <source>%1 denied %2 its vote as it entered term %3, and kept its earlier vote for %4.</source>
+        <translation>%1 verweigerte %2 beim Eintritt in Term %3 die Stimme und behielt seine frühere Stimme für %4.</translation>
+    </message>
+    <message>
+        <source>%1 had not voted, and denied %2, whose log ends at index %3 in term %4. Its own ended at index %5 in term %6.</source>
+        <translation>%1 hatte nicht gewählt und lehnte %2 ab, dessen Log bei Index %3 in Term %4 endet. Sein eigenes endete bei Index %5 in Term %6.</translation>
+    </message>
+    <message>
+        <source>%1 voted for %2, whose log ends at index %3 in term %4. Its own ended at index %5 in term %6.</source>
+        <translation>%1 stimmte für %2, dessen Log bei Index %3 in Term %4 endet. Sein eigenes endete bei Index %5 in Term %6.</translation>
+    </message>
+    <message>
+        <source>%1 accepted prevLogIndex %2 with prevLogTerm %3, although its log had no such entry.</source>
+        <translation>%1 akzeptierte prevLogIndex %2 mit prevLogTerm %3, obwohl sein Log keinen solchen Eintrag hatte.</translation>
+    </message>
+    <message>
+        <source>%1 accepted entry %2 of term %3, but kept an entry of term %4 at that index.</source>
+        <translation>%1 akzeptierte Eintrag %2 aus Term %3, behielt an diesem Index aber einen Eintrag aus Term %4.</translation>
+    </message>
+    <message>
+        <source>%1 accepted entry %2 of term %3, but its log did not have it at that index afterward.</source>
+        <translation>%1 akzeptierte Eintrag %2 aus Term %3, aber sein Log hatte ihn danach nicht an diesem Index.</translation>
+    </message>
+    <message>
+        <source>%1 got entries up to index %2, but its log grew from index %3 to %4.</source>
+        <translation>%1 erhielt Einträge bis Index %2, aber sein Log wuchs von Index %3 auf %4.</translation>
+    </message>
+    <message>
+        <source>%1 already had everything up to index %2, where a request ended. It cut its log from index %3 back to %4.</source>
+        <translation>%1 hatte schon alles bis Index %2, wo eine Anfrage endete. Er kürzte sein Log von Index %3 auf %4.</translation>
+    </message>
+    <message>
+        <source>%1 committed its entry %2 of term %3, where the leader %4 has an entry of term %5.</source>
+        <translation>%1 committete seinen Eintrag %2 aus Term %3, wo der Leader %4 einen Eintrag aus Term %5 hat.</translation>
+    </message>
+    <message>
+        <source>%1 saw term %2 in a reply from %3, and went on leading term %4.</source>
+        <translation>%1 sah Term %2 in einer Antwort von %3 und blieb Leader von Term %4.</translation>
+    </message>
+    <message>
+        <source>%1 acknowledged index %2, but the matchIndex of the leader %3 for it stayed at %4.</source>
+        <translation>%1 bestätigte Index %2, aber der matchIndex des Leaders %3 für ihn blieb bei %4.</translation>
+    </message>
+    <message>
+        <source>%1 asked for votes with lastLogIndex %2 and lastLogTerm %3, but its log ended at index %4 in term %5.</source>
+        <translation>%1 bat mit lastLogIndex %2 und lastLogTerm %3 um Stimmen, aber sein Log endete bei Index %4 in Term %5.</translation>
+    </message>
+    <message>
+        <source>%1 was sent a snapshot up to index %2 in term %3, and still had no such entry or snapshot at the end.</source>
+        <translation>%1 wurde ein Snapshot bis Index %2 in Term %3 gesendet, und am Ende hatte er weder diesen Eintrag noch diesen Snapshot.</translation>
+    </message>
+    <message>
+        <source>%1 had voted for %2 in term %3, and cleared its vote within that term.</source>
+        <translation>%1 hatte in Term %3 für %2 gestimmt und löschte seine Stimme noch in diesem Term.</translation>
+    </message>
+    <message>
+        <source>%1 set its matchIndex for %2 to %3, although %2 did not have the leader&apos;s log up to there.</source>
+        <translation>%1 setzte seinen matchIndex für %2 auf %3, obwohl %2 das Log des Leaders nicht bis dorthin hatte.</translation>
+    </message>
+    <message>
+        <source>%1 replaced its snapshot up to index %2 with one up to index %3.</source>
+        <translation>%1 ersetzte seinen Snapshot bis Index %2 durch einen bis Index %3.</translation>
+    </message>
+    <message>
+        <source>%1 was in term %2 before its crash, and in term %3 after the restart.</source>
+        <translation>%1 war vor dem Absturz in Term %2 und nach dem Neustart in Term %3.</translation>
+    </message>
+    <message>
+        <source>%1 had voted for %2 in term %3 before its crash, and no longer had that vote after the restart.</source>
+        <translation>%1 hatte vor dem Absturz in Term %3 für %2 gestimmt und hatte diese Stimme nach dem Neustart nicht mehr.</translation>
+    </message>
+    <message>
+        <source>The snapshot of %1 ended at index %2 before its crash, and at index %3 after the restart.</source>
+        <translation>Der Snapshot von %1 endete vor dem Absturz bei Index %2 und nach dem Neustart bei Index %3.</translation>
+    </message>
+    <message>
+        <source>The log of %1 ended at index %2 before its crash, and at index %3 after the restart.</source>
+        <translation>Das Log von %1 endete vor dem Absturz bei Index %2 und nach dem Neustart bei Index %3.</translation>
+    </message>
+    <message>
+        <source>%1 persisted nothing between its last change of %2 and the crash.</source>
+        <translation>%1 hat zwischen der letzten Änderung von %2 und dem Absturz nichts persistiert.</translation>
+    </message>
+    <message>
+        <source>%1 sent a snapshot of %2 for index %3. Snapshot() had got other data for that index (%4).</source>
+        <translation>%1 sendete für Index %3 einen Snapshot von %2. Snapshot() hatte für diesen Index andere Daten erhalten (%4).</translation>
+    </message>
+    <message>
+        <source>%1 applied a snapshot of %2 for index %3. Snapshot() had got other data for that index (%4).</source>
+        <translation>%1 wendete für Index %3 einen Snapshot von %2 an. Snapshot() hatte für diesen Index andere Daten erhalten (%4).</translation>
+    </message>
+    <message>
+        <source>%1 crashed with a snapshot of %2 in its persister. Its log began after index %3, for which Snapshot() had got other data (%4).</source>
+        <translation>%1 stürzte mit einem Snapshot von %2 im Persister ab. Sein Log begann nach Index %3, für den Snapshot() andere Daten erhalten hatte (%4).</translation>
+    </message>
+    <message>
+        <source>the snapshot&apos;s last index is lost in a restart, so the saved entries get wrong indexes. Persist and restore it with the log.</source>
+        <translation>Der letzte Index des Snapshots geht beim Neustart verloren, sodass die gespeicherten Einträge falsche Indizes bekommen. Er muss mit dem Log persistiert und wiederhergestellt werden.</translation>
+    </message>
+    <message>
+        <source>the state is saved with the previous snapshot instead of the new one (Figure 13).</source>
+        <translation>Der Zustand wird mit dem vorigen statt mit dem neuen Snapshot gespeichert (Abbildung 13).</translation>
+    </message>
+    <message>
+        <source>the leader sends other bytes in InstallSnapshot than Snapshot() got for that index (Figure 13).</source>
+        <translation>Der Leader sendet in InstallSnapshot andere Bytes, als Snapshot() für diesen Index bekam (Abbildung 13).</translation>
+    </message>
+    <message>
+        <source>the program does not fail in this way</source>
+        <translation>scheitert das Programm nicht auf diese Weise</translation>
     </message>
 </context>
 </TS>

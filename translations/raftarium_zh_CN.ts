@@ -295,6 +295,10 @@
         <source>The maximum wait of a reordered packet must be greater than 0.</source>
         <translation>乱序数据包的最长等待时间必须大于 0。</translation>
     </message>
+    <message>
+        <source>Your program acted differently at event %1 when it ran again, so this run does not repeat. It may read files, or range over a map whose keys are pointers.</source>
+        <translation>再次运行时，你的程序在事件 %1 处表现不同，因此这次运行无法重现。它可能读取了文件，或遍历了以指针为键的 map。</translation>
+    </message>
 </context>
 <context>
     <name>RaftNode</name>
@@ -506,6 +510,13 @@
         <translation>
             <numerusform>按原来的时间重复一次运行（%n 个节点）中的命令。针对领导者的命令会发给当时的领导者。</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>ScenarioTr</name>
+    <message>
+        <source>The item failed: %1.</source>
+        <translation>这道考题失败了：%1。</translation>
     </message>
 </context>
 <context>
@@ -1427,6 +1438,10 @@
     <message>
         <source>Recordings (*.raftlog *.raftlog.gz);;All files (*)</source>
         <translation>运行记录 (*.raftlog *.raftlog.gz);;所有文件 (*)</translation>
+    </message>
+    <message>
+        <source>Your Raft has its own rules and timers. Change its code, and run it again.</source>
+        <translation>你的 Raft 有自己的规则和定时器。请修改代码后重新运行。</translation>
     </message>
 </context>
 <context>
@@ -2825,8 +2840,12 @@
         <translation>未能构造 %1 的场景：%2</translation>
     </message>
     <message>
-        <source>Passed: %1. Failed: %2. Not staged: %3. Passing proves nothing beyond these items.</source>
-        <translation>通过：%1。失败：%2。未能构造：%3。即使通过，也不能证明这些考题之外的行为正确。</translation>
+        <source>Building your Raft for virtual time. The first build can take a minute.</source>
+        <translation>正在为虚拟时间构建你的 Raft。首次构建可能需要一分钟。</translation>
+    </message>
+    <message>
+        <source>Your Raft runs in virtual time. Pause it, step it, or rewind and act differently.</source>
+        <translation>你的 Raft 在虚拟时间中运行。可以暂停、单步执行，或回退后换一种做法。</translation>
     </message>
 </context>
 <context>
@@ -3213,6 +3232,10 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Click to ask why.</source>
         <translation>点击查看原因。</translation>
+    </message>
+    <message>
+        <source>Your Raft runs in the Lab, in virtual time from seed %1. Only what it reveals is shown.</source>
+        <translation>你的 Raft 在实验室中以虚拟时间运行，种子为 %1。只显示能观察到的信息。</translation>
     </message>
 </context>
 <context>
@@ -4943,6 +4966,10 @@ The file may have been moved or changed since the import.</source>
         <source>Only a run in the Lab can be repeated from a link.</source>
         <translation>只有实验室中的运行才能通过链接重现。</translation>
     </message>
+    <message>
+        <source>A link cannot hold your program. Record the run instead.</source>
+        <translation>链接无法包含你的程序。请改为记录运行。</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -6430,6 +6457,22 @@ The exit status is 0 when the window is closed, 1 if there is no display, and 2 
     <message>
         <source>Stage this scenario, or all in this folder, in place of the exam&apos;s own. May be repeated.</source>
         <translation>用此场景或此文件夹中的所有场景代替内置考题。可多次使用。</translation>
+    </message>
+    <message>
+        <source>Run the lab in virtual time. The same seed gives the same run.</source>
+        <translation>在虚拟时间中运行实验。相同的种子得到相同的运行。</translation>
+    </message>
+    <message>
+        <source>With --play, call Snapshot() after every N entries.</source>
+        <translation>配合 --play：每 N 个条目调用一次 Snapshot()。</translation>
+    </message>
+    <message>
+        <source>Stage only what is due up to this part of the course&apos;s lab. A has elections, B the log, C persistence and D snapshots.</source>
+        <translation>只运行课程实验到该部分为止所要求的考题。A 是选举，B 是日志，C 是持久化，D 是快照。</translation>
+    </message>
+    <message>
+        <source>--snapshot-entries needs --play</source>
+        <translation>--snapshot-entries 需要 --play</translation>
     </message>
 </context>
 <context>
@@ -8140,10 +8183,6 @@ Each run ends by healing a random majority, which must elect a leader, commit, c
         <translation>按此次数运行测试，并按诊断结果将失败归类。</translation>
     </message>
     <message>
-        <source>--jobs needs --runs</source>
-        <translation>--jobs 需要 --runs</translation>
-    </message>
-    <message>
         <source>--runs cannot be used with --play, --until-failure, --trace, --for or faults</source>
         <translation>--runs 不能与 --play、--until-failure、--trace、--for 或故障同用</translation>
     </message>
@@ -8240,6 +8279,67 @@ Exit code: 0 = nothing failed, 1 = an item failed, 2 = invalid arguments, 3 = no
     <message>
         <source>“%1” is a selector, so it cannot be the name of a new node. Choose a name such as S%2.</source>
         <translation>“%1”是选择器，不能用作新节点的名称。请改用 S%2 这样的名称。</translation>
+    </message>
+    <message>
+        <source>%1 failed: %2</source>
+        <comment>an item, why</comment>
+        <translation>%1 失败：%2</translation>
+    </message>
+    <message>
+        <source>It ran in virtual time, so --seed %1 repeats it. Other seeds may find more.</source>
+        <translation>考试在虚拟时间中运行，因此 --seed %1 可以重现它。其他种子可能发现更多问题。</translation>
+    </message>
+    <message>
+        <source>The seed for random loss and jitter, or with --virtual for the whole run.</source>
+        <translation>随机丢包和抖动的种子；使用 --virtual 时为整次运行的种子。</translation>
+    </message>
+    <message>
+        <source>--jobs needs --runs or --virtual</source>
+        <translation>--jobs 需要 --runs 或 --virtual</translation>
+    </message>
+    <message>
+        <source>with --virtual, --for and faults need --play, because the tests inject their own</source>
+        <translation>使用 --virtual 时，--for 和故障需要 --play，因为测试会自行注入故障</translation>
+    </message>
+    <message>
+        <source>Your Raft runs in virtual time, with --seed %1.</source>
+        <translation>你的 Raft 在虚拟时间中运行，使用 --seed %1。</translation>
+    </message>
+    <message>
+        <source>Run it again: %1</source>
+        <translation>再次运行：%1</translation>
+    </message>
+    <message>
+        <source>%1 failed outside a cluster.</source>
+        <translation>%1 在集群之外失败。</translation>
+    </message>
+    <message>
+        <source>Tests: %1, failed: %2. They took %3 s of virtual time.</source>
+        <translation>测试：%1，失败：%2。共用虚拟时间 %3 秒。</translation>
+    </message>
+    <message>
+        <source>Stopped before all tests had run.</source>
+        <translation>尚未运行完所有测试即已停止。</translation>
+    </message>
+    <message>
+        <source>Too slow under the long delays of an even seed, and so not counted: %1.</source>
+        <translation>在偶数种子的长延迟下过慢，因此未计入：%1。</translation>
+    </message>
+    <message>
+        <source>Computing takes no time here, so run the tests in real time too before you submit.</source>
+        <translation>这里计算不耗时间，所以提交前请再以真实时间运行测试。</translation>
+    </message>
+    <message>
+        <source>Tests</source>
+        <translation>测试</translation>
+    </message>
+    <message>
+        <source>With --virtual, the tests take seconds, and each failure can be repeated.</source>
+        <translation>使用 --virtual，测试只需几秒，且每次失败都能重现。</translation>
+    </message>
+    <message>
+        <source>The seed of the faults, and of a lab&apos;s timers and goroutines.</source>
+        <translation>故障的种子，也是课程实验的定时器和 goroutine 的种子。</translation>
     </message>
 </context>
 <context>
@@ -8921,6 +9021,81 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>It asks about “values”, “durable” or “voters”, which only Raftarium&apos;s own nodes show.</source>
         <translation>它询问“values”“durable”或“voters”，而只有 Raftarium 的内置节点会显示这些。</translation>
+    </message>
+    <message>
+        <source>The exam gives the commands.</source>
+        <translation>命令由考试发出。</translation>
+    </message>
+    <message>
+        <source>Passed: %1. Failed: %2. Not staged: %3.</source>
+        <translation>通过：%1。失败：%2。未能构造：%3。</translation>
+    </message>
+    <message>
+        <source>%1 Passing proves nothing beyond these items.</source>
+        <comment>the tally</comment>
+        <translation>%1即使通过，也不能证明这些考题之外的行为正确。</translation>
+    </message>
+    <message>
+        <source>Item %1 of %2. %3</source>
+        <comment>then the tally</comment>
+        <translation>第 %1 题，共 %2 题。%3</translation>
+    </message>
+    <message>
+        <source>The item gets no further. All links work again.</source>
+        <translation>这道考题无法继续。所有链路恢复。</translation>
+    </message>
+    <message>
+        <source>The item gets no further. All links work again, and a client keeps writing.</source>
+        <translation>这道考题无法继续。所有链路恢复，客户端持续写入。</translation>
+    </message>
+    <message>
+        <source>The machine is too busy: Raftarium was %1 ms late. Use fewer --jobs.</source>
+        <translation>机器过于繁忙：Raftarium 延迟了 %1 毫秒。请减少 --jobs。</translation>
+    </message>
+    <message>
+        <source>%1, but %2 answered “%3”</source>
+        <comment>what was expected, a node, its error</comment>
+        <translation>%1，但 %2 的回答是“%3”</translation>
+    </message>
+    <message>
+        <source>unexpected violation of %1 (%2)</source>
+        <translation>意外违反了 %1（%2）</translation>
+    </message>
+    <message>
+        <source>expected that a leader is elected within 10 s on a healthy network</source>
+        <translation>预期：在正常的网络中，10 秒内选出领导者</translation>
+    </message>
+    <message>
+        <source>expected that a new entry reaches every node within 10 s on a healthy network</source>
+        <translation>预期：在正常的网络中，新条目在 10 秒内到达每个节点</translation>
+    </message>
+    <message>
+        <source>The nodes neither save nor send snapshots yet.</source>
+        <translation>节点还不会保存或发送快照。</translation>
+    </message>
+    <message>
+        <source>The leader changed after the last write.</source>
+        <translation>最后一次写入之后，领导者发生了更换。</translation>
+    </message>
+    <message>
+        <source>Missing feature. %1</source>
+        <translation>缺少功能。%1</translation>
+    </message>
+    <message>
+        <source>Bad luck. %1</source>
+        <translation>运气不佳。%1</translation>
+    </message>
+    <message>
+        <source>--part: expected A, B, C or D</source>
+        <translation>--part：应为 A、B、C 或 D</translation>
+    </message>
+    <message>
+        <source>none of these items is due in part %1</source>
+        <translation>这些考题都不在 %1 部分的范围内</translation>
+    </message>
+    <message>
+        <source>expected that the item ends within %1 events</source>
+        <translation>预期：考题在 %1 个事件之内结束</translation>
     </message>
 </context>
 <context>
@@ -10213,20 +10388,98 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>应为不小于 1 ms 的时间</translation>
     </message>
     <message>
-        <source>The run got no further than this: %1</source>
-        <translation>运行只进行到这一步：%1</translation>
-    </message>
-    <message>
-        <source>The run did not reach its first caption within %1.</source>
-        <translation>运行没有在 %1 内到达第一条解说。</translation>
-    </message>
-    <message>
         <source>this is not a submission; “Hand in” saves one</source>
         <translation>这不是作业文件；可用“交作业”生成</translation>
     </message>
     <message>
         <source>line %1: a quote (&quot;) is not closed; remove it, or close it in the same cell</source>
         <translation>第 %1 行：有一个引号（&quot;）没有闭合；请删除它，或在同一单元格内闭合</translation>
+    </message>
+    <message>
+        <source>a node</source>
+        <translation>某个节点</translation>
+    </message>
+    <message>
+        <source>another node</source>
+        <translation>另一个节点</translation>
+    </message>
+    <message>
+        <source>a message</source>
+        <translation>一条消息</translation>
+    </message>
+    <message>
+        <source>a reply to %1</source>
+        <translation>对 %1 的回复</translation>
+    </message>
+    <message>
+        <source>“%1” is in %2 logs, and not only in %3</source>
+        <translation>“%1”出现在 %2 份日志中，而不只是 %3 份</translation>
+    </message>
+    <message>
+        <source>%1 becomes the leader</source>
+        <translation>%1 成为领导者</translation>
+    </message>
+    <message>
+        <source>%1 starts an election</source>
+        <translation>%1 发起选举</translation>
+    </message>
+    <message>
+        <source>a client&apos;s request succeeds</source>
+        <translation>客户端的请求成功</translation>
+    </message>
+    <message>
+        <source>%1 gets the entry “%2”</source>
+        <translation>%1 收到条目“%2”</translation>
+    </message>
+    <message>
+        <source>%1 sends %2 to %3</source>
+        <translation>%1 向 %3 发送 %2</translation>
+    </message>
+    <message>
+        <source>%1 receives %2 from %3</source>
+        <translation>%1 收到来自 %3 的 %2</translation>
+    </message>
+    <message>
+        <source>%1 (%2 of %3 times)</source>
+        <translation>%1（%3 次中的 %2 次）</translation>
+    </message>
+    <message>
+        <source>%1 is up</source>
+        <translation>%1 正在运行</translation>
+    </message>
+    <message>
+        <source>%1 is in term %2</source>
+        <translation>%1 处于任期 %2</translation>
+    </message>
+    <message>
+        <source>the log of %1 reaches index %2</source>
+        <translation>%1 的日志达到索引 %2</translation>
+    </message>
+    <message>
+        <source>entry %1 is applied by %2</source>
+        <translation>%2 应用条目 %1</translation>
+    </message>
+    <message>
+        <source>%1 gets a snapshot</source>
+        <translation>%1 得到快照</translation>
+    </message>
+    <message>
+        <source>the number of leaders is %1</source>
+        <translation>领导者的数量为 %1</translation>
+    </message>
+    <message>
+        <source>%1, and %2</source>
+        <comment>two conditions</comment>
+        <translation>%1，并且 %2</translation>
+    </message>
+    <message>
+        <source>%1, or %2</source>
+        <comment>two conditions</comment>
+        <translation>%1，或者 %2</translation>
+    </message>
+    <message>
+        <source>This did not happen within %1: %2.</source>
+        <translation>以下情况没有在 %1 内发生：%2。</translation>
     </message>
 </context>
 <context>
@@ -10238,10 +10491,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>A node without a disk would forget its vote and its log. Use --disks if your nodes persist them.</source>
         <translation>没有磁盘的节点会忘记投票和日志。若你的节点会将其持久化，请使用 --disks。</translation>
-    </message>
-    <message>
-        <source>A lab&apos;s node cannot be paused. Isolate it instead.</source>
-        <translation>课程实验的节点无法暂停。请改为隔离。</translation>
     </message>
     <message>
         <source>Another program&apos;s messages cannot be corrupted. Drop them instead.</source>
@@ -10430,6 +10679,98 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>Raftarium&apos;s hooks do not fit this tester. It tries again without them.</source>
         <translation>Raftarium 的钩子不适用于此测试程序，将去掉钩子重试。</translation>
+    </message>
+    <message>
+        <source>A lab&apos;s node can only be paused with --play in virtual time. Isolate it instead.</source>
+        <translation>课程实验的节点只能在虚拟时间中配合 --play 暂停。请改为隔离它。</translation>
+    </message>
+    <message>
+        <source>The program panicked: %1</source>
+        <translation>程序发生 panic：%1</translation>
+    </message>
+    <message>
+        <source>The program exited with code %1.</source>
+        <translation>程序以代码 %1 退出。</translation>
+    </message>
+    <message>
+        <source>The program computed for %1 s of real time without blocking.</source>
+        <translation>程序连续计算了 %1 秒（真实时间），始终没有阻塞。</translation>
+    </message>
+    <message>
+        <source>The program computed for %1 s of real time without blocking, at %2.</source>
+        <translation>程序在 %2 连续计算了 %1 秒（真实时间），始终没有阻塞。</translation>
+    </message>
+    <message>
+        <source>The exam gives the commands.</source>
+        <translation>命令由考试发出。</translation>
+    </message>
+    <message>
+        <source>With -cover, Go ignores Raftarium&apos;s hooks in the tester, so the diagnosis knows less. Leave that flag out.</source>
+        <translation>使用 -cover 时，Go 会忽略 Raftarium 在测试器中的钩子，诊断所知因此较少。请去掉该选项。</translation>
+    </message>
+    <message>
+        <source>The tests could not be built.</source>
+        <translation>无法构建测试。</translation>
+    </message>
+    <message>
+        <source>The build was stopped.</source>
+        <translation>构建已停止。</translation>
+    </message>
+    <message>
+        <source>Go cannot build a program.</source>
+        <translation>Go 无法构建程序。</translation>
+    </message>
+    <message>
+        <source>Virtual time does not work with %1, so this runs in real time.</source>
+        <translation>虚拟时间不能与 %1 同用，因此以真实时间运行。</translation>
+    </message>
+    <message>
+        <source>Virtual time needs a command that runs the “go” on the PATH, so this runs in real time.</source>
+        <translation>虚拟时间要求命令调用 PATH 中的“go”，因此以真实时间运行。</translation>
+    </message>
+    <message>
+        <source>Virtual time needs an installed Go, not one that Go has downloaded, so this runs in real time.</source>
+        <translation>虚拟时间需要已安装的 Go，而不是 Go 自行下载的版本，因此以真实时间运行。</translation>
+    </message>
+    <message>
+        <source>Virtual time does not fit this Go (%1), so this runs in real time.</source>
+        <translation>虚拟时间不适用于此 Go（%1），因此以真实时间运行。</translation>
+    </message>
+    <message>
+        <source>Virtual time does not fit this lab (%1), so this runs in real time.</source>
+        <translation>虚拟时间不适用于此实验（%1），因此以真实时间运行。</translation>
+    </message>
+    <message>
+        <source>This failure did not repeat under seed %1. The lab may range over a map with pointers as keys, or read real input.</source>
+        <translation>此失败在种子 %1 下未能重现。实验代码可能遍历了以指针为键的 map，或读取了真实输入。</translation>
+    </message>
+    <message>
+        <source>It also failed in all %1 other schedules that were tried.</source>
+        <translation>在尝试过的其他 %1 种调度下，它也都失败了。</translation>
+    </message>
+    <message>
+        <source>Repeat it: %1</source>
+        <translation>重现：%1</translation>
+    </message>
+    <message>
+        <source>Watch it: %1</source>
+        <translation>观看：%1</translation>
+    </message>
+    <message>
+        <source>The tests could not be listed.</source>
+        <translation>无法列出测试。</translation>
+    </message>
+    <message>
+        <source>The command selects no test.</source>
+        <translation>该命令没有选中任何测试。</translation>
+    </message>
+    <message>
+        <source>%1 was ended, because its virtual clock stood still for %2 s. It may be computing, or waiting for real input. Run it without --virtual.</source>
+        <translation>%1 已被终止，因为其虚拟时钟停滞了 %2 秒。它可能在计算，或在等待真实输入。请不带 --virtual 运行。</translation>
+    </message>
+    <message>
+        <source>%1 failed under seed %2.</source>
+        <translation>%1 在种子 %2 下失败。</translation>
     </message>
 </context>
 <context>
@@ -12606,6 +12947,15 @@ Click to restart it.</source>
     <message>
         <source>SOURCE</source>
         <translation>来源</translation>
+    </message>
+    <message>
+        <source>ran: %1</source>
+        <comment>a line of code</comment>
+        <translation>已执行：%1</translation>
+    </message>
+    <message>
+        <source>Choose the folder with your Raft&apos;s Go files</source>
+        <translation>选择包含 Raft 的 Go 文件的文件夹</translation>
     </message>
 </context>
 <context>
@@ -14979,6 +15329,38 @@ Click to restart it.</source>
         <source>add %1</source>
         <comment>you …; a packet rule that …</comment>
         <translation>添加%1</translation>
+    </message>
+    <message>
+        <source>call %1: a clerk gets %2</source>
+        <translation>调用 %1：Clerk 读取 %2</translation>
+    </message>
+    <message>
+        <source>call %1: a clerk sets %2 to %3</source>
+        <translation>调用 %1：Clerk 把 %2 设为 %3</translation>
+    </message>
+    <message>
+        <source>call %1: a clerk appends %3 to %2</source>
+        <translation>调用 %1：Clerk 把 %3 追加到 %2</translation>
+    </message>
+    <message>
+        <source>call %1 returns</source>
+        <translation>调用 %1 返回</translation>
+    </message>
+    <message>
+        <source>answers a request at %1: %2</source>
+        <translation>在 %1 回复请求：%2</translation>
+    </message>
+    <message>
+        <source>the test runs in virtual time, with seed %1</source>
+        <translation>测试在虚拟时间中运行，种子为 %1</translation>
+    </message>
+    <message>
+        <source>is delayed for %1 before the lock at %2</source>
+        <translation>在 %2 处加锁前被延迟 %1</translation>
+    </message>
+    <message>
+        <source>the run is lost: every fork from here failed too</source>
+        <translation>运行已注定失败：从这里开始的每个分叉也都失败了</translation>
     </message>
 </context>
 <context>
@@ -18586,6 +18968,38 @@ since %2</source>
         <source>PROOF OF THE VIOLATION</source>
         <translation>违反的证据</translation>
     </message>
+    <message>
+        <source>PATH THROUGH YOUR CODE</source>
+        <translation>代码执行路径</translation>
+    </message>
+    <message>
+        <source>%1 has changed since this run, so its lines are not shown. Run the test again to see them.</source>
+        <translation>%1 在这次运行之后已被修改，因此不显示其代码。请重新运行测试以查看。</translation>
+    </message>
+    <message>
+        <source>%1 is not in the current folder or beside the recording.</source>
+        <translation>%1 不在当前文件夹中，也不在录制文件旁边。</translation>
+    </message>
+    <message>
+        <source>Choose the lab&apos;s folder…</source>
+        <translation>选择实验的文件夹…</translation>
+    </message>
+    <message>
+        <source>role</source>
+        <translation>角色</translation>
+    </message>
+    <message>
+        <source>snapshot up to</source>
+        <translation>快照截至</translation>
+    </message>
+    <message>
+        <source>IN MEMORY BEFORE THE CRASH</source>
+        <translation>崩溃前的内存</translation>
+    </message>
+    <message>
+        <source>Last change: %1 %2</source>
+        <translation>最近的变化：%1 %2</translation>
+    </message>
 </context>
 <context>
     <name>ui::machines</name>
@@ -18763,6 +19177,89 @@ since %2</source>
     <message>
         <source>The last change was canceled: %1.</source>
         <translation>上次变更已取消：%1。</translation>
+    </message>
+</context>
+<context>
+    <name>ui::probetext</name>
+    <message>
+        <source>%1 (term %2)</source>
+        <comment>an entry</comment>
+        <translation>%1（任期 %2）</translation>
+    </message>
+    <message>
+        <source>a log that ends at index %1</source>
+        <translation>止于索引 %1 的日志</translation>
+    </message>
+    <message>
+        <source>changes its state in %1</source>
+        <translation>在 %1 中改变状态</translation>
+    </message>
+    <message>
+        <source>has %1 after %2</source>
+        <comment>values, a function</comment>
+        <translation>在 %2 之后的状态：%1</translation>
+    </message>
+    <message>
+        <source>gets %1 for index %2 in Snapshot(), with checksum %3</source>
+        <translation>在 Snapshot() 中为索引 %2 收到 %1，校验和为 %3</translation>
+    </message>
+    <message>
+        <source>sends a snapshot of %1 for index %2, with checksum %3</source>
+        <translation>为索引 %2 发送 %1 的快照，校验和为 %3</translation>
+    </message>
+    <message>
+        <source>applies a snapshot of %1 for index %2, with checksum %3</source>
+        <translation>为索引 %2 应用 %1 的快照，校验和为 %3</translation>
+    </message>
+    <message>
+        <source>saves a snapshot of %1, with checksum %2</source>
+        <translation>保存 %1 的快照，校验和为 %2</translation>
+    </message>
+    <message>
+        <source>finds a snapshot of %1 in its persister, with checksum %2</source>
+        <translation>在 persister 中找到 %1 的快照，校验和为 %2</translation>
+    </message>
+    <message>
+        <source>nobody</source>
+        <comment>votedFor</comment>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>has no variable that Raftarium recognizes</source>
+        <translation>没有 Raftarium 能识别的变量</translation>
+    </message>
+    <message>
+        <source>lets Raftarium read %1</source>
+        <translation>允许 Raftarium 读取 %1</translation>
+    </message>
+    <message>
+        <source>an unknown function</source>
+        <translation>未知函数</translation>
+    </message>
+    <message>
+        <source>has dealt with the %1 reply of %2 in %3</source>
+        <translation>已在 %3 中处理 %2 的 %1 回复</translation>
+    </message>
+    <message>
+        <source>returns from %1 at line %2</source>
+        <translation>在第 %2 行从 %1 返回</translation>
+    </message>
+    <message>
+        <source>returns from %1</source>
+        <translation>从 %1 返回</translation>
+    </message>
+    <message>
+        <source>Raftarium read %1 from your Raft.</source>
+        <translation>Raftarium 从你的 Raft 中读取了 %1。</translation>
+    </message>
+    <message>
+        <source>Raftarium found no field for %1. Name one with an option such as --field myField=%2.</source>
+        <translation>Raftarium 没有找到 %1 对应的字段。可用 --field myField=%2 这样的选项指定。</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>two sentences</comment>
+        <translation>%1%2</translation>
     </message>
 </context>
 <context>
@@ -21580,52 +22077,8 @@ since %2</source>
         <translation>为什么 %1 仍是领导者？</translation>
     </message>
     <message>
-        <source>%4 after %1 had heard of term %2, it still acted as leader of term %3.</source>
-        <translation>%1 已得知任期 %2，但 %4 后仍在充当任期 %3 的领导者。</translation>
-    </message>
-    <message>
-        <source>%1 heard nothing from the leader %2.</source>
-        <translation>%1 没有收到领导者 %2 的任何消息。</translation>
-    </message>
-    <message>
         <source>The leader %1 sent %2 nothing for %3.</source>
         <translation>领导者 %1 有 %3 没有向 %2 发送任何消息。</translation>
-    </message>
-    <message>
-        <source>Another of its requests had got no reply.</source>
-        <translation>它的另一个请求一直没有得到响应。</translation>
-    </message>
-    <message>
-        <source>Entry %1 is from an earlier term, so the leader %2 may commit it only with a new entry.</source>
-        <translation>条目 %1 来自更早的任期，因此领导者 %2 只能随新条目一起提交它。</translation>
-    </message>
-    <message>
-        <source>Entry %1 reached a majority, but the leader %2 never announced its commit.</source>
-        <translation>条目 %1 已复制到多数派，但领导者 %2 始终没有宣布提交。</translation>
-    </message>
-    <message>
-        <source>%1 had entry %2 of the current term, and leaderCommit was still %3 after %4.</source>
-        <translation>%1 已有当前任期的条目 %2，但 %4 后 leaderCommit 仍为 %3。</translation>
-    </message>
-    <message>
-        <source>A former leader did not step down.</source>
-        <translation>前任领导者没有退位。</translation>
-    </message>
-    <message>
-        <source>The leader kept changing, although nothing had cut it off.</source>
-        <translation>领导者并未被切断，却不断更换。</translation>
-    </message>
-    <message>
-        <source>%1 took the command in term %2, but lost its leadership before the entry was committed.</source>
-        <translation>%1 在任期 %2 接受了命令，但在条目提交前失去了领导权。</translation>
-    </message>
-    <message>
-        <source>The test was still making progress.</source>
-        <translation>测试当时仍有进展。</translation>
-    </message>
-    <message>
-        <source>A command waited about %1 before it was sent.</source>
-        <translation>有一条命令等待了约 %1 才发出。</translation>
     </message>
     <message>
         <source>This test had run for %1.</source>
@@ -21636,136 +22089,16 @@ since %2</source>
         <translation>有 %1 个请求重复发送了接收方已确认的条目。</translation>
     </message>
     <message>
-        <source>In the last second, each node got about %1 requests.</source>
-        <translation>在最后一秒内，每个节点收到约 %1 个请求。</translation>
-    </message>
-    <message>
-        <source>Entry %1 was committed, but the tester never got it from %2.</source>
-        <translation>条目 %1 已提交，但测试程序始终没有从 %2 收到它。</translation>
-    </message>
-    <message>
         <source>%1 sent entry %2 on applyCh with CommandValid false.</source>
         <translation>%1 向 applyCh 发送条目 %2 时，CommandValid 为 false。</translation>
-    </message>
-    <message>
-        <source>Start() returned index %1 for %2, and %3 applied it at index %4.</source>
-        <translation>Start() 为 %2 返回了索引 %1，而 %3 在索引 %4 应用了它。</translation>
-    </message>
-    <message>
-        <source>%1 applied %2 at index %3, and never the command %4.</source>
-        <translation>%1 在索引 %3 应用了 %2，却始终没有应用命令 %4。</translation>
-    </message>
-    <message>
-        <source>%1 knew for %2 that entry %3 was committed, and applied only up to index %4.</source>
-        <translation>%1 得知条目 %3 已提交已有 %2，却只应用到索引 %4。</translation>
-    </message>
-    <message>
-        <source>A goroutine waits at %1.</source>
-        <translation>有一个 goroutine 在 %1 处等待。</translation>
-    </message>
-    <message>
-        <source>%1 did not apply its entries in order.</source>
-        <translation>%1 没有按顺序应用条目。</translation>
-    </message>
-    <message>
-        <source>After its start, %1 first applied index %2, and index %3 was due.</source>
-        <translation>%1 启动后首先应用了索引 %2，而本应是索引 %3。</translation>
-    </message>
-    <message>
-        <source>%1 applied index %2 when index %3 was due.</source>
-        <translation>%1 应用了索引 %2，而本应是索引 %3。</translation>
-    </message>
-    <message>
-        <source>After a snapshot, %1 applied index %2, and index %3 was due.</source>
-        <translation>%1 在快照之后应用了索引 %2，而本应是索引 %3。</translation>
-    </message>
-    <message>
-        <source>%1 applied index %2 before the tester had installed the snapshot before it.</source>
-        <translation>%1 应用索引 %2 时，测试程序尚未安装它之前的快照。</translation>
-    </message>
-    <message>
-        <source>%1 applied %2 at index %3, but the leader sent it for index %4.</source>
-        <translation>%1 在索引 %3 应用了 %2，但领导者发送它时的索引是 %4。</translation>
-    </message>
-    <message>
-        <source>%1 applied an empty command at index %2.</source>
-        <translation>%1 在索引 %2 应用了空命令。</translation>
-    </message>
-    <message>
-        <source>%1 applied entry %2 when only %3 had it.</source>
-        <translation>%1 应用条目 %2 时，只有 %3 拥有该条目。</translation>
-    </message>
-    <message>
-        <source>%1 accepted a new entry for index %2, and then applied its old one.</source>
-        <translation>%1 接受了索引 %2 的新条目，随后却应用了自己的旧条目。</translation>
-    </message>
-    <message>
-        <source>%1 applied its own entry %2 after a request with leaderCommit %3 that it had not accepted.</source>
-        <translation>%1 没有接受 leaderCommit 为 %3 的请求，却在此后应用了自己的条目 %2。</translation>
-    </message>
-    <message>
-        <source>%1 applied its own entry %2 after a request that confirmed its log only up to index %3.</source>
-        <translation>请求只确认了 %1 截至索引 %3 的日志，它却在此后应用了自己的条目 %2。</translation>
-    </message>
-    <message>
-        <source>%1 accepted prevLogIndex %2, although its entry %3 is not the leader&apos;s.</source>
-        <translation>%1 的条目 %3 与领导者的不同，却接受了 prevLogIndex %2。</translation>
-    </message>
-    <message>
-        <source>%1 did not read its persister after the restart.</source>
-        <translation>%1 重启后没有读取 persister。</translation>
     </message>
     <message>
         <source>The persister of %1 was empty at the restart.</source>
         <translation>%1 重启时，它的 persister 是空的。</translation>
     </message>
     <message>
-        <source>%1 read back these numbers and [lengths of lists]: %2.</source>
-        <translation>%1 读回了以下数字和[列表长度]：%2。</translation>
-    </message>
-    <message>
-        <source>%1 had applied entry %2, which its persisted log lacked at the restart.</source>
-        <translation>%1 曾应用条目 %2，但重启时持久化的日志中没有该条目。</translation>
-    </message>
-    <message>
-        <source>%1 had restarted from a snapshot, and had applied nothing since.</source>
-        <translation>%1 从快照重启，此后没有应用任何条目。</translation>
-    </message>
-    <message>
-        <source>%1 was handling prevLogIndex %2, and its log ends at index %3.</source>
-        <translation>%1 当时正在处理 prevLogIndex %2，而它的日志止于索引 %3。</translation>
-    </message>
-    <message>
-        <source>%1 was handling prevLogIndex %2, and its snapshot reaches index %3.</source>
-        <translation>%1 当时正在处理 prevLogIndex %2，而它的快照覆盖到索引 %3。</translation>
-    </message>
-    <message>
-        <source>%1 was handling lastLogIndex %2, and its log ends at index %3.</source>
-        <translation>%1 当时正在处理 lastLogIndex %2，而它的日志止于索引 %3。</translation>
-    </message>
-    <message>
-        <source>%1 had sent %2 prevLogIndex 0, which was not accepted.</source>
-        <translation>%1 曾向 %2 发送 prevLogIndex 为 0 的请求，但未被接受。</translation>
-    </message>
-    <message>
-        <source>Before that, %1 was given a snapshot up to index %2.</source>
-        <translation>在此之前，%1 得到了截至索引 %2 的快照。</translation>
-    </message>
-    <message>
-        <source>%1 had discarded entries for a snapshot, and then saved its state without one.</source>
-        <translation>%1 因快照丢弃了条目，随后保存状态时却没有带上快照。</translation>
-    </message>
-    <message>
         <source>%1 sent a snapshot of %2 with index %3 on applyCh.</source>
         <translation>%1 向 applyCh 发送了索引为 %3、大小为 %2 的快照。</translation>
-    </message>
-    <message>
-        <source>%1 persists %2.</source>
-        <translation>%1 持久化的数据有 %2。</translation>
-    </message>
-    <message>
-        <source>%1 was given a snapshot up to index %2, and still persists %3 entries.</source>
-        <translation>%1 得到了截至索引 %2 的快照，却仍持久化 %3 个条目。</translation>
     </message>
     <message>
         <source>%1 holds its lock at %2 while it waits for a channel or a timer.</source>
@@ -21776,10 +22109,6 @@ since %2</source>
         <translation>%1 在 %2 处等待一把锁，而持锁的正是同一个 goroutine。</translation>
     </message>
     <message>
-        <source>%1 holds its lock at %2 while it sends on applyCh.</source>
-        <translation>%1 在 %2 处持锁向 applyCh 发送。</translation>
-    </message>
-    <message>
         <source>%1 holds its lock at %2 while it waits for a reply.</source>
         <translation>%1 在 %2 处持锁等待响应。</translation>
     </message>
@@ -21788,32 +22117,8 @@ since %2</source>
         <translation>%1 在 %2 处持有一把锁，同时等待另一把。</translation>
     </message>
     <message>
-        <source>%1 holds its lock and keeps running at %2.</source>
-        <translation>%1 持有锁，并在 %2 处持续运行。</translation>
-    </message>
-    <message>
-        <source>Another goroutine waits for the lock at %1.</source>
-        <translation>另一个 goroutine 在 %1 处等待这把锁。</translation>
-    </message>
-    <message>
-        <source>%1 stopped answering at %2. Requests that reached it and got no reply: %3.</source>
-        <translation>%1 从 %2 起不再响应。已送达但未获响应的请求：%3 个。</translation>
-    </message>
-    <message>
-        <source>%1 could not work, because its lock was not free.</source>
-        <translation>%1 的锁一直被占用，因此无法工作。</translation>
-    </message>
-    <message>
-        <source>%1 waits for its lock at %2, and no goroutine is using it.</source>
-        <translation>%1 在 %2 处等待自己的锁，但没有 goroutine 在使用这把锁。</translation>
-    </message>
-    <message>
         <source>A function can return without unlocking at %1.</source>
         <translation>它可能在 %1 处未解锁就返回。</translation>
-    </message>
-    <message>
-        <source>%1 sends on a channel at %2, and nothing receives from it.</source>
-        <translation>%1 在 %2 处向一个 channel 发送，但没有接收方。</translation>
     </message>
     <message>
         <source>%1 has left a request from %2 unanswered for %3.</source>
@@ -21824,98 +22129,6 @@ since %2</source>
         <translation>%1 在任期 %2 获得了多数票，却有 %3 没有发送 AppendEntries。</translation>
     </message>
     <message>
-        <source>The log of %1 reaches %2, but its RequestVote says %3.</source>
-        <translation>%1 的日志止于 %2，但它的 RequestVote 中写的是 %3。</translation>
-    </message>
-    <message>
-        <source>%1 denied %2 its vote, although it had never voted and its log was empty.</source>
-        <translation>%1 从未投过票且日志为空，却拒绝投票给 %2。</translation>
-    </message>
-    <message>
-        <source>%1 denied %2 its vote in term %3, although its own log ends at %4 and the candidate&apos;s at %5.</source>
-        <translation>%1 在任期 %3 拒绝投票给 %2，尽管自己的日志止于 %4，而候选者的止于 %5。</translation>
-    </message>
-    <message>
-        <source>Votes were denied %1 times by nodes that had not voted in that term and had no better log, last by %2 in term %3.</source>
-        <translation>在该任期尚未投票、日志也不比候选者新的节点拒绝了 %1 次投票，最近一次是 %2 在任期 %3。</translation>
-    </message>
-    <message>
-        <source>%1 could win, but started no election for %2. It denied %3 requests of candidates that could not.</source>
-        <translation>%1 本可以当选，却有 %2 没有发起选举。它拒绝了无法当选的候选者发来的 %3 个请求。</translation>
-    </message>
-    <message>
-        <source>%1 had heard of term %2, and then started an election for term %3.</source>
-        <translation>%1 已得知任期 %2，随后却为任期 %3 发起选举。</translation>
-    </message>
-    <message>
-        <source>In %1 elections, the candidate asked a reachable node late or not at all.</source>
-        <translation>在 %1 次选举中，候选者很晚才向某个可达节点请求投票，或根本没有请求。</translation>
-    </message>
-    <message>
-        <source>Elections began about every %1.</source>
-        <translation>大约每隔 %1 就有一次选举。</translation>
-    </message>
-    <message>
-        <source>In %1 of %2 terms, several candidates started within 30 ms of each other.</source>
-        <translation>在 %2 个任期中，有 %1 个出现了多个候选者在 30 ms 内相继发起选举的情况。</translation>
-    </message>
-    <message>
-        <source>After the election for term %1, no node started another for %2.</source>
-        <translation>任期 %1 的选举之后，有 %2 没有节点再发起选举。</translation>
-    </message>
-    <message>
-        <source>The first election began %1 after the last fault.</source>
-        <translation>最后一次故障之后过了 %1，才开始第一次选举。</translation>
-    </message>
-    <message>
-        <source>%1 led term %2 and was answered, but started an election.</source>
-        <translation>%1 是任期 %2 的领导者，也能收到响应，却发起了选举。</translation>
-    </message>
-    <message>
-        <source>The leader %1 sent %2 nothing for %3, so %2 started an election.</source>
-        <translation>领导者 %1 有 %3 没有向 %2 发送任何消息，因此 %2 发起了选举。</translation>
-    </message>
-    <message>
-        <source>%1 was a candidate in term %2, heard from the leader %3, and started another election.</source>
-        <translation>%1 是任期 %2 的候选者，收到领导者 %3 的消息后却再次发起选举。</translation>
-    </message>
-    <message>
-        <source>%1 started an election only %2 after it had answered the leader %3.</source>
-        <translation>%1 响应领导者 %3 之后仅过了 %2 就发起了选举。</translation>
-    </message>
-    <message>
-        <source>%1 could reach each other, but had no leader for the last %2.</source>
-        <translation>%1 相互连通，但在最后 %2 内一直没有领导者。</translation>
-    </message>
-    <message>
-        <source>No node started an election for %1.</source>
-        <translation>有 %1 没有任何节点发起选举。</translation>
-    </message>
-    <message>
-        <source>%1 had led term %2, and never asked for votes in term %3.</source>
-        <translation>%1 曾是任期 %2 的领导者，从未在任期 %3 请求投票。</translation>
-    </message>
-    <message>
-        <source>%1 had got a vote in term %2, which it never led.</source>
-        <translation>%1 曾在任期 %2 得到一张选票，但从未担任该任期的领导者。</translation>
-    </message>
-    <message>
-        <source>%1 led term %2, but told the tester that its term is %3.</source>
-        <translation>%1 是任期 %2 的领导者，却告诉测试程序自己的任期是 %3。</translation>
-    </message>
-    <message>
-        <source>%1 told the tester that it leads term %2, in which it had no majority of the votes.</source>
-        <translation>%1 告诉测试程序自己是任期 %2 的领导者，但它在该任期没有获得多数票。</translation>
-    </message>
-    <message>
-        <source>%1 sent AppendEntries in term %2, but told the tester that it does not lead.</source>
-        <translation>%1 在任期 %2 发送了 AppendEntries，却告诉测试程序自己不是领导者。</translation>
-    </message>
-    <message>
-        <source>%1 had heard of term %2, but told the tester that its term is %3.</source>
-        <translation>%1 已得知任期 %2，却告诉测试程序自己的任期是 %3。</translation>
-    </message>
-    <message>
         <source>a place outside your code</source>
         <translation>你的代码之外的某个位置</translation>
     </message>
@@ -21924,32 +22137,12 @@ since %2</source>
         <translation>%1 发送了 %2</translation>
     </message>
     <message>
-        <source>%1 returned index %2 from Start().</source>
-        <translation>%1 的 Start() 返回了索引 %2。</translation>
-    </message>
-    <message>
-        <source>No majority of the nodes could reach each other.</source>
-        <translation>相互连通的节点不足以构成多数派。</translation>
-    </message>
-    <message>
-        <source>In its last ten seconds, the test did not get to run for %1.</source>
-        <translation>在最后十秒内，测试有 %1 没有得到运行机会。</translation>
-    </message>
-    <message>
         <source>The program panicked at %1: %2.</source>
         <translation>程序在 %1 处 panic：%2。</translation>
     </message>
     <message>
         <source>Go found a data race between %1 and %2.</source>
         <translation>Go 发现 %1 与 %2 之间存在数据竞争。</translation>
-    </message>
-    <message>
-        <source>Since %1, these nodes could reach each other: %2.</source>
-        <translation>从 %1 起，以下节点相互连通：%2。</translation>
-    </message>
-    <message>
-        <source>%1 has led term %2 since %3. Its log ends at index %4, and it announced commits up to index %5.</source>
-        <translation>%1 从 %3 起担任任期 %2 的领导者。它的日志止于索引 %4，已宣布提交到索引 %5。</translation>
     </message>
     <message>
         <source>Proven: %1</source>
@@ -22015,50 +22208,6 @@ since %2</source>
     <message>
         <source>No known cause fits. This is what did happen:</source>
         <translation>已知的原因都不符合。实际发生的情况如下：</translation>
-    </message>
-    <message>
-        <source>The leader %1 sent prevLogTerm %2 with prevLogIndex %3, but no entry at that index has that term.</source>
-        <translation>领导者 %1 发送了 prevLogIndex %3 和 prevLogTerm %2，但该索引处没有属于这个任期的条目。</translation>
-    </message>
-    <message>
-        <source>%1 kept sending %2 the snapshot up to index %3 (%4 times), and no later entry was accepted.</source>
-        <translation>%1 反复向 %2 发送截至索引 %3 的快照（%4 次），其后的条目一个也没有被接受。</translation>
-    </message>
-    <message>
-        <source>After %2 rejections in %1, the leader %3 had lowered prevLogIndex only from %4 to %5.</source>
-        <translation>历时 %1、被拒绝 %2 次，领导者 %3 才把 prevLogIndex 从 %4 降到 %5。</translation>
-    </message>
-    <message>
-        <source>%1 rejected prevLogIndex %2 for %4 (%3 times), and the leader %5 never tried a lower index.</source>
-        <translation>%1 在 %4 内一直拒绝 prevLogIndex %2（%3 次），而领导者 %5 从未尝试更小的索引。</translation>
-    </message>
-    <message>
-        <source>%1 kept rejecting prevLogIndex %2 (%3 times), although its log matches there.</source>
-        <translation>%1 反复拒绝 prevLogIndex %2（%3 次），尽管它的日志在该处是匹配的。</translation>
-    </message>
-    <message>
-        <source>%1 accepted every request for %2, but the leader %3 never sent it entry %4.</source>
-        <translation>%1 在 %2 内接受了所有请求，但领导者 %3 始终没有向它发送条目 %4。</translation>
-    </message>
-    <message>
-        <source>After %1 requests, %2 had only reached entry %3.</source>
-        <translation>经过 %1 个请求，%2 才追到条目 %3。</translation>
-    </message>
-    <message>
-        <source>%1 never caught up.</source>
-        <translation>%1 始终没有追上。</translation>
-    </message>
-    <message>
-        <source>%1 times, a leader answered a rejection by %2 with a prevLogIndex that was no lower.</source>
-        <translation>有 %1 次，领导者被 %2 拒绝后没有降低 prevLogIndex。</translation>
-    </message>
-    <message>
-        <source>The leader %1 has a snapshot up to index %2, and never sent it to %3.</source>
-        <translation>领导者 %1 有截至索引 %2 的快照，却始终没有发送给 %3。</translation>
-    </message>
-    <message>
-        <source>There was no agreement on entry %1, because %2 never caught up.</source>
-        <translation>%2 始终没有追上，因此未能就条目 %1 达成一致。</translation>
     </message>
     <message>
         <source>a function that locks is called with the lock held. Go&apos;s mutexes are not reentrant.</source>
@@ -22185,10 +22334,6 @@ since %2</source>
         <translation>GetState() 或 Start() 读取角色有误，或前任领导者仍在发送请求。</translation>
     </message>
     <message>
-        <source>AppendEntries from the leader does not reset the election timer (Figure 2, Followers).</source>
-        <translation>收到领导者的 AppendEntries 时没有重置选举定时器（图 2，跟随者）。</translation>
-    </message>
-    <message>
         <source>a candidate does not become a follower when the leader of its term sends AppendEntries (Figure 2, Candidates).</source>
         <translation>候选者收到本任期领导者的 AppendEntries 后没有成为跟随者（图 2，候选者）。</translation>
     </message>
@@ -22221,16 +22366,8 @@ since %2</source>
         <translation>nextIndex 降到了 1 以下。只有当前请求被拒绝时才应减小它，调用失败时不应减小。</translation>
     </message>
     <message>
-        <source>the follower&apos;s hint, or the leader&apos;s use of it, leads back to an index that was rejected.</source>
-        <translation>跟随者的提示有误，或领导者用错了提示，结果又回到已被拒绝的索引。</translation>
-    </message>
-    <message>
         <source>nextIndex falls too slowly. Skip a whole term with each rejection, and retry at once.</source>
         <translation>nextIndex 回退太慢。每次被拒绝时应跳过整个任期，并立即重试。</translation>
-    </message>
-    <message>
-        <source>the entries of a request do not begin right after prevLogIndex. Take both from nextIndex (Figure 2, AppendEntries).</source>
-        <translation>请求中的条目没有紧接在 prevLogIndex 之后。两者都应由 nextIndex 得出（图 2，AppendEntries）。</translation>
     </message>
     <message>
         <source>prevLogTerm is not the term of the entry at prevLogIndex (Figure 2, AppendEntries).</source>
@@ -22313,10 +22450,6 @@ since %2</source>
         <translation>领导者数错了副本，或设置的 matchIndex 超出了响应所确认的范围（图 2，领导者）。</translation>
     </message>
     <message>
-        <source>the follower keeps entries that conflict with new ones (Figure 2, AppendEntries rule 3).</source>
-        <translation>跟随者保留了与新条目冲突的条目（图 2，AppendEntries 规则 3）。</translation>
-    </message>
-    <message>
         <source>the follower appends entries that it already has, or not right after prevLogIndex (Figure 2, AppendEntries rule 4).</source>
         <translation>跟随者追加了已有的条目，或没有紧接在 prevLogIndex 之后追加（图 2，AppendEntries 规则 4）。</translation>
     </message>
@@ -22327,10 +22460,6 @@ since %2</source>
     <message>
         <source>the follower commits beyond the last new entry of the request (Figure 2, AppendEntries rule 5).</source>
         <translation>跟随者提交的范围超过了请求中最后一个新条目（图 2，AppendEntries 规则 5）。</translation>
-    </message>
-    <message>
-        <source>the follower does not compare prevLogTerm, or not in heartbeats (Figure 2, AppendEntries rule 2).</source>
-        <translation>跟随者没有比较 prevLogTerm，或处理心跳时没有比较（图 2，AppendEntries 规则 2）。</translation>
     </message>
     <message>
         <source>currentTerm, votedFor or the log changes without being persisted (Figure 2, State).</source>
@@ -22389,16 +22518,8 @@ since %2</source>
         <translation>快照的数据缺失，或与其索引不对应（图 13）。</translation>
     </message>
     <message>
-        <source>The tester waited for index %1, but %2 never applied the command there.</source>
-        <translation>测试程序在等待索引 %1，但 %2 从未在该索引应用这条命令。</translation>
-    </message>
-    <message>
         <source>lastApplied or commitIndex does not begin at the snapshot&apos;s index after a restart.</source>
         <translation>重启后，lastApplied 或 commitIndex 没有从快照的索引开始。</translation>
-    </message>
-    <message>
-        <source>%1 had no entry of term %2, but named it as its lastLogTerm.</source>
-        <translation>%1 没有任期 %2 的条目，却把该任期作为 lastLogTerm。</translation>
     </message>
     <message>
         <source>No known cause fits.</source>
@@ -23278,6 +23399,638 @@ since %2</source>
     <message>
         <source>%1 did not win term %2.</source>
         <translation>%1 没有赢得任期 %2 的选举。</translation>
+    </message>
+    <message>
+        <source>%1 holds its lock at %2 while it sends on a channel.</source>
+        <translation>%1 在 %2 处持锁向 channel 发送。</translation>
+    </message>
+    <message>
+        <source>%1 holds its lock at %2, and is not waiting for anything.</source>
+        <translation>%1 在 %2 处持锁，且没有在等待。</translation>
+    </message>
+    <message>
+        <source>A goroutine of %1 waits for a lock at %2.</source>
+        <translation>%1 的一个 goroutine 在 %2 处等待锁。</translation>
+    </message>
+    <message>
+        <source>A goroutine of %1 waits to send on a channel at %2.</source>
+        <translation>%1 的一个 goroutine 在 %2 处等待向 channel 发送。</translation>
+    </message>
+    <message>
+        <source>%1 could reach each other, but heard from no leader for %2.</source>
+        <translation>%1 可以互相通信，但有 %2 没有收到任何领导者的消息。</translation>
+    </message>
+    <message>
+        <source>Leaders were elected %1 times in the last %2.</source>
+        <translation>最后 %2 内选出了 %1 次领导者。</translation>
+    </message>
+    <message>
+        <source>%1 did not acknowledge entry %2 in the last %3.</source>
+        <translation>%1 在最后 %3 内没有确认条目 %2。</translation>
+    </message>
+    <message>
+        <source>The leader %1 never announced the commit of entry %2 in term %3.</source>
+        <translation>领导者 %1 在任期 %3 中从未宣布条目 %2 已提交。</translation>
+    </message>
+    <message>
+        <source>The tester never got %2 at index %3 from %1.</source>
+        <translation>测试程序始终没有从 %1 收到索引 %3 处的 %2。</translation>
+    </message>
+    <message>
+        <source>For the last %2, these nodes could reach each other: %1.</source>
+        <translation>最后 %2 内，这些节点可以互相通信：%1。</translation>
+    </message>
+    <message>
+        <source>%1 started no election for %2.</source>
+        <translation>%1 有 %2 没有发起选举。</translation>
+    </message>
+    <message>
+        <source>%1 started an election for term %2.</source>
+        <translation>%1 发起了任期 %2 的选举。</translation>
+    </message>
+    <message>
+        <source>%1 had not asked for votes in term %2.</source>
+        <translation>%1 在任期 %2 中没有请求过投票。</translation>
+    </message>
+    <message>
+        <source>The RequestVote of %1 says that its log ends at index %2 (term %3).</source>
+        <translation>%1 的 RequestVote 声称其日志止于索引 %2（任期 %3）。</translation>
+    </message>
+    <message>
+        <source>%1 had neither led term %2 nor been sent an entry of it.</source>
+        <translation>%1 既不是任期 %2 的领导者，也没有节点向它发送过该任期的条目。</translation>
+    </message>
+    <message>
+        <source>In term %3, %1 did not ask %2 for its vote within %4.</source>
+        <translation>在任期 %3 中，%1 没有在 %4 内向 %2 请求投票。</translation>
+    </message>
+    <message>
+        <source>%1 elections began within %2.</source>
+        <translation>%2 内发起了 %1 次选举。</translation>
+    </message>
+    <message>
+        <source>In %1 terms, two candidates started within %2 of each other.</source>
+        <translation>在 %1 个任期中，两个候选者发起选举的时间相差不超过 %2。</translation>
+    </message>
+    <message>
+        <source>%1 denied %2 its vote in term %3.</source>
+        <translation>%1 在任期 %3 中拒绝给 %2 投票。</translation>
+    </message>
+    <message>
+        <source>In that time, %1 denied its vote %2 times.</source>
+        <translation>在此期间，%1 拒绝投票 %2 次。</translation>
+    </message>
+    <message>
+        <source>%1 had not voted in term %2.</source>
+        <translation>%1 在任期 %2 中尚未投票。</translation>
+    </message>
+    <message>
+        <source>%1 had never voted.</source>
+        <translation>%1 从未投过票。</translation>
+    </message>
+    <message>
+        <source>The log of %1 was no more up to date than one that ends at index %2 (term %3).</source>
+        <translation>%1 的日志并不比止于索引 %2（任期 %3）的日志更新。</translation>
+    </message>
+    <message>
+        <source>%1 had got a vote in term %2.</source>
+        <translation>%1 曾在任期 %2 中得到一票。</translation>
+    </message>
+    <message>
+        <source>The votes for %1 in term %2, with its own, came to %3.</source>
+        <translation>算上自己的一票，%1 在任期 %2 中共得到 %3 票。</translation>
+    </message>
+    <message>
+        <source>%1 was still without a reply to a request to %2.</source>
+        <translation>%1 发给 %2 的一个请求仍未得到响应。</translation>
+    </message>
+    <message>
+        <source>%1 had heard of term %2.</source>
+        <translation>%1 已得知任期 %2。</translation>
+    </message>
+    <message>
+        <source>%1 sent a request as the leader of term %2.</source>
+        <translation>%1 以任期 %2 领导者的身份发送了请求。</translation>
+    </message>
+    <message>
+        <source>%3 later, %1 still acted as the leader of term %2.</source>
+        <translation>%3 之后，%1 仍以任期 %2 领导者的身份行事。</translation>
+    </message>
+    <message>
+        <source>%1 started an election only %2 after a request of the leader %3 had reached it.</source>
+        <translation>%1 收到领导者 %3 的请求后仅 %2 就发起了选举。</translation>
+    </message>
+    <message>
+        <source>%1 told the tester that it leads term %2.</source>
+        <translation>%1 告诉测试程序它是任期 %2 的领导者。</translation>
+    </message>
+    <message>
+        <source>%1 told the tester that it does not lead.</source>
+        <translation>%1 告诉测试程序它不是领导者。</translation>
+    </message>
+    <message>
+        <source>%1 told the tester that its term is %2.</source>
+        <translation>%1 告诉测试程序它的任期是 %2。</translation>
+    </message>
+    <message>
+        <source>The leader %1 sent prevLogIndex %2 with prevLogTerm %3.</source>
+        <translation>领导者 %1 发送了 prevLogIndex %2 和 prevLogTerm %3。</translation>
+    </message>
+    <message>
+        <source>No node ever started or sent an entry with index %1 and term %2.</source>
+        <translation>没有任何节点创建或发送过索引为 %1、任期为 %2 的条目。</translation>
+    </message>
+    <message>
+        <source>The leader %1 sent %2 for index %3.</source>
+        <translation>领导者 %1 为索引 %3 发送了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 sent a request of term %2 with entries whose terms fall, or exceed that term.</source>
+        <translation>%1 发送了任期 %2 的请求，其中条目的任期出现下降或超过了该任期。</translation>
+    </message>
+    <message>
+        <source>%1 rejected prevLogIndex %2.</source>
+        <translation>%1 拒绝了 prevLogIndex %2。</translation>
+    </message>
+    <message>
+        <source>%1 had acknowledged entry %2 (term %3).</source>
+        <translation>%1 已确认条目 %2（任期 %3）。</translation>
+    </message>
+    <message>
+        <source>%1 accepted a request with leaderCommit %2 that ended at index %3.</source>
+        <translation>%1 接受了一个 leaderCommit 为 %2、止于索引 %3 的请求。</translation>
+    </message>
+    <message>
+        <source>After a rejection by %1, leaders sent it %2 more requests with a prevLogIndex that was no lower, and never a lower one in that term.</source>
+        <translation>被 %1 拒绝后，领导者又向它发送了 %2 个 prevLogIndex 没有减小的请求，且在该任期内从未尝试更小的值。</translation>
+    </message>
+    <message>
+        <source>%1 rejected %2 requests in %3, and prevLogIndex fell only from %4 to %5.</source>
+        <translation>%1 在 %3 内拒绝了 %2 个请求，而 prevLogIndex 只从 %4 降到 %5。</translation>
+    </message>
+    <message>
+        <source>The leader %1 did not send %2 entry %3 in the last %4.</source>
+        <translation>领导者 %1 在最后 %4 内没有向 %2 发送条目 %3。</translation>
+    </message>
+    <message>
+        <source>%1 sent %2 entry %3 in %4 requests.</source>
+        <translation>%1 在 %4 个请求中向 %2 发送了条目 %3。</translation>
+    </message>
+    <message>
+        <source>The nodes sent %1 requests in the last %2.</source>
+        <translation>各节点在最后 %2 内发送了 %1 个请求。</translation>
+    </message>
+    <message>
+        <source>After Start(), %1 waited %3 before it sent entry %2.</source>
+        <translation>Start() 之后，%1 等了 %3 才发送条目 %2。</translation>
+    </message>
+    <message>
+        <source>%1 was handling a request with prevLogIndex %2.</source>
+        <translation>%1 当时正在处理 prevLogIndex 为 %2 的请求。</translation>
+    </message>
+    <message>
+        <source>%1 was handling a request with lastLogIndex %2.</source>
+        <translation>%1 当时正在处理 lastLogIndex 为 %2 的请求。</translation>
+    </message>
+    <message>
+        <source>The log of %1 ended at index %2 or before.</source>
+        <translation>%1 的日志最多到索引 %2。</translation>
+    </message>
+    <message>
+        <source>With the leader, these nodes had acknowledged entry %1: %2.</source>
+        <translation>算上领导者，这些节点已确认条目 %1：%2。</translation>
+    </message>
+    <message>
+        <source>%1 sent leaderCommit %2.</source>
+        <translation>%1 发送了 leaderCommit %2。</translation>
+    </message>
+    <message>
+        <source>%3 later, %1 still sent leaderCommit %2.</source>
+        <translation>%3 之后，%1 发送的 leaderCommit 仍是 %2。</translation>
+    </message>
+    <message>
+        <source>%1 got a request with leaderCommit %2.</source>
+        <translation>%1 收到了 leaderCommit 为 %2 的请求。</translation>
+    </message>
+    <message>
+        <source>The highest leaderCommit that had reached %1 was %2.</source>
+        <translation>%1 此前收到的最大 leaderCommit 是 %2。</translation>
+    </message>
+    <message>
+        <source>%1 took %2 in Start(), and returned index %3.</source>
+        <translation>%1 在 Start() 中接受了 %2，并返回索引 %3。</translation>
+    </message>
+    <message>
+        <source>%1 applied %2 at index %3.</source>
+        <translation>%1 在索引 %3 处应用了 %2。</translation>
+    </message>
+    <message>
+        <source>Since its start, %1 had applied no entry after index %2.</source>
+        <translation>自启动以来，%1 没有应用过索引 %2 之后的条目。</translation>
+    </message>
+    <message>
+        <source>%1 restarted.</source>
+        <translation>%1 重启了。</translation>
+    </message>
+    <message>
+        <source>After the restart, %1 did not read its persister.</source>
+        <translation>重启后，%1 没有读取它的 persister。</translation>
+    </message>
+    <message>
+        <source>The longest list that %1 read back had length %2.</source>
+        <translation>%1 读回的最长列表长度为 %2。</translation>
+    </message>
+    <message>
+        <source>%1 read back these values, with the length of each list in brackets: %2.</source>
+        <translation>%1 读回了这些值（方括号内是列表的长度）：%2。</translation>
+    </message>
+    <message>
+        <source>The number %2 is not among the values that %1 read back.</source>
+        <translation>%1 读回的值中没有数字 %2。</translation>
+    </message>
+    <message>
+        <source>%1 restarted with a snapshot of %2.</source>
+        <translation>%1 带着 %2 的快照重启。</translation>
+    </message>
+    <message>
+        <source>The longest list that %1 saved had length %2.</source>
+        <translation>%1 保存的最长列表长度为 %2。</translation>
+    </message>
+    <message>
+        <source>%1 saved a Raft state of %2.</source>
+        <translation>%1 保存了 %2 的 Raft 状态。</translation>
+    </message>
+    <message>
+        <source>%1 saved its state with a snapshot of %2.</source>
+        <translation>%1 保存状态时附带了 %2 的快照。</translation>
+    </message>
+    <message>
+        <source>%1 saved its state without a snapshot.</source>
+        <translation>%1 保存状态时没有附带快照。</translation>
+    </message>
+    <message>
+        <source>Snapshot() gave %1 a snapshot of %2 up to index %3.</source>
+        <translation>Snapshot() 交给 %1 一个 %2 的快照，覆盖到索引 %3。</translation>
+    </message>
+    <message>
+        <source>The leader %1 sent %2 a snapshot up to index %3.</source>
+        <translation>领导者 %1 向 %2 发送了覆盖到索引 %3 的快照。</translation>
+    </message>
+    <message>
+        <source>The leader %1 sent %2 the snapshot up to index %3 in %4 requests, which were all accepted.</source>
+        <translation>领导者 %1 在 %4 个请求中向 %2 发送了覆盖到索引 %3 的快照，这些请求都被接受了。</translation>
+    </message>
+    <message>
+        <source>No leader sent %1 a snapshot in the last %2.</source>
+        <translation>最后 %2 内没有领导者向 %1 发送快照。</translation>
+    </message>
+    <message>
+        <source>%2 times, %1 accepted a snapshot and then rejected the request that begins at its last index.</source>
+        <translation>%1 有 %2 次在接受快照之后，拒绝了从快照最后索引开始的请求。</translation>
+    </message>
+    <message>
+        <source>Shortly before its end, the test did not get to run for %1.</source>
+        <translation>测试结束前不久，有 %1 没能得到运行。</translation>
+    </message>
+    <message>
+        <source>%1 committed entry %2 as a follower, beyond leaderCommit. Figure 2, AppendEntries rule 5: commitIndex becomes the smaller of leaderCommit and the index of the last new entry.</source>
+        <translation>%1 作为跟随者提交了超出 leaderCommit 的条目 %2。图 2，AppendEntries 规则 5：commitIndex 取 leaderCommit 与最后一个新条目索引中的较小者。</translation>
+    </message>
+    <message>
+        <source>the follower keeps an entry that conflicts with a new one. Check the last entry of its log too (Figure 2, AppendEntries rule 3).</source>
+        <translation>跟随者保留了与新条目冲突的条目。日志的最后一个条目也要检查（图 2，AppendEntries 规则 3）。</translation>
+    </message>
+    <message>
+        <source>a voter that denies its vote does not adopt the candidate&apos;s higher term. Compare the terms first (Figure 2, All Servers).</source>
+        <translation>拒绝投票的节点没有采用候选者更高的任期。请先比较任期（图 2，所有服务器）。</translation>
+    </message>
+    <message>
+        <source>Also found: %1</source>
+        <translation>另外发现：%1</translation>
+    </message>
+    <message>
+        <source>Also found, but not proven: %1</source>
+        <translation>另外发现（未证实）：%1</translation>
+    </message>
+    <message>
+        <source>Something is wrong.</source>
+        <translation>出了问题。</translation>
+    </message>
+    <message>
+        <source>The run was lost by this moment: every fork from here failed too.</source>
+        <translation>到这一刻，运行已注定失败：从这里开始的每个分叉也都失败了。</translation>
+    </message>
+    <message>
+        <source>the service applies a request that a clerk sent again. Filter duplicates by the clerk&apos;s number for the request, when they come out of the log.</source>
+        <translation>服务应用了 Clerk 重发的请求。请在请求从日志中取出时，按 Clerk 的请求编号过滤重复。</translation>
+    </message>
+    <message>
+        <source>the service applies a request twice, because its snapshot lacks the table with which it filters duplicates.</source>
+        <translation>服务把一个请求应用了两次，因为它的快照缺少用于过滤重复请求的表。</translation>
+    </message>
+    <message>
+        <source>the service applies an entry that its state already has. Apply each index once, and give Snapshot() the last index that the snapshot contains.</source>
+        <translation>服务应用了其状态中已包含的条目。每个索引只应用一次，并把快照包含的最后一个索引传给 Snapshot()。</translation>
+    </message>
+    <message>
+        <source>the server waits only for the index from Start(). A new leader can put another command there, so check that it is still the same request.</source>
+        <translation>服务器只等待 Start() 返回的索引。新的领导者可能在那里放入另一条命令，所以请检查它是否仍是同一个请求。</translation>
+    </message>
+    <message>
+        <source>the server reports success before the request has come out of the log. Start() does not promise that it will be committed.</source>
+        <translation>请求还未从日志中取出，服务器就报告了成功。Start() 并不保证它会被提交。</translation>
+    </message>
+    <message>
+        <source>a stale read. The server answers a Get from its own state, which can be old even if it thinks that it leads. Put each Get in the log, and answer when it is applied.</source>
+        <translation>过期读。服务器用自己的状态回复 Get，即使它自认为是领导者，该状态也可能是旧的。请把每个 Get 写入日志，并在应用后再回复。</translation>
+    </message>
+    <message>
+        <source>the service loses a write. It takes a new request for a duplicate, or leaves the write out of a snapshot.</source>
+        <translation>服务丢失了一次写入：它把新请求当成了重复请求，或者快照遗漏了这次写入。</translation>
+    </message>
+    <message>
+        <source>the clerk returns ErrVersion for a Put that it sent again, although the first copy took effect. Return ErrMaybe after any resend.</source>
+        <translation>Clerk 对重发的 Put 返回了 ErrVersion，但第一次发送其实已经生效。只要重发过，就应改为返回 ErrMaybe。</translation>
+    </message>
+    <message>
+        <source>A Get of key %1 returned %2 more often than it was appended.</source>
+        <translation>对键 %1 的一次 Get 返回的 %2 比追加的次数多。</translation>
+    </message>
+    <message>
+        <source>The tester found %1 more than once in one value.</source>
+        <translation>测试程序在同一个值中多次发现 %1。</translation>
+    </message>
+    <message>
+        <source>A Get of key %1 does not show the write of %2, which had returned before the Get began.</source>
+        <translation>对键 %1 的一次 Get 没有体现 %2 的写入，而该写入在 Get 开始前就已返回。</translation>
+    </message>
+    <message>
+        <source>A Get of key %1 returned something that the writes to this key do not explain.</source>
+        <translation>对键 %1 的一次 Get 返回的内容无法用对该键的写入来解释。</translation>
+    </message>
+    <message>
+        <source>The write of %2 to key %1 returned, although no node had applied it.</source>
+        <translation>向键 %1 写入 %2 的调用已返回，但还没有任何节点应用它。</translation>
+    </message>
+    <message>
+        <source>Every Put of key %1 with version %2 returned ErrVersion, but the key got past that version.</source>
+        <translation>对键 %1 的每次版本为 %2 的 Put 都返回了 ErrVersion，但该键却越过了这个版本。</translation>
+    </message>
+    <message>
+        <source>The same request is in the log at indexes %1 and %2: %3</source>
+        <translation>同一请求出现在日志的索引 %1 和 %2 处：%3</translation>
+    </message>
+    <message>
+        <source>That write is in the log only once, at index %1.</source>
+        <translation>该写入在日志中只出现一次，位于索引 %1。</translation>
+    </message>
+    <message>
+        <source>%1 went on from a snapshot up to index %2.</source>
+        <translation>%1 从截至索引 %2 的快照继续运行。</translation>
+    </message>
+    <message>
+        <source>%1 had received that write on applyCh, at index %2.</source>
+        <translation>%1 已从 applyCh 收到该写入，索引为 %2。</translation>
+    </message>
+    <message>
+        <source>%1 answered %2 with %3.</source>
+        <translation>%1 用 %3 回复了 %2。</translation>
+    </message>
+    <message>
+        <source>Start() had put that request at index %2, but %1 received another command for that index: %3</source>
+        <translation>Start() 把该请求放在了索引 %2，但 %1 在该索引收到的是另一条命令：%3</translation>
+    </message>
+    <message>
+        <source>Start() had put that request at index %2, which %1 had not yet received on applyCh.</source>
+        <translation>Start() 把该请求放在了索引 %2，而 %1 当时尚未从 applyCh 收到该索引。</translation>
+    </message>
+    <message>
+        <source>That write is at index %2, which %1 had not received on applyCh since it started.</source>
+        <translation>该写入位于索引 %2，而 %1 自启动以来尚未从 applyCh 收到该索引。</translation>
+    </message>
+    <message>
+        <source>Raft itself behaved correctly, as far as this run shows: it violated no safety property.</source>
+        <translation>就本次运行所见，Raft 本身行为正确：没有违反任何安全性质。</translation>
+    </message>
+    <message>
+        <source>the entries of a request do not fit its prevLogIndex or its term. Take them from nextIndex on, and copy them while you hold the lock (Figure 2, AppendEntries).</source>
+        <translation>请求中的条目与其 prevLogIndex 或任期不符。请从 nextIndex 开始取条目，并在持锁时复制（图 2，AppendEntries）。</translation>
+    </message>
+    <message>
+        <source>the follower&apos;s conflict hint, or the leader&apos;s use of it, leads back to an index that was rejected. Take the hint from the entry at prevLogIndex, not from the end of the log.</source>
+        <translation>跟随者的冲突提示或领导者对它的使用，又回到了已被拒绝的索引。提示应取自 prevLogIndex 处的条目，而不是日志末尾。</translation>
+    </message>
+    <message>
+        <source>AppendEntries from the leader does not reset the election timer. It must do so even if the logs do not match (Figure 2, Followers).</source>
+        <translation>领导者的 AppendEntries 没有重置选举定时器。即使日志不匹配也必须重置（图 2，跟随者）。</translation>
+    </message>
+    <message>
+        <source>persist() does not save this variable, or Make does not restore it (Figure 2, State).</source>
+        <translation>persist() 没有保存这个变量，或 Make 没有恢复它（图 2，状态）。</translation>
+    </message>
+    <message>
+        <source>the snapshot that is saved does not belong to the log that is saved with it (Figure 13, rule 5).</source>
+        <translation>保存的快照与一同保存的日志不对应（图 13，规则 5）。</translation>
+    </message>
+    <message>
+        <source>the leader sends other bytes than Snapshot() got for lastIncludedIndex (Figure 13).</source>
+        <translation>领导者发送的字节不是 Snapshot() 为 lastIncludedIndex 收到的字节（图 13）。</translation>
+    </message>
+    <message>
+        <source>the snapshot that goes to applyCh does not belong to its SnapshotIndex (Figure 13, rule 8).</source>
+        <translation>发往 applyCh 的快照与它的 SnapshotIndex 不对应（图 13，规则 8）。</translation>
+    </message>
+    <message>
+        <source>a snapshot replaces a newer one. Ignore one that ends before the node&apos;s own (Figure 13, rule 5).</source>
+        <translation>较旧的快照替换了较新的快照。应忽略比节点自己的快照更早结束的快照（图 13，规则 5）。</translation>
+    </message>
+    <message>
+        <source>a vote is granted without setting votedFor (Figure 2, RequestVote).</source>
+        <translation>投票时没有设置 votedFor（图 2，RequestVote）。</translation>
+    </message>
+    <message>
+        <source>votedFor is cleared although the term stays the same. Only a new term frees the vote (Figure 2, State).</source>
+        <translation>任期未变，votedFor 却被清除了。只有进入新任期才能重新投票（图 2，状态）。</translation>
+    </message>
+    <message>
+        <source>the voter does not compare the candidate&apos;s last entry with its own: first the term, then the index (Figure 2, RequestVote).</source>
+        <translation>投票者没有把候选者的最后一个条目与自己的比较：先比任期，再比索引（图 2，RequestVote）。</translation>
+    </message>
+    <message>
+        <source>the follower deletes entries that do not conflict with the request (Figure 2, AppendEntries rule 3; Figure 13, rule 6).</source>
+        <translation>跟随者删除了与请求并不冲突的条目（图 2，AppendEntries 规则 3；图 13，规则 6）。</translation>
+    </message>
+    <message>
+        <source>matchIndex does not come from the request that was answered. It is prevLogIndex plus the number of its entries (Figure 2, Leaders).</source>
+        <translation>matchIndex 不是根据得到回复的那个请求算出的。它应为 prevLogIndex 加上该请求的条目数（图 2，领导者）。</translation>
+    </message>
+    <message>
+        <source>matchIndex is not updated after a successful reply (Figure 2, Leaders).</source>
+        <translation>收到成功的回复后没有更新 matchIndex（图 2，领导者）。</translation>
+    </message>
+    <message>
+        <source>%1 (%2) returned at line %3 without changing %4.</source>
+        <translation>%1（%2）在第 %3 行返回，没有修改 %4。</translation>
+    </message>
+    <message>
+        <source>%1 (%2) did not change %3.</source>
+        <translation>%1（%2）没有修改 %3。</translation>
+    </message>
+    <message>
+        <source>%1 (%2) returned at line %3.</source>
+        <translation>%1（%2）在第 %3 行返回。</translation>
+    </message>
+    <message>
+        <source>%1 (%2) answered for %3.</source>
+        <translation>%3 的回复来自 %1（%2）。</translation>
+    </message>
+    <message>
+        <source>%1 (%2) dealt with the reply of %3.</source>
+        <translation>%1（%2）处理了 %3 的回复。</translation>
+    </message>
+    <message>
+        <source>%1 (%2) started %3.</source>
+        <translation>%1（%2）启动了 %3。</translation>
+    </message>
+    <message>
+        <source>%1 (%2) changed %3 of %4, at %5.</source>
+        <translation>%1（%2）在 %5 修改了 %4 的 %3。</translation>
+    </message>
+    <message>
+        <source>%1 (%2) changed %3 of %4.</source>
+        <translation>%1（%2）修改了 %4 的 %3。</translation>
+    </message>
+    <message>
+        <source>These bytes came from %1 (%2).</source>
+        <translation>这些字节来自 %1（%2）。</translation>
+    </message>
+    <message>
+        <source>Among the branches that it took: %1.</source>
+        <translation>它进入的分支包括：%1。</translation>
+    </message>
+    <message>
+        <source>%1 saw term %2 in a request (%3) and stayed in term %4.</source>
+        <translation>%1 在请求（%3）中看到了任期 %2，却仍停留在任期 %4。</translation>
+    </message>
+    <message>
+        <source>%1 accepted %2 as the leader of term %3, and did not become a follower.</source>
+        <translation>%1 接受 %2 为任期 %3 的领导者，却没有成为跟随者。</translation>
+    </message>
+    <message>
+        <source>%1 granted %2 its vote in term %3, but its votedFor was not %2 afterward.</source>
+        <translation>%1 在任期 %3 投票给了 %2，但之后它的 votedFor 不是 %2。</translation>
+    </message>
+    <message>
+        <source>%1 denied %2 its vote as it entered term %3, and kept its earlier vote for %4.</source>
+        <translation>%1 进入任期 %3 时拒绝投票给 %2，并保留了之前投给 %4 的票。</translation>
+    </message>
+    <message>
+        <source>%1 had not voted, and denied %2, whose log ends at index %3 in term %4. Its own ended at index %5 in term %6.</source>
+        <translation>%1 尚未投票，却拒绝了 %2，后者的日志止于索引 %3（任期 %4）。它自己的日志止于索引 %5（任期 %6）。</translation>
+    </message>
+    <message>
+        <source>%1 voted for %2, whose log ends at index %3 in term %4. Its own ended at index %5 in term %6.</source>
+        <translation>%1 投票给了 %2，后者的日志止于索引 %3（任期 %4）。它自己的日志止于索引 %5（任期 %6）。</translation>
+    </message>
+    <message>
+        <source>%1 accepted prevLogIndex %2 with prevLogTerm %3, although its log had no such entry.</source>
+        <translation>%1 接受了 prevLogIndex %2 和 prevLogTerm %3，但它的日志中没有这个条目。</translation>
+    </message>
+    <message>
+        <source>%1 accepted entry %2 of term %3, but kept an entry of term %4 at that index.</source>
+        <translation>%1 接受了任期 %3 的条目 %2，却在该索引处保留了任期 %4 的条目。</translation>
+    </message>
+    <message>
+        <source>%1 accepted entry %2 of term %3, but its log did not have it at that index afterward.</source>
+        <translation>%1 接受了任期 %3 的条目 %2，但之后它的日志在该索引处没有这个条目。</translation>
+    </message>
+    <message>
+        <source>%1 got entries up to index %2, but its log grew from index %3 to %4.</source>
+        <translation>%1 收到的条目止于索引 %2，但它的日志从索引 %3 增长到了 %4。</translation>
+    </message>
+    <message>
+        <source>%1 already had everything up to index %2, where a request ended. It cut its log from index %3 back to %4.</source>
+        <translation>一个请求止于索引 %2，而 %1 已有到此为止的全部条目。它把日志从索引 %3 截短到了 %4。</translation>
+    </message>
+    <message>
+        <source>%1 committed its entry %2 of term %3, where the leader %4 has an entry of term %5.</source>
+        <translation>%1 提交了自己任期 %3 的条目 %2，而领导者 %4 在该处的条目属于任期 %5。</translation>
+    </message>
+    <message>
+        <source>%1 saw term %2 in a reply from %3, and went on leading term %4.</source>
+        <translation>%1 在 %3 的回复中看到了任期 %2，却继续担任任期 %4 的领导者。</translation>
+    </message>
+    <message>
+        <source>%1 acknowledged index %2, but the matchIndex of the leader %3 for it stayed at %4.</source>
+        <translation>%1 确认了索引 %2，但领导者 %3 为它记录的 matchIndex 仍是 %4。</translation>
+    </message>
+    <message>
+        <source>%1 asked for votes with lastLogIndex %2 and lastLogTerm %3, but its log ended at index %4 in term %5.</source>
+        <translation>%1 用 lastLogIndex %2 和 lastLogTerm %3 请求投票，但它的日志止于索引 %4（任期 %5）。</translation>
+    </message>
+    <message>
+        <source>%1 was sent a snapshot up to index %2 in term %3, and still had no such entry or snapshot at the end.</source>
+        <translation>%1 收到了截至索引 %2（任期 %3）的快照，但到最后仍没有该条目或该快照。</translation>
+    </message>
+    <message>
+        <source>%1 had voted for %2 in term %3, and cleared its vote within that term.</source>
+        <translation>%1 在任期 %3 投票给了 %2，又在同一任期内清除了这张票。</translation>
+    </message>
+    <message>
+        <source>%1 set its matchIndex for %2 to %3, although %2 did not have the leader&apos;s log up to there.</source>
+        <translation>%1 把 %2 的 matchIndex 设为 %3，但 %2 并没有领导者到该处为止的日志。</translation>
+    </message>
+    <message>
+        <source>%1 replaced its snapshot up to index %2 with one up to index %3.</source>
+        <translation>%1 用截至索引 %3 的快照替换了截至索引 %2 的快照。</translation>
+    </message>
+    <message>
+        <source>%1 was in term %2 before its crash, and in term %3 after the restart.</source>
+        <translation>%1 崩溃前处于任期 %2，重启后处于任期 %3。</translation>
+    </message>
+    <message>
+        <source>%1 had voted for %2 in term %3 before its crash, and no longer had that vote after the restart.</source>
+        <translation>%1 崩溃前在任期 %3 投票给了 %2，重启后这张票丢失了。</translation>
+    </message>
+    <message>
+        <source>The snapshot of %1 ended at index %2 before its crash, and at index %3 after the restart.</source>
+        <translation>%1 的快照在崩溃前止于索引 %2，重启后止于索引 %3。</translation>
+    </message>
+    <message>
+        <source>The log of %1 ended at index %2 before its crash, and at index %3 after the restart.</source>
+        <translation>%1 的日志在崩溃前止于索引 %2，重启后止于索引 %3。</translation>
+    </message>
+    <message>
+        <source>%1 persisted nothing between its last change of %2 and the crash.</source>
+        <translation>%1 从最后一次修改 %2 到崩溃之间没有进行持久化。</translation>
+    </message>
+    <message>
+        <source>%1 sent a snapshot of %2 for index %3. Snapshot() had got other data for that index (%4).</source>
+        <translation>%1 为索引 %3 发送了 %2 的快照。Snapshot() 为该索引收到的是另一份数据（%4）。</translation>
+    </message>
+    <message>
+        <source>%1 applied a snapshot of %2 for index %3. Snapshot() had got other data for that index (%4).</source>
+        <translation>%1 为索引 %3 应用了 %2 的快照。Snapshot() 为该索引收到的是另一份数据（%4）。</translation>
+    </message>
+    <message>
+        <source>%1 crashed with a snapshot of %2 in its persister. Its log began after index %3, for which Snapshot() had got other data (%4).</source>
+        <translation>%1 崩溃时，persister 中的快照为 %2。它的日志从索引 %3 之后开始，而 Snapshot() 为该索引收到的是另一份数据（%4）。</translation>
+    </message>
+    <message>
+        <source>the snapshot&apos;s last index is lost in a restart, so the saved entries get wrong indexes. Persist and restore it with the log.</source>
+        <translation>快照的最后索引在重启时丢失，导致已保存条目的索引出错。请把它和日志一起持久化并恢复。</translation>
+    </message>
+    <message>
+        <source>the state is saved with the previous snapshot instead of the new one (Figure 13).</source>
+        <translation>保存状态时用的是旧快照，而不是新快照（图 13）。</translation>
+    </message>
+    <message>
+        <source>the leader sends other bytes in InstallSnapshot than Snapshot() got for that index (Figure 13).</source>
+        <translation>领导者在 InstallSnapshot 中发送的字节与 Snapshot() 为该索引收到的不同（图 13）。</translation>
+    </message>
+    <message>
+        <source>the program does not fail in this way</source>
+        <translation>程序不会以这种方式失败</translation>
     </message>
 </context>
 </TS>

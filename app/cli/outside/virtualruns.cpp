@@ -107,8 +107,7 @@ private:
         if (isSearch() && group.count > 1)
             return;
         // Forks cost some dozen runs. Whoever repeats a failure by its seed wants its output soon.
-        const bool isRecorded = isSearch() || (isFirst && m_arguments.show.trace);
-        const bool forks = isRecorded || (isFirst && m_arguments.program.seed == 0);
+        const bool forks = isSearch() || (isFirst && m_arguments.program.seed == 0);
         const auto unmarked = run.store;
         const bool failsAlways = forks && markLostMoment(m_runner, run, m_arguments.jobs);
         if (isInterrupted())

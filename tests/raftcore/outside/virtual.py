@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """Runs our Go lab under `tap --virtual`. Usage: virtual.py CLI [TEST…]"""
+import gzip
 import json
 import os
 import re
@@ -65,7 +66,8 @@ class Seeds(VirtualCase):
         self.assertEqual(command, ["raftarium-cli", "tap", "--virtual", "--seed", str(group["seed"]), "--",
                                    "go", "test", "-run", "TestReElection"])
         self.assertIn(group["verdict"], self.cli(1, *command[1:]).stdout)
-        output, events = self.recorded(1, "ReElection", "--seed", str(group["seed"]))
+        output = self.cli(0, "why", group["recording"]).stdout
+        events = events_of(gzip.decompress((self.cwd / group["recording"]).read_bytes()).decode())
         [lost] = [event["t"] for event in events if event.get("what") == "lost"]
         [panic] = [event["t"] for event in events if event.get("what") == "panic"]
         self.assertRegex(output, rf"lost by this moment.* at {lost // 10**6}\.\d+ s")
