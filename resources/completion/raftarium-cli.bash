@@ -15,7 +15,7 @@ _raftarium_cli()
         --key-file|--trace) paths=default ;;
         --data) paths=dirnames ;;
         --rules) words=(basic figure-2 production) ;;
-        --rule-off) words=(noOpAtTermStart fastBacktracking saveCommitIndex preVote checkQuorum leaderStickiness stepDownOnHigherTerm randomTimeouts oneVoteATerm durableVote electionRestriction countVotersOnce strictMajority timerOnlyForGoodReason logMatchingCheck truncateOnConflictOnly commitWithinMatch answerWhatWasAsked durableEntries ownDiskCounts commitOwnTermOnly ignoreStaleReplies jointConsensus oneChangeAtATime ownTermBeforeChange catchUpFirst removedLeaderStepsDown catchUpBeforeTransfer confirmReads ownTermBeforeReads leaseWithinTimeout sessions snapshotNeedsDisk pipelining etcdShortcuts) ;;
+        --rule-off|--off) words=(noOpAtTermStart fastBacktracking saveCommitIndex preVote checkQuorum leaderStickiness stepDownOnHigherTerm randomTimeouts oneVoteATerm durableVote electionRestriction countVotersOnce strictMajority timerOnlyForGoodReason logMatchingCheck truncateOnConflictOnly commitWithinMatch answerWhatWasAsked durableEntries ownDiskCounts commitOwnTermOnly ignoreStaleReplies jointConsensus oneChangeAtATime ownTermBeforeChange catchUpFirst removedLeaderStepsDown catchUpBeforeTransfer confirmReads ownTermBeforeReads leaseWithinTimeout sessions snapshotNeedsDisk pipelining etcdShortcuts) ;;
         *) current=${current:--} ;;
         esac ;;
     'lab '*)
@@ -24,7 +24,7 @@ _raftarium_cli()
         --nodes|--for|--seed|--append|--write|--read|--client|--retry|--give-up|--add|--members|--members-single|--abort-change-at|--transfer|--abort-transfer-at|--force-recovery|--snapshot|--forget-leader|--tune|--rule|--note|--isolate|--partition|--loss|--kill|--kill-leader-at|--heal-at|--cut|--hold|--link-delay|--offset|--burst|--duplicate|--reorder|--corrupt|--rate-limit|--rule-packet|--restart|--pause-node|--resume-node|--crash-at|--slow-node|--hold-timer|--drift|--skew|--disk-slow|--disk-stall|--disk-lose|--disk-tear|--disk-full|--disk-broken|--disk-rot|--disk-lie|--roll-back|--wipe|--time-out|--pin-timeout|--packet|--delay|--jitter|--disk-latency|--election|--heartbeat|--snapshot-entries|--snapshot-bytes|--kept-entries|--max-inflight|--max-inflight-bytes|--max-inflight-chunks|--max-uncommitted|--max-reads) ;;
         --schedule|--save-schedule|--trace) paths=default ;;
         --rules) words=(basic figure-2 production) ;;
-        --rule-off) words=(noOpAtTermStart fastBacktracking saveCommitIndex preVote checkQuorum leaderStickiness stepDownOnHigherTerm randomTimeouts oneVoteATerm durableVote electionRestriction countVotersOnce strictMajority timerOnlyForGoodReason logMatchingCheck truncateOnConflictOnly commitWithinMatch answerWhatWasAsked durableEntries ownDiskCounts commitOwnTermOnly ignoreStaleReplies jointConsensus oneChangeAtATime ownTermBeforeChange catchUpFirst removedLeaderStepsDown catchUpBeforeTransfer confirmReads ownTermBeforeReads leaseWithinTimeout sessions snapshotNeedsDisk pipelining etcdShortcuts) ;;
+        --rule-off|--off) words=(noOpAtTermStart fastBacktracking saveCommitIndex preVote checkQuorum leaderStickiness stepDownOnHigherTerm randomTimeouts oneVoteATerm durableVote electionRestriction countVotersOnce strictMajority timerOnlyForGoodReason logMatchingCheck truncateOnConflictOnly commitWithinMatch answerWhatWasAsked durableEntries ownDiskCounts commitOwnTermOnly ignoreStaleReplies jointConsensus oneChangeAtATime ownTermBeforeChange catchUpFirst removedLeaderStepsDown catchUpBeforeTransfer confirmReads ownTermBeforeReads leaseWithinTimeout sessions snapshotNeedsDisk pipelining etcdShortcuts) ;;
         *) current=${current:--} ;;
         esac ;;
     'why '*)
@@ -39,7 +39,7 @@ _raftarium_cli()
         --nodes|--for|--seeds|--jobs|--delay|--jitter|--disk-latency|--election|--heartbeat|--snapshot-entries|--snapshot-bytes|--kept-entries|--max-inflight|--max-inflight-bytes|--max-inflight-chunks|--max-uncommitted|--max-reads) ;;
         --scenario|--trace) paths=default ;;
         --rules) words=(basic figure-2 production) ;;
-        --rule-off) words=(noOpAtTermStart fastBacktracking saveCommitIndex preVote checkQuorum leaderStickiness stepDownOnHigherTerm randomTimeouts oneVoteATerm durableVote electionRestriction countVotersOnce strictMajority timerOnlyForGoodReason logMatchingCheck truncateOnConflictOnly commitWithinMatch answerWhatWasAsked durableEntries ownDiskCounts commitOwnTermOnly ignoreStaleReplies jointConsensus oneChangeAtATime ownTermBeforeChange catchUpFirst removedLeaderStepsDown catchUpBeforeTransfer confirmReads ownTermBeforeReads leaseWithinTimeout sessions snapshotNeedsDisk pipelining etcdShortcuts) ;;
+        --rule-off|--off) words=(noOpAtTermStart fastBacktracking saveCommitIndex preVote checkQuorum leaderStickiness stepDownOnHigherTerm randomTimeouts oneVoteATerm durableVote electionRestriction countVotersOnce strictMajority timerOnlyForGoodReason logMatchingCheck truncateOnConflictOnly commitWithinMatch answerWhatWasAsked durableEntries ownDiskCounts commitOwnTermOnly ignoreStaleReplies jointConsensus oneChangeAtATime ownTermBeforeChange catchUpFirst removedLeaderStepsDown catchUpBeforeTransfer confirmReads ownTermBeforeReads leaseWithinTimeout sessions snapshotNeedsDisk pipelining etcdShortcuts) ;;
         *) current=${current:--} ;;
         esac ;;
     'search '*)
@@ -48,7 +48,7 @@ _raftarium_cli()
         --nodes|--for|--seeds|--jobs|--delay|--jitter|--disk-latency|--election|--heartbeat|--snapshot-entries|--snapshot-bytes|--kept-entries|--max-inflight|--max-inflight-bytes|--max-inflight-chunks|--max-uncommitted|--max-reads) ;;
         --scenario|--trace) paths=default ;;
         --rules) words=(basic figure-2 production) ;;
-        --rule-off) words=(noOpAtTermStart fastBacktracking saveCommitIndex preVote checkQuorum leaderStickiness stepDownOnHigherTerm randomTimeouts oneVoteATerm durableVote electionRestriction countVotersOnce strictMajority timerOnlyForGoodReason logMatchingCheck truncateOnConflictOnly commitWithinMatch answerWhatWasAsked durableEntries ownDiskCounts commitOwnTermOnly ignoreStaleReplies jointConsensus oneChangeAtATime ownTermBeforeChange catchUpFirst removedLeaderStepsDown catchUpBeforeTransfer confirmReads ownTermBeforeReads leaseWithinTimeout sessions snapshotNeedsDisk pipelining etcdShortcuts) ;;
+        --rule-off|--off) words=(noOpAtTermStart fastBacktracking saveCommitIndex preVote checkQuorum leaderStickiness stepDownOnHigherTerm randomTimeouts oneVoteATerm durableVote electionRestriction countVotersOnce strictMajority timerOnlyForGoodReason logMatchingCheck truncateOnConflictOnly commitWithinMatch answerWhatWasAsked durableEntries ownDiskCounts commitOwnTermOnly ignoreStaleReplies jointConsensus oneChangeAtATime ownTermBeforeChange catchUpFirst removedLeaderStepsDown catchUpBeforeTransfer confirmReads ownTermBeforeReads leaseWithinTimeout sessions snapshotNeedsDisk pipelining etcdShortcuts) ;;
         *) words=('two leaders at once' 'a violation' 'violates election safety' 'violates liveness' 'a split vote' 'three split votes' 'no leader for 3s' 'term 20' 'an election' '5 elections' 'an overwritten entry' '5 overwritten entries' 'an unknown outcome' '5 unknown outcomes' 'an installed snapshot' '5 installed snapshots' 'a joint configuration' '5 joint configurations' 'a lost quorum' '5 lost quorums' 'a duplicate' '5 duplicates' 'a crash' '5 crashes') ;;
         esac ;;
     'experiment '*)
@@ -59,17 +59,18 @@ _raftarium_cli()
         *) words=(elections latency throughput flapping) ;;
         esac ;;
     'exam '*)
-        options+=' --only --list --items --jobs --ours --off --disks --first-node --field --json --junit --gradescope --recordings --force'
+        options+=' --only --part --list --items --jobs --seed --ours --off --disks --first-node --field --json --junit --gradescope --recordings --force'
         case $previous in
-        --only|--items|--jobs|--off|--first-node|--field) ;;
+        --only|--items|--jobs|--seed|--off|--rule-off|--first-node|--field) ;;
         --junit|--gradescope) paths=default ;;
         --recordings) paths=dirnames ;;
+        --part) words=(A B C D) ;;
         *) paths=default ;;
         esac ;;
     'tap '*)
-        options+=' --play --until-failure --nodes --for --runs --jobs --max-runs --field --chaos --delay --jitter --seed --append --write --give-up --note --isolate --loss --kill-leader-at --heal-at --cut --partition --hold --link-delay --offset --burst --duplicate --reorder --rate-limit --rule-packet --kill --restart --packet --trace --quiet --json --verbose --no-color --force'
+        options+=' --virtual --play --until-failure --nodes --for --runs --jobs --max-runs --snapshot-entries --field --chaos --delay --jitter --seed --append --write --give-up --note --isolate --loss --kill-leader-at --heal-at --cut --partition --hold --link-delay --offset --burst --duplicate --reorder --rate-limit --rule-packet --kill --restart --pause-node --resume-node --packet --trace --quiet --json --verbose --no-color --force'
         case $previous in
-        --nodes|--for|--runs|--jobs|--max-runs|--field|--chaos|--delay|--jitter|--seed|--append|--write|--give-up|--note|--isolate|--loss|--kill-leader-at|--heal-at|--cut|--partition|--hold|--link-delay|--offset|--burst|--duplicate|--reorder|--rate-limit|--rule-packet|--kill|--restart|--packet) ;;
+        --nodes|--for|--runs|--jobs|--max-runs|--snapshot-entries|--field|--chaos|--delay|--jitter|--seed|--append|--write|--give-up|--note|--isolate|--loss|--kill-leader-at|--heal-at|--cut|--partition|--hold|--link-delay|--offset|--burst|--duplicate|--reorder|--rate-limit|--rule-packet|--kill|--restart|--pause-node|--resume-node|--packet) ;;
         --trace) paths=default ;;
         *) paths=default ;;
         esac ;;

@@ -9,12 +9,13 @@ _raftarium()
     case "${COMP_WORDS[*]:1:COMP_CWORD-1} " in
     *'-- '*) options='' paths=default ;;
     *)
-        options+=' --nodes --lab --seed --rules --rate --data --paused --listen --key-file --scenario --variant --exam --tap --exec --etcd --play --until-failure --disks --max-runs --requests --first-node --field --only --items --theme --language --font-scale --size --version'
+        options+=' --nodes --lab --seed --rules --rate --data --paused --listen --key-file --scenario --variant --exam --tap --exec --etcd --play --until-failure --virtual --disks --max-runs --snapshot-entries --requests --first-node --field --only --part --items --theme --language --font-scale --size --version'
         case $previous in
-        --nodes|--seed|--rate|--listen|--variant|--max-runs|--requests|--first-node|--field|--only|--items|--font-scale|--size) ;;
+        --nodes|--seed|--rate|--listen|--variant|--max-runs|--snapshot-entries|--requests|--first-node|--field|--only|--items|--font-scale|--size) ;;
         --key-file|--exec) paths=default ;;
         --data) paths=dirnames ;;
         --scenario) words=(00-intro-1-one-server 00-intro-2-majority 00-intro-3-leader 00-intro-4-terms 00-intro-5-log 00-intro-6-partition 01-clean-election 02-split-vote 02-timer-resets 03-replicate-commit-apply 04-leader-crash-and-return 05-stale-leader 06-quorum-lost 07-figure-7 08-faster-backtracking 09-figure-8 10-blank-entry 11-election-restriction 12-lost-vote 13-lost-tail 13-own-disk 14-reordered-append-entries 15-doubled-vote 15-late-vote 15-what-was-asked 16-commit-within-match 16-heartbeat-check 17-old-leader-commits 18-disruptive-server 19-removed-server 20-partial-connectivity 21-pre-vote-is-not-enough 22-one-way-link 23-duplicate-command 24-stale-read 25-empty-voter 25-leader-removed 25-membership-joint 25-membership-single-server 25-two-changes 26-snapshots 27-slow-and-fast 28-timing 29-leadership-transfer 30-udp-weather intro-1-one-server intro-2-majority intro-3-leader intro-4-terms intro-5-log intro-6-partition clean-election split-vote timer-resets replicate-commit-apply leader-crash-and-return stale-leader quorum-lost figure-7 faster-backtracking figure-8 blank-entry election-restriction lost-vote lost-tail own-disk reordered-append-entries doubled-vote late-vote what-was-asked commit-within-match heartbeat-check old-leader-commits disruptive-server removed-server partial-connectivity pre-vote-is-not-enough one-way-link duplicate-command stale-read empty-voter leader-removed membership-joint membership-single-server two-changes snapshots slow-and-fast timing leadership-transfer udp-weather) paths=default ;;
+        --part) words=(A B C D) ;;
         --rules) words=(basic figure-2 production) ;;
         --theme) words=(dark light high-contrast system) ;;
         --language) words=(en de zh_CN) ;;
