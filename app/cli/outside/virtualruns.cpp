@@ -199,6 +199,8 @@ std::optional<int> runInVirtualTime(const OutsideArguments& arguments)
         Terminal::problem((*build)->misfit);
         return std::nullopt;
     }
+    if (!(*build)->notice.isEmpty())
+        Terminal::problem((*build)->notice);
     const raft::outside::TestRunner runner(*build, arguments.program, outsideMonitors, isInterrupted);
     const auto tests = runner.selectedTests(arguments.show.trace.has_value());
     return tests ? VirtualRuns(arguments, runner).run(*tests) : cannotRun(tests.error());

@@ -46,6 +46,10 @@ public:
             command.command.first() = m_tool;
         if (const Result<bool> ran = run(std::move(command)); !ran)
             return ran.error();
+        if (!isGo)
+            build.notice =
+                OutsideText::tr("Raftarium has run your command only to find its tests, so ignore what the "
+                                "command itself has logged. Each test runs once for each seed.");
         build.seesPersister = lab->seesPersister;
         build.misfit = misfit();
         if (!build.misfit.isEmpty())
@@ -64,7 +68,9 @@ private:
     {
         constexpr qsizetype maxLines = 40;
         command.onLine = [this](QByteArrayView line) {
-            if (m_output << QString::fromUtf8(line); m_output.size() > maxLines)
+            // The compiler names our copy of a file, as in "/tmp/…/virtual-2549/30-raft.go:12:3: …".
+            static const QRegularExpression copy(QStringLiteral(R"(\S*/virtual-\d+/\d+-(?=\S+\.go:))"));
+            if (m_output << QString::fromUtf8(line).remove(copy); m_output.size() > maxLines)
                 m_output.removeFirst();
         };
         const Result<BlockingRun::End> end = command.run(m_isCanceled);

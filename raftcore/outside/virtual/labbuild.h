@@ -21,6 +21,7 @@ struct LabBuild {
     Scratch scratch;
     std::vector<TestProgram> programs; // empty if, and only if, there is a misfit
     QString misfit;                    // one line that says why the lab has to run in real time
+    QString notice;                    // for the user, if there is no misfit; may be empty
     bool seesPersister = false;
 };
 

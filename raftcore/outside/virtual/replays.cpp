@@ -35,6 +35,17 @@ bool failsInEveryFork(const TestRunner& runner, const Trial& trial, Time at, std
     return failures == forksPerMoment;
 }
 
+// A test goes on after a violation.
+Time timeOfFailure(const trace::TraceStore& run)
+{
+    Time time{};
+    run.forEach(1, run.size(), [&](const trace::Event& event) {
+        time = event.t;
+        return !std::holds_alternative<trace::Violated>(event.body);
+    });
+    return time;
+}
+
 QString shellWord(QString word)
 {
     static const QRegularExpression plain(QStringLiteral(R"(\A[\w./=:,+-]+\z)"));
@@ -81,7 +92,7 @@ bool markLostMoment(const TestRunner& runner, TestRun& failed, std::size_t jobs)
     if (!failed.repeats || !failed.store)
         return false;
     Trial trial = failed.trial;
-    Time open = failed.began, lost = open + failed.store->lastTime();
+    Time open = failed.began, lost = open + timeOfFailure(*failed.store);
     if (failsInEveryFork(runner, trial, open, jobs))
         return true;
     for (int step = 0; step < bisections; ++step) {

@@ -37,12 +37,13 @@ void TestRecorder::read(QByteArrayView line)
 {
     if (line.isEmpty())
         return;
-    // What the tester saw can contain addresses, which differ from run to run.
-    if (!line.startsWith(R"({"type":"saw")"))
+    // What the tester saw can contain addresses, which differ from run to run. The first line names the probes.
+    const bool isFirst = line.startsWith(R"({"type":"new")");
+    if (!isFirst && !line.startsWith(R"({"type":"saw")"))
         m_result.hash = qHashBits(line.data(), static_cast<std::size_t>(line.size()), m_result.hash);
     const QJsonObject fields =
         QJsonDocument::fromJson(QByteArray::fromRawData(line.data(), line.size())).object();
-    if (line.startsWith(R"({"type":"new")"))
+    if (isFirst)
         beginCluster(fields);
     else if (m_run && !m_state)
         m_state = m_reader->read(fields);

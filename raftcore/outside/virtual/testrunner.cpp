@@ -104,15 +104,18 @@ Result<std::vector<Trial>> TestRunner::selectedTests(bool hasProbes) const
     for (const TestProgram& program : m_build->programs) {
         QStringList arguments = program.arguments, output;
         const QString pattern = takeTestFlag(arguments, QStringLiteral("run")).section(u'/', 0, 0);
-        BlockingRun list{
-            {program.path,
-             QStringLiteral("-test.list=") + (pattern.isEmpty() ? QStringLiteral(".") : pattern)},
-            program.directory,
-            program.environment};
+        const QString flag =
+            QStringLiteral("-test.list=") + (pattern.isEmpty() ? QStringLiteral(".") : pattern);
+        BlockingRun list{QStringList{program.path, flag} + arguments, program.directory, program.environment};
         list.onLine = [&](QByteArrayView line) { output << QString::fromUtf8(line); };
         const Result<BlockingRun::End> end = list.run(m_isCanceled);
         if (!end)
             return end.error();
+        if (output.value(0).startsWith(u"flag provided but not defined"))
+            return Error{
+                OutsideText::tr("The tests know no option %1. If it is Raftarium's, put it before the --.")
+                    .arg(output.first().section(u' ', -1))
+                    .toStdString()};
         if (*end != BlockingRun::End::Succeeded)
             return Error{(OutsideText::tr("The tests could not be listed.") + u'\n' + output.join(u'\n'))
                              .toStdString()};

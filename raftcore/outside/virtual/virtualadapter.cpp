@@ -80,6 +80,8 @@ private:
             post([this, misfit = (*build)->misfit] { fallBack(misfit); });
             return false;
         }
+        if (!(*build)->notice.isEmpty())
+            post([this, text = (*build)->notice] { m_host.notice(text); });
         const TestRunner runner(*build, m_options, m_observers, isCanceled);
         const auto tests = runner.selectedTests(true);
         if (!tests)

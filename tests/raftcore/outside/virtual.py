@@ -119,8 +119,10 @@ class Commands(VirtualCase):
         shutil.copytree(HERE / "lab2026", self.root / "src", dirs_exist_ok=True)
         self.cwd = self.root / "src"
         script = "go build -o main/echod main/echod.go && cd raft && go test -tags=own -trimpath -run Daemon"
-        output = self.cli(0, "tap", "--virtual", "--", "sh", "-c", script).stdout
-        self.assertEqual(output.count("tick"), 3)  # A killed daemon's timers do not fire.
+        done = self.cli(0, "tap", "--virtual", "--", "sh", "-c", script + " >log")
+        self.assertIn("only to find its tests", done.stderr)
+        self.assertEqual((self.cwd / "raft/log").read_text(), "")
+        self.assertEqual(done.stdout.count("tick"), 3)  # A killed daemon's timers do not fire.
         self.assertNotIn(b"RAFTARIUM", (self.cwd / "main/echod").read_bytes())
 
     def test_misfits_run_in_real_time(self):
@@ -143,9 +145,12 @@ class Commands(VirtualCase):
 
     def test_refusals(self):
         self.assertIn("selects no test", self.tap(3, "Nothing").stderr)
+        self.assertIn("no option -seed", self.tap(3, "Idle", flags=["--seed=3"]).stderr)
         self.assertIn("need --play", self.tap(2, "Idle", "--loss", "5%@1s").stderr)
         (self.cwd / "bad.go").write_text("package raft\nvar x = nothing\n")
         self.assertIn("undefined: nothing", self.tap(3, "Idle").stderr)
+        self.plant([(GET_STATE, GET_STATE + "nothing();")])
+        self.assertRegex(self.tap(3, "Idle").stderr, r"(?m)^ +raft\.go:\d+:\d+: undefined: nothing")
 
 
 class Races(VirtualCase):

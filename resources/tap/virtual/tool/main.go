@@ -11,8 +11,10 @@
 package main
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
+	"io"
 	"io/ioutil"
 	"os"
 	"os/exec"
@@ -47,9 +49,9 @@ func misfit(reason, detail string) {
 	os.Exit(1)
 }
 
-func runGo(arguments ...string) bool {
+func runGo(output io.Writer, arguments ...string) bool {
 	command := exec.Command(realGo, arguments...)
-	command.Stdin, command.Stdout, command.Stderr = os.Stdin, os.Stdout, os.Stderr
+	command.Stdin, command.Stdout, command.Stderr = os.Stdin, output, os.Stderr
 	return command.Run() == nil
 }
 
@@ -66,7 +68,7 @@ func keep(program string, arguments []string) {
 	if os.Getenv(isVirtual) == "" {
 		misfit("bypassed", "")
 	}
-	bytes, err := ioutil.ReadFile(program)
+	content, err := ioutil.ReadFile(program)
 	check(err)
 	directory, err := os.Getwd()
 	check(err)
@@ -77,7 +79,7 @@ func keep(program string, arguments []string) {
 			continue
 		}
 		check(err)
-		_, err = file.Write(bytes)
+		_, err = file.Write(content)
 		check(err)
 		check(file.Close())
 		text, _ := json.Marshal(map[string]interface{}{
@@ -125,7 +127,9 @@ func build(arguments []string) {
 	instrumentLab(files, lab)
 	overlay := files.write(filepath.Join(folder, fmt.Sprint("virtual-", os.Getpid())))
 	check(os.Setenv(isVirtual, "1"))
-	if !runGo(append([]string{"test", "-overlay=" + overlay}, withVirtualTag(arguments)...)...) {
+	var output bytes.Buffer // Its "ok" would end up in the log of a script, although no test has run.
+	if !runGo(&output, append([]string{"test", "-overlay=" + overlay}, withVirtualTag(arguments)...)...) {
+		fmt.Print(output.String())
 		leave("failed", goSetting("GOVERSION"))
 		os.Exit(1)
 	}
@@ -137,7 +141,7 @@ func main() {
 		keep(arguments[0], arguments[1:])
 	case len(arguments) > 0 && arguments[0] == "test":
 		build(arguments[1:])
-	case !runGo(arguments...):
+	case !runGo(os.Stdout, arguments...):
 		os.Exit(1)
 	}
 }
