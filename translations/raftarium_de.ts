@@ -516,13 +516,6 @@
     </message>
 </context>
 <context>
-    <name>ScenarioTr</name>
-    <message>
-        <source>The item failed: %1.</source>
-        <translation>Der Prüffall ist fehlgeschlagen: %1.</translation>
-    </message>
-</context>
-<context>
     <name>UdpPort</name>
     <message>
         <source>Cannot open a UDP socket at %1: %2.</source>
@@ -6063,6 +6056,10 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>terms with a tied vote: %1</source>
         <translation>Terms mit Patt: %1</translation>
     </message>
+    <message>
+        <source>The item failed: %1.</source>
+        <translation>Der Prüffall ist fehlgeschlagen: %1.</translation>
+    </message>
 </context>
 <context>
     <name>app::start</name>
@@ -10791,6 +10788,14 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>%1 failed under seed %2.</source>
         <translation>%1 ist mit Seed %2 fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>Raftarium has run your command only to find its tests, so ignore what the command itself has logged. Each test runs once for each seed.</source>
+        <translation>Raftarium hat den Befehl nur ausgeführt, um seine Tests zu finden. Was der Befehl selbst protokolliert hat, gilt deshalb nicht. Jeder Test läuft einmal pro Seed.</translation>
+    </message>
+    <message>
+        <source>The tests know no option %1. If it is Raftarium&apos;s, put it before the --.</source>
+        <translation>Die Tests kennen keine Option %1. Eine Option von Raftarium gehört vor das --.</translation>
     </message>
 </context>
 <context>

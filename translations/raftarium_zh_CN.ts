@@ -513,13 +513,6 @@
     </message>
 </context>
 <context>
-    <name>ScenarioTr</name>
-    <message>
-        <source>The item failed: %1.</source>
-        <translation>这道考题失败了：%1。</translation>
-    </message>
-</context>
-<context>
     <name>UdpPort</name>
     <message>
         <source>Cannot open a UDP socket at %1: %2.</source>
@@ -6055,6 +6048,10 @@ The file may have been moved or changed since the import.</source>
         <source>terms with a tied vote: %1</source>
         <translation>选票被瓜分的任期数：%1</translation>
     </message>
+    <message>
+        <source>The item failed: %1.</source>
+        <translation>这道考题失败了：%1。</translation>
+    </message>
 </context>
 <context>
     <name>app::start</name>
@@ -10771,6 +10768,14 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>%1 failed under seed %2.</source>
         <translation>%1 在种子 %2 下失败。</translation>
+    </message>
+    <message>
+        <source>Raftarium has run your command only to find its tests, so ignore what the command itself has logged. Each test runs once for each seed.</source>
+        <translation>Raftarium 运行你的命令只是为了找出其中的测试，因此请忽略该命令自己记录的结果。每个测试对每个种子运行一次。</translation>
+    </message>
+    <message>
+        <source>The tests know no option %1. If it is Raftarium&apos;s, put it before the --.</source>
+        <translation>测试没有 %1 这个选项。如果它是 Raftarium 的选项，请把它放在 -- 之前。</translation>
     </message>
 </context>
 <context>

@@ -144,7 +144,7 @@ Text recognized(std::string_view fields)
         if (!names.contains(variable))
             missing.emplace_back(probed::nameOf(variable));
     }
-    const Text found =
+    Text found =
         names.empty() ? Text() : Tr::tr("Raftarium read %1 from your Raft.").arg(Text::list(foundIn(names)));
     if (missing.empty())
         return found;

@@ -49,7 +49,8 @@ def speed(labs):
 
 def built(lab, program):
     """Keeps the test program that the tap builds."""
-    timed([CLI, "tap", "--virtual", "--", "sh", "-c", 'go test -run None; cp "$RAFTARIUM_BUILD/test-1" "$0"', program], lab)
+    timed([CLI, "tap", "--virtual", "--", "sh", "-c", 'go test -run None; cp "$RAFTARIUM_BUILD/test-1" "$0"', program],
+          lab)
     return program
 
 
@@ -85,7 +86,8 @@ def repeats(labs):
                                     for seed in range(1, RUNS + 1)] for program, where, collector in runs)
                 pairs = [(one.result(), other.result()) for one, other in zip(plain, printing)]
         print(f"{lab}: {sum(one[0] == other[0] for one, other in pairs)} of {RUNS} seeds repeat, with "
-              f"{sum(other[1] for _, other in pairs)} prints; {len({one[0] for one, _ in pairs})} different runs", flush=True)
+              f"{sum(other[1] for _, other in pairs)} prints; {len({one[0] for one, _ in pairs})} different runs",
+              flush=True)
 
 
 def verdicts(lab):
@@ -118,7 +120,8 @@ def styles(_):
                               "go", "test", "-run", test + "$"], lab, text=True)[1]
                 if done.returncode != 0 or "Run it again" in done.stdout:
                     alarms.append(done.stdout + done.stderr)
-        print(f"{name}: {share * len(tests)} seeds, {len(alarms)} tests with a failure or a finding", *alarms, sep="\n", flush=True)
+        print(f"{name}: {share * len(tests)} seeds, {len(alarms)} tests with a failure or a finding", *alarms, sep="\n",
+              flush=True)
 
 
 if __name__ == "__main__":

@@ -181,7 +181,6 @@ Usage tapUsage()
                                 "and so on. --trace keeps the first run that fails, or else the last one.")),
         outsideGroups(OutsideKind::Tap),
         {QStringLiteral("raftarium-cli tap -- go test -run 3A"),
-         QStringLiteral("raftarium-cli tap --virtual -- go test"),
          QStringLiteral("raftarium-cli tap --virtual --runs 500 -- go test -run 3C"),
          QStringLiteral("raftarium-cli tap --play --append 2/s --kill-leader-at 3s --for 6s")}};
 }

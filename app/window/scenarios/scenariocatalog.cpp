@@ -26,6 +26,11 @@ struct ScenarioTr {
     Q_DECLARE_TR_FUNCTIONS(app::scenarios)
 };
 
+QString failedItemCaption(const QString& failure)
+{
+    return ScenarioTr::tr("The item failed: %1.").arg(failure.endsWith(u'.') ? failure.chopped(1) : failure);
+}
+
 QString words(const std::string& text)
 {
     return QString::fromStdString(text).simplified();
@@ -336,7 +341,7 @@ told::Story storyOf(const ScenarioPlayer& player)
     if (player.isOfFinishedRun() && !story.passed) {
         const QString failure = story.failures.first();
         if (!failure.isEmpty())
-            last.text = ScenarioTr::tr("The item failed: %1.").arg(failure.endsWith(u'.') ? failure.chopped(1) : failure);
+            last.text = failedItemCaption(failure);
         story.failures = QStringList{story.moral};
     }
     return story;

@@ -193,8 +193,9 @@ void TestRunner::runAll(std::uint64_t count, const std::function<Trial(std::uint
                 return;
             const std::uint64_t number = started++;
             lock.unlock();
-            TestRun done = run(trial(number), [&] { return isOver || (m_isCanceled && m_isCanceled()); });
-            Report report = done.result == TestRun::Result::Canceled ? nullptr : examine(std::move(done));
+            const TestRun done =
+                run(trial(number), [&] { return isOver || (m_isCanceled && m_isCanceled()); });
+            Report report = done.result == TestRun::Result::Canceled ? nullptr : examine(done);
             lock.lock();
             reports.emplace(number, std::move(report));
             changed.notify_all();

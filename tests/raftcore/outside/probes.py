@@ -13,7 +13,8 @@ from statevariants import styled
 
 HERE = pathlib.Path(__file__).resolve().parent
 PROBES_REPORTS = {"fields", "state", "made", "handled", "replied", "snapshot-bytes"}
-USUAL_FIELDS = {"term": "currentTerm", "vote": "votedFor", "role": "role", "commit": "commitIndex", "applied": "lastApplied",
+USUAL_FIELDS = {"term": "currentTerm", "vote": "votedFor", "role": "role", "commit": "commitIndex",
+                "applied": "lastApplied",
                 "snapshot": "base", "log": "log", "next": "nextIndex", "match": "matchIndex"}
 
 
@@ -35,7 +36,8 @@ class Probes(unittest.TestCase):
         self.source = (package / "raft.go").read_text().split("\n")
         trace = lab / "run.raftlog"
         trace.unlink(missing_ok=True)
-        command = [CLI, "tap", "--virtual", "--seed", str(seed), "--trace", trace, *options, "--", "go", "test", *flags, "-run", test]
+        command = [CLI, "tap", "--virtual", "--seed", str(seed), "--trace", trace, *options, "--", "go", "test", *flags,
+                   "-run", test]
         done = subprocess.run(command, cwd=package, capture_output=True, text=True, check=False, timeout=500,
                               env={**os.environ, "RAFTARIUM_PROBES": probes})
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
@@ -56,7 +58,8 @@ class Probes(unittest.TestCase):
                 states[event["node"]] = words(event["text"])
             elif what in ("leads", "follows"):
                 state = states[event["node"]]
-                self.assertEqual((int(state["term"]), state["role"] == "leader"), (event["term"], what == "leads"), event)
+                self.assertEqual((int(state["term"]), state["role"] == "leader"), (event["term"], what == "leads"),
+                                 event)
             elif what == "start":
                 self.assertEqual(states[event["node"]]["last"], f"{event['index']}:{event['term']}", event)
                 answers += 1
@@ -68,7 +71,8 @@ class Probes(unittest.TestCase):
     def test_the_run_is_the_same_without_them(self):
         def outside(events):
             return [{**event, "n": 0} for event in events
-                    if event.get("kind") in ("sent", "delivered", "lost", "witnessed") and event.get("what") not in PROBES_REPORTS]
+                    if event.get("kind") in ("sent", "delivered", "lost", "witnessed")
+                    and event.get("what") not in PROBES_REPORTS]
 
         for seed in (1, 2):  # an even seed has delays
             probed, plain = (self.record("plain", "TestUnreliableChurn", seed=seed, probes=switch) for switch in "10")
@@ -89,12 +93,15 @@ class Probes(unittest.TestCase):
                     lines.add(line)
         self.assertGreater(len(lines), 10)
         self.assertNotIn("rf.", json.dumps(events))
-        checksums = {event["text"].split()[1] for event in witnessed(events, "snapshot-bytes") if event["text"].startswith("give")}
-        stages = {event["text"].split()[0] for event in witnessed(events, "snapshot-bytes") if event["text"].split()[1] in checksums}
+        checksums = {event["text"].split()[1] for event in witnessed(events, "snapshot-bytes")
+                     if event["text"].startswith("give")}
+        stages = {event["text"].split()[0] for event in witnessed(events, "snapshot-bytes")
+                  if event["text"].split()[1] in checksums}
         self.assertEqual(stages, {"give", "persist", "send", "apply"})
 
     def test_styles_are_read(self):
-        for style, fields in (("role-objects", {"next": "role.nextIndex", "match": "role.matchIndex"}), ("atomics-two-locks", {}),
+        for style, fields in (("role-objects", {"next": "role.nextIndex", "match": "role.matchIndex"}),
+                              ("atomics-two-locks", {}),
                               ("nested-log", {"log": "log.entries", "snapshot": "log.offset"})):
             with self.subTest(style):
                 self.assert_reads(self.record(style, "TestSnapshotRestart"), **fields)
@@ -102,11 +109,13 @@ class Probes(unittest.TestCase):
     def test_fields_can_be_named(self):
         unnamed = words(witnessed(self.record("unusual-names", "TestElection"), "fields")[0]["text"])
         self.assertEqual(set(USUAL_FIELDS) - set(unnamed), {"term", "commit"})
-        named = self.record("unusual-names", "TestSnapshotRestart", options=["--field", "epoch=currentTerm,agreed=commitIndex"])
+        named = self.record("unusual-names", "TestSnapshotRestart",
+                            options=["--field", "epoch=currentTerm,agreed=commitIndex"])
         self.assert_reads(named, term="epoch", commit="agreed")
 
     def test_the_race_detector_does_not_see_them(self):
-        self.assert_reads(self.record("role-objects", "TestSnapshotRestart", flags=["-race"]), next="role.nextIndex", match="role.matchIndex")
+        self.assert_reads(self.record("role-objects", "TestSnapshotRestart", flags=["-race"]), next="role.nextIndex",
+                          match="role.matchIndex")
 
 
 if __name__ == "__main__":

@@ -134,7 +134,7 @@ class Tap(Case):
     def test_panic_is_diagnosed_however_the_tests_are_started(self):
         for flags in ["."], ["-json"], ["-trimpath"], ["-cover"]:
             done = self.cli(1, "tap", "--", "go", "test", "-run", "Panic", *flags)
-            self.assertRegex(done.stdout, r"TestPanic failed.*planted")
+            self.assertRegex(done.stdout, r"Proven: The program panic.*planted")
             self.assertEqual("With -cover" in done.stderr, flags == ["-cover"])
             self.assertIn("With --virtual", done.stdout.splitlines()[-1])
 

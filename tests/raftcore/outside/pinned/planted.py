@@ -322,7 +322,8 @@ func (rf *Raft) call(peer int, args *AppendEntriesArgs, reply *AppendEntriesRepl
     # Key-value services
     service("request-applied-twice", "no-filter", "TestUnreliable", NO_FILTER),
     service("request-applied-twice", "clerks-unseen", "TestUnreliable", NO_FILTER,
-            ("rf       *raft.Raft", "rf       *consensus"), before("type KVServer struct", "type consensus = raft.Raft\n\n")),
+            ("rf       *raft.Raft", "rf       *consensus"),
+            before("type KVServer struct", "type consensus = raft.Raft\n\n")),
     service("duplicates-not-in-snapshot", "values-only", "TestResendAfterRestart",
             ("Encode(kv.state)", "Encode(state{Values: kv.state.Values})")),
     service("entry-applied-twice", "snapshot-index-low", "TestSnapshotRestart", NO_FILTER,
@@ -334,11 +335,13 @@ func (rf *Raft) call(peer int, args *AppendEntriesArgs, reply *AppendEntriesRepl
             before("\tselect {", '\tif op.Kind != "Get" {\n\t\treturn Reply{Err: OK}\n\t}\n')),
     service("stale-read", "local-get", "TestReadInMinority", after(
         "Get(args *Op, reply *Reply) {\n",
-        "\tif _, leads := kv.rf.GetState(); leads {\n\t\t*reply = Reply{OK, kv.state.Values[args.Key]}\n\t\treturn\n\t}\n")),
+        "\tif _, leads := kv.rf.GetState(); leads {\n\t\t*reply = Reply{OK, kv.state.Values[args.Key]}\n"
+        "\t\treturn\n\t}\n")),
     service("write-dropped", "filter-off-by-one", "TestUnreliable", after("> kv.state.Serials[op.Clerk]", "+1")),
     service("write-dropped", "version-stuck", "TestVersions", (
         "kv.values[args.Key] = Reply{Value: args.Value, Version: held.Version + 1}",
-        "if held.Version == 0 {\n\t\tkv.values[args.Key] = Reply{Value: args.Value, Version: 1}\n\t}"), file="service.go"),
+        "if held.Version == 0 {\n\t\tkv.values[args.Key] = Reply{Value: args.Value, Version: 1}\n\t}"),
+            file="service.go"),
     service("resent-put-denied", "never-maybe", "TestVersions", after("&& wasResent", " && false"), file="service.go"),
     service("none", "unreliable", "TestUnreliable"),
     service("none", "restart", "TestResendAfterRestart"),
