@@ -156,9 +156,9 @@ class Commands(VirtualCase):
 class Races(VirtualCase):
     def test_race_is_reported_and_repeats(self):
         self.tap(0, "TestReElection", flags=["-race"])
-        self.plant([(GET_STATE, GET_STATE + "_ = rf.me / (rf.currentTerm + 1);")])
+        self.plant([(TICKER, TICKER + "go func() { for rf.currentTerm >= 0 { time.Sleep(time.Millisecond) } }();")])
         output = self.tap(1, "TestReElection", "--seed", "1", flags=["-race"]).stdout
-        self.assertRegex(output, r"data race.*raft\.go:\d+, GetState")
+        self.assertRegex(output, r"data race.*raft\.go:\d+, ticker")
         self.assertIn("go test -run TestReElection -race", output)
 
 

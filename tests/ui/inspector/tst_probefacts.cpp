@@ -27,7 +27,7 @@ class ProbeFactsTest : public QObject {
     {
         QFile file(path);
         QVERIFY(file.open(QIODevice::WriteOnly));
-        file.write(text.data(), std::ssize(text));
+        file.write(QByteArray::fromStdString(std::string(text)));
     }
 
     static QString shown(const QString& folder, const std::string& file,
