@@ -157,9 +157,10 @@ func tapFunctions(path string, visit func(name string, body *ast.BlockStmt)) {
 	})
 }
 
-// tapLocksAt tells whether a goroutine with these frames, innermost first, holds a lock, and whether it asks for it again.
-func tapLocksAt(frames []runtime.Frame) (holds, wantsSame bool) {
-	held := tapHeld{}
+// tapLocksAt tells which of a goroutine's frames, innermost first, took the lock that it holds, or -1 if it holds none.
+// It also tells whether the goroutine asks for that lock again.
+func tapLocksAt(frames []runtime.Frame) (holder int, wantsSame bool) {
+	held, holder := tapHeld{}, -1
 	for k := len(frames) - 1; k >= 0; k-- {
 		line := frames[k].Line
 		var innermost []ast.Stmt
@@ -176,8 +177,13 @@ func tapLocksAt(frames []runtime.Frame) (holds, wantsSame bool) {
 				wantsSame = wantsSame || (locks && isHeld)
 			}
 		})
+		if len(held) == 0 {
+			holder = -1
+		} else if holder < 0 {
+			holder = k
+		}
 	}
-	return len(held) > 0, wantsSame
+	return holder, wantsSame
 }
 
 // tapLeaks finds the places at which a function that locks and unlocks can return with its lock.

@@ -178,10 +178,13 @@ func tapBlocked(addresses string) (line tapLine, file string) {
 	if len(own) == 0 || line.Detail == "delayed" {
 		return line, ""
 	}
-	holds, wantsSame := tapLocksAt(own)
+	holder, wantsSame := tapLocksAt(own)
 	line.What, line.Text = "waits", tapPlace(own[0].Function, own[0].File, own[0].Line)
-	if holds && line.Detail != "cond" {
+	if holder >= 0 && line.Detail != "cond" {
 		line.What = "holds"
+		if holder > 0 {
+			line.Text += " ← " + tapPlace(own[holder].Function, own[holder].File, own[holder].Line)
+		}
 	}
 	switch {
 	case line.Detail == "lock" && wantsSame:

@@ -83,7 +83,8 @@ const Sighting* Stacks::find(std::string_view what, std::string_view how) const
 
 Detection Stacks::detection(std::vector<Claim> evidence, const Sighting* at) const
 {
-    if (waiter != nullptr)
+    // A goroutine that waits for itself is the whole deadlock. Those that queue up behind it are innocent.
+    if (waiter != nullptr && (at == nullptr || at->detail != "relock"))
         evidence.push_back(says::waitsForLock({waiter->at.n}, node, waiter->text));
     if (silence)
         evidence.push_back(*silence);

@@ -20,7 +20,8 @@ Reason reasonFor(const observed::Claim& claim)
     return {claim.text, {}, claim.events.empty() ? 0 : claim.events.front(), {}, {}};
 }
 
-void tellFinding(const Evidence& evidence, const Finding& finding, Answer& answer)
+void tellFinding(const Evidence& evidence, const Finding& finding, std::span<const Finding> told,
+                 Answer& answer)
 {
     constexpr std::size_t maxProofs = 4;
     // A violation has no claims but those about its place. The narrator tells the messages that prove it.
@@ -34,8 +35,13 @@ void tellFinding(const Evidence& evidence, const Finding& finding, Answer& answe
                 {Tr::tr("%1 %2.", "who, what happened").arg(story.subject, story.sentence), {}, n, {}, {}});
         }
     }
-    for (const observed::Claim& claim : finding.claims)
-        answer.reasons.push_back(reasonFor(claim));
+    for (const observed::Claim& claim : finding.claims) {
+        // A violation and its cause often have the same place.
+        const bool isTold = std::ranges::any_of(
+            told, [&](const Finding& earlier) { return std::ranges::count(earlier.claims, claim) > 0; });
+        if (!isTold || !observed::isAboutPlace(claim))
+            answer.reasons.push_back(reasonFor(claim));
+    }
     const Text label = finding.isAlsoFound
         ? (finding.isProven ? Tr::tr("Also found: %1") : Tr::tr("Also found, but not proven: %1"))
         : (finding.isProven ? Tr::tr("Proven: %1") : Tr::tr("Likely cause: %1"));
@@ -140,8 +146,8 @@ void answerFailure(const Evidence& evidence, Answer& answer)
         answer.verdict += "\n"
             + (answer.reasons.empty() ? Tr::tr("No known cause fits.")
                                       : Tr::tr("No known cause fits. This is what did happen:"));
-    for (const Finding& finding : answer.findings)
-        tellFinding(evidence, finding, answer);
+    for (std::size_t k = 0; k < answer.findings.size(); ++k)
+        tellFinding(evidence, answer.findings[k], std::span(answer.findings).first(k), answer);
     if (const observed::Sighting* lost = inquiry.latest(raft::trace::witness::lost))
         answer.reasons.push_back({Tr::tr("The run was lost by this moment: every fork from here failed too."),
                                   {},

@@ -251,10 +251,19 @@ Classified<FalseClaim> examineLeaderClaims(const Inquiry& inquiry)
         const Rpc* before =
             inquiry.lastRpc([&](const Rpc& rpc) { return rpc.from == seen->node && rpc.sent < seen->at; });
         const Rpc* real = next != inquiry.ledger.rpcs.end() ? &*next : before;
-        const bool leadsOther = real != nullptr && !real->isBallot() && real->isAccepted;
-        detection.evidence.push_back(leadsOther
-                                         ? says::led({real->sent.n}, real->from, real->term)
-                                         : says::gotVotes({seen->at.n}, seen->node, seen->term, votes));
+        const bool ledLaterTerm = before != nullptr && !before->isBallot() && before->term > seen->term;
+        real = ledLaterTerm ? before : real;
+        const bool leadsOther = ledLaterTerm || (real != nullptr && !real->isBallot() && real->isAccepted);
+        // While it waits for an agreement, the tester does not read the term that Start() returns.
+        detection.isUnrelated =
+            leadsOther && seen->what == witness::start && inquiry.complaint.kind == Complaint::NoAgreement;
+        const bool hasAsked = inquiry.lastRpc([&](const Rpc& rpc) {
+            return rpc.kind == Rpc::Kind::Vote && rpc.from == seen->node && rpc.term == seen->term;
+        }) != nullptr;
+        detection.evidence.push_back(leadsOther ? says::led({real->sent.n}, real->from, real->term)
+                                         : hasAsked
+                                         ? says::gotVotes({seen->at.n}, seen->node, seen->term, votes)
+                                         : says::neverAskedForVotes({seen->at.n}, seen->node, seen->term));
         return {{leadsOther ? FalseClaim::WrongTerm : FalseClaim::UnwonTerm, detection}};
     }
     return std::nullopt;

@@ -3,6 +3,8 @@
 #include "raftcore/why/observed/cause.h"
 #include "raftcore/why/observed/claimkinds.h"
 #include "raftcore/why/observed/progress.h"
+#include "raftcore/why/observed/stateclaims.h"
+#include "raftcore/why/observed/stateplace.h"
 
 #include <algorithm>
 
@@ -59,6 +61,30 @@ Classified<BadIndex> examineHandlers(const Inquiry& inquiry, const Sighting& pan
     return std::nullopt;
 }
 
+// Go does not say which node panicked. The probes show which leader had such a nextIndex, and who wrote it.
+Detected findNextBelowOne(const Inquiry& inquiry, const Sighting& panic)
+{
+    const StateHistory& history = StateHistory::of(inquiry);
+    for (const auto& [node, list] : history.states) {
+        const ProbedState* now = history.at(node, panic.at.n);
+        for (std::size_t k = 0; now != nullptr && now->role == raft::Role::Leader && k < now->next.size();
+             ++k) {
+            const ProbedState* first = nullptr;
+            const ProbedState* state = now;
+            for (; state != nullptr && k < state->next.size() && state->next[k].isZero();
+                 state = state->before)
+                first = state;
+            if (first == nullptr || state == nullptr || k >= state->next.size()
+                || NodeId::numbered(k) == node)
+                continue;
+            Detection detection{node, {reads::nextBelowOne({first->seen->at.n}, node, NodeId::numbered(k))}};
+            detection.place = tellPlace(history, {first->seen, Variable::Next}, detection.evidence);
+            return detection;
+        }
+    }
+    return std::nullopt;
+}
+
 Classified<BadIndex> examineMoment(const Inquiry& inquiry, const Sighting& panic, std::int64_t position)
 {
     if (auto handler = examineHandlers(inquiry, panic, position))
@@ -78,6 +104,8 @@ Classified<BadIndex> examineMoment(const Inquiry& inquiry, const Sighting& panic
         return {{position < 0 ? BadIndex::InsideSnapshot : BadIndex::AfterSnapshot,
                  {{}, {toldSnapshot(*taken)}}}};
     if (position < 0) {
+        if (Detected lowered = findNextBelowOne(inquiry, panic))
+            return {{BadIndex::BelowOne, std::move(*lowered)}};
         const Rpc* lowest = inquiry.lastRpc([&](const Rpc& rpc) {
             return rpc.kind == Rpc::Kind::Append && rpc.previous.index.isZero() && !rpc.isAccepted
                 && inquiry.since(rpc.sent) < threshold::longestWait;
@@ -89,8 +117,9 @@ Classified<BadIndex> examineMoment(const Inquiry& inquiry, const Sighting& panic
                   {says::sentPrevious({lowest->sent.n}, lowest->from, Index(), lowest->previous.term)}}}};
     }
     for (const NodeId& node : inquiry.awaited) {
-        const Rpc* told = inquiry.lastRpc(
-            [&](const Rpc& rpc) { return rpc.kind == Rpc::Kind::Append && rpc.to == node && rpc.delivered; });
+        const Rpc* told = inquiry.lastRpc([&](const Rpc& rpc) {
+            return rpc.kind == Rpc::Kind::Append && rpc.to == node && rpc.delivered && !rpc.isRejected();
+        });
         const Index end = inquiry.logEndOf(node, panic.at).index;
         if (told != nullptr && told->commit > end && std::cmp_greater_equal(position, end.value())
             && std::cmp_less_equal(position, told->commit.value() + 1))
@@ -110,7 +139,8 @@ Classified<BadIndex> examinePanic(const Inquiry& inquiry)
     Classified<BadIndex> found = position ? examineMoment(inquiry, *panic, *position) : std::nullopt;
     if (found) {
         found->second.explains = panic->at.n;
-        found->second.place = parsePlace(panic->text);
+        if (!found->second.place)
+            found->second.place = parsePlace(panic->text);
     }
     return found;
 }

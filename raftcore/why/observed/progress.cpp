@@ -76,10 +76,12 @@ std::optional<LogPosition> awaitedEntry(const Inquiry& inquiry)
     const Sighting* start = inquiry.command;
     const Rpc* leadership = inquiry.leadership;
     if (start != nullptr && (leadership == nullptr || leadership->from == start->node)) {
-        // The messages may put the entry at another index than Start() did.
-        LogPosition entry{start->term, start->index};
+        // The messages may put the entry at another index than Start() did, and Start() may return a wrong term.
+        const Term term =
+            leadership != nullptr && leadership->sent < start->at ? leadership->term : start->term;
+        LogPosition entry{term, start->index};
         const auto hasCommand = [&](const auto& sent) {
-            return sent.first.term == start->term && sent.second.entry->data == start->text;
+            return sent.first.term == term && sent.second.entry->data == start->text;
         };
         const auto stated = inquiry.ledger.entries.find(entry);
         if (stated != inquiry.ledger.entries.end() && hasCommand(*stated))

@@ -102,6 +102,11 @@ inline constexpr ClaimKind<NodeId, Index, Term> lacksSnapshot{
                         "%1 was sent a snapshot up to index %2 in term %3, and still had no such entry or "
                         "snapshot at the end.")};
 
+// This cites a state.
+inline constexpr ClaimKind<NodeId, NodeId> nextBelowOne{
+    "next-below-one",
+    RAFT_TRANSLATE_NOOP("ui::why", "The leader %1 had lowered its nextIndex for %2 below 1.")};
+
 // These cite two states, the later one first.
 inline constexpr ClaimKind<NodeId, NodeId, Term> droppedVote{
     "dropped-vote",

@@ -210,6 +210,10 @@ void StateHistory::compareWithMessages(const Inquiry& inquiry)
         if (!rpc.last.index.isZero()
             && (rpc.last.index >= sender->lastIndex() || !sender->hasOrCovers(rpc.last)))
             log.add(sender->last == probed::Position{rpc.last.term, rpc.last.index});
+        // A leader's log never shrinks. If it sends an index beyond the end, the probes have misread where it begins.
+        log.isRefuted = log.isRefuted
+            || (!sender->base().isZero() && sender->last && sender->role == raft::Role::Leader
+                && rpc.last.index > sender->lastIndex());
     }
 }
 

@@ -63,8 +63,9 @@ public:
 private:
     struct Tally {
         Count agreed = 0, disagreed = 0;
+        bool isRefuted = false;
         void add(bool agrees) { ++(agrees ? agreed : disagreed); }
-        bool isSound() const { return agreed > disagreed; }
+        bool isSound() const { return !isRefuted && agreed > disagreed; }
     };
 
     void readState(const Inquiry& inquiry, const Sighting& seen);

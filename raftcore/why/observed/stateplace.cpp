@@ -12,10 +12,11 @@ namespace {
 
 // Where the mistake behind a code is made.
 enum class Origin : std::uint8_t {
-    Message, // in the handler that answered the cited request, or where its sender dealt with the reply
-    Reply,   // only in the latter
-    Writer,  // where the variable last changed
-    Restart,
+    Message,  // in the handler that answered the cited request, or where its sender dealt with the reply
+    Reply,    // only in the latter
+    Writer,   // where the variable last changed
+    Lowering, // where a nextIndex last fell, which may be far from the call that got the reply
+    Restart,  // in Make, unless the variable has changed since
     Nowhere
 };
 
@@ -41,14 +42,16 @@ const Lead& leadFor(std::string_view code)
         {Reply, Variable::Commit, {"commit-not-advanced", "commit-needs-too-many"}},
         {Reply,
          Variable::Next,
-         {"nextindex-not-lowered", "nextindex-stuck", "nextindex-not-advanced", "backtracking-too-slow",
+         {"nextindex-not-lowered", "nextindex-stuck", "nextindex-not-advanced",
           "nextindex-stuck-after-snapshot", "entries-sent-twice", "snapshot-not-sent"}},
+        {Lowering, Variable::Next, {"backtracking-too-slow"}},
+        {Restart, Variable::Term, {"no-election"}},
         {Writer, Variable::Next, {"nextindex-below-one", "prevlogindex-beyond-log"}},
         {Writer,
          Variable::Term,
          {"timeouts-not-random", "election-timeout-too-short", "election-timeout-too-long", "wrong-last-log",
           "term-raised-on-winning", "leader-starts-election", "lastlogindex-beyond-log",
-          "votes-requested-in-turn"}},
+          "votes-requested-in-turn", "trimmed-lastlogindex"}},
         {Writer,
          Variable::Role,
          {"two-leaders", "former-leader-sends", "wrong-term-reported", "led-without-majority", "stale-votes",
@@ -73,7 +76,7 @@ const Lead& leadFor(std::string_view code)
         {Restart,
          {},
          {"forgot-term", "snapshot-index-not-restored", "state-not-persisted", "forgot-vote",
-          "forgot-entries", "state-not-restored", "lastapplied-not-restored", "no-election"}},
+          "forgot-entries", "state-not-restored", "lastapplied-not-restored"}},
         {Nowhere, {}, {"slow-machine", "time-limit", "panic", "data-race", "stopped-answering"}},
     };
     const auto found = std::ranges::find_if(
@@ -103,12 +106,29 @@ const Sighting* citedPath(const Inquiry& inquiry, const Finding& finding, bool i
     return nullptr;
 }
 
+const Sighting* lastLowering(const ProbedState* state)
+{
+    for (; state != nullptr && state->before != nullptr; state = state->before) {
+        const auto& earlier = state->before->next;
+        if (earlier.size() == state->next.size()
+            && !std::ranges::equal(earlier, state->next, std::less_equal()))
+            return state->seen;
+    }
+    return nullptr;
+}
+
 Whereabouts locateFinding(const Inquiry& inquiry, const Finding& finding)
 {
     const Lead& lead = leadFor(finding.code);
     const std::uint64_t last = finding.events.empty() ? inquiry.end.n : finding.events.back();
     if (lead.origin == Origin::Nowhere)
         return {};
+    const ProbedState* state = StateHistory::of(inquiry).at(finding.node, last);
+    if (const Sighting* lowering = lead.origin == Origin::Lowering ? lastLowering(state) : nullptr)
+        return {lowering, lead.variable};
+    if (lead.origin == Origin::Restart && lead.variable
+        && StateHistory::lastChange(state, *lead.variable) != nullptr)
+        return writerOf(state, *lead.variable);
     if (lead.origin == Origin::Restart)
         return {inquiry.latest(witness::made, finding.node,
                                [&](const Sighting& seen) { return seen.at.n <= last; })};
@@ -117,7 +137,7 @@ Whereabouts locateFinding(const Inquiry& inquiry, const Finding& finding)
         path = citedPath(inquiry, finding, false);
     if (path != nullptr || !lead.variable)
         return {path, lead.variable};
-    return writerOf(StateHistory::of(inquiry).at(finding.node, last), *lead.variable);
+    return writerOf(state, *lead.variable);
 }
 
 // The last branches are those nearest to the outcome.

@@ -3,6 +3,7 @@
 #include "raftcore/why/observed/cause.h"
 #include "raftcore/why/observed/claimkinds.h"
 #include "raftcore/why/observed/progress.h"
+#include "raftcore/why/observed/statehistory.h"
 
 #include <algorithm>
 
@@ -49,7 +50,40 @@ bool hasSavedTerm(const Inquiry& inquiry, const Sighting& read, Term term)
         fits, [&](std::int64_t number) { return std::cmp_greater_equal(number, term.value()); });
 }
 
-enum class Forgotten : std::uint8_t { NotSaved, NotRestored, SnapshotIndex };
+enum class Forgotten : std::uint8_t {
+    NotSaved,
+    NotRestored,
+    SnapshotIndex,
+    TrimmedIndex,
+    TrimmedOrNotRestored
+};
+
+// The RequestVote that a violation rests on, if the node's part in it fits a log that is only as long as its list.
+const Rpc* ballotOfTrimmedLog(const Inquiry& inquiry, const Violation& violation, Count listLength)
+{
+    return inquiry.lastRpc([&](const Rpc& rpc) {
+        const Count index = rpc.last.index.value();
+        // A list with only a placeholder ends at 0, but has kept the snapshot's term.
+        const bool isAsked = rpc.sent == violation.at && index <= listLength && rpc.last != LogPosition();
+        const bool isGranted =
+            rpc.answered == violation.at && index + 1 >= listLength && rpc.last.term == violation.term;
+        return rpc.isBallot() && (isAsked || isGranted);
+    });
+}
+
+// A node has read its snapshot's index, and left it out of an election. Did it still know that index?
+Forgotten classifyTrimmed(const Inquiry& inquiry, const Sighting& read, Index snapshot, Mark election,
+                          Term term)
+{
+    const ProbedState* state = StateHistory::of(inquiry).at(read.node, election.n);
+    if (state != nullptr && state->snapshot)
+        return state->base() >= snapshot ? Forgotten::TrimmedIndex : Forgotten::SnapshotIndex;
+    // Without that index, it could not name an entry beyond its list as a leader.
+    const Count length = Outline(read.text).longestList.value_or(0);
+    const Rpcs& led = inquiry.requestsOf(read.node, term);
+    const bool knowsIndex = !led.empty() && led.front()->previous.index.value() > length;
+    return knowsIndex ? Forgotten::TrimmedIndex : Forgotten::TrimmedOrNotRestored;
+}
 
 Classified<Forgotten> examineLostEntries(const Inquiry& inquiry, const Violation& violation,
                                          const Sighting& read)
@@ -66,11 +100,11 @@ Classified<Forgotten> examineLostEntries(const Inquiry& inquiry, const Violation
     if (snapshot == nullptr)
         return {{Forgotten::NotRestored, detection}};
     // The log was saved, so the node has lost its place if it counts from the list's beginning or never saved the index.
-    const Rpc* ballot =
-        inquiry.lastRpc([&](const Rpc& rpc) { return rpc.isBallot() && rpc.sent == violation.at; });
-    const bool countsFromList = ballot != nullptr && !ballot->last.index.isZero()
-        && ballot->last.index.value() <= *outline.longestList;
-    if (outline.has(snapshot->index) && !countsFromList)
+    const Rpc* trimmed = ballotOfTrimmedLog(inquiry, violation, *outline.longestList);
+    const Rpc* ballot = trimmed != nullptr
+        ? trimmed
+        : inquiry.lastRpc([&](const Rpc& rpc) { return rpc.isBallot() && rpc.sent == violation.at; });
+    if (outline.has(snapshot->index) && trimmed == nullptr)
         return {{Forgotten::NotRestored, detection}};
     detection.evidence = {toldSnapshot(*snapshot),
                           outline.has(snapshot->index)
@@ -84,7 +118,9 @@ Classified<Forgotten> examineLostEntries(const Inquiry& inquiry, const Violation
         detection.evidence.push_back(
             says::rejected({request->answered.n}, request->to, request->previous.index));
     detection.replaces = true;
-    return {{Forgotten::SnapshotIndex, detection}};
+    if (trimmed == nullptr || !outline.has(snapshot->index))
+        return {{Forgotten::SnapshotIndex, detection}};
+    return {{classifyTrimmed(inquiry, read, snapshot->index, violation.at, trimmed->term), detection}};
 }
 
 Classified<Forgotten> examineRestart(const Inquiry& inquiry, const Violation& violation)
@@ -310,6 +346,16 @@ Causes storageCauses()
                              "the snapshot's last index is lost in a restart, so the saved entries get wrong "
                              "indexes. Persist and restore it with the log."),
          paper("7"), Rule::SnapshotNeedsDisk, "26-snapshots"},
+        {"trimmed-lastlogindex", Step::Storage, anyVerdict, when(Forgotten::TrimmedIndex, examineForgotten),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "RequestVote uses a position in the trimmed log as lastLogIndex. Add the "
+                             "snapshot's last index, in the candidate and in the voter."),
+         paper("7"), Rule::ElectionRestriction, "26-snapshots"},
+        {"trimmed-lastlogindex", Step::Storage, anyVerdict,
+         when(Forgotten::TrimmedOrNotRestored, examineForgotten),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "RequestVote uses a position in the trimmed log as lastLogIndex. The snapshot's "
+                             "last index was saved, so it is either not added there or not restored.")},
         {"state-not-persisted", Step::Storage, anyVerdict, when(Forgotten::NotSaved, examineForgotten),
          RAFT_TRANSLATE_NOOP(
              "ui::why",

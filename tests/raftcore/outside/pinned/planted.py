@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 """The pinned recordings: the mistake that each one plants, the test that shows it, and the findings it must get."""
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from statevariants import STATE_BUGS, STATE_STYLES
 from variants import (BACK_UP, CALL_APPEND, GO_BUGS, GO_STYLES, ONE_ENTRY,
@@ -56,6 +56,7 @@ INSTALL = "rf.compact(args.LastIncludedIndex, args.LastIncludedTerm, args.Data)"
 SEND_ENTRIES = "go rf.sendEntries(peer, &AppendEntriesArgs{rf.currentTerm, rf.me, prev, rf.entry(prev).Term, "
 ONLY_WITH_HEARTBEATS = ("rf.broadcast()\n\treturn rf.lastIndex()", "return rf.lastIndex()")
 THREE_BROADCASTS = before("return rf.lastIndex(), rf.currentTerm, true", "rf.broadcast()\n\trf.broadcast()\n\t")
+TRIMMED_INDEX = ("rf.me, rf.lastIndex(), rf.entry", "rf.me, len(rf.log) - 1, rf.entry")
 # The leader does not step down, and does not say its term, which would prove that at once.
 DEAF_LEADER = [
     ("if term <= rf.currentTerm {", "if term <= rf.currentTerm || rf.role == leader {"),
@@ -234,6 +235,8 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
     # Committing and applying
     known("commit-not-advanced", "leader-never-commits", "TestBasic"),
     Pin("commit-needs-too-many", "leader-not-counted", "TestFollowerFails", [("replicas := 1", "replicas := 0")]),
+    Pin("commit-needs-too-many+also-wrong-term-reported", "start-returns-no-term", "TestFollowerFails", [
+        ("replicas := 1", "replicas := 0"), ("return rf.lastIndex(), rf.currentTerm, true", "return rf.lastIndex(), 0, true")]),
     Pin("leadercommit-not-sent", "always-zero", "TestBasic", [("rf.commitIndex, entries}", "0, entries}")]),
     Pin("applier-stuck", "never-started", "TestBasic", [("\tgo rf.applier()\n", "")]),
     known("follower-does-not-apply", "leader-commit-ignored", "TestBasic"),
@@ -311,6 +314,10 @@ func (rf *Raft) call(peer int, args *AppendEntriesArgs, reply *AppendEntriesRepl
     known("snapshot-off-by-one", "snapshot-off-by-one", "TestInstall"),
     known("snapshot-dropped", "persist-drops-snapshot", "TestInstall"),
     Pin("snapshot-index-not-restored", "base-not-saved", "TestInstall", [("Base: rf.base, ", "")]),
+    Pin("trimmed-lastlogindex", "base-not-added", "TestSnapshotRestart", [TRIMMED_INDEX]),
+    Pin("trimmed-lastlogindex", "base-not-read", "TestSnapshotRestart", [
+        ("rf.base, rf.log = state.Base, state.Log", "rf.log = state.Log")]),
+    Pin("trimmed-lastlogindex", "probed-base-not-added", "TestSnapshotRestart", [TRIMMED_INDEX], probes=True),
     Pin("old-snapshot-saved", "bytes-not-replaced", "TestInstall", [
         (INSTALL, "old := rf.snapshot\n\t\trf.compact(args.LastIncludedIndex, args.LastIncludedTerm, old)\n"
                   "\t\trf.received = args.Data"),
@@ -365,9 +372,18 @@ func (rf *Raft) call(peer int, args *AppendEntriesArgs, reply *AppendEntriesRepl
     *(Pin(codes, "probed-" + name, test, patches, probes=True) for codes, name, test, patches in STATE_BUGS),
     *(Pin("none", "probed-" + name, "TestTour", patches, probes=True, everywhere=tuple(everywhere))
       for name, (patches, everywhere) in STATE_STYLES.items()),
+    # The field that has the usual name counts otherwise than the log, but only from the second snapshot on.
+    Pin("none", "probed-misread-snapshot", "TestSnapshotRestart", [
+        ("base                  int ", "skew, lastIncludedIndex int "),
+        after("rf.snapshot = index, log, snapshot\n", "\trf.lastIncludedIndex = index - index/15\n"),
+        after("= state.Base, state.Log\n", "\t\trf.lastIncludedIndex = state.Base - state.Base/15\n")],
+        probes=True, everywhere=(("rf.base", "rf.skew"),)),
     Pin("none", "plain", "TestTour", []),
     *(Pin("none", name, "TestTour", patches) for name, patches in GO_STYLES.items()),
     *(maelstrom("none", name, patches, "--for", "4s", "--requests", "2", "--isolate", "leader@1500ms", "--heal-at",
                 "3s")
       for name, patches in PYTHON_STYLES.items()),
 ]
+# The probes add a place to these.
+PINS += [replace(pin, codes=pin.codes.split("+")[-1], variant="probed-" + pin.variant, probes=True)
+         for pin in PINS if pin.variant in ("failed-call-lowers", "role-not-checked", "current-term-sent")]

@@ -336,6 +336,12 @@ void addStorageVerifiers(Verifiers& v)
             && follower.snapshot() < match
             && (follower.last() < match || follower.termAt(match) != leader.termAt(match));
     });
+    v.add(reads::nextBelowOne, [](Run run, E e, NodeId node, NodeId peer) {
+        const Variables leader(run, e.at(0), node);
+        const int place = QString::fromUtf8(peer.view()).mid(1).toInt();
+        const QString next = leader.word("next").section(u',', place, place);
+        return leader.word("role") == "leader" && !next.isEmpty() && next.toLongLong() < 1;
+    });
     v.add(reads::snapshotWentBack, [](Run run, E e, NodeId node, Index from, Index to) {
         return Variables(run, e.at(1), node).snapshot() == from && Variables(run, e[0], node).snapshot() == to
             && to < from;

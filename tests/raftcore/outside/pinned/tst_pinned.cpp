@@ -13,6 +13,7 @@
 #include "tests/support/testclass.h"
 
 #include <QDir>
+#include <QRegularExpression>
 #include <QTest>
 
 #include <set>
@@ -101,6 +102,18 @@ class PinnedTest : public QObject {
     }
 
     static QStringList codesOf(const Replay& run) { return run.name.section(u'.', 0, 0).split(u'+'); }
+
+    // The diagnosis of the first recording whose name begins so.
+    QString textOf(const char* name) const
+    {
+        const auto run =
+            std::ranges::find_if(m_replays, [&](const Replay& each) { return each.name.startsWith(name); });
+        QString text;
+        for (const ui::why::Reason& reason :
+             run != m_replays.end() ? run->answer.reasons : std::vector<ui::why::Reason>())
+            text += QString(reason.sentence) + u'\n';
+        return text;
+    }
 
     std::vector<Replay> m_replays;
     Verifiers m_verifiers;
@@ -206,6 +219,25 @@ private Q_SLOTS:
         const std::optional<observed::CodePlace>& place = run->answer.findings.at(0).place;
         QVERIFY(place && place->line > 0);
         QCOMPARE(place->file + ' ' + place->function, "raft.go GetState");
+        // It names the caller that holds the lock, and no goroutine that merely queues up.
+        QVERIFY(
+            textOf("lock-taken-twice.").contains(QRegularExpression(R"(GetState ← raft\.go:\d+, Start )")));
+        QVERIFY(!textOf("lock-taken-twice.").contains("A goroutine of"));
+    }
+
+    void aPlaceIsToldOnce() { QCOMPARE(textOf("former-leader-sends.probed-").count(" changed role of "), 1); }
+
+    void aLoweredNextIndexIsShownWhereItFell()
+    {
+        for (const char* name : {"backtracking-too-slow.probed-", "nextindex-below-one.probed-"})
+            QVERIFY2(textOf(name).contains(" changed nextIndex of "), name);
+    }
+
+    void aSavedSnapshotIndexIsNotSaidToBeLost()
+    {
+        QVERIFY(textOf("trimmed-lastlogindex.probed-").contains("Add the snapshot's last index"));
+        for (const char* name : {"trimmed-lastlogindex.base-not-added", "trimmed-lastlogindex.base-not-read"})
+            QVERIFY2(textOf(name).contains("either not added there or not restored"), name);
     }
 
     // A test that passes gets no likely cause, so this asks the checks themselves.
