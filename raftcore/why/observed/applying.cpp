@@ -160,8 +160,9 @@ Classified<Disorder> examineOrder(const Inquiry& inquiry)
         const Mark started = inquiry.startOf(seen.node, seen.at);
         const auto [place, isFirst] = appliers.try_emplace({seen.node, started});
         Applier& applier = place->second;
-        if (isFirst
-            && (applier.snapshot = inquiry.snapshotOf(seen.node, started), applier.snapshot != nullptr))
+        if (isFirst)
+            applier.snapshot = inquiry.snapshotOf(seen.node, started);
+        if (isFirst && applier.snapshot != nullptr)
             applier.highest = applier.snapshot->index;
         const Index expected = (isFirst ? applier.highest : applier.before->index).next();
         // Only the apply that was objected to counts: a service may ignore others, or refuse a snapshot.

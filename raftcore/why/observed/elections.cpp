@@ -77,8 +77,9 @@ Classified<Winner> examineWinners(const Inquiry& inquiry)
     Count winners = 0, silent = 0;
     for (const Rpcs& asked : candidaciesIn(inquiry.recent)) {
         const Rpc* won = decidingVote(inquiry, asked);
-        const Period silence =
-            won == nullptr ? Period() : Period{won->returned, endOfCandidacy(inquiry, won->from, won->term)};
+        if (won == nullptr)
+            continue;
+        const Period silence{won->returned, endOfCandidacy(inquiry, won->from, won->term)};
         winners += silence.to > silence.from ? 1U : 0U;
         if (silence.length() < longestSilence || inquiry.wasStalled(silence.from.t, silence.to.t))
             continue;

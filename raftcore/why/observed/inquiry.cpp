@@ -51,7 +51,8 @@ Mark Inquiry::beginOfLastDump(Mark failure) const
 {
     Mark begin = failure;
     Nodes dumped;
-    for (auto seen = ledger.sightings.rbegin(); seen != ledger.sightings.rend(); ++seen) {
+    for (std::size_t k = ledger.sightings.size(); k > 0; --k) {
+        const Sighting* seen = &ledger.sightings[k - 1];
         if (seen->at >= failure)
             continue;
         const bool isStack =

@@ -186,7 +186,7 @@ private:
         if (ServiceFound found = checkWrite(write))
             return found;
         const Sightings copies = m_history.copiesOf(write);
-        const ServiceFound unfounded = checkAnswer(answer);
+        ServiceFound unfounded = checkAnswer(answer);
         if (unfounded && unfounded->mistake == ServiceMistake::OtherCommand)
             return unfounded;
         if (const Sighting* acknowledgment = m_history.answerTo(write);

@@ -215,7 +215,8 @@ StateBreaches checkCandidatesLog(const Inquiry& inquiry, const StateHistory& his
     for (const Rpc& rpc : inquiry.ledger.rpcs) {
         const ProbedState* state = rpc.kind == Rpc::Kind::Vote ? history.at(rpc.from, rpc.sent.n) : nullptr;
         const ProbedState* began = StateHistory::lastChange(state, Variable::Term);
-        if (began == nullptr || state->term != rpc.term || state->last != began->before->last)
+        if (state == nullptr || began == nullptr || state->term != rpc.term
+            || state->last != began->before->last)
             continue;
         const std::optional<LogPosition> own = lastEntryOf(history, *state);
         if (!own || own->index.isZero() || *own == rpc.last)

@@ -88,18 +88,19 @@ const Lead& leadFor(std::string_view code)
 const Sighting* citedPath(const Inquiry& inquiry, const Finding& finding, bool isOfHandler)
 {
     const StateHistory& history = StateHistory::of(inquiry);
-    const Rpcs cited = inquiry.rpcsWhere([&](const Rpc& rpc) {
+    Rpcs cited = inquiry.rpcsWhere([&](const Rpc& rpc) {
         const auto isCited = [&](Mark mark) {
             return mark && std::ranges::count(finding.events, mark.n) > 0;
         };
         return (isOfHandler ? rpc.to : rpc.from) == finding.node
             && std::ranges::any_of(std::array{rpc.sent, rpc.delivered, rpc.answered, rpc.returned}, isCited);
     });
-    for (auto rpc = cited.rbegin(); rpc != cited.rend(); ++rpc) {
-        const Handling* handling = isOfHandler ? history.handlingOf(**rpc) : nullptr;
+    std::ranges::reverse(cited);
+    for (const Rpc* rpc : cited) {
+        const Handling* handling = isOfHandler ? history.handlingOf(*rpc) : nullptr;
         const Sighting* path = handling != nullptr ? handling->handled
             : isOfHandler                          ? nullptr
-                                                   : history.replyPathOf(**rpc);
+                                                   : history.replyPathOf(*rpc);
         if (path != nullptr)
             return path;
     }
