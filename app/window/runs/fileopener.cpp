@@ -6,6 +6,7 @@
 #include "app/window/runs/branchcontroller.h"
 #include "app/window/scenarios/lessoncontroller.h"
 #include "raftcore/files/linereader.h"
+#include "raftcore/index/runindex.h"
 #include "raftcore/storage/clusterdirectory.h"
 #include "raftcore/trace/merge.h"
 #include "raftcore/why/observed/failure.h"
@@ -57,14 +58,16 @@ FileOpener::FileOpener(const WindowContext& context, LessonController& lessons, 
     connect(&context.session, &ui::Session::readingFinished, this, &FileOpener::showFailure);
 }
 
-// The recording of a failed test opens at its failure, unless the user has moved on while it was read.
+// The recording of a test that failed or broke a rule opens at its diagnosis, unless the user has moved on while it
+// was read.
 void FileOpener::showFailure()
 {
     ui::Session& session = m_context.session;
     if (session.isReading() || session.playhead() > raft::Time() || !ui::why::isDiagnosable(session.header())
         || m_lessons.tellAttempt())
         return;
-    if (ui::why::hasFailedBy(session.trace()->size(), *session.trace()))
+    if (ui::why::hasFailedBy(session.trace()->size(), *session.trace())
+        || !session.index().timeline().violations().empty())
         askWhyItFailed(m_context);
 }
 
