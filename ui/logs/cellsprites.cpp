@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/logs/cellsprites.h"
 
+#include "raftcore/narration/scene.h"
+
 #include <QPainter>
 
 #include <cmath>
@@ -28,7 +30,8 @@ void CellSprites::draw(QPainter& painter, const CellShape& cell, const std::func
 {
     if (m_pixmaps.size() > mostSprites)
         m_pixmaps.clear();
-    QPixmap& sprite = m_pixmaps[{cell.term, cell.committed, cell.inferred, cell.durable, cell.configures, cell.entry != nullptr}];
+    const bool hasWords = cell.entry && !scene::wordsOf(*cell.entry).isEmpty(); // The term makes room for them.
+    QPixmap& sprite = m_pixmaps[{cell.term, cell.committed, cell.inferred, cell.durable, cell.configures, hasWords}];
     if (sprite.isNull()) {
         const QSizeF size = cell.rect.size() + QSizeF(2 * margin, 2 * margin);
         sprite = QPixmap((size * m_ratio).toSize());

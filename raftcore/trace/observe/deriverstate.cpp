@@ -7,6 +7,19 @@
 
 namespace raft::trace {
 
+namespace {
+
+// Start() may change more variables after it has appended, and tells its command only when it returns.
+bool mayStillBeNamed(const Deriver::Node& state, const probed::State& read)
+{
+    return state.role == Role::Leader && read.role.value_or(Role::Leader) == Role::Leader
+        && read.term.value_or(state.term) == state.term && read.logFrom.isZero()
+        && read.commit.value_or(state.commit) <= state.last()
+        && read.snapshot.value_or(probed::Position()).index <= state.base;
+}
+
+} // namespace
+
 void Deriver::witnessed(const NodeId& id, const Witnessed& seen)
 {
     Node* state = running(id);
@@ -25,7 +38,7 @@ void Deriver::witnessed(const NodeId& id, const Witnessed& seen)
     if (seen.what != witness::state)
         return;
     const probed::State read = probed::parseState(seen.text);
-    appendUnnamed(id, *state, true);
+    appendUnnamed(id, *state, !mayStillBeNamed(*state, read));
     state->isRead = {read.term && read.role, read.term && read.vote, read.commit.has_value(),
                      read.last.has_value()};
     readElection(id, *state, read);
