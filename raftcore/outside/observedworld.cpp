@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/outside/observedworld.h"
 
+#include "raftcore/node/nodeevents.h"
 #include "raftcore/trace/observe/messages.h"
 
 #include <algorithm>
@@ -221,8 +222,7 @@ void ObservedWorld::askOutside(const NodeId& node, const std::vector<ClientReque
         const std::string text =
             read != nullptr ? read->query : std::get<AppendRequest>(request.body).entries.front();
         const std::uint64_t number = ++m_requestCount;
-        m_requests.emplace(number,
-                           Request{node, request.client, request.serial, m_core->now() + clientTimeout});
+        m_requests.emplace(number, Request{node, request, m_core->now() + clientTimeout});
         if (read != nullptr && !text.starts_with("get "))
             answer(number, RequestRejected{why::BadRequest{"expected get KEY"}});
         else
@@ -232,8 +232,28 @@ void ObservedWorld::askOutside(const NodeId& node, const std::vector<ClientReque
 
 void ObservedWorld::answer(std::uint64_t request, const Answer& answer)
 {
-    if (const auto open = m_requests.extract(request))
-        m_core->at(open.mapped().node).answer(open.mapped().client, open.mapped().serial, answer);
+    const auto open = m_requests.find(request);
+    if (open == m_requests.end())
+        return;
+    const auto* rejected = std::get_if<RequestRejected>(&answer);
+    const auto* hint = rejected != nullptr ? std::get_if<why::NotLeader>(&rejected->reason) : nullptr;
+    if (hint != nullptr && !hint->leader.isEmpty())
+        return redirect(open->second, hint->leader, answer);
+    const Request ended = std::move(m_requests.extract(open).mapped());
+    m_core->at(ended.node).answer(ended.asked.client, ended.asked.serial, answer);
+}
+
+// This is recorded as what a clerk does: one node rejects the request, and the clerk repeats it at the next.
+void ObservedWorld::redirect(Request& request, const NodeId& leader, const Answer& rejection)
+{
+    const ClientRequest& asked = request.asked;
+    if (m_core->hasGivenUp(asked.client, asked.serial))
+        return;
+    m_core->record(std::exchange(request.node, leader), responseEvent(asked.client, asked.serial, rejection));
+    m_core->recordRequest(leader, asked);
+    auto& tries = m_core->client(asked.client).asked;
+    if (const auto kept = tries.find(asked.serial); kept != tries.end())
+        kept->second.node = leader;
 }
 
 } // namespace raft::outside

@@ -26,6 +26,7 @@ public:
     PacketId send(const NodeId& from, const NodeId& to, Message message, Host::Verdict verdict, bool settles);
     void settle(PacketId id, std::optional<LossCause> loss);
     void showCuts(const std::vector<trace::Fault>& cuts);
+    // A rejection that names a leader says that this node has taken the request instead.
     void answer(std::uint64_t request, const Answer& answer);
 
 private:
@@ -43,12 +44,12 @@ private:
     };
     struct Request {
         NodeId node;
-        std::string client;
-        std::uint64_t serial = 0;
+        ClientRequest asked;
         Time deadline{};
     };
 
     void end(PacketId id, std::optional<LossCause> loss);
+    void redirect(Request& request, const NodeId& leader, const Answer& rejection);
     void decide(Host::Verdict verdict, bool deliver);
 
     void copyPacket(PacketId id, PacketId copy) override;

@@ -8,18 +8,6 @@
 
 namespace raft::outside {
 
-namespace {
-
-// Whether the probes have found the commit index and a leader's progress, which views then need not infer.
-bool readsProgress(const QString& fields)
-{
-    using enum trace::probed::Variable;
-    const auto found = trace::probed::parseFields(fields.toStdString());
-    return found.contains(Commit) && found.contains(Next) && found.contains(Match);
-}
-
-} // namespace
-
 TapReader::TapReader(ClusterHost& host, const Options& options, const QJsonObject& hello, Order order)
     : m_host(host)
     , m_options(options)
@@ -36,6 +24,13 @@ bool TapReader::isSound(const QJsonObject& hello)
 {
     const int size = hello[u"id"].toInt();
     return size >= 1 && std::cmp_less_equal(size, cluster::mostNodes);
+}
+
+bool TapReader::readsProgress(const QString& fields)
+{
+    using enum trace::probed::Variable;
+    const auto found = trace::probed::parseFields(fields.toStdString());
+    return found.contains(Commit) && found.contains(Next) && found.contains(Match);
 }
 
 trace::KnownFacts TapReader::knownFacts(bool seesPersister) const
@@ -96,6 +91,8 @@ std::optional<OutsideCluster::State> TapReader::read(const QJsonObject& line)
         m_host.down(from, {});
     } else if (type == u"applied") {
         m_host.answer(number, RequestAccepted{{}, Index(text.toULongLong()), {}});
+    } else if (type == u"taken") {
+        m_host.answer(number, RequestRejected{why::NotLeader{from}});
     } else if (type == u"refused") {
         m_host.answer(number, RequestRejected{why::NotLeader{}});
     } else if (type == u"end") {

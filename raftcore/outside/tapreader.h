@@ -16,6 +16,8 @@ public:
     // `hello` is the line "new". It must be sound.
     TapReader(ClusterHost& host, const Options& options, const QJsonObject& hello, Order order = {});
     static bool isSound(const QJsonObject& hello);
+    // Whether the probes have found the commit index and a leader's progress, which views then need not infer.
+    static bool readsProgress(const QString& fields);
 
     const std::vector<NodeId>& nodes() const { return m_nodes; }
     trace::KnownFacts knownFacts(bool seesPersister) const;

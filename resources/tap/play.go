@@ -130,14 +130,23 @@ func (p *tapPlayer) remove(node int) (raft interface{}) {
 	return raft
 }
 
-// offer tries the chosen node and then the others, as a lab's clerk does.
+// offer tries the chosen node and then the others, as a lab's clerk does. It reports "taken" if another node
+// accepts the command, and "refused" if none does.
 func (p *tapPlayer) offer(order tapLine) {
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
 	for k := range p.rafts {
 		node, index, isLeader := (order.To+k)%len(p.rafts), 0, false
 		if raft := p.rafts[node]; raft != nil && !p.isPaused[node] {
-			tapWithin(node, func() { index, _, isLeader = TapRaft(raft).Start(order.Text) })
+			start := func(command interface{}) (int, int, bool) {
+				index, term, isLeader := raft.(tapStarter).Start(command)
+				// An exam's items count the answers, so their requests stay with the node that was asked.
+				if isLeader && node != order.To && tapSetting("EXAM") == 0 {
+					p.tell(tapLine{Type: "taken", ID: order.ID, From: node})
+				}
+				return index, term, isLeader
+			}
+			tapWithin(node, func() { index, _, isLeader = TapRaft(raft).submit(order.Text, start) })
 		}
 		if isLeader {
 			p.waiting[index] = order

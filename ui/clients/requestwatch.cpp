@@ -3,6 +3,7 @@
 
 #include "raftcore/cluster/coresetup.h"
 #include "raftcore/narration/text.h"
+#include "raftcore/trace/observe/witness.h"
 #include "ui/clients/requestsmodel.h"
 
 #include <algorithm>
@@ -30,12 +31,18 @@ void RequestWatch::follow(const PendingRequest& request, const ClusterState& sta
             m_index = appended->index;
             m_term = appended->entry->term;
         }
+        // A lab's entries do not name their clients.
+        const Witnessed* started = m_index.isZero() ? witness::of(event, witness::start) : nullptr;
+        if (started && !request.request.entries.empty() && started->text == request.request.entries.front()) {
+            m_index = started->index;
+            m_term = started->term;
+        }
         return true;
     });
     m_seen = state.n;
 }
 
-QString RequestWatch::reason(const Requested& request, const NodeState& asked, const ClusterState& state) const
+QString RequestWatch::reason(const Requested& request, const NodeState& asked, const ClusterState& state, bool isOurs) const
 {
     const std::string& command = request.entries.empty() ? request.query : request.entries.front();
     const QString what = text::data(command.empty() ? RequestsModel::words(request).toStdString() : command);
@@ -58,6 +65,8 @@ QString RequestWatch::reason(const Requested& request, const NodeState& asked, c
         return tr("%1 is pending: %2 has it in its log as uncommitted entry %3, but is not the leader now.").arg(what, node, index);
     if (!m_index.isZero())
         return tr("%1 is pending: it was entry %3 in the log of %2, but a new leader overwrote it.").arg(what, node, index);
+    if (!isOurs)
+        return tr("%1 is pending: %2 has not replied yet.").arg(what, node);
     return leads ? tr("%1 is pending: the leader %2 must hear from a majority first.").arg(what, node)
                  : tr("%1 is pending: %2 will forward it when it hears from a leader.").arg(what, node);
 }
@@ -71,7 +80,7 @@ QString RequestWatch::tell(const ClusterState& state, const TraceStore& trace, d
     if (!asked)
         return {};
     follow(*waits, state, trace);
-    const QString why = reason(waits->request, *asked, state);
+    const QString why = reason(waits->request, *asked, state, trace.header().knows(Known::Rules));
     if (!asked->requestTimer || asked->requestTimer->deadline <= state.t)
         return why;
     // The node has one timer for all requests, and it may still be set for an earlier one that has been answered.

@@ -22,7 +22,7 @@ public:
 
 private:
     void follow(const raft::trace::PendingRequest& request, const raft::trace::ClusterState& state, const raft::trace::TraceStore& trace);
-    QString reason(const raft::trace::Requested& request, const raft::trace::NodeState& asked, const raft::trace::ClusterState& state) const;
+    QString reason(const raft::trace::Requested& request, const raft::trace::NodeState& asked, const raft::trace::ClusterState& state, bool isOurs) const;
 
     std::uint64_t m_request = 0; // the event with which it began
     std::uint64_t m_seen = 0;    // looked through up to this event

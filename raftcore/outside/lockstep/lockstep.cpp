@@ -3,6 +3,7 @@
 
 #include "raftcore/outside/lockstep/lockstepworld.h"
 #include "raftcore/outside/virtual/labbuild.h"
+#include "raftcore/trace/observe/probed.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -12,12 +13,28 @@ namespace raft::outside {
 
 namespace {
 
+// A header is written before its run begins, so a short run of its own finds out what the probes can read.
+bool probesReadProgress(const LabBuild& build, const Options& options)
+{
+    constexpr Time latestMake{100'000}; // The probes report their fields when Make returns.
+    PilotLink link(build, options, {});
+    for (PilotLink::Report report; report.ending.isEmpty() && link.now() < latestMake;) {
+        report = link.run(latestMake);
+        for (const QJsonObject& line : report.lines) {
+            if (line[u"what"].toString().toStdString() == trace::witness::fields)
+                return TapReader::readsProgress(line[u"text"].toString());
+        }
+    }
+    return false;
+}
+
 class LockstepProgram final : public cluster::LabProgram {
 public:
     LockstepProgram(std::shared_ptr<const LabBuild> build, Options options, LockstepListener listener)
         : m_build(std::move(build))
         , m_options(std::move(options))
         , m_listener(std::move(listener))
+        , m_readsProgress(!m_options.isExam && probesReadProgress(*m_build, m_options))
     { }
 
     [[nodiscard]] trace::Header header(const cluster::LabOptions& lab) const override
@@ -29,6 +46,8 @@ public:
         trace::KnownFacts known{trace::Known::Applies};
         if (m_build->seesPersister)
             known.add(trace::Known::Persister);
+        if (m_readsProgress)
+            known.add(trace::Known::Progress);
         trace::Header header =
             headerFor(optionsOf(lab), std::move(nodes), QString::fromStdString(lab.name), known);
         header.started = lab.started;
@@ -61,6 +80,7 @@ private:
     std::shared_ptr<const LabBuild> m_build;
     Options m_options;
     LockstepListener m_listener;
+    bool m_readsProgress;
 };
 
 } // namespace

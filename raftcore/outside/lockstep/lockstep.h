@@ -16,7 +16,8 @@ struct LockstepListener {
 };
 
 // The options of a Lab whose nodes are a course lab's Raft. `build` was made with Options::play and has no misfit. Any
-// number of Labs on any threads can share it. A seed of 0 is replaced by a random one.
+// number of Labs on any threads can share it. A seed of 0 is replaced by a random one. Unless it is for
+// the exam, this runs the program for a moment.
 cluster::LabOptions lockstepOptions(std::shared_ptr<const LabBuild> build, Options options,
                                     LockstepListener listener = {});
 

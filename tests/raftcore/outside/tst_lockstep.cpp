@@ -269,6 +269,27 @@ private Q_SLOTS:
         }
     }
 
+    void aRequestMovesToTheNodeThatTakesIt()
+    {
+        Lab lab(optionsFor(1), monitors());
+        QVERIFY(lab.trace()->header().knows(trace::Known::Progress));
+        lab.runUntil(1s);
+        const NodeId leader = stateOf(lab).leader()->id;
+        QVERIFY(lab.give(command::AppendCommand{
+            .node = followerOf(lab), .entries = {"set x 1"}, .prevLogIndex = {}, .prevLogTerm = {}}));
+        lab.runUntil(2s);
+        const trace::ClusterState state = stateOf(lab);
+        const trace::ClientRequestView& request = state.clients.at(0).history.at(0);
+        QVERIFY(request.node == leader && state.requests.empty());
+        QVERIFY(request.response && request.response->outcome == trace::Outcome::Ok);
+        QCOMPARE(countEvents(lab,
+                             [](const trace::Event& event) {
+                                 const auto* appended = std::get_if<EntryAppended>(&event.body);
+                                 return appended != nullptr && appended->entry->data == "set x 1";
+                             }),
+                 3U);
+    }
+
     void refusesWhatOnlyOurNodesCanDo()
     {
         Lab lab(optionsFor(1), monitors());
