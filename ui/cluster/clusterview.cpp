@@ -389,6 +389,12 @@ void ClusterView::paintHint(QPainter& painter, const QString& words) const
     painter.drawText(room, Qt::AlignCenter, words);
 }
 
+void ClusterView::setAwaitsProgram(bool awaits)
+{
+    if (std::exchange(m_awaitsProgram, awaits) != awaits)
+        update();
+}
+
 // What can be done where nothing is: in the middle of a ring that waits for its nodes.
 void ClusterView::paintNothing(QPainter& painter) const
 {
@@ -411,6 +417,8 @@ void ClusterView::paintNothing(QPainter& painter) const
     const double middle = ring.middle.y();
     painter.setFont(theme.font(FontRole::Heading));
     painter.setPen(theme.color(ColorRole::Text));
+    if (m_awaitsProgram)
+        return painter.drawText(QRectF(room.left(), middle - theme.scaled(20), room.width(), theme.scaled(40)), Qt::AlignCenter, tr("Your program is starting…"));
     painter.drawText(QRectF(room.left(), middle - theme.scaled(70), room.width(), theme.scaled(40)), Qt::AlignCenter, tr("No cluster is open."));
     painter.setFont(theme.font(FontRole::Body));
     painter.setPen(theme.color(ColorRole::TextMuted));

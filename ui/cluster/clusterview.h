@@ -33,6 +33,7 @@ public:
     const picture::Picture& shownPicture() const { return m_picture; }
     const picture::Show& shown() const { return m_show; }
     void setShow(const picture::Show& show);
+    void setAwaitsProgram(bool awaits); // whose cluster will be shown
     const picture::Layout& layoutOfNodes() const { return m_layout; }
     void setArrangement(picture::Arrangement arrangement);
     void setDatacentres(std::vector<picture::Datacentre> datacentres); // and shows them; none = as the state says
@@ -172,6 +173,7 @@ private:
     QPointF m_pointer;
     QPolygonF m_line;
     FocusFrame m_focusFrame;
+    bool m_awaitsProgram = false;
 };
 
 } // namespace ui

@@ -181,10 +181,18 @@ std::uint64_t Headline::chosenEvent()
     return chosen != 0 && found <= m_chosenAt ? chosen : captionFor(found, last, *m_session.trace());
 }
 
+void Headline::setAwaitsProgram(bool awaits)
+{
+    if (std::exchange(m_awaitsProgram, awaits) == awaits)
+        return;
+    m_force = true;
+    refresh();
+}
+
 QString Headline::present() const
 {
     if (!m_session.isOpen())
-        return tr("No cluster yet.");
+        return m_awaitsProgram ? tr("Waiting for your program.") : tr("No cluster yet.");
     const ClusterState& state = m_session.state();
     if (const NodeState* leader = leaderInForce(state))
         return tr("%1 is the leader of term %2.").arg(text::of(leader->id), text::of(leader->currentTerm));
@@ -215,7 +223,8 @@ void Headline::refresh()
     if (n == 0 || !m_session.trace()->read(n, event)) {
         m_words = present();
         const QString noAppend = m_session.unsupported(raft::cluster::command::AppendCommand{});
-        m_background->setText(!m_session.isOpen()          ? tr("Start one with Ctrl+N, or open a recording with Ctrl+O.")
+        const QString noCluster = m_awaitsProgram ? tr("Its nodes will appear in the picture.") : tr("Start one with Ctrl+N, or open a recording with Ctrl+O.");
+        m_background->setText(!m_session.isOpen()          ? noCluster
                               : !m_session.hasCluster()    ? tr("Press Space to play the recording, or drag along the timeline.")
                               : !noAppend.isEmpty()        ? noAppend
                               : m_session.state().leader() ? tr("Press A to append an entry, L to kill the leader, or Space to pause.")
@@ -312,7 +321,10 @@ QString Headline::background(const Event& event) const
                 return e.lastIndex.isZero() && e.term.isZero() ? QString()
                                                                : tr("A node never restarts as leader. It waits to hear from one, and then catches up.");
             },
-            [](const Requested&) { return tr("Here, a client can contact any node, which forwards the request to the leader if needed. In the paper, the node redirects the client instead."); },
+            [&](const Requested&) {
+                return m_session.header().knows(Known::Rules) ? tr("Here, a client can contact any node, which forwards the request to the leader if needed. In the paper, the node redirects the client instead.")
+                                                              : QString();
+            },
             [&](const Responded& e) {
                 for (const Rule rule : {Rule::ConfirmReads, Rule::OwnTermBeforeReads}) {
                     if (e.outcome == Outcome::Ok && e.mode == raft::ReadMode::ReadIndex && !book.isOn(rule))

@@ -27,6 +27,7 @@ public:
     QString explanation() const; // the small print below it
     void setLingers(bool lingers); // on key moments, at teaching speed
     bool lingers() const { return m_lingers; }
+    void setAwaitsProgram(bool awaits); // whose cluster will be shown
     static QString aboutRead(raft::ReadMode mode);
 
     // Always the same, whatever is told, so that the picture above does not jump; less only where there is no room.
@@ -60,6 +61,7 @@ private:
     Session& m_session;
     ThemeManager& m_themes;
     Narrator m_narrator;
+    bool m_awaitsProgram = false;
     int m_height = 100, m_leastHeight = 60;
     QString m_words; // of the sentence; the label may have no room for all
     QLabel* m_sentence;

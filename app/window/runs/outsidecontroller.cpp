@@ -8,6 +8,8 @@
 #include "app/window/statusline.h"
 #include "raftcore/files/output.h"
 #include "raftcore/narration/text.h"
+#include "ui/cluster/clusterview.h"
+#include "ui/events/headline.h"
 #include "ui/session/session.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"
@@ -113,13 +115,14 @@ OutsideController::OutsideController(const WindowContext& context, LessonControl
     connect(&context.keeper, &ClusterKeeper::branchesChanged, this, [this] {
         if (m_context.keeper.hasOutside())
             return tellOfLab();
-        m_isInLab = false;
+        m_isInLab = m_isRunning = false;
         m_play.reset();
         m_program.reset();
         m_exam.reset();
         m_runs.clear();
         m_shown.reset();
         m_bar->hide();
+        refresh();
     });
     refresh();
 }
@@ -249,7 +252,7 @@ void OutsideController::addRun(std::shared_ptr<raft::outside::OutsideCluster> cl
     const Run run = std::make_shared<JudgedRun>();
     run->cluster = std::move(cluster);
     const auto fail = [this, weak = std::weak_ptr(run)](const QString& problem) {
-        report(problem);
+        report(problem, m_options.isVirtual);
         if (const Run failed = weak.lock())
             keep(failed->cluster->trace());
     };
@@ -289,12 +292,14 @@ void OutsideController::print(const QString& text)
     }
 }
 
-void OutsideController::report(const QString& problem)
+// A diagnosis says more than the output does, and the picture needs the room.
+void OutsideController::report(const QString& problem, bool isDiagnosed)
 {
     print(problem);
     ui::setKind(m_news, "fault");
     m_news->setWords(problem.section(u'\n', 0, 0));
-    m_showOutput->setChecked(true);
+    if (!isDiagnosed)
+        m_showOutput->setChecked(true);
 }
 
 void OutsideController::finish(Program::Outcome outcome, const QString& text)
@@ -306,7 +311,7 @@ void OutsideController::finish(Program::Outcome outcome, const QString& text)
     m_exam.reset();
     m_hasFailed = outcome != Program::Outcome::Done;
     if (m_hasFailed) {
-        report(text);
+        report(text, m_options.isVirtual && outcome == Program::Outcome::TestFailed);
     } else {
         ui::setKind(m_news, "muted");
         m_news->setWords(text.isEmpty() ? tr("The program has ended.") : text);
@@ -376,6 +381,9 @@ void OutsideController::refresh()
     m_output->setFont(m_context.themes.theme().font(ui::FontRole::MonoSmall));
     m_output->setMaximumHeight(9 * m_output->fontMetrics().lineSpacing());
     m_stop->setText(m_isRunning ? tr("Stop") : tr("Run again"));
+    m_context.picture.setAwaitsProgram(m_isRunning);
+    if (auto* headline = m_context.window.findChild<ui::Headline*>())
+        headline->setAwaitsProgram(m_isRunning);
 }
 
 } // namespace app

@@ -41,7 +41,7 @@ private:
     void addRun(std::shared_ptr<raft::outside::OutsideCluster> cluster);
     void show(const Run& run);
     void print(const QString& text);
-    void report(const QString& problem);
+    void report(const QString& problem, bool isDiagnosed);
     void finish(raft::outside::Program::Outcome outcome, const QString& text);
     void review();
     void keep(const std::shared_ptr<const raft::trace::TraceStore>& trace);

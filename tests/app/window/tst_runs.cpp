@@ -305,6 +305,7 @@ private Q_SLOTS:
         options.outside->directory =
             QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/lab/src/timed");
         m_window->start(options);
+        QVERIFY(textIn(*m_window).contains(u"Its nodes will appear"));
         QVERIFY(
             QTest::qWaitFor([&] { return left().isLab(); }, 240'000)); // Go may have to compile its library.
         EVENTUALLY(topBar().contains(u"seed 4") && topBar().contains(u"partly checked"));
@@ -325,6 +326,15 @@ private Q_SLOTS:
         QVERIFY(m_window->keeper().isProgramInLab());
         QVERIFY(run("time.compare"));
         EVENTUALLY(comparison().isOn() && !isUp(right(), "S0"));
+    }
+
+    void aTestThatPassedButBrokeARuleOpensAtItsDiagnosis()
+    {
+        m_window->open(
+            {QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/pinned/recordings/"
+                                                 "committed-earlier-term.old-term-committed.raftlog.gz")});
+        EVENTUALLY(m_window->findChild<ui::WhyView*>()->toPlainText().contains(u"broke a rule"));
+        QVERIFY(left().playhead() > raft::Time());
     }
 
     void aProgramThatCrashesIsShownAndKept()
