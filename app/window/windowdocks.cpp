@@ -23,6 +23,7 @@
 #include "ui/events/headline.h"
 #include "ui/faults/faultspanel.h"
 #include "ui/inspector/inspectorview.h"
+#include "ui/inspector/probefacts.h"
 #include "ui/logs/logsview.h"
 #include "ui/machines/statepanel.h"
 #include "ui/members/memberspanel.h"
@@ -191,6 +192,10 @@ void MainWindow::connectPanels()
     connect(inspector, &ui::InspectorView::sourceRequested, this, openSource);
     connect(findChild<ui::EventsView*>(), &ui::EventsView::sourceRequested, this, openSource);
     connect(why, &ui::WhyView::ruleWanted, this, showRule);
+    connect(why, &ui::WhyView::placeWanted, this, [this](std::uint64_t event) {
+        if (ui::inspector::ProbeFacts().hasPath(event, *m_session.trace()))
+            m_panels.show(QStringLiteral("inspector"));
+    });
     connect(why, &ui::WhyView::lessonWanted, this, [this](const QString& name) { m_lessons->openScenario(name, {}); });
     connect(why, &ui::WhyView::experimentWanted, m_branches.get(), &BranchController::showExperiment);
     connect(findChild<ui::PageView*>(), &ui::PageView::ruleWanted, this, showRule);

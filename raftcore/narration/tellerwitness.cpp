@@ -7,6 +7,7 @@
 #include "raftcore/trace/observe/probed.h"
 #include "raftcore/trace/observe/virtualtime.h"
 #include "raftcore/trace/observe/witness.h"
+#include "raftcore/trace/store.h"
 
 namespace ui {
 
@@ -15,8 +16,12 @@ Text Teller::operator()(const raft::trace::Witnessed& e)
     namespace witness = raft::trace::witness;
     const Text words = text::plain(e.text), detail = text::plain(e.detail), command = text::data(e.text);
     const Text index = text::of(e.index), term = text::of(e.term);
+    // Go's tests have this prefix. In play mode and in the exam, there is no tester.
+    const bool isTest = run() == nullptr || run()->header().cluster.starts_with("Test");
+    const bool isOfTester = isTest && e.what != witness::seed && e.what != witness::lost
+        && e.what != witness::stall && e.what != witness::panic && e.what != witness::race;
     if (m_event.node.isEmpty())
-        m_story.subject = tr("tester:");
+        m_story.subject = isOfTester ? tr("tester:") : Text();
     if (witness::isOfProbe(e.what))
         return probetext::sentence(e);
     if (e.what == witness::start)
@@ -57,6 +62,8 @@ Text Teller::operator()(const raft::trace::Witnessed& e)
         return tr("the exam stages %1").arg(words);
     if (e.what == witness::step)
         return text::plain(e.text.ends_with('.') ? e.text.substr(0, e.text.size() - 1) : e.text);
+    if (e.what == witness::failed && !isTest)
+        return words.isEmpty() ? tr("the run fails") : tr("the run fails: %1").arg(words);
     if (e.what == witness::passed)
         return tr("the test passes");
     if (e.what == witness::failed)

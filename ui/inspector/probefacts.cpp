@@ -71,6 +71,13 @@ std::optional<raft::trace::Event> handlerBefore(const raft::trace::Event& reply,
     return std::nullopt;
 }
 
+raft::trace::Event eventWithCode(std::uint64_t n, const raft::trace::TraceStore& store)
+{
+    raft::trace::Event event;
+    const bool isSent = store.read(n, event) && std::holds_alternative<raft::trace::PacketSent>(event.body);
+    return isSent ? handlerBefore(event, store).value_or(event) : event;
+}
+
 // A stack or a panic has one line, and no path to it.
 std::optional<probed::Path> pathOf(const raft::trace::Witnessed& seen)
 {
@@ -122,6 +129,14 @@ void ProbeFacts::addTo(Facts& facts, const Subject& subject, const raft::trace::
         addEvent(facts, event->n, store);
 }
 
+bool ProbeFacts::hasPath(std::uint64_t n, const raft::trace::TraceStore& store)
+{
+    readUpTo(n, store);
+    const raft::trace::Event event = eventWithCode(n, store);
+    const auto* seen = std::get_if<raft::trace::Witnessed>(&event.body);
+    return !m_run.checksums.empty() && seen != nullptr && pathOf(*seen);
+}
+
 void ProbeFacts::addNode(Facts& facts, const raft::trace::NodeState& node, std::uint64_t now,
                          const raft::trace::TraceStore& store) const
 {
@@ -153,11 +168,7 @@ void ProbeFacts::addNode(Facts& facts, const raft::trace::NodeState& node, std::
 
 void ProbeFacts::addEvent(Facts& facts, std::uint64_t n, const raft::trace::TraceStore& store) const
 {
-    raft::trace::Event event;
-    if (!store.read(n, event))
-        return;
-    if (std::holds_alternative<raft::trace::PacketSent>(event.body))
-        event = handlerBefore(event, store).value_or(event);
+    const raft::trace::Event event = eventWithCode(n, store);
     const auto* seen = std::get_if<raft::trace::Witnessed>(&event.body);
     // The last section is the event's raw line.
     if (const std::optional<probed::Path> path = seen != nullptr ? pathOf(*seen) : std::nullopt)

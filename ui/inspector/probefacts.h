@@ -10,6 +10,8 @@ class ProbeFacts {
 public:
     void addTo(Facts& facts, const Subject& subject, const raft::trace::ClusterState& state,
                const raft::trace::TraceStore& store);
+    bool hasPath(std::uint64_t n,
+                 const raft::trace::TraceStore& store); // whether that event is shown with its source
     void forgetRun() { m_run = {}; }
 
     LabSource source;

@@ -130,7 +130,15 @@ void WhyView::lay()
         const QChar mark = isPlain ? u'•' : reason.weight == why::Reason::Weight::Blocks ? u'✕' : u'✓';
         lines.push_back({reason.rule ? reason.sentence : reason.toText(), FontRole::Small, isPlain ? ColorRole::TextMuted : ColorRole::Text, 8, {}, mark});
         if (reason.event != 0 || !std::holds_alternative<std::monostate>(reason.subject))
-            linkTo([this, reason] { follow(reason); }, reason.subject);
+            linkTo([this, reason] {
+                const bool hasPlace = reason.event != 0 && QString(reason.sentence).contains(u".go:");
+                why::Reason target = reason;
+                if (hasPlace)
+                    target.subject = EventRef{reason.event};
+                follow(target);
+                if (hasPlace)
+                    Q_EMIT placeWanted(reason.event);
+            }, reason.subject);
         if (reason.experiment) {
             lines.push_back({tr("Show me"), FontRole::SmallStrong, ColorRole::Hyperlink, 3, {}, QStringLiteral(" ")});
             linkTo([this, wanted = *reason.experiment] { Q_EMIT experimentWanted(wanted); });

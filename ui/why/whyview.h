@@ -34,6 +34,7 @@ public Q_SLOTS:
 Q_SIGNALS:
     void ruleWanted(raft::Rule rule);
     void lessonWanted(const QString& name);
+    void placeWanted(std::uint64_t event); // A reason names a line of code, and its event has been selected.
     void experimentWanted(const ui::why::Experiment& experiment);
 
 protected:
