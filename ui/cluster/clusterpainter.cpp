@@ -292,6 +292,7 @@ void ClusterPainter::drawBanner(QPainter& painter, const Picture& picture)
         now.nodes.insert(now.nodes.end(), {node.label, node.logRect, node.counter, {node.center.x() - r, node.center.y() - r * crownReach, 2 * r, r * (1 + crownReach)}});
     }
     now.nodes.push_back(picture.clientRoom);
+    now.nodes.insert(now.nodes.end(), m_sideLabels.begin(), m_sideLabels.end());
     if (now != m_banner) {
         m_banner = std::move(now);
         m_notices.clear();

@@ -7,6 +7,8 @@
 
 #include <QEvent>
 
+#include <algorithm>
+
 namespace ui {
 
 WhyLink::WhyLink(Session& session, QWidget* picture) : QPushButton(picture), m_session(session)
@@ -34,6 +36,12 @@ void WhyLink::setSuppressed(bool isSuppressed)
 void WhyLink::refresh()
 {
     m_question = m_session.isOpen() && !m_isSuppressed ? why::pressing(m_session.selected(), m_session.state()) : std::nullopt;
+    // Some questions are answered only for our own nodes, and the link must name the one that it opens.
+    if (m_question && !m_session.header().knows(raft::trace::Known::Rules)) {
+        const std::vector<why::Question> offered = why::questionsFor(m_question->about, m_session.state(), *m_session.trace());
+        if (std::ranges::none_of(offered, [this](const why::Question& each) { return each.isSame(*m_question); }))
+            m_question = offered.empty() ? std::nullopt : std::optional(offered.front());
+    }
     if (m_question && (m_question->words != accessibleName() || isHidden())) { // hidden, it did not follow the window's size
         setAccessibleName(m_question->words);
         settle();
