@@ -250,8 +250,9 @@ private Q_SLOTS:
                 appended.push_back(event->entry);
         });
         deriver.start(s0);
-        for (const char* state : {"term=1 role=leader commit=0 last=1:1 log=1:1x1 next=1 match=0",
-                                  "term=1 role=leader commit=0 last=1:1 next=2 match=1"})
+        for (const char* state :
+             {"term=1 role=leader commit=0 snapshot=0:0 last=1:1 log=1:1x1 next=1 match=0",
+              "term=1 role=leader commit=0 snapshot=0:0 last=1:1 next=2 match=1"})
             deriver.witnessed(s0, {.what = "state", .text = state});
         deriver.witnessed(s0, {.what = "start", .index = Index(1), .term = Term(1), .text = "set x 1"});
         QCOMPARE(appended.size(), 1U);
