@@ -12249,6 +12249,10 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <source>%1 said no, but its reply has not arrived.</source>
         <translation>%1 hat abgelehnt, aber die Antwort ist nicht angekommen.</translation>
     </message>
+    <message>
+        <source>Your program is starting…</source>
+        <translation>Ihr Programm startet…</translation>
+    </message>
 </context>
 <context>
     <name>ui::CommandPalette</name>
@@ -12856,6 +12860,14 @@ Zum Neustarten klicken.</translation>
     <message>
         <source>No leader is known.</source>
         <translation>Kein Leader bekannt.</translation>
+    </message>
+    <message>
+        <source>Waiting for your program.</source>
+        <translation>Warten auf Ihr Programm.</translation>
+    </message>
+    <message>
+        <source>Its nodes will appear in the picture.</source>
+        <translation>Seine Knoten erscheinen dann im Bild.</translation>
     </message>
 </context>
 <context>
@@ -15398,6 +15410,14 @@ Zum Neustarten klicken.</translation>
         <source>the run is lost: every fork from here failed too</source>
         <translation>der Lauf ist verloren: Auch jede Abzweigung ab hier schlug fehl</translation>
     </message>
+    <message>
+        <source>the run fails</source>
+        <translation>der Lauf schlägt fehl</translation>
+    </message>
+    <message>
+        <source>the run fails: %1</source>
+        <translation>der Lauf schlägt fehl: %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
@@ -16174,6 +16194,10 @@ Zum Neustarten klicken.</translation>
     <message>
         <source>The request times out in %1.</source>
         <translation>Die Anfrage läuft in %1 ab.</translation>
+    </message>
+    <message>
+        <source>%1 is pending: %2 has not replied yet.</source>
+        <translation>%1 steht aus: %2 hat noch nicht geantwortet.</translation>
     </message>
 </context>
 <context>
@@ -24091,6 +24115,22 @@ ab %2</translation>
     <message>
         <source>the program does not fail in this way</source>
         <translation>scheitert das Programm nicht auf diese Weise</translation>
+    </message>
+    <message>
+        <source>the follower does not compare prevLogTerm with the term of its entry at prevLogIndex (Figure 2, AppendEntries rule 2).</source>
+        <translation>Der Follower vergleicht prevLogTerm nicht mit dem Term seines Eintrags bei prevLogIndex (Abbildung 2, AppendEntries-Regel 2).</translation>
+    </message>
+    <message>
+        <source>The leader %1 had lowered its nextIndex for %2 below 1.</source>
+        <translation>Der Leader %1 hatte seinen nextIndex für %2 unter 1 gesenkt.</translation>
+    </message>
+    <message>
+        <source>RequestVote uses a position in the trimmed log as lastLogIndex. Add the snapshot&apos;s last index, in the candidate and in the voter.</source>
+        <translation>RequestVote verwendet eine Position im gekürzten Log als lastLogIndex. Addieren Sie den letzten Index des Snapshots, beim Kandidaten und beim Wähler.</translation>
+    </message>
+    <message>
+        <source>RequestVote uses a position in the trimmed log as lastLogIndex. The snapshot&apos;s last index was saved, so it is either not added there or not restored.</source>
+        <translation>RequestVote verwendet eine Position im gekürzten Log als lastLogIndex. Der letzte Index des Snapshots wurde gespeichert; er wird also dort nicht addiert oder nicht wiederhergestellt.</translation>
     </message>
 </context>
 </TS>

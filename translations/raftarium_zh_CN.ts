@@ -12226,6 +12226,10 @@ forked from %2 at %3, ends at %4</source>
         <source>%1 said no, but its reply has not arrived.</source>
         <translation>%1 已拒绝，但响应尚未到达。</translation>
     </message>
+    <message>
+        <source>Your program is starting…</source>
+        <translation>你的程序正在启动…</translation>
+    </message>
 </context>
 <context>
     <name>ui::CommandPalette</name>
@@ -12833,6 +12837,14 @@ Click to restart it.</source>
     <message>
         <source>No leader is known.</source>
         <translation>没有已知的领导者。</translation>
+    </message>
+    <message>
+        <source>Waiting for your program.</source>
+        <translation>正在等待你的程序。</translation>
+    </message>
+    <message>
+        <source>Its nodes will appear in the picture.</source>
+        <translation>它的节点将显示在图中。</translation>
     </message>
 </context>
 <context>
@@ -15367,6 +15379,14 @@ Click to restart it.</source>
         <source>the run is lost: every fork from here failed too</source>
         <translation>运行已注定失败：从这里开始的每个分叉也都失败了</translation>
     </message>
+    <message>
+        <source>the run fails</source>
+        <translation>运行失败</translation>
+    </message>
+    <message>
+        <source>the run fails: %1</source>
+        <translation>运行失败：%1</translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
@@ -16141,6 +16161,10 @@ Click to restart it.</source>
     <message>
         <source>The request times out in %1.</source>
         <translation>请求将在 %1 后超时。</translation>
+    </message>
+    <message>
+        <source>%1 is pending: %2 has not replied yet.</source>
+        <translation>%1 等待中：%2 尚未响应。</translation>
     </message>
 </context>
 <context>
@@ -24036,6 +24060,22 @@ since %2</source>
     <message>
         <source>the program does not fail in this way</source>
         <translation>程序不会以这种方式失败</translation>
+    </message>
+    <message>
+        <source>the follower does not compare prevLogTerm with the term of its entry at prevLogIndex (Figure 2, AppendEntries rule 2).</source>
+        <translation>跟随者没有把 prevLogTerm 与自己 prevLogIndex 处条目的任期作比较（图 2，AppendEntries 规则 2）。</translation>
+    </message>
+    <message>
+        <source>The leader %1 had lowered its nextIndex for %2 below 1.</source>
+        <translation>领导者 %1 已把 %2 的 nextIndex 降到 1 以下。</translation>
+    </message>
+    <message>
+        <source>RequestVote uses a position in the trimmed log as lastLogIndex. Add the snapshot&apos;s last index, in the candidate and in the voter.</source>
+        <translation>RequestVote 把缩短后日志中的位置当作 lastLogIndex。请在候选者和投票者两边都加上快照的最后索引。</translation>
+    </message>
+    <message>
+        <source>RequestVote uses a position in the trimmed log as lastLogIndex. The snapshot&apos;s last index was saved, so it is either not added there or not restored.</source>
+        <translation>RequestVote 把缩短后日志中的位置当作 lastLogIndex。快照的最后索引已经保存，所以它要么在这里没有加上，要么没有恢复。</translation>
     </message>
 </context>
 </TS>

@@ -57,13 +57,13 @@ void Ledger::read(const raft::trace::Event& event)
         hasDeliveredUnreadable = hasDeliveredUnreadable || (flight && flight.mapped() == nullptr);
         if (flight && flight.mapped() != nullptr) {
             Rpc& rpc = *flight.mapped();
-            (rpc.answered ? rpc.returned : rpc.delivered) = newest;
+            if (Mark& arrived = rpc.answered ? rpc.returned : rpc.delivered; !arrived)
+                arrived = newest;
             if (!rpc.answered)
                 m_unanswered[event.n] = &rpc;
         }
     } else if (const auto* copy = std::get_if<trace::PacketDuplicated>(&event.body)) {
-        if (copy->from && copy->msg)
-            readRequest(*copy->from, {copy->copy, event.node, *copy->msg});
+        readCopy(event.node, *copy);
     } else if (const auto* loss = std::get_if<trace::PacketLost>(&event.body)) {
         m_flights.erase(loss->id);
     } else if (const auto* seen = std::get_if<trace::Witnessed>(&event.body)) {
@@ -77,6 +77,23 @@ void Ledger::read(const raft::trace::Event& event)
                || std::holds_alternative<trace::FaultHealed>(event.body)) {
         changes.push_back(newest);
     }
+}
+
+// A copy may arrive before its original, and a copy of a request gets a reply of its own.
+void Ledger::readCopy(const NodeId& to, const raft::trace::PacketDuplicated& copy)
+{
+    const auto original = m_flights.find(copy.id);
+    if (original == m_flights.end()) {
+        if (copy.from && copy.msg)
+            readRequest(*copy.from, {copy.copy, to, *copy.msg});
+        return;
+    }
+    Rpc* rpc = original->second;
+    if (rpc != nullptr && !rpc->answered) {
+        rpc = &rpcs.emplace_back(*rpc);
+        rpc->opensElection = false;
+    }
+    m_flights[copy.copy] = rpc;
 }
 
 void Ledger::readRequest(const NodeId& from, const raft::trace::PacketSent& packet)

@@ -94,6 +94,7 @@ public:
 
 private:
     void read(const raft::trace::Event& event);
+    void readCopy(const NodeId& to, const raft::trace::PacketDuplicated& copy);
     void readRequest(const NodeId& from, const raft::trace::PacketSent& packet);
 
     std::unique_ptr<raft::check::ObservedMonitor> m_monitor;

@@ -3,7 +3,8 @@
 """Computes the figures of the diagnosis from a scored list of failing commits. Usage: figures.py [CSV]
 
 commits.csv lists commits of public MIT 6.824 and 6.5840 labs on GitHub. The credit for each bug and its repair belongs
-to the authors of the repository in its row; none of their code is here. The diagnosis was not tuned on these commits.
+to the authors of the repository in its row; none of their code is here. They were scored before any rule was tuned
+on them. Some rules have been since, so a new figure needs new commits.
 
     repository, directory   where the Raft is
     commit, fix             the failing commit, and its child that repairs it

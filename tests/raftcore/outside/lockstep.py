@@ -25,6 +25,12 @@ class Lockstep(Case):
         self.assertLessEqual({"stopped", "response", "snapshot"}, {event.get("what") for event in first}
                              | {event.get("kind") for event in first})
 
+    def test_copies_that_overtake_their_originals_raise_no_alarm(self):
+        output = self.cli(0, *PLAY, "--nodes", "5", "--seed", "7", "--chaos", "7", "--append", "5/s",
+                          "--snapshot-entries", "20", "--for", "20s").stdout
+        self.assertIn("duplicate", output)
+        self.assertNotIn("✕", output)
+
     def test_a_panic_is_diagnosed_and_recorded(self):
         source = self.cwd / "raft.go"
         source.write_text(source.read_text().replace("rf.role = leader\n", 'rf.role = leader; panic("planted")\n'))

@@ -236,7 +236,8 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
     known("commit-not-advanced", "leader-never-commits", "TestBasic"),
     Pin("commit-needs-too-many", "leader-not-counted", "TestFollowerFails", [("replicas := 1", "replicas := 0")]),
     Pin("commit-needs-too-many+also-wrong-term-reported", "start-returns-no-term", "TestFollowerFails", [
-        ("replicas := 1", "replicas := 0"), ("return rf.lastIndex(), rf.currentTerm, true", "return rf.lastIndex(), 0, true")]),
+        ("replicas := 1", "replicas := 0"),
+        ("return rf.lastIndex(), rf.currentTerm, true", "return rf.lastIndex(), 0, true")]),
     Pin("leadercommit-not-sent", "always-zero", "TestBasic", [("rf.commitIndex, entries}", "0, entries}")]),
     Pin("applier-stuck", "never-started", "TestBasic", [("\tgo rf.applier()\n", "")]),
     known("follower-does-not-apply", "leader-commit-ignored", "TestBasic"),
