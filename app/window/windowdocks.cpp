@@ -129,16 +129,17 @@ void MainWindow::makePanels()
     for (const PanelSpec& spec : table)
         m_panels.add(spec);
 
-    // Once in a user's life, the legend becomes a tab behind the logs, which get its room.
+    // Once in a user's life, the legend becomes a tab behind the logs, which get its room. It looks at every frame, because
+    // a mark may come and go between two refreshes of the docks.
     if (const QString seen = QStringLiteral("window/legendSeen"); !QSettings().value(seen).toBool()) {
-        connect(&m_session, &ui::Session::refreshed, legend, [this, legend, seen] {
+        connect(&m_session, &ui::Session::frameChanged, legend, [this, legend, seen] {
             QDockWidget* logs = m_panels.dock(QStringLiteral("logs"));
             QDockWidget* dock = m_panels.dock(QStringLiteral("legend"));
             const bool isBelowLogs = legend->isVisible() && logs->isVisible() && !dock->isFloating() && !logs->isFloating()
                 && dock->x() == logs->x() && dock->y() > logs->y();
             if (!isBelowLogs || m_lessons->isOn() || !legend->noteSeen(m_session.state()))
                 return;
-            disconnect(&m_session, &ui::Session::refreshed, legend, nullptr);
+            disconnect(&m_session, &ui::Session::frameChanged, legend, nullptr);
             QSettings().setValue(seen, true);
             const int width = logs->width();
             tabifyDockWidget(logs, dock);
