@@ -177,7 +177,10 @@ bool Examiner::isExcusedByNewLeader(const scenario::Failure& failure) const
         return part.event == "response" || part.event == "append" || part.applied || part.commit
             || part.kind == scenario::Condition::Kind::Committed;
     };
-    const auto hasFailed = [&](const scenario::Expectation& each) { return each.that.line == failure.line; };
+    // A plain "after" expects that the step's other conditions do not happen, which no election can excuse.
+    const auto hasFailed = [&](const scenario::Expectation& each) {
+        return each.that.line == failure.line && each.that.kind != scenario::Condition::Kind::After;
+    };
     return m_lastWrite != 0 && m_lastElection > m_lastWrite
         && std::ranges::any_of(m_item.scenario.steps, [&](const scenario::Step& step) {
                return std::ranges::any_of(step.expect, hasFailed) && asksAbout(step, isOfEntries);
