@@ -7,7 +7,10 @@
 // input while the clock and all other goroutines stand still. Besides those of tap.go and play.go, there are:
 //
 //	pause, resume   all goroutines of node To
-//	run             until time At, or until the first report; the answer is "at", with the time that it is then
+//	run             until time At, or until the first report; the answer has the time that it is then
+//
+// Each message takes several orders, so they are not JSON, but "TYPE TO ID COUNT AT TEXT" with the text in hex. The
+// answer is "@AT".
 //
 // Each life of a node is a process of the runtime (virtual/runtime.go). A kill is thus a power cut: no goroutine of
 // that life runs again, and Kill is not called. The pilot never calls the student's code, because that may block.
@@ -16,9 +19,11 @@ package labrpc
 
 import (
 	"bufio"
-	"encoding/json"
+	"encoding/hex"
 	"os"
 	"runtime"
+	"strconv"
+	"strings"
 	"time"
 )
 
@@ -54,12 +59,22 @@ func tapPilot(p *tapPlayer, c *tapCluster) {
 		for node := range p.rafts {
 			l.boot(node)
 		}
-		in := json.NewDecoder(bufio.NewReader(os.Stdin))
-		for order := (tapLine{}); in.Decode(&order) == nil; order = (tapLine{}) {
-			l.obey(order)
+		in := bufio.NewReader(os.Stdin)
+		for line, err := in.ReadString('\n'); err == nil; line, err = in.ReadString('\n') {
+			l.obey(tapParseOrder(line[:len(line)-1]))
 		}
 	})
 	os.Exit(1) // Raftarium has gone, and the nodes must not run on without it.
+}
+
+func tapParseOrder(line string) tapLine {
+	words := strings.Split(line, " ")
+	number := func(k int) int64 {
+		value, _ := strconv.ParseInt(words[k], 10, 64)
+		return value
+	}
+	text, _ := hex.DecodeString(words[5])
+	return tapLine{Type: words[0], To: int(number(1)), ID: int(number(2)), Count: int(number(3)), At: number(4), Text: string(text)}
 }
 
 func (l *tapLockstep) obey(order tapLine) {
@@ -95,7 +110,7 @@ func (l *tapLockstep) run(until int64) {
 		}
 	}
 	now := runtime.SimRun(until * int64(time.Microsecond))
-	runtime.SimWrite(tapLine{Type: "at", At: now / int64(time.Microsecond)}.encode())
+	runtime.SimWrite([]byte("@" + strconv.FormatInt(now/int64(time.Microsecond), 10) + "\n"))
 	runtime.SimFlush()
 }
 

@@ -18,7 +18,7 @@ LockstepWorld::LockstepWorld(const LabBuild& build, Options options, const trace
               [this](std::function<void(Adapter&)> call) { m_calls.push_back(std::move(call)); })
     , m_reader(*this, m_options, {{QStringLiteral("id"), static_cast<int>(m_options.nodes)}},
                [this](const char* type, qint64 id, qint64 copy) {
-                   order(type, {}, {{QStringLiteral("id"), id}, {QStringLiteral("count"), copy}});
+                   m_link.give({.type = type, .id = id, .count = copy});
                })
 { }
 
@@ -50,17 +50,15 @@ void LockstepWorld::giveOrders()
     for (const NodeId& id : m_core->nodeIds()) {
         const bool isPaused = m_core->node(id)->paused;
         if (isPaused ? m_paused.insert(id).second : m_paused.erase(id) > 0)
-            order(isPaused ? "pause" : "resume", id);
+            order(id, {isPaused ? "pause" : "resume"});
     }
 }
 
-void LockstepWorld::order(const char* type, const NodeId& node, QJsonObject line)
+void LockstepWorld::order(const NodeId& node, PilotLink::Order order)
 {
     const std::vector<NodeId>& nodes = m_reader.nodes();
-    line.insert(u"type", QLatin1String(type));
-    if (!node.isEmpty())
-        line.insert(u"to", static_cast<int>(std::ranges::find(nodes, node) - nodes.begin()));
-    m_link.order(line);
+    order.to = std::ranges::find(nodes, node) - nodes.begin();
+    m_link.give(order);
 }
 
 void LockstepWorld::read(const PilotLink::Report& report)
@@ -123,14 +121,12 @@ PacketId LockstepWorld::watch(const NodeId& from, const NodeId& to, Message mess
 void LockstepWorld::kill(const NodeId& node)
 {
     m_paused.erase(node);
-    order("kill", node);
+    order(node, {"kill"});
 }
 
 void LockstepWorld::ask(const NodeId& node, std::uint64_t request, const std::string& command)
 {
-    order("append", node,
-          {{QStringLiteral("id"), static_cast<qint64>(request)},
-           {QStringLiteral("text"), QString::fromStdString(command)}});
+    order(node, {.type = "append", .id = static_cast<std::int64_t>(request), .text = command});
 }
 
 } // namespace raft::outside

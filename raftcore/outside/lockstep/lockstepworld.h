@@ -29,7 +29,7 @@ public:
 
 private:
     void giveOrders();
-    void order(const char* type, const NodeId& node, QJsonObject line = {});
+    void order(const NodeId& node, PilotLink::Order order);
     void read(const PilotLink::Report& report);
     void end(const PilotLink::Report& report);
 
@@ -46,7 +46,7 @@ private:
     void answer(std::uint64_t request, const Answer& answer) override { m_world.answer(request, answer); }
 
     Result<Ok> launch() override { return Ok{}; } // The constructor has started the process.
-    void start(const NodeId& node) override { order("start", node); }
+    void start(const NodeId& node) override { order(node, {"start"}); }
     void kill(const NodeId& node) override;
     void ask(const NodeId& node, std::uint64_t request, const std::string& command) override;
 

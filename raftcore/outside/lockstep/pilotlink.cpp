@@ -59,14 +59,17 @@ PilotLink::PilotLink(const LabBuild& build, const Options& options, Print print)
     , m_patience(options.startTimeout)
 { }
 
-void PilotLink::order(const QJsonObject& line)
+void PilotLink::give(const Order& order)
 {
-    m_orders.append(QJsonDocument(line).toJson(QJsonDocument::Compact).toStdString()).push_back('\n');
+    m_orders.append(order.type).push_back(' ');
+    for (const std::int64_t number : {order.to, order.id, order.count, std::int64_t{order.at.count()}})
+        m_orders.append(std::to_string(number)).push_back(' ');
+    m_orders.append(QByteArrayView(order.text).toByteArray().toHex().toStdString()).push_back('\n');
 }
 
 PilotLink::Report PilotLink::run(Time until)
 {
-    m_orders.append(R"({"type":"run","at":)").append(std::to_string(until.count())).append("}\n");
+    give({.type = "run", .at = until});
     Report report;
     for (Duration waited{}; waited < m_patience;) {
         const auto began = std::chrono::steady_clock::now();
@@ -90,15 +93,16 @@ bool PilotLink::readLines(Report& report)
 {
     bool isAnswered = false;
     takeWholeLines(m_lines, [&](const QByteArray& text) {
-        QJsonObject line = QJsonDocument::fromJson(text).object();
-        const QString type = line.value(u"type").toString();
-        if (type == u"at") {
-            m_now = Time(line.value(u"at").toInteger());
+        if (text.startsWith('@')) {
+            m_now = Time(text.sliced(1).toLongLong());
             isAnswered = true;
-        } else if (!type.isEmpty() && type != u"new"
-                   && type != u"down") { // These only confirm what we have asked for.
-            report.lines.push_back(std::move(line));
+            return;
         }
+        QJsonObject line = QJsonDocument::fromJson(text).object();
+        // The other lines only confirm what we have asked for.
+        if (const QString type = line.value(u"type").toString();
+            !type.isEmpty() && type != u"new" && type != u"down")
+            report.lines.push_back(std::move(line));
     });
     return isAnswered;
 }

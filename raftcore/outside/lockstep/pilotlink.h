@@ -20,7 +20,13 @@ public:
     using Print = std::function<void(const QString& line)>;
     PilotLink(const LabBuild& build, const Options& options, Print print);
 
-    void order(const QJsonObject& line); // takes effect when the program runs next
+    struct Order {
+        std::string_view type;
+        std::int64_t to = 0, id = 0, count = 0;
+        Time at{};
+        std::string_view text{};
+    };
+    void give(const Order& order); // takes effect when the program runs next
 
     struct Report {
         std::vector<QJsonObject> lines;
