@@ -140,8 +140,7 @@ func (p *tapPlayer) offer(order tapLine) {
 		if raft := p.rafts[node]; raft != nil && !p.isPaused[node] {
 			start := func(command interface{}) (int, int, bool) {
 				index, term, isLeader := raft.(tapStarter).Start(command)
-				// An exam's items count the answers, so their requests stay with the node that was asked.
-				if isLeader && node != order.To && tapSetting("EXAM") == 0 {
+				if isLeader && node != order.To {
 					p.tell(tapLine{Type: "taken", ID: order.ID, From: node})
 				}
 				return index, term, isLeader
