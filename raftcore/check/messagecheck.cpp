@@ -220,7 +220,7 @@ bool MessageCheck::blameLoss(const NodeId& id, Position most)
     if (!hasRestarted && (node.shortened.event < node.holds.event || node.shortened.value > most))
         return false;
     if (!std::exchange(node.hasForgotten, true))
-        report(Property::LogMatching, hasRestarted ? "forgot-entries" : "truncated-on-stale-request", id,
+        report(Property::MatchIsTrue, hasRestarted ? "forgot-entries" : "truncated-on-stale-request", id,
                node.holds.value, {node.holds.event, hasRestarted ? node.started : node.shortened.event});
     return true;
 }

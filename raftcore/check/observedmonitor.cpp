@@ -33,7 +33,9 @@ std::vector<Property> ObservedMonitor::judged() const
         properties.insert(properties.end(),
                           {Property::Quorum, Property::CommitRule, Property::LeaderCompleteness});
     if (seesAll && m_messages->pairsReplies())
-        properties.insert(properties.end(), {Property::VoteCheck, Property::Terms, Property::LogMatching});
+        properties.insert(
+            properties.end(),
+            {Property::VoteCheck, Property::Terms, Property::LogMatching, Property::MatchIsTrue});
     if (m_applies)
         properties.insert(properties.end(), {Property::StateMachineSafety, Property::Apply});
     if (m_history)

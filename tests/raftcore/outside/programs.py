@@ -80,7 +80,7 @@ class Tap(Case):
         before = files()
         output = self.tap(0, "Bug|Churn", "--verbose").stdout
         self.assertEqual(output.count("violations 0"), 10)
-        self.assertIn("judge 8 of", output)
+        self.assertIn("judge 9 of", output)
         self.assertEqual(files(), before)
 
     def test_each_planted_bug(self):
@@ -238,7 +238,7 @@ class Exec(Case):
                 ('{"wrapped": %s}', 'body.get("wrapped", body)', "judge 2 of"),
                 ('[%s]', 'body[0] if isinstance(body, list) else body', "judge 2 of"),
                 ('{k.replace("type", "kind"): v for k, v in %s.items()}',
-                 '{k.replace("kind", "type"): v for k, v in body.items()}', "judge 9 of")]:
+                 '{k.replace("kind", "type"): v for k, v in body.items()}', "judge 10 of")]:
             node = self.variant(send, f"({wrap % send} if dest in self.peers else {send})",
                                 receive, f'{receive}        body = message["body"] = {unwrap}\n')
             steps = [{"kind": "response", "ok": True}]
@@ -261,7 +261,7 @@ class Exec(Case):
         code, events = self.until([leads, accepted, leads] + [accepted] * 20, "exec", "--requests", "20",
                                   "--trace", "r", *faults, *node)
         self.assertEqual((code, violations(events)), (0, []))
-        self.assertIn("judge 9 of", self.cli(0, "trace", "check", "r").stdout)
+        self.assertIn("judge 10 of", self.cli(0, "trace", "check", "r").stdout)
 
     def test_keys_are_integers_and_names_stay_apart(self):
         node = self.variant('key = body["key"]', 'key = body["key"] + 0')
