@@ -142,7 +142,10 @@ void answerFailure(const Evidence& evidence, Answer& answer)
         answer.verdict += "\n" + step.text;
     if (!isExplained && !hasPassed && inquiry.isReadable)
         std::ranges::transform(observed::lastSteps(inquiry), std::back_inserter(answer.reasons), reasonFor);
-    if (!isExplained && inquiry.hasFailed())
+    // An exam's item says itself what went wrong.
+    if (!isExplained && inquiry.complaint.kind == observed::Complaint::Expectation)
+        answer.verdict += answer.reasons.empty() ? Text() : "\n" + Tr::tr("This is what did happen:");
+    else if (!isExplained && inquiry.hasFailed())
         answer.verdict += "\n"
             + (answer.reasons.empty() ? Tr::tr("No known cause fits.")
                                       : Tr::tr("No known cause fits. This is what did happen:"));
