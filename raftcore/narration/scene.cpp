@@ -106,9 +106,9 @@ Text wordsOf(const raft::Entry& entry)
     return SceneTr::tr("session");
 }
 
-Text overwrittenWord()
+Text removedWord(bool isReplaced)
 {
-    return SceneTr::tr("overwritten");
+    return isReplaced ? SceneTr::tr("overwritten") : SceneTr::tr("deleted");
 }
 
 Text committedWord()

@@ -35,7 +35,7 @@ RequestLabel labelOf(const raft::trace::ClientRequestView& asked);
 Text titleOf(raft::RuleSet set);
 
 Text wordsOf(const raft::Entry& entry); // few enough for a cell: "set x 3", "no-op", or none
-Text overwrittenWord();
+Text removedWord(bool isReplaced);      // for an entry that a log had a moment ago
 Text committedWord();
 Text aboutOverwritten(raft::Index index, const raft::Entry& entry);
 Text aboutNextIndex();

@@ -14,7 +14,7 @@ Value labels()
         {"known", PageTr::tr("Known to be committed")},
         {"uncommitted", PageTr::tr("Not known to be committed")},
         {"gone", PageTr::tr("Overwritten")},
-        {"justOverwritten", ui::scene::overwrittenWord()},
+        {"justOverwritten", ui::scene::removedWord(true)},
         {"justCommitted", ui::scene::committedWord()},
         {"aboutNextIndex", ui::scene::aboutNextIndex()},
         {"aboutTimer", ui::scene::aboutTimer()},

@@ -43,7 +43,8 @@ void ClusterPainter::drawLogMarks(QPainter& painter, const NodeShape& node, cons
             drawOverwritten(painter, cell, node.showsTerm);
         // The word stands on the side that faces away from the node, if the picture has room there.
         const QRectF cells = node.overwritten.front().rect | node.overwritten.back().rect;
-        const QString word = scene::overwrittenWord();
+        const QString word =
+            scene::removedWord(!node.log.empty() && node.log.back().index >= node.overwritten.front().index);
         constexpr double gap = 8;
         QRectF room(QPointF(), sizeOf(word));
         room.moveCenter(cells.center());

@@ -277,8 +277,9 @@ void LogsPainter::drawNews(const RowShape& row) const
     }
     if (!row.overwritten.empty() && (row.cells.empty() || !(row.cells.back().index > row.overwritten.back().index))) {
         const QRectF& last = row.overwritten.back().rect;
+        const bool isReplaced = !row.cells.empty() && row.cells.back().index >= row.overwritten.front().index;
         m_painter.setFont(m_theme.font(FontRole::SmallStrong));
-        m_painter.drawText(QRectF(last.topRight() + QPointF(8, 0), last.size()), Qt::AlignVCenter | Qt::TextDontClip, scene::overwrittenWord());
+        m_painter.drawText(QRectF(last.topRight() + QPointF(8, 0), last.size()), Qt::AlignVCenter | Qt::TextDontClip, scene::removedWord(isReplaced));
     }
     if (!row.justCommitted.isEmpty()) {
         const double corner = m_theme.size(SizeRole::RadiusSmall) + 2;
