@@ -9,6 +9,9 @@ class QCommandLineParser;
 // The options for other programs' clusters that the window and the command line share.
 namespace app {
 
+// It makes packets visible in the window. A seed in lockstep gives the same run only with the same delay.
+inline constexpr raft::Duration visibleDelay{5'000};
+
 OptionGroup outsideOptions(std::optional<raft::outside::Kind> only = {});
 // `options.kind` must be set. An option of another kind is an error.
 raft::Result<raft::Ok> readOutsideOptions(const QCommandLineParser& parser, raft::outside::Options& options);

@@ -84,7 +84,7 @@ Result<raft::Ok> readOutside(const CommandLine& line, StartOptions& start)
             return items.error();
         start.exam = std::move(*items);
     } else if (options.kind != Kind::Tap || options.play)
-        options.delay = std::chrono::milliseconds(5); // This makes packets visible, but would change a test's timing.
+        options.delay = visibleDelay; // It would change a test's timing.
     else if (start.choosesNodes)
         return error(StartTr::tr("--nodes: a lab's tests choose their own number of nodes; add --play"));
     options.isVirtual = options.isVirtual || options.play;

@@ -127,6 +127,8 @@ raft::Result<OutsideArguments> parseOutside(OutsideKind kind, const app::Usage& 
     reader.read(QStringLiteral("nodes"), options.nodes,
                 [](const QString& text) { return parseNumber(text, 1, raft::cluster::mostNodes); });
     reader.read(QStringLiteral("for"), parsed.runFor, app::parseDuration);
+    if (options.play && options.isVirtual)
+        options.delay = app::visibleDelay;
     reader.read(QStringLiteral("delay"), options.delay, app::parseDuration);
     reader.read(QStringLiteral("jitter"), options.jitter, app::parseDuration);
     reader.read(QStringLiteral("chaos"), parsed.chaosSeed,

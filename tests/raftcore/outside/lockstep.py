@@ -16,11 +16,12 @@ class Lockstep(Case):
         self.cwd = self.root / "src/timed"
 
     def test_a_seed_decides_the_run_with_its_chaos(self):
-        def events(seed):
+        def events(seed, *more):
             return events_of(self.cli(0, *PLAY, "--json", "--seed", seed, "--chaos", "3", "--append", "10/s",
-                                      "--snapshot-entries", "5", "--kill-leader-at", "1234ms", "--for", "6s").stdout)
+                                      "--snapshot-entries", "5", "--kill-leader-at", "1234ms", "--for", "6s",
+                                      *more).stdout)
         first = events("5")
-        self.assertEqual(first, events("5"))
+        self.assertEqual(first, events("5", "--delay", "5ms"))  # That is the window's delay.
         self.assertNotEqual(first, events("6"))
         self.assertLessEqual({"stopped", "response", "snapshot"}, {event.get("what") for event in first}
                              | {event.get("kind") for event in first})
