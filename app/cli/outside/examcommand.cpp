@@ -154,6 +154,8 @@ public:
         m_rows[item].result = result;
         if (result.grade == Grade::Failed && !m_arguments.ours)
             explain(m_rows[item]);
+        else if (!m_arguments.ours) // An earlier run's recording would look like a failure of this one.
+            QFile::remove(recordingOf(m_rows[item]));
         m_judged.insert(item);
         for (; m_judged.contains(m_printed); ++m_printed)
             printRow(m_rows[m_printed]);
@@ -167,13 +169,22 @@ public:
         for (std::size_t item = 0; item < m_rows.size(); ++item) {
             if (!m_judged.contains(item))
                 m_rows[item].result = {.reason = problem};
+            else if (item > m_printed)
+                printRow(m_rows[item]);
         }
         printFailures();
         const auto count = [this](Grade grade) {
             return std::ranges::count(m_rows, grade, [](const ExamRow& row) { return row.result.grade; });
         };
         const bool isStaged = count(Grade::Passed) + count(Grade::Failed) > 0;
-        if (isStaged) {
+        if (isStaged && !problem.isEmpty()) {
+            m_terminal.line({});
+            m_terminal.line(Tr::tr("Only %1 of %2 items were judged. Passed: %3, failed: %4.")
+                                .arg(m_judged.size())
+                                .arg(m_rows.size())
+                                .arg(count(Grade::Passed))
+                                .arg(count(Grade::Failed)));
+        } else if (isStaged) {
             m_terminal.line({});
             m_terminal.line(Tr::tr("Passed: %1, failed: %2, not staged: %3.")
                                 .arg(count(Grade::Passed))
@@ -208,6 +219,11 @@ private:
         return bool(written);
     }
 
+    QString recordingOf(const ExamRow& row) const
+    {
+        return QDir(m_arguments.folder).filePath(row.name + QStringLiteral(".raftlog.gz"));
+    }
+
     void explain(ExamRow& row) const
     {
         const raft::trace::TraceStore& run = *row.result.trace;
@@ -217,9 +233,9 @@ private:
         const bool hasQuote = quoteProgram(row);
         if (row.diagnosis.findings.empty() && !row.moral.isEmpty() && !hasQuote
             && row.result.ending != raft::exam::Ending::Stuck)
-            row.diagnosis.lines << app::console::oneLine(Tr::tr("The rule: %1").arg(row.moral));
+            row.diagnosis.lines.insert(1, app::console::oneLine(Tr::tr("The rule: %1").arg(row.moral)));
         row.cause = causeOfFailure(row);
-        const QString path = QDir(m_arguments.folder).filePath(row.name + QStringLiteral(".raftlog.gz"));
+        const QString path = recordingOf(row);
         auto saved = raft::files::makeFolder(m_arguments.folder.toStdString());
         saved = saved ? raft::trace::saveFile(path.toStdString(), run) : saved;
         if (saved)

@@ -21,7 +21,11 @@ from variants import GO_BUGS, GO_STYLES, GO_STYLES_WITHOUT_SNAPSHOTS, PYTHON_BUG
 TRIES_ALL = bool(os.environ.get("RAFTARIUM_ALL_VARIANTS"))
 SEEDS = [str(seed + 1) for seed in range(int(os.environ.get("RAFTARIUM_EXAM_SEEDS", 3 if TRIES_ALL else 1)))]
 
+# Its heartbeats carry no entries, so it sends an old one only along with a new one.
+LAZY = [("\tgo rf.sendEntries(", "if rf.entry(rf.lastIndex()).Term != rf.currentTerm {\nentries = nil\n}\ngo rf.sendEntries(")]
+STYLES = GO_STYLES | {"lazy": LAZY}
 BUGS = {name: patches for name, (_, patches) in GO_BUGS.items()} | {
+    "old-term-committed-lazily": LAZY + GO_BUGS["old-term-committed"][1],
     "short-log-never-repaired": [("reply.ConflictIndex = rf.lastIndex() + 1", "reply.ConflictIndex = prev + 1")],
     "candidate-not-persisted": [("rf.votes = 1\n\trf.persist()", "rf.votes = 1")],
     "overwrite-not-persisted": [
@@ -72,6 +76,7 @@ ITEMS_OF_BUG = {
     "leader-never-commits": "first-write",
     "commit-with-half": "half-the-replicas",
     "old-term-committed": "figure-8-overwritten",
+    "old-term-committed-lazily": "figure-8-overwritten",
     "leader-commit-ignored": "followers-learn-commit",
     "commit-beyond-new-entries": "commit-beyond-match",
     "applier-stuck": "followers-apply",
@@ -107,7 +112,7 @@ ITEMS_OF_BUG = {
     "lock-kept-on-rare-path": "random-network",
 }
 SAMPLE = {"heartbeat-clears-vote", "old-term-committed", "lock-held-while-applying", "lock-kept-on-rare-path",
-          "commit-beyond-long-request", "no-op"}
+          "commit-beyond-long-request", "old-term-committed-lazily", "no-op"}
 ITEM_OF_RULE = {
     "stepDownOnHigherTerm": "higher-term-in-reply", "randomTimeouts": "steady-leader",
     "oneVoteATerm": "heartbeat-between-votes", "durableVote": "restart-between-votes",
@@ -222,12 +227,51 @@ class GoLabs(ExamCase):
                     self.assert_fails(ITEMS_OF_BUG.get(name), "--seed", seed)
 
     def test_correct_styles_fail_nothing(self):
-        for name in GO_STYLES.keys() if TRIES_ALL else sorted(SAMPLE & GO_STYLES.keys()):
-            self.lab(name, GO_STYLES[name])
-            causes = ["bad-luck", "missing-feature"] if name in GO_STYLES_WITHOUT_SNAPSHOTS else ["bad-luck"]
+        for name in STYLES.keys() if TRIES_ALL else sorted(SAMPLE & STYLES.keys()):
+            self.lab(name, STYLES[name])
+            causes = ["missing-feature"] if name in GO_STYLES_WITHOUT_SNAPSHOTS else []
             for seed in SEEDS:
                 with self.subTest(name, seed=seed):
                     self.assert_fails_nothing(self.results("--seed", seed), causes)
+
+    def test_staging_needs_no_lucky_timers_and_no_entries_in_heartbeats(self):
+        # All nodes start the first election at once.
+        self.lab("lab", LAZY + [("\tgo rf.ticker()", "rf.electionDeadline = time.Now()\ngo rf.ticker()")])
+        report = self.results("--only", "6,7,8,26,27,37")
+        self.assertEqual([(item["result"], item["attempts"]) for item in report["items"]], 6 * [("passed", 1)])
+
+    def test_a_missed_expectation_is_explained_and_its_recording_goes_once_it_is_met(self):
+        self.lab("lab", BUGS["denial-resets-timer"])
+        output = self.cli(1, "exam", "--only", "stale-candidate", "--recordings", self.root / "kept").stdout
+        self.assertRegex(output, r"expected that S\d starts an election.*\nThe rule: Only a granted vote")
+        self.assertNotIn("No known cause", output)
+        others = [self.root / "kept" / name for name in ("20-late-duplicate.raftlog.gz", "notes.txt")]
+        for path in others:
+            path.touch()
+        self.assertTrue((self.root / "kept/12-stale-candidate.raftlog.gz").exists())
+        self.lab("mended", [])
+        self.cli(0, "exam", "--only", "stale-candidate", "--recordings", self.root / "kept")
+        self.assertEqual(sorted((self.root / "kept").iterdir()), others)
+
+    def test_a_request_belongs_to_the_node_that_took_it(self):
+        self.lab("lab", [])
+        mine = self.item("mine", [
+            {"until": {"event": "role", "to": "leader"}},
+            {"until": {"after": "100ms"}, "do": [{"do": "append", "node": "follower-1", "entries": ["set ä 1"]}]},
+            {"until": {"event": "response", "ok": True}, "expect": [{"event": "response", "ok": True, "node": "leader"}]}])
+        self.assertEqual(outcomes(self.results(*mine)), [("passed", None, 1)])
+
+    def test_an_exam_that_ends_early_gives_no_tally_of_the_whole(self):
+        self.lab("lab", [])
+        quick, endless = self.item("a", [{"until": {"leaders": 1}}]), self.item("b", [
+            {"until": {"after": "59min"}, "within": "1h"}])
+        exam = self.start("exam", "--jobs", "1", *quick, *endless)
+        self.assertIn("passed", exam.stdout.readline())
+        exam.send_signal(signal.SIGINT)
+        self.assertEqual((exam.stdout.read().strip(), exam.wait()),
+                         ("Only 1 of 2 items were judged. Passed: 1, failed: 0.", 3))
+        self.lab("broken", [("\trf.role = leader\n", "rf.role = king\n")])
+        self.assertIn("undefined: king", self.results(*quick)["items"][0]["reason"])
 
     def test_a_seed_repeats_a_failure_and_its_picture_is_true(self):
         self.lab("lab", BUGS["follower-always-truncates"])
@@ -239,6 +283,7 @@ class GoLabs(ExamCase):
         self.assertEqual((seed, events), attempt("--only", "15,20", "--seed", "1", "--jobs", "1"))
         self.assertNotEqual(events, attempt("--only", "20", "--seed", "2")[1])
         violation = next(event for event in events if event["kind"] == "violation")
+        self.assertEqual(violation["property"], "match is true")
         self.assertEqual([(event["node"], event["from"]) for event in events if event["kind"] == "truncate"],
                          [(violation["nodes"][0], 3)])
 
