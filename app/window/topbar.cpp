@@ -199,6 +199,12 @@ void TopBar::refreshSafety()
     }
 }
 
+void TopBar::setAwaitsProgram(bool awaits)
+{
+    if (std::exchange(m_awaitsProgram, awaits) != awaits)
+        refreshMode();
+}
+
 // What is shown: nothing, a recording, a Lab or a live cluster.
 void TopBar::refreshMode()
 {
@@ -211,13 +217,13 @@ void TopBar::refreshMode()
     const QString seed = QString::number(m_session.header().seed);
     const auto& origin = m_session.header().origin;
     const bool fromLive = lab && origin && origin->mode == raft::trace::Mode::Live;
-    const QString mode = nothing     ? tr("No cluster")
+    const QString mode = nothing     ? (m_awaitsProgram ? tr("Starting…") : tr("No cluster"))
                          : recording ? (m_session.header().sources.empty() ? tr("Recording") : tr("Imported log"))
                          : isForeign && !lab ? (past ? tr("External · rewound") : tr("External"))
                          : fromLive  ? (past ? tr("Lab · rewound") : tr("◆ Lab · fork"))
                          : lab       ? (past ? tr("Lab · rewound") : tr("◆ Lab · seed %1").arg(seed))
                                      : (past ? tr("Live UDP · rewound") : tr("● Live UDP"));
-    m_mode->setToolTip(nothing     ? tr("Start a cluster, play a lesson or open a recording.")
+    m_mode->setToolTip(nothing     ? (m_awaitsProgram ? tr("Your program is being built or started.") : tr("Start a cluster, play a lesson or open a recording."))
                        : isForeign && lab ? tr("Your Raft runs in the Lab, in virtual time from seed %1. Only what it reveals is shown.").arg(seed)
                        : isForeign ? tr("This run belongs to another program. Only what it revealed is shown.")
                        : recording ? tr("A recording cannot be changed. Fork it to continue the run in the Lab.")

@@ -33,6 +33,7 @@ public:
     QSize minimumSizeHint() const override; // small: it folds itself to fit
 
     void setOtherSide(const ui::Session& other); // While it is open, it has a verdict of its own.
+    void setAwaitsProgram(bool awaits);           // whose cluster will be shown
     void refresh();
     void focusAppend();
     void append(); // what stands in the line, at the chosen node
@@ -66,6 +67,7 @@ private:
 
     ui::Session& m_session;
     const ui::Session* m_other = nullptr;
+    bool m_awaitsProgram = false;
     ui::ThemeManager& m_themes;
     QLabel* m_mode;
     QLineEdit* m_line;

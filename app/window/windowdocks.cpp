@@ -101,6 +101,7 @@ void MainWindow::makePanels()
     };
     auto* hand = new PacketHand(m_session, m_themes, m_actions, this);
     auto* legend = new ui::Legend(m_themes);
+    connect(&m_session, &ui::Session::opened, legend, [this, legend] { legend->explain(m_session.header()); });
 
     // Tabs, the Panels menu and the keyboard follow the order of this table.
     const std::vector<PanelSpec> table{

@@ -42,16 +42,16 @@ private:
     DrawSample m_draw;
 };
 
-DrawSample nodeSample(raft::Role role, bool up = true)
+DrawSample nodeSample(raft::Role role, bool hasTimer, bool up = true)
 {
-    return [role, up](QPainter& painter, const Theme& theme) {
+    return [role, hasTimer, up](QPainter& painter, const Theme& theme) {
         picture::NodeShape node;
         node.center = {0, 2};
         node.radius = 10.5;
         node.term = raft::Term(1);
         node.role = role;
         node.up = up;
-        if (up && role != raft::Role::Leader)
+        if (hasTimer)
             node.timerLeft = 0.4;
         ClusterPainter(theme).drawSymbol(painter, node);
     };
@@ -122,6 +122,15 @@ Legend::Legend(ThemeManager& themes, QWidget* parent) : QWidget(parent), m_theme
     fill();
 }
 
+void Legend::explain(const raft::trace::Header& run)
+{
+    const std::pair shown{run.knows(raft::trace::Known::Timers), run.knows(raft::trace::Known::Disks)};
+    if (shown == std::pair(m_showsTimers, m_showsDisks))
+        return;
+    std::tie(m_showsTimers, m_showsDisks) = shown;
+    fill();
+}
+
 void Legend::fill()
 {
     delete layout();
@@ -148,22 +157,26 @@ void Legend::fill()
         grid->setRowMinimumHeight(grid->rowCount(), theme.pixels(SizeRole::GapTiny));
     };
 
-    QLabel* note = label(tr("Numbers and colors show the term. A node's outer ring is its election timer."));
+    QLabel* note = label(
+        m_showsTimers ? tr("Numbers and colors show the term. A node's outer ring is its election timer.")
+                      : tr("Numbers and colors show the term."));
     setKind(note, "muted");
     note->setContentsMargins(0, 2, 0, 4);
     grid->addWidget(note, 0, 0, 1, 4);
     using raft::MessageKind;
     using raft::Role;
     addGroup(30,
-             {{nodeSample(Role::Leader), tr("Leader")},
-              {nodeSample(Role::Candidate), tr("Candidate")},
-              {nodeSample(Role::Follower), tr("Follower")},
-              {nodeSample(Role::Follower, false), tr("Down")}});
-    addGroup(20,
-             {{entrySample(true, true), tr("Known to be committed")},
-              {entrySample(true, false), tr("Not known to be committed")},
-              {entrySample(false, false), tr("Not yet on disk")},
-              {drawOverwrittenSample, tr("Overwritten")}});
+             {{nodeSample(Role::Leader, false), tr("Leader")},
+              {nodeSample(Role::Candidate, m_showsTimers), tr("Candidate")},
+              {nodeSample(Role::Follower, m_showsTimers), tr("Follower")},
+              {nodeSample(Role::Follower, false, false), tr("Down")}});
+    std::vector<std::pair<DrawSample, QString>> entries{
+        {entrySample(true, true), tr("Known to be committed")},
+        {entrySample(true, false), tr("Not known to be committed")}};
+    if (m_showsDisks)
+        entries.emplace_back(entrySample(false, false), tr("Not yet on disk"));
+    entries.emplace_back(drawOverwrittenSample, tr("Overwritten"));
+    addGroup(20, entries);
     addGroup(20,
              {{messageSample(MessageKind::RequestVote), tr("RequestVote")},
               {messageSample(MessageKind::AppendEntries), tr("AppendEntries")},

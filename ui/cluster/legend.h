@@ -5,6 +5,7 @@
 
 namespace raft::trace {
 class ClusterState;
+struct Header;
 } // namespace raft::trace
 
 namespace ui {
@@ -18,9 +19,10 @@ class Legend : public QWidget {
 public:
     explicit Legend(ThemeManager& themes, QWidget* parent = nullptr);
 
+    void explain(const raft::trace::Header& run); // leaves out the marks that this run cannot show
+
     // Notes the marks that the user sees in this state. True once a leader, a commit and a node that is down have been
-    // seen, at a moment when
-    // nothing is broken, so that a change of the layout does not distract from a fault.
+    // seen, at a moment when nothing is broken, so that a change of the layout does not distract from a fault.
     bool noteSeen(const raft::trace::ClusterState& state);
 
 protected:
@@ -30,6 +32,7 @@ private:
     void fill();
 
     ThemeManager& m_themes;
+    bool m_showsTimers = true, m_showsDisks = true;
     bool m_sawEntry = false, m_sawDown = false;
 };
 

@@ -6,6 +6,7 @@
 #include "app/window/runs/clusterkeeper.h"
 #include "app/window/scenarios/lessoncontroller.h"
 #include "app/window/statusline.h"
+#include "app/window/topbar.h"
 #include "raftcore/files/output.h"
 #include "raftcore/narration/text.h"
 #include "ui/cluster/clusterview.h"
@@ -114,17 +115,38 @@ OutsideController::OutsideController(const WindowContext& context, LessonControl
     connect(&context.themes, &ui::ThemeManager::changed, this, &OutsideController::refresh);
     connect(&context.keeper, &ClusterKeeper::branchesChanged, this, [this] {
         if (m_context.keeper.hasOutside())
-            return tellOfLab();
-        m_isInLab = m_isRunning = false;
-        m_play.reset();
-        m_program.reset();
-        m_exam.reset();
-        m_runs.clear();
-        m_shown.reset();
-        m_bar->hide();
-        refresh();
+            tellOfLab();
+        else if (m_items.empty())
+            leave();
+        else // A lesson begins only after its cluster.
+            QMetaObject::invokeMethod(this, &OutsideController::leave, Qt::QueuedConnection);
     });
     refresh();
+}
+
+void OutsideController::leave()
+{
+    const raft::scenario::Scenario* lesson = m_lessons.playing();
+    const auto isPlayed = [lesson](const raft::exam::Item& item) {
+        return lesson != nullptr && lesson->title == item.scenario.title;
+    };
+    if (m_context.keeper.hasOutside() || std::ranges::any_of(m_items, isPlayed))
+        return refresh();
+    m_isInLab = m_isRunning = false;
+    m_play.reset();
+    m_program.reset();
+    m_exam.reset();
+    m_items.clear();
+    m_runs.clear();
+    m_shown.reset();
+    m_bar->hide();
+    refresh();
+}
+
+// The window moves on unless the user is studying an earlier run or time, or our own nodes.
+bool OutsideController::showsNewestRun() const
+{
+    return m_shown == m_runs.back() && m_context.session.isFollowing() && m_context.keeper.hasOutside();
 }
 
 void OutsideController::start(const raft::outside::Options& options, std::vector<raft::exam::Item> items)
@@ -261,8 +283,7 @@ void OutsideController::addRun(std::shared_ptr<raft::outside::OutsideCluster> cl
     connect(run->cluster.get(), &raft::cluster::Cluster::failed, this, fail);
     for (const QString& problem : run->cluster->failures())
         fail(problem);
-    // The window moves on unless the user is studying an earlier run or time.
-    const bool movesOn = !m_shown || (m_shown == m_runs.back() && m_context.session.isFollowing());
+    const bool movesOn = !m_shown || showsNewestRun();
     const auto dull = std::find_if(m_runs.begin(), m_runs.end(), [this](const Run& each) {
         return each != m_shown && each->isJudged() && !each->isBad();
     });
@@ -275,7 +296,7 @@ void OutsideController::addRun(std::shared_ptr<raft::outside::OutsideCluster> cl
 
 void OutsideController::show(const Run& run)
 {
-    if (std::exchange(m_shown, run) != run)
+    if (std::exchange(m_shown, run) != run || !m_context.keeper.hasOutside())
         m_context.keeper.showOutside(run->cluster, run->cluster->title());
 }
 
@@ -330,7 +351,7 @@ void OutsideController::review()
         && std::all_of(m_runs.begin(), m_runs.end(), std::mem_fn(&JudgedRun::isJudged));
     if (isOver && !std::exchange(m_isReviewed, true)) {
         const auto bad = std::find_if(m_runs.begin(), m_runs.end(), std::mem_fn(&JudgedRun::isBad));
-        if (bad != m_runs.end() && m_shown == m_runs.back() && m_context.session.isFollowing()) {
+        if (bad != m_runs.end() && showsNewestRun()) {
             show(*bad);
             if (!m_lessons.tellAttempt())
                 m_options.isVirtual ? askWhyItFailed(m_context) : askWhy(m_context);
@@ -371,7 +392,12 @@ void OutsideController::refresh()
             m_choice->setCurrentIndex(row);
         ++row;
     }
-    m_choice->setPlaceholderText(m_isRunning ? tr("Starting the program…") : tr("No run"));
+    const bool showsOurNodes = m_shown && !m_context.keeper.hasOutside();
+    m_choice->setPlaceholderText(showsOurNodes     ? tr("Back to your nodes…")
+                                     : m_isRunning ? tr("Starting the program…")
+                                                   : tr("No run"));
+    if (showsOurNodes)
+        m_choice->setCurrentIndex(-1);
     m_choice->setVisible(!m_isInLab);
     qobject_cast<QGridLayout*>(m_bar->layout())
         ->addWidget(m_news, m_isInLab ? 0 : 1, 0, 1, m_isInLab ? 1 : 3);
@@ -384,6 +410,8 @@ void OutsideController::refresh()
     m_context.picture.setAwaitsProgram(m_isRunning);
     if (auto* headline = m_context.window.findChild<ui::Headline*>())
         headline->setAwaitsProgram(m_isRunning);
+    if (auto* bar = m_context.window.findChild<TopBar*>())
+        bar->setAwaitsProgram(m_isRunning);
 }
 
 } // namespace app

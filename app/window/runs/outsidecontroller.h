@@ -16,7 +16,7 @@ class ElidedLabel;
 class LessonController;
 
 // Runs another program's Raft. A bar under the picture lists its runs and shows its output. The program ends when the
-// window shows something else.
+// window shows something else, unless that is an item of its exam on our own nodes.
 class OutsideController : public QObject {
     Q_OBJECT
 
@@ -32,6 +32,8 @@ private:
     using Run = std::shared_ptr<JudgedRun>;
 
     void launch();
+    void leave();
+    bool showsNewestRun() const;
     void launchProgram();
     void launchInLab();
     void tellOfLab();

@@ -41,6 +41,7 @@ public:
     // Tells the run in the window as a lesson. Returns false unless it is a finished attempt at an exam's item.
     bool tellAttempt();
 
+    const raft::scenario::Scenario* playing() const; // null if no lesson or exercise is on
     bool isOn() const;
     bool isPresenting() const;
     bool isGuided() const; // a part of the Introduction
@@ -69,7 +70,6 @@ private:
     void declarePlayingActions();
     void declareAuthoringActions();
     void makePresenter();
-    const Scenario* playing() const;
     bool isTellingAttempt() const;
     void arrange();
     void arrangePanels();

@@ -17,6 +17,7 @@
 #include "tests/app/window/answers.h"
 #include "tests/support/testclass.h"
 #include "ui/branches/commanddifference.h"
+#include "ui/cluster/legend.h"
 #include "ui/dialogs/whatifdialog.h"
 #include "ui/events/headline.h"
 #include "ui/inspector/inspectorview.h"
@@ -24,7 +25,6 @@
 
 #include <QCheckBox>
 #include <QClipboard>
-#include <QComboBox>
 #include <QDockWidget>
 #include <QLineEdit>
 #include <QMimeData>
@@ -305,10 +305,12 @@ private Q_SLOTS:
         options.outside->directory =
             QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/lab/src/timed");
         m_window->start(options);
-        QVERIFY(textIn(*m_window).contains(u"Its nodes will appear"));
+        QVERIFY(textIn(*m_window).contains(u"Its nodes will appear") && topBar().contains(u"Starting…"));
         QVERIFY(
             QTest::qWaitFor([&] { return left().isLab(); }, 240'000)); // Go may have to compile its library.
         EVENTUALLY(topBar().contains(u"seed 4") && topBar().contains(u"partly checked"));
+        const QString legend = textIn(*m_window->findChild<ui::Legend*>());
+        QVERIFY(legend.contains(u"term") && !legend.contains(u"timer") && !legend.contains(u"disk"));
         for (const char* action : {"time.whatIf", "cluster.copyLink", "cluster.save", "help.tour"})
             QVERIFY2(!whyNot(action).isEmpty(), action);
         left().setRate(10);
@@ -390,6 +392,13 @@ private Q_SLOTS:
         EVENTUALLY(topBar().contains(u"Lab"));
         QVERIFY(run("scenario.next"));
         EVENTUALLY(textIn(*m_window).contains(u"S1 waits."));
+
+        auto* items = m_window->findChild<QWidget*>(QStringLiteral("programBar"))->findChild<QComboBox*>();
+        QVERIFY(items->isVisible() && items->currentIndex() < 0);
+        Q_EMIT items->activated(items->count() - 1);
+        EVENTUALLY(textIn(*m_window).contains(u"n1 waits."));
+        QVERIFY(m_window->startLab({}, {1.0, true, {}}));
+        EVENTUALLY(!items->isVisible());
     }
 
     void showMeIsTwoPicturesAndOneSentenceAndLeavesNoTrace()
