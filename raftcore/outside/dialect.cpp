@@ -253,41 +253,63 @@ Message Dialect::readVote(const NodeId& from, const QString& name, Fields& field
     return vote;
 }
 
+Dialect::ReadEntry Dialect::readEntry(const QJsonValue& value)
+{
+    Fields parts = fieldsOf(value.toObject());
+    parts.inferEntry();
+    const QJsonValue held = parts.find(commandNames), command = held.isUndefined() ? value : held;
+    const qint64 term = parts.number(termNames);
+    auto entry = std::make_shared<Entry>();
+    entry->term = atLeastZero<Term>(term);
+    if (command.isNull())
+        entry->type = EntryType::NoOp;
+    else if (const QString words = keyValueCommand(command); !words.isEmpty())
+        entry->data = words.left(longestText).toStdString();
+    else
+        entry->data = jsonText(command).left(longestText).toStdString();
+    return {std::move(entry), parts.find({"index", "logindex"}).toInt(), parts.unclear() == nullptr,
+            held.toDouble() > 0 || !held.toString().isEmpty()};
+}
+
+void Dialect::numberEntries(const QJsonArray& entries)
+{
+    for (const QJsonValue entry : entries)
+        m_numbered.push_back(readEntry(entry));
+}
+
 Entries Dialect::readEntries(const QJsonArray& list, Fields& fields, qint64& previous, qint64 previousTerm)
 {
     Entries entries;
     const qint64 leaderTerm = fields.number(termNames);
-    for (const QJsonValue value : list) {
-        Fields parts = fieldsOf(value.toObject());
-        parts.inferEntry();
-        const qint64 term = parts.number(termNames);
+    const auto add = [&](const ReadEntry& read) {
+        const auto term = static_cast<qint64>(read.entry->term.value());
         // Once entries have been read, terms that are out of order are the program's mistake and not ours.
-        const bool isInOrder = term <= leaderTerm && std::max<qint64>(term, 0) >= previousTerm;
-        fields.require(parts.unclear() == nullptr && (isInOrder || (m_appendBase && term > 0)), entriesNames);
+        const bool isInOrder = term <= leaderTerm && term >= previousTerm;
+        fields.require(read.isClear && (isInOrder || (m_appendBase && term > 0)), entriesNames);
         previousTerm = term;
-        if (term <= 0) { // a placeholder in front of the log, unless it has a client's command
-            const QJsonValue held = parts.find(commandNames);
-            fields.require(previous < base() || (held.toDouble() <= 0 && held.toString().isEmpty()),
-                           entriesNames);
+        if (term == 0) { // a placeholder in front of the log, unless it has a client's command
+            fields.require(previous < base() || !read.holdsCommand, entriesNames);
             ++previous;
-            continue;
+            return;
         }
         // An entry that knows its own index must be where prevLogIndex puts it.
-        if (const qint64 own = parts.find({"index", "logindex"}).toInt(); own > 0) {
-            const qint64 offset = own - previous - std::ssize(entries);
+        if (read.ownIndex > 0) {
+            const qint64 offset = read.ownIndex - previous - std::ssize(entries);
             fields.require(std::exchange(m_entryOffset, offset).value_or(offset) == offset,
                            previousIndexNames);
         }
-        const QJsonValue command = parts.has(commandNames) ? parts.find(commandNames) : value;
-        auto entry = std::make_shared<Entry>();
-        entry->term = atLeastZero<Term>(term);
-        if (command.isNull())
-            entry->type = EntryType::NoOp;
-        else if (const QString words = keyValueCommand(command); !words.isEmpty())
-            entry->data = words.left(longestText).toStdString();
-        else
-            entry->data = jsonText(command).left(longestText).toStdString();
-        entries.push_back(std::move(entry));
+        entries.push_back(read.entry);
+    };
+    for (const QJsonValue value : list) {
+        const QJsonArray numbers = value[u"#"].toArray();
+        if (numbers.isEmpty())
+            add(readEntry(value));
+        for (const auto number : numbers) {
+            const auto place = static_cast<std::size_t>(number.toInteger(-1));
+            fields.require(place < m_numbered.size(), entriesNames);
+            if (place < m_numbered.size())
+                add(m_numbered[place]);
+        }
     }
     return entries;
 }
@@ -317,6 +339,7 @@ Message Dialect::readAppend(const NodeId& from, const QString& name, Fields& fie
         if (previous <= 0 && m_appendBase.value_or(0) == 0
             && fieldsOf(list[0].toObject()).find({"index", "logindex"}) == 1)
             m_voteBase = previous = previousTerm = 0;
+        const qint64 stated = previous;
         append.entries = readEntries(list.toArray(), fields, previous, previousTerm);
         if (!append.entries.empty() && fields.unclear() == nullptr) {
             if (!m_appendBase) {
@@ -326,7 +349,7 @@ Message Dialect::readAppend(const NodeId& from, const QString& name, Fields& fie
             // Only the start of the log has no term, though some programs forget the term of a snapshot.
             const bool isAtStart =
                 previous == base() && (previousTerm <= 0 || !m_beganEmpty || m_hasTermAtStart);
-            const bool hasPlaceholder = std::ssize(append.entries) != list.toArray().size();
+            const bool hasPlaceholder = previous != stated;
             fields.require(isAtStart || (previous > base() && !hasPlaceholder), previousIndexNames);
         }
         append.prevLogIndex = atLeastZero<Index>(

@@ -34,6 +34,8 @@ public:
     // A request, or a reply that names no request. `round` is 0 if no reply will name it.
     Message read(const NodeId& from, const QString& type, const QJsonObject& body, std::uint64_t round);
     Message readReply(const Request& request, const QString& type, const QJsonObject& body);
+    // Numbers entries from 0, so that a list can name them (resources/tap/entries.go).
+    void numberEntries(const QJsonArray& entries);
     // The term in which an unrecognized AppendEntries shows that its sender leads, or 0.
     Term ledTerm(const QString& type, const QJsonObject& body);
 
@@ -45,10 +47,16 @@ public:
 
 private:
     using Fields = MessageFields;
+    struct ReadEntry {
+        EntryPtr entry;
+        qint64 ownIndex = 0;
+        bool isClear = false, holdsCommand = false;
+    };
 
     QString plain(const QString& name);
     Message readVote(const NodeId& from, const QString& name, Fields& fields);
     Message readAppend(const NodeId& from, const QString& name, Fields& fields, std::uint64_t round);
+    ReadEntry readEntry(const QJsonValue& value);
     Entries readEntries(const QJsonArray& list, Fields& fields, qint64& previous, qint64 previousTerm);
     Message readAnswer(const Request& request, Fields& fields);
     Fields fieldsOf(const QJsonObject& object);
@@ -61,6 +69,7 @@ private:
     QHash<QString, QString> m_names, m_plain;
     QHash<QString, int> m_keyNumbers;
     QHash<int, QString> m_keyNames;
+    std::vector<ReadEntry> m_numbered;
     Notice m_notice;
     QSet<QString> m_noticed, m_harmlessFlags;
     std::optional<QJsonValue> m_goodStatus;

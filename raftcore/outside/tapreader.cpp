@@ -6,6 +6,8 @@
 #include "raftcore/trace/observe/messages.h"
 #include "raftcore/trace/observe/probed.h"
 
+#include <QJsonArray>
+
 namespace raft::outside {
 
 TapReader::TapReader(ClusterHost& host, const Options& options, const QJsonObject& hello, Order order)
@@ -68,6 +70,7 @@ std::optional<OutsideCluster::State> TapReader::read(const QJsonObject& line)
     if (m_linksChanged && at > *m_linksChanged + settleTime)
         showLinks();
     m_host.setTime(m_latest = at);
+    m_dialect.numberEntries(line[u"entries"].toArray());
     if (type == u"saw") {
         readWitness(line);
     } else if (type == u"call") {

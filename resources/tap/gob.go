@@ -16,6 +16,7 @@ import (
 type tapGob struct {
 	in, out []byte
 	types   map[int64]tapGobType
+	entries *tapEntries // nil to write all lists out
 }
 
 type tapGobType struct {
@@ -46,16 +47,17 @@ const (
 )
 
 // tapGobToJSON returns nil if the bytes are malformed. It shortens strings, and gives only the size of byte slices.
-func tapGobToJSON(data []byte) (text []byte) {
+func tapGobToJSON(data []byte, entries *tapEntries) (text []byte) {
 	defer func() { _ = recover() }()
-	g := tapGob{in: data, out: make([]byte, 0, 256), types: map[int64]tapGobType{}}
+	g := tapGob{in: data, out: make([]byte, 0, 256), types: map[int64]tapGobType{}, entries: entries}
 	g.unsigned() // the length
 	g.topValue(g.typeID())
 	return g.out
 }
 
-// tapGobOutline lists the numbers and the lengths of the lists in a persisted state: "3, -1, [12]".
-func tapGobOutline(data []byte) (outline string) {
+// tapGobOutline lists the numbers and the lengths of the lists in a persisted state: "3, -1, [12]". It also returns
+// the sum of these lengths.
+func tapGobOutline(data []byte) (outline string, entries int) {
 	var parts []string
 	defer func() {
 		_ = recover()
@@ -79,7 +81,8 @@ func tapGobOutline(data []byte) (outline string) {
 		}
 		if t.kind == tapSlice || t.kind == tapMap {
 			peek := g
-			parts = append(parts, fmt.Sprintf("[%d]", peek.unsigned()))
+			length := int(peek.unsigned())
+			parts, entries = append(parts, fmt.Sprintf("[%d]", length)), entries+length
 		}
 		if id != tapInt && id != tapUint {
 			g.skip(id)
@@ -97,7 +100,7 @@ func tapGobOutline(data []byte) (outline string) {
 		}
 		add(id)
 	}
-	return outline
+	return outline, entries
 }
 
 func (g *tapGob) take(size uint64) []byte {
@@ -291,7 +294,11 @@ func (g *tapGob) skipDefined(t tapGobType) {
 // list writes a map as its keys and values in turn.
 func (g *tapGob) list(t tapGobType) {
 	g.write("[")
-	for count := g.unsigned(); count > 0; count-- {
+	for count, written := g.unsigned(), 0; count > 0; count, written = count-1, written+1 {
+		if written == tapSpelledOut && t.kind != tapMap && g.entries.holds(g.types[t.elem]) {
+			g.entries.writeNumbers(g, t.elem, count)
+			break
+		}
 		if t.kind == tapMap {
 			g.value(t.key)
 			g.write(",")

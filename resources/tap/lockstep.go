@@ -95,7 +95,7 @@ func (l *tapLockstep) run(until int64) {
 		}
 	}
 	now := runtime.SimRun(until * int64(time.Microsecond))
-	runtime.SimWrite(tapLine{Type: "at", At: now / int64(time.Microsecond)}.encode())
+	runtime.SimWrite(tapLine{Type: "at", At: now / int64(time.Microsecond)}.encode(nil))
 	runtime.SimFlush()
 }
 

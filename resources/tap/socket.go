@@ -20,6 +20,8 @@ const tapIsVirtual = false
 
 func tapAlone(f func()) { f() }
 
+func tapChargeEncoding(int) {}
+
 func tapNoteLabels(*tapNode) {}
 
 // tapOwnNode returns the node of a server that runs as a process of its own, and nil in the tester.
@@ -66,9 +68,10 @@ func (link *tapLink) close(closed chan struct{}) {
 }
 
 func (link *tapLink) write() {
+	var entries tapEntries
 	out := bufio.NewWriterSize(link.conn, 1<<16)
 	for line := range link.lines {
-		out.Write(line.encode()) // the reader notices a broken connection
+		out.Write(line.encode(&entries)) // the reader notices a broken connection
 		if len(link.lines) == 0 {
 			out.Flush()
 		}

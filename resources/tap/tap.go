@@ -43,17 +43,23 @@ type tapLine struct {
 	Term   int    `json:"term,omitempty"`
 	Count  int    `json:"count,omitempty"`
 	Detail string `json:"detail,omitempty"`
-	gob    []byte // is written as "body"
+	gob    []byte // is written as "body" and "entries" (entries.go)
 }
 
-func (line tapLine) encode() []byte {
+func (line tapLine) encode(entries *tapEntries) []byte {
 	text, _ := json.Marshal(line)
-	if line.gob != nil {
-		if body := tapGobToJSON(line.gob); body != nil {
-			text = append(append(append(text[:len(text)-1], `,"body":`...), body...), '}')
-		}
+	if line.gob == nil {
+		return append(text, '\n')
 	}
-	return append(text, '\n')
+	text = text[:len(text)-1]
+	if body := tapGobToJSON(line.gob, entries); body != nil {
+		text = append(append(text, `,"body":`...), body...)
+	}
+	if len(entries.fresh) > 0 {
+		text = append(append(append(text, `,"entries":[`...), entries.fresh[1:]...), ']')
+		entries.fresh = entries.fresh[:0]
+	}
+	return append(text, "}\n"...)
 }
 
 type tapEnd struct {

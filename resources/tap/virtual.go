@@ -17,6 +17,15 @@ const tapIsVirtual = true
 
 func tapAlone(f func()) { runtime.SimAlone(f) }
 
+// tapChargeEncoding lets the time pass that a lab needs to encode its log. A short one is in the cost of a goroutine
+// switch. Without this, the churn tests would build logs several times as long as in real time, and take longer.
+func tapChargeEncoding(entries int) {
+	const shortLog, costOfEntry = 50, time.Microsecond
+	if entries > shortLog {
+		runtime.SimSpend(int64(entries-shortLog) * int64(costOfEntry))
+	}
+}
+
 var tapByLabels = map[uintptr]*tapNode{}
 
 func tapNoteLabels(node *tapNode) { tapByLabels[runtime.SimLabels()] = node }
@@ -45,7 +54,7 @@ func init() {
 	}
 }
 
-type tapLink struct{}
+type tapLink struct{ entries tapEntries }
 
 func (c *tapCluster) connect(hello tapLine) {
 	c.link, c.began = &tapLink{}, time.Now()
@@ -53,8 +62,8 @@ func (c *tapCluster) connect(hello tapLine) {
 	c.link.send(hello)
 }
 
-func (*tapLink) send(line tapLine) {
-	runtime.SimWrite(line.encode())
+func (link *tapLink) send(line tapLine) {
+	runtime.SimWrite(line.encode(&link.entries))
 	runtime.SimStop() // In lockstep, Raftarium may want to react.
 }
 

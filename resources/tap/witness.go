@@ -198,7 +198,9 @@ func tapApplied(value reflect.Value) tapLine {
 
 // TapPersister reports that a persister has been written ("persist") or read ("restore").
 func TapPersister(what string, persister interface{}, state, snapshot []byte) {
-	line := tapLine{What: what, Count: len(state), Text: tapGobOutline(state), Detail: strconv.Itoa(len(snapshot))}
+	outline, entries := tapGobOutline(state)
+	tapChargeEncoding(entries)
+	line := tapLine{What: what, Count: len(state), Text: outline, Detail: strconv.Itoa(len(snapshot))}
 	tapSaw(reflect.ValueOf(persister).Pointer(), what, line)
 	tapSawSnapshot(what, reflect.ValueOf(persister).Pointer(), 0, snapshot)
 }

@@ -65,6 +65,9 @@ std::vector<app::OptionGroup> outsideGroups(OutsideKind kind)
         QStringLiteral("append kill-leader-at isolate loss heal-at").split(u' '), supportedOptions(kind));
     groups.insert(groups.begin(), own);
     groups.push_back(outputGroup());
+    if (kind == OutsideKind::Tap)
+        std::ranges::find(groups.back().common, QStringLiteral("json"), &app::Option::name)->help =
+            Tr::tr("Print one line of JSON per event, or with --runs or --virtual one for all failures.");
     return groups;
 }
 

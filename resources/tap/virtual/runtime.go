@@ -155,6 +155,8 @@ func simStart() {
 	sim.maxDelay = simSetting("DELAY", 0) * 1000
 	sim.forkAt, sim.forkSeed = simEpoch+simSetting("FORK_AT", simNever/1000)*1000, simSetting("FORK_SEED", 0)
 	sim.flushAt = simEpoch + simSecond
+	// Growing and shrinking a stack for each RPC would cost a tenth of the time.
+	startingStackSize, debug.adaptivestackstart, debug.gcshrinkstackoff = 16<<10, 0, 1
 	sim.isOn = true
 }
 
@@ -343,6 +345,9 @@ func SimPoint(site uint32) {
 	}
 	simSleep(delay)
 }
+
+// SimSpend lets nanoseconds pass in which this goroutine keeps the processor.
+func SimSpend(duration int64) { simNow += duration }
 
 // SimNow returns the nanoseconds since the program began.
 func SimNow() int64 { return simNow - simEpoch }

@@ -96,6 +96,36 @@ class Seeds(VirtualCase):
                 self.assertNotIn("✕", self.tap(0, tests, "--runs", seeds).stdout)
 
 
+class LongLogs(VirtualCase):
+    def test_entries_that_are_sent_again_stay_the_same(self):
+        # Gob defines the type of an interface's value inside the first entry of a message that has one.
+        self.plant([("\tCommand interface{}\n}\n", "\tCommand, Note interface{}\n}\n"
+                     "type note struct{ Words []string }\nfunc init() { gob.Register(note{}) }\n"),
+                    ("LogEntry{rf.currentTerm, command})", "LogEntry{rf.currentTerm, command, "
+                     '[]interface{}{nil, 7, nil, nil, note{[]string{"a", "b", "c"}}}[len(rf.log)%5]})')])
+        events = self.recorded(0, "Backup")[1]
+        started = {(event["index"], event["term"]): event["text"] for event in events if event.get("what") == "start"}
+        requests = [event["msg"] for event in events if event["kind"] == "sent" and event["msg"].get("entries")]
+        self.assertGreater(sum(len(request["entries"]) > 10 for request in requests), 10)
+        for request in requests:
+            for index, entry in enumerate(request["entries"], request["prev_log_index"] + 1):
+                self.assertEqual(entry["data"], started[index, entry["term"]])
+
+    def test_persisting_a_long_log_takes_time(self):
+        (self.cwd / "long_test.go").write_text("""package raft
+            import ("bytes"; "encoding/gob"; "fmt"; "testing"; "time")
+            func TestLong(t *testing.T) {
+                for _, size := range []int{10, 5000} {
+                    var state bytes.Buffer
+                    gob.NewEncoder(&state).Encode(make([]LogEntry, size))
+                    began := time.Now()
+                    new(Persister).Save(state.Bytes(), nil)
+                    fmt.Println(size, "entries:", time.Since(began).Round(time.Millisecond))
+                }
+            }""")
+        self.assertIn("10 entries: 0s\n5000 entries: 5ms\n", self.tap(0, "TestLong").stdout)
+
+
 class Hangs(VirtualCase):
     def test_busy_waiting_passes(self):
         self.plant([(TICKER, TICKER + "for t := time.Now(); time.Since(t) < 50*time.Millisecond; {};"
