@@ -309,7 +309,9 @@ private Q_SLOTS:
         QVERIFY(
             QTest::qWaitFor([&] { return left().isLab(); }, 240'000)); // Go may have to compile its library.
         EVENTUALLY(topBar().contains(u"seed 4") && topBar().contains(u"partly checked"));
-        const QString legend = textIn(*m_window->findChild<ui::Legend*>());
+        QString legend;
+        for (const QLabel* label : m_window->findChild<ui::Legend*>()->findChildren<QLabel*>())
+            legend += label->text();
         QVERIFY(legend.contains(u"term") && !legend.contains(u"timer") && !legend.contains(u"disk"));
         for (const char* action : {"time.whatIf", "cluster.copyLink", "cluster.save", "help.tour"})
             QVERIFY2(!whyNot(action).isEmpty(), action);
@@ -394,7 +396,7 @@ private Q_SLOTS:
         EVENTUALLY(textIn(*m_window).contains(u"S1 waits."));
 
         auto* items = m_window->findChild<QWidget*>(QStringLiteral("programBar"))->findChild<QComboBox*>();
-        QVERIFY(items->isVisible() && items->currentIndex() < 0);
+        EVENTUALLY(items->isVisible() && items->currentIndex() < 0);
         Q_EMIT items->activated(items->count() - 1);
         EVENTUALLY(textIn(*m_window).contains(u"n1 waits."));
         QVERIFY(m_window->startLab({}, {1.0, true, {}}));
