@@ -22,7 +22,8 @@ TRIES_ALL = bool(os.environ.get("RAFTARIUM_ALL_VARIANTS"))
 SEEDS = [str(seed + 1) for seed in range(int(os.environ.get("RAFTARIUM_EXAM_SEEDS", 3 if TRIES_ALL else 1)))]
 
 # Its heartbeats carry no entries, so it sends an old one only along with a new one.
-LAZY = [("\tgo rf.sendEntries(", "if rf.entry(rf.lastIndex()).Term != rf.currentTerm {\nentries = nil\n}\ngo rf.sendEntries(")]
+LAZY = [("\tgo rf.sendEntries(",
+         "if rf.entry(rf.lastIndex()).Term != rf.currentTerm {\nentries = nil\n}\ngo rf.sendEntries(")]
 STYLES = GO_STYLES | {"lazy": LAZY}
 BUGS = {name: patches for name, (_, patches) in GO_BUGS.items()} | {
     "old-term-committed-lazily": LAZY + GO_BUGS["old-term-committed"][1],
@@ -258,7 +259,8 @@ class GoLabs(ExamCase):
         mine = self.item("mine", [
             {"until": {"event": "role", "to": "leader"}},
             {"until": {"after": "100ms"}, "do": [{"do": "append", "node": "follower-1", "entries": ["set ä 1"]}]},
-            {"until": {"event": "response", "ok": True}, "expect": [{"event": "response", "ok": True, "node": "leader"}]}])
+            {"until": {"event": "response", "ok": True},
+             "expect": [{"event": "response", "ok": True, "node": "leader"}]}])
         self.assertEqual(outcomes(self.results(*mine)), [("passed", None, 1)])
 
     def test_an_exam_that_ends_early_gives_no_tally_of_the_whole(self):
