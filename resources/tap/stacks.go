@@ -9,6 +9,7 @@ import (
 	"log"
 	"os"
 	"path/filepath"
+	"reflect"
 	"regexp"
 	"runtime"
 	"runtime/pprof"
@@ -40,6 +41,27 @@ var (
 	}
 )
 
+// The nodes whose Make has not returned, by their number.
+var tapMaking = map[int]*tapNode{}
+
+// enterMake notes that Make begins, and returns what ends it. Both need tapMutex.
+func (node *tapNode) enterMake(arguments []reflect.Value) (leave func()) {
+	for k := 0; k < len(arguments) && node.cluster == nil; k++ {
+		if arguments[k].Kind() == reflect.Int {
+			node.number = int(arguments[k].Int())
+			break
+		}
+	}
+	since, number := time.Now(), node.number
+	node.busy[&since], tapMaking[number] = true, node
+	return func() {
+		delete(node.busy, &since)
+		if tapMaking[number] == node {
+			delete(tapMaking, number)
+		}
+	}
+}
+
 // tapWatch runs until nodes returns nil. It also notices when the machine does not let this process run.
 func tapWatch(nodes func() map[int]*tapNode, stalled func(time.Duration)) {
 	const period, longStall = 50 * time.Millisecond, 100 * time.Millisecond
@@ -53,14 +75,14 @@ func tapWatch(nodes func() map[int]*tapNode, stalled func(time.Duration)) {
 		}
 		isOpen = nodes() != nil
 		deadlocked := -1
-		for _, node := range tapInOrder(nodes()) {
+		for _, node := range tapWatched(nodes()) {
 			// The pause between two dumps of a node doubles, so that a long deadlock does not fill the recording.
 			busy := node.busyFor()
 			if late <= longStall && busy > tapPatience && time.Since(node.dumped) > tapPatience<<node.dumps {
 				node.dumps, node.dumped = node.dumps+1, time.Now()
 				node.dump()
 			}
-			if tapIsVirtual && busy > tapDeadlock && node.cluster.orders == nil {
+			if tapIsVirtual && busy > tapDeadlock && !node.isPlayed() {
 				deadlocked = node.number
 			}
 		}
@@ -69,6 +91,26 @@ func tapWatch(nodes func() map[int]*tapNode, stalled func(time.Duration)) {
 			log.Fatal(TapFailf("test timed out: a call into S%d has not returned for %v", deadlocked, tapDeadlock))
 		}
 	}
+}
+
+// isPlayed is true if Raftarium decides when the node's run ends.
+func (node *tapNode) isPlayed() bool {
+	c := node.cluster
+	if c == nil {
+		c = tapOnlyCluster()
+	}
+	return c == nil || c.orders != nil
+}
+
+// tapWatched adds the nodes that are still in Make.
+func tapWatched(nodes map[int]*tapNode) []*tapNode {
+	list := tapInOrder(nodes)
+	for _, node := range tapInOrder(tapMaking) {
+		if nodes != nil && nodes[node.number] == nil && tapParent == nil {
+			list = append(list, node)
+		}
+	}
+	return list
 }
 
 func tapInOrder(nodes map[int]*tapNode) (list []*tapNode) {
@@ -92,7 +134,7 @@ func (node *tapNode) busyFor() (longest time.Duration) {
 // dumpAll releases tapMutex while it waits for other processes.
 func (c *tapCluster) dumpAll() {
 	var answers []chan struct{}
-	for _, node := range tapInOrder(c.nodes) {
+	for _, node := range tapWatched(c.nodes) {
 		if answer := node.dump(); answer != nil {
 			answers = append(answers, answer)
 		}
@@ -156,10 +198,12 @@ func tapBlocked(addresses string) (line tapLine, file string) {
 	_, shim, _, _ := runtime.Caller(0)
 	lab := filepath.Dir(filepath.Dir(shim)) + "/"
 	var own []runtime.Frame
+	isInMake := false
 	frames := runtime.CallersFrames(counters)
 	for hasMore := len(counters) > 0; hasMore; {
 		var frame runtime.Frame
 		frame, hasMore = frames.Next()
+		isInMake = isInMake || strings.Contains(frame.Function, ".TapMake.")
 		if strings.HasPrefix(frame.File, lab) && !tapCourseFile.MatchString(frame.File[len(lab)-1:]) {
 			frame.File = filepath.Join(os.Getenv("RAFTARIUM_LAB"), frame.File[len(lab):]) // -trimpath hides the folder
 			own = append(own, frame)
@@ -187,6 +231,8 @@ func tapBlocked(addresses string) (line tapLine, file string) {
 		}
 	}
 	switch {
+	case isInMake:
+		line.What, line.Detail = "waits", "make"
 	case line.Detail == "lock" && wantsSame:
 		line.Detail = "relock"
 	case line.Detail == "send" && strings.Contains(strings.ToLower(tapSourceLine(own[0])), "apply"):

@@ -71,10 +71,17 @@ func (node *tapNode) forget() {
 
 func (node *tapNode) saw(line tapLine) {
 	const maxEarly = 10000
-	line.Type, line.From = "saw", node.number
+	line.Type = "saw"
+	if node.process == nil || node.cluster != nil { // Until the node is added, only its own process knows its number.
+		line.From = node.number
+	}
 	switch {
 	case tapParent != nil:
 		tapParent.Encode(line)
+	case node.cluster == nil && line.What == "waits" && line.Detail == "make": // It may never be added.
+		if c := tapOnlyCluster(); c != nil {
+			c.tell(line)
+		}
 	case node.cluster == nil && len(node.early) < maxEarly:
 		node.early = append(node.early, line)
 	case node.cluster != nil && node.cluster.isUp(node):
@@ -133,6 +140,7 @@ func TapMake(pointer interface{}) {
 			tapParent.Encode(tapLine{Type: "made"})
 		}
 		node.isMade = true
+		leave := node.enterMake(arguments)
 		for _, argument := range arguments {
 			if kind := argument.Kind(); kind == reflect.Ptr || kind == reflect.Chan {
 				tapOwners[argument.Pointer()] = node
@@ -146,6 +154,7 @@ func TapMake(pointer interface{}) {
 		results := call(arguments)
 		tapMutex.Lock()
 		defer tapMutex.Unlock()
+		leave()
 		tapOwners[results[0].Interface()] = node
 		return results
 	}))
