@@ -200,6 +200,8 @@ void MessageFields::inferRequest(Request kind, qint64 sender)
         takeOnly(commitNames, numberNamed({"commit", "comit"}, false));
     takeOnly(term, numberNamed({"pre", "last", "log", "latest", "includ", "snap", "tail"}, true));
     takeOnly(index, numberNamed({"pre", "last", "log", "latest", "includ", "snap", "tail"}, false));
+    takeOnly(index,
+             numberNamed({"logindex"}, false)); // A lab with no-op entries may also send the tester's index.
     if (takeOnly(termNames, numberNamed({""}, true)))
         takeOnly(term, numberNamed({""}, true));
     if (kind != Request::Append || has(commitNames))
