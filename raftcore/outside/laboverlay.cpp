@@ -132,14 +132,17 @@ void muteAnnotations(const QString& directory, Sources& overlay)
 
 Result<Ok> addPlayTest(const QDir& directory, const QString& network, Sources& overlay)
 {
-    for (const auto& [path, source] : sourcesIn(directory.path())) {
-        if (!source.contains(u"\nfunc Make("))
+    const Sources sources = sourcesIn(directory.path());
+    const QString make = constructorIn(sources);
+    for (const auto& [path, source] : sources) {
+        // CMU's NewPeer has no persister, which play mode needs.
+        if (make.isEmpty() || make == u"NewPeer" || !source.contains(QStringLiteral("\nfunc %1(").arg(make)))
             continue;
         const QString package = linePattern(QStringLiteral(R"(^package \w+)")).match(source).captured();
         overlay[directory.filePath(QStringLiteral("raftarium_play_test.go"))] =
             QStringLiteral("%1\nimport labrpc %2\nimport \"testing\"\nfunc TestRaftariumPlay(*testing.T) { "
-                           "labrpc.TapPlay(Make) }\n")
-                .arg(package, labrpcImportIn(sourcesIn(directory.path()), network));
+                           "labrpc.TapPlay(%3) }\n")
+                .arg(package, labrpcImportIn(sources, network), make);
         return Ok{};
     }
     return Error{

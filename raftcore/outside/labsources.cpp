@@ -57,14 +57,14 @@ void hookCalls(QString& source, const Sources& package)
     }
 }
 
-void hookMake(QString& source, const QString& file)
+void hookMake(QString& source, const QString& file, const QString& make)
 {
     static const QRegularExpression loop =
         linePattern(QStringLiteral(R"(\bfor (\w+) := range (\w*[aA]pply\w*) \{)"));
-    static const QRegularExpression call = linePattern(QStringLiteral(R"((?<== )(Make|NewPeer)\()"));
+    const QRegularExpression call = linePattern(QStringLiteral(R"((?<== )%1\()").arg(make));
     if (!source.contains(loop) || !source.contains(call))
         return;
-    const QString make = call.match(source).captured(1), wrapper = QStringLiteral("raftariumMake_") + file;
+    const QString wrapper = QStringLiteral("raftariumMake_") + file;
     source.replace(loop, QStringLiteral(R"(for \1 := range \2 { raftariumTap.TapApply(\2, \1);)"))
         .replace(call, wrapper + u'(');
     source += QStringLiteral("\nvar %1 = %2\nfunc init() { raftariumTap.TapMake(&%1) }\n").arg(wrapper, make);
@@ -99,6 +99,21 @@ QString labrpcImportIn(const Sources& sources, const QString& network)
     return {};
 }
 
+QString constructorIn(const Sources& sources)
+{
+    // The second fits "func MakeRaft(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg)".
+    for (const QString& pattern :
+         {QStringLiteral(R"(^func (Make|NewPeer)\()"),
+          QStringLiteral(R"(^func ([A-Z]\w*)\(\s*\w+ \[\]\*\w+\.ClientEnd,\s*\w+ int,[^()]*\bchan\b)")}) {
+        const QRegularExpression head = linePattern(pattern);
+        for (const auto& [path, source] : sources) {
+            if (const QRegularExpressionMatch found = head.match(source); found.hasMatch())
+                return found.captured(1);
+        }
+    }
+    return {};
+}
+
 void importShim(QString& source, const QString& labrpc)
 {
     static const QRegularExpression package = linePattern(QStringLiteral(R"(^\x{FEFF}?package \w+)"));
@@ -117,16 +132,16 @@ void hookTester(const QString& directory, const QString& network, Sources& overl
     // Since 2025, the key-value tests fail in a package that does not import labrpc.
     if (labrpc.isEmpty() && directory.endsWith(u"/kvtest1"))
         labrpc = labrpcImportIn(sourcesIn(directory + QStringLiteral("/../tester1")), network);
-    const bool hasRaft = anyContains(sources, QStringLiteral(R"(^func (Make|NewPeer)\()"));
+    const QString make = constructorIn(sources);
     for (const auto& [path, original] : sources) {
         if (labrpc.isEmpty() || !isCourseFile(path, original))
             continue;
         QString source = overlay.contains(path) ? overlay[path] : original;
         hookFailures(source);
         source.replace(cleanup, QStringLiteral(R"(\1 raftariumTap.TapTeardown();)"));
-        if (hasRaft) {
+        if (!make.isEmpty()) {
             hookCalls(source, sources);
-            hookMake(source, QFileInfo(path).baseName());
+            hookMake(source, QFileInfo(path).baseName(), make);
         }
         importShim(source, labrpc);
         if (source != original)

@@ -16,6 +16,8 @@ QRegularExpression linePattern(const QString& pattern);
 // `network` is the name of the course's package for RPCs: "labrpc" at MIT, and "rpc" at CMU.
 // Returns its path with the quotation marks, or nothing if none of these files imports it.
 QString labrpcImportIn(const Sources& sources, const QString& network);
+// The name of the function that makes a Raft, which a student may have changed. It is empty if there is none.
+QString constructorIn(const Sources& sources);
 // Lets an edited file call the shim as raftariumTap.
 void importShim(QString& source, const QString& labrpc);
 

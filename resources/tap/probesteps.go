@@ -25,6 +25,7 @@ import (
 type ProbeFunction struct {
 	Name, File string
 	Line       int
+	IsMake     bool
 }
 
 // A ProbeSite is a run of lines without a branch.
@@ -122,7 +123,7 @@ func probeResume() *probeStep {
 
 func probeFollow(step *probeStep) {
 	probeLoose.restart(nil)
-	if probeCurrent = &probeLoose; step != nil && (step.watch != nil || step.owner.Name == "Make") {
+	if probeCurrent = &probeLoose; step != nil && (step.watch != nil || step.owner.IsMake) {
 		probeCurrent = &step.probePath
 	}
 }

@@ -27,12 +27,15 @@ def words(text):
 
 
 class Probes(unittest.TestCase):
-    def record(self, style, test, *, seed=1, options=(), flags=(), probes="1"):
+    def record(self, style, test, *, seed=1, options=(), flags=(), probes="1", constructor=""):
         lab = pathlib.Path(self.folder.name, style)
         package = lab / "src" / "timed"
         if not lab.exists():
             shutil.copytree(HERE / "lab", lab, ignore=shutil.ignore_patterns("kv", "raft"))
             (package / "raft.go").write_text(styled((package / "raft.go").read_text(), style))
+        if constructor:
+            for file, old in ((package / "raft.go", "func Make("), (package / "config.go", ":= Make(")):
+                file.write_text(file.read_text().replace(old, old.replace("Make", constructor)))
         self.source = (package / "raft.go").read_text().split("\n")
         trace = lab / "run.raftlog"
         trace.unlink(missing_ok=True)
@@ -105,6 +108,12 @@ class Probes(unittest.TestCase):
                               ("nested-log", {"log": "log.entries", "snapshot": "log.offset"})):
             with self.subTest(style):
                 self.assert_reads(self.record(style, "TestSnapshotRestart"), **fields)
+
+    def test_make_may_have_another_name(self):
+        events = self.record("plain", "TestSnapshotRestart", constructor="NewRaft")
+        self.assert_reads(events)
+        self.assertTrue(witnessed(events, "apply"))
+        self.assertTrue(all(event["detail"].startswith("NewRaft ") for event in witnessed(events, "made")))
 
     def test_fields_can_be_named(self):
         unnamed = words(witnessed(self.record("unusual-names", "TestElection"), "fields")[0]["text"])

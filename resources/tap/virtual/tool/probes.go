@@ -48,12 +48,13 @@ var (
 
 // A probedPackage collects the tables of one package.
 type probedPackage struct {
-	sources   []*source
-	functions []string
-	sites     []string
-	senders   map[string]bool // functions that return after a Call, so that their callers may deal with its reply
-	literals  string          // all its strings, among which are the names of the handlers
-	ownsCall  bool            // it has a Call of its own, which cannot be told from labrpc's
+	sources     []*source
+	functions   []string
+	sites       []string
+	senders     map[string]bool // functions that return after a Call, so that their callers may deal with its reply
+	literals    string          // all its strings, among which are the names of the handlers
+	constructor *ast.FuncDecl   // its Make
+	ownsCall    bool            // it has a Call of its own, which cannot be told from labrpc's
 }
 
 // A probedFunction is a declaration or a literal.
@@ -345,7 +346,8 @@ func isClause(statement ast.Stmt) bool {
 // add instruments a function's body. raft is the receiver of a handler, "nil" for Make, and otherwise empty.
 func (f *probedFunction) add(position token.Pos, body *ast.BlockStmt, raft string, first site) {
 	f.number = len(f.functions)
-	f.functions = append(f.functions, fmt.Sprintf("{Name: %q, File: %q, Line: %d}", f.name, fileName(f.path), f.line(position)))
+	f.functions = append(f.functions, fmt.Sprintf("{Name: %q, File: %q, Line: %d, IsMake: %v}",
+		f.name, fileName(f.path), f.line(position), body == f.constructor.Body))
 	if raft == "" && contains(body, f.sends) {
 		raft = "nil"
 	}
@@ -398,7 +400,7 @@ func (p *probedPackage) addFunction(s *source, function *ast.FuncDecl) {
 			s.insert(function.Body.Lbrace+1, fmt.Sprintf("raftariumSnapshot(%s, %s, %s);", receiver[0], names[0], names[1]))
 		}
 	}
-	if isMake(function) {
+	if function == p.constructor {
 		raft = "nil"
 		// Copies, because the body may hide its parameters.
 		s.insert(function.Body.Lbrace+1, fmt.Sprintf("raftariumPeers, raftariumMe := %s, int(%s);", names[0], names[1]))
@@ -406,7 +408,7 @@ func (p *probedPackage) addFunction(s *source, function *ast.FuncDecl) {
 	if raft != "" || first.unlocks || !f.isNoise(function) {
 		f.add(function.Pos(), function.Body, raft, first)
 	}
-	if isMake(function) {
+	if function == p.constructor {
 		s.insert(function.Body.Lbrace+1, "_, _ = raftariumPeers, raftariumMe;")
 		contains(function.Body, func(node ast.Node) bool {
 			if exit, ok := node.(*ast.ReturnStmt); ok && len(exit.Results) == 1 {
@@ -420,12 +422,18 @@ func (p *probedPackage) addFunction(s *source, function *ast.FuncDecl) {
 	}
 }
 
-func isMake(function *ast.FuncDecl) bool {
-	if function.Recv != nil || function.Name.Name != "Make" || function.Type.Params.NumFields() < 4 ||
+// canBeMake also accepts another name, if the function is exported and takes a channel, as constructorIn in
+// raftcore/outside/labsources.cpp does.
+func canBeMake(function *ast.FuncDecl) bool {
+	if function.Recv != nil || !function.Name.IsExported() || function.Type.Params.NumFields() < 4 ||
 		function.Type.Results.NumFields() != 1 {
 		return false
 	}
 	list := function.Type.Params.List
+	_, takesChannel := list[len(list)-1].Type.(*ast.ChanType)
+	if len(list) < 2 || (function.Name.Name != "Make" && !takesChannel) {
+		return false
+	}
 	number, isPlain := list[1].Type.(*ast.Ident)
 	return isPlain && number.Name == "int" && len(list[0].Names) == 1 && list[0].Names[0].Name != "_" &&
 		list[1].Names[0].Name != "_"
@@ -468,7 +476,7 @@ func (p *probedPackage) survey() (labrpc string) {
 	for _, s := range p.sources {
 		for _, function := range s.declarations() {
 			p.ownsCall = p.ownsCall || function.Name.Name == "Call"
-			if !isMake(function) {
+			if !canBeMake(function) || (p.constructor != nil && function.Name.Name != "Make") {
 				continue
 			}
 			// The first parameter is a list such as []*labrpc.ClientEnd.
@@ -479,7 +487,7 @@ func (p *probedPackage) survey() (labrpc string) {
 					name = spec.Name.Name
 				}
 				if types[0] == "[]*"+name+".ClientEnd" {
-					labrpc = spec.Path.Value
+					labrpc, p.constructor = spec.Path.Value, function
 				}
 			}
 		}
