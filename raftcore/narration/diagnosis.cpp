@@ -91,8 +91,8 @@ Text diagnosisText(const raft::trace::Violated& violated)
             .arg(index, term);
     if (code == "led-without-committed-entry")
         return DiagnosisText::tr(
-                   "leads term %1 without the committed entry %2 (term %3). Figure 2, State and RequestVote "
-                   "rule 2: persist the log, and vote only for an up-to-date log")
+                   "leads term %1 without the committed entry %2 (term %3). Leader Completeness: the "
+                   "votes and the logs of a majority must keep such a node from being elected")
             .arg(term, index, entryTerm);
     if (code == "forgot-term")
         return DiagnosisText::tr("lost its term in a restart: it had reached term %1, and then acted as if "
@@ -107,7 +107,7 @@ Text diagnosisText(const raft::trace::Violated& violated)
     if (code == "forgot-entries")
         return DiagnosisText::tr(
                    "acknowledged entry %1 (term %2), and after a restart acted as if it lacked it. "
-                   "Figure 2, State: persist the log before replying, and restore it")
+                   "Figure 2, State: entries survive a restart, and keep their indexes")
             .arg(index, term);
     if (code == "truncated-on-stale-request")
         return DiagnosisText::tr(
