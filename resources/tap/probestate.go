@@ -52,6 +52,7 @@ type probeWatch struct {
 	saved    probePersistent // when the persister was last written
 	given    int             // the index of its latest Snapshot()
 	slice    [2]uintptr      // the address and length of the log
+	next     []int           // when it was last read, in any role
 }
 
 // Labs count in many ways. The first Raft of a program is empty, and its later ones count as it does.
@@ -286,6 +287,13 @@ func (w *probeWatch) read() {
 	n[probeApplied] = probeNumber(w.value(probeApplied)) + probeCounting.shift
 	if n[probeRole] == probeLeader || n[probeRole] == 0 {
 		now.next, now.match = w.progress(probeNext, probeNextBuffer[:0]), w.progress(probeMatch, probeMatchBuffer[:0])
+		w.next = append(w.next[:0], now.next...)
+	} else if !w.isTold || w.writer(probeNext) != nil { // A former leader may still act on a late reply.
+		next := w.progress(probeNext, probeNextBuffer[:0])
+		if w.isTold && !probeAreEqual(next, w.next) {
+			now.next = next
+		}
+		w.next = append(w.next[:0], next...)
 	}
 	var changed [probeFieldCount]bool
 	from := w.readLog(&now)

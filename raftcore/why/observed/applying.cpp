@@ -140,10 +140,14 @@ Classified<Disorder> classifyDisorder(const Inquiry& inquiry, const Applier& app
         return tell(applied.index == applier.highest || applied.index == applier.highest + 2
                         ? Disorder::OffByOne
                         : Disorder::NotRestored);
-    const bool isOnlyMislabeled = std::ranges::any_of(inquiry.ledger.entries, [&](const auto& entry) {
-        return entry.first.index == before->index.next() && entry.second.entry->data == applied.text;
-    });
-    return tell(isOnlyMislabeled ? Disorder::WrongIndex : Disorder::Concurrent);
+    const auto wasSentFor = [&](Index index) {
+        return std::ranges::any_of(inquiry.ledger.entries, [&](const auto& entry) {
+            return entry.first.index == index && entry.second.entry->data == applied.text;
+        });
+    };
+    // The tester may submit one command several times in a row.
+    return tell(wasSentFor(before->index.next()) && !wasSentFor(applied.index) ? Disorder::WrongIndex
+                                                                               : Disorder::Concurrent);
 }
 
 Classified<Disorder> examineOrder(const Inquiry& inquiry)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Nodes that stop answering, and what their stacks show.
+#include "raftcore/trace/observe/keyvaluewitness.h"
 #include "raftcore/why/observed/cause.h"
 #include "raftcore/why/observed/claimkinds.h"
 
@@ -196,11 +197,59 @@ Detected detectSilentNode(const Stacks& stacks, const Sighting* holder)
     return stacks.detection({}, nullptr);
 }
 
+Detected detectBlockedMake(const Inquiry& inquiry)
+{
+    const Sighting* making = inquiry.latest(witness::waits, {}, [&](const Sighting& seen) {
+        return seen.detail == "make" && seen.at > inquiry.startOf(seen.node, inquiry.end)
+            && (!isRunning(inquiry.evidence.state.node(seen.node))
+                || inquiry.since(seen.at) < threshold::scheduling);
+    });
+    if (making == nullptr)
+        return std::nullopt;
+    return {{making->node,
+             {says::isInMake({making->at.n}, making->node, making->text)},
+             false,
+             parsePlace(making->text)}};
+}
+
+// Each wait of a Raft tester has a limit, and a call into a running node that hangs leaves stacks. So a tester that
+// falls silent without them is in a call that stops or starts a node. The clerks of a service wait without a limit.
+Detected detectSilentTester(const Inquiry& inquiry)
+{
+    Mark last = inquiry.calm;
+    for (const std::string_view what : {witness::start, witness::refusal, witness::leads, witness::follows,
+                                        witness::holds, witness::waits}) {
+        if (const Sighting* seen = inquiry.latest(what))
+            last = std::max(last, seen->at);
+    }
+    Nodes down;
+    for (const raft::trace::NodeState& node : inquiry.evidence.state.nodes) {
+        if (!isRunning(&node))
+            down.push_back(node.id);
+    }
+    if (down.empty() || inquiry.since(last) < 2 * threshold::longestWait
+        || !inquiry.evidence.run.knows(raft::trace::Known::Applies) || !inquiry.all(witness::answer).empty()
+        || !inquiry.all(witness::clerkReturn).empty())
+        return std::nullopt;
+    return {{{}, {says::leftDown({last.n, inquiry.end.n}, down, inquiry.since(last))}}};
+}
+
 } // namespace
 
 Causes blockingCauses()
 {
     return {
+        {"restart-blocked", Step::Running, standstill, detectBlockedMake,
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "Make does not return. Nobody reads applyCh until it has, so send and wait only "
+                             "in goroutines.")},
+        {"restart-blocked",
+         Step::Running,
+         {Complaint::TimedOut},
+         detectSilentTester,
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "Make or Kill() does not return. Neither may send on applyCh, or wait for a "
+                             "goroutine that does.")},
         {"lock-taken-twice", Step::Running, standstill, holding("relock", says::relocks),
          RAFT_TRANSLATE_NOOP(
              "ui::why",

@@ -4,6 +4,7 @@
 #include "raftcore/why/observed/stateplace.h"
 
 #include <algorithm>
+#include <array>
 
 namespace ui::why::observed {
 
@@ -100,6 +101,42 @@ void dropConsequences(const Inquiry& inquiry, Suspicions& proven)
     proven = std::move(kept);
 }
 
+// Removes from the ranked causes those that only repeat a better one, and sets aside those that follow from the first.
+void dropRepeats(Suspicions& likely)
+{
+    // Mostly what the probes show, and what the messages suggest for the same mistake.
+    constexpr auto sameMistake = std::to_array<std::pair<std::string_view, std::string_view>>({
+        {"state-lost-in-restart", "state-not-restored"},
+        {"state-lost-in-restart", "snapshot-index-not-restored"},
+        {"wrong-snapshot-saved", "old-snapshot-saved"},
+        {"wrong-snapshot-saved", "snapshot-dropped"},
+        {"wrong-snapshot-sent", "wrong-snapshot"},
+        {"wrong-snapshot-applied", "wrong-snapshot"},
+        {"term-not-adopted", "denial-keeps-term"},
+        {"denies-up-to-date-log", "denies-every-vote"},
+        {"trimmed-lastlogindex", "wrong-last-log"},
+        {"matchindex-not-raised", "commit-not-advanced"},
+    });
+    const auto codeOf = [](const Suspicion& each) { return each.cause->code; };
+    for (const auto& [shown, suggested] : sameMistake) {
+        const auto repeat = std::ranges::find(likely, suggested, codeOf);
+        if (repeat != likely.end() && std::ranges::find(likely, shown, codeOf) < repeat)
+            likely.erase(repeat);
+    }
+    const auto isFounded = [](const Suspicion& each) {
+        return !each.detection.isGuess && !each.detection.isOver;
+    };
+    if (std::ranges::any_of(likely, isFounded))
+        std::erase_if(likely, [](const Suspicion& each) { return each.detection.isGuess; });
+    // A node whose stored state is wrong makes the later steps look wrong too.
+    if (likely.empty() || likely.front().cause->step != Step::Storage || likely.front().detection.isOver)
+        return;
+    for (Suspicion& each : likely) {
+        if (each.cause->step > Step::Service && each.detection.explains == 0)
+            each.detection.isUnrelated = true;
+    }
+}
+
 } // namespace
 
 const Causes& causes()
@@ -165,11 +202,13 @@ std::vector<Finding> findingsOf(const Inquiry& inquiry)
         return each.detection.explains == 0 && std::ranges::count(replaced, each.event) > 0;
     });
     std::erase_if(likely, [&](const Suspicion& each) {
-        return each.detection.explains == 0 && (isExplained || isBlocked) && each.cause->step > Step::Service;
+        return each.detection.explains == 0 && !each.detection.isUnrelated && (isExplained || isBlocked)
+            && each.cause->step > Step::Service;
     });
     std::ranges::stable_sort(likely, {}, [](const Suspicion& each) {
         return std::tuple(each.detection.isOver, each.detection.explains == 0, each.cause->step);
     });
+    dropRepeats(likely);
 
     std::vector<Finding> findings;
     const bool hasLasted = isExplained

@@ -20,6 +20,7 @@ struct Detection {
     Text text{};     // a whole sentence, for a cause whose row has none
     Events events{}; // that prove it, besides those of the evidence
     bool isUnrelated = false; // a likely cause, but not of this failure
+    bool isGuess = false;     // only the moment speaks for it, so any other likely cause takes its place
 };
 using Detected = std::optional<Detection>;
 
@@ -78,6 +79,9 @@ Causes commitCauses();
 Causes applyingCauses();
 Causes panicCauses();
 Causes speedCauses();
+
+// The node that panicked because its log ended before its commit index; empty if none did.
+NodeId nodeWithShortLog(const Inquiry& inquiry);
 
 // Asks the detectors, and ranks what they find: the proven findings that explain the failure, the likely causes, and
 // then what was also found.

@@ -32,6 +32,13 @@ inline constexpr ClaimKind<NodeId, std::string> waitsForLock{
     "waits-for-lock", RAFT_TRANSLATE_NOOP("ui::why", "A goroutine of %1 waits for a lock at %2.")};
 inline constexpr ClaimKind<NodeId, std::string> waitsToSend{
     "waits-to-send", RAFT_TRANSLATE_NOOP("ui::why", "A goroutine of %1 waits to send on a channel at %2.")};
+inline constexpr ClaimKind<NodeId, std::string> isInMake{
+    "is-in-make", RAFT_TRANSLATE_NOOP("ui::why", "%1 is still in Make, at %2.")};
+inline constexpr ClaimKind<Nodes, Duration> leftDown{
+    "left-down",
+    RAFT_TRANSLATE_NOOP(
+        "ui::why",
+        "For the last %2, the tester asked no node anything, and did not restart %1.")}; // from, to
 inline constexpr ClaimKind<std::string> mayKeepLock{
     "may-keep-lock", RAFT_TRANSLATE_NOOP("ui::why", "A function can return without unlocking at %1.")};
 
@@ -67,6 +74,10 @@ inline constexpr ClaimKind<NodeId, Term> neverAskedForVotes{
 inline constexpr ClaimKind<NodeId, Index, Term> statedLog{
     "stated-log",
     RAFT_TRANSLATE_NOOP("ui::why", "The RequestVote of %1 says that its log ends at index %2 (term %3).")};
+// A recording has index 0 and term 0 for any position whose term is 0 or less, whatever numbers were sent.
+inline constexpr ClaimKind<NodeId> statedNoLog{
+    "stated-no-log",
+    RAFT_TRANSLATE_NOOP("ui::why", "The RequestVote of %1 names no last entry, as if its log were empty.")};
 inline constexpr ClaimKind<NodeId, Term> hadNoEntryOf{
     "had-no-entry-of",
     RAFT_TRANSLATE_NOOP("ui::why", "%1 had neither led term %2 nor been sent an entry of it.")}; // to
@@ -137,6 +148,10 @@ inline constexpr ClaimKind<NodeId, Term> reportedTerm{
 inline constexpr ClaimKind<NodeId, Index, Term> sentPrevious{
     "sent-previous",
     RAFT_TRANSLATE_NOOP("ui::why", "The leader %1 sent prevLogIndex %2 with prevLogTerm %3.")};
+inline constexpr ClaimKind<NodeId> sentNoPrevious{
+    "sent-no-previous",
+    RAFT_TRANSLATE_NOOP("ui::why",
+                        "The leader %1 sent a request whose prevLogIndex and prevLogTerm name no entry.")};
 inline constexpr ClaimKind<Index, Term> noSuchEntry{
     "no-such-entry",
     RAFT_TRANSLATE_NOOP("ui::why", "No node ever started or sent an entry with index %1 and term %2.")};
@@ -186,6 +201,10 @@ inline constexpr ClaimKind<NodeId, Index> handling{
 inline constexpr ClaimKind<NodeId, Index> handlingBallot{
     "handling-ballot",
     RAFT_TRANSLATE_NOOP("ui::why", "%1 was handling a request with lastLogIndex %2.")}; // the delivery
+inline constexpr ClaimKind<NodeId, Index> handlingSnapshot{
+    "handling-snapshot",
+    RAFT_TRANSLATE_NOOP(
+        "ui::why", "When the program ended, %1 was handling a snapshot up to index %2.")}; // the delivery
 inline constexpr ClaimKind<NodeId, Index> logEndedBy{
     "log-ended-by", RAFT_TRANSLATE_NOOP("ui::why", "The log of %1 ended at index %2 or before.")}; // to
 

@@ -124,6 +124,8 @@ enum class WrongApply : std::uint8_t {
     Mislabeled,
     AtOnce,
     WithoutMajority,
+    EarlierTerm,
+    PreviousNotCompared,
     ConflictKept,
     BeforeCheck,
     BeyondMatch
@@ -149,6 +151,29 @@ Classified<WrongApply> examineMisplaced(const Inquiry& inquiry, const Sighting& 
     return {{request.from == applied.node ? WrongApply::Mislabeled : WrongApply::Misplaced, detection}};
 }
 
+// A majority had the entry, but no entry of the leader's own term. The monitor sees that only if it is announced.
+Classified<WrongApply> examineEarlierTerm(const Inquiry& inquiry, const Sighting& applied, const Rpc& led,
+                                          const Replicas& replicas)
+{
+    const Rpcs acknowledged = where(inquiry.requestsOf(led.from, led.term), [&](const Rpc& rpc) {
+        return rpc.isAccepted && rpc.returned && rpc.returned < applied.at && rpc.last.index >= applied.index;
+    });
+    const Rpc& deciding = **std::ranges::find(acknowledged, replicas.majority, &Rpc::returned);
+    const bool hasOwnEntry = std::ranges::any_of(acknowledged, [&](const Rpc* rpc) {
+        return rpc->last.term >= led.term && replicasOf(inquiry, led, rpc->last.index, applied.at).majority;
+    });
+    if (hasOwnEntry || deciding.last.term.isZero() || deciding.last.term >= led.term
+        || replicas.holders.size() == inquiry.evidence.state.nodes.size()
+        || replicas.majority < inquiry.startOf(applied.node, applied.at))
+        return std::nullopt;
+    return {
+        {WrongApply::EarlierTerm,
+         {applied.node,
+          {says::led({deciding.sent.n}, led.from, led.term),
+           says::acknowledged({deciding.answered.n}, deciding.to, deciding.last.index, deciding.last.term),
+           toldApply(applied)}}}};
+}
+
 // No leader had told the node of that commit, so it decided by itself.
 Classified<WrongApply> examineOwnCommit(const Inquiry& inquiry, const Sighting& applied)
 {
@@ -163,7 +188,7 @@ Classified<WrongApply> examineOwnCommit(const Inquiry& inquiry, const Sighting& 
         return std::nullopt;
     const Replicas replicas = replicasOf(inquiry, *led, applied.index, applied.at);
     if (replicas.majority)
-        return std::nullopt;
+        return examineEarlierTerm(inquiry, applied, *led, replicas);
     const bool isAtOnce =
         replicas.holders.size() == 1 && start != nullptr && applied.at.t - start->at.t < atOnce;
     return {
@@ -230,8 +255,7 @@ Classified<WrongApply> examineApply(const Inquiry& inquiry, const Sighting& appl
         const Rpc& request = *told.back();
         std::vector<Claim> evidence{says::gotCommit({request.delivered.n}, applied.node, request.commit)};
         if (request.isBare()) { // it confirmed nothing, whatever the reply says
-            evidence.push_back(
-                says::sentPrevious({request.sent.n}, request.from, Index(), request.previous.term));
+            evidence.push_back(toldPrevious(request));
             return tell(WrongApply::BeyondMatch, evidence);
         }
         if (request.isRejected())
@@ -239,10 +263,12 @@ Classified<WrongApply> examineApply(const Inquiry& inquiry, const Sighting& appl
         return tell(WrongApply::BeforeCheck, evidence);
     }
     const Rpc& request = **accepted;
-    if (request.last.index >= applied.index) // The monitor proves that it accepted this despite a mismatch.
-        return std::nullopt;
-    return tell(WrongApply::BeyondMatch,
-                {says::acceptedUpTo({request.answered.n}, applied.node, request.commit, request.last.index)});
+    const Claim acceptance =
+        says::acceptedUpTo({request.answered.n}, applied.node, request.commit, request.last.index);
+    if (request.last.index < applied.index)
+        return tell(WrongApply::BeyondMatch, {acceptance});
+    // By Log Matching, it would have the leader's entry if this request or an earlier one had been checked.
+    return tell(WrongApply::PreviousNotCompared, {toldPrevious(request), acceptance});
 }
 
 // The applies that the monitor or the tester objected to, the later one first.
@@ -304,8 +330,8 @@ Causes commitCauses()
         {"snapshot-off-by-one", Step::Apply, anyVerdict, wrong(WrongApply::ShiftedBySnapshot)},
         {"entries-misplaced", Step::Apply, anyVerdict, wrong(WrongApply::Misplaced),
          RAFT_TRANSLATE_NOOP("ui::why",
-                             "the follower appends entries that it already has, or not right after "
-                             "prevLogIndex (Figure 2, AppendEntries rule 4)."),
+                             "the follower does not append exactly the entries that it lacks, each at its "
+                             "index after prevLogIndex (Figure 2, AppendEntries rule 4)."),
          paper("5.3"), Rule::TruncateOnConflictOnly, "14-reordered-append-entries"},
         {"apply-index-off", Step::Apply, anyVerdict, wrong(WrongApply::Mislabeled)},
         {"applies-before-commit",
@@ -323,6 +349,12 @@ Causes commitCauses()
                              "the leader miscounts replicas, or sets matchIndex beyond what a reply "
                              "confirmed (Figure 2, Leaders)."),
          paper("5.3"), Rule::AnswerWhatWasAsked, "15-what-was-asked"},
+        {"commits-earlier-term", Step::Commit, anyVerdict, wrong(WrongApply::EarlierTerm),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "the leader commits an entry of an earlier term by counting replicas. Commit N "
+                             "only if log[N].term is the current term (Figure 2, Leaders)."),
+         paper("5.4.2"), Rule::CommitOwnTermOnly, "09-figure-8"},
+        {"prevlogterm-not-compared", Step::Replication, anyVerdict, wrong(WrongApply::PreviousNotCompared)},
         {"conflict-not-deleted", Step::Replication, anyVerdict, wrong(WrongApply::ConflictKept),
          RAFT_TRANSLATE_NOOP("ui::why",
                              "the follower keeps an entry that conflicts with a new one. Check the last "

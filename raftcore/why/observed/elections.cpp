@@ -29,11 +29,6 @@ auto withoutLeader(Detected (*detect)(const Inquiry&, const Leaderless&))
     };
 }
 
-Claim toldBallot(const Rpc& ballot)
-{
-    return says::statedLog({ballot.sent.n}, ballot.from, ballot.last.index, ballot.last.term);
-}
-
 // The reply that gave a candidate its majority; null if none did.
 const Rpc* decidingVote(const Inquiry& inquiry, const Rpcs& asked)
 {
@@ -200,6 +195,46 @@ Detected detectUnderstatedLog(const Inquiry& inquiry, const Leaderless& period)
     return std::nullopt;
 }
 
+// That the node took or was sent a snapshot with this index since its start. After a restart, the index may be lost.
+std::optional<Claim> findSnapshot(const Inquiry& inquiry, const NodeId& node, Index index, Mark before)
+{
+    const Mark started = inquiry.startOf(node, before);
+    if (const Sighting* own = inquiry.snapshotOf(node, before);
+        own != nullptr && own->index == index && own->at > started)
+        return toldSnapshot(*own);
+    const Rpc* sent = inquiry.lastRpc([&](const Rpc& rpc) {
+        return rpc.kind == Rpc::Kind::Snapshot && rpc.to == node && rpc.last.index == index && rpc.isAccepted
+            && rpc.delivered > started && rpc.answered < before;
+    });
+    return sent != nullptr ? std::optional(says::sentSnapshot({sent->sent.n}, sent->from, node, index))
+                           : std::nullopt;
+}
+
+// The candidate's lastLogIndex falls short of its log by just the length of its snapshot.
+Detected detectTrimmedBallot(const Inquiry& inquiry)
+{
+    Detected found;
+    for (const Rpcs& asked : candidaciesIn(inquiry.rpcsWhere(&Rpc::isBallot))) {
+        const Rpc& ballot = *asked.front();
+        const LogPosition end = inquiry.logEndOf(ballot.from, ballot.sent);
+        if (ballot.last.term != end.term || ballot.last.index >= end.index)
+            continue;
+        const Index missing(distance(ballot.last.index, end.index));
+        const std::optional<Claim> snapshot = findSnapshot(inquiry, ballot.from, missing, ballot.sent);
+        const Rpc* stored = inquiry.lastRpc([&](const Rpc& rpc) {
+            return rpc.to == ballot.from && rpc.hasEntries() && rpc.isAccepted && rpc.last == end
+                && rpc.answered < ballot.sent;
+        });
+        // A log that ends with its snapshot may really have lost the later entries.
+        if (snapshot && stored != nullptr && ballot.last.index != missing)
+            found = {ballot.from,
+                     {*snapshot, says::acknowledged({stored->answered.n}, ballot.from, end.index, end.term),
+                      toldBallot(ballot)},
+                     !wrongCommand.has(inquiry.complaint.kind) && ballot.sent < inquiry.wait};
+    }
+    return found;
+}
+
 // A candidate can have entries only of terms that it led, or whose entries it was sent.
 Detected detectOverstatedLog(const Inquiry& inquiry)
 {
@@ -225,6 +260,19 @@ Detected detectOverstatedLog(const Inquiry& inquiry)
              {toldBallot(*overstated),
               says::hadNoEntryOf({overstated->sent.n}, overstated->from, overstated->last.term)},
              !wrongCommand.has(inquiry.complaint.kind) && overstated->sent < inquiry.wait}};
+}
+
+// Whether some node has started an election so soon after a denial that this cannot have reset its timer.
+bool hasTimedOutAfterDenial(const Inquiry& inquiry)
+{
+    return std::ranges::any_of(candidaciesIn(inquiry.recent), [&](const Rpcs& asked) {
+        const Rpc& own = *asked.front();
+        return std::ranges::any_of(inquiry.recent, [&](const Rpc* rpc) {
+            const Duration pause = own.sent.t - rpc->answered.t;
+            return rpc->isBallot() && rpc->to == own.from && rpc->isRejected() && rpc->replyTerm <= rpc->term
+                && pause > threshold::crossing && pause < threshold::shortestTimeout / 2;
+        });
+    });
 }
 
 Detected detectIdleFavorite(const Inquiry& inquiry, const Leaderless& period)
@@ -258,7 +306,7 @@ Detected detectIdleFavorite(const Inquiry& inquiry, const Leaderless& period)
                 && rpc->answered < idle.to)
                 denials.push_back(rpc->answered.n);
         }
-        if (canWin(node) && denials.size() >= minDenials)
+        if (canWin(node) && denials.size() >= minDenials && !hasTimedOutAfterDenial(inquiry))
             return {{node,
                      {says::noElection({idle.from.n, idle.to.n}, {node}, idle.length()),
                       says::deniedVotes(denials, node, denials.size())}}};
@@ -408,28 +456,38 @@ Classified<Usurper> examineUsurper(const Inquiry& inquiry)
     if (violation == nullptr)
         return std::nullopt;
     const NodeId node = violation->nodes.back();
-    const Rpc* grant = inquiry.lastRpc([&](const Rpc& rpc) {
-        return rpc.kind == Rpc::Kind::Vote && rpc.from == node && rpc.term < violation->term && rpc.isAccepted
+    const Term term = violation->term;
+    const Rpcs grants = inquiry.rpcsWhere([&](const Rpc& rpc) {
+        return rpc.kind == Rpc::Kind::Vote && rpc.from == node && rpc.term < term && rpc.isAccepted
             && rpc.returned && rpc.returned < violation->at;
     });
-    if (grant == nullptr)
+    if (grants.empty())
         return std::nullopt;
+    const Rpc& grant = **std::ranges::max_element(grants, {}, &Rpc::returned);
+    const auto isBefore = [&](Mark mark) { return mark && mark < violation->at; };
     const bool hasAsked = inquiry.lastRpc([&](const Rpc& rpc) {
-        return rpc.isBallot() && rpc.from == node && rpc.term == violation->term && rpc.sent < violation->at;
+        return rpc.isBallot() && rpc.from == node && rpc.term == term && isBefore(rpc.sent);
     }) != nullptr;
-    const Rpcs& led = inquiry.requestsOf(node, grant->term);
-    if (hasAsked && !led.empty())
+    // A node that had this term from another one did not raise it by itself.
+    const bool wasTold = inquiry.lastRpc([&](const Rpc& rpc) {
+        return rpc.from == node ? rpc.replyTerm == term && rpc.term < term && isBefore(rpc.returned)
+                                : rpc.to == node && rpc.term == term && isBefore(rpc.delivered);
+    }) != nullptr;
+    const Rpcs& led = inquiry.requestsOf(node, grant.term);
+    // A vote that comes after its term was won and lost again may also make it a leader.
+    const bool isOfGrant = led.empty()
+        || (violation->at.t - grant.returned.t < threshold::crossing && led.back()->sent < grant.returned);
+    if (hasAsked && !isOfGrant)
         return std::nullopt;
     Detection detection{node,
-                        {led.empty() ? says::gotVote({grant->answered.n}, node, grant->term)
-                                     : says::led({led.front()->sent.n}, node, grant->term)}};
+                        {isOfGrant ? says::gotVote({grant.answered.n}, node, grant.term)
+                                   : says::led({led.front()->sent.n}, node, grant.term)}};
     if (!hasAsked)
-        detection.evidence.push_back(says::neverAskedForVotes({violation->at.n}, node, violation->term));
+        detection.evidence.push_back(says::neverAskedForVotes({violation->at.n}, node, term));
     detection.explains = violation->at.n;
-    return {{hasAsked          ? Usurper::StaleVotes
-                 : led.empty() ? Usurper::RaisedTerm
-                               : Usurper::FormerLeader,
-             detection}};
+    if (!isOfGrant)
+        return {{Usurper::FormerLeader, detection}};
+    return {{hasAsked || wasTold ? Usurper::StaleVotes : Usurper::RaisedTerm, detection}};
 }
 
 } // namespace
@@ -460,6 +518,7 @@ Causes electionCauses()
                              "a former leader builds a request from its new term. Check the role and read "
                              "the term under the same lock."),
          paper("5.2"), Rule::StepDownOnHigherTerm, "05-stale-leader"},
+        {"trimmed-lastlogindex", Step::Service, anyFailure, detectTrimmedBallot},
         {"wrong-last-log", Step::Service, anyFailure, detectOverstatedLog,
          RAFT_TRANSLATE_NOOP("ui::why",
                              "lastLogIndex or lastLogTerm is not that of the candidate's last entry (Figure "

@@ -295,6 +295,10 @@ ServiceFound findRepeatInEntries(const Inquiry& inquiry)
     constexpr std::size_t shortestAppend =
         7; // the tester's "x 0 0 y"; a shorter field is a key or the operation
     const Complaint& complaint = inquiry.complaint;
+    const Sighting* verdict = inquiry.latest(
+        witness::failed, {}, [&](const Sighting& seen) { return seen.text == complaint.message; });
+    if (verdict == nullptr)
+        return std::nullopt;
     const auto isRepeated = [&](std::string_view field) {
         return field.size() >= shortestAppend
             && (field == complaint.repeated
@@ -313,7 +317,7 @@ ServiceFound findRepeatInEntries(const Inquiry& inquiry)
                 return ServiceFinding{
                     ServiceMistake::RequestTwice,
                     {.node = {},
-                     .evidence = {says::testerGotRepeat({inquiry.end.n}, {field}),
+                     .evidence = {says::testerGotRepeat({verdict->at.n}, {field}),
                                   says::twiceInLog({sent->request->sent.n, log[first]->request->sent.n},
                                                    first, index, command)}}};
         }
@@ -354,7 +358,7 @@ std::string abridgedMessage(const Complaint& complaint)
     for (const std::string* value : {&got, &wanted}) {
         const std::size_t from = std::max(shared, before) - before;
         end = message.rfind(*value, end - std::min(end, value->size()));
-        if (value->size() > shown)
+        if (value->size() > shown && end != std::string::npos)
             message.replace(end, value->size(),
                             (from > 0 ? "…" : "") + value->substr(from, shown)
                                 + (from + shown < value->size() ? "…" : ""));

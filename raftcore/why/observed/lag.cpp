@@ -61,7 +61,6 @@ Claim toldRejection(const Rpc& rpc)
 }
 
 enum class Lag : std::uint8_t {
-
     SnapshotRepeated,
     WrongPreviousTerm,
     WrongSnapshotTerm,
@@ -149,8 +148,7 @@ Classified<Lag> examinePreviousTerm(const Inquiry& inquiry, const Repair& repair
     const Rpc& last = *misnamed.back();
     Detection detection{
         last.from,
-        {says::sentPrevious({last.sent.n}, last.from, last.previous.index, last.previous.term),
-         says::noSuchEntry({last.sent.n}, last.previous.index, last.previous.term)}};
+        {toldPrevious(last), says::noSuchEntry({last.sent.n}, last.previous.index, last.previous.term)}};
     const Sighting* snapshot = inquiry.snapshotOf(last.from, last.sent);
     if (snapshot != nullptr)
         detection.evidence.push_back(toldSnapshot(*snapshot));
@@ -234,7 +232,7 @@ Classified<Lag> examineRetries(const Inquiry& inquiry, const Repair& repair)
     const Rpc& last = *answered.back();
     const Index index = last.previous.index;
     const Claim retried = says::retriedInVain(sendsOf(futile), last.to, futile.size());
-    if (const Sighting* own = inquiry.snapshotOf(last.to, last.sent); own != nullptr && index < own->index)
+    if (const Sighting* own = inquiry.snapshotOf(last.to, last.sent); own != nullptr && index <= own->index)
         return {{Lag::RejectsBeforeSnapshot, {last.to, {toldSnapshot(*own), toldRejection(last), retried}}}};
     // By Log Matching, a follower that has an entry of a term has all that the same leader made before it.
     const Rpc* stored = inquiry.lastRpc([&](const Rpc& rpc) {
@@ -277,10 +275,15 @@ Classified<Lag> examineBacktracking(const Inquiry& inquiry, const Repair& repair
     const auto byOne = std::ranges::count_if(
         indexes, [&](Index index) { return index < from && indexes.contains(index.next()); });
     const auto steps = std::ranges::count_if(indexes, [&](Index index) { return index < from; });
-    return {{2 * byOne > steps ? Lag::LoweredByOne : Lag::LoweredSlowly,
+    // Each new leader begins again at the end of its log. If one leader would have finished at this pace even from
+    // there, the elections are the obstacle, and the pace ranks after their causes.
+    const Duration took = last->answered.t - first->answered.t;
+    const Duration needed =
+        took / static_cast<std::int64_t>(distance(to, from)) * static_cast<std::int64_t>(from.value());
+    const bool wasInterrupted = tried.size() > 1 && needed < inquiry.since(inquiry.wait);
+    return {{2 * byOne > steps && !wasInterrupted ? Lag::LoweredByOne : Lag::LoweredSlowly,
              {first->from,
-              {says::loweredSlowly(repliesOf(rejected), repair.follower, rejected.size(),
-                                   last->answered.t - first->answered.t, from, to)}}}};
+              {says::loweredSlowly(repliesOf(rejected), repair.follower, rejected.size(), took, from, to)}}}};
 }
 
 // The follower accepts what it gets, but that is not the awaited entry.

@@ -53,16 +53,14 @@ bool wasDeposed(const Inquiry& inquiry, const Rpc& request, Mark before)
 
 std::vector<NeedlessElection> needlessElectionsIn(const Inquiry& inquiry, const Rpcs& rpcs)
 {
-    // A request that arrives this shortly before the election may have crossed the timeout.
-    constexpr Duration crossing = std::chrono::milliseconds(15);
     std::vector<NeedlessElection> found;
     for (const Rpcs& asked : candidaciesIn(rpcs)) {
         const Rpc& ballot = *asked.front();
         const Rpc* heard = inquiry.lastRpc([&](const Rpc& rpc) {
             return !rpc.isBallot() && rpc.to == ballot.from && rpc.term.next() == ballot.term
-                && rpc.sent.t < ballot.sent.t - crossing;
+                && rpc.sent.t < ballot.sent.t - threshold::crossing;
         });
-        if (heard != nullptr && heard->answered && heard->answered.t < ballot.sent.t - crossing
+        if (heard != nullptr && heard->answered && heard->answered.t < ballot.sent.t - threshold::crossing
             && inquiry.isUnchanged(heard->sent, ballot.sent) && !wasDeposed(inquiry, *heard, ballot.sent)
             && !inquiry.wasStalled(heard->sent.t - threshold::fewHeartbeats, ballot.sent.t))
             found.push_back({&ballot, heard});
@@ -82,7 +80,7 @@ const Rpc* awaitedRequest(const Inquiry& inquiry, const Rpc& last, Mark until)
     return own != open.end() ? *own : open.empty() ? nullptr : open.back();
 }
 
-enum class LostLeader : std::uint8_t { Ignored, TimerNotReset, Waiting, Silent, Slow };
+enum class LostLeader : std::uint8_t { Ignored, TimerNotReset, Waiting, Silent, Slow, Rare };
 
 Classified<LostLeader> tellSilence(const Inquiry& inquiry, const Rpc& last, const NodeId& follower,
                                    Period silence, bool isUnusual)
@@ -117,13 +115,37 @@ Classified<LostLeader> examineSilentLeader(const Inquiry& inquiry)
     return std::nullopt;
 }
 
+// An old leader still claims to lead, because nothing reached it while it was connected to the new one.
+Classified<LostLeader> examineUninformedLeader(const Inquiry& inquiry)
+{
+    // The tester gives a node that it has reconnected at least this long to hear from the leader.
+    constexpr Duration allowed = std::chrono::milliseconds(450);
+    const Sighting* claim = inquiry.latest(witness::leads);
+    if (claim == nullptr || inquiry.requestsOf(claim->node, claim->term).empty()
+        || wasDeposed(inquiry, *inquiry.requestsOf(claim->node, claim->term).front(), claim->at))
+        return std::nullopt;
+    const Rpcs sent = inquiry.rpcsWhere(
+        [&](const Rpc& rpc) { return !rpc.isBallot() && rpc.to == claim->node && rpc.term > claim->term; });
+    for (std::size_t k = 0; k < sent.size(); ++k) {
+        const Rpc& last = *sent[k];
+        const Period silence{last.sent, k + 1 < sent.size() ? sent[k + 1]->sent : inquiry.end};
+        if (silence.length() < allowed || inquiry.isUnchanged(silence.from, silence.to)
+            || inquiry.wasStalled(silence.from.t, silence.to.t))
+            continue;
+        const bool isUsual = silence.length() <= 2 * heartbeatIntervalOf(inquiry);
+        auto told = tellSilence(inquiry, last, claim->node, silence, !isUsual);
+        told->first = isUsual ? LostLeader::Rare : told->first;
+        told->second.evidence.push_back(says::claimedToLead({claim->at.n}, claim->node, claim->term));
+        return told;
+    }
+    return std::nullopt;
+}
+
 Classified<LostLeader> classifyNeedless(const Inquiry& inquiry, const std::vector<NeedlessElection>& found)
 {
-    // The paper's shortest election timeout is 150 ms, so an earlier election means that the timer was not reset.
-    constexpr Duration shortestTimeout = std::chrono::milliseconds(150);
     const NeedlessElection& typical = found[(found.size() - 1) / 2];
     const Rpc &ballot = *typical.ballot, &heard = *typical.heard;
-    if (typical.silence() >= shortestTimeout) {
+    if (typical.silence() >= threshold::shortestTimeout) {
         const Duration interval = heartbeatIntervalOf(inquiry);
         const Rpc* next = nullptr;
         for (const Rpc* rpc : inquiry.requestsOf(heard.from, heard.term))
@@ -160,6 +182,8 @@ Classified<LostLeader> examineLostLeaders(const Inquiry& inquiry)
         3; // fewer needless elections may be the fault of the machine or of lost messages
     if (!inquiry.isReadable)
         return std::nullopt;
+    if (inquiry.complaint.kind == Complaint::WrongLeader)
+        return examineUninformedLeader(inquiry);
     if (auto silent = examineSilentLeader(inquiry))
         return silent;
     // A leader that took the command and has had a second to work has no excuse, whatever came before it.
@@ -369,7 +393,7 @@ Causes leaderCauses()
          paper("5.2"), Rule::TimerOnlyForGoodReason, "02-timer-resets"},
         {"leader-waits-for-reply",
          Step::Heartbeat,
-         unsteady,
+         unsteady | misreported,
          when(LostLeader::Waiting, examineLostLeaders),
          RAFT_TRANSLATE_NOOP(
              "ui::why",
@@ -379,7 +403,7 @@ Causes leaderCauses()
          "27-slow-and-fast"},
         {"leader-fell-silent",
          Step::Heartbeat,
-         unsteady,
+         unsteady | misreported,
          when(LostLeader::Silent, examineLostLeaders),
          RAFT_TRANSLATE_NOOP("ui::why", "the leader's heartbeat loop ends or blocks (Figure 2, Leaders)."),
          paper("5.2"),
@@ -394,6 +418,13 @@ Causes leaderCauses()
          paper("5.6"),
          {},
          "28-timing"},
+        {"slow-heartbeats",
+         Step::Heartbeat,
+         {Complaint::WrongLeader},
+         when(LostLeader::Rare, examineLostLeaders),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "heartbeats are too far apart for the test, so an old leader does not hear of "
+                             "the new term in time. Send about ten a second.")},
     };
 }
 

@@ -238,6 +238,20 @@ std::vector<Claim> lastSteps(const Inquiry& inquiry)
     return claims;
 }
 
+Claim toldBallot(const Rpc& ballot)
+{
+    return ballot.last.term.isZero()
+        ? says::statedNoLog({ballot.sent.n}, ballot.from)
+        : says::statedLog({ballot.sent.n}, ballot.from, ballot.last.index, ballot.last.term);
+}
+
+Claim toldPrevious(const Rpc& request)
+{
+    return request.previous.term.isZero()
+        ? says::sentNoPrevious({request.sent.n}, request.from)
+        : says::sentPrevious({request.sent.n}, request.from, request.previous.index, request.previous.term);
+}
+
 Claim toldStart(const Sighting& start)
 {
     return says::started({start.at.n}, start.node, {start.text}, start.index);

@@ -32,7 +32,9 @@ std::vector<Claim> missingStep(const Inquiry& inquiry);
 // What did happen, for a failure that nothing explains.
 std::vector<Claim> lastSteps(const Inquiry& inquiry);
 
-// Claims that only repeat what the tester saw.
+// Claims that only repeat a request, or what the tester saw.
+Claim toldBallot(const Rpc& ballot);
+Claim toldPrevious(const Rpc& request);
 Claim toldStart(const Sighting& start);
 Claim toldApply(const Sighting& applied);     // of an entry or a snapshot
 Claim toldSnapshot(const Sighting& snapshot); // taken or applied

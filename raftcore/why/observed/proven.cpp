@@ -36,9 +36,11 @@ bool madeLeader(const Inquiry& inquiry, const Violation& violation)
     return inquiry.ledger.leaderships.contains(violation.term);
 }
 
+// The monitor reports only the first wrong commit of a term, so that leader's later ones count too.
 bool reachesDisputedEntry(const Inquiry& inquiry, const Violation& violation)
 {
-    return violation.index >= inquiry.complaint.index;
+    return std::ranges::any_of(inquiry.requestsOf(violation.nodes.back(), violation.term),
+                               [&](const Rpc* rpc) { return rpc->commit >= inquiry.complaint.index; });
 }
 
 // A follower that has lost acknowledged entries stays behind while the leader trusts its matchIndex.

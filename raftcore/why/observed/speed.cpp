@@ -116,7 +116,10 @@ Detected detectStoppedMachine(const Inquiry& inquiry)
 
 Detected detectSlowMachine(const Inquiry& inquiry)
 {
-    return findStalls(inquiry, threshold::fewHeartbeats);
+    Detected found = findStalls(inquiry, threshold::fewHeartbeats);
+    if (found)
+        found->isGuess = true;
+    return found;
 }
 
 } // namespace

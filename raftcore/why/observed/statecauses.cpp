@@ -253,11 +253,22 @@ Detected detectBreach(const Inquiry& inquiry, const StateRule& rule)
         && (!goesOn || (violation->at >= inquiry.wait && answersComplaint(inquiry, violation->why.code)));
     if (!isOfViolation && !goesOn && !(inquiry.hasFailed() && rule.cause.answers.has(inquiry.complaint.kind)))
         return std::nullopt;
+    // A panic is the work of a breach only if that has left the log of its node too short.
+    const bool isOfPanic =
+        inquiry.complaint.kind == Complaint::Panic && cause == nullptr && rule.cause.step != Step::Storage;
+    const NodeId panicked =
+        isOfPanic && rule.cause.step == Step::Replication ? nodeWithShortLog(inquiry) : NodeId();
+    if (!panicked.isEmpty())
+        latest = latestBreach(breaches, inquiry.end, {panicked});
     const StateBreach& breach = isOfViolation || (cause != nullptr && !goesOn) ? *cause : *latest;
     Detection detection{breach.node, breach.evidence};
     detection.place = tellPlace(history, breach.where, detection.evidence);
     if (isOfViolation || (cause == &breach && !goesOn && rule.cause.step != Step::Storage))
         detection.explains = violation->at.n;
+    else if (isOfPanic && breach.node == panicked)
+        detection.explains = inquiry.latest(witness::panic)->at.n;
+    else
+        detection.isUnrelated = isOfPanic;
     return detection;
 }
 

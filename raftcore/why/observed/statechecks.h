@@ -12,6 +12,7 @@ struct StateBreach {
     Mark at;
     std::vector<Claim> evidence;
     Whereabouts where;
+    const Handling* handling = nullptr; // if it is about one
 };
 using StateBreaches = std::vector<StateBreach>;
 using StateCheck = StateBreaches (*)(const Inquiry& inquiry, const StateHistory& history);
@@ -37,7 +38,7 @@ StateBreaches judgeHandlers(const StateHistory& history, std::optional<Variable>
         const Whereabouts writer = variable ? writerOf(each.after, *variable) : Whereabouts();
         if (writer.report != nullptr && writer.report->count == each.handled->count)
             where = writer;
-        found.push_back({each.rpc->to, each.handled->at, {std::move(*claim)}, where});
+        found.push_back({each.rpc->to, each.handled->at, {std::move(*claim)}, where, &each});
     }
     return found;
 }

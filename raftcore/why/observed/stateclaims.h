@@ -45,16 +45,11 @@ inline constexpr ClaimKind<NodeId, NodeId, Term, NodeId> keptVote{
     "kept-vote",
     RAFT_TRANSLATE_NOOP("ui::why",
                         "%1 denied %2 its vote as it entered term %3, and kept its earlier vote for %4.")};
-inline constexpr ClaimKind<NodeId, NodeId, Index, Term, Index, Term> deniedFreeVote{
+inline constexpr ClaimKind<NodeId, NodeId> deniedFreeVote{
     "denied-free-vote",
-    RAFT_TRANSLATE_NOOP("ui::why",
-                        "%1 had not voted, and denied %2, whose log ends at index %3 in term %4. Its own "
-                        "ended at index %5 in term %6.")};
-inline constexpr ClaimKind<NodeId, NodeId, Index, Term, Index, Term> grantedToOlderLog{
-    "granted-to-older-log",
-    RAFT_TRANSLATE_NOOP(
-        "ui::why",
-        "%1 voted for %2, whose log ends at index %3 in term %4. Its own ended at index %5 in term %6.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 denied %2 its vote, although its votedFor was empty.")};
+inline constexpr ClaimKind<NodeId, NodeId> granted{"granted",
+                                                   RAFT_TRANSLATE_NOOP("ui::why", "%1 voted for %2.")};
 inline constexpr ClaimKind<NodeId, Index, Term> acceptedWithoutPrevious{
     "accepted-without-previous",
     RAFT_TRANSLATE_NOOP(
@@ -90,22 +85,23 @@ inline constexpr ClaimKind<NodeId, Index, NodeId, Index> keptMatch{
     RAFT_TRANSLATE_NOOP(
         "ui::why", "%1 acknowledged index %2, but the matchIndex of the leader %3 for it stayed at %4.")};
 
-// These cite a request's sending and a state.
-inline constexpr ClaimKind<NodeId, Index, Term, Index, Term> misstatedLog{
-    "misstated-log",
-    RAFT_TRANSLATE_NOOP("ui::why",
-                        "%1 asked for votes with lastLogIndex %2 and lastLogTerm %3, but its log ended at "
-                        "index %4 in term %5.")};
+// This cites a request's sending and a state.
 inline constexpr ClaimKind<NodeId, Index, Term> lacksSnapshot{
     "lacks-snapshot",
     RAFT_TRANSLATE_NOOP("ui::why",
                         "%1 was sent a snapshot up to index %2 in term %3, and still had no such entry or "
                         "snapshot at the end.")};
 
-// This cites a state.
+// These cite a state.
+inline constexpr ClaimKind<NodeId, Index, Term> logEndedAt{
+    "log-ended-at", RAFT_TRANSLATE_NOOP("ui::why", "The log of %1 ended at index %2 (term %3).")};
 inline constexpr ClaimKind<NodeId, NodeId> nextBelowOne{
-    "next-below-one",
-    RAFT_TRANSLATE_NOOP("ui::why", "The leader %1 had lowered its nextIndex for %2 below 1.")};
+    "next-below-one", RAFT_TRANSLATE_NOOP("ui::why", "The nextIndex of %1 for %2 was below 1.")};
+inline constexpr ClaimKind<NodeId, std::string, Index, Index> beyondLog{
+    "beyond-log", RAFT_TRANSLATE_NOOP("ui::why", "%1 had %2 at %3, but its log ended at index %4.")};
+inline constexpr ClaimKind<NodeId, std::string, Index, Index> insideSnapshot{
+    "inside-snapshot",
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 had %2 at %3, but its snapshot ended at index %4.")};
 
 // These cite two states, the later one first.
 inline constexpr ClaimKind<NodeId, NodeId, Term> droppedVote{

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: MIT
 // Checks terms, roles and votes against Figure 2.
+#include "raftcore/why/observed/progress.h"
 #include "raftcore/why/observed/statechecks.h"
 #include "raftcore/why/observed/stateclaims.h"
 
 #include <algorithm>
+#include <set>
 
 namespace ui::why::observed {
 
@@ -62,6 +64,31 @@ bool isDenialInNewestTerm(const StateHistory& history, const Handling& each)
         return false;
     const std::optional<LogPosition> own = lastEntryOf(history, *each.before);
     return own && rpc.last >= *own;
+}
+
+// All that a voter can tell about the candidate's log and its own.
+using LogRelation = std::array<bool, 5>;
+
+LogRelation relationIn(const Handling& vote)
+{
+    const LogPosition theirs = vote.rpc->last;
+    const probed::Position own = vote.before->last.value_or(probed::Position());
+    return {theirs.term == own.term, theirs.term < own.term, theirs.index == own.index,
+            theirs.index < own.index, own.index.isZero()};
+}
+
+Claim toldLogEnd(const ProbedState& state)
+{
+    const probed::Position last = state.last.value_or(probed::Position());
+    return reads::logEndedAt({state.seen->at.n}, state.seen->node, last.index, last.term);
+}
+
+StateBreaches withBothLogs(StateBreaches votes)
+{
+    for (StateBreach& vote : votes)
+        vote.evidence.insert(vote.evidence.end(),
+                             {toldBallot(*vote.handling->rpc), toldLogEnd(*vote.handling->before)});
+    return votes;
 }
 
 } // namespace
@@ -177,36 +204,38 @@ StateBreaches checkVoteIsCleared(const Inquiry& /*inquiry*/, const StateHistory&
                          });
 }
 
+// If such a log has also got a vote, the denial has another reason than the comparison.
 StateBreaches checkDenials(const Inquiry& /*inquiry*/, const StateHistory& history)
 {
-    return judgeHandlers(history, Variable::Vote,
-                         [&](const Handling& each, const Rpc& rpc, const ProbedState& before,
-                             const ProbedState& after) -> std::optional<Claim> {
-                             if (!isDenialInNewestTerm(history, each) || after.vote != NodeId()
-                                 || !before.last || mayIgnoreCandidates(history, each))
-                                 return std::nullopt;
-                             return reads::deniedFreeVote(eventsOf(each), rpc.to, rpc.from, rpc.last.index,
-                                                          rpc.last.term, before.last->index,
-                                                          before.last->term);
-                         });
+    std::set<LogRelation> granted;
+    for (const Handling& each : history.handlings) {
+        if (each.rpc->kind == Rpc::Kind::Vote && each.rpc->isAccepted && each.isAlone)
+            granted.insert(relationIn(each));
+    }
+    const auto judge = [&](const Handling& each, const Rpc& rpc, const ProbedState&,
+                           const ProbedState& after) -> std::optional<Claim> {
+        if (!isDenialInNewestTerm(history, each) || after.vote != NodeId()
+            || granted.contains(relationIn(each)) || mayIgnoreCandidates(history, each))
+            return std::nullopt;
+        return reads::deniedFreeVote(eventsOf(each), rpc.to, rpc.from);
+    };
+    return withBothLogs(judgeHandlers(history, Variable::Vote, judge));
 }
 
 StateBreaches checkGrants(const Inquiry& /*inquiry*/, const StateHistory& history)
 {
-    return judgeHandlers(history, Variable::Vote,
-                         [&](const Handling& each, const Rpc& rpc, const ProbedState& before,
-                             const ProbedState&) -> std::optional<Claim> {
-                             // A repeated request gets the same answer, although the log may have grown since.
-                             const bool isRepeat =
-                                 before.term == rpc.term && before.vote.value_or(rpc.from) == rpc.from;
-                             if (rpc.kind != Rpc::Kind::Vote || !rpc.isAccepted || !each.isAlone || isRepeat)
-                                 return std::nullopt;
-                             const std::optional<LogPosition> own = lastEntryOf(history, before);
-                             if (!own || rpc.last >= *own)
-                                 return std::nullopt;
-                             return reads::grantedToOlderLog(eventsOf(each), rpc.to, rpc.from, rpc.last.index,
-                                                             rpc.last.term, own->index, own->term);
-                         });
+    const auto judge = [&](const Handling& each, const Rpc& rpc, const ProbedState& before,
+                           const ProbedState&) -> std::optional<Claim> {
+        // A repeated request gets the same answer, although the log may have grown since.
+        const bool isRepeat = before.term == rpc.term && before.vote.value_or(rpc.from) == rpc.from;
+        if (rpc.kind != Rpc::Kind::Vote || !rpc.isAccepted || !each.isAlone || isRepeat)
+            return std::nullopt;
+        const std::optional<LogPosition> own = lastEntryOf(history, before);
+        if (!own || rpc.last >= *own)
+            return std::nullopt;
+        return reads::granted(eventsOf(each), rpc.to, rpc.from);
+    };
+    return withBothLogs(judgeHandlers(history, Variable::Vote, judge));
 }
 
 StateBreaches checkCandidatesLog(const Inquiry& inquiry, const StateHistory& history)
@@ -221,12 +250,8 @@ StateBreaches checkCandidatesLog(const Inquiry& inquiry, const StateHistory& his
         const std::optional<LogPosition> own = lastEntryOf(history, *state);
         if (!own || own->index.isZero() || *own == rpc.last)
             continue;
-        const Events events{rpc.sent.n, state->seen->at.n};
         found.push_back(
-            {rpc.from,
-             rpc.sent,
-             {reads::misstatedLog(events, rpc.from, rpc.last.index, rpc.last.term, own->index, own->term)},
-             {began->seen, Variable::Term}});
+            {rpc.from, rpc.sent, {toldBallot(rpc), toldLogEnd(*state)}, {began->seen, Variable::Term}});
     }
     return found;
 }

@@ -110,8 +110,11 @@ StateBreaches checkTruncations(const Inquiry& /*inquiry*/, const StateHistory& h
         history, Variable::Log,
         [&](const Handling& each, const Rpc& rpc, const ProbedState& before,
             const ProbedState& after) -> std::optional<Claim> {
-            if (rpc.isBallot() || !isJudgeable(history, each) || after.lastIndex() >= before.lastIndex()
-                || before.termAt(before.lastIndex()) != rpc.term || !before.hasOrCovers(rpc.last))
+            // If the log loses its beginning and the snapshot's index stays, the lab keeps its offset in another field.
+            const bool isMisread = rpc.kind == Rpc::Kind::Snapshot && after.base() < rpc.last.index;
+            if (rpc.isBallot() || isMisread || !isJudgeable(history, each)
+                || after.lastIndex() >= before.lastIndex() || before.termAt(before.lastIndex()) != rpc.term
+                || !before.hasOrCovers(rpc.last))
                 return std::nullopt;
             return reads::shortenedLog(eventsOf(each), rpc.to, rpc.last.index, before.lastIndex(),
                                        after.lastIndex());

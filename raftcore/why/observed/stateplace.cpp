@@ -60,7 +60,7 @@ const Lead& leadFor(std::string_view code)
          Variable::Commit,
          {"committed-without-majority", "committed-beyond-leadercommit", "committed-earlier-term",
           "applied-different-commands", "applier-stuck", "leader-does-not-apply", "applies-without-majority",
-          "commit-beyond-log", "commits-before-check", "commits-beyond-match"}},
+          "commit-beyond-log", "commits-earlier-term", "commits-before-check", "commits-beyond-match"}},
         {Writer,
          Variable::Applied,
          {"applied-out-of-order", "several-appliers", "apply-index-off", "applies-before-commit",
@@ -77,7 +77,9 @@ const Lead& leadFor(std::string_view code)
          {},
          {"forgot-term", "snapshot-index-not-restored", "state-not-persisted", "forgot-vote",
           "forgot-entries", "state-not-restored", "lastapplied-not-restored"}},
-        {Nowhere, {}, {"slow-machine", "time-limit", "panic", "data-race", "stopped-answering"}},
+        {Nowhere,
+         {},
+         {"slow-machine", "time-limit", "panic", "data-race", "stopped-answering", "restart-blocked"}},
     };
     const auto found = std::ranges::find_if(
         leads, [&](const Lead& lead) { return std::ranges::count(lead.codes, code) > 0; });
@@ -219,23 +221,6 @@ void addPlaces(const Inquiry& inquiry, std::vector<Finding>& findings)
 {
     if (inquiry.all(witness::fields).empty())
         return;
-    // What the probes show, and what the messages suggest for the same mistake.
-    constexpr std::array<std::pair<std::string_view, std::string_view>, 8> sameMistake{{
-        {"state-lost-in-restart", "state-not-restored"},
-        {"state-lost-in-restart", "snapshot-index-not-restored"},
-        {"wrong-snapshot-saved", "old-snapshot-saved"},
-        {"wrong-snapshot-saved", "snapshot-dropped"},
-        {"wrong-snapshot-sent", "wrong-snapshot"},
-        {"wrong-snapshot-applied", "wrong-snapshot"},
-        {"term-not-adopted", "denial-keeps-term"},
-        {"matchindex-not-raised", "commit-not-advanced"},
-    }};
-    for (const auto& [shown, suggested] : sameMistake) {
-        const auto better = std::ranges::find(findings, shown, &Finding::code);
-        const auto repeat = std::ranges::find(findings, suggested, &Finding::code);
-        if (better < repeat && repeat != findings.end())
-            findings.erase(repeat);
-    }
     const StateHistory& history = StateHistory::of(inquiry);
     for (Finding& finding : findings) {
         if (!finding.place && !finding.node.isEmpty())

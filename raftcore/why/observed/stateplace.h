@@ -18,7 +18,7 @@ Whereabouts writerOf(const ProbedState* state, Variable variable);
 std::optional<CodePlace> tellPlace(const StateHistory& history, Whereabouts where,
                                    std::vector<Claim>& claims);
 
-// Gives a place to each finding that was made from messages alone, and removes those that only repeat a better one.
+// Gives a place to each finding that was made from messages alone.
 void addPlaces(const Inquiry& inquiry, std::vector<Finding>& findings);
 bool isAboutPlace(const Claim& claim);
 

@@ -111,8 +111,7 @@ Classified<Forgotten> examineLostEntries(const Inquiry& inquiry, const Violation
                               ? detection.evidence.front()
                               : says::lacksNumber({read.at.n}, read.node, snapshot->index)};
     if (ballot != nullptr)
-        detection.evidence.push_back(
-            says::statedLog({ballot->sent.n}, ballot->from, ballot->last.index, ballot->last.term));
+        detection.evidence.push_back(toldBallot(*ballot));
     else if (const Rpc* request = inquiry.lastRpc(
                  [&](const Rpc& rpc) { return rpc.isMismatch() && rpc.answered == violation.at; }))
         detection.evidence.push_back(
@@ -187,6 +186,27 @@ Detected detectUnsavedLog(const Inquiry& inquiry)
                      {toldApply(*applied),
                       read->count == 0 ? says::readEmpty({read->at.n}, read->node)
                                        : says::readLog({read->at.n}, read->node, *length)}}};
+    }
+    return std::nullopt;
+}
+
+// A snapshot's last entry is committed, so every leader has it. A restarted node that keeps rejecting it has lost its place.
+Detected detectLostSnapshotIndex(const Inquiry& inquiry)
+{
+    for (const NodeId& node : inquiry.awaited) {
+        const Sighting* read = inquiry.latest(witness::restore, node);
+        const Sighting* snapshot = read == nullptr ? nullptr : inquiry.snapshotOf(node, inquiry.end);
+        if (snapshot == nullptr || snapshot->at > read->at || snapshotSizeOf(*read) != snapshot->count
+            || !Outline(read->text).longestList || Outline(read->text).has(snapshot->index))
+            continue;
+        const Rpcs rejected = where(inquiry.recent, [&](const Rpc& rpc) {
+            return rpc.to == node && rpc.isMismatch() && rpc.previous.index == snapshot->index
+                && inquiry.ledger.entries.contains(rpc.previous);
+        });
+        if (rejected.size() >= threshold::repeats && inquiry.lasts(rejected.back()->sent))
+            return {{node,
+                     {toldSnapshot(*snapshot), says::lacksNumber({read->at.n}, node, snapshot->index),
+                      says::rejected({rejected.back()->answered.n}, node, snapshot->index)}}};
     }
     return std::nullopt;
 }
@@ -366,6 +386,7 @@ Causes storageCauses()
              "ui::why", "the persisted state is not decoded, or is overwritten afterward (Figure 2, State)."),
          paper("5.2"), Rule::DurableVote, "04-leader-crash-and-return"},
         {"state-not-persisted", Step::Storage, anyFailure, detectUnsavedLog},
+        {"snapshot-index-not-restored", Step::Storage, noProgress, detectLostSnapshotIndex},
         {"old-snapshot-saved", Step::Storage, anyFailure, detectOldSnapshotSaved,
          RAFT_TRANSLATE_NOOP(
              "ui::why", "the state is saved with the previous snapshot instead of the new one (Figure 13)."),
@@ -384,16 +405,8 @@ Causes storageCauses()
          {},
          "26-snapshots"},
         {"snapshot-off-by-one", Step::Storage, anyVerdict, detectShiftedLog},
-        {"wrong-snapshot-sent",
-         Step::Storage,
-         anyFailure,
-         when(BadSnapshot::SentByLeader, examineSnapshotBytes),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "the leader sends other bytes in InstallSnapshot than Snapshot() got for that "
-                             "index (Figure 13)."),
-         paper("7"),
-         {},
-         "26-snapshots"},
+        {"wrong-snapshot-sent", Step::Storage, anyFailure,
+         when(BadSnapshot::SentByLeader, examineSnapshotBytes)},
         {"wrong-snapshot",
          Step::Storage,
          anyFailure,

@@ -13,6 +13,10 @@ using std::chrono::milliseconds;
 constexpr milliseconds longestWait{10'000};
 // A goroutine may be this late between taking a decision and sending its message, even without a recorded stall.
 constexpr milliseconds scheduling{50};
+// A request that arrives this shortly before an election may have crossed the timeout.
+constexpr milliseconds crossing{15};
+// The paper's shortest election timeout. An election that begins sooner after a request shows that it reset no timer.
+constexpr milliseconds shortestTimeout{150};
 // A leader gets at least two turns to send in this time, so a step that it has not taken by then is not merely late.
 constexpr milliseconds fewHeartbeats{300};
 // An election timeout passes in this time.

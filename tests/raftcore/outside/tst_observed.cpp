@@ -331,6 +331,21 @@ private Q_SLOTS:
         }
     }
 
+    // A former leader shares its log's array with a request, and overwrites an entry before that is encoded.
+    void aMalformedRequestLeavesTheChecksOn()
+    {
+        Wire w;
+        w.reply(w.vote(s0, s1, 1));
+        w.reply(w.append(s0, s1, 1, {0, 0}, {1}));
+        const std::size_t judged = w.checker.verdict().judged.size();
+        w.reply(w.append(s0, s2, 1, {0, 0}, {1, 3, 1}), {{"Term", 1}, {"Success", false}});
+        QCOMPARE(w.checker.verdict().judged.size(), judged);
+        QCOMPARE(w.notices, QStringList());
+        QCOMPARE(w.found(), "");
+        w.append(s0, s1, 1, {1, 1}, {1}, 2);
+        QCOMPARE(w.found(), "committed-without-majority");
+    }
+
     void statementsAreJudgedOnlyWithTheirTerm()
     {
         Wire w({}, {Known::Terms, Known::Roles});

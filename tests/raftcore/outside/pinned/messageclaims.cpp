@@ -129,6 +129,17 @@ void addStepVerifiers(Verifiers& v)
     v.add(says::connected, [](const Recording& run, const Events& e, const Nodes& nodes, Duration time) {
         return areConnected(run, nodes, e[0], e[1]) && run.between(e[0], e[1]) == time;
     });
+    v.add(says::leftDown, [](const Recording& run, const Events& e, const Nodes& nodes, Duration time) {
+        const auto isUp = [&](const Nodes& group) {
+            return std::ranges::find_first_of(group, nodes) != group.end();
+        };
+        const auto isSilent = [&](const char* what) {
+            return run.noneSeen(e[0], e[1], what, {}, [](const trace::Witnessed&) { return true; });
+        };
+        return run.between(e[0], e[1]) == time && std::ranges::none_of(groupsAt(run, e[0]), isUp)
+            && std::ranges::none_of(groupsAt(run, e[1]), isUp)
+            && std::ranges::all_of(std::array{"start", "refusal", "leads", "follows"}, isSilent);
+    });
     v.add(says::noLeader, [](const Recording& run, const Events& e, const Nodes& nodes, Duration time) {
         return areConnected(run, nodes, e[0], e[1]) && run.between(e[0], e[1]) == time
             && run.none(e[0], e[1], [&](const Packet& p) {
@@ -186,8 +197,13 @@ void addElectionVerifiers(Verifiers& v)
     v.add(says::statedLog,
           [](const Recording& run, const Events& e, const NodeId& node, Index index, Term term) {
               const Packet& p = run.packet(e[0]);
-              return p.from == node && p.as<RequestVote>() != nullptr && p.last() == std::pair(term, index);
+              return p.from == node && p.as<RequestVote>() != nullptr && p.last() == std::pair(term, index)
+                  && !term.isZero();
           });
+    v.add(says::statedNoLog, [](const Recording& run, const Events& e, const NodeId& node) {
+        const Packet& p = run.packet(e[0]);
+        return p.from == node && p.as<RequestVote>() != nullptr && p.last().first.isZero();
+    });
     v.add(says::hadNoEntryOf, [](const Recording& run, const Events& e, const NodeId& node, Term term) {
         return run.at(e[0]).node == node && run.none(0, e[0], [&](const Packet& p) {
             return p.isOfLeader()
@@ -320,8 +336,12 @@ void addReplicationVerifiers(Verifiers& v)
           [](const Recording& run, const Events& e, const NodeId& node, Index index, Term term) {
               const auto* request = run.packet(e[0]).as<AppendEntries>();
               return request != nullptr && run.at(e[0]).node == node && request->prevLogIndex == index
-                  && request->prevLogTerm == term;
+                  && request->prevLogTerm == term && !term.isZero();
           });
+    v.add(says::sentNoPrevious, [](const Recording& run, const Events& e, const NodeId& node) {
+        const auto* request = run.packet(e[0]).as<AppendEntries>();
+        return request != nullptr && run.at(e[0]).node == node && request->prevLogTerm.isZero();
+    });
     v.add(says::noSuchEntry, [](const Recording& run, const Events& e, Index index, Term term) {
         return previousOf(run.packet(e[0])) == index && run.none(0, run.end, [&](const Packet& p) {
             return p.entry(index) != nullptr && p.entry(index)->term == term;
@@ -436,6 +456,11 @@ void addReplicationVerifiers(Verifiers& v)
     v.add(says::handlingBallot, [](const Recording& run, const Events& e, const NodeId& node, Index index) {
         const Packet& p = run.packet(e[0]);
         return p.to == node && p.as<RequestVote>() != nullptr && p.last().second == index
+            && isUnanswered(run, p, run.end, false);
+    });
+    v.add(says::handlingSnapshot, [](const Recording& run, const Events& e, const NodeId& node, Index index) {
+        const Packet& p = run.packet(e[0]);
+        return p.to == node && p.as<InstallSnapshot>() != nullptr && p.last().second == index
             && isUnanswered(run, p, run.end, false);
     });
     v.add(says::logEndedBy, [](const Recording& run, const Events& e, const NodeId& node, Index index) {

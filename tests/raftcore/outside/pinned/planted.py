@@ -57,6 +57,7 @@ SEND_ENTRIES = "go rf.sendEntries(peer, &AppendEntriesArgs{rf.currentTerm, rf.me
 ONLY_WITH_HEARTBEATS = ("rf.broadcast()\n\treturn rf.lastIndex()", "return rf.lastIndex()")
 THREE_BROADCASTS = before("return rf.lastIndex(), rf.currentTerm, true", "rf.broadcast()\n\trf.broadcast()\n\t")
 TRIMMED_INDEX = ("rf.me, rf.lastIndex(), rf.entry", "rf.me, len(rf.log) - 1, rf.entry")
+ONLY_FIRST_PANICS = [("entries[k:]...)", "entries[k])")]
 # The leader does not step down, and does not say its term, which would prove that at once.
 DEAF_LEADER = [
     ("if term <= rf.currentTerm {", "if term <= rf.currentTerm || rf.role == leader {"),
@@ -76,6 +77,9 @@ PINS = [
         after("rf.role = leader\n", "\trf.currentTerm++\n")]),
     Pin("led-without-majority+former-leader-sends", "role-not-checked", "TestLeaderFails", [
         after("\trf.observeTerm(replyTerm)\n", "\tif replyTerm > requestTerm {\n\t\trf.broadcast()\n\t}\n")]),
+    Pin("led-without-majority+stale-votes", "follower-counts-vote", "TestElection", bug("stale-vote-reply-used") + [
+        before("rf.mu.Lock()\n\tdefer rf.mu.Unlock()\n\trf.observeTerm(args.Term)",
+               "if args.Term == 1 {\n\t\tdefer time.Sleep(time.Second)\n\t}\n\t")]),
     known("accepted-stale-term", "stale-leader-accepted", "TestConflict"),
     Pin("replied-with-lower-term", "term-of-log", "TestLongLag", [
         ("*replyTerm = rf.currentTerm", "*replyTerm = rf.entry(rf.lastIndex()).Term")]
@@ -141,6 +145,12 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
     Pin("endless-loop", "index-not-lowered", "TestBasic", [("index > rf.commitIndex; index-- {", "index > 0; {")],
         flags=("-timeout", "3s")),
     Pin("handler-blocked", "nobody-receives", "TestBasic", [after(HANDLER, "\tmake(chan bool) <- true\n")]),
+    Pin("restart-blocked", "make-applies", "TestInstall", [
+        before("go rf.ticker()", "if rf.base > 0 {\n\t\tapplyCh <- rf.snapshotMsg()\n\t}\n\t")],
+        flags=("-timeout", "4s")),
+    Pin("restart-blocked", "kill-waits", "TestVoterRestarts", [
+        ("= 100 * time", "= 280 * time"), after("atomic.StoreInt32(&rf.dead, 1)\n", "\t<-make(chan bool)\n")],
+        flags=("-timeout", "21s")),
     Pin("stopped-answering", "handler-sleeps", "TestBasic", [after(HANDLER, "\ttime.Sleep(time.Hour)\n")]),
 
     # Elections
@@ -191,6 +201,12 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
          "if rf.role != candidate {\n\t\trf.resetElectionTimer()\n\t}"),
         ("= 600 * time", "= 400 * time")]),
     known("slow-heartbeats", "heartbeats-slow"),
+    Pin("slow-heartbeats", "old-leader-not-told", "TestShortReturn", [
+        ("= 100 * time.Millisecond", "= time.Second"), ("= 300 * time", "= 1500 * time"),
+        ("= 600 * time", "= 2000 * time")]),
+    Pin("heartbeat-does-not-reset-timer", "not-on-mismatch", "TestLongLag", bug("next-index-lowered-slowly") + [
+        ("rf.resetElectionTimer()\n\treturn true", "return true"), ("= 100 * time", "= 50 * time"),
+        before("reply.Success = true", "rf.resetElectionTimer()\n\t")]),
     Pin("leader-fell-silent", "loop-ends", "TestElection", [
         ("rf.nextHeartbeat = time.Now().Add(heartbeatInterval)",
          "rf.nextHeartbeat = time.Now().Add(heartbeatInterval)\n\tif rf.votes++; rf.votes > 5 {\n"
@@ -249,6 +265,8 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
     Pin("apply-index-off", "index-plus-one", "TestBasic", [
         ("CommandIndex: rf.lastApplied}", "CommandIndex: rf.lastApplied + 1}")]),
     known("applied-out-of-order+several-appliers", "several-appliers"),
+    Pin("applied-out-of-order+several-appliers", "same-command-twice", "TestSameCommand", [
+        ("rf.applyCh <- message", "go func(message ApplyMsg) { rf.applyCh <- message }(message)")]),
     Pin("applies-before-commit", "start-commits", "TestNoMajority", [
         before("return rf.lastIndex(), rf.currentTerm, true",
                "if rf.lastIndex() > 1 {\n\t\trf.commitIndex = rf.lastIndex()\n"
@@ -264,6 +282,10 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
     Pin("applied-different-commands+commits-before-check", "commit-first", "TestConflict", [before(
         "if prev > rf.lastIndex() {",
         "rf.commitIndex = max(rf.commitIndex, min(args.LeaderCommit, rf.lastIndex()))\n\trf.applyCond.Signal()\n\t")]),
+    Pin("applied-different-commands+prevlogterm-not-compared", "heartbeat-skips-check", "TestStaleTail",
+        bug("heartbeat-skips-check") + [("rf.commitIndex, entries}", "min(rf.commitIndex, 2), entries}")]),
+    Pin("applied-different-commands+commits-earlier-term", "never-announced", "TestFigure8",
+        bug("old-term-committed") + [("rf.commitIndex, entries}", "min(rf.commitIndex, 1), entries}")]),
     known("applied-different-commands+commits-beyond-match", "commit-beyond-new-entries"),
 
     # Panics
@@ -288,6 +310,22 @@ func (rf *Raft) call(peer int, args *AppendEntriesArgs, reply *AppendEntriesRepl
 }
 
 """)]),
+    Pin("panic+commit-beyond-log", "only-first-stored", "TestLag", ONLY_FIRST_PANICS),
+    Pin("entries-misplaced+panic", "probed-only-first", "TestLag", ONLY_FIRST_PANICS, probes=True),
+    Pin("nextindex-below-one", "probed-late-reply", "TestLeaderFails", [
+        before("if !ok || !rf.stillLeads",
+               "if ok && !reply.Success {\n\t\trf.observeTerm(reply.Term)\n\t\trf.nextIndex[peer] = reply.ConflictIndex\n"
+               "\t\t_ = rf.entry(rf.nextIndex[peer] - 1)\n\t}\n\t")],
+        probes=True),
+    Pin("nextindex-beyond-log", "probed-entries-added", "TestBasic", [THREE_BROADCASTS, after(
+        "args.PrevLogIndex+len(args.Entries))\n", "\t\trf.nextIndex[peer] += len(args.Entries)\n")], probes=True),
+    Pin("index-inside-snapshot", "probed-applied-not-raised", "TestInstall", [
+        ("rf.commitIndex, rf.lastApplied = args.LastIncludedIndex, args.LastIncludedIndex",
+         "rf.commitIndex = args.LastIncludedIndex")], probes=True),
+    Pin("panic+stale-snapshot-not-ignored", "sent-twice", "TestInstall", [
+        (" && args.LastIncludedIndex > rf.commitIndex {",
+         " {\n\t\t_ = rf.log[:min(args.LastIncludedIndex-rf.base-1, 1)]"),
+        before("rf.acknowledge(peer, args.LastIncludedIndex)", "go rf.sendSnapshot(peer, args)\n\t\t")]),
     Pin("panic+index-inside-snapshot", "no-snapshot-check", "TestInstall", [
         ("if prev < rf.base {", "if prev < 0 {")]),
     Pin("panic+lastapplied-not-restored", "starts-at-zero", "TestInstall", bug("last-applied-not-restored")[:1]),
@@ -315,7 +353,9 @@ func (rf *Raft) call(peer int, args *AppendEntriesArgs, reply *AppendEntriesRepl
     known("snapshot-off-by-one", "snapshot-off-by-one", "TestInstall"),
     known("snapshot-dropped", "persist-drops-snapshot", "TestInstall"),
     Pin("snapshot-index-not-restored", "base-not-saved", "TestInstall", [("Base: rf.base, ", "")]),
+    Pin("snapshot-index-not-restored", "keeps-rejecting", "TestRestartAfterInstall", [("Base: rf.base, ", "")]),
     Pin("trimmed-lastlogindex", "base-not-added", "TestSnapshotRestart", [TRIMMED_INDEX]),
+    Pin("trimmed-lastlogindex", "without-restart", "TestElectionAfterSnapshot", [TRIMMED_INDEX]),
     Pin("trimmed-lastlogindex", "base-not-read", "TestSnapshotRestart", [
         ("rf.base, rf.log = state.Base, state.Log", "rf.log = state.Log")]),
     Pin("trimmed-lastlogindex", "probed-base-not-added", "TestSnapshotRestart", [TRIMMED_INDEX], probes=True),

@@ -35,6 +35,16 @@ func TestFirstIndex(t *testing.T) {
 	}
 }
 
+// The course's tester also submits a command again if it has to wait.
+func TestSameCommand(t *testing.T) {
+	cfg, _, follower := begin(t, options{})
+	cfg.disconnect(follower)
+	cfg.one(102, 2)
+	cfg.one(102, 2)
+	cfg.connect(follower)
+	time.Sleep(300 * time.Millisecond)
+}
+
 func TestSteadyLeader(t *testing.T) {
 	cfg := makeConfig(t, 3, options{latency: 50 * time.Millisecond}) // two nodes can be candidates at once
 	defer cfg.cleanup()
@@ -118,6 +128,56 @@ func TestOldEntry(t *testing.T) {
 	cfg.one(102, 2)
 }
 
+// An old leader is back for less than a second.
+func TestShortReturn(t *testing.T) {
+	cfg := makeConfig(t, 3, options{})
+	defer cfg.cleanup()
+	first := cfg.checkOneLeader()
+	time.Sleep(2 * time.Second)
+	cfg.disconnect(first)
+	cfg.checkOneLeader()
+	cfg.connect(first)
+	time.Sleep(450 * time.Millisecond)
+	cfg.disconnect(cfg.others(first)...)
+	if _, leader, _ := cfg.survey(); leader >= 0 {
+		t.Fatalf("expected no leader, but %v claims to be leader", leader)
+	}
+}
+
+// The old leader comes back after a second election, so the first heartbeat names an index that it has too.
+func TestStaleTail(t *testing.T) {
+	cfg, first, _ := begin(t, options{})
+	cfg.disconnect(first)
+	cfg.submit(first, 3)
+	cfg.one(102, 2)
+	cfg.one(103, 1)
+	third := cfg.others(first, cfg.checkOneLeader())[0]
+	cfg.disconnect(third)
+	time.Sleep(700 * time.Millisecond)
+	cfg.connect(third)
+	cfg.checkTerms()
+	cfg.checkOneLeader()
+	cfg.connect(first)
+	time.Sleep(300 * time.Millisecond)
+}
+
+// Figure 8 with three servers: an entry of an earlier term reaches a majority, and is then replaced.
+func TestFigure8(t *testing.T) {
+	cfg, first, _ := begin(t, options{})
+	cfg.disconnect(first)
+	cfg.submit(first, 1)
+	second := cfg.checkOneLeader()
+	third := cfg.others(first, second)[0]
+	cfg.disconnect(second)
+	cfg.submit(second, 1)
+	cfg.restart(first)
+	time.Sleep(2 * time.Second)
+	cfg.disconnect(first)
+	cfg.restart(second)
+	cfg.connect(third)
+	cfg.one(102, 1)
+}
+
 // A voter restarts, and meets a node that has not heard of its term.
 func TestVoterRestarts(t *testing.T) {
 	cfg := makeConfig(t, 3, options{})
@@ -144,6 +204,26 @@ func TestInstall(t *testing.T) {
 	cfg.one(104, 3)
 	cfg.restart(follower)
 	cfg.one(105, 3)
+}
+
+func TestElectionAfterSnapshot(t *testing.T) {
+	cfg, leader, _ := begin(t, options{snapshots: true})
+	cfg.submit(leader, 10)
+	cfg.one(102, 3)
+	cfg.disconnect(leader)
+	cfg.checkOneLeader()
+}
+
+// A follower restarts with a snapshot that ends where its log does.
+func TestRestartAfterInstall(t *testing.T) {
+	cfg, leader, follower := begin(t, options{snapshots: true})
+	cfg.disconnect(follower)
+	cfg.submit(leader, 8)
+	cfg.one(102, 2)
+	cfg.connect(follower)
+	time.Sleep(200 * time.Millisecond)
+	cfg.restart(follower)
+	cfg.one(103, 3)
 }
 
 // A new leader has no snapshot yet, and the follower has.

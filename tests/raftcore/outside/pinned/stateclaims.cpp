@@ -39,6 +39,10 @@ public:
     {
         return exists() && last() == index && Term(number("last", 1)) == lastTerm;
     }
+    bool holds(const QString& key, Index value) const // a list does if any of its numbers does
+    {
+        return !key.isEmpty() && word(key).split(u',').contains(QString::number(value.value()));
+    }
     bool votesFor(const NodeId& other) const { return "S" + word("vote").toStdString() == other.view(); }
     Index matchOf(const NodeId& peer) const
     {
@@ -114,20 +118,16 @@ struct Handler {
     bool fits = false;
 };
 
-bool claimsLast(const Packet& packet, Index index, Term term)
-{
-    const auto* vote = packet.as<RequestVote>();
-    return vote != nullptr && vote->lastLogIndex == index && vote->lastLogTerm == term;
-}
-
-// The key of the variable that the lab keeps in this field.
+// The key of the variable that the lab keeps in this field. A log whose entries have indexes also stands for the
+// snapshot, which comes first.
 QString keyOf(const Recording& run, Words field)
 {
     QString key;
     for (std::uint64_t n = 1; n < run.end && key.isEmpty(); ++n) {
         if (const trace::Witnessed* seen = run.seen(n, "fields", {}))
             key = captured(seen->text,
-                           "(\\w+)=" + QRegularExpression::escape(QString::fromStdString(field)) + "(?: |$)");
+                           "(?:.* |^)(\\w+)=" + QRegularExpression::escape(QString::fromStdString(field))
+                               + "(?: |$)");
     }
     return key;
 }
@@ -223,20 +223,13 @@ void addHandlerVerifiers(Verifiers& v)
         return h.denies(candidate) && h.before.term() < term && h.after.term() == term
             && h.before.votesFor(earlier) && h.after.votesFor(earlier);
     });
-    v.add(reads::deniedFreeVote,
-          [](Run run, E e, NodeId node, NodeId candidate, Index index, Term term, Index ownIndex,
-             Term ownTerm) {
-              const Handler h(run, e, node);
-              return h.denies(candidate) && h.after.word("vote") == "-1" && claimsLast(h.request, index, term)
-                  && h.before.endsAt(ownIndex, ownTerm);
-          });
-    v.add(reads::grantedToOlderLog,
-          [](Run run, E e, NodeId node, NodeId candidate, Index index, Term term, Index ownIndex,
-             Term ownTerm) {
-              const Handler h(run, e, node);
-              return h.grants(candidate) && claimsLast(h.request, index, term)
-                  && h.before.endsAt(ownIndex, ownTerm);
-          });
+    v.add(reads::deniedFreeVote, [](Run run, E e, NodeId node, NodeId candidate) {
+        const Handler h(run, e, node);
+        return h.denies(candidate) && h.after.word("vote") == "-1";
+    });
+    v.add(reads::granted, [](Run run, E e, NodeId node, NodeId candidate) {
+        return Handler(run, e, node).grants(candidate);
+    });
     v.add(reads::acceptedWithoutPrevious, [](Run run, E e, NodeId node, Index index, Term term) {
         const Handler h(run, e, node);
         const auto* request = h.request.as<AppendEntries>();
@@ -289,12 +282,17 @@ void addRequestVerifiers(Verifiers& v)
             && accepted->matchIndex == index && Variables(run, e.at(2), leader).matchOf(follower) == match
             && isLatestState(run, e[2], run.end, leader);
     });
-    v.add(reads::misstatedLog,
-          [](Run run, E e, NodeId node, Index index, Term term, Index ownIndex, Term ownTerm) {
-              return run.packet(e.at(0)).from == node && claimsLast(run.packet(e[0]), index, term)
-                  && isLatestState(run, e.at(1), e[0], node)
-                  && Variables(run, e[1], node).endsAt(ownIndex, ownTerm);
-          });
+    v.add(reads::logEndedAt, [](Run run, E e, NodeId node, Index index, Term term) {
+        return Variables(run, e.at(0), node).endsAt(index, term);
+    });
+    v.add(reads::beyondLog, [](Run run, E e, NodeId node, Words field, Index value, Index last) {
+        const Variables state(run, e.at(0), node);
+        return state.holds(keyOf(run, field), value) && state.last() == last && value > last;
+    });
+    v.add(reads::insideSnapshot, [](Run run, E e, NodeId node, Words field, Index value, Index last) {
+        const Variables state(run, e.at(0), node);
+        return state.holds(keyOf(run, field), value) && state.snapshot() == last && value <= last;
+    });
     v.add(reads::lacksSnapshot, [](Run run, E e, NodeId node, Index index, Term term) {
         const Packet& request = run.packet(e.at(0));
         const Variables state(run, e.at(1), node);
@@ -340,7 +338,7 @@ void addStorageVerifiers(Verifiers& v)
         const Variables leader(run, e.at(0), node);
         const int place = QString::fromUtf8(peer.view()).mid(1).toInt();
         const QString next = leader.word("next").section(u',', place, place);
-        return leader.word("role") == "leader" && !next.isEmpty() && next.toLongLong() < 1;
+        return !next.isEmpty() && next.toLongLong() < 1;
     });
     v.add(reads::snapshotWentBack, [](Run run, E e, NodeId node, Index from, Index to) {
         return Variables(run, e.at(1), node).snapshot() == from && Variables(run, e[0], node).snapshot() == to

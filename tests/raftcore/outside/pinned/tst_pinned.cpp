@@ -240,6 +240,13 @@ private Q_SLOTS:
             QVERIFY2(textOf(name).contains("either not added there or not restored"), name);
     }
 
+    void aBadIndexIsFollowedToItsWrite()
+    {
+        QVERIFY(textOf("nextindex-below-one.probed-late-reply").contains("sendEntries (raft.go:"));
+        QVERIFY(textOf("nextindex-beyond-log.").contains(" changed nextIndex of "));
+        QVERIFY(textOf("entries-misplaced+panic.").contains("had commitIndex at "));
+    }
+
     // A test that passes gets no likely cause, so this asks the checks themselves.
     void theProbesFindNothingInCorrectPrograms()
     {

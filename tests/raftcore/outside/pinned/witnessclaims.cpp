@@ -46,6 +46,7 @@ void addStackVerifiers(Verifiers& v)
     v.add(says::holdsAndRuns, blockedOn("holds", {"running"}));
     v.add(says::waitsForLock, blockedOn("waits", {"lock"}));
     v.add(says::waitsToSend, blockedOn("waits", {"send"}));
+    v.add(says::isInMake, blockedOn("waits", {"make"}));
     v.add(says::mayKeepLock, [](const Recording& run, const Events& e, const std::string& place) {
         return saw(run, e[0], "leaks", {}, [&](const trace::Witnessed& w) { return w.text == place; });
     });
