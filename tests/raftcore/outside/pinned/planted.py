@@ -314,7 +314,8 @@ func (rf *Raft) call(peer int, args *AppendEntriesArgs, reply *AppendEntriesRepl
     Pin("entries-misplaced+panic", "probed-only-first", "TestLag", ONLY_FIRST_PANICS, probes=True),
     Pin("nextindex-below-one", "probed-late-reply", "TestLeaderFails", [
         before("if !ok || !rf.stillLeads",
-               "if ok && !reply.Success {\n\t\trf.observeTerm(reply.Term)\n\t\trf.nextIndex[peer] = reply.ConflictIndex\n"
+               "if ok && !reply.Success {\n\t\trf.observeTerm(reply.Term)\n"
+               "\t\trf.nextIndex[peer] = reply.ConflictIndex\n"
                "\t\t_ = rf.entry(rf.nextIndex[peer] - 1)\n\t}\n\t")],
         probes=True),
     Pin("nextindex-beyond-log", "probed-entries-added", "TestBasic", [THREE_BROADCASTS, after(
