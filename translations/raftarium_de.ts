@@ -2847,6 +2847,10 @@
         <source>Your Raft runs in virtual time. Pause it, step it, or rewind and act differently.</source>
         <translation>Ihr Raft läuft in virtueller Zeit. Halten Sie es an, gehen Sie schrittweise vor oder spulen Sie zurück und handeln Sie anders.</translation>
     </message>
+    <message>
+        <source>Back to your nodes…</source>
+        <translation>Zurück zu Ihren Knoten…</translation>
+    </message>
 </context>
 <context>
     <name>app::PacketHand</name>
@@ -3237,6 +3241,14 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Your Raft runs in the Lab, in virtual time from seed %1. Only what it reveals is shown.</source>
         <translation>Ihr Raft läuft im Labor, in virtueller Zeit mit Seed %1. Zu sehen ist nur, was es offenlegt.</translation>
+    </message>
+    <message>
+        <source>Starting…</source>
+        <translation>Startet…</translation>
+    </message>
+    <message>
+        <source>Your program is being built or started.</source>
+        <translation>Ihr Programm wird gebaut oder gestartet.</translation>
     </message>
 </context>
 <context>
@@ -8351,6 +8363,14 @@ Exit-Code: 0 = kein Fehlschlag, 1 = ein Prüffall ist fehlgeschlagen, 2 = ungül
         <source>The seed of the faults, and of a lab&apos;s timers and goroutines.</source>
         <translation>Der Seed der Störungen sowie der Timer und Goroutinen eines Labs.</translation>
     </message>
+    <message>
+        <source>Only %1 of %2 items were judged. Passed: %3, failed: %4.</source>
+        <translation>Nur %1 von %2 Prüffällen wurden bewertet. Bestanden: %3, fehlgeschlagen: %4.</translation>
+    </message>
+    <message>
+        <source>Print one line of JSON per event, or with --runs or --virtual one for all failures.</source>
+        <translation>Eine JSON-Zeile pro Ereignis ausgeben, mit --runs oder --virtual eine für alle Fehlschläge.</translation>
+    </message>
 </context>
 <context>
     <name>cli::scenario</name>
@@ -11986,6 +12006,10 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <comment>3 of 5, a node</comment>
         <translation>Mehrheit, %1, Brücke %2</translation>
     </message>
+    <message>
+        <source>deleted</source>
+        <translation>gelöscht</translation>
+    </message>
 </context>
 <context>
     <name>ui::ClusterView</name>
@@ -12370,10 +12394,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <translation>hat Eintrag %1 in Term %2 durch Zählen der Replikate committet, doch der Eintrag stammt aus einem früheren Term. Abbildung 2, Leader: N nur committen, wenn log[N].term der aktuelle Term ist</translation>
     </message>
     <message>
-        <source>leads term %1 without the committed entry %2 (term %3). Figure 2, State and RequestVote rule 2: persist the log, and vote only for an up-to-date log</source>
-        <translation>ist Leader von Term %1 ohne den committeten Eintrag %2 (Term %3). Abbildung 2, Zustand und RequestVote-Regel 2: das Log persistieren und nur für ein aktuelles Log stimmen</translation>
-    </message>
-    <message>
         <source>event %1 at %2</source>
         <translation>Ereignis %1 bei %2</translation>
     </message>
@@ -12390,10 +12410,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <translation>verlor beim Neustart seine Stimme oder seinen Term und stimmte in Term %1 erneut ab. Abbildung 2, Zustand: currentTerm und votedFor vor dem Antworten persistieren und beim Neustart wiederherstellen</translation>
     </message>
     <message>
-        <source>acknowledged entry %1 (term %2), and after a restart acted as if it lacked it. Figure 2, State: persist the log before replying, and restore it</source>
-        <translation>bestätigte Eintrag %1 (Term %2) und verhielt sich nach einem Neustart, als fehlte er ihm. Abbildung 2, Zustand: das Log vor dem Antworten persistieren und beim Neustart wiederherstellen</translation>
-    </message>
-    <message>
         <source>acknowledged entry %1 (term %2), accepted a request that ends earlier, and then acted as if it lacked the entry. Figure 2, AppendEntries rule 3: delete entries only if they conflict</source>
         <translation>bestätigte Eintrag %1 (Term %2), nahm eine Anfrage an, die davor endet, und verhielt sich dann, als fehlte ihm der Eintrag. Abbildung 2, AppendEntries-Regel 3: Einträge nur bei einem Konflikt löschen</translation>
     </message>
@@ -12408,6 +12424,14 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     <message>
         <source>applied index %1 right after index %2. Figure 2, All Servers: increment lastApplied, and apply log[lastApplied]</source>
         <translation>wendete Index %1 direkt nach Index %2 an. Abbildung 2, Alle Server: lastApplied um eins erhöhen und log[lastApplied] anwenden</translation>
+    </message>
+    <message>
+        <source>leads term %1 without the committed entry %2 (term %3). Leader Completeness: the votes and the logs of a majority must keep such a node from being elected</source>
+        <translation>ist Leader von Term %1 ohne den committeten Eintrag %2 (Term %3). Leader Completeness: Die Stimmen und die Logs einer Mehrheit müssen die Wahl eines solchen Knotens verhindern</translation>
+    </message>
+    <message>
+        <source>acknowledged entry %1 (term %2), and after a restart acted as if it lacked it. Figure 2, State: entries survive a restart, and keep their indexes</source>
+        <translation>bestätigte Eintrag %1 (Term %2) und verhielt sich nach einem Neustart, als fehlte er ihm. Abbildung 2, Zustand: Einträge überstehen einen Neustart und behalten ihre Indizes</translation>
     </message>
 </context>
 <context>
@@ -13197,6 +13221,10 @@ Zum Neustarten klicken.</translation>
     <message>
         <source>Entries rejected</source>
         <translation>Einträge abgelehnt</translation>
+    </message>
+    <message>
+        <source>Numbers and colors show the term.</source>
+        <translation>Zahlen und Farben zeigen den Term.</translation>
     </message>
 </context>
 <context>
@@ -22441,10 +22469,6 @@ ab %2</translation>
         <translation>nextIndex wird nach einer Ablehnung nicht gesenkt (Abbildung 2, Leader).</translation>
     </message>
     <message>
-        <source>nextIndex falls below 1. Lower it only for a rejection that answers the current request, and not for a failed call.</source>
-        <translation>nextIndex fällt unter 1. Senken Sie ihn nur, wenn die aktuelle Anfrage abgelehnt wurde, und nicht nach einem fehlgeschlagenen Aufruf.</translation>
-    </message>
-    <message>
         <source>nextIndex falls too slowly. Skip a whole term with each rejection, and retry at once.</source>
         <translation>nextIndex sinkt zu langsam. Überspringen Sie bei jeder Ablehnung einen ganzen Term, und senden Sie sofort erneut.</translation>
     </message>
@@ -22527,10 +22551,6 @@ ab %2</translation>
     <message>
         <source>the leader miscounts replicas, or sets matchIndex beyond what a reply confirmed (Figure 2, Leaders).</source>
         <translation>Der Leader zählt die Replikate falsch oder setzt matchIndex höher, als eine Antwort bestätigt hat (Abbildung 2, Leader).</translation>
-    </message>
-    <message>
-        <source>the follower appends entries that it already has, or not right after prevLogIndex (Figure 2, AppendEntries rule 4).</source>
-        <translation>Der Follower hängt Einträge an, die er schon hat, oder er hängt sie nicht direkt nach prevLogIndex an (Abbildung 2, AppendEntries-Regel 4).</translation>
     </message>
     <message>
         <source>the follower uses leaderCommit before it has checked and updated its log (Figure 2, AppendEntries).</source>
@@ -24009,14 +24029,6 @@ ab %2</translation>
         <translation>%1 verweigerte %2 beim Eintritt in Term %3 die Stimme und behielt seine frühere Stimme für %4.</translation>
     </message>
     <message>
-        <source>%1 had not voted, and denied %2, whose log ends at index %3 in term %4. Its own ended at index %5 in term %6.</source>
-        <translation>%1 hatte nicht gewählt und lehnte %2 ab, dessen Log bei Index %3 in Term %4 endet. Sein eigenes endete bei Index %5 in Term %6.</translation>
-    </message>
-    <message>
-        <source>%1 voted for %2, whose log ends at index %3 in term %4. Its own ended at index %5 in term %6.</source>
-        <translation>%1 stimmte für %2, dessen Log bei Index %3 in Term %4 endet. Sein eigenes endete bei Index %5 in Term %6.</translation>
-    </message>
-    <message>
         <source>%1 accepted prevLogIndex %2 with prevLogTerm %3, although its log had no such entry.</source>
         <translation>%1 akzeptierte prevLogIndex %2 mit prevLogTerm %3, obwohl sein Log keinen solchen Eintrag hatte.</translation>
     </message>
@@ -24047,10 +24059,6 @@ ab %2</translation>
     <message>
         <source>%1 acknowledged index %2, but the matchIndex of the leader %3 for it stayed at %4.</source>
         <translation>%1 bestätigte Index %2, aber der matchIndex des Leaders %3 für ihn blieb bei %4.</translation>
-    </message>
-    <message>
-        <source>%1 asked for votes with lastLogIndex %2 and lastLogTerm %3, but its log ended at index %4 in term %5.</source>
-        <translation>%1 bat mit lastLogIndex %2 und lastLogTerm %3 um Stimmen, aber sein Log endete bei Index %4 in Term %5.</translation>
     </message>
     <message>
         <source>%1 was sent a snapshot up to index %2 in term %3, and still had no such entry or snapshot at the end.</source>
@@ -24109,10 +24117,6 @@ ab %2</translation>
         <translation>Der Zustand wird mit dem vorigen statt mit dem neuen Snapshot gespeichert (Abbildung 13).</translation>
     </message>
     <message>
-        <source>the leader sends other bytes in InstallSnapshot than Snapshot() got for that index (Figure 13).</source>
-        <translation>Der Leader sendet in InstallSnapshot andere Bytes, als Snapshot() für diesen Index bekam (Abbildung 13).</translation>
-    </message>
-    <message>
         <source>the program does not fail in this way</source>
         <translation>scheitert das Programm nicht auf diese Weise</translation>
     </message>
@@ -24121,16 +24125,88 @@ ab %2</translation>
         <translation>Der Follower vergleicht prevLogTerm nicht mit dem Term seines Eintrags bei prevLogIndex (Abbildung 2, AppendEntries-Regel 2).</translation>
     </message>
     <message>
-        <source>The leader %1 had lowered its nextIndex for %2 below 1.</source>
-        <translation>Der Leader %1 hatte seinen nextIndex für %2 unter 1 gesenkt.</translation>
-    </message>
-    <message>
         <source>RequestVote uses a position in the trimmed log as lastLogIndex. Add the snapshot&apos;s last index, in the candidate and in the voter.</source>
         <translation>RequestVote verwendet eine Position im gekürzten Log als lastLogIndex. Addieren Sie den letzten Index des Snapshots, beim Kandidaten und beim Wähler.</translation>
     </message>
     <message>
         <source>RequestVote uses a position in the trimmed log as lastLogIndex. The snapshot&apos;s last index was saved, so it is either not added there or not restored.</source>
         <translation>RequestVote verwendet eine Position im gekürzten Log als lastLogIndex. Der letzte Index des Snapshots wurde gespeichert; er wird also dort nicht addiert oder nicht wiederhergestellt.</translation>
+    </message>
+    <message>
+        <source>Make does not return. Nobody reads applyCh until it has, so send and wait only in goroutines.</source>
+        <translation>Make kehrt nicht zurück. Vorher liest niemand applyCh; senden und warten Sie deshalb nur in Goroutinen.</translation>
+    </message>
+    <message>
+        <source>Make or Kill() does not return. Neither may send on applyCh, or wait for a goroutine that does.</source>
+        <translation>Make oder Kill() kehrt nicht zurück. Beide dürfen weder auf applyCh senden noch auf eine Goroutine warten, die das tut.</translation>
+    </message>
+    <message>
+        <source>%1 is still in Make, at %2.</source>
+        <translation>%1 ist noch in Make, bei %2.</translation>
+    </message>
+    <message>
+        <source>For the last %2, the tester asked no node anything, and did not restart %1.</source>
+        <translation>In den letzten %2 fragte der Tester keinen Knoten etwas und startete %1 nicht neu.</translation>
+    </message>
+    <message>
+        <source>The RequestVote of %1 names no last entry, as if its log were empty.</source>
+        <translation>Das RequestVote von %1 nennt keinen letzten Eintrag, als wäre sein Log leer.</translation>
+    </message>
+    <message>
+        <source>The leader %1 sent a request whose prevLogIndex and prevLogTerm name no entry.</source>
+        <translation>Der Leader %1 sendete eine Anfrage, deren prevLogIndex und prevLogTerm keinen Eintrag bezeichnen.</translation>
+    </message>
+    <message>
+        <source>When the program ended, %1 was handling a snapshot up to index %2.</source>
+        <translation>Als das Programm endete, bearbeitete %1 gerade einen Snapshot bis Index %2.</translation>
+    </message>
+    <message>
+        <source>the follower does not append exactly the entries that it lacks, each at its index after prevLogIndex (Figure 2, AppendEntries rule 4).</source>
+        <translation>Der Follower hängt nicht genau die Einträge an, die ihm fehlen, jeden an seinem Index nach prevLogIndex (Abbildung 2, AppendEntries-Regel 4).</translation>
+    </message>
+    <message>
+        <source>the leader commits an entry of an earlier term by counting replicas. Commit N only if log[N].term is the current term (Figure 2, Leaders).</source>
+        <translation>Der Leader committet einen Eintrag eines früheren Terms, indem er Replikate zählt. Committen Sie N nur, wenn log[N].term der aktuelle Term ist (Abbildung 2, Leader).</translation>
+    </message>
+    <message>
+        <source>This is what did happen:</source>
+        <translation>Folgendes ist geschehen:</translation>
+    </message>
+    <message>
+        <source>heartbeats are too far apart for the test, so an old leader does not hear of the new term in time. Send about ten a second.</source>
+        <translation>Der Abstand der Heartbeats ist für den Test zu groß, sodass ein alter Leader nicht rechtzeitig vom neuen Term erfährt. Senden Sie etwa zehn pro Sekunde.</translation>
+    </message>
+    <message>
+        <source>InstallSnapshot does not ignore a snapshot that is no newer than the node&apos;s own. A request can come late, or twice (Figure 13).</source>
+        <translation>InstallSnapshot ignoriert einen Snapshot nicht, der nicht neuer als der eigene ist. Eine Anfrage kann verspätet oder doppelt ankommen (Abbildung 13).</translation>
+    </message>
+    <message>
+        <source>nextIndex falls below 1. Lower it only if the logs do not match, and not for a failed call, a higher term or a late reply. A conflict hint can be 0 or unset.</source>
+        <translation>nextIndex sinkt unter 1. Senken Sie ihn nur, wenn die Logs nicht übereinstimmen, und nicht wegen eines fehlgeschlagenen Aufrufs, eines höheren Terms oder einer späten Antwort. Ein Konflikthinweis kann 0 oder nicht gesetzt sein.</translation>
+    </message>
+    <message>
+        <source>nextIndex passes the end of the leader&apos;s log. Set it from the request that was answered, and ignore replies to requests of an earlier term.</source>
+        <translation>nextIndex liegt hinter dem Ende des Logs des Leaders. Setzen Sie ihn anhand der beantworteten Anfrage, und ignorieren Sie Antworten auf Anfragen eines früheren Terms.</translation>
+    </message>
+    <message>
+        <source>%1 denied %2 its vote, although its votedFor was empty.</source>
+        <translation>%1 verweigerte %2 seine Stimme, obwohl sein votedFor leer war.</translation>
+    </message>
+    <message>
+        <source>The log of %1 ended at index %2 (term %3).</source>
+        <translation>Das Log von %1 endete bei Index %2 (Term %3).</translation>
+    </message>
+    <message>
+        <source>The nextIndex of %1 for %2 was below 1.</source>
+        <translation>Der nextIndex von %1 für %2 lag unter 1.</translation>
+    </message>
+    <message>
+        <source>%1 had %2 at %3, but its log ended at index %4.</source>
+        <translation>Bei %1 stand %2 auf %3, aber sein Log endete bei Index %4.</translation>
+    </message>
+    <message>
+        <source>%1 had %2 at %3, but its snapshot ended at index %4.</source>
+        <translation>Bei %1 stand %2 auf %3, aber sein Snapshot endete bei Index %4.</translation>
     </message>
 </context>
 </TS>

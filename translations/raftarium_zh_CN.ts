@@ -2840,6 +2840,10 @@
         <source>Your Raft runs in virtual time. Pause it, step it, or rewind and act differently.</source>
         <translation>你的 Raft 在虚拟时间中运行。可以暂停、单步执行，或回退后换一种做法。</translation>
     </message>
+    <message>
+        <source>Back to your nodes…</source>
+        <translation>返回你的节点…</translation>
+    </message>
 </context>
 <context>
     <name>app::PacketHand</name>
@@ -3229,6 +3233,14 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Your Raft runs in the Lab, in virtual time from seed %1. Only what it reveals is shown.</source>
         <translation>你的 Raft 在实验室中以虚拟时间运行，种子为 %1。只显示能观察到的信息。</translation>
+    </message>
+    <message>
+        <source>Starting…</source>
+        <translation>正在启动…</translation>
+    </message>
+    <message>
+        <source>Your program is being built or started.</source>
+        <translation>正在构建或启动你的程序。</translation>
     </message>
 </context>
 <context>
@@ -8338,6 +8350,14 @@ Exit code: 0 = nothing failed, 1 = an item failed, 2 = invalid arguments, 3 = no
         <source>The seed of the faults, and of a lab&apos;s timers and goroutines.</source>
         <translation>故障的种子，也是课程实验的定时器和 goroutine 的种子。</translation>
     </message>
+    <message>
+        <source>Only %1 of %2 items were judged. Passed: %3, failed: %4.</source>
+        <translation>%2 道考题中只评判了 %1 道。通过：%3，失败：%4。</translation>
+    </message>
+    <message>
+        <source>Print one line of JSON per event, or with --runs or --virtual one for all failures.</source>
+        <translation>每个事件输出一行 JSON；使用 --runs 或 --virtual 时，所有失败合为一行。</translation>
+    </message>
 </context>
 <context>
     <name>cli::scenario</name>
@@ -11963,6 +11983,10 @@ forked from %2 at %3, ends at %4</source>
         <comment>3 of 5, a node</comment>
         <translation>多数派，%1，桥接节点 %2</translation>
     </message>
+    <message>
+        <source>deleted</source>
+        <translation>已删除</translation>
+    </message>
 </context>
 <context>
     <name>ui::ClusterView</name>
@@ -12347,10 +12371,6 @@ forked from %2 at %3, ends at %4</source>
         <translation>在任期 %2 凭副本数提交了条目 %1，但该条目来自更早的任期。图 2，领导者：仅当 log[N].term 为当前任期时才提交 N</translation>
     </message>
     <message>
-        <source>leads term %1 without the committed entry %2 (term %3). Figure 2, State and RequestVote rule 2: persist the log, and vote only for an up-to-date log</source>
-        <translation>担任任期 %1 的领导者，却缺少已提交的条目 %2（任期 %3）。图 2，状态及 RequestVote 规则 2：持久化日志，且只投票给日志足够新的候选者</translation>
-    </message>
-    <message>
         <source>event %1 at %2</source>
         <translation>%2 时的事件 %1</translation>
     </message>
@@ -12367,10 +12387,6 @@ forked from %2 at %3, ends at %4</source>
         <translation>重启时丢失了投票或任期，在任期 %1 再次投票。图 2，状态：响应前持久化 currentTerm 和 votedFor，并在重启后恢复</translation>
     </message>
     <message>
-        <source>acknowledged entry %1 (term %2), and after a restart acted as if it lacked it. Figure 2, State: persist the log before replying, and restore it</source>
-        <translation>确认了条目 %1（任期 %2），重启后却表现得像没有该条目。图 2，状态：响应前持久化日志，并在重启后恢复</translation>
-    </message>
-    <message>
         <source>acknowledged entry %1 (term %2), accepted a request that ends earlier, and then acted as if it lacked the entry. Figure 2, AppendEntries rule 3: delete entries only if they conflict</source>
         <translation>确认了条目 %1（任期 %2），又接受了一个在该条目之前就结束的请求，随后表现得像没有该条目。图 2，AppendEntries 规则 3：仅在冲突时删除条目</translation>
     </message>
@@ -12385,6 +12401,14 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>applied index %1 right after index %2. Figure 2, All Servers: increment lastApplied, and apply log[lastApplied]</source>
         <translation>在索引 %2 之后紧接着应用了索引 %1。图 2，所有服务器：将 lastApplied 加一，再应用 log[lastApplied]</translation>
+    </message>
+    <message>
+        <source>leads term %1 without the committed entry %2 (term %3). Leader Completeness: the votes and the logs of a majority must keep such a node from being elected</source>
+        <translation>担任任期 %1 的领导者，却缺少已提交的条目 %2（任期 %3）。领导者完整性：多数节点的投票和日志必须阻止这样的节点当选</translation>
+    </message>
+    <message>
+        <source>acknowledged entry %1 (term %2), and after a restart acted as if it lacked it. Figure 2, State: entries survive a restart, and keep their indexes</source>
+        <translation>确认了条目 %1（任期 %2），重启后却表现得像没有该条目。图 2，状态：条目在重启后必须保留，且索引不变</translation>
     </message>
 </context>
 <context>
@@ -13173,6 +13197,10 @@ Click to restart it.</source>
     <message>
         <source>Entries rejected</source>
         <translation>条目被拒绝</translation>
+    </message>
+    <message>
+        <source>Numbers and colors show the term.</source>
+        <translation>数字和颜色表示任期。</translation>
     </message>
 </context>
 <context>
@@ -22391,10 +22419,6 @@ since %2</source>
         <translation>被拒绝后没有减小 nextIndex（图 2，领导者）。</translation>
     </message>
     <message>
-        <source>nextIndex falls below 1. Lower it only for a rejection that answers the current request, and not for a failed call.</source>
-        <translation>nextIndex 降到了 1 以下。只有当前请求被拒绝时才应减小它，调用失败时不应减小。</translation>
-    </message>
-    <message>
         <source>nextIndex falls too slowly. Skip a whole term with each rejection, and retry at once.</source>
         <translation>nextIndex 回退太慢。每次被拒绝时应跳过整个任期，并立即重试。</translation>
     </message>
@@ -22477,10 +22501,6 @@ since %2</source>
     <message>
         <source>the leader miscounts replicas, or sets matchIndex beyond what a reply confirmed (Figure 2, Leaders).</source>
         <translation>领导者数错了副本，或设置的 matchIndex 超出了响应所确认的范围（图 2，领导者）。</translation>
-    </message>
-    <message>
-        <source>the follower appends entries that it already has, or not right after prevLogIndex (Figure 2, AppendEntries rule 4).</source>
-        <translation>跟随者追加了已有的条目，或没有紧接在 prevLogIndex 之后追加（图 2，AppendEntries 规则 4）。</translation>
     </message>
     <message>
         <source>the follower uses leaderCommit before it has checked and updated its log (Figure 2, AppendEntries).</source>
@@ -23954,14 +23974,6 @@ since %2</source>
         <translation>%1 进入任期 %3 时拒绝投票给 %2，并保留了之前投给 %4 的票。</translation>
     </message>
     <message>
-        <source>%1 had not voted, and denied %2, whose log ends at index %3 in term %4. Its own ended at index %5 in term %6.</source>
-        <translation>%1 尚未投票，却拒绝了 %2，后者的日志止于索引 %3（任期 %4）。它自己的日志止于索引 %5（任期 %6）。</translation>
-    </message>
-    <message>
-        <source>%1 voted for %2, whose log ends at index %3 in term %4. Its own ended at index %5 in term %6.</source>
-        <translation>%1 投票给了 %2，后者的日志止于索引 %3（任期 %4）。它自己的日志止于索引 %5（任期 %6）。</translation>
-    </message>
-    <message>
         <source>%1 accepted prevLogIndex %2 with prevLogTerm %3, although its log had no such entry.</source>
         <translation>%1 接受了 prevLogIndex %2 和 prevLogTerm %3，但它的日志中没有这个条目。</translation>
     </message>
@@ -23992,10 +24004,6 @@ since %2</source>
     <message>
         <source>%1 acknowledged index %2, but the matchIndex of the leader %3 for it stayed at %4.</source>
         <translation>%1 确认了索引 %2，但领导者 %3 为它记录的 matchIndex 仍是 %4。</translation>
-    </message>
-    <message>
-        <source>%1 asked for votes with lastLogIndex %2 and lastLogTerm %3, but its log ended at index %4 in term %5.</source>
-        <translation>%1 用 lastLogIndex %2 和 lastLogTerm %3 请求投票，但它的日志止于索引 %4（任期 %5）。</translation>
     </message>
     <message>
         <source>%1 was sent a snapshot up to index %2 in term %3, and still had no such entry or snapshot at the end.</source>
@@ -24054,10 +24062,6 @@ since %2</source>
         <translation>保存状态时用的是旧快照，而不是新快照（图 13）。</translation>
     </message>
     <message>
-        <source>the leader sends other bytes in InstallSnapshot than Snapshot() got for that index (Figure 13).</source>
-        <translation>领导者在 InstallSnapshot 中发送的字节与 Snapshot() 为该索引收到的不同（图 13）。</translation>
-    </message>
-    <message>
         <source>the program does not fail in this way</source>
         <translation>程序不会以这种方式失败</translation>
     </message>
@@ -24066,16 +24070,88 @@ since %2</source>
         <translation>跟随者没有把 prevLogTerm 与自己 prevLogIndex 处条目的任期作比较（图 2，AppendEntries 规则 2）。</translation>
     </message>
     <message>
-        <source>The leader %1 had lowered its nextIndex for %2 below 1.</source>
-        <translation>领导者 %1 已把 %2 的 nextIndex 降到 1 以下。</translation>
-    </message>
-    <message>
         <source>RequestVote uses a position in the trimmed log as lastLogIndex. Add the snapshot&apos;s last index, in the candidate and in the voter.</source>
         <translation>RequestVote 把缩短后日志中的位置当作 lastLogIndex。请在候选者和投票者两边都加上快照的最后索引。</translation>
     </message>
     <message>
         <source>RequestVote uses a position in the trimmed log as lastLogIndex. The snapshot&apos;s last index was saved, so it is either not added there or not restored.</source>
         <translation>RequestVote 把缩短后日志中的位置当作 lastLogIndex。快照的最后索引已经保存，所以它要么在这里没有加上，要么没有恢复。</translation>
+    </message>
+    <message>
+        <source>Make does not return. Nobody reads applyCh until it has, so send and wait only in goroutines.</source>
+        <translation>Make 没有返回。在它返回之前没有人读取 applyCh，因此只能在 goroutine 中发送和等待。</translation>
+    </message>
+    <message>
+        <source>Make or Kill() does not return. Neither may send on applyCh, or wait for a goroutine that does.</source>
+        <translation>Make 或 Kill() 没有返回。两者都不能向 applyCh 发送，也不能等待这样做的 goroutine。</translation>
+    </message>
+    <message>
+        <source>%1 is still in Make, at %2.</source>
+        <translation>%1 仍在 Make 中，位于 %2。</translation>
+    </message>
+    <message>
+        <source>For the last %2, the tester asked no node anything, and did not restart %1.</source>
+        <translation>在最后 %2 内，测试程序没有询问任何节点，也没有重启 %1。</translation>
+    </message>
+    <message>
+        <source>The RequestVote of %1 names no last entry, as if its log were empty.</source>
+        <translation>%1 的 RequestVote 没有指明最后一个条目，就像其日志为空一样。</translation>
+    </message>
+    <message>
+        <source>The leader %1 sent a request whose prevLogIndex and prevLogTerm name no entry.</source>
+        <translation>领导者 %1 发送的请求中，prevLogIndex 和 prevLogTerm 不指向任何条目。</translation>
+    </message>
+    <message>
+        <source>When the program ended, %1 was handling a snapshot up to index %2.</source>
+        <translation>程序结束时，%1 正在处理截至索引 %2 的快照。</translation>
+    </message>
+    <message>
+        <source>the follower does not append exactly the entries that it lacks, each at its index after prevLogIndex (Figure 2, AppendEntries rule 4).</source>
+        <translation>跟随者没有恰好追加它缺少的条目，或没有把每个条目放在 prevLogIndex 之后对应的索引上（图 2，AppendEntries 规则 4）。</translation>
+    </message>
+    <message>
+        <source>the leader commits an entry of an earlier term by counting replicas. Commit N only if log[N].term is the current term (Figure 2, Leaders).</source>
+        <translation>领导者通过统计副本数提交了较早任期的条目。只有当 log[N].term 等于当前任期时才能提交 N（图 2，领导者）。</translation>
+    </message>
+    <message>
+        <source>This is what did happen:</source>
+        <translation>实际发生的情况如下：</translation>
+    </message>
+    <message>
+        <source>heartbeats are too far apart for the test, so an old leader does not hear of the new term in time. Send about ten a second.</source>
+        <translation>心跳间隔对该测试来说太长，旧领导者未能及时得知新任期。每秒应发送约十次。</translation>
+    </message>
+    <message>
+        <source>InstallSnapshot does not ignore a snapshot that is no newer than the node&apos;s own. A request can come late, or twice (Figure 13).</source>
+        <translation>InstallSnapshot 没有忽略不比节点自己的快照更新的快照。请求可能迟到或重复到达（图 13）。</translation>
+    </message>
+    <message>
+        <source>nextIndex falls below 1. Lower it only if the logs do not match, and not for a failed call, a higher term or a late reply. A conflict hint can be 0 or unset.</source>
+        <translation>nextIndex 降到了 1 以下。只应在日志不匹配时减小它，而不是因为调用失败、更高的任期或迟到的响应。冲突提示可能为 0 或未设置。</translation>
+    </message>
+    <message>
+        <source>nextIndex passes the end of the leader&apos;s log. Set it from the request that was answered, and ignore replies to requests of an earlier term.</source>
+        <translation>nextIndex 超出了领导者日志的末尾。应根据被响应的那个请求来设置它，并忽略对较早任期请求的响应。</translation>
+    </message>
+    <message>
+        <source>%1 denied %2 its vote, although its votedFor was empty.</source>
+        <translation>%1 拒绝投票给 %2，尽管其 votedFor 为空。</translation>
+    </message>
+    <message>
+        <source>The log of %1 ended at index %2 (term %3).</source>
+        <translation>%1 的日志止于索引 %2（任期 %3）。</translation>
+    </message>
+    <message>
+        <source>The nextIndex of %1 for %2 was below 1.</source>
+        <translation>%1 为 %2 保存的 nextIndex 小于 1。</translation>
+    </message>
+    <message>
+        <source>%1 had %2 at %3, but its log ended at index %4.</source>
+        <translation>%1 的 %2 为 %3，但其日志止于索引 %4。</translation>
+    </message>
+    <message>
+        <source>%1 had %2 at %3, but its snapshot ended at index %4.</source>
+        <translation>%1 的 %2 为 %3，但其快照止于索引 %4。</translation>
     </message>
 </context>
 </TS>
