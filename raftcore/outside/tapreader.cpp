@@ -81,11 +81,15 @@ std::optional<OutsideCluster::State> TapReader::read(const QJsonObject& line)
                                    m_dialect.readReply(call.request, call.method, line[u"body"].toObject()),
                                    verdictFor(line, {}));
     } else if (type == u"handling" || type == u"done") {
-        m_host.settle(m_calls[id].packet, lossCauseFromString(text.toStdString()));
+        const Call& call = m_calls[id];
+        if (m_changed.contains({call.from, call.to})) // No message may contradict the links that are shown.
+            showLinks();
+        m_host.settle(call.packet, lossCauseFromString(text.toStdString()));
         if (type == u"done")
             m_calls.erase(id);
     } else if (type == u"open" || type == u"cut") {
-        m_open[{from, to}] = type == u"open";
+        if (const bool isOpen = type == u"open"; std::exchange(m_open[{from, to}], isOpen) != isOpen)
+            m_changed.insert({from, to});
         if (m_hasTraffic)
             changeLinks();
     } else if (type == u"up") {
@@ -130,6 +134,7 @@ void TapReader::changeLinks()
 
 void TapReader::showLinks()
 {
+    m_changed.clear();
     if (std::exchange(m_linksChanged, std::nullopt))
         m_host.showCuts(cuts());
 }

@@ -4,6 +4,8 @@
 #include "raftcore/outside/adapter.h"
 #include "raftcore/outside/dialect.h"
 
+#include <set>
+
 namespace raft::outside {
 
 // Tells a host what the shim reports of one cluster. resources/tap/tap.go describes the lines.
@@ -26,7 +28,8 @@ public:
     std::optional<OutsideCluster::State> read(const QJsonObject& line);
     void tellResult(OutsideCluster::State state); // unless the tester has
 
-    // Changed links are shown with the first line that comes after `settleTime`, or else by showLinks().
+    // Changed links are shown with the first line that comes after `settleTime`, when a message uses one, or else by
+    // showLinks().
     bool hasChangedLinks() const { return m_linksChanged.has_value(); }
     void showLinks();
 
@@ -52,8 +55,9 @@ private:
     std::vector<NodeId> m_nodes;
     std::map<qint64, Call> m_calls;
     std::map<std::pair<NodeId, NodeId>, bool> m_open;
-    qint64 m_copies = 0; // the id of the newest copy of a request; they count down
-    Time m_latest{};     // by the shim's clock
+    std::set<std::pair<NodeId, NodeId>> m_changed; // and not yet shown
+    qint64 m_copies = 0;                           // the id of the newest copy of a request; they count down
+    Time m_latest{};                               // by the shim's clock
     std::optional<Time> m_linksChanged;
     bool m_seesMake, m_readsProgress, m_hasTraffic = false, m_hasResult = false;
 };

@@ -73,7 +73,7 @@ QFont madeFont(FontRole role, double scale)
     if (spec.mono) {
         result.setFamilies({QStringLiteral("JetBrains Mono"), QStringLiteral("DejaVu Sans Mono"),
                             QStringLiteral("Noto Sans Mono CJK SC"), QStringLiteral("monospace")});
-        result.setStyleHint(QFont::Monospace);
+        result.setStyleHint(QFont::Monospace, QFont::PreferNoShaping); // A ligature would draw a user's ">=" as "≥".
     } else {
         result.setFamilies({QStringLiteral("Inter"), QStringLiteral("Noto Sans"),
                             QStringLiteral("DejaVu Sans"), QStringLiteral("Noto Sans CJK SC"),

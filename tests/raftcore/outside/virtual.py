@@ -87,6 +87,18 @@ class Seeds(VirtualCase):
         self.plant(GO_BUGS["commit-with-half"][1])
         self.assertIn("Proven", self.tap(1, "TestAgreement", "--seed", "2").stdout)
 
+    def test_no_request_arrives_through_a_partition_that_is_shown(self):
+        groups, requests, arrivals = [], set(), 0
+        for event in self.recorded(0, "Backup")[1]:
+            if event["kind"] in ("fault", "healed"):
+                groups = event.get("groups", [])
+            elif event["kind"] == "sent" and not event["msg"]["type"].endswith("_res"):
+                requests.add(event["id"])
+            elif event["kind"] == "delivered" and event["id"] in requests and groups:
+                arrivals += 1
+                self.assertTrue(any({event["from"], event["node"]} <= set(group) for group in groups), event)
+        self.assertGreater(arrivals, 50)
+
     def test_correct_styles(self):
         seeds = os.environ.get("RAFTARIUM_SEEDS", "4")
         for name, patches in GO_STYLES.items():
