@@ -2,6 +2,7 @@
 // Why another program elects no leader.
 #include "raftcore/why/observed/cause.h"
 #include "raftcore/why/observed/claimkinds.h"
+#include "raftcore/why/observed/denials.h"
 #include "raftcore/why/observed/progress.h"
 
 #include <algorithm>
@@ -566,6 +567,7 @@ Causes electionCauses()
              "ui::why",
              "a denied request resets the election timer. Only a granted vote may (Figure 2, Followers)."),
          paper("5.2"), Rule::TimerOnlyForGoodReason, "02-timer-resets"},
+        {"timer-reset-by-denied-request", Step::Election, {Complaint::Expectation}, detectIdleDenier},
         {"votes-requested-in-turn",
          Step::Election,
          standstill,

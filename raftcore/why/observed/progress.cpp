@@ -235,6 +235,12 @@ std::vector<Claim> lastSteps(const Inquiry& inquiry)
         claims.push_back(toldStart(*start));
     if (const Sighting* applied = inquiry.latest(witness::apply))
         claims.push_back(toldApply(*applied));
+    // What an exam's item staged before its last caption says nothing about the step that failed.
+    const auto newestOf = [](const Claim& claim) { return std::ranges::max(claim.events); };
+    if (const Sighting* step = inquiry.latest(witness::step)) {
+        std::erase_if(claims, [&](const Claim& claim) { return newestOf(claim) < step->at.n; });
+        std::ranges::stable_sort(claims, {}, newestOf);
+    }
     return claims;
 }
 
