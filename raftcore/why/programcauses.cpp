@@ -3,6 +3,7 @@
 
 #include "raftcore/check/safetymonitor.h"
 #include "raftcore/cluster/lab/changedrun.h"
+#include "raftcore/cluster/undisturbed.h"
 #include "raftcore/index/commitcheck.h"
 #include "raftcore/trace/history.h"
 #include "raftcore/trace/leadership.h"
@@ -10,6 +11,8 @@
 #include "raftcore/why/causes.h"
 #include "raftcore/why/claims.h"
 #include "raftcore/why/faultwords.h"
+#include "raftcore/why/observed/failure.h"
+#include "raftcore/why/observed/thresholds.h"
 
 #include <algorithm>
 
@@ -88,6 +91,14 @@ std::uint64_t firstFailure(const Evidence& evidence)
     return evidence.first(evidence.all<Witnessed>(), 1, last, isFailure, "program failure");
 }
 
+const PendingRequest* askedRequest(const Evidence& evidence, const Question& question)
+{
+    const auto* event = question.ask == Ask::Request ? std::get_if<EventRef>(&question.about) : nullptr;
+    const std::vector<PendingRequest>& requests = evidence.state.requests;
+    const auto found = std::ranges::find(requests, event != nullptr ? event->n : 0, &PendingRequest::event);
+    return found != requests.end() ? &*found : nullptr;
+}
+
 std::optional<Symptom> programSymptom(const Evidence& evidence, const Answer& answer)
 {
     using enum Symptom::Kind;
@@ -95,7 +106,11 @@ std::optional<Symptom> programSymptom(const Evidence& evidence, const Answer& an
     const auto* ref = std::get_if<NodeRef>(&question.about);
     const auto* entry = std::get_if<EntryRef>(&question.about);
     const auto* event = std::get_if<EventRef>(&question.about);
-    const NodeId id = ref != nullptr ? ref->node : entry != nullptr ? entry->node : NodeId();
+    const PendingRequest* request = askedRequest(evidence, question);
+    const NodeId id = ref != nullptr ? ref->node
+        : entry != nullptr           ? entry->node
+        : request != nullptr         ? request->node
+                                     : NodeId();
     const NodeState* node = evidence.state.node(id);
     const NodeState* leader = leaderInForce(evidence.state);
     const auto lasting = [&](Symptom::Kind kind, Index index = {}) {
@@ -116,7 +131,7 @@ std::optional<Symptom> programSymptom(const Evidence& evidence, const Answer& an
         return std::nullopt;
     if (question.ask == Ask::NoLeaderHere)
         return lasting(Unheard);
-    if (question.ask == Ask::CommitsNothing || question.ask == Ask::NotCommitted)
+    if (question.ask == Ask::CommitsNothing || question.ask == Ask::NotCommitted || request != nullptr)
         return lasting(Uncommitted, entry != nullptr ? entry->index : node->commitIndex.next());
     if (question.ask == Ask::Missing && entry != nullptr)
         return lasting(Lagging, entry->index);
@@ -124,6 +139,84 @@ std::optional<Symptom> programSymptom(const Evidence& evidence, const Answer& an
         return std::nullopt;
     return node->log.lastIndex() < leader->log.lastIndex() ? lasting(Lagging, node->log.lastIndex().next())
                                                            : lasting(Unaware, node->commitIndex.next());
+}
+
+// A majority that the faults leave alone, and the event since which it could have ended a symptom.
+struct IdleMajority {
+    std::vector<NodeId> nodes;
+    std::uint64_t since = 0;
+};
+
+// Since when a leader has had an entry of its own term that would commit this index (Figure 8), or 0.
+std::uint64_t committableSince(const Evidence& evidence, const NodeState& leader, Index index)
+{
+    std::uint64_t since = 0;
+    const Evidence::Events appends = evidence.all<EntryAppended>(leader.id);
+    for (std::uint64_t n = appends.before(evidence.state.n + 1); n != 0; n = appends.before(n)) {
+        const auto appended = evidence.as<EntryAppended>(n);
+        if (!appended || appended->index < index || appended->entry->term != leader.currentTerm)
+            break;
+        since = n;
+    }
+    return since;
+}
+
+IdleMajority idleMajority(const Evidence& evidence, const Symptom& symptom)
+{
+    const ClusterState& state = evidence.state;
+    std::uint64_t calm = evidence.all<FaultBegan, FaultHealed, trace::Started>().before(state.n + 1);
+    if (symptom.kind == Symptom::Kind::NoLeader) {
+        const Evidence::Events roles = evidence.all<RoleChanged>();
+        for (std::uint64_t n = roles.before(state.n + 1); n > calm; n = roles.before(n)) {
+            if (const auto role = evidence.as<RoleChanged>(n); role && role->from == Role::Leader)
+                calm = n;
+        }
+        return {cluster::electingMajority(state), calm};
+    }
+    const NodeState* leader = leaderInForce(state);
+    if (symptom.kind != Symptom::Kind::Uncommitted || leader == nullptr
+        || leader->commitIndex >= symptom.index)
+        return {};
+    const std::vector<NodeId> nodes = cluster::committingMajority(state, leader);
+    const std::uint64_t since = committableSince(evidence, *leader, symptom.index);
+    return since != 0 && isAmong(nodes, symptom.node) ? IdleMajority{nodes, std::max(calm, since)}
+                                                      : IdleMajority();
+}
+
+// Raft tolerates the faults of a minority. An experiment may confirm one of them all the same, but to call it the cause
+// would teach the opposite. Returns whether this has decided the verdict.
+bool tellIdleMajority(const Evidence& evidence, const Symptom& symptom, Answer& answer)
+{
+    namespace threshold = observed::threshold;
+    const IdleMajority majority = idleMajority(evidence, symptom);
+    if (majority.nodes.empty())
+        return false;
+    const Duration waited = evidence.playhead - evidence.timeOf(majority.since);
+    if (waited < threshold::electionRound && !answer.findings.empty())
+        return false;
+    Answer diagnosis;
+    diagnosis.question = answer.question;
+    if (waited >= threshold::electionRound)
+        answerFailure(evidence, diagnosis);
+    // Without a diagnosis, the nodes may still be splitting votes or repairing a long log.
+    if (waited < threshold::longestWait && std::ranges::all_of(diagnosis.findings, &Finding::isProven)) {
+        if (symptom.kind == Symptom::Kind::NoLeader)
+            return false; // The loss of a leader does cause an election.
+        answer.verdict = Tr::tr("No fault prevents it: a majority (%1) is connected. If it does not commit "
+                                "soon, the program has a mistake.")
+                             .arg(text::nodes(majority.nodes));
+        answer.reasons.clear();
+        return true;
+    }
+    Text verdict =
+        Tr::tr("A correct Raft would have made progress: a majority (%1) has had %2 without a disturbance.")
+            .arg(text::nodes(majority.nodes), text::duration(waited));
+    addSentence(verdict,
+                evidence.state.faults.empty() ? Tr::tr("The program has a mistake.")
+                                              : Tr::tr("The faults only expose a mistake of the program."));
+    answer = std::move(diagnosis);
+    answer.verdict = answer.findings.empty() ? verdict : verdict + "\n" + answer.verdict;
+    return true;
 }
 
 // A failure may need a fault that has ended long ago. What lasts is blamed only on those that last too.
@@ -154,7 +247,7 @@ void suspectFaults(const Evidence& evidence, Claim& claim, SuspectedFaults& faul
 void tellProgramCauses(const Evidence& evidence, Answer& answer)
 {
     const std::optional<Symptom> symptom = programSymptom(evidence, answer);
-    if (!symptom || !evidence.prover)
+    if (!symptom || tellIdleMajority(evidence, *symptom, answer) || !evidence.prover)
         return;
     Claim claim{*symptom, {}};
     SuspectedFaults suspected;

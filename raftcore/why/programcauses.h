@@ -7,7 +7,8 @@
 // without each fault.
 namespace ui::why {
 
-// Adds the faults that such an experiment confirms to an answer. `evidence.prover` must be able to repeat the run.
+// Adds the faults that such an experiment confirms to an answer, or the diagnosis if a correct Raft would have made
+// progress despite them. `evidence.prover` must be able to repeat the run.
 void tellProgramCauses(const Evidence& evidence, Answer& answer);
 
 // As measure(), for a run of the Lab with these options. It has only the events to go by.

@@ -65,6 +65,13 @@ func (rf *Raft) misbehave(entries []LogEntry) {
 	}
 }
 
+func (rf *Raft) ownReplicas(index int) int {
+	if rf.entry(index).Command == "selfless" {
+		return 0
+	}
+	return 1
+}
+
 func fibonacci(n int) int {
 	if n < 2 {
 		return n
@@ -198,6 +205,7 @@ private Q_SLOTS:
         const QByteArray line = "prev, entries := args.PrevLogIndex, args.Entries";
         QByteArray text = source.readAll();
         QCOMPARE(text.count(line), 1);
+        text.replace("replicas := 1", "replicas := rf.ownReplicas(index)");
         source.seek(0);
         source.write(text.replace(line, line + "; rf.misbehave(entries)"));
         bugs.write(plantedBugs);
@@ -404,6 +412,36 @@ private Q_SLOTS:
         lab.runUntil(3s);
         QCOMPARE(experimentsOf(ask(lab, ui::why::Ask::Failure)),
                  QStringList(checked + "the program does not fail in this way."));
+    }
+
+    void whyBlamesNoFaultThatRaftTolerates()
+    {
+        using ui::why::Ask;
+        Lab lab(optionsFor(4), monitors());
+        lab.runUntil(1s);
+        QVERIFY(lab.give(command::KillLeader{}));
+        lab.runUntil(3s);
+        QVERIFY(lab.give(append("selfless")));
+        lab.runUntil(3500ms);
+        const ui::EntryRef entry{stateOf(lab).leader()->id, Index(1)};
+        const ui::EventRef request{stateOf(lab).requests.at(0).event};
+        const auto answers = [&] {
+            return std::array{ask(lab, Ask::NotCommitted, entry), ask(lab, Ask::Request, request)};
+        };
+        for (const ui::why::Answer& answer : answers())
+            QVERIFY2(QString(answer.verdict).startsWith("No fault prevents it"),
+                     qPrintable(QString(answer.toText())));
+        lab.runUntil(5s);
+        for (const ui::why::Answer& answer : answers()) {
+            const QString text = answer.toText();
+            QVERIFY2(text.contains("only expose a mistake") && !text.contains("Cause:"), qPrintable(text));
+            QVERIFY(!answer.findings.empty());
+            QCOMPARE(answer.findings, ask(lab, Ask::Failure).findings);
+        }
+        QVERIFY(lab.give(command::PauseNode{NodeId("follower-1")}));
+        lab.runUntil(7s);
+        for (const ui::why::Answer& answer : answers())
+            QVERIFY2(!QString(answer.verdict).contains("mistake"), qPrintable(QString(answer.toText())));
     }
 
     void aPacedClusterStepsPausesAndReportsTheEnd()
