@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/exam/examiner.h"
 
+#include "raftcore/cluster/undisturbed.h"
 #include "raftcore/exam/endedcluster.h"
 #include "raftcore/exam/tr.h"
 #include "raftcore/trace/observe/messages.h"
@@ -16,6 +17,10 @@ namespace {
 constexpr Duration turnInterval{10'000};
 // The paper's shortest election timeout is 150 ms, and a heartbeat interval of 50 ms has used up a part of it.
 constexpr Duration maxLateness{100'000};
+// The course's tester waits this long for an agreement.
+constexpr Duration majorityPatience{10'000'000};
+// A request that fails sooner than this was refused, and has not timed out.
+constexpr Duration shortestRequestTimeout{1'000'000};
 
 // An item that only waits for a leader and writes can be judged even if the program's messages cannot be read.
 bool needsMessages(const scenario::Scenario& item)
@@ -119,7 +124,8 @@ void Examiner::note(const trace::Event& event)
     namespace witness = trace::witness;
     const trace::ClusterState& before = acting().state();
     if (const auto* packet = std::get_if<trace::PacketSent>(&event.body)) {
-        m_hasUnreadable = m_hasUnreadable || trace::unrecognizedText(packet->msg) != nullptr;
+        if (const auto* text = trace::unrecognizedText(packet->msg); text != nullptr && !m_unreadable)
+            m_unreadable = *text;
         m_hasShownSnapshot = m_hasShownSnapshot || std::holds_alternative<InstallSnapshot>(packet->msg);
     } else if (const auto* delivery = std::get_if<trace::PacketDelivered>(&event.body)) {
         const auto flight = before.inFlight.find(delivery->id);
@@ -130,12 +136,16 @@ void Examiner::note(const trace::Event& event)
         m_hasShownSnapshot = m_hasShownSnapshot || (seen->what == witness::persist && seen->detail != "0");
     } else if (const auto* role = std::get_if<RoleChanged>(&event.body)) {
         m_lastElection = role->to == Role::Leader ? event.n : m_lastElection;
+    } else if (std::holds_alternative<trace::FaultBegan>(event.body)
+               || std::holds_alternative<trace::FaultHealed>(event.body)) {
+        m_lastFault = event.n;
     } else if (const auto* request = std::get_if<trace::Requested>(&event.body)) {
         m_lastWrite = request->entries.empty() ? m_lastWrite : event.n;
     } else if (const auto* response = std::get_if<trace::Responded>(&event.body)) {
         const auto* error = response->why ? std::get_if<why::BadRequest>(&*response->why) : nullptr;
         const trace::NodeState* node = before.node(event.node);
         if (response->outcome == trace::Outcome::Ok) {
+            m_lastSuccess = event.n;
             m_error.clear();
         } else if (error != nullptr && node != nullptr && node->role == Role::Leader) {
             m_erring = event.node;
@@ -185,6 +195,81 @@ bool Examiner::isExcusedByNewLeader(const scenario::Failure& failure) const
         && std::ranges::any_of(m_item.scenario.steps, [&](const scenario::Step& step) {
                return std::ranges::any_of(step.expect, hasFailed) && asksAbout(step, isOfEntries);
            });
+}
+
+bool Examiner::isLastWriteWaitingAt(const NodeId& leader) const
+{
+    return std::ranges::any_of(m_director->state().requests, [&](const trace::PendingRequest& each) {
+        return each.event == m_lastWrite && each.node == leader;
+    });
+}
+
+void Examiner::checkMajority(Time now, const trace::TraceStore& run, Controls& controls)
+{
+    const trace::ClusterState& state = m_director->state();
+    const bool canCommit =
+        partOf(m_item.scenario) != Part::A && !cluster::committingMajority(state, state.leader()).empty();
+    if (!canCommit && (state.faults.empty() || cluster::electingMajority(state).empty()))
+        return checkHealth(now, run, controls);
+    const QString caption = ExamText::tr("The item gets no further, although a majority is connected.");
+    controls.witness({.what = std::string(trace::witness::step),
+                      .count = m_item.scenario.steps.size(),
+                      .text = caption.toStdString()});
+    m_majority = {now + majorityPatience};
+    if (canCommit) {
+        m_majority->leader = state.leader()->id;
+        m_majority->term = state.leader()->currentTerm;
+        m_majority->write = m_lastWrite;
+        // A further write would hide a commit that always lags by one entry. But an older one may be lost for good.
+        if (m_lastWrite < std::max({m_lastElection, m_lastFault, m_lastSuccess})
+            || !isLastWriteWaitingAt(m_majority->leader))
+            writeToMajority(now, run, controls);
+    }
+    judgeMajority(now, run, controls);
+}
+
+// Each command is new, so that an entry at a wrong index cannot pass for it.
+void Examiner::writeToMajority(Time now, const trace::TraceStore& run, Controls& controls)
+{
+    const std::string command = "set majority " + std::to_string(run.size());
+    (void)controls.give(cluster::command::AppendCommand{m_majority->leader, "you", {command}, {}, {}});
+    read(run);
+    m_majority->write = m_lastWrite;
+    m_majority->writtenAt = now;
+}
+
+// A success, a refusal, another client's write or a change of leader ends this check without a verdict.
+void Examiner::judgeMajority(Time now, const trace::TraceStore& run, Controls& controls)
+{
+    const trace::ClusterState& state = m_director->state();
+    const trace::NodeState* leader = state.node(m_majority->leader);
+    const std::vector<NodeId> group =
+        leader != nullptr ? cluster::committingMajority(state, leader) : cluster::electingMajority(state);
+    const bool isAnswered = leader != nullptr && !isLastWriteWaitingAt(leader->id);
+    const bool hasMovedOn = leader != nullptr
+        && (leader->currentTerm != m_majority->term || m_lastWrite != m_majority->write
+            || m_lastSuccess > m_majority->write
+            || (isAnswered && now - m_majority->writtenAt < shortestRequestTimeout));
+    if (group.empty() || hasMovedOn) {
+        m_majority.reset();
+        return checkHealth(now, run, controls);
+    }
+    if (now < m_majority->deadline) {
+        if (isAnswered) {
+            writeToMajority(now, run, controls);
+            judgeMajority(now, run, controls);
+        }
+        return;
+    }
+    QStringList names;
+    for (const NodeId& node : group)
+        names << QString::fromStdString(node.toString());
+    m_reason = (leader != nullptr
+                    ? ExamText::tr("expected that a connected majority (%1) completes a write within 10 s")
+                    : ExamText::tr("expected that a connected majority (%1) elects a leader within 10 s"))
+                   .arg(names.join(u", "))
+                   .toStdString();
+    end(Ending::Stuck, controls);
 }
 
 void Examiner::checkHealth(Time now, const trace::TraceStore& run, Controls& controls)
@@ -242,10 +327,14 @@ void Examiner::judge(Time now, const trace::TraceStore& run, Controls& controls)
         showLostEntry(director.state(), controls);
         return end(Ending::Broken, controls);
     }
-    if (m_hasUnreadable && (m_health || needsMessages(m_item.scenario))) {
-        m_reason = ExamText::tr("Some of its messages could not be read.").toStdString();
+    if (m_unreadable && (m_majority || m_health || needsMessages(m_item.scenario))) {
+        m_reason = ExamText::tr("A message has unknown fields or impossible values: %1")
+                       .arg(QString::fromStdString(*m_unreadable))
+                       .toStdString();
         return end(Ending::Unreadable, controls);
     }
+    if (m_majority)
+        return judgeMajority(now, run, controls);
     if (director.isDone() && director.failures().empty())
         director.finish();
     const bool hasFailed = !director.failures().empty();
@@ -257,7 +346,7 @@ void Examiner::judge(Time now, const trace::TraceStore& run, Controls& controls)
     if (!m_health) {
         m_reason = reasonFor(failure);
         const bool isDoubtful = failure.isOfStaging || isExcusedByNewLeader(failure) || lacksSnapshots();
-        return isDoubtful ? checkHealth(now, run, controls) : end(Ending::Missed, controls);
+        return isDoubtful ? checkMajority(now, run, controls) : end(Ending::Missed, controls);
     }
     if (hasFailed) {
         m_reason =
@@ -287,9 +376,12 @@ std::optional<Time> Examiner::steer(Time now, const trace::TraceStore& run, Cont
     }
     read(run);
     for (judge(now, run, controls); !m_ending; judge(now, run, controls)) {
+        const Time nextTurn = m_isRealTime ? now + turnInterval : Time::max();
+        if (m_majority)
+            return std::min(m_majority->deadline, nextTurn);
         scenario::Director& director = acting();
         if (!director.advance(now) && !director.isDone())
-            return std::min(director.wakeAt(now), m_isRealTime ? now + turnInterval : Time::max());
+            return std::min(director.wakeAt(now), nextTurn);
         if (!director.failures().empty())
             continue;
         for (const cluster::Command& command : std::vector(director.commands())) {

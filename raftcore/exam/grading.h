@@ -12,7 +12,7 @@ enum class Ending : std::uint8_t {
     Passed,
     Broken,      // a violation or a crash, which no timing can excuse
     Missed,      // an expectation was not met
-    Stuck,       // the nodes made no progress, although all links worked
+    Stuck,       // the nodes made no progress, although a majority was connected
     Unlucky,     // the corner was not reached, but the nodes work
     NoSnapshots, // likewise, and the item needs snapshots, of which the program showed none
     Unreadable,  // the item depends on messages that Raftarium cannot read

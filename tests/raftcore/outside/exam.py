@@ -28,6 +28,8 @@ STYLES = GO_STYLES | {"lazy": LAZY}
 BUGS = {name: patches for name, (_, patches) in GO_BUGS.items()} | {
     "old-term-committed-lazily": LAZY + GO_BUGS["old-term-committed"][1],
     "short-log-never-repaired": [("reply.ConflictIndex = rf.lastIndex() + 1", "reply.ConflictIndex = prev + 1")],
+    "leader-not-counted": [("replicas := 1", "replicas := 0")],
+    "snapshot-not-restored": [("\trf.snapshot = persister.ReadSnapshot()\n", "")],
     "candidate-not-persisted": [("rf.votes = 1\n\trf.persist()", "rf.votes = 1")],
     "overwrite-not-persisted": [
         ("rf.log = append(rf.log[:index-rf.base], entries[k:]...)\n\t\t\trf.persist()",
@@ -105,6 +107,8 @@ ITEMS_OF_BUG = {
     "old-snapshot-installed": "old-snapshot",
     "snapshot-drops-later-entries": "snapshot-keeps-entries",
     "short-log-never-repaired": "follower-lacks-entries",
+    "leader-not-counted": "silent-peer",
+    "snapshot-not-restored": "restart-after-snapshot",
     "candidate-not-persisted": "candidate-restarts",
     "overwrite-not-persisted": "restart-after-overwrite",
     "candidate-ignores-snapshot": "election-after-snapshot",
@@ -113,7 +117,7 @@ ITEMS_OF_BUG = {
     "lock-kept-on-rare-path": "random-network",
 }
 SAMPLE = {"heartbeat-clears-vote", "old-term-committed", "lock-held-while-applying", "lock-kept-on-rare-path",
-          "commit-beyond-long-request", "old-term-committed-lazily", "no-op"}
+          "commit-beyond-long-request", "old-term-committed-lazily", "snapshot-not-restored", "no-op"}
 ITEM_OF_RULE = {
     "stepDownOnHigherTerm": "higher-term-in-reply", "randomTimeouts": "steady-leader",
     "oneVoteATerm": "heartbeat-between-votes", "durableVote": "restart-between-votes",
@@ -244,8 +248,7 @@ class GoLabs(ExamCase):
     def test_a_missed_expectation_is_explained_and_its_recording_goes_once_it_is_met(self):
         self.lab("lab", BUGS["denial-resets-timer"])
         output = self.cli(1, "exam", "--only", "stale-candidate", "--recordings", self.root / "kept").stdout
-        self.assertRegex(output, r"expected that S\d starts an election.*\nThe rule: Only a granted vote")
-        self.assertNotIn("No known cause", output)
+        self.assertRegex(output, r"(?s)expected that S\d starts an election.*cause: a denied request resets")
         others = [self.root / "kept" / name for name in ("20-late-duplicate.raftlog.gz", "notes.txt")]
         for path in others:
             path.touch()
@@ -293,6 +296,34 @@ class GoLabs(ExamCase):
         self.lab("lab", BUGS["leader-never-commits"])
         self.assertEqual(outcomes(self.results("--only", "late-duplicate")), [("failed", "stuck", 0)])
         self.assertEqual(self.results("--part", "A")["failed"], 0)
+
+    def test_a_connected_majority_that_makes_no_progress_is_stuck(self):
+        for bug, awaited in (("leader-not-counted", "completes a write"), ("needs-all-votes", "elects a leader"),
+                             ("start-returns-wrong-index", "completes a write")):
+            with self.subTest(bug):
+                self.lab(bug, BUGS[bug])
+                report = self.results("--only", "longer-older-log")
+                self.assertEqual(outcomes(report), [("failed", "stuck", 0)])
+                self.assertIn(awaited, report["items"][0]["reason"])
+                self.assertNotEqual(report["items"][0]["findings"], [])
+
+    def test_evidence_comes_from_the_step_that_failed(self):
+        self.lab("lab", [])
+        mine = self.item("mine", [
+            {"until": {"event": "role", "to": "leader"},
+             "do": [{"do": "append", "node": "leader", "entries": ["set x 1"]}]},
+            {"until": {"after": "1s"}, "caption": "Again.",
+             "do": [{"do": "append", "node": "leader", "entries": ["set y 1"]}]},
+            {"until": {"after": "1s"}, "expect": [{"leaders": 3}]}])
+        output = self.cli(1, "exam", *mine).stdout
+        self.assertRegex(output, "(?s)took “set y 1”.*sent leaderCommit 2")
+        self.assertNotIn("as the leader of term", output)
+
+    def test_an_impossible_message_is_shown_and_earns_no_point(self):
+        self.lab("lab", [("rf.currentTerm = state.Term", "rf.currentTerm = -1")])
+        report = self.results("--only", "15,38")
+        self.assertEqual(outcomes(report), [("passed", None, 1), ("not-staged", "unreadable", 0)])
+        self.assertIn('"Term":0', report["items"][1]["reason"])
 
     def test_missing_snapshots_earn_no_point(self):
         self.lab("lab", GO_STYLES["no-snapshots"])
