@@ -111,6 +111,8 @@ Text percent(std::uint64_t ppm)
 
 Text bytes(std::uint64_t count)
 {
+    if (count == 1)
+        return raft::translate("ui::text", "1 byte");
     if (count < 1'024)
         return raft::translate("ui::text", "%1 bytes").arg(of(count));
     constexpr std::array units{" KiB", " MiB", " GiB", " TiB", " PiB", " EiB"};

@@ -9,7 +9,7 @@ raftarium_library(raftcore_why COLD
     observed/applying.cpp observed/blocking.cpp observed/cause.cpp observed/claim.cpp observed/commits.cpp
     observed/complaint.cpp observed/elections.cpp observed/failure.cpp observed/inquiry.cpp observed/lag.cpp
     observed/leaders.cpp observed/panics.cpp observed/progress.cpp observed/speed.cpp observed/storage.cpp
-    observed/ledger.cpp observed/proven.cpp
+    observed/ledger.cpp observed/proven.cpp observed/unreadable.cpp
     observed/statecauses.cpp observed/stateelections.cpp observed/statehistory.cpp observed/statelogs.cpp
     observed/stateplace.cpp observed/statestorage.cpp
   LINK raftcore_observe raftcore_check raftcore_narration raftcore_cluster raftcore_network raftcore_index)

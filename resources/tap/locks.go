@@ -186,7 +186,52 @@ func tapLocksAt(frames []runtime.Frame) (holder int, wantsSame bool) {
 	return holder, wantsSame
 }
 
-// tapLeaks finds the places at which a function that locks and unlocks can return with its lock.
+// tapTarget returns the loop that a break or a continue in this function belongs to, or nil.
+func tapTarget(body *ast.BlockStmt, jump *ast.BranchStmt) (loop ast.Stmt) {
+	ast.Inspect(body, func(node ast.Node) bool {
+		if node == nil || node.Pos() > jump.Pos() || node.End() < jump.End() {
+			return false
+		}
+		switch s := node.(type) {
+		case *ast.LabeledStmt:
+			if jump.Label != nil && jump.Label.Name == s.Label.Name {
+				loop = s.Stmt
+			}
+		case *ast.ForStmt, *ast.RangeStmt:
+			if jump.Label == nil {
+				loop = s.(ast.Stmt)
+			}
+		case *ast.SwitchStmt, *ast.TypeSwitchStmt, *ast.SelectStmt:
+			if jump.Label == nil && jump.Tok == token.BREAK {
+				loop = nil
+			}
+		}
+		return true
+	})
+	return loop
+}
+
+// tapLocksAgain is true if the next thing that happens to this lock after a break or a continue is that it is taken.
+func tapLocksAgain(body *ast.BlockStmt, jump *ast.BranchStmt, lock string) (locksAgain bool) {
+	loop := tapTarget(body, jump)
+	if loop == nil || (jump.Tok != token.BREAK && jump.Tok != token.CONTINUE) {
+		return false
+	}
+	from, isFound := loop.End(), false
+	if jump.Tok == token.CONTINUE {
+		from = loop.Pos()
+	}
+	ast.Inspect(body, func(node ast.Node) bool {
+		if name, locks := tapLockCall(node); !isFound && name == lock && node.Pos() >= from {
+			isFound, locksAgain = true, locks
+		}
+		_, isOtherFunction := node.(*ast.FuncLit)
+		return !isOtherFunction
+	})
+	return locksAgain
+}
+
+// tapLeaks finds the places at which a function that locks and unlocks can return, or leave a loop, with its lock.
 // A loop that ends only when its node is killed may keep the lock, so the end of a function is the last resort.
 func tapLeaks(folder string) []tapLine {
 	var returns, ends []tapLine
@@ -200,9 +245,10 @@ func tapLeaks(folder string) []tapLine {
 				return
 			}
 			isFirst, beginsLocked := true, false
+			deferred := map[string]bool{} // A defer also releases a lock that was unlocked and taken again after it.
 			leave := func(lines *[]tapLine, position token.Pos, held tapHeld) {
-				for _, mustUnlock := range held {
-					if mustUnlock && !beginsLocked {
+				for name, mustUnlock := range held {
+					if mustUnlock && !beginsLocked && !deferred[name] {
 						*lines = append(*lines, tapLine{What: "leaks", Text: tapPlace(function, path, tapLineOf(position))})
 					}
 				}
@@ -211,8 +257,18 @@ func tapLeaks(folder string) []tapLine {
 				if name, locks := tapLockCall(statement); name != "" && isFirst {
 					isFirst, beginsLocked = false, !locks
 				}
+				if later, isDefer := statement.(*ast.DeferStmt); isDefer {
+					if name, locks := tapLockCall(later.Call); name != "" && !locks {
+						deferred[name] = true
+					}
+				}
 				if _, isReturn := statement.(*ast.ReturnStmt); isReturn {
 					leave(&returns, statement.Pos(), held)
+				}
+				for name := range held {
+					if jump, isJump := statement.(*ast.BranchStmt); isJump && tapLocksAgain(body, jump, name) {
+						leave(&returns, statement.Pos(), tapHeld{"": true}) // No defer runs here.
+					}
 				}
 			})
 			leave(&ends, body.Rbrace, after)

@@ -5,6 +5,7 @@
 #include "raftcore/why/observed/claimkinds.h"
 
 #include <algorithm>
+#include <set>
 
 namespace ui::why::observed {
 
@@ -169,15 +170,23 @@ Detected detectLeakedLock(const Stacks& stacks, const Sighting* holder)
 {
     if (holder != nullptr || !stacks.isStuck || stacks.waiter == nullptr)
         return std::nullopt;
-    Detection detection = stacks.detection({}, stacks.waiter);
-    std::vector<std::string> places;
+    Detection detection{stacks.node, {}};
+    std::set<std::string_view> places;
     for (const Sighting* leak : stacks.seen) {
-        if (leak->what != witness::leaks || std::ranges::count(places, leak->text) > 0)
+        if (leak->what != witness::leaks || !places.insert(leak->text).second)
             continue;
-        places.push_back(leak->text);
         detection.evidence.push_back(says::mayKeepLock({leak->at.n}, leak->text));
         detection.place = parsePlace(leak->text);
     }
+    // Most waiters are victims, so none is the place. But one may wait for a lock that it has kept itself.
+    constexpr std::size_t maxWaiters = 6;
+    for (const Sighting* each : places.empty() ? stacks.seen : Sightings()) {
+        if (each->what == witness::waits && each->detail == "lock" && places.size() < maxWaiters
+            && places.insert(each->text).second)
+            detection.evidence.push_back(says::waitsForLock({each->at.n}, stacks.node, each->text));
+    }
+    if (stacks.silence)
+        detection.evidence.push_back(*stacks.silence);
     return detection;
 }
 

@@ -110,6 +110,8 @@ void dropRepeats(Suspicions& likely)
         {"state-lost-in-restart", "snapshot-index-not-restored"},
         {"wrong-snapshot-saved", "old-snapshot-saved"},
         {"wrong-snapshot-saved", "snapshot-dropped"},
+        {"snapshot-not-restored", "lastapplied-not-restored"},
+        {"snapshot-dropped", "lastapplied-not-restored"},
         {"wrong-snapshot-sent", "wrong-snapshot"},
         {"wrong-snapshot-applied", "wrong-snapshot"},
         {"term-not-adopted", "denial-keeps-term"},
@@ -118,6 +120,15 @@ void dropRepeats(Suspicions& likely)
         {"matchindex-not-raised", "commit-not-advanced"},
     });
     const auto codeOf = [](const Suspicion& each) { return each.cause->code; };
+    // The probes show that a value was lost, and the persister shows that it had been saved.
+    const auto lost = std::ranges::find(likely, std::string_view("state-lost-in-restart"), codeOf);
+    const auto unread = std::ranges::find(likely, std::string_view("state-not-restored"), codeOf);
+    if (lost != likely.end() && unread != likely.end() && lost->detection.node == unread->detection.node) {
+        std::vector<Claim>& evidence = lost->detection.evidence;
+        evidence.insert(std::ranges::find_if(evidence, isAboutPlace), unread->detection.evidence.begin(),
+                        unread->detection.evidence.end());
+        lost->detection.text = Tr::tr(unread->cause->text);
+    }
     for (const auto& [shown, suggested] : sameMistake) {
         const auto repeat = std::ranges::find(likely, suggested, codeOf);
         if (repeat != likely.end() && std::ranges::find(likely, shown, codeOf) < repeat)
@@ -152,6 +163,7 @@ const Causes& causes()
                  electionCauses,
                  leaderCauses,
                  lagCauses,
+                 unreadableCauses,
                  commitCauses,
                  applyingCauses,
                  panicCauses,

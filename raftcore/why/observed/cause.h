@@ -75,6 +75,7 @@ Causes storageCauses();
 Causes electionCauses();
 Causes leaderCauses();
 Causes lagCauses();
+Causes unreadableCauses();
 Causes commitCauses();
 Causes applyingCauses();
 Causes panicCauses();

@@ -40,7 +40,8 @@ inline constexpr ClaimKind<Nodes, Duration> leftDown{
         "ui::why",
         "For the last %2, the tester asked no node anything, and did not restart %1.")}; // from, to
 inline constexpr ClaimKind<std::string> mayKeepLock{
-    "may-keep-lock", RAFT_TRANSLATE_NOOP("ui::why", "A function can return without unlocking at %1.")};
+    "may-keep-lock",
+    RAFT_TRANSLATE_NOOP("ui::why", "A function or a loop can be left without unlocking at %1.")};
 
 // ------------------------------------------------------------ the step that was missing
 
@@ -163,6 +164,8 @@ inline constexpr ClaimKind<NodeId, Term> sentDisordered{
                         "%1 sent a request of term %2 with entries whose terms fall, or exceed that term.")};
 inline constexpr ClaimKind<NodeId, std::string> sentUnreadable{"sent-unreadable",
                                                                RAFT_TRANSLATE_NOOP("ui::why", "%1 sent %2")};
+inline constexpr ClaimKind<std::string> lacksField{
+    "lacks-field", RAFT_TRANSLATE_NOOP("ui::why", "That message has no field %1.")};
 inline constexpr ClaimKind<NodeId, Index> rejected{
     "rejected", RAFT_TRANSLATE_NOOP("ui::why", "%1 rejected prevLogIndex %2.")}; // reply
 inline constexpr ClaimKind<NodeId, Index, Term> acknowledged{

@@ -3,6 +3,8 @@
 #include "raftcore/why/observed/cause.h"
 #include "raftcore/why/observed/claimkinds.h"
 #include "raftcore/why/observed/progress.h"
+#include "raftcore/why/observed/stateclaims.h"
+#include "raftcore/why/observed/statehistory.h"
 
 #include <algorithm>
 
@@ -11,6 +13,21 @@ namespace ui::why::observed {
 namespace {
 
 enum class Uncommitted : std::uint8_t { NotAnnounced, NeedsAll, NotAdvanced };
+
+// What the leader had counted when it sent this request. The numbers are the report's own, which may be negative.
+std::optional<Claim> toldMatchIndexes(const Inquiry& inquiry, const Rpc& request)
+{
+    constexpr std::string_view key = " match=";
+    const StateHistory& history = StateHistory::of(inquiry);
+    const ProbedState* state = history.at(request.from, request.sent.n);
+    const std::size_t at = state != nullptr ? state->seen->text.find(key) : std::string::npos;
+    if (at == std::string::npos || state->term != request.term)
+        return std::nullopt;
+    std::string numbers = state->seen->text.substr(at + key.size());
+    numbers = numbers.substr(0, numbers.find_first_of(" @"));
+    std::ranges::replace(numbers, ',', ' ');
+    return reads::matchWas({state->seen->at.n}, request.from, history.nameOf(Variable::Match), numbers);
+}
 
 Classified<Uncommitted> examineUncommitted(const Inquiry& inquiry)
 {
@@ -41,6 +58,8 @@ Classified<Uncommitted> examineUncommitted(const Inquiry& inquiry)
         detection.evidence.push_back(toldApply(*applied));
         return {{Uncommitted::NotAnnounced, detection}};
     }
+    if (const std::optional<Claim> counted = toldMatchIndexes(inquiry, last))
+        detection.evidence.push_back(*counted);
     // It did commit while more nodes answered.
     const bool needsMore = !last.commit.isZero()
         && replicasOf(inquiry, *leadership, last.commit, inquiry.end).holders.size()

@@ -23,6 +23,7 @@ enum class ServiceMistake : std::uint8_t {
     EarlyReply,
     StaleRead,
     DroppedWrite,
+    DroppedWithSnapshot,
     DeniedPut
 };
 
@@ -209,18 +210,38 @@ private:
                  .place = parsePlace(answer->text)}};
         if (ServiceFound found = findLatePut(write, index, *answer))
             return found;
+        // The clerk, the handler or the applier may have lost a write, so that has no place.
         ServiceFinding found{unfounded ? ServiceMistake::StaleRead : ServiceMistake::DroppedWrite,
                              {.node = node,
-                              .evidence = {claimAnswer(*answer)},
-                              .place = parsePlace(unfounded ? answer->text : copies.front()->detail)}};
+                              .evidence = unfounded ? std::vector<Claim>() : entriesUpTo(write),
+                              .place = unfounded ? parsePlace(answer->text) : std::nullopt}};
+        found.detection.evidence.push_back(claimAnswer(*answer));
         if (received != nullptr)
             found.detection.evidence.push_back(
                 says::hadReceived({received->at.n, answer->at.n}, node, index));
         if (const std::optional<Resumption> resumed = resumptionOf(node, answer->at);
-            resumed && resumed->index >= index)
+            resumed && resumed->index >= index) {
+            found.mistake = unfounded ? found.mistake : ServiceMistake::DroppedWithSnapshot;
             found.detection.evidence.push_back(
                 says::resumedFromSnapshot({resumed->at.n}, node, resumed->index));
+        }
         return found;
+    }
+
+    // The entries of a write and of the one to its key before it, which show a wrong operation or a reused number.
+    std::vector<Claim> entriesUpTo(const ClerkCall& write) const
+    {
+        const ClerkCall* previous = nullptr;
+        for (const ClerkCall* each : m_history.writesTo(write.key))
+            previous = each->called < write.called && each->isAcknowledged() ? each : previous;
+        std::vector<Claim> claims;
+        for (const ClerkCall* each : {previous, &write}) {
+            if (const Sightings copies = each != nullptr ? m_history.copiesOf(*each) : Sightings();
+                !copies.empty())
+                claims.push_back(says::writeInLog({copies.front()->at.n}, {each->value},
+                                                  copies.front()->index, copies.front()->text));
+        }
+        return claims;
     }
 
     // The second copy of an earlier Put has overwritten the write at this index.
@@ -388,8 +409,8 @@ Causes keyValueCauses()
         row("duplicates-not-in-snapshot", FilterNotInSnapshot, duplicates,
             RAFT_TRANSLATE_NOOP(
                 "ui::why",
-                "the service applies a request twice, because its snapshot lacks the table with which "
-                "it filters duplicates.")),
+                "the service applies a request twice after a snapshot. The table that filters duplicates is "
+                "either not saved in the snapshot or not restored from it.")),
         row("entry-applied-twice", EntryTwice, "26-snapshots",
             RAFT_TRANSLATE_NOOP(
                 "ui::why",
@@ -411,10 +432,14 @@ Causes keyValueCauses()
                 "a stale read. The server answers a Get from its own state, which can be old even if it "
                 "thinks that it leads. Put each Get in the log, and answer when it is applied.")),
         row("write-dropped", DroppedWrite, duplicates,
-            RAFT_TRANSLATE_NOOP(
-                "ui::why",
-                "the service loses a write. It takes a new request for a duplicate, or leaves the write "
-                "out of a snapshot.")),
+            RAFT_TRANSLATE_NOOP("ui::why",
+                                "the service loses a write. Check that each entry has the operation that the "
+                                "clerk asked for, and that no new request is taken for a duplicate, as it is "
+                                "if the clerk reuses a number.")),
+        row("write-dropped", DroppedWithSnapshot, "26-snapshots",
+            RAFT_TRANSLATE_NOOP("ui::why",
+                                "the service loses a write. It is either not applied, not saved in the "
+                                "snapshot, or not restored from it.")),
         row("resent-put-denied", DeniedPut, duplicates,
             RAFT_TRANSLATE_NOOP(
                 "ui::why",

@@ -46,6 +46,9 @@ inline constexpr ClaimKind<Index, Index, std::string> twiceInLog{
 // Its first apply.
 inline constexpr ClaimKind<Index> onceInLog{
     "once-in-log", RAFT_TRANSLATE_NOOP("ui::why", "That write is in the log only once, at index %1.")};
+// Its first apply.
+inline constexpr ClaimKind<Command, Index, std::string> writeInLog{
+    "write-in-log", RAFT_TRANSLATE_NOOP("ui::why", "The write of %1 is in the log at index %2: %3")};
 // The snapshot's apply, or the restart.
 inline constexpr ClaimKind<NodeId, Index> resumedFromSnapshot{
     "resumed-from-snapshot", RAFT_TRANSLATE_NOOP("ui::why", "%1 went on from a snapshot up to index %2.")};

@@ -347,30 +347,6 @@ Detected detectMalformedRequest(const Inquiry& inquiry)
              !request->isAccepted}};
 }
 
-enum class Misfit : std::uint8_t { NoTerm, Entries };
-
-// If earlier entries could be read, it is not the names of a request's fields that are strange, but their values.
-// The recording has the method and the JSON of such a request: AppendEntries {"Entries":[{"Command":7,"Term":0}],…
-Classified<Misfit> examineUnreadable(const Inquiry& inquiry)
-{
-    const auto& unreadable = inquiry.ledger.firstUnreadable;
-    const std::size_t open = unreadable ? unreadable->message.find("[{") : std::string::npos;
-    if (open == std::string::npos || !inquiry.hasFailed())
-        return std::nullopt;
-    const std::string entries = unreadable->message.substr(open, unreadable->message.find("}]") + 1 - open);
-    Detection detection{unreadable->from,
-                        {says::sentUnreadable({unreadable->at.n}, unreadable->from, unreadable->message)}};
-    if (entries.find(R"("Term":0})") != std::string::npos
-        || entries.find(R"("Term":0,)") != std::string::npos)
-        return {{Misfit::NoTerm, detection}};
-    if (inquiry.lastRpc(
-            [&](const Rpc& rpc) { return rpc.hasEntries() && rpc.isAccepted && rpc.sent < unreadable->at; })
-        == nullptr)
-        return std::nullopt;
-    detection.isUnrelated = !inquiry.ledger.hasDeliveredUnreadable;
-    return {{Misfit::Entries, detection}};
-}
-
 } // namespace
 
 Causes lagCauses()
@@ -385,16 +361,6 @@ Causes lagCauses()
              "the entries of a request do not fit its prevLogIndex or its term. Take them from nextIndex on, "
              "and copy them while you hold the lock (Figure 2, AppendEntries)."),
          paper("5.3"), Rule::LogMatchingCheck, "07-figure-7"},
-        {"entries-do-not-fit", Step::Service, anyFailure, when(Misfit::Entries, examineUnreadable)},
-        {"entry-without-term",
-         Step::Service,
-         anyFailure,
-         when(Misfit::NoTerm, examineUnreadable),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "Start() does not give the new entry currentTerm (Figure 2, Leaders)."),
-         paper("5.3"),
-         {},
-         "03-replicate-commit-apply"},
         {"snapshot-not-installed",
          Step::Replication,
          noProgress,
@@ -451,7 +417,7 @@ Causes lagCauses()
          RAFT_TRANSLATE_NOOP(
              "ui::why",
              "the follower's conflict hint, or the leader's use of it, leads back to an index that was "
-             "rejected. Take the hint from the entry at prevLogIndex, not from the end of the log."),
+             "rejected. After a rejection, nextIndex must be no higher than the rejected prevLogIndex."),
          paper("5.3"), Rule::FastBacktracking, "08-faster-backtracking"},
         {"backtracking-too-slow", Step::Replication, noProgress, lag(Lag::LoweredByOne),
          RAFT_TRANSLATE_NOOP(

@@ -239,7 +239,10 @@ Detected detectBreach(const Inquiry& inquiry, const StateRule& rule)
         return std::nullopt;
     const StateHistory& history = StateHistory::of(inquiry);
     const StateBreaches breaches = rule.check(inquiry, history);
-    const StateBreach* latest = latestBreach(breaches, inquiry.end, inquiry.awaited);
+    const NodeId& named = inquiry.complaint.node;
+    const bool isAtNamed = std::ranges::count(breaches, named, &StateBreach::node) > 0;
+    const StateBreach* latest =
+        latestBreach(breaches, inquiry.end, isAtNamed ? Nodes{named} : inquiry.awaited);
     if (latest == nullptr)
         return std::nullopt;
     // Wrong data stays wrong, so it may be what the tester waited for in vain even if the breach was not repeated.

@@ -26,9 +26,11 @@ inline constexpr ClaimKind<std::string, std::string, std::string, NodeId> change
     "place-changed", RAFT_TRANSLATE_NOOP("ui::why", "%1 (%2) changed %3 of %4.")};
 // These cite `snapshot-bytes`.
 inline constexpr ClaimKind<std::string, std::string> passedBytes{
-    "place-passed-bytes", RAFT_TRANSLATE_NOOP("ui::why", "These bytes came from %1 (%2).")};
+    "place-passed-bytes", RAFT_TRANSLATE_NOOP("ui::why", "That snapshot came from %1 (%2).")};
 inline constexpr ClaimKind<std::string> branches{
-    "place-branches", RAFT_TRANSLATE_NOOP("ui::why", "Among the branches that it took: %1.")};
+    "place-branches",
+    RAFT_TRANSLATE_NOOP("ui::why",
+                        "On the way, it ran the code under the if, else or case at these lines: %1.")};
 
 // Handlers. Each cites the handler's end, the request's sending, and the states before and after it.
 inline constexpr ClaimKind<NodeId, Term, std::string, Term> keptTerm{
@@ -93,6 +95,9 @@ inline constexpr ClaimKind<NodeId, Index, Term> lacksSnapshot{
                         "snapshot at the end.")};
 
 // These cite a state.
+inline constexpr ClaimKind<NodeId, std::string, std::string> matchWas{
+    "match-was",
+    RAFT_TRANSLATE_NOOP("ui::why", "At that time, %2 of %1 was [%3] (by node, counting entries from 1).")};
 inline constexpr ClaimKind<NodeId, Index, Term> logEndedAt{
     "log-ended-at", RAFT_TRANSLATE_NOOP("ui::why", "The log of %1 ended at index %2 (term %3).")};
 inline constexpr ClaimKind<NodeId, NodeId> nextBelowOne{

@@ -155,8 +155,13 @@ const Sighting* StateHistory::replyPathOf(const Rpc& rpc) const
 {
     // Call returns some goroutine switches after the reply has arrived, even with a hundred goroutines ready to run.
     constexpr Duration longestHandover = std::chrono::milliseconds(10);
+    // The same reply to the same request takes a path that tells as much.
+    const auto contentOf = [](const Rpc& each) {
+        return std::tie(each.kind, each.term, each.previous, each.last, each.isAccepted, each.replyTerm);
+    };
     const auto isRival = [&](const Rpc& other) {
-        return &other != &rpc && other.from == rpc.from && other.to == rpc.to && other.returned
+        return other.from == rpc.from && other.to == rpc.to && other.returned
+            && contentOf(other) != contentOf(rpc)
             && std::chrono::abs(other.returned.t - rpc.returned.t) <= longestHandover;
     };
     if (!rpc.returned || m_inquiry.lastRpc(isRival) != nullptr)

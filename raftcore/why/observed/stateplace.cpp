@@ -14,6 +14,8 @@ namespace {
 enum class Origin : std::uint8_t {
     Message,  // in the handler that answered the cited request, or where its sender dealt with the reply
     Reply,    // only in the latter
+    Majority, // only where it dealt with the cited reply that completed a majority
+    Hint,     // as Reply, but the handler that rejected the request is told too
     Writer,   // where the variable last changed
     Lowering, // where a nextIndex last fell, which may be far from the call that got the reply
     Restart,  // in Make, unless the variable has changed since
@@ -39,11 +41,12 @@ const Lead& leadFor(std::string_view code)
         {Message, Variable::Snapshot, {"snapshot-not-installed"}},
         {Reply, Variable::Term, {"led-despite-higher-term", "leader-ignores-higher-term"}},
         {Reply, Variable::Role, {"silent-winner", "waits-for-all-votes"}},
-        {Reply, Variable::Commit, {"commit-not-advanced", "commit-needs-too-many"}},
+        {Majority, Variable::Commit, {"commit-not-advanced", "commit-needs-too-many"}},
         {Reply,
          Variable::Next,
-         {"nextindex-not-lowered", "nextindex-stuck", "nextindex-not-advanced",
-          "nextindex-stuck-after-snapshot", "entries-sent-twice", "snapshot-not-sent"}},
+         {"nextindex-not-lowered", "nextindex-not-advanced", "nextindex-stuck-after-snapshot",
+          "entries-sent-twice", "snapshot-not-sent"}},
+        {Hint, Variable::Next, {"nextindex-stuck"}},
         {Lowering, Variable::Next, {"backtracking-too-slow"}},
         {Restart, Variable::Term, {"no-election"}},
         {Writer, Variable::Next, {"nextindex-below-one", "prevlogindex-beyond-log"}},
@@ -71,34 +74,45 @@ const Lead& leadFor(std::string_view code)
           "truncated-on-stale-request"}},
         {Writer,
          Variable::Snapshot,
-         {"snapshot-off-by-one", "old-snapshot-saved", "snapshot-dropped", "snapshot-not-applied",
-          "index-inside-snapshot", "wrong-snapshot"}},
+         {"snapshot-off-by-one", "old-snapshot-saved", "snapshot-not-applied", "index-inside-snapshot",
+          "wrong-snapshot"}},
         {Restart,
          {},
          {"forgot-term", "snapshot-index-not-restored", "state-not-persisted", "forgot-vote",
-          "forgot-entries", "state-not-restored", "lastapplied-not-restored"}},
+          "forgot-entries", "state-not-restored", "lastapplied-not-restored", "snapshot-not-restored"}},
         {Nowhere,
          {},
-         {"slow-machine", "time-limit", "panic", "data-race", "stopped-answering", "restart-blocked"}},
+         {"slow-machine", "time-limit", "panic", "data-race", "stopped-answering", "restart-blocked",
+          "lock-never-released", "snapshot-dropped", "snapshot-index-off", "field-not-sent"}},
     };
     const auto found = std::ranges::find_if(
         leads, [&](const Lead& lead) { return std::ranges::count(lead.codes, code) > 0; });
     return found != leads.end() ? *found : leads.front();
 }
 
-// The newest cited request that has a path at the finding's node.
-const Sighting* citedPath(const Inquiry& inquiry, const Finding& finding, bool isOfHandler)
+// The requests to or from the finding's node that it cites, the newest first.
+Rpcs citedRequests(const Inquiry& inquiry, const Finding& finding, bool isOfHandler)
 {
-    const StateHistory& history = StateHistory::of(inquiry);
+    // A leader that retries without a pause sends thousands that are all alike, and each search for a path is slow.
+    constexpr std::size_t maxRequests = 50;
+    const auto isCited = [&](Mark mark) {
+        return mark && std::ranges::binary_search(finding.events, mark.n);
+    };
+    const bool needsReply = leadFor(finding.code).origin == Origin::Majority;
     Rpcs cited = inquiry.rpcsWhere([&](const Rpc& rpc) {
-        const auto isCited = [&](Mark mark) {
-            return mark && std::ranges::count(finding.events, mark.n) > 0;
-        };
         return (isOfHandler ? rpc.to : rpc.from) == finding.node
-            && std::ranges::any_of(std::array{rpc.sent, rpc.delivered, rpc.answered, rpc.returned}, isCited);
+            && (isCited(rpc.returned)
+                || (!needsReply
+                    && std::ranges::any_of(std::array{rpc.sent, rpc.delivered, rpc.answered}, isCited)));
     });
     std::ranges::reverse(cited);
-    for (const Rpc* rpc : cited) {
+    cited.resize(std::min(cited.size(), maxRequests));
+    return cited;
+}
+
+const Sighting* firstPath(const StateHistory& history, const Rpcs& requests, bool isOfHandler)
+{
+    for (const Rpc* rpc : requests) {
         const Handling* handling = isOfHandler ? history.handlingOf(*rpc) : nullptr;
         const Sighting* path = handling != nullptr ? handling->handled
             : isOfHandler                          ? nullptr
@@ -109,38 +123,47 @@ const Sighting* citedPath(const Inquiry& inquiry, const Finding& finding, bool i
     return nullptr;
 }
 
-const Sighting* lastLowering(const ProbedState* state)
+// A leader has a nextIndex for each peer, and those of the others say nothing about this one.
+const Sighting* lastChangeOfNext(const Inquiry& inquiry, const ProbedState* state, const NodeId& peer,
+                                 bool mustFall)
 {
+    const Nodes& nodes = inquiry.evidence.store.header().nodes;
+    const auto k = static_cast<std::size_t>(std::ranges::find(nodes, peer) - nodes.begin());
     for (; state != nullptr && state->before != nullptr; state = state->before) {
         const auto& earlier = state->before->next;
-        if (earlier.size() == state->next.size()
-            && !std::ranges::equal(earlier, state->next, std::less_equal()))
+        if (k < std::min(earlier.size(), state->next.size())
+            && (mustFall ? state->next[k] < earlier[k] : state->next[k] != earlier[k]))
             return state->seen;
     }
     return nullptr;
 }
 
+// If the event that a finding is about has no path, it gets no place. Any other would point at innocent code.
 Whereabouts locateFinding(const Inquiry& inquiry, const Finding& finding)
 {
     const Lead& lead = leadFor(finding.code);
     const std::uint64_t last = finding.events.empty() ? inquiry.end.n : finding.events.back();
     if (lead.origin == Origin::Nowhere)
         return {};
-    const ProbedState* state = StateHistory::of(inquiry).at(finding.node, last);
-    if (const Sighting* lowering = lead.origin == Origin::Lowering ? lastLowering(state) : nullptr)
-        return {lowering, lead.variable};
+    const StateHistory& history = StateHistory::of(inquiry);
+    const ProbedState* state = history.at(finding.node, last);
     if (lead.origin == Origin::Restart && lead.variable
         && StateHistory::lastChange(state, *lead.variable) != nullptr)
         return writerOf(state, *lead.variable);
     if (lead.origin == Origin::Restart)
         return {inquiry.latest(witness::made, finding.node,
                                [&](const Sighting& seen) { return seen.at.n <= last; })};
-    const Sighting* path = lead.origin == Origin::Message ? citedPath(inquiry, finding, true) : nullptr;
+    if (lead.origin == Origin::Writer && lead.variable && lead.variable != Variable::Next)
+        return writerOf(state, *lead.variable);
+    const Rpcs sent = citedRequests(inquiry, finding, false);
+    const Sighting* path = nullptr;
+    if (lead.origin == Origin::Message)
+        path = firstPath(history, citedRequests(inquiry, finding, true), true);
+    else if ((lead.origin == Origin::Writer || lead.origin == Origin::Lowering) && !sent.empty())
+        path = lastChangeOfNext(inquiry, state, sent.front()->to, lead.origin == Origin::Lowering);
     if (path == nullptr && lead.origin != Origin::Writer)
-        path = citedPath(inquiry, finding, false);
-    if (path != nullptr || !lead.variable)
-        return {path, lead.variable};
-    return writerOf(state, *lead.variable);
+        path = firstPath(history, sent, false);
+    return {path, lead.variable};
 }
 
 // The last branches are those nearest to the outcome.
@@ -223,8 +246,13 @@ void addPlaces(const Inquiry& inquiry, std::vector<Finding>& findings)
         return;
     const StateHistory& history = StateHistory::of(inquiry);
     for (Finding& finding : findings) {
-        if (!finding.place && !finding.node.isEmpty())
-            finding.place = tellPlace(history, locateFinding(inquiry, finding), finding.claims);
+        if (finding.place || finding.node.isEmpty())
+            continue;
+        if (leadFor(finding.code).origin == Origin::Hint) {
+            const Rpcs rejected = where(citedRequests(inquiry, finding, false), &Rpc::isMismatch);
+            tellPlace(history, {firstPath(history, rejected, true)}, finding.claims);
+        }
+        finding.place = tellPlace(history, locateFinding(inquiry, finding), finding.claims);
     }
 }
 

@@ -96,10 +96,7 @@ StateBreaches findLosses(const Inquiry& inquiry, const StateHistory& history, bo
                                                                 node, history.nameOf(loss->variable)));
                 continue;
             }
-            // The write itself was persisted, so it only names the field. The place is the restart.
-            tellPlace(history, breach.where, breach.evidence);
-            std::erase_if(breach.evidence,
-                          [](const Claim& claim) { return claim.kind == reads::branches.name; });
+            // The write itself was persisted, so the place is the restart.
             breach.where = {inquiry.latest(
                 witness::made, node, [&](const Sighting& seen) { return seen.count == now.seen->count; })};
         }
@@ -274,14 +271,21 @@ StateBreaches checkSavedBytes(const Inquiry& inquiry, const StateHistory& histor
             const auto isGiven = [&](const BytesTrail::Stop& stop) {
                 return stop.stage == BytesStage::Give && stop.checksum == saved->checksum;
             };
-            if (saved == nullptr || (saved->seen->count != 0 && trail.last(isGiven) == nullptr))
+            // A snapshot that was saved and then deleted is followed to its cause without the probes.
+            const auto isSaved = [&](const BytesTrail::Stop& stop) {
+                return stop.stage == BytesStage::Persist && stop.seen->node == saved->seen->node
+                    && stop.seen->count != 0 && stop.seen->at < saved->seen->at;
+            };
+            if (saved == nullptr
+                || (saved->seen->count == 0 ? trail.last(isSaved) != nullptr
+                                            : trail.last(isGiven) == nullptr))
                 continue;
             const BytesTrail::Stop* given = trail.contradicting({*saved, state.seen}, state.base());
             if (given == nullptr)
                 continue;
             const Whereabouts moved = writerOf(&state, Variable::Snapshot);
             const bool isOverwritten =
-                moved.report == nullptr || saved->seen->at > moved.report->at || saved->seen->count == 0;
+                saved->seen->count != 0 && (moved.report == nullptr || saved->seen->at > moved.report->at);
             const Events events{saved->seen->at.n, given->seen->at.n, state.seen->at.n};
             found.push_back({node,
                              state.seen->at,

@@ -50,6 +50,20 @@ bool hasSavedTerm(const Inquiry& inquiry, const Sighting& read, Term term)
         fits, [&](std::int64_t number) { return std::cmp_greater_equal(number, term.value()); });
 }
 
+// Whether a number is -1, as votedFor is for nobody. A list, or a number that is always -1, is not the vote.
+bool hasSavedNoVote(const Inquiry& inquiry, const Sighting& read)
+{
+    const std::vector<std::int64_t> numbers = Outline(read.text).numbers;
+    return std::ranges::any_of(inquiry.all(witness::persist), [&](const Sighting* saved) {
+        const std::vector<std::int64_t> other = Outline(saved->text).numbers;
+        for (std::size_t k = 0; k < std::min(numbers.size(), other.size()); ++k) {
+            if (numbers[k] == -1 && other[k] >= 0)
+                return true;
+        }
+        return false;
+    });
+}
+
 enum class Forgotten : std::uint8_t {
     NotSaved,
     NotRestored,
@@ -149,7 +163,7 @@ Classified<Forgotten> examineRestart(const Inquiry& inquiry, const Violation& vi
         const Index candidate(
             static_cast<std::uint64_t>(std::ranges::find(nodes, grant->from) - nodes.begin()));
         wasSaved = wasSaved && saved != nullptr && saved->at > grant->delivered
-            && Outline(read->text).has(candidate) && std::ranges::count(Outline(read->text).numbers, -1) <= 1;
+            && Outline(read->text).has(candidate) && !hasSavedNoVote(inquiry, *read);
     }
     return {{wasSaved ? Forgotten::NotRestored : Forgotten::NotSaved,
              {node, {says::readNumbers({read->at.n}, node, read->text)}}}};
@@ -237,8 +251,37 @@ Detected detectOldSnapshotSaved(const Inquiry& inquiry)
     return std::nullopt;
 }
 
+// Every save keeps the snapshot, except the first one after a restart.
+Detected detectUnrestoredSnapshot(const Inquiry& inquiry)
+{
+    std::map<NodeId, const Sighting*> latest;
+    Detected found;
+    bool wasKept = false;
+    for (const Sighting* saved : inquiry.hasFailed() ? inquiry.all(witness::persist) : Sightings()) {
+        const NodeId& node = saved->node;
+        const Sighting* before = std::exchange(latest[node], saved);
+        if (before == nullptr || snapshotSizeOf(*before) == 0)
+            continue;
+        wasKept = wasKept || snapshotSizeOf(*saved) == snapshotSizeOf(*before);
+        if (snapshotSizeOf(*saved) > 0)
+            continue;
+        const Sighting* read = inquiry.latest(witness::restore, node, [&](const Sighting& seen) {
+            return before->at < seen.at && seen.at < saved->at && snapshotSizeOf(seen) > 0;
+        });
+        if (read == nullptr || inquiry.startOf(node, saved->at) < before->at)
+            return std::nullopt;
+        if (!found || (node == inquiry.complaint.node && found->node != node))
+            found = Detection{node,
+                              {says::readSnapshot({read->at.n}, node, {snapshotSizeOf(*read)}),
+                               says::savedNoSnapshot({saved->at.n}, node)}};
+    }
+    return wasKept ? found : std::nullopt;
+}
+
 Detected detectDroppedSnapshot(const Inquiry& inquiry)
 {
+    if (detectUnrestoredSnapshot(inquiry))
+        return std::nullopt;
     std::map<NodeId, const Sighting*> latest;
     for (const Sighting* saved : inquiry.hasFailed() && !inquiry.all(witness::snapshot).empty()
              ? inquiry.all(witness::persist)
@@ -269,12 +312,38 @@ Detected detectDroppedSnapshot(const Inquiry& inquiry)
     return std::nullopt;
 }
 
-enum class BadSnapshot : std::uint8_t { IndexShifted, SentByLeader, Applied };
+enum class BadSnapshot : std::uint8_t { IndexShifted, Mislabeled, SentByLeader, Applied };
+
+// A snapshot reached applyCh with an index that is one off. Which node was the first to have that index?
+Classified<BadSnapshot> examineShift(const Inquiry& inquiry, const Sighting& given, const Sighting& applied)
+{
+    const Rpc* offer = inquiry.lastRpc([&](const Rpc& rpc) {
+        return rpc.kind == Rpc::Kind::Snapshot && rpc.to == applied.node && rpc.delivered
+            && rpc.delivered < applied.at
+            && (rpc.last.index == given.index || rpc.last.index == applied.index);
+    });
+    const bool wasSentShifted = offer != nullptr && offer->last.index == applied.index;
+    const NodeId node = wasSentShifted ? offer->from : applied.node;
+    const Sighting* own = inquiry.latest(witness::snapshot, node, [&](const Sighting& seen) {
+        return seen.index == given.index && seen.count == given.count;
+    });
+    Detection detection{node, {toldSnapshot(own != nullptr ? *own : given)}};
+    if (offer != nullptr)
+        detection.evidence.push_back(
+            says::sentSnapshot({offer->sent.n}, offer->from, offer->to, offer->last.index));
+    detection.evidence.push_back(toldSnapshot(applied));
+    const ProbedState* state = StateHistory::of(inquiry).at(node, applied.at.n);
+    const bool keepsShifted = state != nullptr && state->base() == applied.index;
+    return {
+        {wasSentShifted || keepsShifted ? BadSnapshot::IndexShifted : BadSnapshot::Mislabeled, detection}};
+}
 
 // The snapshot on applyCh is not the one that Snapshot() got for that index.
 Classified<BadSnapshot> examineSnapshotBytes(const Inquiry& inquiry)
 {
-    const Sighting* applied = inquiry.latest(witness::applySnapshot);
+    const bool isNamed = inquiry.complaint.kind == Complaint::BadSnapshot;
+    const Sighting* applied =
+        inquiry.latest(witness::applySnapshot, isNamed ? inquiry.complaint.node : NodeId());
     if (applied == nullptr || !inquiry.hasFailed())
         return std::nullopt;
     const auto taken = [&](const NodeId& node, const Inquiry::SightingTest& fits) {
@@ -292,8 +361,7 @@ Classified<BadSnapshot> examineSnapshotBytes(const Inquiry& inquiry)
             && (seen.index.next() == applied->index || seen.index == applied->index.next());
     });
     if (right == nullptr && shifted != nullptr)
-        return {
-            {BadSnapshot::IndexShifted, {shifted->node, {toldSnapshot(*shifted), toldSnapshot(*applied)}}}};
+        return examineShift(inquiry, *shifted, *applied);
     if (right == nullptr)
         return inquiry.complaint.kind == Complaint::BadSnapshot
             ? Classified<BadSnapshot>({BadSnapshot::Applied, {applied->node, {toldSnapshot(*applied)}}})
@@ -382,14 +450,20 @@ Causes storageCauses()
              "currentTerm, votedFor or the log changes without being persisted (Figure 2, State)."),
          paper("5.2"), Rule::DurableVote, "12-lost-vote"},
         {"state-not-restored", Step::Storage, anyVerdict, when(Forgotten::NotRestored, examineForgotten),
-         RAFT_TRANSLATE_NOOP(
-             "ui::why", "the persisted state is not decoded, or is overwritten afterward (Figure 2, State)."),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "the persisted state is not read back as it was saved. Decode every field, in "
+                             "the order of encoding, and do not overwrite it afterward (Figure 2, State)."),
          paper("5.2"), Rule::DurableVote, "04-leader-crash-and-return"},
         {"state-not-persisted", Step::Storage, anyFailure, detectUnsavedLog},
         {"snapshot-index-not-restored", Step::Storage, noProgress, detectLostSnapshotIndex},
         {"old-snapshot-saved", Step::Storage, anyFailure, detectOldSnapshotSaved,
          RAFT_TRANSLATE_NOOP(
              "ui::why", "the state is saved with the previous snapshot instead of the new one (Figure 13)."),
+         paper("7"), Rule::SnapshotNeedsDisk, "26-snapshots"},
+        {"snapshot-not-restored", Step::Storage, anyFailure, detectUnrestoredSnapshot,
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "the snapshot is not restored at the restart, so the next persist() saves none "
+                             "and deletes it. Keep what ReadSnapshot() returns in Make."),
          paper("7"), Rule::SnapshotNeedsDisk, "26-snapshots"},
         {"snapshot-dropped", Step::Storage, anyFailure, detectDroppedSnapshot,
          RAFT_TRANSLATE_NOOP("ui::why", "persist() saves no snapshot, which deletes the saved one."),
@@ -405,6 +479,16 @@ Causes storageCauses()
          {},
          "26-snapshots"},
         {"snapshot-off-by-one", Step::Storage, anyVerdict, detectShiftedLog},
+        {"snapshot-index-off",
+         Step::Storage,
+         anyFailure,
+         when(BadSnapshot::Mislabeled, examineSnapshotBytes),
+         RAFT_TRANSLATE_NOOP(
+             "ui::why",
+             "SnapshotIndex in the ApplyMsg is not the index of the last entry that the snapshot contains."),
+         paper("7"),
+         {},
+         "26-snapshots"},
         {"wrong-snapshot-sent", Step::Storage, anyFailure,
          when(BadSnapshot::SentByLeader, examineSnapshotBytes)},
         {"wrong-snapshot",

@@ -151,6 +151,13 @@ void addServerVerifiers(Verifiers& v)
               };
               return first < last && holds(e[0], last) && holds(e[1], first);
           });
+    // An entry keeps only the end of a long value.
+    v.add(says::writeInLog,
+          [](const Recording& run, const Events& e, const Command& value, Index index,
+             const std::string& entry) {
+              return isApply(run, e[0], {}, index) && bodyAt(run, e[0]).text == entry
+                  && partsIn(entry, value.text.substr(std::max<std::size_t>(value.text.size(), 20) - 20)) > 0;
+          });
     v.add(says::onceInLog, [](const Recording& run, const Events& e, Index index) {
         return isApply(run, e[0], {}, index)
             && run.noneSeen(0, run.end, "apply", {}, [&](const Witnessed& w) {

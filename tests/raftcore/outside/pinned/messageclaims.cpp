@@ -369,6 +369,11 @@ void addReplicationVerifiers(Verifiers& v)
               const std::string* sent = trace::unrecognizedText(run.packet(e[0]).message);
               return run.at(e[0]).node == node && sent != nullptr && *sent == text;
           });
+    v.add(says::lacksField, [](const Recording& run, const Events& e, const std::string& field) {
+        const std::string* sent = trace::unrecognizedText(run.packet(e[0]).message);
+        return sent != nullptr && sent->ends_with('}') && field.find(' ') == std::string::npos
+            && sent->find('"' + field + "\":") == std::string::npos;
+    });
     v.add(says::rejected, [](const Recording& run, const Events& e, const NodeId& node, Index index) {
         return rejects(run, run.packet(e[0]), node, index);
     });

@@ -132,6 +132,14 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
     known("lock-held-during-apply", "lock-held-while-applying", "TestInstall"),
     known("lock-held-during-rpc", "lock-held-during-rpc", "TestFollowerFails"),
     known("lock-never-released", "return-without-unlock", "TestBasic", flags=("-timeout", "3s")),
+    Pin("lock-never-released", "break-without-unlock", "TestBasic", [before(
+        "ok := rf.peers[peer].Call(\"Raft.AppendEntries\"",
+        "for {\n\t\trf.mu.Lock()\n\t\tif len(args.Entries) > 0 {\n\t\t\tbreak\n\t\t}\n"
+        "\t\trf.mu.Unlock()\n\t\tbreak\n\t}\n\t")], flags=("-timeout", "3s")),
+    Pin("lock-never-released", "helper-keeps-lock", "TestBasic", [
+        before("ok := rf.peers[peer].Call(\"Raft.AppendEntries\"",
+               "if len(args.Entries) > 0 {\n\t\ttake := rf.mu.Lock\n\t\ttake()\n\t}\n\t")],
+        flags=("-timeout", "3s")),
     Pin("lock-held-while-waiting", "waits-for-helper", "TestBasic", [before(
         START, "done := make(chan bool)\n\tgo func() {\n\t\trf.GetState()\n\t\tdone <- true\n\t}()\n\t<-done\n\t")],
         flags=("-timeout", "3s")),
@@ -220,6 +228,10 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
     # Replication
     known("nextindex-not-lowered", "next-index-never-lowered", "TestLag"),
     Pin("nextindex-stuck", "hint-from-end", "TestLag", [(BACK_UP, "rf.lastIndex() - 2")]),
+    Pin("nextindex-stuck", "probed-hint-too-high", "TestLag", [
+        ("reply.ConflictIndex = rf.lastIndex() + 1", "reply.ConflictIndex = rf.lastIndex() + 2")], probes=True),
+    Pin("field-not-sent", "lower-case-commit", "TestBasic", [], everywhere=(("LeaderCommit", "leaderCommit"),)),
+    Pin("field-not-sent", "lower-case-grant", "TestElection", [], everywhere=(("VoteGranted", "voteGranted"),)),
     known("backtracking-too-slow", "next-index-lowered-slowly", "TestLongLag"),
     known("entry-without-term", "entry-without-term", "TestBasic"),
     Pin("wrong-prevlogterm", "current-term-sent", "TestLeaderFails", [
@@ -353,6 +365,11 @@ func (rf *Raft) call(peer int, args *AppendEntriesArgs, reply *AppendEntriesRepl
     known("snapshot-does-not-trim", "snapshot-does-not-trim"),
     known("snapshot-off-by-one", "snapshot-off-by-one", "TestInstall"),
     known("snapshot-dropped", "persist-drops-snapshot", "TestInstall"),
+    Pin("snapshot-not-restored", "probed-not-kept", "TestSnapshotRestart", [
+        ("rf.snapshot = persister.ReadSnapshot()", "persister.ReadSnapshot()"),
+        ("if index > rf.base {", "if index > rf.base && index < 20 {")] + ONE_ENTRY, probes=True),
+    Pin("snapshot-index-off", "index-plus-one", "TestInstall", [
+        ("SnapshotIndex: rf.base}", "SnapshotIndex: rf.base + 1}")]),
     Pin("snapshot-index-not-restored", "base-not-saved", "TestInstall", [("Base: rf.base, ", "")]),
     Pin("snapshot-index-not-restored", "keeps-rejecting", "TestRestartAfterInstall", [("Base: rf.base, ", "")]),
     Pin("trimmed-lastlogindex", "base-not-added", "TestSnapshotRestart", [TRIMMED_INDEX]),
@@ -387,6 +404,8 @@ func (rf *Raft) call(peer int, args *AppendEntriesArgs, reply *AppendEntriesRepl
         "\tif _, leads := kv.rf.GetState(); leads {\n\t\t*reply = Reply{OK, kv.state.Values[args.Key]}\n"
         "\t\treturn\n\t}\n")),
     service("write-dropped", "filter-off-by-one", "TestUnreliable", after("> kv.state.Serials[op.Clerk]", "+1")),
+    service("write-dropped", "values-not-restored", "TestSnapshotRestart",
+            after("Decode(&kv.state)\n", "\tkv.state.Values = map[string]string{}\n")),
     service("write-dropped", "version-stuck", "TestVersions", (
         "kv.values[args.Key] = Reply{Value: args.Value, Version: held.Version + 1}",
         "if held.Version == 0 {\n\t\tkv.values[args.Key] = Reply{Value: args.Value, Version: 1}\n\t}"),
@@ -431,4 +450,5 @@ func (rf *Raft) call(peer int, args *AppendEntriesArgs, reply *AppendEntriesRepl
 ]
 # The probes add a place to these.
 PINS += [replace(pin, codes=pin.codes.split("+")[-1], variant="probed-" + pin.variant, probes=True)
-         for pin in PINS if pin.variant in ("failed-call-lowers", "role-not-checked", "current-term-sent")]
+         for pin in PINS if pin.variant in ("failed-call-lowers", "role-not-checked", "current-term-sent",
+                                            "leader-not-counted")]

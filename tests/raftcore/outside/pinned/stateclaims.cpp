@@ -282,6 +282,10 @@ void addRequestVerifiers(Verifiers& v)
             && accepted->matchIndex == index && Variables(run, e.at(2), leader).matchOf(follower) == match
             && isLatestState(run, e[2], run.end, leader);
     });
+    v.add(reads::matchWas, [](Run run, E e, NodeId node, Words field, Words numbers) {
+        return keyOf(run, field) == "match"
+            && Variables(run, e.at(0), node).word("match").replace(u',', u' ').toStdString() == numbers;
+    });
     v.add(reads::logEndedAt, [](Run run, E e, NodeId node, Index index, Term term) {
         return Variables(run, e.at(0), node).endsAt(index, term);
     });

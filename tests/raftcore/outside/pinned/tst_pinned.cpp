@@ -233,6 +233,35 @@ private Q_SLOTS:
             QVERIFY2(textOf(name).contains(" changed nextIndex of "), name);
     }
 
+    void aPlaceIsOnThePathOfItsFinding()
+    {
+        const QString stuck = textOf("nextindex-stuck.probed-");
+        QVERIFY(stuck.contains(QRegularExpression(R"(AppendEntries \(raft\.go:\d+\) returned at line)")));
+        QVERIFY(
+            stuck.contains(QRegularExpression(R"(sendEntries \(raft\.go:\d+\) did not change nextIndex)")));
+        QVERIFY(textOf("commit-needs-too-many.probed-").contains("At that time, matchIndex of "));
+        QVERIFY(!textOf("state-lost-in-restart.probed-term").contains(" changed currentTerm "));
+        QVERIFY(textOf("snapshot-not-restored.").contains("Make (raft.go:"));
+    }
+
+    void aKeptLockIsNotBlamedOnItsWaiters()
+    {
+        const QString known = textOf("lock-never-released.break-");
+        QVERIFY(known.contains(QRegularExpression(R"(without unlocking at raft\.go:\d+, sendEntries)")));
+        QVERIFY(!known.contains("A goroutine of"));
+        const QString unknown = textOf("lock-never-released.helper-");
+        QVERIFY(unknown.contains(", sendEntries.") && unknown.contains(", ticker."));
+    }
+
+    void aCauseNamesOnlyWhatTheRunHad()
+    {
+        QVERIFY(textOf("write-dropped.kv-filter-").contains(" is in the log at index "));
+        QVERIFY(!textOf("write-dropped.kv-filter-").contains("snapshot"));
+        QVERIFY(textOf("write-dropped.kv-values-").contains("not restored from it"));
+        QVERIFY(textOf("state-lost-in-restart.probed-term").contains("not read back as it was saved"));
+        QVERIFY(textOf("field-not-sent.lower-case-commit").contains("has no field LeaderCommit."));
+    }
+
     void aSavedSnapshotIndexIsNotSaidToBeLost()
     {
         QVERIFY(textOf("trimmed-lastlogindex.probed-").contains("Add the snapshot's last index"));
