@@ -185,6 +185,29 @@ Classified<Disorder> examineOrder(const Inquiry& inquiry)
     return std::nullopt;
 }
 
+// The tester of 2025 checks what a killed Raft sends against the server that has replaced it. The recording has nothing
+// from a killed Raft, but shows that its successor has not sent that index.
+Detected detectApplyAfterKill(const Inquiry& inquiry)
+{
+    const NodeId& node = inquiry.complaint.node;
+    if (node.isEmpty() || !isRunning(inquiry.evidence.state.node(node)))
+        return std::nullopt;
+    const Mark started = inquiry.startOf(node, inquiry.end);
+    const Sighting* before = nullptr;
+    Index highest;
+    for (const Sighting* applied : inquiry.all(witness::apply)) {
+        if (applied->node == node && applied->at < started)
+            before = applied;
+        else if (applied->node == node)
+            highest = std::max(highest, applied->index);
+    }
+    if (before == nullptr || std::max(before->index, highest.next()) > inquiry.complaint.index)
+        return std::nullopt;
+    return {{node,
+             {toldApply(*before), says::restarted({started.n}, node),
+              says::appliedAtMost({inquiry.end.n}, node, highest)}}};
+}
+
 // The tester of 2025 and later objects to the snapshot itself.
 Detected detectOldSnapshot(const Inquiry& inquiry)
 {
@@ -298,6 +321,13 @@ Causes applyingCauses()
          paper("7"),
          {},
          "26-snapshots"},
+        {"applies-after-kill",
+         Step::Apply,
+         {Complaint::OutOfOrder},
+         detectApplyAfterKill,
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "the killed Raft goes on sending on applyCh, and the tester takes that for the "
+                             "new one's. Check killed() before each send.")},
         {"snapshot-off-by-one", Step::Apply, anyVerdict, disorder(Disorder::OffByOne)},
         {"apply-index-off", Step::Apply, anyVerdict, disorder(Disorder::WrongIndex)},
         {"lastapplied-not-restored", Step::Apply, anyVerdict, disorder(Disorder::NotRestored)},

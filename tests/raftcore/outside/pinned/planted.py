@@ -279,6 +279,8 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
     known("applied-out-of-order+several-appliers", "several-appliers"),
     Pin("applied-out-of-order+several-appliers", "same-command-twice", "TestSameCommand", [
         ("rf.applyCh <- message", "go func(message ApplyMsg) { rf.applyCh <- message }(message)")]),
+    Pin("applies-after-kill", "tester-hears-killed", "TestRestartWhileApplying",
+        [("if cfg.rafts[i] != rf {", "if false {")], file="config.go"),
     Pin("applies-before-commit", "start-commits", "TestNoMajority", [
         before("return rf.lastIndex(), rf.currentTerm, true",
                "if rf.lastIndex() > 1 {\n\t\trf.commitIndex = rf.lastIndex()\n"

@@ -238,6 +238,16 @@ func TestSlowService(t *testing.T) {
 	cfg.one(103, 2)
 }
 
+func TestRestartWhileApplying(t *testing.T) {
+	cfg, _, follower := begin(t, options{})
+	cfg.busy[follower].Lock()
+	cfg.one(102, 2)
+	time.Sleep(200 * time.Millisecond)
+	cfg.restart(follower)
+	cfg.busy[follower].Unlock()
+	cfg.one(103, 3)
+}
+
 func TestFewBytes(t *testing.T) {
 	cfg, _, _ := begin(t, options{})
 	before := cfg.net.GetTotalCount()
