@@ -236,8 +236,9 @@ private:
             previous = each->called < write.called && each->isAcknowledged() ? each : previous;
         std::vector<Claim> claims;
         for (const ClerkCall* each : {previous, &write}) {
-            if (const Sightings copies = each != nullptr ? m_history.copiesOf(*each) : Sightings();
-                !copies.empty())
+            if (each == nullptr)
+                continue;
+            if (const Sightings copies = m_history.copiesOf(*each); !copies.empty())
                 claims.push_back(says::writeInLog({copies.front()->at.n}, {each->value},
                                                   copies.front()->index, copies.front()->text));
         }
