@@ -9024,10 +9024,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
 <context>
     <name>raft::exam::ExamText</name>
     <message>
-        <source>Some of its messages could not be read.</source>
-        <translation>Einige Nachrichten waren nicht lesbar.</translation>
-    </message>
-    <message>
         <source>%1 has no scenario files</source>
         <translation>%1 enthält keine Szenariodateien</translation>
     </message>
@@ -9133,6 +9129,22 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>expected that the item ends within %1 events</source>
         <translation>erwartet: Der Prüffall endet innerhalb von %1 Ereignissen</translation>
+    </message>
+    <message>
+        <source>The item gets no further, although a majority is connected.</source>
+        <translation>Der Prüffall kommt nicht weiter, obwohl eine Mehrheit verbunden ist.</translation>
+    </message>
+    <message>
+        <source>expected that a connected majority (%1) completes a write within 10 s</source>
+        <translation>erwartet: Eine verbundene Mehrheit (%1) schließt innerhalb von 10 s einen Schreibvorgang ab</translation>
+    </message>
+    <message>
+        <source>expected that a connected majority (%1) elects a leader within 10 s</source>
+        <translation>erwartet: Eine verbundene Mehrheit (%1) wählt innerhalb von 10 s einen Leader</translation>
+    </message>
+    <message>
+        <source>A message has unknown fields or impossible values: %1</source>
+        <translation>Eine Nachricht hat unbekannte Felder oder unmögliche Werte: %1</translation>
     </message>
 </context>
 <context>
@@ -20601,6 +20613,10 @@ ab %2</translation>
         <source>%1 bytes</source>
         <translation>%1 Bytes</translation>
     </message>
+    <message>
+        <source>1 byte</source>
+        <translation>1 Byte</translation>
+    </message>
 </context>
 <context>
     <name>ui::timeline</name>
@@ -22224,10 +22240,6 @@ ab %2</translation>
         <translation>%1 hält bei %2 eine Sperre, während er auf eine andere wartet.</translation>
     </message>
     <message>
-        <source>A function can return without unlocking at %1.</source>
-        <translation>Bei %1 kann eine Funktion zurückkehren, ohne die Sperre freizugeben.</translation>
-    </message>
-    <message>
         <source>%1 has left a request from %2 unanswered for %3.</source>
         <translation>%1 lässt eine Anfrage von %2 seit %3 unbeantwortet.</translation>
     </message>
@@ -22563,10 +22575,6 @@ ab %2</translation>
     <message>
         <source>currentTerm, votedFor or the log changes without being persisted (Figure 2, State).</source>
         <translation>currentTerm, votedFor oder das Log ändert sich, ohne persistiert zu werden (Abbildung 2, Zustand).</translation>
-    </message>
-    <message>
-        <source>the persisted state is not decoded, or is overwritten afterward (Figure 2, State).</source>
-        <translation>Der persistierte Zustand wird nicht dekodiert, oder er wird danach überschrieben (Abbildung 2, Zustand).</translation>
     </message>
     <message>
         <source>a snapshot and entries reach applyCh out of order, or lastApplied is not set to the snapshot&apos;s index.</source>
@@ -23829,10 +23837,6 @@ ab %2</translation>
         <translation>Der Dienst wendet eine Anfrage an, die ein Clerk erneut gesendet hat. Filtern Sie Duplikate anhand der Anfragenummer des Clerks, wenn sie aus dem Log kommen.</translation>
     </message>
     <message>
-        <source>the service applies a request twice, because its snapshot lacks the table with which it filters duplicates.</source>
-        <translation>Der Dienst wendet eine Anfrage zweimal an, weil seinem Snapshot die Tabelle fehlt, mit der er Duplikate filtert.</translation>
-    </message>
-    <message>
         <source>the service applies an entry that its state already has. Apply each index once, and give Snapshot() the last index that the snapshot contains.</source>
         <translation>Der Dienst wendet einen Eintrag an, den sein Zustand schon enthält. Wenden Sie jeden Index einmal an, und übergeben Sie Snapshot() den letzten Index, den der Snapshot enthält.</translation>
     </message>
@@ -23847,10 +23851,6 @@ ab %2</translation>
     <message>
         <source>a stale read. The server answers a Get from its own state, which can be old even if it thinks that it leads. Put each Get in the log, and answer when it is applied.</source>
         <translation>Veraltetes Lesen. Der Server beantwortet ein Get aus seinem eigenen Zustand, der alt sein kann, selbst wenn er sich für den Leader hält. Schreiben Sie jedes Get ins Log, und antworten Sie, wenn es angewendet ist.</translation>
-    </message>
-    <message>
-        <source>the service loses a write. It takes a new request for a duplicate, or leaves the write out of a snapshot.</source>
-        <translation>Der Dienst verliert einen Schreibzugriff. Er hält eine neue Anfrage für ein Duplikat oder lässt den Schreibzugriff in einem Snapshot aus.</translation>
     </message>
     <message>
         <source>the clerk returns ErrVersion for a Put that it sent again, although the first copy took effect. Return ErrMaybe after any resend.</source>
@@ -23919,10 +23919,6 @@ ab %2</translation>
     <message>
         <source>the entries of a request do not fit its prevLogIndex or its term. Take them from nextIndex on, and copy them while you hold the lock (Figure 2, AppendEntries).</source>
         <translation>Die Einträge einer Anfrage passen nicht zu ihrem prevLogIndex oder ihrem Term. Sie müssen bei nextIndex beginnen und unter der Sperre kopiert werden (Abbildung 2, AppendEntries).</translation>
-    </message>
-    <message>
-        <source>the follower&apos;s conflict hint, or the leader&apos;s use of it, leads back to an index that was rejected. Take the hint from the entry at prevLogIndex, not from the end of the log.</source>
-        <translation>Der Konflikthinweis des Followers oder seine Verwendung durch den Leader führt zu einem schon abgelehnten Index zurück. Der Hinweis muss vom Eintrag bei prevLogIndex stammen, nicht vom Ende des Logs.</translation>
     </message>
     <message>
         <source>AppendEntries from the leader does not reset the election timer. It must do so even if the logs do not match (Figure 2, Followers).</source>
@@ -24003,14 +23999,6 @@ ab %2</translation>
     <message>
         <source>%1 (%2) changed %3 of %4.</source>
         <translation>%1 (%2) änderte %3 von %4.</translation>
-    </message>
-    <message>
-        <source>These bytes came from %1 (%2).</source>
-        <translation>Diese Bytes kamen aus %1 (%2).</translation>
-    </message>
-    <message>
-        <source>Among the branches that it took: %1.</source>
-        <translation>Unter den genommenen Zweigen: %1.</translation>
     </message>
     <message>
         <source>%1 saw term %2 in a request (%3) and stayed in term %4.</source>
@@ -24207,6 +24195,82 @@ ab %2</translation>
     <message>
         <source>%1 had %2 at %3, but its snapshot ended at index %4.</source>
         <translation>Bei %1 stand %2 auf %3, aber sein Snapshot endete bei Index %4.</translation>
+    </message>
+    <message>
+        <source>the killed Raft goes on sending on applyCh, and the tester takes that for the new one&apos;s. Check killed() before each send.</source>
+        <translation>Die beendete Raft-Instanz sendet weiter auf applyCh, und der Tester hält das für die neue. Prüfen Sie killed() vor jedem Senden.</translation>
+    </message>
+    <message>
+        <source>A function or a loop can be left without unlocking at %1.</source>
+        <translation>Bei %1 kann eine Funktion oder Schleife verlassen werden, ohne die Sperre freizugeben.</translation>
+    </message>
+    <message>
+        <source>That message has no field %1.</source>
+        <translation>Diese Nachricht hat kein Feld %1.</translation>
+    </message>
+    <message>
+        <source>the service applies a request twice after a snapshot. The table that filters duplicates is either not saved in the snapshot or not restored from it.</source>
+        <translation>Der Dienst wendet eine Anfrage nach einem Snapshot zweimal an. Die Tabelle, die Duplikate filtert, wird entweder nicht im Snapshot gespeichert oder nicht daraus wiederhergestellt.</translation>
+    </message>
+    <message>
+        <source>the service loses a write. Check that each entry has the operation that the clerk asked for, and that no new request is taken for a duplicate, as it is if the clerk reuses a number.</source>
+        <translation>Der Dienst verliert einen Schreibzugriff. Jeder Eintrag muss die Operation enthalten, die der Clerk verlangt hat, und keine neue Anfrage darf als Duplikat gelten, etwa weil der Clerk eine Nummer wiederverwendet.</translation>
+    </message>
+    <message>
+        <source>the service loses a write. It is either not applied, not saved in the snapshot, or not restored from it.</source>
+        <translation>Der Dienst verliert einen Schreibzugriff. Dieser wird nicht angewendet, nicht im Snapshot gespeichert oder nicht daraus wiederhergestellt.</translation>
+    </message>
+    <message>
+        <source>The write of %1 is in the log at index %2: %3</source>
+        <translation>Der Schreibzugriff mit %1 steht bei Index %2 im Log: %3</translation>
+    </message>
+    <message>
+        <source>the follower&apos;s conflict hint, or the leader&apos;s use of it, leads back to an index that was rejected. After a rejection, nextIndex must be no higher than the rejected prevLogIndex.</source>
+        <translation>Der Konflikthinweis des Followers oder seine Verwendung durch den Leader führt zu einem schon abgelehnten Index zurück. Nach einer Ablehnung darf nextIndex nicht höher sein als der abgelehnte prevLogIndex.</translation>
+    </message>
+    <message>
+        <source>That snapshot came from %1 (%2).</source>
+        <translation>Dieser Snapshot kam aus %1 (%2).</translation>
+    </message>
+    <message>
+        <source>On the way, it ran the code under the if, else or case at these lines: %1.</source>
+        <translation>Unterwegs lief der Code unter dem if, else oder case in diesen Zeilen: %1.</translation>
+    </message>
+    <message>
+        <source>At that time, %2 of %1 was [%3] (by node, counting entries from 1).</source>
+        <translation>Zu dieser Zeit war %2 von %1 [%3] (nach Knoten, Einträge ab 1 gezählt).</translation>
+    </message>
+    <message>
+        <source>the persisted state is not read back as it was saved. Decode every field, in the order of encoding, and do not overwrite it afterward (Figure 2, State).</source>
+        <translation>Der persistierte Zustand wird nicht so zurückgelesen, wie er gespeichert wurde. Jedes Feld muss in der Reihenfolge des Kodierens dekodiert und darf danach nicht überschrieben werden (Abbildung 2, Zustand).</translation>
+    </message>
+    <message>
+        <source>the snapshot is not restored at the restart, so the next persist() saves none and deletes it. Keep what ReadSnapshot() returns in Make.</source>
+        <translation>Der Snapshot wird beim Neustart nicht wiederhergestellt, daher speichert das nächste persist() keinen und löscht ihn. Make muss behalten, was ReadSnapshot() liefert.</translation>
+    </message>
+    <message>
+        <source>SnapshotIndex in the ApplyMsg is not the index of the last entry that the snapshot contains.</source>
+        <translation>SnapshotIndex in der ApplyMsg ist nicht der Index des letzten Eintrags, den der Snapshot enthält.</translation>
+    </message>
+    <message>
+        <source>a field that the paper requires is not sent. Go&apos;s RPC sends only the fields whose names begin with a capital letter.</source>
+        <translation>Ein Feld, das das Paper verlangt, wird nicht gesendet. Das RPC von Go sendet nur Felder, deren Namen mit einem Großbuchstaben beginnen.</translation>
+    </message>
+    <message>
+        <source>No fault prevents it: a majority (%1) is connected. If it does not commit soon, the program has a mistake.</source>
+        <translation>Keine Störung verhindert es: Eine Mehrheit (%1) ist verbunden. Wenn sie nicht bald committet, hat das Programm einen Fehler.</translation>
+    </message>
+    <message>
+        <source>A correct Raft would have made progress: a majority (%1) has had %2 without a disturbance.</source>
+        <translation>Ein korrektes Raft wäre vorangekommen: Eine Mehrheit (%1) war %2 lang ungestört.</translation>
+    </message>
+    <message>
+        <source>The program has a mistake.</source>
+        <translation>Das Programm hat einen Fehler.</translation>
+    </message>
+    <message>
+        <source>The faults only expose a mistake of the program.</source>
+        <translation>Die Störungen decken nur einen Fehler des Programms auf.</translation>
     </message>
 </context>
 </TS>

@@ -9004,10 +9004,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
 <context>
     <name>raft::exam::ExamText</name>
     <message>
-        <source>Some of its messages could not be read.</source>
-        <translation>它的部分消息无法解析。</translation>
-    </message>
-    <message>
         <source>%1 has no scenario files</source>
         <translation>%1 中没有场景文件</translation>
     </message>
@@ -9113,6 +9109,22 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>expected that the item ends within %1 events</source>
         <translation>预期：考题在 %1 个事件之内结束</translation>
+    </message>
+    <message>
+        <source>The item gets no further, although a majority is connected.</source>
+        <translation>虽然多数派相互连通，这道考题仍无法继续。</translation>
+    </message>
+    <message>
+        <source>expected that a connected majority (%1) completes a write within 10 s</source>
+        <translation>预期：相互连通的多数派（%1）在 10 秒内完成一次写入</translation>
+    </message>
+    <message>
+        <source>expected that a connected majority (%1) elects a leader within 10 s</source>
+        <translation>预期：相互连通的多数派（%1）在 10 秒内选出领导者</translation>
+    </message>
+    <message>
+        <source>A message has unknown fields or impossible values: %1</source>
+        <translation>一条消息含有未知字段或不可能的值：%1</translation>
     </message>
 </context>
 <context>
@@ -20555,6 +20567,10 @@ since %2</source>
         <source>%1 bytes</source>
         <translation>%1 字节</translation>
     </message>
+    <message>
+        <source>1 byte</source>
+        <translation>1 字节</translation>
+    </message>
 </context>
 <context>
     <name>ui::timeline</name>
@@ -22174,10 +22190,6 @@ since %2</source>
         <translation>%1 在 %2 处持有一把锁，同时等待另一把。</translation>
     </message>
     <message>
-        <source>A function can return without unlocking at %1.</source>
-        <translation>它可能在 %1 处未解锁就返回。</translation>
-    </message>
-    <message>
         <source>%1 has left a request from %2 unanswered for %3.</source>
         <translation>%1 已有 %3 没有响应 %2 的一个请求。</translation>
     </message>
@@ -22513,10 +22525,6 @@ since %2</source>
     <message>
         <source>currentTerm, votedFor or the log changes without being persisted (Figure 2, State).</source>
         <translation>currentTerm、votedFor 或日志改变后没有持久化（图 2，状态）。</translation>
-    </message>
-    <message>
-        <source>the persisted state is not decoded, or is overwritten afterward (Figure 2, State).</source>
-        <translation>持久化的状态没有解码，或解码后又被覆盖（图 2，状态）。</translation>
     </message>
     <message>
         <source>a snapshot and entries reach applyCh out of order, or lastApplied is not set to the snapshot&apos;s index.</source>
@@ -23774,10 +23782,6 @@ since %2</source>
         <translation>服务应用了 Clerk 重发的请求。请在请求从日志中取出时，按 Clerk 的请求编号过滤重复。</translation>
     </message>
     <message>
-        <source>the service applies a request twice, because its snapshot lacks the table with which it filters duplicates.</source>
-        <translation>服务把一个请求应用了两次，因为它的快照缺少用于过滤重复请求的表。</translation>
-    </message>
-    <message>
         <source>the service applies an entry that its state already has. Apply each index once, and give Snapshot() the last index that the snapshot contains.</source>
         <translation>服务应用了其状态中已包含的条目。每个索引只应用一次，并把快照包含的最后一个索引传给 Snapshot()。</translation>
     </message>
@@ -23792,10 +23796,6 @@ since %2</source>
     <message>
         <source>a stale read. The server answers a Get from its own state, which can be old even if it thinks that it leads. Put each Get in the log, and answer when it is applied.</source>
         <translation>过期读。服务器用自己的状态回复 Get，即使它自认为是领导者，该状态也可能是旧的。请把每个 Get 写入日志，并在应用后再回复。</translation>
-    </message>
-    <message>
-        <source>the service loses a write. It takes a new request for a duplicate, or leaves the write out of a snapshot.</source>
-        <translation>服务丢失了一次写入：它把新请求当成了重复请求，或者快照遗漏了这次写入。</translation>
     </message>
     <message>
         <source>the clerk returns ErrVersion for a Put that it sent again, although the first copy took effect. Return ErrMaybe after any resend.</source>
@@ -23864,10 +23864,6 @@ since %2</source>
     <message>
         <source>the entries of a request do not fit its prevLogIndex or its term. Take them from nextIndex on, and copy them while you hold the lock (Figure 2, AppendEntries).</source>
         <translation>请求中的条目与其 prevLogIndex 或任期不符。请从 nextIndex 开始取条目，并在持锁时复制（图 2，AppendEntries）。</translation>
-    </message>
-    <message>
-        <source>the follower&apos;s conflict hint, or the leader&apos;s use of it, leads back to an index that was rejected. Take the hint from the entry at prevLogIndex, not from the end of the log.</source>
-        <translation>跟随者的冲突提示或领导者对它的使用，又回到了已被拒绝的索引。提示应取自 prevLogIndex 处的条目，而不是日志末尾。</translation>
     </message>
     <message>
         <source>AppendEntries from the leader does not reset the election timer. It must do so even if the logs do not match (Figure 2, Followers).</source>
@@ -23948,14 +23944,6 @@ since %2</source>
     <message>
         <source>%1 (%2) changed %3 of %4.</source>
         <translation>%1（%2）修改了 %4 的 %3。</translation>
-    </message>
-    <message>
-        <source>These bytes came from %1 (%2).</source>
-        <translation>这些字节来自 %1（%2）。</translation>
-    </message>
-    <message>
-        <source>Among the branches that it took: %1.</source>
-        <translation>它进入的分支包括：%1。</translation>
     </message>
     <message>
         <source>%1 saw term %2 in a request (%3) and stayed in term %4.</source>
@@ -24152,6 +24140,82 @@ since %2</source>
     <message>
         <source>%1 had %2 at %3, but its snapshot ended at index %4.</source>
         <translation>%1 的 %2 为 %3，但其快照止于索引 %4。</translation>
+    </message>
+    <message>
+        <source>the killed Raft goes on sending on applyCh, and the tester takes that for the new one&apos;s. Check killed() before each send.</source>
+        <translation>已被终止的 Raft 实例仍在向 applyCh 发送，测试程序把它当成了新实例发送的内容。请在每次发送前检查 killed()。</translation>
+    </message>
+    <message>
+        <source>A function or a loop can be left without unlocking at %1.</source>
+        <translation>在 %1 处可能未解锁就离开函数或循环。</translation>
+    </message>
+    <message>
+        <source>That message has no field %1.</source>
+        <translation>该消息没有 %1 字段。</translation>
+    </message>
+    <message>
+        <source>the service applies a request twice after a snapshot. The table that filters duplicates is either not saved in the snapshot or not restored from it.</source>
+        <translation>服务在快照之后把一个请求应用了两次。用于过滤重复请求的表要么没有保存到快照中，要么没有从快照中恢复。</translation>
+    </message>
+    <message>
+        <source>the service loses a write. Check that each entry has the operation that the clerk asked for, and that no new request is taken for a duplicate, as it is if the clerk reuses a number.</source>
+        <translation>服务丢失了一次写入。请检查每个条目是否包含 Clerk 请求的操作，以及新请求是否被当成了重复请求（例如 Clerk 重复使用了编号）。</translation>
+    </message>
+    <message>
+        <source>the service loses a write. It is either not applied, not saved in the snapshot, or not restored from it.</source>
+        <translation>服务丢失了一次写入：它没有被应用、没有保存到快照中，或者没有从快照中恢复。</translation>
+    </message>
+    <message>
+        <source>The write of %1 is in the log at index %2: %3</source>
+        <translation>%1 的写入位于日志的索引 %2：%3</translation>
+    </message>
+    <message>
+        <source>the follower&apos;s conflict hint, or the leader&apos;s use of it, leads back to an index that was rejected. After a rejection, nextIndex must be no higher than the rejected prevLogIndex.</source>
+        <translation>跟随者的冲突提示或领导者对它的使用，又回到了已被拒绝的索引。被拒绝后，nextIndex 不得高于被拒绝的 prevLogIndex。</translation>
+    </message>
+    <message>
+        <source>That snapshot came from %1 (%2).</source>
+        <translation>该快照来自 %1（%2）。</translation>
+    </message>
+    <message>
+        <source>On the way, it ran the code under the if, else or case at these lines: %1.</source>
+        <translation>途中，它执行了这些行的 if、else 或 case 之下的代码：%1。</translation>
+    </message>
+    <message>
+        <source>At that time, %2 of %1 was [%3] (by node, counting entries from 1).</source>
+        <translation>当时，%1 的 %2 为 [%3]（按节点排列，条目从 1 开始计数）。</translation>
+    </message>
+    <message>
+        <source>the persisted state is not read back as it was saved. Decode every field, in the order of encoding, and do not overwrite it afterward (Figure 2, State).</source>
+        <translation>持久化的状态没有按保存时的样子读回。应按编码的顺序解码每个字段，之后不要覆盖它（图 2，状态）。</translation>
+    </message>
+    <message>
+        <source>the snapshot is not restored at the restart, so the next persist() saves none and deletes it. Keep what ReadSnapshot() returns in Make.</source>
+        <translation>重启时没有恢复快照，因此下一次 persist() 不保存快照，从而删除了它。应在 Make 中保留 ReadSnapshot() 的返回值。</translation>
+    </message>
+    <message>
+        <source>SnapshotIndex in the ApplyMsg is not the index of the last entry that the snapshot contains.</source>
+        <translation>ApplyMsg 中的 SnapshotIndex 不是快照所含最后一个条目的索引。</translation>
+    </message>
+    <message>
+        <source>a field that the paper requires is not sent. Go&apos;s RPC sends only the fields whose names begin with a capital letter.</source>
+        <translation>论文要求的一个字段没有被发送。Go 的 RPC 只发送名称以大写字母开头的字段。</translation>
+    </message>
+    <message>
+        <source>No fault prevents it: a majority (%1) is connected. If it does not commit soon, the program has a mistake.</source>
+        <translation>没有故障在阻碍：多数派（%1）相互连通。如果不能很快提交，就说明程序有错误。</translation>
+    </message>
+    <message>
+        <source>A correct Raft would have made progress: a majority (%1) has had %2 without a disturbance.</source>
+        <translation>正确的 Raft 本应取得进展：多数派（%1）已有 %2 未受干扰。</translation>
+    </message>
+    <message>
+        <source>The program has a mistake.</source>
+        <translation>程序有错误。</translation>
+    </message>
+    <message>
+        <source>The faults only expose a mistake of the program.</source>
+        <translation>这些故障只是暴露了程序的错误。</translation>
     </message>
 </context>
 </TS>
