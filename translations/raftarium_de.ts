@@ -24272,5 +24272,9 @@ ab %2</translation>
         <source>The faults only expose a mistake of the program.</source>
         <translation>Die Störungen decken nur einen Fehler des Programms auf.</translation>
     </message>
+    <message>
+        <source>Entry %1 is from an earlier term. The leader %2 can commit it only with an entry from its own term, %3, and has none yet. Append one.</source>
+        <translation>Eintrag %1 stammt aus einem früheren Term. Der Leader %2 kann ihn nur mit einem Eintrag aus seinem eigenen Term %3 committen und hat noch keinen. Hängen Sie einen an.</translation>
+    </message>
 </context>
 </TS>

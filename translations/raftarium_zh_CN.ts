@@ -24217,5 +24217,9 @@ since %2</source>
         <source>The faults only expose a mistake of the program.</source>
         <translation>这些故障只是暴露了程序的错误。</translation>
     </message>
+    <message>
+        <source>Entry %1 is from an earlier term. The leader %2 can commit it only with an entry from its own term, %3, and has none yet. Append one.</source>
+        <translation>条目 %1 来自更早的任期。领导者 %2 只能借助自己任期 %3 的条目来提交它，但目前还没有这样的条目。请追加一个。</translation>
+    </message>
 </context>
 </TS>

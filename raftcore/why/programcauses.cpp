@@ -219,6 +219,27 @@ bool tellIdleMajority(const Evidence& evidence, const Symptom& symptom, Answer& 
     return true;
 }
 
+// The course's labs add no entry when they are elected, so a correct one waits for a client. Returns whether it does.
+bool tellWaitForOwnEntry(const Evidence& evidence, const Symptom& symptom, Answer& answer)
+{
+    const NodeState* leader = leaderInForce(evidence.state);
+    if (symptom.kind != Symptom::Kind::Uncommitted || leader == nullptr || !answer.findings.empty()
+        || leader->commitIndex >= symptom.index || leader->log.lastIndex() < symptom.index
+        || committableSince(evidence, *leader, symptom.index) != 0)
+        return false;
+    answer.verdict = Tr::tr("Entry %1 is from an earlier term. The leader %2 can commit it only with an "
+                            "entry from its own term, %3, and has none yet. Append one.")
+                         .arg(text::of(symptom.index), text::of(leader->id), text::of(leader->currentTerm));
+    answer.reasons = {{Tr::tr("A leader never commits an entry from an earlier term by counting replicas, "
+                              "because such an entry can still be overwritten (Figure 8)."),
+                       cite::paper("5.4.2"),
+                       0,
+                       {},
+                       Rule::CommitOwnTermOnly,
+                       Weight::Blocks}};
+    return true;
+}
+
 // A failure may need a fault that has ended long ago. What lasts is blamed only on those that last too.
 void suspectFaults(const Evidence& evidence, Claim& claim, SuspectedFaults& faults)
 {
@@ -247,7 +268,8 @@ void suspectFaults(const Evidence& evidence, Claim& claim, SuspectedFaults& faul
 void tellProgramCauses(const Evidence& evidence, Answer& answer)
 {
     const std::optional<Symptom> symptom = programSymptom(evidence, answer);
-    if (!symptom || tellIdleMajority(evidence, *symptom, answer) || !evidence.prover)
+    if (!symptom || tellWaitForOwnEntry(evidence, *symptom, answer)
+        || tellIdleMajority(evidence, *symptom, answer) || !evidence.prover)
         return;
     Claim claim{*symptom, {}};
     SuspectedFaults suspected;

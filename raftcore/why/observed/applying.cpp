@@ -140,6 +140,13 @@ Classified<Disorder> classifyDisorder(const Inquiry& inquiry, const Applier& app
         return tell(applied.index == applier.highest || applied.index == applier.highest + 2
                         ? Disorder::OffByOne
                         : Disorder::NotRestored);
+    // The order was right up to the node's first snapshot, and is one off from then on.
+    if (const Sighting* snapshot = inquiry.snapshotOf(applied.node, applied.at); snapshot != nullptr
+        && inquiry.snapshotOf(applied.node, before->at) == nullptr
+        && (applied.index == before->index || applied.index == before->index + 2)) {
+        evidence.push_back(toldSnapshot(*snapshot));
+        return tell(Disorder::OffByOne);
+    }
     const auto wasSentFor = [&](Index index) {
         return std::ranges::any_of(inquiry.ledger.entries, [&](const auto& entry) {
             return entry.first.index == index && entry.second.entry->data == applied.text;

@@ -42,7 +42,9 @@ Classified<Uncommitted> examineUncommitted(const Inquiry& inquiry)
     if (!replicas.majority || sent.empty()
         || std::ranges::any_of(sent, [&](const Rpc* rpc) { return rpc->commit >= entry->index; }))
         return std::nullopt;
-    const Rpc& last = *sent.back();
+    // Some leaders tell each follower another leaderCommit. Of the last round, the highest counts.
+    const auto round = std::min(std::ssize(sent), std::ssize(inquiry.evidence.state.nodes) - 1);
+    const Rpc& last = **std::ranges::max_element(sent.rbegin(), sent.rbegin() + round, {}, &Rpc::commit);
     const Period idle{replicas.majority, last.sent};
     if (idle.length() < inquiry.patience(threshold::fewHeartbeats)
         || inquiry.wasStalled(idle.from.t, idle.to.t))

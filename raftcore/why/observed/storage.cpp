@@ -32,6 +32,13 @@ struct Outline {
     std::optional<Count> longestList;
 };
 
+// Most logs begin with a placeholder, which the first save shows.
+Count countPlaceholders(const Inquiry& inquiry)
+{
+    const Sightings& saves = inquiry.all(witness::persist);
+    return saves.empty() ? 0 : std::min<Count>(Outline(saves.front()->text).longestList.value_or(0), 1);
+}
+
 // Of the persisted numbers, a term is one that is never negative and never falls while its node runs.
 bool hasSavedTerm(const Inquiry& inquiry, const Sighting& read, Term term)
 {
@@ -108,8 +115,8 @@ Classified<Forgotten> examineLostEntries(const Inquiry& inquiry, const Violation
     if (!outline.longestList)
         return {{Forgotten::NotSaved, {read.node, {says::readNumbers({read.at.n}, read.node, read.text)}}}};
     Detection detection{read.node, {says::readLog({read.at.n}, read.node, *outline.longestList)}};
-    // Most logs begin with a placeholder. One without it is still counted as saved, if its node had a snapshot.
-    if (kept + (snapshot != nullptr ? 1 : 0) <= violation.index.value())
+    // A snapshot may have taken the placeholder with it.
+    if (kept < violation.index.value() + (snapshot != nullptr ? 0 : countPlaceholders(inquiry)))
         return {{Forgotten::NotSaved, detection}};
     if (snapshot == nullptr)
         return {{Forgotten::NotRestored, detection}};
@@ -187,9 +194,7 @@ Classified<Forgotten> examineForgotten(const Inquiry& inquiry)
 // A node may lose entries that nobody has relied on, but not those that it has applied.
 Detected detectUnsavedLog(const Inquiry& inquiry)
 {
-    const Sightings& saves = inquiry.all(witness::persist);
-    const Count placeholders =
-        saves.empty() ? 0 : std::min<Count>(Outline(saves.front()->text).longestList.value_or(0), 1);
+    const Count placeholders = countPlaceholders(inquiry);
     for (const Sighting* read : inquiry.all(witness::restore)) {
         const std::optional<Count> length = read->count == 0 ? 0 : Outline(read->text).longestList;
         const Sighting* applied = inquiry.latest(witness::apply, read->node,

@@ -444,6 +444,24 @@ private Q_SLOTS:
             QVERIFY2(!QString(answer.verdict).contains("mistake"), qPrintable(QString(answer.toText())));
     }
 
+    void whyTellsThatAnOlderEntryWaitsForANewOne()
+    {
+        Lab lab(optionsFor(4), monitors());
+        lab.runUntil(1s);
+        QVERIFY(lab.give(append("selfless"))); // It needs both followers, so it stays uncommitted.
+        QVERIFY(lab.give(command::PauseNode{NodeId("follower-1")}));
+        lab.runUntil(1200ms);
+        QVERIFY(lab.give(command::KillLeader{}));
+        QVERIFY(lab.give(command::HealAll{}));
+        lab.runUntil(4s);
+        const ui::EntryRef entry{stateOf(lab).leader()->id, Index(1)};
+        const auto verdict = [&] { return QString(ask(lab, ui::why::Ask::NotCommitted, entry).verdict); };
+        QVERIFY2(verdict().startsWith("Entry 1 is from an earlier term"), qPrintable(verdict()));
+        QVERIFY(lab.give(append("new")));
+        lab.runUntil(5s);
+        QCOMPARE(stateOf(lab).leader()->commitIndex, Index(2));
+    }
+
     void aPacedClusterStepsPausesAndReportsTheEnd()
     {
         const auto cluster =

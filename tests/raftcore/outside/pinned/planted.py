@@ -366,6 +366,11 @@ func (rf *Raft) call(peer int, args *AppendEntriesArgs, reply *AppendEntriesRepl
         ("if index > rf.base {", "if index > rf.base && rf.role != leader {")]),
     known("snapshot-does-not-trim", "snapshot-does-not-trim"),
     known("snapshot-off-by-one", "snapshot-off-by-one", "TestInstall"),
+    Pin("applied-out-of-order+snapshot-off-by-one", "skips-after-snapshot", "TestFirstSnapshot", [
+        ("CommandIndex: rf.lastApplied}", "CommandIndex: rf.lastApplied + min(rf.base, 1)}")]),
+    Pin("forgot-entries+state-not-restored", "no-placeholder-saved", "TestRestart", [
+        ("rf.base, rf.log = state.Base, state.Log", "rf.base = state.Base"),
+        ("Log: rf.log}", "Log: rf.log[1:]}")]),
     known("snapshot-dropped", "persist-drops-snapshot", "TestInstall"),
     Pin("snapshot-not-restored", "probed-not-kept", "TestSnapshotRestart", [
         ("rf.snapshot = persister.ReadSnapshot()", "persister.ReadSnapshot()"),

@@ -248,6 +248,13 @@ func TestRestartWhileApplying(t *testing.T) {
 	cfg.one(103, 3)
 }
 
+func TestFirstSnapshot(t *testing.T) {
+	cfg, _, _ := begin(t, options{snapshots: true})
+	for cmd := 102; cmd < 115; cmd++ {
+		cfg.one(cmd, 3)
+	}
+}
+
 func TestFewBytes(t *testing.T) {
 	cfg, _, _ := begin(t, options{})
 	before := cfg.net.GetTotalCount()
