@@ -102,7 +102,12 @@ private Q_SLOTS:
                 run.supervision->setPaused(!isPaused);
                 run.supervision->setPaused(isPaused);
             }
-            QTRY_COMPARE(stateOf(run.descendant), isPaused ? 'T' : 'S');
+            // The guard passes through both states on its way, so the right one must last.
+            int inARow = 0;
+            QVERIFY(QTest::qWaitFor([&] {
+                inARow = stateOf(run.descendant) == (isPaused ? 'T' : 'S') ? inARow + 1 : 0;
+                return inARow > 10;
+            }));
         }
         run.process.terminate();
         QVERIFY(run.process.waitForFinished());
