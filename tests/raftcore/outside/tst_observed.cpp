@@ -134,7 +134,7 @@ private Q_SLOTS:
         w.reply(w.append(s0, s1, 1, {0, 0}, {1}));
         w.reply(w.append(s0, s1, 1, {1, 0}, {1})); // no term after a snapshot
         QCOMPARE(w.state.node(s1)->log.lastIndex(), Index(2));
-        QCOMPARE(w.checker.verdict().judged.size(), 8U);
+        QCOMPARE(w.checker.verdict().judged.size(), 9U);
         w.append(s0, s1, 1, {0, 1}, {1}, 3); // index 0 now seems to be an entry
         QCOMPARE(w.checker.verdict().judged.size(), 1U);
         QCOMPARE(w.found(), "");
@@ -301,7 +301,7 @@ private Q_SLOTS:
             w.reply(w.vote(s0, s1, 1), {{"Aye", false}, {"Busy", true}});
             w.append(s0, s1, 1, {0, 0}, {});
             QCOMPARE(w.found(), isMapped ? "led-without-majority" : "");
-            QCOMPARE(w.checker.verdict().judged.size(), isMapped ? 8U : 1U);
+            QCOMPARE(w.checker.verdict().judged.size(), isMapped ? 9U : 1U);
             QCOMPARE(w.notices.join(' ').contains("--field Aye=voteGranted"), !isMapped);
         }
     }

@@ -328,7 +328,7 @@ private Q_SLOTS:
             const check::Verdict verdict = run.verdict();
             for (const Violated& violated : verdict.violations)
                 QFAIL(qPrintable(QString("seed %1: %2").arg(seed).arg(violated.why.code.c_str())));
-            QCOMPARE(verdict.judged.size(), 8U);
+            QCOMPARE(verdict.judged.size(), 9U);
             committed += run.committed();
         }
         QVERIFY(committed > 10 * static_cast<std::size_t>(runs));
