@@ -236,7 +236,7 @@ bool tellWaitForOwnEntry(const Evidence& evidence, const Symptom& symptom, Answe
                        0,
                        {},
                        Rule::CommitOwnTermOnly,
-                       Weight::Blocks}};
+                       Reason::Weight::Blocks}};
     return true;
 }
 
