@@ -189,8 +189,7 @@ void answerOlderTerm(const Evidence& evidence, const NodeState& leader, Index in
     const Text entry = text::of(index), own = text::of(leader.currentTerm);
     answer.verdict = onMajority ? Tr::tr("Entry %1 is stored on a majority, but it is from term %2. %3 can commit it only by committing an entry from its own term, %4.").arg(entry, text::of(term), text::of(leader.id), own)
                                 : Tr::tr("Entry %1 is from term %2. The leader can commit it only by committing an entry from its own term, %3.").arg(entry, text::of(term), own);
-    answer.reasons.push_back({Tr::tr("A leader never commits an entry from an earlier term by counting replicas, because such an entry can still be overwritten (Figure 8)."), cite::paper("5.4.2"), 0, {},
-                              Rule::CommitOwnTermOnly, Weight::Blocks});
+    answer.reasons.push_back(ownTermOnlyReason());
     if (const Index committed = committedIn(evidence.state, leader); committed > leader.commitIndex) {
         Reason reason = howLeadersLearn(leader);
         addSentence(reason.sentence, unawareWords(leader, committed));
@@ -509,6 +508,12 @@ void answerBehind(const Evidence& evidence, const NodeId& id, Answer& answer)
     if (!lacks && node.durableIndex < leader->log.lastIndex())
         addOnce(answer.reasons, missing(evidence, *leader, id, leader->log.lastIndex(), {}));
     answer.reasons.push_back({Tr::tr("One slow follower does not delay commits as long as a majority keeps up."), cite::paper("5.3"), 0, {}, {}, Weight::Plain});
+}
+
+Reason ownTermOnlyReason()
+{
+    return {Tr::tr("A leader never commits an entry from an earlier term by counting replicas, because such an entry can still be overwritten (Figure 8)."), cite::paper("5.4.2"), 0, {},
+            Rule::CommitOwnTermOnly, Weight::Blocks};
 }
 
 } // namespace ui::why

@@ -10,6 +10,7 @@
 #include "raftcore/trace/observe/witness.h"
 #include "raftcore/why/causes.h"
 #include "raftcore/why/claims.h"
+#include "raftcore/why/entries.h"
 #include "raftcore/why/faultwords.h"
 #include "raftcore/why/observed/failure.h"
 #include "raftcore/why/observed/thresholds.h"
@@ -230,13 +231,7 @@ bool tellWaitForOwnEntry(const Evidence& evidence, const Symptom& symptom, Answe
     answer.verdict = Tr::tr("Entry %1 is from an earlier term. The leader %2 can commit it only with an "
                             "entry from its own term, %3, and has none yet. Append one.")
                          .arg(text::of(symptom.index), text::of(leader->id), text::of(leader->currentTerm));
-    answer.reasons = {{Tr::tr("A leader never commits an entry from an earlier term by counting replicas, "
-                              "because such an entry can still be overwritten (Figure 8)."),
-                       cite::paper("5.4.2"),
-                       0,
-                       {},
-                       Rule::CommitOwnTermOnly,
-                       Reason::Weight::Blocks}};
+    answer.reasons = {ownTermOnlyReason()};
     return true;
 }
 

@@ -15,7 +15,7 @@ enum class Origin : std::uint8_t {
     Message,  // in the handler that answered the cited request, or where its sender dealt with the reply
     Reply,    // only in the latter
     Majority, // only where it dealt with the cited reply that completed a majority
-    Hint,     // as Reply, but the handler that rejected the request is told too
+    Hint,     // as Reply, and also in the handler that rejected the request
     Writer,   // where the variable last changed
     Lowering, // where a nextIndex last fell, which may be far from the call that got the reply
     Restart,  // in Make, unless the variable has changed since
