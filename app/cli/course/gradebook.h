@@ -78,17 +78,26 @@ struct Gradebook {
     }
 };
 
+// A course stands for its exercises.
+raft::Result<std::vector<GradedExercise>> exercisesNamed(const QStringList& names);
+// Takes lists of points such as "8,1,1". The last number stands for the remaining questions, and the last list for the remaining exercises.
+raft::Result<raft::Ok> weigh(std::vector<GradedExercise>& exercises, const QStringList& lists);
+
 // Every file gets a row, so that a wrong upload is noticed. Folders and zip files stand for what is in them.
 // A damaged download is an error, because nobody knows whose files it lacks.
 raft::Result<std::vector<GradedFile>> filesToGrade(const QStringList& arguments, const QStringList& ownFiles);
+
+void gradeFile(const std::vector<GradedExercise>& exercises, raft::course::Grading how, GradedFile& file);
 
 // Gives each graded file to its student, and compares it with those of the others.
 void findOwners(Gradebook& book);
 // Reports the files that are for another exercise than their download, and keeps them from lowering a grade.
 void findStrays(Gradebook& book);
 
-using Table = QList<QVariantList>; // The first row names the columns.
+using Table = QList<QVariantList>;       // The first row names the columns.
+QString cellText(const QVariant& value); // without control characters
 std::string csvOf(const Table& table);
+Table studentsToShow(const Gradebook& book);
 
 struct Upload {
     Table table;
@@ -108,7 +117,6 @@ struct Account {
 // Also adds to the files' warnings.
 Account settleAccount(Gradebook& book, const std::vector<Platform>& platforms);
 
-void printGrades(const Gradebook& book);
 std::string gradesAsJson(const Gradebook& book, const Account& account);
 // These have the same signature, for a table of options.
 raft::Result<std::string> gradesAsCsv(const Gradebook& book);
