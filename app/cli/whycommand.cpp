@@ -130,9 +130,9 @@ raft::Result<raft::Ok> explain(const WhyArguments& arguments,
     evidence.prover = ui::why::proverFor(*run);
     ui::why::Answer answer;
     if (ui::why::isDiagnosable(run->header()) && std::holds_alternative<std::monostate>(*subject))
-        answer = ui::why::answerTo(ui::why::aboutFailure(state, *run), evidence);
+        answer = ui::why::answerOrDiagnose(ui::why::aboutFailure(state, *run), evidence);
     if (answer.findings.empty())
-        answer = ui::why::answerTo(ui::why::questionsFor(*subject, state, *run).front(), evidence);
+        answer = ui::why::answerOrDiagnose(ui::why::questionsFor(*subject, state, *run).front(), evidence);
     if (arguments.isJson) {
         app::console::printJson(answerJson(answer, evidence));
         return raft::Ok{};

@@ -152,7 +152,7 @@ Diagnosis diagnose(const raft::trace::ClusterState& state, raft::Time now, const
                    const raft::index::RunIndex& index, ui::why::Memory* memory)
 {
     const ui::why::Evidence evidence(state, now, run, index, memory);
-    const ui::why::Answer answer = ui::why::answerTo(ui::why::aboutFailure(state, run), evidence);
+    const ui::why::Answer answer = ui::why::answerOrDiagnose(ui::why::aboutFailure(state, run), evidence);
     return {answer.findings, answerLines(answer, evidence).mid(1)};
 }
 
@@ -187,7 +187,7 @@ void tellWhyStuck(Terminal& terminal, const std::optional<ui::why::Question>& qu
     const raft::index::RunIndex index = ui::indexOf(run);
     ui::why::Evidence evidence(state, now, run, index);
     evidence.prover = ui::why::proverFor(run);
-    QStringList lines = answerLines(ui::why::answerTo(*question, evidence), evidence);
+    QStringList lines = answerLines(ui::why::answerOrDiagnose(*question, evidence), evidence);
     lines.first() = Tr::tr("The run ended stuck. %1", "a question").arg(lines.first());
     for (const QString& line : std::as_const(lines))
         terminal.line(line);

@@ -3,7 +3,7 @@ raftarium_library(raftcore_why COLD
   ENGINE
     backoff.cpp blame.cpp campaign.cpp causes.cpp claims.cpp commitstatus.cpp conditions.cpp contrast.cpp diagnosis.cpp
     ending.cpp entries.cpp events.cpp evidence.cpp faults.cpp faultwords.cpp leader.cpp nodes.cpp noleader.cpp proof.cpp
-    programcauses.cpp questions.cpp recovery.cpp replication.cpp requests.cpp span.cpp splitvote.cpp symptom.cpp timers.cpp
+    programcauses.cpp programruns.cpp questions.cpp recovery.cpp replication.cpp requests.cpp span.cpp splitvote.cpp symptom.cpp timers.cpp
     unseating.cpp
     observed/keyvalue.cpp observed/keyvaluehistory.cpp
     observed/applying.cpp observed/blocking.cpp observed/cause.cpp observed/claim.cpp observed/commits.cpp

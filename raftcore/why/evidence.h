@@ -7,15 +7,12 @@
 #include "raftcore/why/blame.h"
 #include "raftcore/why/proof.h"
 
+#include <any>
 #include <functional>
 #include <map>
 #include <string>
 
 namespace ui::why {
-
-namespace observed {
-class Ledger;
-}
 
 // What searches of a trace have found, so that the next one about the same thing looks at new events only. Belongs to
 // one trace: clear it when another is shown.
@@ -26,7 +23,7 @@ struct Memory {
     };
     std::map<std::string, Found> found;
     std::pair<std::uint64_t, Answer> span; // the last answer about a time range, and the last event that it covers
-    std::shared_ptr<observed::Ledger> ledger; // of another program's run
+    std::any diagnosis; // what the diagnosis has read of another program's run
 };
 
 // What became of a message between two nodes.

@@ -1,11 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/why/programcauses.h"
 
-#include "raftcore/check/safetymonitor.h"
-#include "raftcore/cluster/lab/changedrun.h"
 #include "raftcore/cluster/undisturbed.h"
-#include "raftcore/index/commitcheck.h"
-#include "raftcore/trace/history.h"
 #include "raftcore/trace/leadership.h"
 #include "raftcore/trace/observe/witness.h"
 #include "raftcore/why/causes.h"
@@ -27,57 +23,6 @@ namespace {
 // The course's tests expect a leader and an agreement within a few seconds, so a healthy cluster recovers in this time.
 constexpr Duration programRecovery{3'000'000};
 constexpr std::size_t maxTriedFaults = 6; // Each experiment runs the program from its start.
-
-bool programShows(const Symptom& symptom, const ClusterState& state)
-{
-    const NodeState* leader = leaderInForce(state);
-    const NodeState* node = state.node(symptom.node);
-    if (symptom.kind == Symptom::Kind::NoLeader || symptom.kind == Symptom::Kind::CannotCommit)
-        return !isRunning(leader) || !raft::index::canCommit(state, *leader);
-    if (symptom.kind == Symptom::Kind::Uncommitted)
-        return !isRunning(node)
-            || (node->log.lastIndex() >= symptom.index && node->commitIndex < symptom.index);
-    if (!isRunning(node) || leader == nullptr)
-        return true;
-    if (symptom.kind == Symptom::Kind::Lagging)
-        return node->log.lastIndex() < std::min(symptom.index, leader->log.lastIndex());
-    if (symptom.kind == Symptom::Kind::Unaware)
-        return node->commitIndex < std::min(symptom.index, leader->commitIndex);
-    return node != leader
-        && (node->currentTerm != leader->currentTerm || node->leader != leader->id
-            || blockOf(state, leader->id, node->id) != nullptr);
-}
-
-// Whether a run has a violation of the same property, or breaks down in the same way.
-bool failsAlike(const Event& failure, const TraceStore& run)
-{
-    const auto* violated = std::get_if<Violated>(&failure.body);
-    const auto* seen = std::get_if<Witnessed>(&failure.body);
-    raft::check::SafetyMonitor monitor(run.header());
-    std::vector<EventBody> found;
-    bool isSeen = false;
-    run.forEach(1, run.size(), [&](const Event& event) {
-        monitor.observe(event, found);
-        isSeen = seen != nullptr && witness::of(event, seen->what) != nullptr;
-        return !isSeen;
-    });
-    monitor.conclude(found);
-    return isSeen || std::ranges::any_of(found, [violated](const EventBody& body) {
-               const auto* again = std::get_if<Violated>(&body);
-               return violated != nullptr && again != nullptr && again->property == violated->property;
-           });
-}
-
-std::vector<Time> sendingTimes(const TraceStore& run, Time before)
-{
-    std::vector<Time> times;
-    run.forEach(1, run.firstAtOrAfter(before) - 1, [&](const Event& event) {
-        if (std::holds_alternative<PacketSent>(event.body))
-            times.push_back(event.t);
-        return true;
-    });
-    return times;
-}
 
 // The first violation, or else the first sign that the program has failed or is stuck with a lock.
 std::uint64_t firstFailure(const Evidence& evidence)
@@ -288,27 +233,6 @@ void tellProgramCauses(const Evidence& evidence, Answer& answer)
     // A fault only exposes a bug, so it does not replace a diagnosis.
     if (!clauses.empty() && symptom->lasts() && answer.findings.empty())
         answer.verdict = causeSentence(clauses, false);
-}
-
-Result<Duration> measureProgram(const Symptom& symptom, const TraceStore& run, const cluster::LabOptions& lab,
-                                const cluster::RunChange& change, const std::function<bool(double)>& progress)
-{
-    constexpr Duration samplePeriod{10'000}; // shorter than any election
-    const auto changed = cluster::runChanged(run, change, {symptom.until, {}, progress, {}, &lab});
-    if (!changed || !*changed)
-        return changed ? Error{} : changed.error();
-    // The control tells whether the program depends on anything but its seed. An experiment would prove nothing then.
-    if (change.without.empty()
-        && sendingTimes(run, symptom.from) != sendingTimes(*(*changed)->trace(), symptom.from))
-        return Error{"the control differs"};
-    if (Event failure; !symptom.lasts())
-        return Duration(run.read(symptom.event, failure) && failsAlike(failure, *(*changed)->trace()) ? 1
-                                                                                                      : 0);
-    History history((*changed)->trace());
-    Duration total{};
-    for (Time at = symptom.from; at < symptom.until; at += samplePeriod)
-        total += programShows(symptom, history.stateAt(at)) ? samplePeriod : Duration();
-    return total;
 }
 
 } // namespace ui::why

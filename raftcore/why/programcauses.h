@@ -11,10 +11,4 @@ namespace ui::why {
 // progress despite them. `evidence.prover` must be able to repeat the run.
 void tellProgramCauses(const Evidence& evidence, Answer& answer);
 
-// As measure(), for a run of the Lab with these options. It has only the events to go by.
-raft::Result<raft::Duration> measureProgram(const Symptom& symptom, const raft::trace::TraceStore& run,
-                                            const raft::cluster::LabOptions& lab,
-                                            const raft::cluster::RunChange& change,
-                                            const std::function<bool(double)>& progress);
-
 } // namespace ui::why

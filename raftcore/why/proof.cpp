@@ -2,7 +2,7 @@
 #include "raftcore/why/proof.h"
 
 #include "raftcore/why/evidence.h"
-#include "raftcore/why/programcauses.h"
+#include "raftcore/why/programruns.h"
 
 #include <algorithm>
 

@@ -11,7 +11,7 @@
 #include "raftcore/why/faultwords.h"
 #include "raftcore/why/leader.h"
 #include "raftcore/why/noleader.h"
-#include "raftcore/why/observed/failure.h"
+#include "raftcore/why/programruns.h"
 #include "raftcore/why/requests.h"
 #include "raftcore/why/unseating.h"
 
@@ -404,14 +404,6 @@ Answer answerTo(const Question& question, const Evidence& evidence)
     if ((node || entry) && !state) {
         answer.verdict = Tr::tr("This node does not exist at the playhead.");
         return answer;
-    }
-    // Where another program stands still, its diagnosis is the answer.
-    constexpr std::array stalls{Ask::Failure, Ask::NoLeader, Ask::NoLeaderHere, Ask::CommitsNothing, Ask::CannotCommit, Ask::Behind};
-    if (isDiagnosable(evidence.store.header()) && std::ranges::count(stalls, question.ask) > 0) {
-        Answer diagnosis = answer;
-        answerFailure(evidence, diagnosis);
-        if (question.ask == Ask::Failure || std::ranges::count(diagnosis.findings, false, &Finding::isProven) > 0)
-            return diagnosis;
     }
     if (tellLimit(evidence, state, answer))
         return answer;

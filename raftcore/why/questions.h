@@ -11,6 +11,7 @@ std::vector<Question> questionsFor(const Subject& subject, const raft::trace::Cl
 Question aboutCommitting(const raft::trace::ClusterState& state);
 // What happened in a range of time: for charts and the timeline.
 Question aboutSpan(const Span& span);
+// Leaves Ask::Failure unanswered. Use answerOrDiagnose() for a run that may be of another program.
 Answer answerTo(const Question& question, const Evidence& evidence);
 // What is asked in the picture itself, quietly, when something stands still; nothing when all is well.
 std::optional<Question> pressing(const Subject& subject, const raft::trace::ClusterState& state);

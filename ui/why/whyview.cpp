@@ -7,6 +7,7 @@
 #include "raftcore/narration/text.h"
 #include "raftcore/trace/observe/virtualtime.h"
 #include "raftcore/trace/observe/witness.h"
+#include "raftcore/why/observed/failure.h"
 #include "raftcore/why/programcauses.h"
 #include "ui/session/session.h"
 
@@ -88,7 +89,7 @@ void WhyView::refresh(bool anew)
         const raft::cluster::LabOptions* ofProgram = lab && lab->options().program ? &lab->options() : nullptr;
         evidence.prover = [&](const why::Claim& claim) { return m_proofs.proofOf(claim, m_session.trace(), ofProgram); };
         if (open)
-            answer = why::answerTo(*open, evidence);
+            answer = why::answerOrDiagnose(*open, evidence);
         if (open && ofProgram)
             why::tellProgramCauses(evidence, answer);
         m_answerTook = m_sinceAnswer.elapsed();

@@ -9,7 +9,7 @@
 #include "raftcore/index/runindex.h"
 #include "raftcore/storage/clusterdirectory.h"
 #include "raftcore/trace/merge.h"
-#include "raftcore/why/observed/failure.h"
+#include "raftcore/why/programruns.h"
 #include "ui/session/session.h"
 
 #include <QDropEvent>

@@ -7,8 +7,10 @@
 #include "raftcore/why/observed/keyvalue.h"
 #include "raftcore/why/observed/progress.h"
 #include "raftcore/why/observed/stateplace.h"
+#include "raftcore/why/questions.h"
 
 #include <algorithm>
+#include <array>
 
 namespace ui::why {
 
@@ -92,46 +94,38 @@ Text limitOf(const observed::Inquiry& inquiry)
 
 } // namespace
 
-bool isDiagnosable(const raft::trace::Header& header)
+Answer answerOrDiagnose(const Question& question, const Evidence& evidence)
 {
-    using raft::trace::Known;
-    return header.mode == raft::trace::Mode::Imported && !header.knows(Known::Timers);
-}
-
-bool hasFailedBy(std::uint64_t last, const raft::trace::TraceStore& store)
-{
-    // Only what the program printed at its end follows the tester's verdict.
-    raft::trace::Event event;
-    for (std::uint64_t n = last; n > 0 && store.read(n, event) && event.node.isEmpty(); --n) {
-        if (raft::trace::witness::of(event, raft::trace::witness::failed) != nullptr)
-            return true;
+    constexpr std::array stalls{Ask::Failure,        Ask::NoLeader,     Ask::NoLeaderHere,
+                                Ask::CommitsNothing, Ask::CannotCommit, Ask::Behind};
+    const auto* node = std::get_if<NodeRef>(&question.about);
+    const bool isAboutMissingNode = node != nullptr && evidence.state.node(node->node) == nullptr;
+    if (isDiagnosable(evidence.store.header()) && std::ranges::count(stalls, question.ask) > 0
+        && !isAboutMissingNode) {
+        Answer diagnosis;
+        diagnosis.question = question;
+        answerFailure(evidence, diagnosis);
+        if (question.ask == Ask::Failure
+            || std::ranges::count(diagnosis.findings, false, &Finding::isProven) > 0)
+            return diagnosis;
     }
-    return false;
+    return answerTo(question, evidence);
 }
 
-Question aboutFailure(const raft::trace::ClusterState& state, const raft::trace::TraceStore& store)
+const observed::Ledger& readAhead(Memory& memory, const raft::trace::TraceStore& store, std::uint64_t last)
 {
-    return {Ask::Failure,
-            {},
-            {},
-            hasFailedBy(state.n, store)
-                ? Tr::tr("Why did %1 fail?", "a test").arg(text::plain(store.header().cluster))
-                : Tr::tr("Is something wrong?")};
-}
-
-void readAhead(Memory& memory, const raft::trace::TraceStore& store, std::uint64_t last)
-{
-    if (!memory.ledger)
-        memory.ledger = std::make_shared<observed::Ledger>();
-    memory.ledger->readUpTo(store, last);
+    if (!memory.diagnosis.has_value())
+        memory.diagnosis = std::make_shared<observed::Ledger>();
+    observed::Ledger& ledger = *std::any_cast<std::shared_ptr<observed::Ledger>&>(memory.diagnosis);
+    ledger.readUpTo(store, last);
+    return ledger;
 }
 
 void answerFailure(const Evidence& evidence, Answer& answer)
 {
     Memory own;
     Memory& memory = evidence.memory != nullptr ? *evidence.memory : own;
-    readAhead(memory, evidence.store, evidence.state.n);
-    const observed::Inquiry inquiry(evidence, *memory.ledger);
+    const observed::Inquiry inquiry(evidence, readAhead(memory, evidence.store, evidence.state.n));
     answer.findings = observed::findingsOf(inquiry);
     answer.verdict = verdictOf(inquiry, answer.findings);
 

@@ -139,7 +139,7 @@ ui::why::Answer ask(const Lab& lab, ui::why::Ask what, const ui::Subject& about 
     evidence.prover = [&lab](const ui::why::Claim& claim) {
         return ui::why::prove(claim, *lab.trace(), {}, &lab.options()).value_or(ui::why::Proof());
     };
-    ui::why::Answer answer = ui::why::answerTo({what, about, {}, {}}, evidence);
+    ui::why::Answer answer = ui::why::answerOrDiagnose({what, about, {}, {}}, evidence);
     ui::why::tellProgramCauses(evidence, answer);
     return answer;
 }

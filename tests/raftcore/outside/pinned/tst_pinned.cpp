@@ -77,7 +77,8 @@ class PinnedTest : public QObject {
         const ui::why::Evidence evidence(state, state.t, store, index, &memory);
         Replay run{file.fileName(), isPinned, Recording(store), {}, {}};
         ui::why::answerFailure(evidence, run.answer);
-        const observed::Inquiry inquiry(evidence, *memory.ledger);
+        const observed::Inquiry inquiry(evidence,
+                                        ui::why::readAhead(memory, evidence.store, evidence.state.n));
         for (const std::vector<Claim>& claims :
              {observed::missingStep(inquiry), observed::lastSteps(inquiry)})
             run.claims.insert(run.claims.end(), claims.begin(), claims.end());
