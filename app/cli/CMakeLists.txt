@@ -46,7 +46,7 @@ raftarium_library(app_cli COLD
     whycommand.cpp whycommand.h
     whytext.cpp whytext.h
     tr.h
-  LINK app_support raftcore_narration raftcore_why raftcore_soak raftcore_scenario raftcore_cluster raftcore_check raftcore_export raftcore_trace Qt6::Core)
+  LINK app_support raftcore_narration raftcore_diagnosis raftcore_soak raftcore_scenario raftcore_cluster raftcore_check raftcore_export raftcore_trace Qt6::Core)
 raftarium_program(raftarium-cli
   SOURCES
     main.cpp

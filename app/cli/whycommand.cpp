@@ -8,10 +8,10 @@
 #include "app/support/progress.h"
 #include "app/support/units.h"
 #include "raftcore/cluster/packets/selectors.h"
+#include "raftcore/outside/diagnosis/failure.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/history.h"
 #include "raftcore/why/ending.h"
-#include "raftcore/why/observed/failure.h"
 #include "raftcore/why/questions.h"
 
 #include <QFileInfo>

@@ -5,8 +5,8 @@
 #include "app/support/console.h"
 #include "raftcore/narration/citationtext.h"
 #include "raftcore/narration/rules.h"
+#include "raftcore/outside/diagnosis/failure.h"
 #include "raftcore/scenario/library.h"
-#include "raftcore/why/observed/failure.h"
 #include "raftcore/why/questions.h"
 
 #include <QJsonArray>

@@ -3,7 +3,7 @@
 
 #include "app/support/commandline.h"
 #include "app/support/tr.h"
-#include "raftcore/outside/dialect.h"
+#include "raftcore/outside/host/dialect.h"
 
 #include <QRegularExpression>
 

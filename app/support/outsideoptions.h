@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/support/usage.h"
-#include "raftcore/exam/items.h"
+#include "raftcore/outside/exam/items.h"
 
 class QCommandLineParser;
 

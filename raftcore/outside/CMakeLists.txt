@@ -1,25 +1,13 @@
 # SPDX-License-Identifier: MIT
+# Other people's Raft. The host and the adapters are one library, because the host makes the adapter that is asked for.
 raftarium_library(raftcore_outside COLD
   SOURCES
-    abilities.cpp
-    child.cpp
-    dialect.cpp
-    execadapter.cpp
-    gooutput.cpp
-    laboverlay.cpp
-    labsources.cpp
-    messagefields.cpp
-    observedworld.cpp
-    program.cpp program.h
-    run.cpp
-    servicehooks.cpp
-    supervisor.cpp
-    tapadapter.cpp
-    tapreader.cpp
+    host/abilities.cpp host/child.cpp host/dialect.cpp host/messagefields.cpp host/observedworld.cpp host/program.cpp
+    host/run.cpp host/supervisor.cpp maelstrom/execadapter.cpp
   LINK raftcore_cluster raftcore_observe Qt6::Core Qt6::Network)
-set(tap ${PROJECT_SOURCE_DIR}/resources/tap)
-file(GLOB_RECURSE shim CONFIGURE_DEPENDS ${tap}/*.go)
-qt_add_resources(raftcore_outside tap PREFIX /tap BASE ${tap} FILES ${shim})
+add_subdirectory(golab)
+file(GLOB_RECURSE shim CONFIGURE_DEPENDS golab/shim/*.go)
+qt_add_resources(raftcore_outside tap PREFIX /tap BASE ${CMAKE_CURRENT_SOURCE_DIR}/golab/shim FILES ${shim})
 add_subdirectory(etcd)
-add_subdirectory(lockstep)
-add_subdirectory(virtual)
+add_subdirectory(exam)
+add_subdirectory(diagnosis)

@@ -6,7 +6,7 @@
 #include "raftcore/consensus/types.h"
 #include "raftcore/narration/citation.h"
 #include "raftcore/narration/text.h"
-#include "raftcore/why/observed/claim.h"
+#include "raftcore/why/finding.h"
 #include "raftcore/why/selection.h"
 #include "raftcore/why/symptom.h"
 

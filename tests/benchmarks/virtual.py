@@ -110,7 +110,7 @@ def styles(_):
     seeds = 1000
     for name, patches in {"plain": [], **GO_STYLES}.items():
         with tempfile.TemporaryDirectory() as folder:
-            lab = shutil.copytree(FIXTURE / "lab/src", Path(folder) / "src") / "timed"
+            lab = shutil.copytree(FIXTURE / "golab/lab/src", Path(folder) / "src") / "timed"
             (lab / "raft.go").write_text(patched((lab / "raft.go").read_text(), patches))
             tests = [test for test in re.findall(r"func (Test\w+)", (lab / "test_test.go").read_text())
                      if name not in GO_STYLES_WITHOUT_SNAPSHOTS or not test.startswith("TestSnapshot")]

@@ -15,7 +15,7 @@ from pathlib import Path
 
 SOURCE = Path(__file__).resolve().parents[2]
 BUILD = Path(sys.argv.pop(1)).resolve()
-LAB = SOURCE / "tests/raftcore/outside/lab/src"
+LAB = SOURCE / "tests/raftcore/outside/golab/lab/src"
 PACKED = tempfile.TemporaryDirectory()
 TOP = Path(PACKED.name).resolve() / "root/odd: name/raftarium-cli"
 CLI = TOP / "bin/raftarium-cli"

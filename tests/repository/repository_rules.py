@@ -43,7 +43,7 @@ RULES = {
                          "raftcore/scenario"}, PLAIN),
     "raftcore/outside": ({"raftcore/consensus", "raftcore/trace", "raftcore/network", "raftcore/node",
                           "raftcore/cluster"}, PLAIN),
-    "raftcore/exam": ({"raftcore/consensus", "raftcore/trace", "raftcore/check", "raftcore/cluster",
+    "raftcore/outside/exam": ({"raftcore/consensus", "raftcore/trace", "raftcore/check", "raftcore/cluster",
                        "raftcore/scenario", "raftcore/outside"}, PLAIN),
     "raftcore/soak": ({"raftcore/consensus", "raftcore/trace", "raftcore/check", "raftcore/scenario",
                        "raftcore/index", "raftcore/network", "raftcore/node", "raftcore/cluster"}, PLAIN),

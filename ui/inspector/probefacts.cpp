@@ -2,7 +2,7 @@
 #include "ui/inspector/probefacts.h"
 
 #include "raftcore/narration/probetext.h"
-#include "raftcore/why/observed/claim.h"
+#include "raftcore/why/finding.h"
 
 #include <QCoreApplication>
 

@@ -7,8 +7,8 @@
 #include "raftcore/narration/text.h"
 #include "raftcore/trace/observe/virtualtime.h"
 #include "raftcore/trace/observe/witness.h"
-#include "raftcore/why/observed/failure.h"
-#include "raftcore/why/programcauses.h"
+#include "raftcore/outside/diagnosis/failure.h"
+#include "raftcore/outside/diagnosis/programcauses.h"
 #include "ui/session/session.h"
 
 #include <QContextMenuEvent>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/cli/whytext.h"
-#include "raftcore/exam/items.h"
+#include "raftcore/outside/exam/items.h"
 
 namespace cli {
 

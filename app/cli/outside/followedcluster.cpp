@@ -3,8 +3,8 @@
 
 #include "app/cli/summary.h"
 #include "raftcore/index/indexer.h"
+#include "raftcore/outside/diagnosis/failure.h"
 #include "raftcore/scenario/monitorobserver.h"
-#include "raftcore/why/observed/failure.h"
 
 #include <QFileInfo>
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/cli/whytext.h"
-#include "raftcore/outside/program.h"
+#include "raftcore/outside/host/program.h"
 
 namespace cli {
 

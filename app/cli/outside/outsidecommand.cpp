@@ -6,7 +6,7 @@
 #include "app/cli/tr.h"
 #include "app/support/outsideoptions.h"
 #include "raftcore/cluster/clustercore.h"
-#include "raftcore/outside/program.h"
+#include "raftcore/outside/host/program.h"
 
 #include <thread>
 

@@ -13,8 +13,8 @@
 #include "raftcore/check/verdict.h"
 #include "raftcore/narration/diagnosis.h"
 #include "raftcore/narration/text.h"
-#include "raftcore/outside/gooutput.h"
-#include "raftcore/outside/virtual/labbuild.h"
+#include "raftcore/outside/golab/gooutput.h"
+#include "raftcore/outside/golab/virtual/labbuild.h"
 #include "raftcore/trace/observe/witness.h"
 
 #include <QElapsedTimer>

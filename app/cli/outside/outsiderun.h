@@ -3,7 +3,7 @@
 
 #include "app/cli/runoptions.h"
 #include "app/cli/terminal.h"
-#include "raftcore/outside/options.h"
+#include "raftcore/outside/host/options.h"
 
 namespace cli {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/outside/lockstep/lockstep.h"
-#include "raftcore/outside/program.h"
+#include "raftcore/outside/golab/lockstep/lockstep.h"
+#include "raftcore/outside/host/program.h"
 
 namespace cli {
 

@@ -7,8 +7,8 @@
 #include "app/cli/tr.h"
 #include "app/support/console.h"
 #include "app/support/progress.h"
-#include "raftcore/outside/gooutput.h"
-#include "raftcore/outside/virtual/replays.h"
+#include "raftcore/outside/golab/gooutput.h"
+#include "raftcore/outside/golab/virtual/replays.h"
 #include "raftcore/trace/file.h"
 
 namespace cli {

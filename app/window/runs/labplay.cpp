@@ -2,8 +2,8 @@
 #include "app/window/runs/labplay.h"
 
 #include "app/window/runs/clusterkeeper.h"
-#include "raftcore/outside/lockstep/lockstep.h"
-#include "raftcore/outside/virtual/labbuild.h"
+#include "raftcore/outside/golab/lockstep/lockstep.h"
+#include "raftcore/outside/golab/virtual/labbuild.h"
 
 #include <QThread>
 

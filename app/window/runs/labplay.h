@@ -4,7 +4,7 @@
 #include <QObject> // First, because moc 6.4 cannot read the standard headers otherwise.
 #include <QTimer>
 
-#include "raftcore/outside/options.h"
+#include "raftcore/outside/host/options.h"
 
 #include <memory>
 

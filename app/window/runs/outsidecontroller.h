@@ -4,7 +4,7 @@
 #include "app/window/runs/backgroundwork.h"
 #include "app/window/runs/labplay.h"
 #include "app/window/windowcontext.h"
-#include "raftcore/exam/exam.h"
+#include "raftcore/outside/exam/exam.h"
 
 class QComboBox;
 class QPlainTextEdit;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/node/keyvaluemachine.h"
-#include "raftcore/outside/adapter.h"
-#include "raftcore/outside/child.h"
 #include "raftcore/outside/etcd/peerproxy.h"
 #include "raftcore/outside/etcd/raftpb.h"
+#include "raftcore/outside/host/adapter.h"
+#include "raftcore/outside/host/child.h"
 
 #include <QCoreApplication>
 #include <QJsonDocument>

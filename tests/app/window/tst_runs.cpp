@@ -303,7 +303,7 @@ private Q_SLOTS:
     {
         app::StartOptions options = *parse(QStringLiteral("--tap --play --seed 4"));
         options.outside->directory =
-            QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/lab/src/timed");
+            QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/golab/lab/src/timed");
         m_window->start(options);
         QVERIFY(textIn(*m_window).contains(u"Its nodes will appear") && topBar().contains(u"Starting…"));
         QVERIFY(
@@ -335,7 +335,7 @@ private Q_SLOTS:
     void aTestThatPassedButBrokeARuleOpensAtItsDiagnosis()
     {
         m_window->open(
-            {QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/pinned/recordings/"
+            {QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/diagnosis/recordings/"
                                                  "committed-earlier-term.old-term-committed.raftlog.gz")});
         EVENTUALLY(m_window->findChild<ui::WhyView*>()->toPlainText().contains(u"broke a rule"));
         QVERIFY(left().playhead() > raft::Time());

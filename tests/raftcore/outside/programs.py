@@ -68,7 +68,7 @@ class Case(unittest.TestCase):
 class Tap(Case):
     def setUp(self):
         super().setUp()
-        shutil.copytree(HERE / "lab/src", self.root / "src")
+        shutil.copytree(HERE / "golab/lab/src", self.root / "src")
         self.cwd = self.root / "src/raft"
 
     def tap(self, code, tests, *options):
@@ -145,7 +145,7 @@ class Tap(Case):
         self.assertIn("term 1, leader S0", self.tap(0, "Commands").stdout)
 
     def use_layout_of_2026(self):
-        shutil.copytree(HERE / "lab2026", self.root / "src", dirs_exist_ok=True)
+        shutil.copytree(HERE / "golab/lab2026", self.root / "src", dirs_exist_ok=True)
 
     def test_server_is_built_from_the_present_code(self):
         self.use_layout_of_2026()

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""Planted bugs and correct styles, as (old, new) patches to lab/src/timed/raft.go and to maelstrom_node.py."""
+"""Planted bugs and correct styles, as (old, new) patches to golab/lab/src/timed/raft.go and to maelstrom_node.py."""
 
 
 def patched(source, changes):

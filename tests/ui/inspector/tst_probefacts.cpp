@@ -85,7 +85,7 @@ private Q_SLOTS:
     {
         const auto loaded = raft::trace::loadFile(
             RAFTARIUM_SOURCE_DIR
-            "/tests/raftcore/outside/pinned/recordings/conflict-not-deleted.probed-never.raftlog.gz");
+            "/tests/raftcore/outside/diagnosis/recordings/conflict-not-deleted.probed-never.raftlog.gz");
         QVERIFY(loaded);
         raft::trace::History history(loaded->store);
         const raft::trace::ClusterState& state = history.stateAfter(loaded->store->size());

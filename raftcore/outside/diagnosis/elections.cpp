@@ -1,0 +1,615 @@
+// SPDX-License-Identifier: MIT
+// Why another program elects no leader.
+#include "raftcore/outside/diagnosis/cause.h"
+#include "raftcore/outside/diagnosis/claimkinds.h"
+#include "raftcore/outside/diagnosis/denials.h"
+#include "raftcore/outside/diagnosis/progress.h"
+
+#include <algorithm>
+#include <set>
+
+namespace ui::why::observed {
+
+namespace {
+
+// The elections of the time without a leader.
+struct Leaderless : Period {
+    std::vector<Rpcs> candidacies;
+};
+
+auto withoutLeader(Detected (*detect)(const Inquiry&, const Leaderless&))
+{
+    return [detect](const Inquiry& inquiry) -> Detected {
+        const std::optional<Period> period = leaderlessPeriod(inquiry);
+        if (!period)
+            return std::nullopt;
+        const auto isInPeriod = [&](const Rpc& rpc) {
+            return rpc.sent > period->from && rpc.sent < period->to;
+        };
+        return detect(inquiry, {*period, candidaciesIn(where(inquiry.recent, isInPeriod))});
+    };
+}
+
+// The reply that gave a candidate its majority; null if none did.
+const Rpc* decidingVote(const Inquiry& inquiry, const Rpcs& asked)
+{
+    Rpcs grants = where(
+        asked, [](const Rpc& rpc) { return rpc.kind == Rpc::Kind::Vote && rpc.isAccepted && rpc.returned; });
+    std::ranges::sort(grants, {}, &Rpc::returned);
+    std::set<NodeId> voters;
+    for (const Rpc* grant : grants) {
+        if (voters.insert(grant->to); voters.size() + 1 >= inquiry.majority)
+            return grant;
+    }
+    return nullptr;
+}
+
+// The first moment at which a candidate led its term, or had a reason not to.
+Mark endOfCandidacy(const Inquiry& inquiry, const NodeId& node, Term term)
+{
+    Mark until = inquiry.end;
+    const auto endsAt = [&](Mark mark) { until = mark ? std::min(until, mark) : until; };
+    for (const Rpc& rpc : inquiry.ledger.rpcs) {
+        const bool ends =
+            rpc.kind != Rpc::Kind::PreVote && (rpc.term > term || (rpc.term == term && !rpc.isBallot()));
+        if (ends && (rpc.from == node || rpc.to == node))
+            endsAt(rpc.from == node ? rpc.sent : rpc.delivered);
+        if (rpc.from == node && rpc.replyTerm > term)
+            endsAt(rpc.returned);
+    }
+    return until;
+}
+
+enum class Winner : std::uint8_t { Silent, Waiting };
+
+Classified<Winner> examineWinners(const Inquiry& inquiry)
+{
+    // A program may announce its victory with its next regular heartbeat.
+    constexpr Duration longestSilence = std::chrono::milliseconds(200);
+    if (!inquiry.isReadable)
+        return std::nullopt;
+    Detected found;
+    bool wereAllWaiting = !inquiry.ledger.leaderships.empty();
+    Count winners = 0, silent = 0;
+    for (const Rpcs& asked : candidaciesIn(inquiry.recent)) {
+        const Rpc* won = decidingVote(inquiry, asked);
+        if (won == nullptr)
+            continue;
+        const Period silence{won->returned, endOfCandidacy(inquiry, won->from, won->term)};
+        winners += silence.to > silence.from ? 1U : 0U;
+        if (silence.length() < longestSilence || inquiry.wasStalled(silence.from.t, silence.to.t))
+            continue;
+        ++silent;
+        const auto open = std::ranges::find_if(asked, [&](const Rpc* rpc) {
+            return !rpc->returned || rpc->returned.t > silence.to.t - threshold::scheduling;
+        });
+        wereAllWaiting = wereAllWaiting && open != asked.end();
+        found = {
+            won->from,
+            {says::wonInSilence({silence.from.n, silence.to.n}, won->from, won->term, silence.length())}};
+        if (wereAllWaiting)
+            found->evidence.push_back(
+                says::awaitedReply({(*open)->sent.n, silence.from.n}, won->from, (*open)->to));
+    }
+    if (!found)
+        return std::nullopt;
+    found->isOver = 2 * silent < winners;
+    return {{wereAllWaiting ? Winner::Waiting : Winner::Silent, *found}};
+}
+
+// The voter had not voted in that term, knew no later one, and had no better log.
+bool isGroundless(const Inquiry& inquiry, const Rpc& denial)
+{
+    return denial.replyTerm <= denial.term && inquiry.lastRpc([&](const Rpc& rpc) {
+        const bool hasReached = rpc.to == denial.to && rpc.delivered && rpc.delivered < denial.answered;
+        const bool isOwn = rpc.from == denial.to && rpc.sent.t <= denial.answered.t + threshold::scheduling;
+        const bool wasTold = rpc.from == denial.to && rpc.returned && rpc.returned < denial.answered
+            && rpc.replyTerm > denial.term;
+        return wasTold
+            || (rpc.kind != Rpc::Kind::PreVote && rpc.term >= denial.term
+                && (isOwn || (hasReached && (rpc.term > denial.term || rpc.isAccepted))));
+    }) == nullptr
+        && denial.last >= inquiry.logEndOf(denial.to, denial.answered)
+        && !inquiry.wasStalled(denial.sent.t, denial.answered.t + threshold::scheduling);
+}
+
+// Whether some node has voted for another candidate than before, which it can do only if it clears votedFor.
+bool hasChangedVote(const Inquiry& inquiry)
+{
+    std::map<NodeId, NodeId> votes;
+    for (const Rpc* rpc : inquiry.rpcsWhere([](const Rpc& each) { return each.kind == Rpc::Kind::Vote; })) {
+        votes[rpc->from] = rpc->from;
+        const NodeId before = rpc->isAccepted ? std::exchange(votes[rpc->to], rpc->from) : NodeId();
+        if (!before.isEmpty() && before != rpc->from)
+            return true;
+    }
+    return false;
+}
+
+// Whether the voter saved one more -1, which is "nobody", while it handled this request.
+bool hasSavedNobody(const Inquiry& inquiry, const Rpc& request)
+{
+    const auto negativesBefore = [&](Mark mark) {
+        const Sighting* saved = inquiry.latest(witness::persist, request.to,
+                                               [&](const Sighting& seen) { return seen.at < mark; });
+        return saved == nullptr ? 0 : std::ranges::count(saved->text, '-');
+    };
+    return negativesBefore(request.answered) > negativesBefore(request.delivered);
+}
+
+enum class Denial : std::uint8_t { OfEveryone, ForLog, ForOldVote };
+
+Classified<Denial> examineDenials(const Inquiry& inquiry)
+{
+    const std::optional<Period> period = leaderlessPeriod(inquiry);
+    Rpcs denials;
+    for (const Rpcs& asked : period ? candidaciesIn(inquiry.recent) : std::vector<Rpcs>()) {
+        std::ranges::copy_if(asked, std::back_inserter(denials), [&](const Rpc* rpc) {
+            return rpc->kind == Rpc::Kind::Vote && rpc->isRejected() && rpc->sent > period->from
+                && isGroundless(inquiry, *rpc);
+        });
+    }
+    if (denials.size() < 2) // a single one may be a voter that still trusts its leader
+        return std::nullopt;
+    const auto tell = [&](Denial kind, const Rpc& rpc) {
+        return Classified<Denial>(
+            {kind,
+             {rpc.to,
+              {says::deniedVote({rpc.answered.n, rpc.sent.n}, rpc.to, rpc.from, rpc.term),
+               kind == Denial::OfEveryone ? says::hadNeverVoted({rpc.answered.n}, rpc.to)
+                                          : says::hadNotVoted({rpc.answered.n}, rpc.to, rpc.term),
+               toldBallot(rpc),
+               says::hadNoNewerLog({rpc.answered.n}, rpc.to, rpc.last.index, rpc.last.term)}}});
+    };
+    // A node that has never voted has no vote to clear.
+    const Rpc* first = inquiry.ledger.rpcs.front().isBallot() ? &inquiry.ledger.rpcs.front() : nullptr;
+    if (first != nullptr && inquiry.lastRpc([](const Rpc& rpc) { return rpc.isAccepted; }) == nullptr
+        && first->isRejected() && isGroundless(inquiry, *first))
+        return tell(Denial::OfEveryone, *first);
+    const Rpc& last = *denials.back();
+    const bool wereAllShorter = std::ranges::all_of(denials, [&](const Rpc* rpc) {
+        return rpc->last.index < inquiry.logEndOf(rpc->to, rpc->answered).index;
+    });
+    const bool blamesLog = !last.last.index.isZero()
+        && (wereAllShorter || hasChangedVote(inquiry) || hasSavedNobody(inquiry, last));
+    return tell(blamesLog ? Denial::ForLog : Denial::ForOldVote, last);
+}
+
+// A candidate's last entry must reach what it has acknowledged.
+Detected detectUnderstatedLog(const Inquiry& inquiry, const Leaderless& period)
+{
+    for (const Rpcs& asked : period.candidacies) {
+        const Rpc& ballot = *asked.front();
+        const Rpc* stored = inquiry.lastRpc([&](const Rpc& rpc) {
+            return rpc.to == ballot.from && rpc.last != rpc.previous && rpc.isAccepted
+                && rpc.delivered < ballot.sent;
+        });
+        if (stored != nullptr && stored->hasEntries()
+            && stored->answered > inquiry.startOf(ballot.from, ballot.sent)
+            && stored->answered.t < ballot.sent.t - threshold::scheduling && ballot.last < stored->last
+            && std::ranges::any_of(asked, &Rpc::isRejected))
+            return {{ballot.from,
+                     {says::acknowledged({stored->answered.n}, ballot.from, stored->last.index,
+                                         stored->last.term),
+                      toldBallot(ballot)}}};
+    }
+    return std::nullopt;
+}
+
+// That the node took or was sent a snapshot with this index since its start. After a restart, the index may be lost.
+std::optional<Claim> findSnapshot(const Inquiry& inquiry, const NodeId& node, Index index, Mark before)
+{
+    const Mark started = inquiry.startOf(node, before);
+    if (const Sighting* own = inquiry.snapshotOf(node, before);
+        own != nullptr && own->index == index && own->at > started)
+        return toldSnapshot(*own);
+    const Rpc* sent = inquiry.lastRpc([&](const Rpc& rpc) {
+        return rpc.kind == Rpc::Kind::Snapshot && rpc.to == node && rpc.last.index == index && rpc.isAccepted
+            && rpc.delivered > started && rpc.answered < before;
+    });
+    return sent != nullptr ? std::optional(says::sentSnapshot({sent->sent.n}, sent->from, node, index))
+                           : std::nullopt;
+}
+
+// The candidate's lastLogIndex falls short of its log by just the length of its snapshot.
+Detected detectTrimmedBallot(const Inquiry& inquiry)
+{
+    Detected found;
+    for (const Rpcs& asked : candidaciesIn(inquiry.rpcsWhere(&Rpc::isBallot))) {
+        const Rpc& ballot = *asked.front();
+        const LogPosition end = inquiry.logEndOf(ballot.from, ballot.sent);
+        if (ballot.last.term != end.term || ballot.last.index >= end.index)
+            continue;
+        const Index missing(distance(ballot.last.index, end.index));
+        const std::optional<Claim> snapshot = findSnapshot(inquiry, ballot.from, missing, ballot.sent);
+        const Rpc* stored = inquiry.lastRpc([&](const Rpc& rpc) {
+            return rpc.to == ballot.from && rpc.hasEntries() && rpc.isAccepted && rpc.last == end
+                && rpc.answered < ballot.sent;
+        });
+        // A log that ends with its snapshot may really have lost the later entries.
+        if (snapshot && stored != nullptr && ballot.last.index != missing)
+            found = {ballot.from,
+                     {*snapshot, says::acknowledged({stored->answered.n}, ballot.from, end.index, end.term),
+                      toldBallot(ballot)},
+                     !wrongCommand.has(inquiry.complaint.kind) && ballot.sent < inquiry.wait};
+    }
+    return found;
+}
+
+// A candidate can have entries only of terms that it led, or whose entries it was sent.
+Detected detectOverstatedLog(const Inquiry& inquiry)
+{
+    if (inquiry.ledger.firstUnreadable)
+        return std::nullopt;
+    std::map<NodeId, Term> newest;
+    const Rpc* overstated = nullptr;
+    for (const Rpc& rpc : inquiry.ledger.rpcs) {
+        if (!rpc.isBallot()) {
+            newest[rpc.from] = std::max(newest[rpc.from], rpc.term);
+            newest[rpc.to] = std::max({newest[rpc.to], rpc.last.term, rpc.previous.term});
+        } else if (rpc.last.term
+                   > std::max(newest[rpc.from], Term(1))) { // a placeholder entry may have term 1
+            if (rpc.last.term >= rpc.term || inquiry.votesOf(rpc.from, rpc.last.term) < inquiry.majority)
+                overstated = &rpc;
+            else
+                newest[rpc.from] = rpc.last.term;
+        }
+    }
+    if (overstated == nullptr)
+        return std::nullopt;
+    return {{overstated->from,
+             {toldBallot(*overstated),
+              says::hadNoEntryOf({overstated->sent.n}, overstated->from, overstated->last.term)},
+             !wrongCommand.has(inquiry.complaint.kind) && overstated->sent < inquiry.wait}};
+}
+
+// Whether some node has started an election so soon after a denial that this cannot have reset its timer.
+bool hasTimedOutAfterDenial(const Inquiry& inquiry)
+{
+    return std::ranges::any_of(candidaciesIn(inquiry.recent), [&](const Rpcs& asked) {
+        const Rpc& own = *asked.front();
+        return std::ranges::any_of(inquiry.recent, [&](const Rpc* rpc) {
+            const Duration pause = own.sent.t - rpc->answered.t;
+            return rpc->isBallot() && rpc->to == own.from && rpc->isRejected() && rpc->replyTerm <= rpc->term
+                && pause > threshold::crossing && pause < threshold::shortestTimeout / 2;
+        });
+    });
+}
+
+Detected detectIdleFavorite(const Inquiry& inquiry, const Leaderless& period)
+{
+    constexpr std::size_t minDenials = 3;
+    constexpr Duration longestTimeout = std::chrono::milliseconds(1'500);
+    std::map<NodeId, LogPosition> logs;
+    for (const NodeId& node : inquiry.group)
+        logs[node] = inquiry.logEndOf(node, period.to);
+    const auto canWin = [&](const NodeId& node) {
+        return logs.contains(node)
+            && std::cmp_greater_equal(
+                   std::ranges::count_if(logs,
+                                         [&](const auto& other) { return other.second <= logs.at(node); }),
+                   inquiry.majority);
+    };
+    // The election that ends the period does not count.
+    Period idle, last = period;
+    for (const Rpc* rpc : inquiry.recent) {
+        if (!rpc->isBallot() || !canWin(rpc->from) || rpc->sent < period.from || rpc->sent > period.to)
+            continue;
+        if (const Period gap{last.from, rpc->sent}; gap.length() > idle.length())
+            idle = gap;
+        last.from = rpc->sent;
+    }
+    idle = last.length() > idle.length() ? last : idle;
+    for (const NodeId& node : idle.length() >= longestTimeout ? inquiry.group : Nodes()) {
+        Events denials;
+        for (const Rpc* rpc : inquiry.recent) {
+            if (rpc->isBallot() && rpc->to == node && rpc->isRejected() && rpc->answered > idle.from
+                && rpc->answered < idle.to)
+                denials.push_back(rpc->answered.n);
+        }
+        if (canWin(node) && denials.size() >= minDenials && !hasTimedOutAfterDenial(inquiry))
+            return {{node,
+                     {says::noElection({idle.from.n, idle.to.n}, {node}, idle.length()),
+                      says::deniedVotes(denials, node, denials.size())}}};
+    }
+    return std::nullopt;
+}
+
+// A node that was told of a term must go beyond it in its next election.
+Detected findLowTerm(const Inquiry& inquiry, const Leaderless& period, bool byDenial)
+{
+    // The widest gap between the two terms shows it best.
+    Detected found;
+    std::uint64_t widest = 0;
+    for (const Rpcs& asked : period.candidacies) {
+        const Rpc& own = *asked.front();
+        for (const Rpc* rpc : own.kind == Rpc::Kind::Vote ? inquiry.recent : Rpcs()) {
+            const bool isRequest = rpc->to == own.from && rpc->kind != Rpc::Kind::PreVote && rpc->answered;
+            const bool isDenial = isRequest && rpc->isBallot() && rpc->isRejected();
+            const Mark told = isRequest                      ? rpc->delivered
+                : rpc->from == own.from && rpc->isRejected() ? rpc->returned
+                                                             : Mark();
+            const Term term = isRequest ? rpc->term : rpc->replyTerm;
+            if (isDenial != byDenial || !told || term < own.term
+                || own.sent.t - told.t < threshold::scheduling
+                || (isRequest && own.sent.t - rpc->answered.t < threshold::scheduling)
+                || inquiry.wasStalled(told.t, own.sent.t))
+                continue;
+            if (found && term.value() - own.term.value() <= widest)
+                continue;
+            widest = term.value() - own.term.value();
+            found = {own.from,
+                     {isDenial ? says::deniedVote({rpc->answered.n, rpc->sent.n}, own.from, rpc->from, term)
+                               : says::heardOfTerm({told.n}, own.from, term),
+                      says::askedForVotes({own.sent.n}, own.from, own.term)}};
+        }
+    }
+    return found;
+}
+
+Detected detectTermKeptByDenial(const Inquiry& inquiry, const Leaderless& period)
+{
+    return findLowTerm(inquiry, period, true);
+}
+
+Detected detectTermKept(const Inquiry& inquiry, const Leaderless& period)
+{
+    return findLowTerm(inquiry, period, false);
+}
+
+Detected detectSerialBallots(const Inquiry& inquiry, const Leaderless& period)
+{
+    // Starting a goroutine for each peer takes microseconds.
+    constexpr Duration atOnce = std::chrono::milliseconds(150);
+    std::vector<Claim> late;
+    NodeId node;
+    for (const Rpcs& asked : period.candidacies) {
+        const Rpc& first = *asked.front();
+        const auto skipped = std::ranges::find_if(inquiry.group, [&](const NodeId& peer) {
+            return peer != first.from && inquiry.lastRpc([&](const Rpc& rpc) {
+                return rpc.isBallot() && rpc.from == first.from && rpc.to == peer && rpc.term == first.term
+                    && rpc.sent.t - first.sent.t <= atOnce;
+            }) == nullptr;
+        });
+        if (skipped == inquiry.group.end() || inquiry.since(first.sent) <= atOnce)
+            continue;
+        node = first.from;
+        late.push_back(says::askedLate({first.sent.n}, node, *skipped, first.term, atOnce));
+    }
+    if (late.size() < 2)
+        return std::nullopt;
+    return {{node, {late.front(), late.back()}}};
+}
+
+Detected findHastyElections(const std::vector<Rpcs>& candidacies)
+{
+    // A round of votes takes up to 54 ms on the course's unreliable network.
+    constexpr Duration shortestElection = std::chrono::milliseconds(40);
+    std::set<Term> terms;
+    Events firsts;
+    for (const Rpcs& asked : candidacies) {
+        terms.insert(asked.front()->term);
+        firsts.push_back(asked.front()->sent.n);
+    }
+    if (terms.size() < threshold::repeats)
+        return std::nullopt;
+    const Duration took = candidacies.back().front()->sent.t - candidacies.front().front()->sent.t;
+    if (took / std::ssize(terms) >= shortestElection)
+        return std::nullopt;
+    return {{candidacies.back().front()->from, {says::elections(firsts, firsts.size(), took)}}};
+}
+
+Detected detectShortTimeout(const Inquiry& inquiry)
+{
+    return findHastyElections(candidaciesIn(inquiry.recent));
+}
+
+Detected detectEqualTimeouts(const Inquiry&, const Leaderless& period)
+{
+    // Random timeouts spread over 150 ms or more, so most terms have only one candidate this early.
+    constexpr Duration together = std::chrono::milliseconds(30);
+    constexpr std::size_t minTies = 3;
+    std::map<Term, Rpcs> rivals;
+    for (const Rpcs& asked : period.candidacies)
+        rivals[asked.front()->term].push_back(asked.front());
+    Events tied;
+    for (const auto& [term, firsts] : rivals) {
+        if (firsts.size() > 1 && firsts[0]->from != firsts[1]->from
+            && firsts[1]->sent.t - firsts[0]->sent.t < together)
+            tied.insert(tied.end(), {firsts[0]->sent.n, firsts[1]->sent.n});
+    }
+    const std::size_t ties = tied.size() / 2;
+    if (ties < minTies || 2 * ties <= rivals.size())
+        return std::nullopt;
+    return {{period.candidacies.back().front()->from, {says::ties(tied, ties, together)}}};
+}
+
+Detected detectNoElection(const Inquiry& inquiry, const Leaderless& period)
+{
+    const Rpcs ballots = where(inquiry.recent, [&](const Rpc& rpc) {
+        return rpc.isBallot() && rpc.sent > period.from && rpc.sent < period.to;
+    });
+    const Period idle{ballots.empty() ? period.from : ballots.back()->sent, period.to};
+    if (!ballots.empty() && idle.length() < threshold::slowestRound)
+        return std::nullopt;
+    return {{ballots.empty() ? NodeId() : ballots.back()->from,
+             {says::noElection({idle.from.n, idle.to.n}, inquiry.group, idle.length())}}};
+}
+
+Detected detectLongTimeout(const Inquiry& inquiry, const Leaderless& period)
+{
+    const Rpcs ballots =
+        where(inquiry.recent, [&](const Rpc& rpc) { return rpc.isBallot() && rpc.sent > period.from; });
+    const Period idle{period.from, ballots.empty() ? period.from : ballots.front()->sent};
+    if (idle.length() < threshold::slowestRound || 2 * idle.length() < period.length()
+        || !inquiry.hasFailed())
+        return std::nullopt;
+    return {
+        {ballots.front()->from, {says::noElection({idle.from.n, idle.to.n}, inquiry.group, idle.length())}}};
+}
+
+enum class Usurper : std::uint8_t { FormerLeader, StaleVotes, RaisedTerm };
+
+// A node has acted as the leader of a term that it did not win.
+Classified<Usurper> examineUsurper(const Inquiry& inquiry)
+{
+    const Violation* violation = inquiry.firstViolation("led-without-majority");
+    if (violation == nullptr)
+        return std::nullopt;
+    const NodeId node = violation->nodes.back();
+    const Term term = violation->term;
+    const Rpcs grants = inquiry.rpcsWhere([&](const Rpc& rpc) {
+        return rpc.kind == Rpc::Kind::Vote && rpc.from == node && rpc.term < term && rpc.isAccepted
+            && rpc.returned && rpc.returned < violation->at;
+    });
+    if (grants.empty())
+        return std::nullopt;
+    const Rpc& grant = **std::ranges::max_element(grants, {}, &Rpc::returned);
+    const auto isBefore = [&](Mark mark) { return mark && mark < violation->at; };
+    const bool hasAsked = inquiry.lastRpc([&](const Rpc& rpc) {
+        return rpc.isBallot() && rpc.from == node && rpc.term == term && isBefore(rpc.sent);
+    }) != nullptr;
+    // A node that had this term from another one did not raise it by itself.
+    const bool wasTold = inquiry.lastRpc([&](const Rpc& rpc) {
+        return rpc.from == node ? rpc.replyTerm == term && rpc.term < term && isBefore(rpc.returned)
+                                : rpc.to == node && rpc.term == term && isBefore(rpc.delivered);
+    }) != nullptr;
+    const Rpcs& led = inquiry.requestsOf(node, grant.term);
+    // A vote that comes after its term was won and lost again may also make it a leader.
+    const bool isOfGrant = led.empty()
+        || (violation->at.t - grant.returned.t < threshold::crossing && led.back()->sent < grant.returned);
+    if (hasAsked && !isOfGrant)
+        return std::nullopt;
+    Detection detection{node,
+                        {isOfGrant ? says::gotVote({grant.answered.n}, node, grant.term)
+                                   : says::led({led.front()->sent.n}, node, grant.term)}};
+    if (!hasAsked)
+        detection.evidence.push_back(says::neverAskedForVotes({violation->at.n}, node, term));
+    detection.explains = violation->at.n;
+    if (!isOfGrant)
+        return {{Usurper::FormerLeader, detection}};
+    return {{hasAsked || wasTold ? Usurper::StaleVotes : Usurper::RaisedTerm, detection}};
+}
+
+} // namespace
+
+Causes electionCauses()
+{
+    using raft::Rule;
+    using raft::cite::paper;
+    constexpr Complaints tooBusy = standstill | Complaints{Complaint::TooManyRpcs};
+    return {
+        {"stale-votes", Step::Election, anyVerdict, when(Usurper::StaleVotes, examineUsurper),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "votes of an earlier term are counted. Check the term and the role again after "
+                             "each reply (Figure 2, Candidates)."),
+         paper("5.2"), Rule::IgnoreStaleReplies, "15-late-vote"},
+        {"term-raised-on-winning",
+         Step::Election,
+         anyVerdict,
+         when(Usurper::RaisedTerm, examineUsurper),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "the winner increments its term again. A node does that only when it starts an "
+                             "election (Figure 2, Candidates)."),
+         paper("5.2"),
+         {},
+         "01-clean-election"},
+        {"former-leader-sends", Step::Election, anyVerdict, when(Usurper::FormerLeader, examineUsurper),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "a former leader builds a request from its new term. Check the role and read "
+                             "the term under the same lock."),
+         paper("5.2"), Rule::StepDownOnHigherTerm, "05-stale-leader"},
+        {"trimmed-lastlogindex", Step::Service, anyFailure, detectTrimmedBallot},
+        {"wrong-last-log", Step::Service, anyFailure, detectOverstatedLog,
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "lastLogIndex or lastLogTerm is not that of the candidate's last entry (Figure "
+                             "2, RequestVote)."),
+         paper("5.4.1"), Rule::ElectionRestriction, "11-election-restriction"},
+        {"waits-for-all-votes", Step::Election, standstill, when(Winner::Waiting, examineWinners),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "the candidate waits for more replies than a majority (Figure 2, Candidates)."),
+         paper("5.2"), Rule::StrictMajority, "04-leader-crash-and-return"},
+        {"silent-winner",
+         Step::Election,
+         standstill,
+         when(Winner::Silent, examineWinners),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "the winner does not become leader, or does not send heartbeats at once (Figure "
+                             "2, Candidates and Leaders)."),
+         paper("5.2"),
+         {},
+         "01-clean-election"},
+        {"wrong-last-log", Step::Election, standstill, withoutLeader(detectUnderstatedLog)},
+        {"denies-every-vote", Step::Election, standstill, when(Denial::OfEveryone, examineDenials),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "a candidate with an equal log is refused, votedFor does not begin as “nobody”, "
+                             "or the grant is not set in the reply (Figure 2, RequestVote)."),
+         paper("5.4.1"), Rule::ElectionRestriction, "01-clean-election"},
+        {"denies-up-to-date-log", Step::Election, standstill, when(Denial::ForLog, examineDenials),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "logs are compared wrongly. The last term decides first, and an equal log is up "
+                             "to date (Figure 2, RequestVote)."),
+         paper("5.4.1"), Rule::ElectionRestriction, "11-election-restriction"},
+        {"vote-not-cleared", Step::Election, standstill, when(Denial::ForOldVote, examineDenials),
+         RAFT_TRANSLATE_NOOP("ui::why", "votedFor is not cleared in a new term (Figure 2, State)."),
+         paper("5.2"), Rule::OneVoteATerm, "01-clean-election"},
+        {"denial-keeps-term", Step::Election, standstill, withoutLeader(detectTermKeptByDenial),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "a voter that denies its vote does not adopt the candidate's higher term. "
+                             "Compare the terms first (Figure 2, All Servers)."),
+         paper("5.1"), Rule::StepDownOnHigherTerm, "05-stale-leader"},
+        {"term-not-adopted", Step::Election, standstill, withoutLeader(detectTermKept),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "a higher term in a request or reply is not adopted (Figure 2, All Servers)."),
+         paper("5.1"), Rule::StepDownOnHigherTerm, "05-stale-leader"},
+        {"timer-reset-by-denied-request", Step::Election, standstill, withoutLeader(detectIdleFavorite),
+         RAFT_TRANSLATE_NOOP(
+             "ui::why",
+             "a denied request resets the election timer. Only a granted vote may (Figure 2, Followers)."),
+         paper("5.2"), Rule::TimerOnlyForGoodReason, "02-timer-resets"},
+        {"timer-reset-by-denied-request", Step::Election, {Complaint::Expectation}, detectIdleDenier},
+        {"votes-requested-in-turn",
+         Step::Election,
+         standstill,
+         withoutLeader(detectSerialBallots),
+         RAFT_TRANSLATE_NOOP(
+             "ui::why", "votes are requested one after the other, so an unreachable node delays the rest."),
+         paper("5.2"),
+         {},
+         "01-clean-election"},
+        {"election-timeout-too-short",
+         Step::Election,
+         tooBusy,
+         detectShortTimeout,
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "the election timeout is too short, or the timer is not reset when an election "
+                             "starts (Figure 2, Candidates)."),
+         paper("5.6"),
+         {},
+         "28-timing"},
+        {"timeouts-not-random", Step::Election, standstill, withoutLeader(detectEqualTimeouts),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "election timeouts are not drawn anew, or their range is too narrow."),
+         paper("5.2"), Rule::RandomTimeouts, "02-split-vote"},
+        {"no-election",
+         Step::Election,
+         standstill,
+         withoutLeader(detectNoElection),
+         RAFT_TRANSLATE_NOOP(
+             "ui::why",
+             "the election timer never fires, or is not restarted (Figure 2, Followers and Candidates)."),
+         paper("5.2"),
+         {},
+         "01-clean-election"},
+        {"election-timeout-too-long",
+         Step::Election,
+         standstill,
+         withoutLeader(detectLongTimeout),
+         RAFT_TRANSLATE_NOOP("ui::why", "the election timeout is too long for the test."),
+         paper("5.6"),
+         {},
+         "28-timing"},
+    };
+}
+
+} // namespace ui::why::observed

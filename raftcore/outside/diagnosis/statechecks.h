@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/outside/diagnosis/stateplace.h"
+
+// Checks of a lab's variables against Figures 2 and 13. Each lists every breach in the run, whether or not it made the
+// test fail, and none for a correct program. statecauses.cpp picks the one that may explain the failure.
+namespace ui::why::observed {
+
+struct StateBreach {
+    NodeId node;
+    Mark at;
+    std::vector<Claim> evidence;
+    Whereabouts where;
+    const Handling* handling = nullptr; // if it is about one
+};
+using StateBreaches = std::vector<StateBreach>;
+using StateCheck = StateBreaches (*)(const Inquiry& inquiry, const StateHistory& history);
+
+// The events that a claim about a handler cites.
+inline Events eventsOf(const Handling& handling)
+{
+    return {handling.handled->at.n, handling.rpc->sent.n, handling.before->seen->at.n,
+            handling.after->seen->at.n};
+}
+
+// Collects what `judge` says about each run of a handler. `variable` is the one that the handler got wrong.
+template <class Judge>
+StateBreaches judgeHandlers(const StateHistory& history, std::optional<Variable> variable, Judge judge)
+{
+    StateBreaches found;
+    for (const Handling& each : history.handlings) {
+        std::optional<Claim> claim = judge(each, *each.rpc, *each.before, *each.after);
+        if (!claim)
+            continue;
+        Whereabouts where{each.handled, variable};
+        // If the handler wrote the variable, the place also has the line at which it did.
+        const Whereabouts writer = variable ? writerOf(each.after, *variable) : Whereabouts();
+        if (writer.report != nullptr && writer.report->count == each.handled->count)
+            where = writer;
+        found.push_back({each.rpc->to, each.handled->at, {std::move(*claim)}, where, &each});
+    }
+    return found;
+}
+
+// stateelections.cpp
+StateBreaches checkTermIsAdopted(const Inquiry& inquiry, const StateHistory& history);
+StateBreaches checkReplyTermIsAdopted(const Inquiry& inquiry, const StateHistory& history);
+StateBreaches checkCandidateStepsDown(const Inquiry& inquiry, const StateHistory& history);
+StateBreaches checkVoteIsRecorded(const Inquiry& inquiry, const StateHistory& history);
+StateBreaches checkVoteIsKept(const Inquiry& inquiry, const StateHistory& history);
+StateBreaches checkVoteIsCleared(const Inquiry& inquiry, const StateHistory& history);
+StateBreaches checkDenials(const Inquiry& inquiry, const StateHistory& history);
+StateBreaches checkGrants(const Inquiry& inquiry, const StateHistory& history);
+StateBreaches checkCandidatesLog(const Inquiry& inquiry, const StateHistory& history);
+
+// statelogs.cpp
+StateBreaches checkPreviousEntry(const Inquiry& inquiry, const StateHistory& history);
+StateBreaches checkConflictsAreDeleted(const Inquiry& inquiry, const StateHistory& history);
+StateBreaches checkEntriesAreStored(const Inquiry& inquiry, const StateHistory& history);
+StateBreaches checkTruncations(const Inquiry& inquiry, const StateHistory& history);
+StateBreaches checkCommitsMatch(const Inquiry& inquiry, const StateHistory& history);
+StateBreaches checkMatchIsTrue(const Inquiry& inquiry, const StateHistory& history);
+StateBreaches checkMatchIsRaised(const Inquiry& inquiry, const StateHistory& history);
+
+// statestorage.cpp
+StateBreaches checkChangesArePersisted(const Inquiry& inquiry, const StateHistory& history);
+StateBreaches checkStateIsRestored(const Inquiry& inquiry, const StateHistory& history);
+StateBreaches checkSnapshotIsInstalled(const Inquiry& inquiry, const StateHistory& history);
+StateBreaches checkSnapshotAdvances(const Inquiry& inquiry, const StateHistory& history);
+StateBreaches checkSentBytes(const Inquiry& inquiry, const StateHistory& history);
+StateBreaches checkSavedBytes(const Inquiry& inquiry, const StateHistory& history);
+StateBreaches checkAppliedBytes(const Inquiry& inquiry, const StateHistory& history);
+
+// The codes of all checks that find something.
+std::vector<std::string_view> breachedCodes(const Inquiry& inquiry);
+
+} // namespace ui::why::observed

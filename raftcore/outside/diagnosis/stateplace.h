@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/outside/diagnosis/statehistory.h"
+#include "raftcore/why/answer.h"
+
+// Points from a finding into the student's code. Most bugs are missing writes, which have no line. So a place says
+// what a function did and which way it went, and never that a line is wrong.
+namespace ui::why::observed {
+
+struct Whereabouts {
+    const Sighting* report = nullptr;   // that has the path
+    std::optional<Variable> variable{}; // that the path changed, or should have changed
+};
+
+Whereabouts writerOf(const ProbedState* state, Variable variable);
+// Adds the sentences, and returns nothing if the report has no path.
+std::optional<CodePlace> tellPlace(const StateHistory& history, Whereabouts where,
+                                   std::vector<Claim>& claims);
+
+// Gives a place to each finding that was made from messages alone.
+void addPlaces(const Inquiry& inquiry, std::vector<Finding>& findings);
+bool isAboutPlace(const Claim& claim);
+
+// Which variables were read; empty without probes.
+Text probedVariables(const Inquiry& inquiry);
+
+} // namespace ui::why::observed

@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: MIT
+// Messages that could not be read because of a mistake of their sender.
+#include "raftcore/outside/diagnosis/cause.h"
+#include "raftcore/outside/diagnosis/claimkinds.h"
+
+#include <algorithm>
+#include <set>
+
+namespace ui::why::observed {
+
+namespace {
+
+enum class Misfit : std::uint8_t { NoTerm, Entries };
+
+// If earlier entries could be read, it is not the names of a request's fields that are strange, but their values.
+// The recording has the method and the JSON of such a request: AppendEntries {"Entries":[{"Command":7,"Term":0}],…
+Classified<Misfit> examineUnreadable(const Inquiry& inquiry)
+{
+    const auto& unreadable = inquiry.ledger.firstUnreadable;
+    const std::size_t open = unreadable ? unreadable->message.find("[{") : std::string::npos;
+    if (open == std::string::npos || !inquiry.hasFailed())
+        return std::nullopt;
+    const std::string entries = unreadable->message.substr(open, unreadable->message.find("}]") + 1 - open);
+    Detection detection{unreadable->from,
+                        {says::sentUnreadable({unreadable->at.n}, unreadable->from, unreadable->message)}};
+    if (entries.find(R"("Term":0})") != std::string::npos
+        || entries.find(R"("Term":0,)") != std::string::npos)
+        return {{Misfit::NoTerm, detection}};
+    if (inquiry.lastRpc(
+            [&](const Rpc& rpc) { return rpc.hasEntries() && rpc.isAccepted && rpc.sent < unreadable->at; })
+        == nullptr)
+        return std::nullopt;
+    detection.isUnrelated = !inquiry.ledger.hasDeliveredUnreadable;
+    return {{Misfit::Entries, detection}};
+}
+
+std::string foldedName(std::string_view name)
+{
+    std::string folded(name);
+    for (char& c : folded)
+        c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+    return folded;
+}
+
+// The names of a JSON object's own fields, in lower case. It is empty if the recording has cut the object off.
+std::set<std::string> fieldNamesIn(std::string_view json)
+{
+    std::set<std::string> names;
+    int depth = 0;
+    for (std::size_t at = 0; at < json.size(); ++at) {
+        if (json[at] == '{' || json[at] == '[') {
+            ++depth;
+        } else if ((json[at] == '}' || json[at] == ']') && --depth == 0) {
+            return names;
+        } else if (json[at] == '"') {
+            const std::size_t first = ++at;
+            while (at < json.size() && json[at] != '"')
+                at += json[at] == '\\' ? 2U : 1U;
+            if (depth == 1 && at + 1 < json.size() && json[at + 1] == ':')
+                names.insert(foldedName(json.substr(first, at - first)));
+        }
+    }
+    return {};
+}
+
+// A field of an unknown name might be the missing one, so every field that was sent must have the paper's name.
+Detected detectUnsentField(const Inquiry& inquiry)
+{
+    struct Shape {
+        std::string_view method;
+        std::vector<std::string_view> needed, optional;
+    };
+    static const std::vector<Shape> shapes{
+        {"RequestVote ", {"Term", "LastLogIndex", "LastLogTerm"}, {"CandidateId"}},
+        {"RequestVote ", {"Term", "VoteGranted"}, {}},
+        {"AppendEntries ", {"Term", "PrevLogIndex", "PrevLogTerm", "Entries", "LeaderCommit"}, {"LeaderId"}},
+        {"AppendEntries ", {"Term", "Success"}, {"XTerm", "XIndex", "XLen", "ConflictTerm", "ConflictIndex"}},
+        {"InstallSnapshot ",
+         {"Term", "LastIncludedIndex", "LastIncludedTerm"},
+         {"LeaderId", "Data", "Offset", "Done"}},
+    };
+    const auto& unreadable = inquiry.ledger.firstUnreadable;
+    if (!unreadable || !inquiry.hasFailed())
+        return std::nullopt;
+    // A test of elections passes before the log is implemented.
+    const bool isOfElection =
+        Complaints{Complaint::NoLeader, Complaint::UnstableTerm, Complaint::WrongLeader}.has(
+            inquiry.complaint.kind);
+    for (const Shape& shape : shapes) {
+        std::set<std::string> names = fieldNamesIn(unreadable->message);
+        std::vector<std::string_view> missing;
+        for (const std::string_view name : shape.needed) {
+            if (names.erase(foldedName(name)) == 0)
+                missing.push_back(name);
+        }
+        for (const std::string_view name : shape.optional)
+            names.erase(foldedName(name));
+        if (!unreadable->message.starts_with(shape.method) || !names.empty() || missing.size() != 1)
+            continue;
+        const Events events{unreadable->at.n};
+        Detection detection{unreadable->from,
+                            {says::sentUnreadable(events, unreadable->from, unreadable->message),
+                             says::lacksField(events, std::string(missing.front()))}};
+        detection.isUnrelated = isOfElection && missing.front() != "Term" && missing.front() != "VoteGranted";
+        return detection;
+    }
+    return std::nullopt;
+}
+
+} // namespace
+
+Causes unreadableCauses()
+{
+    using raft::cite::paper;
+    return {
+        {"field-not-sent", Step::Service, anyFailure, detectUnsentField,
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "a field that the paper requires is not sent. Go's RPC sends only the fields "
+                             "whose names begin with a capital letter.")},
+        {"entries-do-not-fit", Step::Service, anyFailure, when(Misfit::Entries, examineUnreadable)},
+        {"entry-without-term",
+         Step::Service,
+         anyFailure,
+         when(Misfit::NoTerm, examineUnreadable),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "Start() does not give the new entry currentTerm (Figure 2, Leaders)."),
+         paper("5.3"),
+         {},
+         "03-replicate-commit-apply"},
+    };
+}
+
+} // namespace ui::why::observed

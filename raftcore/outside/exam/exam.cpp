@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/outside/exam/exam.h"
+
+#include "raftcore/outside/exam/endedcluster.h"
+#include "raftcore/outside/exam/examiner.h"
+#include "raftcore/outside/exam/labattempt.h"
+#include "raftcore/outside/exam/tr.h"
+#include "raftcore/outside/golab/lockstep/lockstep.h"
+#include "raftcore/outside/golab/virtual/labbuild.h"
+
+#include <QTimer>
+
+#include <algorithm>
+
+namespace raft::exam {
+
+using outside::OutsideCluster;
+using outside::Program;
+
+Exam::Exam(outside::Options program, std::vector<Item> items, std::size_t jobs, QObject* parent)
+    : QObject(parent)
+    , m_program(std::move(program))
+    , m_items(std::move(items))
+    , m_results(m_items.size())
+    , m_jobs(jobs)
+{
+    m_program.play = m_program.kind == outside::Kind::Tap;
+    m_program.isExam = true;
+    m_program.seed = std::max<std::uint64_t>(m_program.seed, 1);
+    m_program.requestsPerSecond = 0;
+    for (std::size_t item = 0; item < m_items.size(); ++item)
+        m_waiting.push_back(item);
+    m_clock.start();
+    QTimer::singleShot(0, this, m_program.play ? &Exam::buildForVirtualTime : &Exam::launchMore);
+}
+
+Exam::~Exam()
+{
+    m_isCanceled = true;
+    m_threads.waitForDone();
+}
+
+std::optional<std::uint64_t> Exam::seed() const
+{
+    return m_build ? std::optional(m_program.seed) : std::nullopt;
+}
+
+// A lab is compiled once, and not for each attempt.
+void Exam::buildForVirtualTime()
+{
+    m_program.isVirtual = true;
+    m_threads.start([this, options = m_program] {
+        const auto built = outside::buildVirtual(options, [this] { return m_isCanceled.load(); });
+        QMetaObject::invokeMethod(this, [this, built] {
+            if (!built)
+                return abort(QString::fromStdString(built.error().message));
+            if (const QString misfit = (*built)->misfit; !misfit.isEmpty()) {
+                notice(misfit);
+                return buildForRealTime();
+            }
+            m_build = *built;
+            // These attempts never wait, so more of them than cores would only take more memory.
+            m_jobs = std::min(m_jobs, static_cast<std::size_t>(m_threads.maxThreadCount()));
+            launchMore();
+        });
+    });
+}
+
+void Exam::buildForRealTime()
+{
+    m_program.isVirtual = false;
+    const QString built = m_folder.filePath(QStringLiteral("lab.test"));
+    outside::Options building = m_program;
+    building.command = {QStringLiteral("go"), QStringLiteral("test"), QStringLiteral("-c"),
+                        QStringLiteral("-o"), built};
+    building.onlyBuilds = true;
+    m_builder = std::make_unique<Program>(building, examMonitors);
+    connect(m_builder.get(), &Program::noticed, this, &Exam::noticed);
+    connect(m_builder.get(), &Program::finished, this,
+            [this, built](Program::Outcome outcome, const QString& text) {
+                m_program.command = QStringList{built};
+                m_clock.restart();
+                outcome == Program::Outcome::Done ? launchMore() : abort(text);
+            });
+}
+
+// Every attempt would give the same hints.
+void Exam::notice(const QString& text)
+{
+    if (const QString kind = text.section(u'{', 0, 0); !m_noticed.contains(kind)) {
+        m_noticed.insert(kind);
+        Q_EMIT noticed(text);
+    }
+}
+
+void Exam::launchMore()
+{
+    constexpr qint64 patienceMs = 640'000; // for repeated stagings, of all jobs together
+    while (!m_waiting.empty() && m_attempts.size() + m_inLockstep < m_jobs) {
+        const std::size_t item = m_waiting.front();
+        m_waiting.pop_front();
+        ItemResult& result = m_results[item];
+        const std::optional<AttemptReport> obstacle = whyNotFor(m_items[item], m_program);
+        if (obstacle)
+            result = {.reason = obstacle->reason, .ending = obstacle->ending};
+        const bool hasTime = m_build || m_clock.elapsed() * static_cast<qint64>(m_jobs) < patienceMs;
+        if (!obstacle && (hasTime || result.attempts == result.lateAttempts || result.grade == Grade::Failed))
+            m_build ? launchInLockstep(item) : launchInRealTime(item);
+        else
+            settle(item);
+    }
+    if (m_attempts.empty() && m_inLockstep == 0)
+        Q_EMIT finished({});
+}
+
+outside::Options Exam::optionsFor(std::size_t item) const
+{
+    const scenario::Scenario& scenario = m_items[item].scenario;
+    outside::Options options = m_program;
+    options.title = QString::fromStdString(m_items[item].name);
+    options.nodes = scenario.cluster.nodes;
+    options.delay = scenario.cluster.delay;
+    options.jitter = scenario.cluster.jitter;
+    options.snapshotEntries = snapshotIntervalOf(scenario);
+    // Each item begins with other timers, and its attempts do not depend on which other items are taken.
+    constexpr std::uint64_t checksums = 65'536;
+    const std::uint64_t seed =
+        (m_program.seed + m_results[item].attempts) * checksums + qChecksum(m_items[item].name);
+    options.seed = seed % (Term::limit - 1) + 1;
+    return options;
+}
+
+void Exam::launchInLockstep(std::size_t item)
+{
+    ++m_inLockstep;
+    const auto hint = [this](const QString& text) {
+        QMetaObject::invokeMethod(this, [this, text] { notice(text); });
+    };
+    m_threads.start([this, item, options = outside::lockstepOptions(m_build, optionsFor(item), {hint})] {
+        cluster::Lab lab(options, examMonitors());
+        QMetaObject::invokeMethod(this, [this, item, report = attemptIn(lab, m_items[item], m_isCanceled)] {
+            --m_inLockstep;
+            Q_EMIT attemptBegan(std::make_shared<EndedCluster>(report));
+            count(item, report);
+        });
+    });
+}
+
+void Exam::launchInRealTime(std::size_t item)
+{
+    const outside::Options options = optionsFor(item);
+    const auto examiner = std::make_shared<Examiner>(m_items[item], true);
+    Attempt& attempt = m_attempts.emplace_back(
+        Attempt{item, examiner, std::make_unique<Program>(options, examMonitors, examiner), {}});
+    const Program* program = attempt.program.get();
+    connect(program, &Program::clusterBegan, this, [this, &attempt] {
+        attempt.cluster = attempt.program->takeCluster();
+        Q_EMIT attemptBegan(attempt.cluster);
+    });
+    connect(program, &Program::noticed, this, &Exam::notice);
+    // The program is destroyed then, so it must have returned from its signal.
+    connect(program, &Program::finished, this, [this, program](Program::Outcome, const QString& text) {
+        QTimer::singleShot(0, this, [this, program, text] { look(program, text); });
+    });
+}
+
+void Exam::look(const Program* program, const QString& ending)
+{
+    const auto attempt =
+        std::ranges::find(m_attempts, program, [](const Attempt& each) { return each.program.get(); });
+    if (attempt == m_attempts.end())
+        return;
+    attempt->program->stop();
+    const bool hasRun =
+        attempt->cluster && (ending.isEmpty() || attempt->cluster->state() == OutsideCluster::State::Failed);
+    if (!hasRun)
+        return abort(ending);
+    AttemptReport report = attempt->examiner->report();
+    report.trace = attempt->cluster->trace();
+    const std::size_t item = attempt->item;
+    m_attempts.erase(attempt);
+    count(item, report);
+}
+
+void Exam::count(std::size_t item, const AttemptReport& report)
+{
+    if (addAttempt(m_results[item], report, !m_build))
+        settle(item);
+    else if (m_build || m_results[item].grade == Grade::Failed)
+        m_waiting.push_front(item);
+    else
+        m_waiting.push_back(item);
+    launchMore();
+}
+
+void Exam::settle(std::size_t item)
+{
+    ++m_tally[m_results[item].grade];
+    Q_EMIT judged(item);
+}
+
+QString Exam::progress() const
+{
+    const auto countOf = [this](Grade grade) { return m_tally.contains(grade) ? m_tally.at(grade) : 0; };
+    const std::size_t passed = countOf(Grade::Passed), failed = countOf(Grade::Failed),
+                      others = countOf(Grade::NotStaged);
+    const QString tally =
+        ExamText::tr("Passed: %1. Failed: %2. Not staged: %3.").arg(passed).arg(failed).arg(others);
+    const std::size_t done = passed + failed + others;
+    return done == m_items.size()
+        ? ExamText::tr("%1 Passing proves nothing beyond these items.", "the tally").arg(tally)
+        : ExamText::tr("Item %1 of %2. %3", "then the tally").arg(done + 1).arg(m_items.size()).arg(tally);
+}
+
+void Exam::abort(const QString& problem)
+{
+    m_waiting.clear();
+    m_attempts.clear();
+    Q_EMIT finished(problem);
+}
+
+} // namespace raft::exam
+
+#include "moc_exam.cpp" // NOLINT(bugprone-suspicious-include)

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/outside/exam/labattempt.h"
+
+#include "raftcore/cluster/lab/labprogram.h"
+#include "raftcore/outside/exam/examiner.h"
+#include "raftcore/outside/exam/tr.h"
+#include "raftcore/scenario/monitorobserver.h"
+#include "raftcore/trace/observe/witness.h"
+
+namespace raft::exam {
+
+namespace {
+
+// Sending costs next to no virtual time, so nodes that send without a pause would fill the memory before any deadline.
+// The longest shipped item has about a fiftieth of this.
+constexpr std::uint64_t maxAttemptEvents = 1'000'000;
+
+class LabControls final : public outside::Pilot::Controls {
+public:
+    explicit LabControls(cluster::Lab& lab) : m_lab(lab) { }
+
+    Result<Ok> give(const cluster::Command& command) override { return m_lab.give(command); }
+    void witness(trace::Witnessed seen) override { m_lab.core().record(NodeId(), std::move(seen)); }
+    void truncate(const NodeId& node, Index from) override
+    {
+        m_lab.core().record(node, LogTruncated{from, why::Unknown{}});
+    }
+
+private:
+    cluster::Lab& m_lab;
+};
+
+} // namespace
+
+scenario::Observers examMonitors()
+{
+    scenario::Observers observers;
+    observers.push_back(std::make_unique<scenario::MonitorObserver>());
+    return observers;
+}
+
+AttemptReport attemptIn(cluster::Lab& lab, const Item& item, const std::atomic<bool>& isCanceled)
+{
+    Examiner examiner(item, false);
+    LabControls controls(lab);
+    while (const std::optional<Time> wake = examiner.steer(lab.now(), *lab.trace(), controls)) {
+        if (isCanceled || (lab.program() != nullptr && lab.program()->hasEnded()))
+            break;
+        if (lab.trace()->size() > maxAttemptEvents) {
+            const QString reason =
+                ExamText::tr("expected that the item ends within %1 events").arg(maxAttemptEvents);
+            controls.witness({.what = std::string(trace::witness::failed), .text = reason.toStdString()});
+            lab.core().conclude();
+            return {Ending::Missed, reason, lab.trace()};
+        }
+        if (lab.nextTime().value_or(Time::max()) <= *wake)
+            lab.step();
+        else
+            lab.moveTo(*wake);
+    }
+    lab.core().conclude();
+    AttemptReport report = examiner.report();
+    report.trace = lab.trace();
+    if (lab.program() != nullptr)
+        report.output = QString::fromStdString(lab.program()->output());
+    return report;
+}
+
+ItemResult takeInLab(const Item& item, const std::vector<Rule>& off, std::uint64_t seed)
+{
+    cluster::LabOptions options = item.scenario.cluster;
+    for (const Rule rule : off)
+        options.rules.set(rule, false);
+    if (const Result<Ok> sound = cluster::checkLab(options); !sound)
+        return {Grade::NotStaged, QString::fromStdString(sound.error().message)};
+    ItemResult result;
+    for (bool isFinal = false; !isFinal;) {
+        options.seed = (item.scenario.cluster.seed + seed - 1 + result.attempts) % Term::limit;
+        cluster::Lab lab(options, examMonitors());
+        isFinal = addAttempt(result, attemptIn(lab, item, false), false);
+    }
+    return result;
+}
+
+} // namespace raft::exam

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/outside/exam/items.h"
+
+#include <atomic>
+
+// Attempts in virtual time, on the caller's thread.
+namespace raft::exam {
+
+scenario::Observers examMonitors();
+
+// Takes a Lab that has not run yet. The report means nothing once `isCanceled` is set.
+AttemptReport attemptIn(cluster::Lab& lab, const Item& item, const std::atomic<bool>& isCanceled);
+
+// An item on our own nodes, with more rules off. The seed 1 stands for the item's own.
+ItemResult takeInLab(const Item& item, const std::vector<Rule>& off, std::uint64_t seed);
+
+} // namespace raft::exam

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/outside/golab/virtual/blockingrun.h"
+#include "raftcore/outside/host/options.h"
+#include "raftcore/outside/host/supervisor.h"
+
+#include <memory>
+
+namespace raft::outside {
+
+// The tests of one package, as "go test" would have started them.
+struct TestProgram {
+    QString path, directory;
+    QStringList arguments;
+    QProcessEnvironment environment;
+};
+
+// A lab, built for virtual time (raftcore/outside/golab/shim/virtual). Any thread may use and destroy it.
+struct LabBuild {
+    Scratch scratch;
+    std::vector<TestProgram> programs; // empty if, and only if, there is a misfit
+    QString misfit;                    // one line that says why the lab has to run in real time
+    QString notice;                    // for the user, if there is no misfit; may be empty
+    bool seesPersister = false;
+};
+
+// Runs the options' command once, with each "go test" turned into a build. It blocks for seconds, and for up to a
+// minute the first time, when Go compiles its own library. The error says why the lab cannot run at all.
+Result<std::shared_ptr<const LabBuild>> buildVirtual(const Options& options,
+                                                     const IsCanceled& isCanceled = {});
+
+} // namespace raft::outside

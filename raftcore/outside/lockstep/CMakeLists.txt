@@ -1,2 +1,0 @@
-# SPDX-License-Identifier: MIT
-target_sources(raftcore_outside PRIVATE lockstep.cpp lockstepworld.cpp pilotlink.cpp)

@@ -1,0 +1,56 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""How `tap` and `why` report a diagnosis. tst_pinned tests the causes themselves. Usage: reports.py CLI [TEST…]"""
+import json
+import shutil
+import unittest
+
+from programs import HERE, Case
+from variants import GO_BUGS, patched
+
+
+class Reports(Case):
+    def plant(self, name):
+        source = shutil.copytree(HERE / "golab/lab/src", self.root / name / "src") / "timed/raft.go"
+        source.write_text(patched(source.read_text(), GO_BUGS[name][1]))
+        self.cwd = source.parent
+
+    def findings(self, recording):
+        return json.loads(self.cli(0, "why", "--json", recording).stdout)["findings"]
+
+    def pinned(self, variant):
+        [recording] = (HERE / "diagnosis/recordings").glob(f"*.{variant}.raftlog.gz")
+        return recording
+
+    def test_a_finding_has_its_fields(self):
+        [finding] = self.findings(self.pinned("lock-taken-twice"))
+        self.assertEqual(set(finding), {"code", "proven", "alsoFound", "node", "events", "text", "evidence", "place",
+                                        "rule", "lesson"})
+        place = finding["place"]
+        self.assertEqual((place["file"], place["function"], place["path"]), ("raft.go", "GetState", []))
+        self.assertIn(f"{finding['node']} waits at raft.go:{place['line']}, GetState", finding["evidence"])
+
+    def test_a_second_bug_comes_last(self):
+        recording = self.pinned("two-bugs")
+        self.assertEqual([(each["proven"], each["alsoFound"]) for each in self.findings(recording)],
+                         [(False, False), (True, True)])
+        self.assertRegex(self.cli(0, "why", recording).stdout, r"(?s)Likely cause: nextIndex.*Also found: S\d voted")
+
+    def test_stacks_are_reduced_to_the_students_lines(self):
+        self.plant("lock-taken-twice")
+        output = self.cli(1, "tap", "--", "go", "test", "-timeout", "6s", "-run", "TestAgreement").stdout
+        self.assertRegex(output, r"raft\.go:\d+, GetState")
+        self.assertLess(len(output.splitlines()), 60)
+
+    def test_repeated_runs_are_grouped(self):
+        self.plant("timer-never-fires")
+        report = json.loads(self.cli(1, "tap", "--json", "--runs", "2", "--jobs", "2", "--",
+                                     "go", "test", "-run", "^TestElection$").stdout)
+        self.assertEqual([(group["code"], group["count"]) for group in report["groups"]], [("no-election", 2)])
+        recordings = [path.name for path in self.cwd.glob("*.raftlog*")]
+        self.assertEqual(recordings, [report["groups"][0]["recording"]])
+        self.assertEqual(self.findings(*recordings)[0]["code"], "no-election")
+
+
+if __name__ == "__main__":
+    unittest.main()

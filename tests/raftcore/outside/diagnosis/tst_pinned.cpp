@@ -1,0 +1,343 @@
+// SPDX-License-Identifier: MIT
+// Replays the recordings that record.py made. A name begins with the findings that its diagnosis must have.
+// RAFTARIUM_RECORDINGS can name a folder of further recordings, whose claims are then verified too.
+#include "raftcore/outside/diagnosis/cause.h"
+#include "raftcore/outside/diagnosis/failure.h"
+#include "raftcore/outside/diagnosis/keyvalue.h"
+#include "raftcore/outside/diagnosis/progress.h"
+#include "raftcore/outside/diagnosis/statechecks.h"
+#include "raftcore/trace/file.h"
+#include "raftcore/trace/history.h"
+#include "raftcore/why/ending.h"
+#include "tests/raftcore/outside/diagnosis/verifiers.h"
+#include "tests/support/testclass.h"
+
+#include <QDir>
+#include <QRegularExpression>
+#include <QTest>
+
+#include <set>
+
+namespace pinned {
+
+namespace {
+
+namespace observed = ui::why::observed;
+
+struct Replay {
+    QString name;
+    bool isPinned = false;
+    Recording recording;
+    ui::why::Answer answer;
+    std::vector<Claim> claims;                // all that the diagnosis can tell about it
+    std::vector<std::string_view> breaches{}; // that the probes show in a test that passed
+};
+
+// Wrong values, of which a verifier must refuse at least one.
+std::vector<Claim::Value> falsified(const Claim::Value& value, const Recording& run)
+{
+    std::vector<Claim::Value> others;
+    std::visit(
+        [&]<class T>(const T& right) {
+            if constexpr (std::is_same_v<T, NodeId>) {
+                others.assign(run.nodes.begin(), run.nodes.end());
+                others.emplace_back(NodeId("nobody"));
+            } else if constexpr (std::is_same_v<T, Nodes>) {
+                others = {run.nodes, Nodes(), Nodes{run.nodes.front()}};
+            } else if constexpr (std::is_same_v<T, Term> || std::is_same_v<T, Index>) {
+                others = {T(), T(1), right.next(), T(right.isZero() ? 0 : right.value() - 1)};
+            } else if constexpr (std::is_same_v<T, Count>) {
+                others = {right + 1};
+            } else if constexpr (std::is_same_v<T, Duration>) {
+                others = {Duration(), right * 100};
+            } else if constexpr (std::is_same_v<T, Bytes>) {
+                others = {Bytes{right.count + 1}};
+            } else {
+                others = {T{"something else"}};
+            }
+        },
+        value);
+    return others;
+}
+
+} // namespace
+
+class PinnedTest : public QObject {
+    Q_OBJECT
+
+    void replay(const QFileInfo& file, bool isPinned)
+    {
+        const auto loaded = trace::loadFile(file.filePath().toStdString());
+        QVERIFY2(loaded, qPrintable(file.fileName()));
+        const trace::TraceStore& store = *loaded->store;
+        trace::History history(loaded->store);
+        const trace::ClusterState& state = history.stateAfter(ui::why::lastEventOfRun(store));
+        const index::RunIndex index = ui::indexOf(store);
+        ui::why::Memory memory;
+        const ui::why::Evidence evidence(state, state.t, store, index, &memory);
+        Replay run{file.fileName(), isPinned, Recording(store), {}, {}};
+        ui::why::answerFailure(evidence, run.answer);
+        const observed::Inquiry inquiry(evidence,
+                                        ui::why::readAhead(memory, evidence.store, evidence.state.n));
+        for (const std::vector<Claim>& claims :
+             {observed::missingStep(inquiry), observed::lastSteps(inquiry)})
+            run.claims.insert(run.claims.end(), claims.begin(), claims.end());
+        // A detection that is outranked here may be told for another recording.
+        for (const observed::Cause& cause : observed::causes()) {
+            const bool isAsked =
+                cause.step == observed::Step::Proven || cause.answers.has(inquiry.complaint.kind);
+            if (const observed::Detected found = isAsked ? cause.detect(inquiry) : std::nullopt)
+                run.claims.insert(run.claims.end(), found->evidence.begin(), found->evidence.end());
+        }
+        for (const ui::why::Finding& finding : run.answer.findings)
+            std::ranges::copy_if(finding.claims, std::back_inserter(run.claims), observed::isAboutPlace);
+        if (inquiry.complaint.kind == observed::Complaint::Passed && run.answer.findings.empty())
+            run.breaches = observed::breachedCodes(inquiry);
+        // A correct service is not blamed, even if its test should fail. The same request in the log twice is legal.
+        if (run.name.startsWith("none.kv-")) {
+            observed::Inquiry failed = inquiry;
+            failed.complaint.kind = observed::Complaint::WrongResult;
+            QVERIFY2(observed::findingsOf(failed).empty(), qPrintable(run.name));
+        }
+        m_replays.push_back(std::move(run));
+    }
+
+    static QStringList codesOf(const Replay& run) { return run.name.section(u'.', 0, 0).split(u'+'); }
+
+    // The diagnosis of the first recording whose name begins so.
+    QString textOf(const char* name) const
+    {
+        const auto run =
+            std::ranges::find_if(m_replays, [&](const Replay& each) { return each.name.startsWith(name); });
+        QString text;
+        for (const ui::why::Reason& reason :
+             run != m_replays.end() ? run->answer.reasons : std::vector<ui::why::Reason>())
+            text += QString(reason.sentence) + u'\n';
+        return text;
+    }
+
+    std::vector<Replay> m_replays;
+    Verifiers m_verifiers;
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        addMessageVerifiers(m_verifiers);
+        addWitnessVerifiers(m_verifiers);
+        addStateVerifiers(m_verifiers);
+        addKeyValueVerifiers(m_verifiers);
+        const QStringList pattern{"*.raftlog*"};
+        for (const QFileInfo& file :
+             QDir(RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/diagnosis/recordings").entryInfoList(pattern))
+            replay(file, true);
+        if (const QString more = qEnvironmentVariable("RAFTARIUM_RECORDINGS"); !more.isEmpty()) {
+            for (const QFileInfo& file : QDir(more).entryInfoList(pattern))
+                replay(file, false);
+        }
+    }
+
+    void eachRecordingGetsItsFindings()
+    {
+        QStringList wrong;
+        for (const Replay& run : m_replays) {
+            QStringList leading;
+            std::set<bool> sorts;
+            for (const ui::why::Finding& finding : run.answer.findings) {
+                QVERIFY2(!finding.text.isEmpty() && !finding.events.empty(), qPrintable(run.name));
+                if (finding.isAlsoFound || sorts.insert(finding.isProven).second)
+                    leading << QString::fromStdString((finding.isAlsoFound ? "also-" : "") + finding.code);
+            }
+            if (leading.isEmpty())
+                leading << "none";
+            if (run.isPinned && !std::ranges::all_of(codesOf(run), [&](const QString& code) {
+                    return leading.contains(code);
+                }))
+                wrong << run.name + " gets " + leading.join(u'+');
+        }
+        QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
+    }
+
+    void eachCauseHasARecording()
+    {
+        QStringList shown, missing;
+        for (const Replay& run : m_replays)
+            shown << (run.isPinned ? codesOf(run) : QStringList());
+        for (const observed::Cause& cause : observed::causes()) {
+            const QString code = QString::fromUtf8(cause.code);
+            if (!shown.contains(code) && !shown.contains("also-" + code))
+                missing << code;
+        }
+        QVERIFY2(missing.isEmpty(), qPrintable(missing.join(u' ')));
+    }
+
+    void eachClaimIsTrue()
+    {
+        QStringList untrue;
+        for (const Replay& run : m_replays) {
+            for (const Claim& claim : run.claims) {
+                const auto verifier = m_verifiers.byKind.find(claim.kind);
+                QVERIFY2(verifier != m_verifiers.byKind.end(), std::string(claim.kind).c_str());
+                if (claim.events.empty() || !verifier->second(run.recording, claim))
+                    untrue << run.name + ": " + QString(claim.text);
+            }
+        }
+        QVERIFY2(untrue.isEmpty(), qPrintable(untrue.join(u'\n')));
+    }
+
+    void eachVerifierIsUsedAndRefusesWrongValues()
+    {
+        std::map<std::string_view, std::vector<bool>> refused;
+        for (const Replay& run : m_replays) {
+            for (const Claim& claim : run.isPinned ? run.claims : std::vector<Claim>()) {
+                std::vector<bool>& values =
+                    refused.try_emplace(claim.kind, claim.values.size()).first->second;
+                for (std::size_t k = 0; k < values.size() && m_verifiers.byKind.contains(claim.kind); ++k) {
+                    Claim changed = claim;
+                    for (const Claim::Value& other : falsified(claim.values[k], run.recording)) {
+                        changed.values[k] = other;
+                        values[k] = values[k] || !m_verifiers.byKind[claim.kind](run.recording, changed);
+                    }
+                }
+            }
+        }
+        QStringList weak;
+        for (const auto& [kind, verifier] : m_verifiers.byKind) {
+            if (!refused.contains(kind))
+                weak << QString::fromUtf8(kind) + " (unused)";
+            else if (const auto lax = std::ranges::find(refused[kind], false); lax != refused[kind].end())
+                weak << QString("%1 (value %2)")
+                            .arg(QString::fromUtf8(kind))
+                            .arg(lax - refused[kind].begin() + 1);
+        }
+        QVERIFY2(weak.isEmpty(), qPrintable(weak.join(u' ')));
+    }
+
+    void aBlockedNodeHasItsPlaceInTheCode()
+    {
+        const auto run = std::ranges::find_if(
+            m_replays, [](const Replay& each) { return codesOf(each)[0] == "lock-taken-twice"; });
+        QVERIFY(run != m_replays.end());
+        const std::optional<observed::CodePlace>& place = run->answer.findings.at(0).place;
+        QVERIFY(place && place->line > 0);
+        QCOMPARE(place->file + ' ' + place->function, "raft.go GetState");
+        // It names the caller that holds the lock, and no goroutine that merely queues up.
+        QVERIFY(
+            textOf("lock-taken-twice.").contains(QRegularExpression(R"(GetState ← raft\.go:\d+, Start )")));
+        QVERIFY(!textOf("lock-taken-twice.").contains("A goroutine of"));
+    }
+
+    void aPlaceIsToldOnce() { QCOMPARE(textOf("former-leader-sends.probed-").count(" changed role of "), 1); }
+
+    void aLoweredNextIndexIsShownWhereItFell()
+    {
+        for (const char* name : {"backtracking-too-slow.probed-", "nextindex-below-one.probed-"})
+            QVERIFY2(textOf(name).contains(" changed nextIndex of "), name);
+    }
+
+    void aPlaceIsOnThePathOfItsFinding()
+    {
+        const QString stuck = textOf("nextindex-stuck.probed-");
+        QVERIFY(stuck.contains(QRegularExpression(R"(AppendEntries \(raft\.go:\d+\) returned at line)")));
+        QVERIFY(
+            stuck.contains(QRegularExpression(R"(sendEntries \(raft\.go:\d+\) did not change nextIndex)")));
+        QVERIFY(textOf("commit-needs-too-many.probed-").contains("At that time, matchIndex of "));
+        QVERIFY(!textOf("state-lost-in-restart.probed-term").contains(" changed currentTerm "));
+        QVERIFY(textOf("snapshot-not-restored.").contains("Make (raft.go:"));
+    }
+
+    void aKeptLockIsNotBlamedOnItsWaiters()
+    {
+        const QString known = textOf("lock-never-released.break-");
+        QVERIFY(known.contains(QRegularExpression(R"(without unlocking at raft\.go:\d+, sendEntries)")));
+        QVERIFY(!known.contains("A goroutine of"));
+        const QString unknown = textOf("lock-never-released.helper-");
+        QVERIFY(unknown.contains(", sendEntries.") && unknown.contains(", ticker."));
+    }
+
+    void aCauseNamesOnlyWhatTheRunHad()
+    {
+        QVERIFY(textOf("write-dropped.kv-filter-").contains(" is in the log at index "));
+        QVERIFY(!textOf("write-dropped.kv-filter-").contains("snapshot"));
+        QVERIFY(textOf("write-dropped.kv-values-").contains("not restored from it"));
+        QVERIFY(textOf("state-lost-in-restart.probed-term").contains("not read back as it was saved"));
+        QVERIFY(textOf("field-not-sent.lower-case-commit").contains("has no field LeaderCommit."));
+    }
+
+    void aSavedSnapshotIndexIsNotSaidToBeLost()
+    {
+        QVERIFY(textOf("trimmed-lastlogindex.probed-").contains("Add the snapshot's last index"));
+        for (const char* name : {"trimmed-lastlogindex.base-not-added", "trimmed-lastlogindex.base-not-read"})
+            QVERIFY2(textOf(name).contains("either not added there or not restored"), name);
+    }
+
+    void aBadIndexIsFollowedToItsWrite()
+    {
+        QVERIFY(textOf("nextindex-below-one.probed-late-reply").contains("sendEntries (raft.go:"));
+        QVERIFY(textOf("nextindex-beyond-log.").contains(" changed nextIndex of "));
+        QVERIFY(textOf("entries-misplaced+panic.").contains("had commitIndex at "));
+    }
+
+    // A test that passes gets no likely cause, so this asks the checks themselves.
+    void theProbesFindNothingInCorrectPrograms()
+    {
+        QStringList alarms;
+        for (const Replay& run : m_replays) {
+            for (const std::string_view code : run.breaches)
+                alarms << run.name + ": " + QString::fromUtf8(code);
+        }
+        QVERIFY2(alarms.isEmpty(), qPrintable(alarms.join(u'\n')));
+    }
+
+    void aProbedRunHasItsPlaceInTheCode()
+    {
+        for (const Replay& run : m_replays) {
+            if (!run.name.contains(".probed-") || codesOf(run)[0] == "none")
+                continue;
+            const auto found = std::ranges::find_if(run.answer.findings, [&](const ui::why::Finding& each) {
+                return codesOf(run)[0].endsWith(QString::fromStdString(each.code));
+            });
+            QVERIFY2(found != run.answer.findings.end() && found->place && !found->place->path.empty(),
+                     qPrintable(run.name));
+            QCOMPARE(found->place->file, "raft.go");
+        }
+    }
+
+    void longValuesAreShownWhereTheyDiffer()
+    {
+        const auto abridged = [](const std::string& wanted, const std::string& got) {
+            return observed::abridgedMessage(observed::parseComplaint("get wrong value, key 0, wanted:\n"
+                                                                      + wanted + "\n, got\n" + got + '\n'));
+        };
+        const std::string same(300, 'a'), shown(21, 'a');
+        QCOMPARE(abridged(same + "x", same + "y"),
+                 "get wrong value, key 0, wanted:\n…" + shown + "x\n, got\n…" + shown + "y\n");
+        QCOMPARE(abridged(same, ""),
+                 "get wrong value, key 0, wanted:\n" + same.substr(0, 56) + "…\n, got\n\n");
+        QCOMPARE(abridged("13", "14"), "get wrong value, key 0, wanted:\n13\n, got\n14\n");
+    }
+
+    void aTestersMessageIsParsed()
+    {
+        using observed::Complaint;
+        const Complaint order =
+            observed::parseComplaint("apply error: server 2 apply out of order, expected index 10, got 20");
+        QVERIFY(order.kind == Complaint::OutOfOrder && order.node == NodeId("S2")
+                && order.index == Index(20));
+        const Complaint commands =
+            observed::parseComplaint("apply error: commit index=3 server=1 105 != server=2 104");
+        QVERIFY(commands.kind == Complaint::DifferentCommands && commands.node == NodeId("S1")
+                && commands.index == Index(3));
+        QCOMPARE(observed::parseComplaint("one(set x (1)) failed to reach agreement").command, "set x (1)");
+        // A long command pushes the rest out of the recorded message, and may contain any word.
+        const Complaint cut = observed::parseComplaint("one(snapshot");
+        QVERIFY(cut.kind == Complaint::NoAgreement && cut.command == "snapshot");
+        const Complaint odd = observed::parseComplaint("server 99999999999999999999999 is unwell, got ");
+        QVERIFY(odd.kind == Complaint::Unknown && odd.node.isEmpty() && odd.index.isZero());
+    }
+};
+
+RAFTARIUM_TEST(PinnedTest, QCoreApplication)
+
+} // namespace pinned
+
+#include "tst_pinned.moc"

@@ -1,0 +1,422 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Examines planted bugs and correct styles. Usage: exam.py CLI [TEST…]
+
+It tries a sample of them, or all if RAFTARIUM_ALL_VARIANTS is set. RAFTARIUM_EXAM_SEEDS is the number of seeds.
+"""
+import gzip
+import json
+import os
+import shutil
+import signal
+import subprocess
+import sys
+import time
+import unittest
+from xml.etree import ElementTree
+
+from programs import CLI, EXAMPLE, HERE, Case, events_of
+from variants import GO_BUGS, GO_STYLES, GO_STYLES_WITHOUT_SNAPSHOTS, PYTHON_BUGS, PYTHON_STYLES, patched
+
+TRIES_ALL = bool(os.environ.get("RAFTARIUM_ALL_VARIANTS"))
+SEEDS = [str(seed + 1) for seed in range(int(os.environ.get("RAFTARIUM_EXAM_SEEDS", 3 if TRIES_ALL else 1)))]
+
+# Its heartbeats carry no entries, so it sends an old one only along with a new one.
+LAZY = [("\tgo rf.sendEntries(",
+         "if rf.entry(rf.lastIndex()).Term != rf.currentTerm {\nentries = nil\n}\ngo rf.sendEntries(")]
+STYLES = GO_STYLES | {"lazy": LAZY}
+BUGS = {name: patches for name, (_, patches) in GO_BUGS.items()} | {
+    "old-term-committed-lazily": LAZY + GO_BUGS["old-term-committed"][1],
+    "short-log-never-repaired": [("reply.ConflictIndex = rf.lastIndex() + 1", "reply.ConflictIndex = prev + 1")],
+    "leader-not-counted": [("replicas := 1", "replicas := 0")],
+    "snapshot-not-restored": [("\trf.snapshot = persister.ReadSnapshot()\n", "")],
+    "candidate-not-persisted": [("rf.votes = 1\n\trf.persist()", "rf.votes = 1")],
+    "overwrite-not-persisted": [
+        ("rf.log = append(rf.log[:index-rf.base], entries[k:]...)\n\t\t\trf.persist()",
+         "length := len(rf.log)\nrf.log = append(rf.log[:index-rf.base], entries[k:]...)\n"
+         "if len(rf.log) != length {\nrf.persist()\n}")],
+    "candidate-ignores-snapshot": [("rf.me, rf.lastIndex(), rf.entry(", "rf.me, len(rf.log) - 1, rf.entry(")],
+    "voter-ignores-snapshot": [("ownTerm && index >= rf.lastIndex()", "ownTerm && index >= len(rf.log)-1")],
+    "commit-beyond-long-request": [
+        ("rf.log[prev+1-rf.base:]...", "rf.log[prev+1-rf.base:min(prev+101-rf.base, len(rf.log))]..."),
+        ("prev+len(entries))", "rf.lastIndex())")],
+    "lock-kept-on-rare-path": [
+        ("if index > rf.matchIndex[peer] {", "if index < rf.matchIndex[peer] {\nrf.mu.Lock()\n}\n"
+                                             "if index > rf.matchIndex[peer] {")],
+}
+# For each bug, items of which it fails one. A bug that is not listed takes the whole exam.
+ITEMS_OF_BUG = {
+    "vote-not-cleared": "re-election",
+    "timeout-not-random": "re-election",
+    "timer-never-fires": "steady-leader",
+    "denial-resets-timer": "stale-candidate",
+    "denial-resets-timer-eager-candidates": "stale-candidate",
+    "needs-all-votes": "silent-peer",
+    "waits-for-all-vote-replies": "silent-peer",
+    "log-compared-by-length": "longer-older-log",
+    "log-not-compared": "longer-older-log",
+    "votes-counted-across-terms": "half-the-votes,longer-older-log,shorter-newer-log",
+    "duplicate-vote-counted": "doubled-vote",
+    "stale-vote-reply-used": "late-vote",
+    "last-log-term-is-current": "longer-older-log",
+    "heartbeat-clears-vote": "heartbeat-between-votes",
+    "heartbeats-slow": "steady-leader",
+    "heartbeats-start-late": "prompt-heartbeat",
+    "heartbeats-never-sent": "steady-leader",
+    "heartbeats-too-frequent": "steady-leader",
+    "heartbeat-does-not-reset-timer": "steady-leader",
+    "stale-leader-accepted": "old-leader-writes",
+    "reply-term-ignored": "higher-term-in-reply",
+    "next-index-never-lowered": "diverged-heartbeat",
+    "next-index-lowered-slowly": "far-behind",
+    "entry-without-term": "first-write",
+    "prev-term-not-compared": "diverged-heartbeat",
+    "heartbeat-skips-check": "diverged-heartbeat",
+    "conflicts-not-deleted": "diverged-heartbeat",
+    "follower-always-truncates": "late-duplicate",
+    "match-index-from-own-log": "late-acknowledgment",
+    "stale-append-reply-used": "reply-from-earlier-term",
+    "leader-never-commits": "first-write",
+    "commit-with-half": "half-the-replicas",
+    "old-term-committed": "figure-8-overwritten",
+    "old-term-committed-lazily": "figure-8-overwritten",
+    "leader-commit-ignored": "followers-learn-commit",
+    "commit-beyond-new-entries": "commit-beyond-match",
+    "applier-stuck": "followers-apply",
+    "leader-does-not-apply": "followers-apply",
+    "several-appliers": "snapshot-while-applying",
+    "start-returns-wrong-index": "first-write",
+    "lock-held-during-rpc": "silent-peer",
+    "lock-held-while-applying": "snapshot-catch-up",
+    "lock-taken-twice": "first-write",
+    "return-without-unlock": "diverged-heartbeat,restart-all",
+    "index-out-of-range": "figure-7,figure-8-overwritten",
+    "term-not-persisted": "restart-all",
+    "term-not-restored": "restart-all",
+    "vote-not-persisted": "restart-between-votes",
+    "vote-not-restored": "restart-between-votes",
+    "log-not-persisted": "restart-all",
+    "log-not-restored": "restart-all",
+    "follower-log-not-persisted": "follower-restarts",
+    "snapshot-overtakes-entries": "snapshot-while-applying",
+    "last-applied-not-restored": "restart-after-snapshot",
+    "snapshot-does-not-trim": "log-is-trimmed",
+    "snapshot-off-by-one": "snapshot-catch-up",
+    "snapshot-never-sent": "snapshot-catch-up",
+    "persist-drops-snapshot": "restart-after-snapshot",
+    "old-snapshot-installed": "old-snapshot",
+    "snapshot-drops-later-entries": "snapshot-keeps-entries",
+    "short-log-never-repaired": "follower-lacks-entries",
+    "leader-not-counted": "silent-peer",
+    "snapshot-not-restored": "restart-after-snapshot",
+    "candidate-not-persisted": "candidate-restarts",
+    "overwrite-not-persisted": "restart-after-overwrite",
+    "candidate-ignores-snapshot": "election-after-snapshot",
+    "voter-ignores-snapshot": "election-after-snapshot",
+    "commit-beyond-long-request": "short-requests",
+    "lock-kept-on-rare-path": "random-network",
+}
+SAMPLE = {"heartbeat-clears-vote", "old-term-committed", "lock-held-while-applying", "lock-kept-on-rare-path",
+          "commit-beyond-long-request", "old-term-committed-lazily", "snapshot-not-restored", "no-op"}
+ITEM_OF_RULE = {
+    "stepDownOnHigherTerm": "higher-term-in-reply", "randomTimeouts": "steady-leader",
+    "oneVoteATerm": "heartbeat-between-votes", "durableVote": "restart-between-votes",
+    "electionRestriction": "longer-older-log", "countVotersOnce": "doubled-vote", "strictMajority": "half-the-votes",
+    "timerOnlyForGoodReason": "stale-candidate", "logMatchingCheck": "diverged-heartbeat",
+    "truncateOnConflictOnly": "late-duplicate", "commitWithinMatch": "commit-beyond-match",
+    "answerWhatWasAsked": "acknowledged-too-much", "durableEntries": "follower-restarts",
+    "commitOwnTermOnly": "figure-8-overwritten", "ignoreStaleReplies": "late-vote,reply-from-earlier-term"}
+# The entries of this node hold a client's request in a form that Raftarium cannot read, and so do its no-ops.
+OWN_SPELLING = PYTHON_STYLES["no-op"] + [
+    ('"command": None', '"command": "nothing"'), ('"command": request', '"command": json.dumps(request)[::-1]'),
+    ('= self.log[self.commit_index]["command"]',
+     '= self.log[self.commit_index]["command"]\n'
+     '            request = None if request == "nothing" else json.loads(request[::-1])')]
+
+
+def outcomes(report):
+    return [(item["result"], item["cause"], item["points"]) for item in report["items"]]
+
+
+class ExamCase(Case):
+    def lab(self, name, patches):
+        source = shutil.copytree(HERE / "golab/lab/src", self.root / name / "src") / "timed/raft.go"
+        source.write_text(patched(source.read_text(), patches))
+        self.cwd = source.parent
+
+    def node(self, patches):
+        path = self.root / "node.py"
+        path.write_text(patched(EXAMPLE.read_text(), patches))
+        return "--disks", "--", sys.executable, "-S", path
+
+    def item(self, name, steps, **cluster):
+        path = self.root / f"{name}.json"
+        path.write_text(json.dumps({"scenario": 1, "title": name, "cluster": {"nodes": 3, **cluster}, "steps": steps}))
+        return "--items", path
+
+    def results(self, *arguments):
+        done = subprocess.run([CLI, "exam", "--json", *arguments], cwd=self.cwd, env=self.env, capture_output=True,
+                              text=True)
+        self.assertIn(done.returncode, (0, 1, 3), done.stderr)
+        report = json.loads(done.stdout)
+        self.assertEqual(done.returncode == 1, report["failed"] > 0)
+        return report
+
+    def recording(self, item):
+        return events_of(gzip.decompress((self.cwd / item["recording"]).read_bytes()).decode())[1:]
+
+    def assert_fails(self, items, *arguments):
+        report = self.results(*(["--only", items] if items else []), *arguments)
+        self.assertGreater(report["failed"], 0, report["items"])
+
+    def assert_fails_nothing(self, report, causes):
+        self.assertEqual([item for item in report["items"] if item["cause"] not in (None, *causes)
+                          or item["result"] == "failed"], [])
+        self.assertGreater(report["passed"], 2 * report["notStaged"])
+
+
+class OurNodes(ExamCase):
+    def test_they_pass(self):
+        report = self.results("--ours")
+        # The window plays an item with its own seed, so that one must be staged.
+        self.assertEqual([item for item in report["items"] if (item["result"], item["attempts"]) != ("passed", 1)], [])
+        self.assertGreaterEqual(report["passed"], 45)
+        for seed in "10", "20":
+            self.assert_fails_nothing(self.results("--ours", "--seed", seed), [])
+
+    def test_they_fail_without_a_rule(self):
+        for rule, items in ITEM_OF_RULE.items():
+            for item in items.split(","):
+                with self.subTest(rule):
+                    self.assert_fails(item, "--ours", "--off", rule)
+
+    def test_both_spellings_turn_a_rule_off(self):
+        self.cli(1, "exam", "--ours", "--only", "late-duplicate", "--rule-off", "truncateOnConflictOnly")
+        lab = "lab", "--for", "1s", "--json"
+        without = events_of(self.cli(0, *lab, "--off", "preVote").stdout)[1:]
+        self.assertEqual(without, events_of(self.cli(0, *lab, "--rule-off", "preVote").stdout)[1:])
+        self.assertNotEqual(without, events_of(self.cli(0, *lab).stdout)[1:])
+
+    def test_a_part_asks_only_what_is_due(self):
+        def listed(*arguments):
+            return {line[:2]: line.split()[1] for line in self.cli(0, "exam", "--list", *arguments).stdout.splitlines()}
+        parts = listed()
+        self.assertEqual([parts[number] for number in ("01", "04", "07", "26", "31")], ["A", "B", "C", "B", "D"])
+        for name in "A", "b", "3C", "2D":
+            self.assertEqual(listed("--part", name), {n: part for n, part in parts.items() if part <= name[-1].upper()})
+        self.assertIn("A, B, C or D", self.cli(2, "exam", "--part", "E").stderr)
+        self.assertIn("due in part A", self.cli(2, "exam", "--part", "A", "--only", "figure-7").stderr)
+        self.assertIn("late-vote", self.cli(2, "exam", "--only", "late-vot").stderr)
+
+    def test_an_item_that_is_not_staged_says_what_was_awaited(self):
+        vote = {"event": "sent", "node": "old", "to": "S9", "msg": {"type": "request_vote_res", "term": 7}}
+        mine = self.item("mine", [{"until": {"leaders": 1}, "as": {"old": "leader"}},
+                                  {"until": {"all": [{"leaders": 1}, vote]}, "within": "1s"}], nodes=9)
+        report = self.results("--ours", *mine)
+        self.assertRegex(report["items"][0]["reason"],
+                         r"within 1s: S\d sends a reply to RequestVote \(term 7\) to S9\.$")
+        self.assertEqual(outcomes(report), [("not-staged", "bad-luck", 0)])  # Most items must be staged for a point.
+        staged = self.item("staged", [{"until": {"leaders": 1}}])
+        report = self.results("--ours", *mine, *staged, "--junit", "j.xml")
+        self.assertEqual(outcomes(report), [("not-staged", "bad-luck", 1), ("passed", None, 1)])
+        self.assertEqual([[part.tag for part in case] for case in ElementTree.parse(self.cwd / "j.xml").getroot()],
+                         [["skipped"], []])
+
+
+class GoLabs(ExamCase):
+    def test_each_bug_fails_its_item(self):
+        for name in BUGS.keys() if TRIES_ALL else sorted(SAMPLE & BUGS.keys()):
+            self.lab(name, BUGS[name])
+            for seed in SEEDS:
+                with self.subTest(name, seed=seed):
+                    self.assert_fails(ITEMS_OF_BUG.get(name), "--seed", seed)
+
+    def test_correct_styles_fail_nothing(self):
+        for name in STYLES.keys() if TRIES_ALL else sorted(SAMPLE & STYLES.keys()):
+            self.lab(name, STYLES[name])
+            causes = ["missing-feature"] if name in GO_STYLES_WITHOUT_SNAPSHOTS else []
+            for seed in SEEDS:
+                with self.subTest(name, seed=seed):
+                    self.assert_fails_nothing(self.results("--seed", seed), causes)
+
+    def test_staging_needs_no_lucky_timers_and_no_entries_in_heartbeats(self):
+        # All nodes start the first election at once.
+        self.lab("lab", LAZY + [("\tgo rf.ticker()", "rf.electionDeadline = time.Now()\ngo rf.ticker()")])
+        report = self.results("--only", "6,7,8,26,27,37")
+        self.assertEqual([(item["result"], item["attempts"]) for item in report["items"]], 6 * [("passed", 1)])
+
+    def test_a_missed_expectation_is_explained_and_its_recording_goes_once_it_is_met(self):
+        self.lab("lab", BUGS["denial-resets-timer"])
+        output = self.cli(1, "exam", "--only", "stale-candidate", "--recordings", self.root / "kept").stdout
+        self.assertRegex(output, r"(?s)expected that S\d starts an election.*cause: a denied request resets")
+        others = [self.root / "kept" / name for name in ("20-late-duplicate.raftlog.gz", "notes.txt")]
+        for path in others:
+            path.touch()
+        self.assertTrue((self.root / "kept/12-stale-candidate.raftlog.gz").exists())
+        self.lab("mended", [])
+        self.cli(0, "exam", "--only", "stale-candidate", "--recordings", self.root / "kept")
+        self.assertEqual(sorted((self.root / "kept").iterdir()), others)
+
+    def test_a_request_belongs_to_the_node_that_took_it(self):
+        self.lab("lab", [])
+        mine = self.item("mine", [
+            {"until": {"event": "role", "to": "leader"}},
+            {"until": {"after": "100ms"}, "do": [{"do": "append", "node": "follower-1", "entries": ["set ä 1"]}]},
+            {"until": {"event": "response", "ok": True},
+             "expect": [{"event": "response", "ok": True, "node": "leader"}]}])
+        self.assertEqual(outcomes(self.results(*mine)), [("passed", None, 1)])
+
+    def test_an_exam_that_ends_early_gives_no_tally_of_the_whole(self):
+        self.lab("lab", [])
+        quick, endless = self.item("a", [{"until": {"leaders": 1}}]), self.item("b", [
+            {"until": {"after": "59min"}, "within": "1h"}])
+        exam = self.start("exam", "--jobs", "1", *quick, *endless)
+        self.assertIn("passed", exam.stdout.readline())
+        exam.send_signal(signal.SIGINT)
+        self.assertEqual((exam.stdout.read().strip(), exam.wait()),
+                         ("Only 1 of 2 items were judged. Passed: 1, failed: 0.", 3))
+        self.lab("broken", [("\trf.role = leader\n", "rf.role = king\n")])
+        self.assertIn("undefined: king", self.results(*quick)["items"][0]["reason"])
+
+    def test_a_seed_repeats_a_failure_and_its_picture_is_true(self):
+        self.lab("lab", BUGS["follower-always-truncates"])
+
+        def attempt(*arguments):
+            report = self.results(*arguments)
+            return report["seed"], self.recording(report["items"][-1])[:-1]  # The end has a hash of the date.
+        seed, events = attempt("--only", "20")
+        self.assertEqual((seed, events), attempt("--only", "15,20", "--seed", "1", "--jobs", "1"))
+        self.assertNotEqual(events, attempt("--only", "20", "--seed", "2")[1])
+        violation = next(event for event in events if event["kind"] == "violation")
+        self.assertEqual(violation["property"], "match is true")
+        self.assertEqual([(event["node"], event["from"]) for event in events if event["kind"] == "truncate"],
+                         [(violation["nodes"][0], 3)])
+
+    def test_a_stuck_lab_fails_what_it_keeps_from_being_staged(self):
+        self.lab("lab", BUGS["leader-never-commits"])
+        self.assertEqual(outcomes(self.results("--only", "late-duplicate")), [("failed", "stuck", 0)])
+        self.assertEqual(self.results("--part", "A")["failed"], 0)
+
+    def test_a_connected_majority_that_makes_no_progress_is_stuck(self):
+        for bug, awaited in (("leader-not-counted", "completes a write"), ("needs-all-votes", "elects a leader"),
+                             ("start-returns-wrong-index", "completes a write")):
+            with self.subTest(bug):
+                self.lab(bug, BUGS[bug])
+                report = self.results("--only", "longer-older-log")
+                self.assertEqual(outcomes(report), [("failed", "stuck", 0)])
+                self.assertIn(awaited, report["items"][0]["reason"])
+                self.assertNotEqual(report["items"][0]["findings"], [])
+
+    def test_evidence_comes_from_the_step_that_failed(self):
+        self.lab("lab", [])
+        mine = self.item("mine", [
+            {"until": {"event": "role", "to": "leader"},
+             "do": [{"do": "append", "node": "leader", "entries": ["set x 1"]}]},
+            {"until": {"after": "1s"}, "caption": "Again.",
+             "do": [{"do": "append", "node": "leader", "entries": ["set y 1"]}]},
+            {"until": {"after": "1s"}, "expect": [{"leaders": 3}]}])
+        output = self.cli(1, "exam", *mine).stdout
+        self.assertRegex(output, "(?s)took “set y 1”.*sent leaderCommit 2")
+        self.assertNotIn("as the leader of term", output)
+
+    def test_an_impossible_message_is_shown_and_earns_no_point(self):
+        self.lab("lab", [("rf.currentTerm = state.Term", "rf.currentTerm = -1")])
+        report = self.results("--only", "15,38")
+        self.assertEqual(outcomes(report), [("passed", None, 1), ("not-staged", "unreadable", 0)])
+        self.assertIn('"Term":0', report["items"][1]["reason"])
+
+    def test_missing_snapshots_earn_no_point(self):
+        self.lab("lab", GO_STYLES["no-snapshots"])
+        report = self.results("--only", "15,16,31,42", "--junit", "j.xml", "--gradescope", "g.json")
+        self.assertEqual(outcomes(report), 2 * [("passed", None, 1)] + 2 * [("not-staged", "missing-feature", 0)])
+        tests = json.loads((self.cwd / "g.json").read_text())["tests"]
+        self.assertEqual([(test["score"], test["max_score"]) for test in tests], [(1, 1), (1, 1), (0, 1), (0, 1)])
+        suite = ElementTree.parse(self.cwd / "j.xml").getroot()
+        self.assertEqual([(part.tag, part.get("type")) for case in suite for part in case],
+                         2 * [("error", "missing-feature")])
+
+    def test_an_entry_of_an_earlier_term_need_not_be_committed(self):
+        self.lab("lab", [])
+        mine = self.item("mine", [
+            {"until": {"event": "role", "to": "leader"}, "as": {"old": "leader"},
+             "do": [{"do": "append", "node": "old", "entries": ["set x 1"]}]},
+            {"until": {"event": "append", "distinct": "node", "times": 3}, "do": [{"do": "isolate", "node": "old"}]},
+            {"until": {"event": "role", "to": "leader"}, "do": [{"do": "heal-all"}]},
+            {"until": {"any": [{"nodes": ["all"], "applied": 1}, {"after": "2s"}]},
+             "expect": [{"not": {"after": "2s"}}]}],
+            delay="2ms")
+        item, = self.results(*mine)["items"]
+        self.assertEqual((item["result"], item["reason"]),
+                         ("not-staged", "Bad luck. The leader changed after the last write."))
+
+    def test_it_says_why_it_falls_back_to_real_time(self):
+        self.lab("lab", [])
+        self.env["GOFLAGS"] = "-bench=None"
+        done = self.cli(0, "exam", "--json", "--only", "first-write")
+        self.assertRegex(done.stderr, r"^[^\n]*so this runs in real time\.\n$")
+        self.assertEqual([json.loads(done.stdout)[name] for name in ("passed", "seed")], [1, None])
+
+    def test_only_panics_at_one_place_have_the_same_reason(self):
+        winning, starting = "\trf.role = leader\n", "\trf.log = append(rf.log, LogEntry{rf.c"
+        self.lab("lab", [(winning, winning + 'if len(rf.peers) == 4 {\npanic("four")\n}\n'),
+                         (starting, 'panic("start")\n' + starting)])
+        output = self.cli(1, "exam", "--only", "15,16,18").stdout
+        self.assertEqual([line for line in output.splitlines() if "same reason" in line],
+                         ["16-followers-apply failed for the same reason as 15-first-write."])
+        self.assertIn("four", output)
+
+
+class MaelstromNodes(ExamCase):
+    """These run in real time."""
+
+    def test_each_bug_fails_its_item(self):
+        for name in PYTHON_BUGS if TRIES_ALL else ["heartbeat-skips-check"]:
+            with self.subTest(name):
+                self.assert_fails(ITEMS_OF_BUG.get(name), *self.node(PYTHON_BUGS[name]))
+
+    def test_correct_styles_fail_nothing(self):
+        styles = {"own-spelling": OWN_SPELLING, **(PYTHON_STYLES if TRIES_ALL else {})}
+        sample = [] if TRIES_ALL else ["--only", "late-duplicate,diverged-heartbeat,restart-all"]
+        for name, patches in styles.items():
+            with self.subTest(name):
+                self.assert_fails_nothing(self.results(*sample, *self.node(patches)), ["bad-luck", "unsupported"])
+
+    def test_an_attempt_does_not_count_if_raftarium_was_late(self):
+        started = self.root / "started"
+        node = self.node([('type="init_ok")', f'type="init_ok")\n    Path({str(started)!r}).touch()')])
+        never = self.item("never", [{"until": {"after": "1500ms"}, "expect": [{"leaders": 3}]}])
+        exam = self.start("exam", "--json", *never, *node)
+        while not started.exists() and exam.poll() is None:
+            time.sleep(0.01)
+        time.sleep(0.3)
+        exam.send_signal(signal.SIGSTOP)
+        time.sleep(0.4)
+        exam.send_signal(signal.SIGCONT)
+        item, = json.loads(exam.communicate()[0])["items"]
+        self.assertGreaterEqual(item["lateAttempts"], 1)
+        self.assertEqual((item["result"], item["attempts"] - item["lateAttempts"]), ("failed", 2))
+
+    def test_a_nodes_own_words_are_shown(self):
+        client = "self.on_client(message)"
+        output = self.cli(1, "exam", "--only", "first-write", *self.node([(client, 'message["payload"]')])).stdout
+        self.assertRegex(output, r"(?s)Traceback.*in receive.*\n    KeyError: 'payload'\n")
+        write = self.item("write", [
+            {"until": {"event": "role", "to": "leader"},
+             "do": [{"do": "append", "node": "leader", "entries": ["set x 1"]}]},
+            {"until": {"event": "response"}, "expect": [{"event": "response", "ok": True, "say": "it succeeds"}]}])
+        refusal = 'self.reply(message, type="error", code=13, text="disk on fire")'
+        output = self.cli(1, "exam", *write, *self.node([(client, refusal)])).stdout
+        self.assertRegex(output, r"expected that it succeeds, but n\d answered “error 13: disk on fire”")
+        self.assertNotIn("No known cause", output)
+
+    def test_what_cannot_be_staged_is_no_failure_and_earns_nothing(self):
+        report = self.results("--only", "restart-all,old-snapshot", "--", sys.executable, EXAMPLE)
+        self.assertEqual(outcomes(report), [("not-staged", "missing-feature", 0), ("not-staged", "unsupported", 0)])
+        self.assertEqual([item["maxPoints"] for item in report["items"]], [1, 0])
+        self.assertIn("--disks", report["items"][0]["reason"])
+        self.assertIn("no program at", self.cli(3, "exam", "--junit", "j.xml", "--", "./missing").stderr)
+        self.assertEqual({case[0].tag for case in ElementTree.parse(self.cwd / "j.xml").getroot()}, {"error"})
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,4 +1,0 @@
-# SPDX-License-Identifier: MIT
-raftarium_test(tst_pinned SOURCES tst_pinned.cpp recording.cpp messageclaims.cpp witnessclaims.cpp stateclaims.cpp
-  keyvalueclaims.cpp
-  LINK raftcore_why raftcore_trace LABELS outside)
