@@ -3,7 +3,7 @@
 
 #include "app/support/console.h"
 #include "raftcore/consensus/ruleset.h"
-#include "raftcore/narration/rules.h"
+#include "raftcore/analysis/narration/rules.h"
 
 #include <QCoreApplication>
 

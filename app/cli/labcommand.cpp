@@ -14,14 +14,14 @@
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/cluster/lab/lab.h"
 #include "raftcore/files/output.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 #include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/soak/chaosplan.h"
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/jsontext.h"
 #include "raftcore/trace/rulesoff.h"
-#include "raftcore/why/ending.h"
+#include "raftcore/analysis/why/ending.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>

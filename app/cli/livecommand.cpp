@@ -14,12 +14,12 @@
 #include "app/support/console.h"
 #include "app/support/recorder.h"
 #include "app/support/refusaltext.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 #include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/storage/clusterdirectory.h"
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/trace/rulesoff.h"
-#include "raftcore/why/ending.h"
+#include "raftcore/analysis/why/ending.h"
 
 #include <QCoreApplication>
 #include <QTimer>

@@ -13,7 +13,7 @@
 #include "raftcore/course/course.h"
 #include "raftcore/course/review.h"
 #include "raftcore/files/output.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/scenario/player.h"

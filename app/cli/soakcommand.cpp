@@ -8,15 +8,15 @@
 #include "app/cli/tr.h"
 #include "app/cli/whytext.h"
 #include "app/support/progress.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 #include "raftcore/scenario/runner.h"
 #include "raftcore/soak/asscenario.h"
 #include "raftcore/soak/shrink.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/history.h"
 #include "raftcore/trace/jsontext.h"
-#include "raftcore/why/ending.h"
-#include "raftcore/why/questions.h"
+#include "raftcore/analysis/why/ending.h"
+#include "raftcore/analysis/why/questions.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>

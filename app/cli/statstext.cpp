@@ -3,9 +3,9 @@
 
 #include "app/cli/banner.h"
 #include "app/support/console.h"
-#include "raftcore/index/runindex.h"
-#include "raftcore/narration/narrator.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/index/runindex.h"
+#include "raftcore/analysis/narration/narrator.h"
+#include "raftcore/analysis/narration/text.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>

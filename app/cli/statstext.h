@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/index/outcome.h"
+#include "raftcore/analysis/index/outcome.h"
 
 #include <QString>
 

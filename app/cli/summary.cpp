@@ -3,7 +3,7 @@
 
 #include "app/cli/tr.h"
 #include "app/cli/banner.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 
 namespace cli {
 

@@ -2,7 +2,7 @@
 #include "app/cli/terminal.h"
 
 #include "app/support/console.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 #include "raftcore/trace/file.h"
 
 #include <QByteArray>

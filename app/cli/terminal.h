@@ -2,8 +2,8 @@
 #pragma once
 
 #include "raftcore/consensus/types.h"
-#include "raftcore/narration/repeats.h"
-#include "raftcore/narration/streamnarrator.h"
+#include "raftcore/analysis/narration/repeats.h"
+#include "raftcore/analysis/narration/streamnarrator.h"
 
 #include <QString>
 

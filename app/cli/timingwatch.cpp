@@ -3,7 +3,7 @@
 
 #include "app/cli/terminal.h"
 #include "raftcore/consensus/rulebook.h"
-#include "raftcore/narration/timing.h"
+#include "raftcore/analysis/narration/timing.h"
 
 #include <algorithm>
 

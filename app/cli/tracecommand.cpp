@@ -7,11 +7,11 @@
 #include "app/support/commandline.h"
 #include "app/support/console.h"
 #include "app/support/progress.h"
-#include "raftcore/check/verdict.h"
+#include "raftcore/analysis/check/verdict.h"
 #include "raftcore/cluster/lab/replay.h"
-#include "raftcore/index/indexer.h"
-#include "raftcore/narration/diagnosis.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/index/indexer.h"
+#include "raftcore/analysis/narration/violationtext.h"
+#include "raftcore/analysis/narration/text.h"
 #include "raftcore/trace/file.h"
 
 #include <QCoreApplication>

@@ -2,7 +2,7 @@
 #include "app/cli/values.h"
 
 #include "raftcore/cluster/commands/nearestname.h"
-#include "raftcore/narration/rules.h"
+#include "raftcore/analysis/narration/rules.h"
 
 #include <QCoreApplication>
 

@@ -7,12 +7,12 @@
 #include "app/support/console.h"
 #include "app/support/progress.h"
 #include "app/support/units.h"
+#include "raftcore/analysis/why/ending.h"
+#include "raftcore/analysis/why/questions.h"
 #include "raftcore/cluster/packets/selectors.h"
 #include "raftcore/outside/diagnosis/failure.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/history.h"
-#include "raftcore/why/ending.h"
-#include "raftcore/why/questions.h"
 
 #include <QFileInfo>
 

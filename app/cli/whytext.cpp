@@ -3,11 +3,11 @@
 
 #include "app/cli/tr.h"
 #include "app/support/console.h"
-#include "raftcore/narration/citationtext.h"
-#include "raftcore/narration/rules.h"
+#include "raftcore/analysis/narration/citationtext.h"
+#include "raftcore/analysis/narration/rules.h"
+#include "raftcore/analysis/why/questions.h"
 #include "raftcore/outside/diagnosis/failure.h"
 #include "raftcore/scenario/library.h"
-#include "raftcore/why/questions.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/cli/terminal.h"
-#include "raftcore/why/evidence.h"
+#include "raftcore/analysis/why/evidence.h"
 
 #include <QJsonArray>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/bookmarkcontroller.h"
 
-#include "raftcore/narration/labels.h"
-#include "raftcore/narration/narrator.h"
+#include "raftcore/analysis/narration/labels.h"
+#include "raftcore/analysis/narration/narrator.h"
 #include "ui/dialogs/bookmarksdialog.h"
 #include "ui/session/session.h"
 

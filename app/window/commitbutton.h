@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/why/commitstatus.h"
+#include "raftcore/analysis/why/commitstatus.h"
 
 #include <QAbstractButton>
 

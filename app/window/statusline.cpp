@@ -2,7 +2,7 @@
 #include "app/window/statusline.h"
 
 #include "app/support/refusaltext.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/theme/thememanager.h"
 
 #include <QPainter>

@@ -3,7 +3,7 @@
 
 #include "app/window/commitbutton.h"
 #include "app/window/verdict.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/actions/actionbutton.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/session/session.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/verdict.h"
 
-#include "raftcore/narration/diagnosis.h"
+#include "raftcore/analysis/narration/violationtext.h"
 #include "ui/session/session.h"
 
 #include <QCoreApplication>

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/page/film.h"
 
-#include "raftcore/index/commitcheck.h"
-#include "raftcore/narration/keymoments.h"
-#include "raftcore/narration/lognews.h"
-#include "raftcore/narration/narrator.h"
-#include "raftcore/narration/scene.h"
-#include "raftcore/narration/sides.h"
+#include "raftcore/analysis/index/commitcheck.h"
+#include "raftcore/analysis/narration/keymoments.h"
+#include "raftcore/analysis/narration/lognews.h"
+#include "raftcore/analysis/narration/narrator.h"
+#include "raftcore/analysis/narration/scene.h"
+#include "raftcore/analysis/narration/sides.h"
+#include "raftcore/analysis/why/commitstatus.h"
 #include "raftcore/trace/jsonlines.h"
 #include "raftcore/trace/leadership.h"
-#include "raftcore/why/commitstatus.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/page/labels.h"
 
-#include "raftcore/narration/scene.h"
+#include "raftcore/analysis/narration/scene.h"
 
 namespace raft::page {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/page/menus.h"
 
+#include "raftcore/analysis/narration/narrator.h"
+#include "raftcore/analysis/narration/rules.h"
 #include "raftcore/cluster/commands/verbs.h"
-#include "raftcore/narration/narrator.h"
-#include "raftcore/narration/rules.h"
 
 #include <algorithm>
 #include <charconv>

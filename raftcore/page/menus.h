@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/analysis/why/selection.h"
 #include "raftcore/cluster/commands/command.h"
 #include "raftcore/page/value.h"
 #include "raftcore/trace/clusterstate.h"
-#include "raftcore/why/selection.h"
 
 // The page's menus and forms, which are derived from the verbs.
 namespace raft::page {

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/page/player.h"
 
+#include "raftcore/analysis/narration/labels.h"
+#include "raftcore/analysis/narration/scene.h"
+#include "raftcore/analysis/why/questions.h"
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/consensus/ruleset.h"
 #include "raftcore/course/submission.h"
-#include "raftcore/narration/labels.h"
-#include "raftcore/narration/scene.h"
 #include "raftcore/page/attempts.h"
 #include "raftcore/page/labels.h"
 #include "raftcore/page/lesson.h"
@@ -14,7 +15,6 @@
 #include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/scenario/moves.h"
 #include "raftcore/trace/history.h"
-#include "raftcore/why/questions.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/index/leadership.h"
+#include "raftcore/analysis/index/leadership.h"
 
 #include <algorithm>
 #include <map>

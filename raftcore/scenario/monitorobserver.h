@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/check/recoverywatch.h"
-#include "raftcore/check/safetymonitor.h"
+#include "raftcore/analysis/check/recoverywatch.h"
+#include "raftcore/analysis/check/safetymonitor.h"
 #include "raftcore/cluster/eventobserver.h"
 
 #include <memory>

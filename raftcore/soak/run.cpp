@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/soak/run.h"
 
-#include "raftcore/check/liveness.h"
-#include "raftcore/check/safetymonitor.h"
+#include "raftcore/analysis/check/liveness.h"
+#include "raftcore/analysis/check/safetymonitor.h"
 #include "raftcore/network/coin.h"
 #include "raftcore/scenario/director.h"
 

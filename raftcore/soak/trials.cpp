@@ -2,7 +2,7 @@
 #include "raftcore/soak/trials.h"
 
 #include "raftcore/cluster/lab/lab.h"
-#include "raftcore/index/leadership.h"
+#include "raftcore/analysis/index/leadership.h"
 #include "raftcore/network/coin.h"
 
 #include <algorithm>

@@ -39,7 +39,7 @@
  * @property {Track} client request, its state, and 0 while it waits, 1 if it succeeded or 2 if it did not
  * @property {Track} sentences subject, the rest, and 1 for a headline or 2 for a violation
  * @property {Track} keys subject, the rest, and for how many milliseconds playback lingers on it
- * @property {Record<string, number>} style the constants of the same names in raftcore/narration
+ * @property {Record<string, number>} style the constants of the same names in raftcore/analysis/narration
  *
  * @typedef {{text: string, why: string, right: number, answers: {text: string, why: string}[]}} Question
  * @typedef {{event: number, time: number, text: string, why: string, action: string, highlight: string[],

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // The cost of indexing a run, beside that of only reading it. The argument is a recording; without one, a run is made up.
-#include "raftcore/narration/labels.h"
+#include "raftcore/analysis/narration/labels.h"
 #include "raftcore/trace/file.h"
 #include "tests/support/synthetictrace.h"
 

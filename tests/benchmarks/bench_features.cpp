@@ -2,7 +2,7 @@
 // What the larger features of Raft cost in a live cluster of three over UDP, with the safety monitor attached: a
 // snapshot that a follower needs, and a transfer of leadership. Needs no display.
 //     bench_features [megabytes of the snapshot] [memory]
-#include "raftcore/check/safetymonitor.h"
+#include "raftcore/analysis/check/safetymonitor.h"
 #include "raftcore/cluster/live/livecluster.h"
 
 #include <QCoreApplication>

@@ -2,7 +2,7 @@
 // A live cluster of three at true speed over UDP, on SQLite with real fsyncs, with the safety monitor attached:
 // the latency of one request at a time, and the throughput of 64 at once. Needs no display.
 //     bench_live [seconds per measurement] [memory]
-#include "raftcore/check/safetymonitor.h"
+#include "raftcore/analysis/check/safetymonitor.h"
 #include "raftcore/cluster/live/livecluster.h"
 
 #include <QCoreApplication>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // How much the safety monitor and the statistics cost an event. Usage: bench_monitor [nodes [events]]
-#include "raftcore/check/safetymonitor.h"
-#include "raftcore/index/indexer.h"
+#include "raftcore/analysis/check/safetymonitor.h"
+#include "raftcore/analysis/index/indexer.h"
 #include "tests/support/synthetictrace.h"
 
 #include <chrono>

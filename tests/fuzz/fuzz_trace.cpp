@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Bytes as a trace file from a stranger: it is refused with a reason, or it opens, folds, is judged, replayed and forked
 // without harm, and means the same when it is written again.
-#include "raftcore/check/safetymonitor.h"
+#include "raftcore/analysis/check/safetymonitor.h"
 #include "raftcore/cluster/lab/rebuild.h"
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/trace/file.h"

@@ -15,8 +15,8 @@ PLAIN = CORE | {"Network"}  # what runs without a display
 WINDOW = PLAIN | {"Gui", "Widgets", "Svg"}
 
 # ui: what every view may use.
-SHARED = {"ui/session", "ui/theme", "raftcore/narration", "ui/actions", "ui/accessible"}
-WATCHED = {"raftcore/cluster", "raftcore/index", "raftcore/trace", "raftcore/consensus", "raftcore/why"}
+SHARED = {"ui/session", "ui/theme", "raftcore/analysis/narration", "ui/actions", "ui/accessible"}
+WATCHED = {"raftcore/cluster", "raftcore/analysis/index", "raftcore/trace", "raftcore/consensus", "raftcore/analysis/why"}
 
 # folder: (the folders it may include and link, the Qt modules it may use). "*" stands for one name.
 # Read from the top: a folder uses only what stands above it (app/support: what both programs share), so there is no
@@ -30,30 +30,30 @@ RULES = {
     "raftcore/storage": ({"raftcore/consensus"}, PLAIN),
     "raftcore/network": ({"raftcore/consensus", "raftcore/wire"}, PLAIN),
     "raftcore/trace": ({"raftcore/consensus"}, PLAIN),
-    "raftcore/export": ({"raftcore/consensus", "raftcore/wire", "raftcore/trace"}, PLAIN),
-    "raftcore/index": ({"raftcore/consensus", "raftcore/trace"}, set()),
-    "raftcore/check": ({"raftcore/consensus", "raftcore/trace"}, set()),
+    "raftcore/analysis/export": ({"raftcore/consensus", "raftcore/wire", "raftcore/trace"}, PLAIN),
+    "raftcore/analysis/index": ({"raftcore/consensus", "raftcore/trace"}, set()),
+    "raftcore/analysis/check": ({"raftcore/consensus", "raftcore/trace"}, set()),
     "raftcore/node": ({"raftcore/consensus", "raftcore/wire", "raftcore/storage", "raftcore/network",
                        "raftcore/trace"}, PLAIN),
     "raftcore/cluster": ({"raftcore/consensus", "raftcore/wire", "raftcore/storage", "raftcore/network",
                           "raftcore/node", "raftcore/trace"}, PLAIN),
-    "raftcore/scenario": ({"raftcore/consensus", "raftcore/trace", "raftcore/index", "raftcore/check",
+    "raftcore/scenario": ({"raftcore/consensus", "raftcore/trace", "raftcore/analysis/index", "raftcore/analysis/check",
                            "raftcore/cluster"}, PLAIN),
-    "raftcore/course": ({"raftcore/consensus", "raftcore/trace", "raftcore/check", "raftcore/cluster",
+    "raftcore/course": ({"raftcore/consensus", "raftcore/trace", "raftcore/analysis/check", "raftcore/cluster",
                          "raftcore/scenario"}, PLAIN),
     "raftcore/outside": ({"raftcore/consensus", "raftcore/trace", "raftcore/network", "raftcore/node",
                           "raftcore/cluster"}, PLAIN),
-    "raftcore/outside/exam": ({"raftcore/consensus", "raftcore/trace", "raftcore/check", "raftcore/cluster",
+    "raftcore/outside/exam": ({"raftcore/consensus", "raftcore/trace", "raftcore/analysis/check", "raftcore/cluster",
                        "raftcore/scenario", "raftcore/outside"}, PLAIN),
-    "raftcore/soak": ({"raftcore/consensus", "raftcore/trace", "raftcore/check", "raftcore/scenario",
-                       "raftcore/index", "raftcore/network", "raftcore/node", "raftcore/cluster"}, PLAIN),
-    "raftcore/narration": ({"raftcore/consensus", "raftcore/wire", "raftcore/trace", "raftcore/index"}, set()),
-    "raftcore/why": (WATCHED | {"raftcore/narration", "raftcore/network", "raftcore/check", "raftcore/node"}, set()),
-    "raftcore/page": (WATCHED | {"raftcore/narration", "raftcore/scenario", "raftcore/course"}, set()),
+    "raftcore/soak": ({"raftcore/consensus", "raftcore/trace", "raftcore/analysis/check", "raftcore/scenario",
+                       "raftcore/analysis/index", "raftcore/network", "raftcore/node", "raftcore/cluster"}, PLAIN),
+    "raftcore/analysis/narration": ({"raftcore/consensus", "raftcore/wire", "raftcore/trace", "raftcore/analysis/index"}, set()),
+    "raftcore/analysis/why": (WATCHED | {"raftcore/analysis/narration", "raftcore/network", "raftcore/analysis/check", "raftcore/node"}, set()),
+    "raftcore/page": (WATCHED | {"raftcore/analysis/narration", "raftcore/scenario", "raftcore/course"}, set()),
     "ui/theme": ({"raftcore/consensus"}, WINDOW),
     "ui/accessible": ({"ui/theme"}, WINDOW),
-    "ui/session": (WATCHED | {"raftcore/narration", "ui/theme"}, WINDOW),
-    "ui/actions": (WATCHED | {"raftcore/narration", "ui/theme", "ui/session"}, WINDOW),
+    "ui/session": (WATCHED | {"raftcore/analysis/narration", "ui/theme"}, WINDOW),
+    "ui/actions": (WATCHED | {"raftcore/analysis/narration", "ui/theme", "ui/session"}, WINDOW),
     "ui/charts": (WATCHED | SHARED, WINDOW | {"Charts"}),
     "ui/cluster": (WATCHED | SHARED | {"ui/rules"}, WINDOW),
     "ui/spacetime": (WATCHED | SHARED | {"ui/timeline", "ui/cluster"}, WINDOW),
@@ -143,7 +143,7 @@ class Checker:
             self.offend(self.root, 0, "there is no file to check")
         for path in files:
             self.check_file(path)
-        self.check_reach([path for path in files if folder_of(path) == "raftcore/check"])
+        self.check_reach([path for path in files if folder_of(path) == "raftcore/analysis/check"])
         self.check_engine([path for path in files if path.name == "CMakeLists.txt" and folder_of(path)])
         return len(files)
 
@@ -184,8 +184,8 @@ class Checker:
                 seen.add(header)
                 waiting.append(header)
                 if folder_of(header) == "raftcore/consensus" and header.name not in CHECK_MAY_REACH and "why" not in header.parts \
-                        and folder_of(path) != "raftcore/check":
-                    self.offend(path, number, f"brings {header} to raftcore/check, which must see nothing of the machine")
+                        and folder_of(path) != "raftcore/analysis/check":
+                    self.offend(path, number, f"brings {header} to raftcore/analysis/check, which must see nothing of the machine")
 
     def check_file(self, path):
         top = path.parts[0]
@@ -263,9 +263,9 @@ class Checker:
             return
         if target != folder and not matches(target, allowed):
             self.offend(path, number, f"{folder} may not include {target}")
-        if folder == "raftcore/check" and target == "raftcore/consensus" and \
+        if folder == "raftcore/analysis/check" and target == "raftcore/consensus" and \
                 PurePosixPath(header).name not in CHECK_MAY_READ:
-            self.offend(path, number, f"raftcore/check reads only values of raftcore/consensus, not {header}")
+            self.offend(path, number, f"raftcore/analysis/check reads only values of raftcore/consensus, not {header}")
 
     def check_links(self, path, lines):
         folder, rule = self.rule_for(path)

@@ -29,11 +29,11 @@ CLEAN = {
     "raftcore/cluster/lab.h": SPDX + "#include <vector>\n#include <rapidjson/reader.h>\n",
     "raftcore/cluster/live.cpp": SPDX + '#include <QUdpSocket>\n#include <thread>\n#include "raftcore/platform/process.h"\n',
     "raftcore/trace/trace.h": SPDX + '#include "raftcore/consensus/entry.h"\n',
-    "raftcore/check/monitor.h": SPDX + '#include "raftcore/consensus/entry.h"\n#include "raftcore/trace/trace.h"\n',
+    "raftcore/analysis/check/monitor.h": SPDX + '#include "raftcore/consensus/entry.h"\n#include "raftcore/trace/trace.h"\n',
     "raftcore/node/CMakeLists.txt": CMAKE_SPDX + "raftarium_library(raftcore_node LINK raftcore_wire Qt6::Core)\n",
     "ui/charts/charts.h": SPDX + '#include <QChart>\n#include <QtCharts/QChart>\n#include "ui/theme/theme.h"\n',
     "ui/logs/logs.cpp": SPDX + '#include <QWidget>\n#include "ui/session/session.h"\n#include "logs.moc"\n',
-    "app/cli/main.cpp": SPDX + '#include "raftcore/narration/narration.h"\n#include "raftcore/check/monitor.h"\n',
+    "app/cli/main.cpp": SPDX + '#include "raftcore/analysis/narration/narration.h"\n#include "raftcore/analysis/check/monitor.h"\n',
     "app/window/main.cpp": SPDX + '#include "ui/charts/charts.h"\n#include "app/support/options.h"\n',
     "tests/ui/charts/charts_test.cpp": SPDX + "#include <QChart>\n",
     "docs/network.md": "The folder raftcore/net" + "work/ carries packets.\n",
@@ -92,9 +92,9 @@ class RepositoryRulesTest(unittest.TestCase):
     def test_dependencies_point_one_way(self):
         for folder, target in (("raftcore/consensus", "raftcore/trace"), ("raftcore/wire", "raftcore/network"),
                                ("raftcore/storage", "raftcore/wire"), ("raftcore/network", "raftcore/node"),
-                               ("raftcore/trace", "raftcore/cluster"), ("raftcore/check", "raftcore/node"),
-                               ("raftcore/node", "raftcore/index"), ("raftcore/cluster", "raftcore/check"),
-                               ("raftcore/cluster", "ui/session"), ("raftcore/narration", "raftcore/cluster"),
+                               ("raftcore/trace", "raftcore/cluster"), ("raftcore/analysis/check", "raftcore/node"),
+                               ("raftcore/node", "raftcore/analysis/index"), ("raftcore/cluster", "raftcore/analysis/check"),
+                               ("raftcore/cluster", "ui/session"), ("raftcore/analysis/narration", "raftcore/cluster"),
                                ("ui/logs", "raftcore/node"), ("ui/logs", "ui/charts"), ("ui/logs", "app/window"),
                                ("ui/theme", "ui/session"), ("ui/session", "ui/actions"),
                                ("app/cli", "ui/session"), ("app/cli", "app/window"),
@@ -102,16 +102,16 @@ class RepositoryRulesTest(unittest.TestCase):
             self.assert_include_reported(folder, f'"{target}/x.h"', f"{folder} may not include {target}")
 
     def test_the_monitor_reads_values_of_the_consensus_only(self):
-        self.assert_include_reported("raftcore/check", '"raftcore/consensus/raft.h"', "reads only values")
-        self.assert_include_reported("raftcore/check", '"raftcore/consensus/log.h"', "reads only values")
+        self.assert_include_reported("raftcore/analysis/check", '"raftcore/consensus/raft.h"', "reads only values")
+        self.assert_include_reported("raftcore/analysis/check", '"raftcore/consensus/log.h"', "reads only values")
 
     def test_the_monitor_does_not_see_the_machine_through_other_headers(self):
         text = SPDX + '#include "raftcore/consensus/log.h"\n'
         self.assert_reported("raftcore/trace/trace.h", text, 2, "see nothing of the machine")
 
     def test_the_monitor_sees_neither_the_index_nor_the_fold(self):
-        self.assert_include_reported("raftcore/check", '"raftcore/index/runindex.h"', "may not include raftcore/index")
-        for path, header in (("raftcore/check/other.h", "raftcore/trace/history.h"),
+        self.assert_include_reported("raftcore/analysis/check", '"raftcore/analysis/index/runindex.h"', "may not include raftcore/analysis/index")
+        for path, header in (("raftcore/analysis/check/other.h", "raftcore/trace/history.h"),
                              ("raftcore/trace/trace.h", "raftcore/trace/clusterstate.h")):
             self.assert_reported(path, SPDX + f'#include "{header}"\n', 2, "must derive its own state")
 
@@ -120,7 +120,7 @@ class RepositoryRulesTest(unittest.TestCase):
                                        ("raftcore/consensus", "<qglobal.h>", "may not use Qt Core"),
                                        ("raftcore/consensus", "<QtCore>", "may not use Qt Core"),
                                        ("raftcore/trace", "<QColor>", "may not use Qt Gui"),
-                                       ("raftcore/narration", "<QUdpSocket>", "may not use Qt Network"),
+                                       ("raftcore/analysis/narration", "<QUdpSocket>", "may not use Qt Network"),
                                        ("ui/logs", "<QtCharts/QChart>", "may not use Qt Charts"),
                                        ("app/window", "<QChart>", "may not use Qt Charts"),
                                        ("app/cli", "<QWidget>", "may not use Qt Widgets"),

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "tests/webassembly/transcript.h"
 
+#include "raftcore/analysis/why/questions.h"
 #include "raftcore/course/submission.h"
 #include "raftcore/scenario/texts.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/history.h"
-#include "raftcore/why/questions.h"
 
 #include <array>
 #include <cstdio>

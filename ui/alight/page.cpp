@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/alight/page.h"
 
-#include "raftcore/narration/citationtext.h"
+#include "raftcore/analysis/narration/citationtext.h"
 
 #include <QCoreApplication>
 

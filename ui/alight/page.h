@@ -2,8 +2,8 @@
 #pragma once
 
 #include "raftcore/consensus/rulebook.h"
-#include "raftcore/narration/citation.h"
-#include "raftcore/narration/pageline.h"
+#include "raftcore/analysis/narration/citation.h"
+#include "raftcore/analysis/narration/pageline.h"
 
 #include <QString>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // How the page is laid out and drawn.
-#include "raftcore/narration/rules.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/rules.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/alight/pageview.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"

@@ -4,7 +4,7 @@
 #include <QAbstractScrollArea> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 #include <QHash>
 
-#include "raftcore/narration/narrator.h"
+#include "raftcore/analysis/narration/narrator.h"
 #include "ui/accessible/items.h"
 #include "ui/alight/uses.h"
 

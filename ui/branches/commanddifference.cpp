@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "ui/branches/commanddifference.h"
 
+#include "raftcore/analysis/narration/commandtext.h"
+#include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/cluster/commands/commandcodec.h"
-#include "raftcore/narration/commandtext.h"
-#include "raftcore/narration/narrator.h"
 
 #include <QCoreApplication>
 #include <QStringList>

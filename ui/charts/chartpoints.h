@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/index/runindex.h"
+#include "raftcore/analysis/index/runindex.h"
 
 #include <QList>
 #include <QPointF>

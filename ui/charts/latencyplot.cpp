@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/charts/plots.h"
 
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/charts/chartcanvas.h"
 #include "ui/charts/chartlegend.h"
 #include "ui/charts/chartpane.h"

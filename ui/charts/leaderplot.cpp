@@ -2,7 +2,7 @@
 // Whether there was a leader that could commit: as a ribbon, and the time without one summed up.
 #include "ui/charts/plots.h"
 
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/charts/chartcanvas.h"
 #include "ui/charts/chartlegend.h"
 #include "ui/charts/chartpane.h"

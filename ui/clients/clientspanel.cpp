@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "ui/clients/clientspanel.h"
 
-#include "raftcore/narration/citationtext.h"
-#include "raftcore/narration/narrator.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/citationtext.h"
+#include "raftcore/analysis/narration/narrator.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/clients/historyview.h"
 #include "ui/session/session.h"
 #include "ui/theme/fittingarea.h"

@@ -2,7 +2,7 @@
 #include "ui/clients/requestwatch.h"
 
 #include "raftcore/cluster/coresetup.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 #include "raftcore/trace/observe/witness.h"
 #include "ui/clients/requestsmodel.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/cluster/clients.h"
 
-#include "raftcore/narration/scene.h"
+#include "raftcore/analysis/narration/scene.h"
 
 #include <QCoreApplication>
 #include <QLineF>

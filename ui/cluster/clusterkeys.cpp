@@ -2,7 +2,7 @@
 // What a person does to the picture with menus and with the keyboard.
 #include "ui/cluster/clusterview.h"
 
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/session/session.h"
 #include "ui/theme/plaintext.h"

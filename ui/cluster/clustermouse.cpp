@@ -2,7 +2,7 @@
 // What a person does to the picture with the mouse.
 #include "ui/cluster/clusterview.h"
 
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/cluster/lineparting.h"
 #include "ui/session/session.h"

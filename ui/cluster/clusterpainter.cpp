@@ -2,9 +2,9 @@
 #include "ui/cluster/clusterpainter.h"
 
 #include "raftcore/consensus/rulebook.h"
-#include "raftcore/narration/narrator.h"
-#include "raftcore/narration/rules.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/narrator.h"
+#include "raftcore/analysis/narration/rules.h"
+#include "raftcore/analysis/narration/text.h"
 
 #include <QCoreApplication>
 #include <QPainter>

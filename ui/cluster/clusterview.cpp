@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/cluster/clusterview.h"
 
-#include "raftcore/narration/sides.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/sides.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/cluster/motion.h"
 #include "ui/session/session.h"

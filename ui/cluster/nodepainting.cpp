@@ -2,8 +2,8 @@
 // A node of the picture: its body, its timer, its votes and its crown.
 #include "ui/cluster/clusterpainter.h"
 
-#include "raftcore/narration/narrator.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/narrator.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/cluster/placement.h"
 
 #include <QCoreApplication>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/cluster/picture.h"
 
-#include "raftcore/index/commitcheck.h"
+#include "raftcore/analysis/index/commitcheck.h"
 #include "raftcore/trace/import/importer.h"
 #include "ui/cluster/clients.h"
 #include "ui/cluster/linkcondition.h"

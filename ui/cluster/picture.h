@@ -2,10 +2,10 @@
 #pragma once
 
 #include "raftcore/consensus/packetid.h"
-#include "raftcore/narration/lognews.h"
-#include "raftcore/narration/scene.h"
+#include "raftcore/analysis/narration/lognews.h"
+#include "raftcore/analysis/narration/scene.h"
 #include "raftcore/trace/clusterstate.h"
-#include "raftcore/why/selection.h"
+#include "raftcore/analysis/why/selection.h"
 #include "ui/cluster/layout.h"
 
 #include <QPointF>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/narration/sides.h"
+#include "raftcore/analysis/narration/sides.h"
 #include "ui/cluster/picture.h"
 
 #include <QPainterPath>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // The packets and flows of the picture, and the words beside them.
-#include "raftcore/narration/narrator.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/narrator.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/cluster/clusterpainter.h"
 
 #include <QCoreApplication>

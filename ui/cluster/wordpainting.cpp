@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // What is told beside a node: its name, its role and its log.
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/cluster/clusterpainter.h"
 #include "ui/theme/entryfill.h"
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "ui/dialogs/whatifdialog.h"
 
-#include "raftcore/narration/rules.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/rules.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"
-#include "raftcore/narration/timing.h"
+#include "raftcore/analysis/narration/timing.h"
 
 #include <QComboBox>
 #include <QDialogButtonBox>

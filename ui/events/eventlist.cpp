@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/events/eventlist.h"
 
-#include "raftcore/narration/citationtext.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/citationtext.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/theme/textlines.h"
 #include "ui/theme/thememanager.h"

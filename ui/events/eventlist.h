@@ -5,7 +5,7 @@
 #include <QHash>
 #include <QTimer>
 
-#include "raftcore/why/selection.h"
+#include "raftcore/analysis/why/selection.h"
 #include "ui/accessible/items.h"
 #include "ui/events/eventrows.h"
 #include "ui/theme/focusframe.h"

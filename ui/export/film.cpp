@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "ui/export/film.h"
 
-#include "raftcore/narration/keymoments.h"
-#include "raftcore/narration/sides.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/keymoments.h"
+#include "raftcore/analysis/narration/sides.h"
+#include "raftcore/analysis/narration/text.h"
 
 #include <QEasingCurve>
 #include <QPainter>

@@ -3,7 +3,7 @@
 
 #include "ui/export/framesink.h" // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 
-#include "raftcore/narration/narrator.h"
+#include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/trace/history.h"
 #include "ui/cluster/clusterpainter.h"
 

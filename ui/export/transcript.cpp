@@ -2,9 +2,9 @@
 #include "ui/export/transcript.h"
 
 #include "raftcore/files/terminaltext.h"
-#include "raftcore/narration/rules.h"
-#include "raftcore/narration/streamnarrator.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/rules.h"
+#include "raftcore/analysis/narration/streamnarrator.h"
+#include "raftcore/analysis/narration/text.h"
 
 #include <QIODevice>
 #include <QLocale>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/faults/failures.h"
 
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/faults/tr.h"
 
 namespace ui::faults {

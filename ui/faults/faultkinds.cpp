@@ -2,7 +2,7 @@
 #include "ui/faults/faultkinds.h"
 
 #include "raftcore/cluster/commands/verbs.h"
-#include "raftcore/narration/narrator.h"
+#include "raftcore/analysis/narration/narrator.h"
 #include "ui/faults/tr.h"
 
 #include <QHash>

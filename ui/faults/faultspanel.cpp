@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "ui/faults/faultspanel.h"
 
-#include "raftcore/narration/commandtext.h"
-#include "raftcore/narration/narrator.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/commandtext.h"
+#include "raftcore/analysis/narration/narrator.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/actions/obstacles.h"
 #include "ui/faults/faultform.h"

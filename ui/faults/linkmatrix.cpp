@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/faults/linkmatrix.h"
 
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 

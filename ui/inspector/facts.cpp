@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "ui/inspector/facts.h"
 
-#include "raftcore/narration/citationtext.h"
-#include "raftcore/narration/diagnosis.h"
-#include "raftcore/narration/labels.h"
-#include "raftcore/narration/narrator.h"
-#include "raftcore/narration/rules.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/citationtext.h"
+#include "raftcore/analysis/narration/violationtext.h"
+#include "raftcore/analysis/narration/labels.h"
+#include "raftcore/analysis/narration/narrator.h"
+#include "raftcore/analysis/narration/rules.h"
+#include "raftcore/analysis/narration/text.h"
 #include "raftcore/trace/file.h"
 #include "ui/inspector/faulttally.h"
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/index/runindex.h"
+#include "raftcore/analysis/index/runindex.h"
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/trace/store.h"
-#include "raftcore/why/selection.h"
+#include "raftcore/analysis/why/selection.h"
 
 #include <QString>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/inspector/faulttally.h"
 
-#include "raftcore/why/blame.h"
+#include "raftcore/analysis/why/blame.h"
 
 #include <algorithm>
 

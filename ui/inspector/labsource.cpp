@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/inspector/labsource.h"
 
+#include "raftcore/analysis/narration/text.h"
 #include "raftcore/consensus/snapshot.h"
-#include "raftcore/narration/text.h"
 
 #include <QCoreApplication>
 #include <QDir>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/inspector/probefacts.h"
 
-#include "raftcore/narration/probetext.h"
-#include "raftcore/why/finding.h"
+#include "raftcore/analysis/narration/probetext.h"
+#include "raftcore/analysis/why/finding.h"
 
 #include <QCoreApplication>
 

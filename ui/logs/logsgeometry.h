@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/narration/lognews.h"
+#include "raftcore/analysis/narration/lognews.h"
 #include "raftcore/trace/clusterstate.h"
-#include "raftcore/why/selection.h"
+#include "raftcore/analysis/why/selection.h"
 
 #include <QRectF>
 #include <QSizeF>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/logs/logspainter.h"
 
-#include "raftcore/narration/scene.h"
+#include "raftcore/analysis/narration/scene.h"
 #include "ui/theme/entryfill.h"
 #include "ui/theme/icons.h"
 

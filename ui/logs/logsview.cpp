@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "ui/logs/logsview.h"
 
-#include "raftcore/narration/narrator.h"
-#include "raftcore/narration/scene.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/narrator.h"
+#include "raftcore/analysis/narration/scene.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/logs/logspainter.h"
 #include "ui/logs/minimapview.h"
 #include "ui/session/session.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/logs/minimapview.h"
 
-#include "raftcore/index/runindex.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/index/runindex.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/logs/logsgeometry.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"

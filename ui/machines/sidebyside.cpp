@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/machines/sidebyside.h"
 
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 
 #include <QCoreApplication>
 #include <QLocale>

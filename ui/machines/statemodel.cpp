@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/machines/statemodel.h"
 
-#include "raftcore/narration/citationtext.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/citationtext.h"
+#include "raftcore/analysis/narration/text.h"
 
 namespace ui {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/members/board.h"
 
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/members/tr.h"
 
 #include <algorithm>

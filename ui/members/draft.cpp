@@ -2,8 +2,8 @@
 #include "ui/members/draft.h"
 
 #include "raftcore/consensus/rulebook.h"
-#include "raftcore/narration/narrator.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/narrator.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/members/tr.h"
 
 #include <algorithm>

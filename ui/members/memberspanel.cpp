@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/members/memberspanel.h"
 
-#include "raftcore/narration/citationtext.h"
+#include "raftcore/analysis/narration/citationtext.h"
 #include "ui/members/membersboard.h"
 #include "ui/session/session.h"
 #include "ui/theme/flowlayout.h"

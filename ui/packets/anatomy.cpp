@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/packets/anatomy.h"
 
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 #include "raftcore/wire/encoder.h"
 #include "raftcore/wire/seal.h"
 

@@ -2,8 +2,8 @@
 #include "ui/packets/packetspanel.h"
 
 #include "raftcore/cluster/packets/packetorder.h"
-#include "raftcore/narration/narrator.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/narrator.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/packets/anatomy.h"
 #include "ui/packets/breakpointbook.h"
 #include "ui/packets/breakpointeditor.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/rules/rulesbrowser.h"
 
-#include "raftcore/narration/rules.h"
+#include "raftcore/analysis/narration/rules.h"
 #include "ui/rules/rulesets.h"
 #include "ui/theme/fittingarea.h"
 #include "ui/theme/kind.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/rules/rulesetbox.h"
 
-#include "raftcore/narration/scene.h"
+#include "raftcore/analysis/narration/scene.h"
 #include "ui/rules/rulesets.h"
 
 #include <QEvent>

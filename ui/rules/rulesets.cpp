@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "ui/rules/rulesets.h"
 
-#include "raftcore/narration/rules.h"
-#include "raftcore/narration/scene.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/rules.h"
+#include "raftcore/analysis/narration/scene.h"
+#include "raftcore/analysis/narration/text.h"
 
 #include <QCoreApplication>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/rules/rulesmodel.h"
 
-#include "raftcore/narration/rules.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/rules.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/rules/rulesets.h"
 
 #include <algorithm>

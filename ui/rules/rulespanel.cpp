@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/rules/rulespanel.h"
 
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/rules/rulesbrowser.h"
 #include "ui/session/session.h"
 

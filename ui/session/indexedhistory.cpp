@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/session/indexedhistory.h"
 
-#include "raftcore/narration/labels.h"
+#include "raftcore/analysis/narration/labels.h"
 
 namespace ui {
 

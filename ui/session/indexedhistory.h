@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/index/indexer.h"
+#include "raftcore/analysis/index/indexer.h"
 #include "raftcore/trace/history.h"
 
 #include <atomic>

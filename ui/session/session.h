@@ -3,7 +3,7 @@
 
 #include "raftcore/cluster/cluster.h"
 #include "raftcore/trace/history.h"
-#include "raftcore/why/selection.h"
+#include "raftcore/analysis/why/selection.h"
 #include "ui/session/bookmarks.h"
 #include "ui/session/judgement.h"
 #include "ui/session/timemarks.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/session/waypoints.h"
 
-#include "raftcore/index/runindex.h"
+#include "raftcore/analysis/index/runindex.h"
 
 namespace ui {
 

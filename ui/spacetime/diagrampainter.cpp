@@ -2,7 +2,7 @@
 // Lanes, ticks, faults: what does not move between the lanes.
 #include "ui/spacetime/diagrampainter.h"
 
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/timeline/markpainting.h"
 
 #include <QPainterPath>

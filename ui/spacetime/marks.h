@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/narration/labels.h"
+#include "raftcore/analysis/narration/labels.h"
 
 #include <cstdint>
 #include <optional>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // The space-time diagram in words: tool tips, and items for screen readers.
-#include "raftcore/narration/text.h"
-#include "raftcore/narration/citationtext.h"
+#include "raftcore/analysis/narration/text.h"
+#include "raftcore/analysis/narration/citationtext.h"
 #include "ui/session/session.h"
 #include "ui/spacetime/spacetimeview.h"
 

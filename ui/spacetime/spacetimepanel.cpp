@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/spacetime/spacetimepanel.h"
 
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/kind.h"

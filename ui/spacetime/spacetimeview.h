@@ -6,7 +6,7 @@
 #include <QPixmap>
 #include <QTimer>
 
-#include "raftcore/why/selection.h"
+#include "raftcore/analysis/why/selection.h"
 #include "ui/accessible/items.h"
 #include "ui/spacetime/diagrampainter.h"
 #include "ui/theme/focusframe.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/index/timeline.h"
+#include "raftcore/analysis/index/timeline.h"
 #include "ui/session/bookmarks.h"
 
 #include <QRectF>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // The timeline for screen readers: the playhead, and one item a node.
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 #include "ui/timeline/timelineview.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/timeline/timelinepainter.h"
 
-#include "raftcore/narration/narrator.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/narrator.h"
+#include "raftcore/analysis/narration/text.h"
 
 #include <QPainter>
 #include <QPainterPath>

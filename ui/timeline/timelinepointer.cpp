@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // What the pointer and the keys do on the timeline.
-#include "raftcore/narration/narrator.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/narrator.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 #include "ui/timeline/timelineview.h"

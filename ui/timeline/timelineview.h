@@ -5,7 +5,7 @@
 #include <QElapsedTimer>
 #include <QPixmap>
 
-#include "raftcore/why/selection.h"
+#include "raftcore/analysis/why/selection.h"
 #include "ui/accessible/items.h"
 #include "ui/theme/focusframe.h"
 #include "ui/timeline/timelinegeometry.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/timeline/transportbar.h"
 
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/actions/actionbutton.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/session/session.h"

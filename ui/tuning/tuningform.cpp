@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/tuning/tuningform.h"
 
-#include "raftcore/narration/citationtext.h"
+#include "raftcore/analysis/narration/citationtext.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "ui/tuning/tuningpanel.h"
 
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/session/session.h"
-#include "raftcore/narration/timing.h"
+#include "raftcore/analysis/narration/timing.h"
 #include "ui/tuning/tuningform.h"
 
 #include <QComboBox>

@@ -3,7 +3,7 @@
 
 #include <QObject> // First, because moc 6.4 cannot read the standard headers otherwise.
 
-#include "raftcore/why/proof.h"
+#include "raftcore/analysis/why/proof.h"
 
 #include <atomic>
 #include <deque>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/why/whylink.h"
 
-#include "raftcore/why/questions.h"
+#include "raftcore/analysis/why/questions.h"
 #include "ui/session/session.h"
 #include "ui/theme/kind.h"
 

@@ -3,7 +3,7 @@
 
 #include <QPushButton> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 
-#include "raftcore/why/answer.h"
+#include "raftcore/analysis/why/answer.h"
 
 namespace ui {
 

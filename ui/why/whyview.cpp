@@ -2,9 +2,9 @@
 #include "ui/why/whyview.h"
 
 #include "raftcore/cluster/lab/labcluster.h"
-#include "raftcore/narration/citationtext.h"
-#include "raftcore/narration/rules.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/citationtext.h"
+#include "raftcore/analysis/narration/rules.h"
+#include "raftcore/analysis/narration/text.h"
 #include "raftcore/trace/observe/virtualtime.h"
 #include "raftcore/trace/observe/witness.h"
 #include "raftcore/outside/diagnosis/failure.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/why/questions.h"
+#include "raftcore/analysis/why/questions.h"
 #include "ui/accessible/textview.h"
 #include "ui/why/proofqueue.h"
 

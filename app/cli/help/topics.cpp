@@ -4,7 +4,7 @@
 #include "app/cli/runoptions.h"
 #include "app/cli/tr.h"
 #include "app/cli/verboption.h"
-#include "raftcore/narration/rules.h"
+#include "raftcore/analysis/narration/rules.h"
 
 namespace cli {
 

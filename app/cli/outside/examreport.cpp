@@ -2,7 +2,7 @@
 #include "app/cli/outside/examreport.h"
 
 #include "app/cli/tr.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>

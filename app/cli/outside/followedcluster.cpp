@@ -2,7 +2,7 @@
 #include "app/cli/outside/followedcluster.h"
 
 #include "app/cli/summary.h"
-#include "raftcore/index/indexer.h"
+#include "raftcore/analysis/index/indexer.h"
 #include "raftcore/outside/diagnosis/failure.h"
 #include "raftcore/scenario/monitorobserver.h"
 

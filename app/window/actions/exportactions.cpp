@@ -5,7 +5,7 @@
 #include "app/window/actions/actionbuilder.h"
 #include "app/window/runs/exporter.h"
 #include "app/window/tr.h"
-#include "raftcore/export/formats.h"
+#include "raftcore/analysis/export/formats.h"
 #include "ui/session/session.h"
 
 namespace app {

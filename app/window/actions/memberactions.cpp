@@ -3,7 +3,7 @@
 
 #include "app/window/actions/verbactions.h"
 #include "app/window/tr.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/members/draft.h"
 #include "ui/session/session.h"

@@ -3,8 +3,8 @@
 
 #include "app/window/actions/verbactions.h"
 #include "app/window/tr.h"
-#include "raftcore/narration/narrator.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/narrator.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/session/session.h"
 

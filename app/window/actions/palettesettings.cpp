@@ -2,8 +2,8 @@
 // Rules, timers, limits, speed and client requests in the palette: "prevote off s2", "heartbeat 20ms", "set x 1".
 #include "app/window/actions/palette.h"
 #include "app/window/tr.h"
-#include "raftcore/narration/rules.h"
-#include "raftcore/narration/timing.h"
+#include "raftcore/analysis/narration/rules.h"
+#include "raftcore/analysis/narration/timing.h"
 #include "ui/session/session.h"
 #include "ui/timeline/rates.h"
 

@@ -2,8 +2,8 @@
 #include "app/window/actions/verbactions.h"
 
 #include "app/window/tr.h"
+#include "raftcore/analysis/narration/text.h"
 #include "raftcore/cluster/commands/commandfields.h"
-#include "raftcore/narration/text.h"
 #include "ui/actions/obstacles.h"
 #include "ui/session/session.h"
 

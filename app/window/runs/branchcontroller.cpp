@@ -4,9 +4,9 @@
 #include "app/window/runs/comparison.h"
 #include "app/window/runs/whatif.h"
 #include "app/window/scenarios/lessoncontroller.h"
+#include "raftcore/analysis/narration/text.h"
+#include "raftcore/analysis/why/contrast.h"
 #include "raftcore/cluster/lab/changedrun.h"
-#include "raftcore/narration/text.h"
-#include "raftcore/why/contrast.h"
 #include "ui/cluster/clusterview.h"
 
 #include <QFileDialog>

@@ -7,7 +7,7 @@
 #include "app/window/runs/lockstep.h"
 #include "app/window/runs/recordingopener.h"
 #include "app/window/windowcontext.h"
-#include "raftcore/why/answer.h"
+#include "raftcore/analysis/why/answer.h"
 #include "ui/dialogs/whatifdialog.h"
 
 namespace app {

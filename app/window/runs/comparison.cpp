@@ -2,8 +2,8 @@
 #include "app/window/runs/comparison.h"
 
 #include "app/window/statusline.h"
-#include "raftcore/narration/narrator.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/narrator.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/branches/statedifference.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/theme/icons.h"

@@ -3,10 +3,10 @@
 
 #include "app/page/page.h"
 #include "app/window/savepath.h"
-#include "raftcore/export/formats.h"
+#include "raftcore/analysis/export/formats.h"
 #include "raftcore/files/output.h"
-#include "raftcore/narration/rules.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/rules.h"
+#include "raftcore/analysis/narration/text.h"
 #include "raftcore/trace/rulesoff.h"
 #include "ui/charts/chartsview.h"
 #include "ui/cluster/clusterview.h"

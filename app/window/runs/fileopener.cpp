@@ -5,11 +5,11 @@
 #include "app/window/complaint.h"
 #include "app/window/runs/branchcontroller.h"
 #include "app/window/scenarios/lessoncontroller.h"
+#include "raftcore/analysis/index/runindex.h"
+#include "raftcore/analysis/why/programruns.h"
 #include "raftcore/files/linereader.h"
-#include "raftcore/index/runindex.h"
 #include "raftcore/storage/clusterdirectory.h"
 #include "raftcore/trace/merge.h"
-#include "raftcore/why/programruns.h"
 #include "ui/session/session.h"
 
 #include <QDropEvent>

@@ -5,9 +5,9 @@
 #include "app/window/runs/clusterkeeper.h"
 #include "app/window/runs/comparison.h"
 #include "app/window/verdict.h"
-#include "raftcore/index/indexer.h"
-#include "raftcore/index/outcome.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/index/indexer.h"
+#include "raftcore/analysis/index/outcome.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/runs/recordingjudge.h"
 
-#include "raftcore/check/verdict.h"
+#include "raftcore/analysis/check/verdict.h"
 
 #include <QPointer>
 #include <QThread>

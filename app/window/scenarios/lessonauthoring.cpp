@@ -11,10 +11,10 @@
 #include "app/window/scenarios/lessonplayer.h"
 #include "app/window/scenarios/scenariocatalog.h"
 #include "app/window/scenarios/syllabus.h"
+#include "raftcore/analysis/narration/commandtext.h"
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/consensus/ruleset.h"
 #include "raftcore/files/output.h"
-#include "raftcore/narration/commandtext.h"
 #include "raftcore/scenario/keptrun.h"
 #include "ui/session/session.h"
 

@@ -10,7 +10,7 @@
 #include "app/window/scenarios/scenariocatalog.h"
 #include "app/window/scenarios/scenariopictures.h"
 #include "app/window/scenarios/syllabus.h"
-#include "raftcore/narration/narrator.h"
+#include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/outside/exam/items.h"
 #include "raftcore/scenario/library.h"
 #include "ui/cluster/clusterview.h"

@@ -2,9 +2,9 @@
 #include "app/window/scenarios/scenariocatalog.h"
 
 #include "raftcore/consensus/ruleset.h"
-#include "raftcore/narration/citation.h"
-#include "raftcore/narration/rules.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/citation.h"
+#include "raftcore/analysis/narration/rules.h"
+#include "raftcore/analysis/narration/text.h"
 #include "raftcore/scenario/library.h"
 
 #include <QCoreApplication>

@@ -2,7 +2,7 @@
 #include "app/window/scenarios/spotlight.h"
 
 #include "app/window/windowcontext.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 #include "raftcore/scenario/director.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/session/session.h"

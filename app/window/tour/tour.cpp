@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/tour/tour.h"
 
-#include "raftcore/index/commitcheck.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/index/commitcheck.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/rules/rulesets.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/tour/tourbar.h"
 
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/session/session.h"
 #include "ui/theme/icons.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/why/finding.h"
+#include "raftcore/analysis/why/finding.h"
 
 // The sentences of evidence about messages and about what the tester saw. A comment lists the events that a claim
 // cites, unless it cites just the one that it tells. A request is cited by the event that sends it, and so is a reply.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/why/finding.h"
+#include "raftcore/analysis/why/finding.h"
 
 #include <initializer_list>
 

@@ -2,12 +2,12 @@
 // Tells why another program's test failed, or why its cluster stands still.
 #include "raftcore/outside/diagnosis/failure.h"
 
+#include "raftcore/analysis/why/questions.h"
 #include "raftcore/outside/diagnosis/cause.h"
 #include "raftcore/outside/diagnosis/keyvalue.h"
 #include "raftcore/outside/diagnosis/progress.h"
 #include "raftcore/outside/diagnosis/stateplace.h"
 #include "raftcore/trace/observe/virtualtime.h"
-#include "raftcore/why/questions.h"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/why/programruns.h"
+#include "raftcore/analysis/why/programruns.h"
 
 namespace ui::why {
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/analysis/why/evidence.h"
 #include "raftcore/outside/diagnosis/complaint.h"
 #include "raftcore/outside/diagnosis/ledger.h"
 #include "raftcore/outside/diagnosis/thresholds.h"
 #include "raftcore/trace/observe/witness.h"
-#include "raftcore/why/evidence.h"
 
 namespace ui::why::observed {
 

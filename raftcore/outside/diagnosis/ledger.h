@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/check/observedmonitor.h"
-#include "raftcore/check/replymatcher.h"
+#include "raftcore/analysis/check/observedmonitor.h"
+#include "raftcore/analysis/check/replymatcher.h"
+#include "raftcore/analysis/why/finding.h"
 #include "raftcore/trace/store.h"
-#include "raftcore/why/finding.h"
 
 #include <deque>
 #include <map>

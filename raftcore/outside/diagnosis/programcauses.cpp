@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/outside/diagnosis/programcauses.h"
 
+#include "raftcore/analysis/why/causes.h"
+#include "raftcore/analysis/why/claims.h"
+#include "raftcore/analysis/why/entries.h"
+#include "raftcore/analysis/why/faultwords.h"
 #include "raftcore/cluster/undisturbed.h"
 #include "raftcore/outside/diagnosis/failure.h"
 #include "raftcore/outside/diagnosis/thresholds.h"
 #include "raftcore/trace/leadership.h"
 #include "raftcore/trace/observe/witness.h"
-#include "raftcore/why/causes.h"
-#include "raftcore/why/claims.h"
-#include "raftcore/why/entries.h"
-#include "raftcore/why/faultwords.h"
 
 #include <algorithm>
 

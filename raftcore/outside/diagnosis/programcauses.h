@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/why/evidence.h"
+#include "raftcore/analysis/why/evidence.h"
 
 // Another program gives no reasons, so no cause can be estimated. But where its nodes run in a Lab, it can run again
 // without each fault.

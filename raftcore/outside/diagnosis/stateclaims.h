@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/why/finding.h"
+#include "raftcore/analysis/why/finding.h"
 
 // The sentences of evidence that rest on the probes. Each comment lists the events that the claim cites.
 namespace ui::why::observed::reads {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/outside/diagnosis/stateplace.h"
 
-#include "raftcore/narration/probetext.h"
+#include "raftcore/analysis/narration/probetext.h"
 #include "raftcore/outside/diagnosis/stateclaims.h"
 
 #include <algorithm>

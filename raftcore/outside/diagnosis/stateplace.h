@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/analysis/why/answer.h"
 #include "raftcore/outside/diagnosis/statehistory.h"
-#include "raftcore/why/answer.h"
 
 // Points from a finding into the student's code. Most bugs are missing writes, which have no line. So a place says
 // what a function did and which way it went, and never that a line is wrong.

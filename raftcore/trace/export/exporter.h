@@ -76,7 +76,7 @@ private:
 Result<std::string> exportRun(const EventSource& source, Exporter& exporter, const ExportRange& range, std::ostream& out,
                               std::vector<std::string>* rulesOff = nullptr);
 
-// The formats of this folder. raftcore/export has those that need the protocol between nodes too.
+// The formats of this folder. raftcore/analysis/export has those that need the protocol between nodes too.
 struct ExportFormat {
     std::string_view name;        // "shiviz"
     std::string_view extension;   // "log", without the dot

@@ -18,7 +18,7 @@ struct State;
 Header observedHeader(std::string format, std::vector<NodeId> nodes, KnownFacts known);
 
 // Turns what another program reveals, in statements or in messages, into the events of its nodes. It leaves out
-// whatever is known already or does not fit, so every call is safe. It judges nothing: raftcore/check does.
+// whatever is known already or does not fit, so every call is safe. It judges nothing: raftcore/analysis/check does.
 class Deriver {
 public:
     using Sink = std::function<void(const NodeId& node, EventBody body)>; // adds the time and the source line

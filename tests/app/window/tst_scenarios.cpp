@@ -4,7 +4,7 @@
 #include "app/window/presenter.h"
 #include "app/window/scenarios/scenariocatalog.h"
 #include "app/window/scenarios/storyteller.h"
-#include "raftcore/narration/citation.h"
+#include "raftcore/analysis/narration/citation.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/monitorobserver.h"
 #include "tests/support/testclass.h"

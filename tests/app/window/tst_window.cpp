@@ -6,7 +6,7 @@
 #include "app/window/mainwindow.h"
 #include "app/window/runs/comparison.h"
 #include "app/window/savepath.h"
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 #include "raftcore/storage/clusterdirectory.h"
 #include "tests/app/window/answers.h"
 #include "tests/support/testclass.h"

@@ -3,7 +3,7 @@
 
 #include <QTest>
 
-#include "raftcore/check/verdict.h"
+#include "raftcore/analysis/check/verdict.h"
 #include "raftcore/node/clientsession.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/merge.h"

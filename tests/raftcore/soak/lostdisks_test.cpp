@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "raftcore/check/verdict.h"
+#include "raftcore/analysis/check/verdict.h"
 #include "raftcore/cluster/lab/rebuild.h"
 #include "raftcore/soak/run.h"
 #include "raftcore/trace/file.h"

@@ -3,10 +3,10 @@
 // stale read. That release wrote the files in release-0.3.0. All but one hold the same run, which has such a read.
 #include <QTest>
 
-#include "raftcore/check/verdict.h"
+#include "raftcore/analysis/check/verdict.h"
+#include "raftcore/analysis/narration/reasons.h"
 #include "raftcore/cluster/lab/rebuild.h"
 #include "raftcore/course/submission.h"
-#include "raftcore/narration/reasons.h"
 #include "raftcore/page/player.h"
 #include "raftcore/page/runlink.h"
 #include "raftcore/scenario/player.h"

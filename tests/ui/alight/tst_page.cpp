@@ -2,8 +2,8 @@
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
 #include "raftcore/cluster/lab/lab.h"
-#include "raftcore/narration/labels.h"
-#include "raftcore/narration/pagereader.h"
+#include "raftcore/analysis/narration/labels.h"
+#include "raftcore/analysis/narration/pagereader.h"
 #include "tests/support/tracebuilder.h"
 #include "ui/alight/pageview.h"
 #include "ui/session/session.h"

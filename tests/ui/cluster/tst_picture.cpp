@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
-#include "raftcore/narration/keymoments.h"
+#include "raftcore/analysis/narration/keymoments.h"
 #include "raftcore/trace/history.h"
 #include "tests/support/syntheticcluster.h"
 #include "tests/support/synthetictrace.h"

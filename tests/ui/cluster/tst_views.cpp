@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
-#include "raftcore/narration/text.h"
+#include "raftcore/analysis/narration/text.h"
 #include "tests/support/synthetictrace.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/session/fakecluster.h"

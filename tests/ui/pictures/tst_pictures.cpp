@@ -13,7 +13,7 @@
 #include "ui/logs/logsview.h"
 #include "ui/logs/minimapview.h"
 #include "ui/members/membersboard.h"
-#include "raftcore/index/runindex.h"
+#include "raftcore/analysis/index/runindex.h"
 #include "ui/session/session.h"
 #include "ui/spacetime/spacetimeview.h"
 #include "ui/theme/thememanager.h"

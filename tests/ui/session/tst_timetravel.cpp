@@ -2,7 +2,7 @@
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
 #include "raftcore/cluster/lab/labcluster.h"
-#include "raftcore/narration/labels.h"
+#include "raftcore/analysis/narration/labels.h"
 #include "tests/support/synthetictrace.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/session/fakecluster.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "raftcore/narration/labels.h"
+#include "raftcore/analysis/narration/labels.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/timeline/samplerun.h"
 #include "ui/timeline/timelinegeometry.h"

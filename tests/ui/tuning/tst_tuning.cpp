@@ -5,7 +5,7 @@
 #include "tests/ui/session/fakecluster.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
-#include "raftcore/narration/timing.h"
+#include "raftcore/analysis/narration/timing.h"
 #include "ui/tuning/tuningpanel.h"
 
 #include <QComboBox>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "tests/raftcore/node/simulation/clients.h"
 
-#include "raftcore/check/linearizability.h"
+#include "raftcore/analysis/check/linearizability.h"
 
 namespace raft::simulation {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/check/operation.h"
+#include "raftcore/analysis/check/operation.h"
 #include "tests/raftcore/node/simulation/world.h"
 
 namespace raft::simulation {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Replays the recordings that record.py made. A name begins with the findings that its diagnosis must have.
 // RAFTARIUM_RECORDINGS can name a folder of further recordings, whose claims are then verified too.
+#include "raftcore/analysis/why/ending.h"
 #include "raftcore/outside/diagnosis/cause.h"
 #include "raftcore/outside/diagnosis/failure.h"
 #include "raftcore/outside/diagnosis/keyvalue.h"
@@ -8,7 +9,6 @@
 #include "raftcore/outside/diagnosis/statechecks.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/history.h"
-#include "raftcore/why/ending.h"
 #include "tests/raftcore/outside/diagnosis/verifiers.h"
 #include "tests/support/testclass.h"
 

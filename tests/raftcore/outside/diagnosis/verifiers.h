@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/analysis/why/finding.h"
 #include "raftcore/trace/store.h"
-#include "raftcore/why/finding.h"
 
 #include <algorithm>
 #include <functional>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest>
 
-#include "raftcore/check/verdict.h"
+#include "raftcore/analysis/check/verdict.h"
 #include "raftcore/outside/etcd/raftpb.h"
 #include "raftcore/outside/host/program.h"
 #include "raftcore/trace/clusterstate.h"

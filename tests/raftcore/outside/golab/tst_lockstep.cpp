@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // The Go fixture as the nodes of a Lab. Everything here follows from a seed, but for the watchdog's patience.
+#include "raftcore/analysis/why/questions.h"
 #include "raftcore/cluster/lab/changedrun.h"
 #include "raftcore/cluster/lab/labcluster.h"
 #include "raftcore/outside/diagnosis/failure.h"
@@ -9,7 +10,6 @@
 #include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/trace/history.h"
 #include "raftcore/trace/observe/witness.h"
-#include "raftcore/why/questions.h"
 #include "tests/support/testclass.h"
 
 #include <QSignalSpy>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Messages that look wrong and are not, each next to a variant that is. programs.py has the planted bugs.
-#include "raftcore/check/verdict.h"
-#include "raftcore/narration/diagnosis.h"
+#include "raftcore/analysis/check/verdict.h"
+#include "raftcore/analysis/narration/violationtext.h"
 #include "raftcore/outside/host/dialect.h"
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/trace/file.h"

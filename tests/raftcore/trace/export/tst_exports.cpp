@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
-#include "raftcore/check/verdict.h"
+#include "raftcore/analysis/check/verdict.h"
 #include "raftcore/cluster/lab/lab.h"
 #include "raftcore/consensus/ruleset.h"
-#include "raftcore/export/formats.h"
+#include "raftcore/analysis/export/formats.h"
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/import/importer.h"

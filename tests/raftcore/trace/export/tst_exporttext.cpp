@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // Qt 6.4's moc needs this before the standard headers.
 
-#include "raftcore/export/formats.h"
+#include "raftcore/analysis/export/formats.h"
 #include "raftcore/trace/export/csv.h"
 #include "raftcore/trace/store.h"
 #include "tests/support/testclass.h"

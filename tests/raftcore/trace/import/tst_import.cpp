@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest>
 
-#include "raftcore/check/verdict.h"
+#include "raftcore/analysis/check/verdict.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/import/log.h"
 #include "raftcore/trace/import/patterns.h"

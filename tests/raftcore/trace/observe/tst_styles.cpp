@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Figure 2 written in the styles that people use, on a simulated lab network. No correct style may be accused, and no
 // style may hide a bug.
-#include "raftcore/check/verdict.h"
+#include "raftcore/analysis/check/verdict.h"
 #include "raftcore/trace/observe/deriver.h"
 #include "tests/support/testclass.h"
 

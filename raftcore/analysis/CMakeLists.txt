@@ -1,0 +1,9 @@
+# SPDX-License-Identifier: MIT
+# What is learned from a trace.
+add_subdirectory(index)
+add_subdirectory(check)
+add_subdirectory(narration)
+add_subdirectory(why)
+if(Qt6_FOUND)
+  add_subdirectory(export)
+endif()

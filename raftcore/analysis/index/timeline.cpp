@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/analysis/index/timeline.h"
+
+#include "raftcore/analysis/index/commitcheck.h"
+
+#include <algorithm>
+#include <array>
+
+namespace raft::index {
+
+using namespace trace;
+
+namespace {
+
+Standing standingOf(Role role)
+{
+    switch (role) {
+    case Role::Follower:
+        return Standing::Follower;
+    case Role::PreCandidate:
+        return Standing::PreCandidate;
+    case Role::Candidate:
+        return Standing::Candidate;
+    case Role::Leader:
+        return Standing::Leader;
+    case Role::Learner:
+        return Standing::Learner;
+    }
+    return Standing::Follower;
+}
+
+template <class Marks>
+auto firstMarkAfter(const Marks& marks, std::uint64_t n)
+{
+    return std::partition_point(marks.begin(), marks.end(),
+                                [n](const auto& mark) { return mark.event <= n; });
+}
+
+} // namespace
+
+void Timeline::addNode(const NodeId& node, Standing standing, const Configuration& configuration)
+{
+    m_rows[node] = m_nodes.size();
+    m_nodes.push_back({node, {Span{{}, {}, standing}}});
+    m_facts.emplace_back().configuration = configuration;
+}
+
+std::optional<std::size_t> Timeline::find(const NodeId& node) const
+{
+    const auto at = m_rows.find(node);
+    return at == m_rows.end() ? std::nullopt : std::optional(at->second);
+}
+
+Term Timeline::termAfter(std::size_t row, std::uint64_t n) const
+{
+    if (row >= m_nodes.size())
+        return {};
+    const auto& terms = m_nodes[row].terms;
+    const auto after =
+        std::partition_point(terms.begin(), terms.end(), [n](const auto& each) { return each.first <= n; });
+    return after == terms.begin() ? Term() : std::prev(after)->second;
+}
+
+Index Timeline::highestCommitAt(Time time) const
+{
+    const auto after = std::partition_point(m_commits.begin(), m_commits.end(),
+                                            [time](const CommitMark& mark) { return mark.at <= time; });
+    return after == m_commits.begin() ? Index() : std::prev(after)->index;
+}
+
+std::uint64_t Timeline::committedUpTo(std::uint64_t n) const
+{
+    const auto after = firstMarkAfter(m_committed, n);
+    return after == m_committed.begin() ? 0 : std::prev(after)->total;
+}
+
+std::optional<ReplyMark> Timeline::slowestReply(std::uint64_t from, std::uint64_t to) const
+{
+    std::optional<ReplyMark> slowest;
+    for (auto reply = firstMarkAfter(m_replies, from - 1); reply != m_replies.end() && reply->event <= to;
+         ++reply) {
+        if (!slowest || reply->took > slowest->took)
+            slowest = *reply;
+    }
+    return slowest;
+}
+
+const FaultSpan* Timeline::fault(FaultId id, std::uint64_t n) const
+{
+    const auto found = std::find_if(m_faults.rbegin(), m_faults.rend(), [&](const FaultSpan& span) {
+        return (span.id == id || (span.repeat && span.repeat->id == id)) && span.began <= n;
+    });
+    return found == m_faults.rend() ? nullptr : &*found;
+}
+
+std::size_t Timeline::spanAt(const NodeLife& node, Time time)
+{
+    const auto after = std::upper_bound(node.spans.begin(), node.spans.end(), time,
+                                        [](Time t, const Span& span) { return t < span.from; });
+    return after == node.spans.begin() ? 0 : static_cast<std::size_t>(after - node.spans.begin()) - 1;
+}
+
+Milestone Timeline::apply(const Event& event, std::size_t row)
+{
+    if (m_committers.empty())
+        m_committers.push_back({event.t});
+    if (const auto* began = std::get_if<FaultBegan>(&event.body)) {
+        begin(*began, event);
+    } else if (const auto* healed = std::get_if<FaultHealed>(&event.body)) {
+        heal(healed->id, event);
+    } else if (const auto* violated = std::get_if<Violated>(&event.body)) {
+        m_violations.push_back({event.t, event.n, violated->property, violated->assumption.has_value()});
+    } else if (const auto* commit = std::get_if<CommitAdvanced>(&event.body);
+               commit && commit->to > highestCommit()) {
+        m_commits.push_back({event.t, commit->to});
+        return Milestone::Commit;
+    } else if (row != noRow) {
+        return applyToNode(event, row);
+    }
+    return Milestone::None;
+}
+
+Milestone Timeline::applyToNode(const Event& event, std::size_t row)
+{
+    Facts& facts = m_facts[row];
+    Milestone milestone = Milestone::None;
+    if (const auto* started = std::get_if<Started>(&event.body)) {
+        facts = {started->term, Role::Follower, true, false, facts.configuration};
+    } else if (std::holds_alternative<Stopped>(event.body)) {
+        facts.up = false;
+    } else if (std::holds_alternative<Paused>(event.body)) {
+        facts.paused = true;
+    } else if (std::holds_alternative<Resumed>(event.body)) {
+        facts.paused = false;
+    } else if (const auto* taken = std::get_if<ConfigurationTaken>(&event.body)) {
+        facts.configuration = taken->configuration;
+    } else if (const auto* term = std::get_if<TermChanged>(&event.body)) {
+        facts.term = term->to;
+        milestone = term->to > m_highestTerm ? Milestone::Term : Milestone::None;
+    } else if (const auto* role = std::get_if<RoleChanged>(&event.body)) {
+        facts.role = role->to;
+        facts.term = role->term;
+        if (role->to == Role::Leader) {
+            m_elections.push_back({event.t, event.node, role->term, true});
+            milestone = Milestone::Leader;
+        }
+    } else {
+        return milestone;
+    }
+    m_highestTerm = std::max(m_highestTerm, facts.term);
+    NodeLife& life = m_nodes[row];
+    if (life.terms.empty() || life.terms.back().second != facts.term)
+        life.terms.emplace_back(event.n, facts.term);
+    const Standing running = facts.paused ? Standing::Paused : standingOf(facts.role);
+    extend(life.spans, {event.t, facts.term, facts.up ? running : Standing::Down});
+    return milestone;
+}
+
+void Timeline::updateCommitter(Time time, const std::function<RuleBook(std::size_t)>& rulesOf)
+{
+    const auto nodeOf = [&](const NodeId& id) {
+        const auto row = find(id);
+        if (!row)
+            return CommitCheck::Node();
+        const Facts& facts = m_facts[*row];
+        return CommitCheck::Node{facts.term, facts.up, facts.paused,
+                                 facts.role == Role::Learner && facts.configuration.isVoter(id),
+                                 rulesOf(*row)};
+    };
+    std::vector<const Fault*> faults;
+    faults.reserve(m_acting.size());
+    for (const auto& [id, position] : m_acting)
+        faults.push_back(&m_faults[position].fault);
+    const CommitCheck check(nodeOf, std::move(faults));
+    LeaderSpan span{time};
+    for (const auto& [node, reign] : m_leadership.claimants()) {
+        const std::size_t row = m_rows.at(node);
+        const Term term = m_leadership.reigns()[reign].term;
+        if ((!span.leader || term > span.term) && check.canCommit(node, m_facts[row].configuration)) {
+            span = {time, node, term};
+            m_lastCommitter = row;
+        }
+    }
+    extend(m_committers, span);
+}
+
+bool Timeline::isMember(std::size_t row) const
+{
+    return !m_lastCommitter || m_facts[*m_lastCommitter].configuration.isMember(m_nodes[row].id);
+}
+
+void Timeline::begin(const FaultBegan& began, const Event& event)
+{
+    std::array<bool, mostLanes> taken{};
+    for (const auto& [id, index] : m_acting)
+        taken[static_cast<std::size_t>(m_faults[index].lane)] = true;
+    int lane = 0;
+    while (lane < mostLanes - 1 && taken[static_cast<std::size_t>(lane)])
+        ++lane;
+    heal(began.id, event); // the same id again replaces it
+    m_acting[began.id] = m_faults.size();
+    m_faults.push_back({began.id, began.fault, event.t, std::nullopt, lane, event.n, 0, began.repeat});
+    m_lanes = std::max(m_lanes, lane + 1);
+}
+
+void Timeline::heal(FaultId id, const Event& event)
+{
+    const auto acting = m_acting.find(id);
+    if (acting == m_acting.end())
+        return;
+    m_faults[acting->second].to = event.t;
+    m_faults[acting->second].healed = event.n;
+    m_acting.erase(acting);
+}
+
+} // namespace raft::index

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/analysis/index/eventtable.h"
+#include "raftcore/analysis/index/leadership.h"
+#include "raftcore/consensus/rulebook.h"
+#include "raftcore/trace/header.h"
+
+#include <unordered_map>
+
+namespace raft::index {
+
+// How a node stands during a stretch of time. The role, and what hides it. Absent: it was added later.
+enum class Standing : std::uint8_t {
+    Absent,
+    Down,
+    Paused,
+    Follower,
+    Learner,
+    PreCandidate,
+    Candidate,
+    Leader
+};
+
+// A stretch of one node's life; it lasts until the next one of the same node begins.
+struct Span {
+    Time from{};
+    Term term;
+    Standing standing = Standing::Down;
+    friend bool operator==(const Span&, const Span&) = default;
+};
+
+struct NodeLife {
+    NodeId id;
+    std::vector<Span> spans;                             // never empty; ascending; no two neighbours alike
+    std::vector<std::pair<std::uint64_t, Term>> terms{}; // each term, with the event that brought it
+};
+
+struct FaultSpan {
+    trace::FaultId id = 0;
+    trace::Fault fault;
+    Time from{};
+    std::optional<Time> to;              // none: it still acts
+    int lane = 0;                        // so that faults at the same time lie one under the other
+    std::uint64_t began = 0, healed = 0; // the events; 0 = not healed
+    std::optional<trace::Repeat> repeat{};
+
+    bool actsAt(std::uint64_t n) const { return began <= n && (healed == 0 || n < healed); }
+};
+
+struct ElectionMark {
+    Time at{};
+    NodeId node;
+    Term term;
+    bool won = false; // else it begins
+    friend bool operator==(const ElectionMark&, const ElectionMark&) = default;
+};
+
+struct ViolationMark {
+    Time at{};
+    std::uint64_t event = 0;
+    trace::Property property = trace::Property::ElectionSafety;
+    bool isExcused = false; // an assumption was broken
+};
+
+struct CommitMark { // the highest commit index of the cluster has grown
+    Time at{};
+    Index index;
+    friend bool operator==(const CommitMark&, const CommitMark&) = default;
+};
+
+struct CommittedMark { // a leader has committed entries that no one had committed before
+    std::uint64_t event = 0;
+    std::uint64_t total = 0; // in this run so far
+};
+
+struct ReplyMark { // a request was accepted
+    std::uint64_t event = 0;
+    Duration took{}; // since its first attempt
+};
+
+// The roles, elections, commits and faults of a run.
+class Timeline {
+public:
+    static constexpr int mostLanes = 3;
+
+    const std::vector<NodeLife>& nodes() const { return m_nodes; } // a node's position here is its row
+    std::optional<std::size_t> find(const NodeId& node) const;
+    Term termAfter(std::size_t row, std::uint64_t n) const; // 0 for a row that does not exist
+    // The stretch of a node at an instant; its end is the beginning of the next, if there is one.
+    static std::size_t spanAt(const NodeLife& node, Time time);
+
+    const Leadership& leadership() const { return m_leadership; }
+    // The leader that can commit, as CommitCheck decides. Meaningful only if the trace knows its faults.
+    const LeaderSpans& committers() const { return m_committers; }
+    const std::vector<ElectionMark>& elections() const { return m_elections; }
+    const trace::SpilledList<CommitMark>& commits() const { return m_commits; }
+    Term highestTerm() const { return m_highestTerm; }
+    Index highestCommit() const { return m_commits.empty() ? Index() : m_commits.back().index; }
+    Index highestCommitAt(Time time) const;
+    std::uint64_t committedUpTo(std::uint64_t n) const; // entries, as the statistics count them
+    std::optional<ReplyMark> slowestReply(std::uint64_t from, std::uint64_t to) const; // among these events
+
+    const std::vector<FaultSpan>& faults() const { return m_faults; } // in the order of their beginnings
+    // The latest one up to event n, or null. The id of a repetition finds its latest round.
+    const FaultSpan* fault(trace::FaultId id, std::uint64_t n) const;
+    int lanes() const { return m_lanes; } // that the faults need; at most mostLanes
+    const std::vector<ViolationMark>& violations() const { return m_violations; }
+
+private:
+    friend class Indexer;
+    struct Facts { // of one node, after the last event
+        Term term;
+        Role role = Role::Follower;
+        bool up = false;
+        bool paused = false;
+        Configuration configuration;
+    };
+
+    void addNode(const NodeId& node, Standing standing, const Configuration& configuration);
+    Milestone apply(const trace::Event& event, std::size_t row);
+    Milestone applyToNode(const trace::Event& event, std::size_t row);
+    void begin(const trace::FaultBegan& began, const trace::Event& event);
+    void heal(trace::FaultId id, const trace::Event& event);
+    void updateCommitter(Time time, const std::function<RuleBook(std::size_t row)>& rulesOf);
+    bool isMember(std::size_t row) const; // according to the last leader that could commit
+
+    std::vector<NodeLife> m_nodes;
+    std::vector<Facts> m_facts;
+    std::unordered_map<NodeId, std::size_t> m_rows;
+    Leadership m_leadership;
+    LeaderSpans m_committers;
+    std::optional<std::size_t> m_lastCommitter;
+    std::vector<FaultSpan> m_faults;
+    std::map<trace::FaultId, std::size_t> m_acting; // into m_faults
+    std::vector<ElectionMark> m_elections;
+    std::vector<ViolationMark> m_violations;
+    trace::SpilledList<CommitMark> m_commits;
+    trace::SpilledList<CommittedMark> m_committed;
+    trace::SpilledList<ReplyMark> m_replies;
+    Term m_highestTerm;
+    int m_lanes = 1;
+};
+
+} // namespace raft::index

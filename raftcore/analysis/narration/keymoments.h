@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/analysis/index/runindex.h"
+#include "raftcore/analysis/narration/narrator.h"
+#include "raftcore/trace/clusterstate.h"
+
+#include <chrono>
+
+// The events that playback lingers on, so that their headlines can be read. They are the start of an election, its first
+// vote, a new or deposed leader, an overwrite, and a commit unless a stream of requests makes commits routine.
+namespace ui {
+
+inline constexpr double slowestLingering = 0.01; // At lower speeds there is enough time to read.
+
+// For a reader that sees every event in order.
+class KeyMoments {
+public:
+    bool isKey(const raft::trace::Event& event, Weight weight, const raft::trace::ClusterState& state);
+
+private:
+    std::size_t m_previousKind = std::variant_npos;
+};
+
+// The first one after event `seen`, up to the state's last; 0 if there is none.
+std::uint64_t nextKeyMoment(std::uint64_t seen, const raft::trace::ClusterState& state,
+                            const raft::trace::TraceStore& trace, const raft::index::RunIndex& index);
+
+// One message can depose a leader, overwrite its entry and have its client rejected, all at the same instant. The picture
+// then shows the overwrite, and so should the caption. Returns that event, up to `last`, or else `headline`.
+std::uint64_t captionFor(std::uint64_t headline, std::uint64_t last, const raft::trace::TraceStore& trace);
+
+std::chrono::milliseconds readingTime(const Text& sentence);
+
+} // namespace ui

@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/analysis/narration/labels.h"
+
+#include "raftcore/analysis/narration/pagereader.h"
+#include "raftcore/analysis/narration/repeats.h"
+#include "raftcore/wire/encoder.h"
+
+namespace ui {
+
+using namespace raft::trace;
+using raft::Role;
+using raft::index::RunIndex;
+
+namespace spacetime {
+
+namespace {
+
+std::optional<MarkKind> ofRole(const raft::RoleChanged& role)
+{
+    switch (role.to) {
+    case Role::Leader:
+        return MarkKind::Elected;
+    case Role::Candidate:
+        return MarkKind::Campaign;
+    case Role::PreCandidate:
+        return MarkKind::PreCampaign;
+    case Role::Follower:
+    case Role::Learner:
+        break;
+    }
+    return role.from == Role::Leader || role.from == Role::Candidate ? std::optional(MarkKind::SteppedDown)
+                                                                     : std::nullopt;
+}
+
+} // namespace
+
+std::optional<MarkKind> markOf(const Event& event)
+{
+    using Result = std::optional<MarkKind>;
+    return visitSealed(raft::Overloaded{
+                           [](const Started&) -> Result { return MarkKind::Started; },
+                           [](const Stopped&) -> Result { return MarkKind::Stopped; },
+                           [](const Paused&) -> Result { return MarkKind::Paused; },
+                           [](const Resumed&) -> Result { return MarkKind::Resumed; },
+                           [](const TimerFired& e) -> Result {
+                               return e.timer == raft::Timer::Election ? Result(MarkKind::Timeout)
+                                                                       : std::nullopt;
+                           },
+                           [](const raft::TermChanged&) -> Result { return MarkKind::NewTerm; },
+                           [](const raft::RoleChanged& e) -> Result { return ofRole(e); },
+                           [](const raft::VoteDecided& e) -> Result {
+                               return e.granted ? MarkKind::VoteGranted : MarkKind::VoteRefused;
+                           },
+                           [](const raft::EntryAppended&) -> Result { return MarkKind::Appended; },
+                           [](const raft::LogTruncated&) -> Result { return MarkKind::Truncated; },
+                           [](const raft::CommitAdvanced&) -> Result { return MarkKind::Committed; },
+                           [](const WriteDurable&) -> Result { return MarkKind::Durable; },
+                           [](const DiskError&) -> Result { return MarkKind::DiskTrouble; },
+                           [](const DiskChanged&) -> Result { return MarkKind::DiskTrouble; },
+                           [](const Requested&) -> Result { return MarkKind::Asked; },
+                           [](const Responded& e) -> Result {
+                               return e.outcome == Outcome::Ok ? MarkKind::Answered : MarkKind::Refused;
+                           },
+                           [](const raft::SnapshotNoted&) -> Result { return MarkKind::Snapshot; },
+                           [](const raft::ConfigurationTaken& e) -> Result {
+                               return e.index.isZero() ? std::nullopt : Result(MarkKind::Members);
+                           },
+                           [](const AdminGiven&) -> Result { return MarkKind::ByHand; },
+                           [](const auto&) -> Result { return std::nullopt; },
+                       },
+                       event.body);
+}
+
+std::optional<MarkKind> markOf(const raft::index::Label& label)
+{
+    return label.mark == 0 ? std::nullopt : std::optional(static_cast<MarkKind>(label.mark - 1));
+}
+
+} // namespace spacetime
+
+namespace {
+
+static_assert(categoryCount <= raft::index::PacketTable::mostCategories);
+
+class Labeler {
+public:
+    explicit Labeler(const Header& header)
+    {
+        m_envelope.cluster = raft::wire::isName(header.cluster) ? header.cluster : "cluster";
+        m_envelope.incarnation = raft::Incarnation(1);
+        m_envelope.cookie = 4'503'599'627'370'496; // no trace holds the cookie; nearly all have 16 digits
+    }
+
+    raft::index::Annotation operator()(const Event& event, const raft::index::Packet* packet,
+                                       const raft::index::Timeline& timeline)
+    {
+        raft::index::Annotation note;
+        // Wiping a disk or rolling it back is healed at once, which is no news.
+        const bool followsDisk =
+            std::exchange(m_diskChanged, std::holds_alternative<DiskChanged>(event.body));
+        // Many events are labeled like the first of their kind.
+        const bool isUniform =
+            raft::index::EventClass{event.body.index()}.is<PacketDue, WriteStarted, WriteDurable>()
+            || (packet && std::holds_alternative<PacketDelivered>(event.body));
+        std::optional<raft::index::Label>& uniform = m_uniform[event.body.index()];
+        if (isUniform && uniform) {
+            note.label = *uniform;
+            note.label.category = packet ? packet->category : uniform->category;
+            return note;
+        }
+        const Weight weight = followsDisk && std::holds_alternative<FaultHealed>(event.body)
+            ? Weight::Detail
+            : m_narrator.weightOf(event);
+        const Category category =
+            packet ? static_cast<Category>(packet->category) : m_narrator.categoryOf(event);
+        note.label.weight = static_cast<std::uint8_t>(weight);
+        note.label.category = static_cast<std::uint8_t>(category);
+        note.label.rules = m_page.read(event).lines;
+        if (const auto mark = spacetime::markOf(event))
+            note.label.mark = static_cast<std::uint8_t>(static_cast<int>(*mark) + 1);
+        if (isUniform)
+            uniform = note.label;
+        if (const auto* started = std::get_if<Started>(&event.body))
+            m_envelope.disk = started->disk; // all disk ids are equally long
+
+        if (const auto* sent = std::get_if<PacketSent>(&event.body)) {
+            note.bytes = sizeOf(event.node, *sent);
+        } else if (weight != Weight::Detail
+                   && !raft::index::EventClass{event.body.index()}
+                           .is<PacketDelivered, raft::EntryAppended, raft::CommitAdvanced>()) {
+            // Repeats looks only at the kind of a message, so any message of that kind will do.
+            KnownPacket known = packet
+                ? KnownPacket{timeline.nodes()[packet->from].id, m_encoded[packet->kind].message}
+                : KnownPacket();
+            for (Repeats& repeats : m_repeats)
+                repeats.advance(event);
+            const auto series = m_repeats[category == Category::Heartbeats ? 1 : 0].add(
+                event, [&](raft::PacketId) { return known; });
+            note.label.isRepeat = series && series->repeats > 0;
+            note.repeatOf = series ? series->first : 0;
+        }
+        return note;
+    }
+
+private:
+    struct Encoded {
+        std::shared_ptr<raft::Message> message;
+        std::size_t size = 0; // without the sender, the receiver and the id
+    };
+
+    // The size of the message as a datagram without a key.
+    std::size_t sizeOf(const raft::NodeId& from, const PacketSent& sent)
+    {
+        // A broadcast repeats its message, and so do the replies to it.
+        std::size_t address = from.size() + sent.to.size();
+        for (std::uint64_t digits = sent.id.number; digits > 0; digits /= 10)
+            ++address;
+        Encoded& last = m_encoded[raft::kindOf(sent.msg)];
+        if (last.message && *last.message == sent.msg)
+            return last.size + address;
+        m_envelope.src = from;
+        m_envelope.dest = sent.to;
+        m_envelope.id = sent.id;
+        m_bytes.clear();
+        (void)raft::wire::appendUnsealed(m_bytes, m_envelope,
+                                         sent.msg); // what cannot be written has a size too
+        std::size_t size = m_bytes.size() + std::string_view(R"(,"crc":"01234567"})").size();
+        // A trace keeps only the length of a snapshot's bytes.
+        if (const auto* chunk = std::get_if<raft::InstallSnapshot>(&sent.msg);
+            chunk && chunk->data.bytes.size() < chunk->data.length)
+            size += static_cast<std::size_t>(chunk->data.length) - chunk->data.bytes.size();
+        if (!last.message)
+            last.message = std::make_shared<raft::Message>();
+        *last.message = sent.msg;
+        last.size = size - address;
+        return size;
+    }
+
+    Narrator m_narrator;
+    std::array<std::optional<raft::index::Label>, std::variant_size_v<EventBody::variant>>
+        m_uniform; // by kind
+    alight::Reader m_page;
+    // Heartbeats have their own series, so that hiding them never hides the first row of visible repeats.
+    std::array<Repeats, 2> m_repeats;
+    std::map<raft::MessageKind, Encoded> m_encoded; // the latest
+    bool m_diskChanged = false;                     // in the previous event
+    raft::wire::Envelope m_envelope;
+    std::string m_bytes;
+};
+
+} // namespace
+
+raft::index::Annotator annotatorFor(const Header& header)
+{
+    return Labeler(header);
+}
+
+RunIndex indexOf(const TraceStore& trace)
+{
+    raft::index::Indexer indexer(trace.header(), annotatorFor(trace.header()));
+    indexer.catchUp(trace);
+    return indexer.index();
+}
+
+KnownPacket knownPacket(const TraceStore& trace, const RunIndex& run, raft::PacketId id)
+{
+    Event event;
+    const auto listed = run.packets().find(id);
+    if (!listed || !trace.read(run.packets()[*listed].sentN, event))
+        return {};
+    if (const auto* sent = std::get_if<PacketSent>(&event.body))
+        return {event.node, std::make_shared<const raft::Message>(sent->msg)};
+    if (const auto* copy = std::get_if<PacketDuplicated>(&event.body); copy && copy->from && copy->msg)
+        return {*copy->from, std::make_shared<const raft::Message>(*copy->msg)};
+    return id.copies > 0 ? knownPacket(trace, run, {id.number, 0}) : KnownPacket();
+}
+
+Narrator narratorFor(const TraceStore& trace, const RunIndex& run)
+{
+    return Narrator([&trace, &run](raft::PacketId id) { return knownPacket(trace, run, id); },
+                    [&trace] { return &trace; },
+                    [&run](FaultId id, std::uint64_t healed) {
+                        const raft::index::FaultSpan* span = run.timeline().fault(id, healed);
+                        return span ? std::optional(FaultBegan{span->id, span->fault, span->repeat})
+                                    : std::nullopt;
+                    });
+}
+
+} // namespace ui

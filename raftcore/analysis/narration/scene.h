@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/analysis/narration/text.h"
+#include "raftcore/consensus/ruleset.h"
+#include "raftcore/trace/clusterstate.h"
+
+// What the picture of a cluster says. The window and the web page only draw it, so they cannot disagree.
+namespace ui::scene {
+
+struct NodeLabel {
+    Text role;             // "leader", also if it has no majority
+    Text status;           // the line under its name: the role, or what matters more, such as "paused"
+    Text tally;            // "2 votes, needs 3"; it takes the place of the status if it is not empty
+    std::size_t votes = 0; // that a candidate has, its own included
+    bool isTroubled = false;
+    friend bool operator==(const NodeLabel&, const NodeLabel&) = default;
+};
+
+struct NodeFacts {
+    bool knowsRoles = true;
+    bool knowsVotes = true;
+    bool lacksMajority = false;
+};
+
+// `members` is the configuration that counts for the cluster, and may be null.
+NodeLabel labelOf(const raft::trace::NodeState& node, const raft::Configuration* members, NodeFacts facts);
+
+struct RequestLabel {
+    Text what;  // "set x 3 → S2"
+    Text state; // "waiting…"
+};
+RequestLabel labelOf(const raft::trace::ClientRequestView& asked);
+
+Text titleOf(raft::RuleSet set);
+
+Text wordsOf(const raft::Entry& entry); // few enough for a cell: "set x 3", "no-op", or none
+Text removedWord(bool isReplaced);      // for an entry that a log had a moment ago
+Text committedWord();
+Text aboutOverwritten(raft::Index index, const raft::Entry& entry);
+Text aboutNextIndex();
+Text aboutTimer();
+
+// Heartbeats and their replies are many and alike, so they are drawn faintly.
+bool isRoutine(const raft::Message& message);
+Text nameOf(raft::MessageKind kind);    // a word beside the message: "vote", "denied"
+Text meaningOf(raft::MessageKind kind); // a sentence for a reader who points at it
+
+// In slow motion, messages are large and show what they carry. Beyond these limits they would hide each other.
+inline constexpr double fastestSlowMotion = 0.05;
+inline constexpr std::size_t maxLargeMessages = 16;
+inline constexpr std::size_t maxNodesWithLargeMessages = 9;
+
+struct CarriedEntry {
+    raft::Index index;
+    raft::Term term;
+    bool isCommitted = false; // according to the message's leaderCommit
+};
+struct Cargo {
+    std::vector<CarriedEntry> entries; // the first few
+    std::size_t more = 0;
+};
+Cargo cargoOf(const raft::Message& message);
+
+} // namespace ui::scene

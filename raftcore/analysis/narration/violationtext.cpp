@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/analysis/narration/violationtext.h"
+
+#include "raftcore/analysis/narration/narrator.h"
+#include "raftcore/analysis/narration/text.h"
+
+namespace ui {
+
+namespace {
+
+struct DiagnosisText {
+    RAFT_TR_CONTEXT(ui::DiagnosisText)
+};
+
+Text findingNumber(const raft::trace::Violated& violated, std::string_view name)
+{
+    for (const auto& [key, value] : violated.why.numbers) {
+        if (key == name)
+            return Text::number(value);
+    }
+    return Text("?");
+}
+
+} // namespace
+
+Text judgedText(const std::vector<raft::trace::Property>& judged)
+{
+    if (judged.empty())
+        return {};
+    TextList names;
+    for (const raft::trace::Property property : judged)
+        names.push_back(Narrator::property(property));
+    return DiagnosisText::tr("This run reveals enough to judge %1 of %2 properties: %3.")
+        .arg(judged.size(), static_cast<int>(raft::trace::Property::Determinism) + 1,
+             Text::join(names, "; "));
+}
+
+Text diagnosisText(const raft::trace::Violated& violated)
+{
+    const std::string& code = violated.why.code;
+    const Text term = text::of(violated.term), index = text::of(violated.index);
+    const Text higher = findingNumber(violated, "higherTerm"),
+               entryTerm = findingNumber(violated, "entryTerm");
+    const Text have = findingNumber(violated, "have"), needed = findingNumber(violated, "needed");
+    if (code == "granted-two-votes")
+        return DiagnosisText::tr("voted for two candidates in term %1. Figure 2, RequestVote rule 2: grant a "
+                                 "vote only if votedFor is null or this candidate")
+            .arg(term);
+    if (code == "candidate-granted-vote")
+        return DiagnosisText::tr(
+                   "voted twice in term %1: as a candidate for itself, and then for another node. Figure 2, "
+                   "RequestVote rule 2: grant a vote only if votedFor is null or this candidate")
+            .arg(term);
+    if (code == "granted-to-stale-log")
+        return DiagnosisText::tr(
+                   "voted for a stale log in term %1: it had entry %2 (term %3), which the candidate lacks. "
+                   "Figure 2, RequestVote rule 2: the candidate's log must be at least as up to date")
+            .arg(term, index, entryTerm);
+    if (code == "led-without-majority")
+        return DiagnosisText::tr("acted as leader of term %1 without a majority (votes: at most %2, needed: "
+                                 "%3). Figure 2, Candidates: become leader only with votes from a majority")
+            .arg(term, have, needed);
+    if (code == "accepted-stale-term")
+        return DiagnosisText::tr(
+                   "accepted a request of term %1 after it had seen term %2. Figure 2, All Servers and rule "
+                   "1 of both requests: adopt a higher term, and reject a lower one")
+            .arg(term, higher);
+    if (code == "replied-with-lower-term")
+        return DiagnosisText::tr("ignored a higher term: it replied with term %1 after it had seen term %2. "
+                                 "Figure 2, All Servers: adopt a higher term and become a follower")
+            .arg(term, higher);
+    if (code == "led-despite-higher-term")
+        return DiagnosisText::tr(
+                   "ignored a higher term: it kept leading term %1 although replies kept reporting term %2 "
+                   "or later. Figure 2, All Servers: adopt a higher term and become a follower")
+            .arg(term, higher);
+    if (code == "accepted-despite-mismatch")
+        return DiagnosisText::tr(
+                   "accepted a request despite a mismatch: it never had entry %1 of term %2. Figure 2, "
+                   "AppendEntries rule 2: reject unless the entry at prevLogIndex has prevLogTerm")
+            .arg(index, entryTerm);
+    if (code == "committed-without-majority")
+        return DiagnosisText::tr(
+                   "committed entry %1 in term %2 without a majority (confirmed replicas: %3, needed: %4). "
+                   "Figure 2, Leaders: commit N only if a majority has matchIndex ≥ N")
+            .arg(index, term, have, needed);
+    if (code == "committed-earlier-term")
+        return DiagnosisText::tr(
+                   "committed entry %1 in term %2 by counting replicas, but the entry is from an earlier "
+                   "term. Figure 2, Leaders: commit N only if log[N].term is the current term")
+            .arg(index, term);
+    if (code == "led-without-committed-entry")
+        return DiagnosisText::tr(
+                   "leads term %1 without the committed entry %2 (term %3). Leader Completeness: the "
+                   "votes and the logs of a majority must keep such a node from being elected")
+            .arg(term, index, entryTerm);
+    if (code == "forgot-term")
+        return DiagnosisText::tr("lost its term in a restart: it had reached term %1, and then acted as if "
+                                 "its term were lower. "
+                                 "Figure 2, State: persist currentTerm before replying, and restore it")
+            .arg(higher);
+    if (code == "forgot-vote")
+        return DiagnosisText::tr(
+                   "lost its vote or its term in a restart, and voted again in term %1. Figure 2, "
+                   "State: persist currentTerm and votedFor before replying, and restore them")
+            .arg(term);
+    if (code == "forgot-entries")
+        return DiagnosisText::tr(
+                   "acknowledged entry %1 (term %2), and after a restart acted as if it lacked it. "
+                   "Figure 2, State: entries survive a restart, and keep their indexes")
+            .arg(index, term);
+    if (code == "truncated-on-stale-request")
+        return DiagnosisText::tr(
+                   "acknowledged entry %1 (term %2), accepted a request that ends earlier, and then "
+                   "acted as if it lacked the entry. Figure 2, AppendEntries rule 3: delete entries "
+                   "only if they conflict")
+            .arg(index, term);
+    if (code == "two-commands")
+        return DiagnosisText::tr(
+                   "sent a second command for index %1 and term %2. Log Matching: an index and a "
+                   "term name one entry. Copy the entries while you hold the lock, and check "
+                   "that they begin right after prevLogIndex")
+            .arg(index, term);
+    if (code == "applied-different-commands")
+        return DiagnosisText::tr(
+                   "applied a different command at index %1 than was applied there before. State "
+                   "Machine Safety: all nodes apply the same command at an index")
+            .arg(index);
+    if (code == "applied-out-of-order")
+        return DiagnosisText::tr("applied index %1 right after index %2. Figure 2, All Servers: increment "
+                                 "lastApplied, and apply log[lastApplied]")
+            .arg(index, findingNumber(violated, "lastApplied"));
+    return {};
+}
+
+Text proofText(const raft::trace::Header& header, const raft::trace::Event& event)
+{
+    const raft::trace::TraceStore run(header); // tells the narrator which facts are known
+    const Story story = Narrator({}, [&run] { return &run; }).tell(event);
+    Text place = DiagnosisText::tr("event %1 at %2").arg(Text::number(event.n), text::clock(event.t));
+    if (event.source.line != 0 && event.source.file < header.sources.size())
+        place = Text("%1:%2").arg(text::plain(header.sources[event.source.file]),
+                                  Text::number(event.source.line));
+    return Text("%1: %2 %3").arg(place, story.subject, story.sentence);
+}
+
+} // namespace ui

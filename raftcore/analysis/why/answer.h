@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/cluster/lab/runchange.h"
+#include "raftcore/consensus/rulebook.h"
+#include "raftcore/consensus/types.h"
+#include "raftcore/analysis/narration/citation.h"
+#include "raftcore/analysis/narration/text.h"
+#include "raftcore/analysis/why/finding.h"
+#include "raftcore/analysis/why/selection.h"
+#include "raftcore/analysis/why/symptom.h"
+
+#include <optional>
+#include <vector>
+
+// "Why?" and "why not?" about anything in a run, answered from its state and its events.
+namespace ui::why {
+
+// What can be asked. A question that does not fit what it is asked about is not offered.
+enum class Ask : std::uint8_t {
+    // of the cluster
+    NoLeader,         // why is there no leader?
+    // of a node
+    NoLeaderHere,     // why does it hear no leader?
+    Leads,            // why does it lead?
+    CommitsNothing,   // why does this leader get no further?
+    Down, Paused,     // why is it?
+    Behind,           // why does it know less than the leader?
+    Term,             // why is it in its term?
+    NoVote,           // why does it not count?
+    // of an entry in the log of a node
+    NotCommitted, Committed, NotApplied,
+    Removed, Missing, Compacted, // why is it not there?
+    // of the others
+    Event,            // why did this happen?
+    Packet,           // what became of it, and why?
+    Link,             // why does nothing come through?
+    Request,          // why is this client's request not answered?
+    Span,             // what happened in this time?
+    Fault,            // what does it do to the cluster?
+    Warning,          // why does this node have a warning sign?
+    TwoLeaders,       // why does this node still lead, though a newer one does?
+    Failure,          // why did another program's test fail, or its cluster stand still?
+    Unstable,         // why does the leader keep changing?
+    CannotCommit      // why could this leader not commit a new entry?
+};
+
+// A range of time, both ends included: a chart's spike.
+struct Span {
+    raft::Time from{}, to{};
+    friend bool operator==(const Span&, const Span&) = default;
+};
+
+struct Question {
+    Ask ask = Ask::NoLeader;
+    Subject about;
+    Span span;     // of Ask::Span
+    Text words; // "Why is entry 7 not committed?"
+
+    // The same question, whatever the language.
+    bool isSame(const Question& other) const { return ask == other.ask && about == other.about && span == other.span; }
+    friend bool operator==(const Question&, const Question&) = default;
+};
+
+// A changed run that can be opened beside this one.
+struct Experiment {
+    raft::cluster::RunChange change;
+    Text words;                       // "without the partition"
+    std::optional<Symptom> symptom{}; // that the change cures, without its period
+    friend bool operator==(const Experiment&, const Experiment&) = default;
+};
+
+// One fact that the verdict rests on.
+struct Reason {
+    enum class Weight : std::uint8_t { Plain, Blocks, Helps }; // what stands in the way, and what is achieved already
+
+    Text sentence;        // whole, with the numbers
+    raft::Citation citation; // may be empty
+    std::uint64_t event = 0; // that shows it; 0 = it is the state at the playhead
+    Subject subject;         // what to look at; may be nothing
+    std::optional<raft::Rule> rule;
+    Weight weight = Weight::Plain;
+    std::optional<Experiment> experiment{};
+    std::string lesson{}; // the name of a shipped one
+    friend bool operator==(const Reason&, const Reason&) = default;
+    Text toText() const; // with its citation
+};
+
+// A mistake of another program. The table of observed/cause.h lists the codes.
+struct Finding {
+    std::string code;
+    bool isProven = false; // otherwise it is a likely cause
+    raft::NodeId node;     // may be empty
+    std::vector<std::uint64_t> events;
+    std::vector<observed::Claim> claims{}; // the evidence
+    Text text{};
+    raft::Citation citation{};
+    std::optional<raft::Rule> rule{};
+    std::string lesson{};
+    std::optional<observed::CodePlace> place{};
+    bool isAlsoFound = false; // it does not explain this failure
+    friend bool operator==(const Finding&, const Finding&) = default;
+};
+
+struct Answer {
+    Question question;
+    Text verdict; // the pattern, what is the case, then its cause
+    std::vector<Reason> reasons;
+    Text help;    // what a person can do about it; may be empty
+    Text limit;   // what the run does not record, and why a cause is only an estimate
+    std::vector<Finding> findings{}; // of Ask::Failure: what is proven, the likely causes in order, what was also found
+    Text pattern{};                  // the verdict's first sentence, if it names one
+    friend bool operator==(const Answer&, const Answer&) = default;
+    Text toText() const;
+};
+
+} // namespace ui::why

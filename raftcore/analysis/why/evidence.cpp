@@ -1,0 +1,450 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/analysis/why/evidence.h"
+
+#include "raftcore/analysis/narration/citationtext.h"
+#include "raftcore/analysis/narration/reasons.h"
+#include "raftcore/analysis/narration/rules.h"
+#include "raftcore/analysis/narration/text.h"
+
+#include <algorithm>
+#include <charconv>
+#include <utility>
+
+namespace ui::why {
+
+using namespace raft;
+using namespace raft::trace;
+
+namespace {
+
+// Whether a node acts on the one election timeout that was shortened to get the run going.
+bool followsShortenedTimeout(const Evidence& evidence, const trace::Event& event)
+{
+    const Duration shortened = evidence.store.header().firstElectionAfter;
+    const auto* timeout = std::get_if<raft::why::ElectionTimeout>(ui::reasons::whyOf(event.body));
+    if (!timeout || shortened == Duration::zero() || timeout->waited < shortened || timeout->waited >= evidence.store.header().electionTimeoutMin)
+        return false;
+    return evidence.causeOf(event) == evidence.all<TimerFired>(event.node).after(0);
+}
+
+} // namespace
+
+Evidence::Evidence(const ClusterState& now, Time at, const TraceStore& trace, const raft::index::RunIndex& index, Memory* remembered)
+    : state(now), playhead(at), store(trace), run(index), memory(remembered)
+{
+}
+
+Evidence::Events Evidence::select(bool (raft::index::EventClass::*isKind)() const, const NodeId& node) const
+{
+    const auto row = run.timeline().find(node);
+    return {run.events(), [&](const raft::index::EventClass& one) { return (one.*isKind)() && (node.isEmpty() || row == one.row); }};
+}
+
+Evidence::Events Evidence::all(raft::index::Milestone milestone, const NodeId& node) const
+{
+    const auto row = run.timeline().find(node);
+    return {run.events(), [&](const raft::index::EventClass& one) { return one.milestone == milestone && (node.isEmpty() || row == one.row); }};
+}
+
+std::uint64_t Evidence::last(const Events& events, const std::string& key, const Test& test, std::uint64_t upTo) const
+{
+    const std::uint64_t top = upTo == 0 ? state.n : std::min(upTo, state.n);
+    Memory::Found once;
+    Memory::Found& known = memory && upTo == 0 && !key.empty() ? memory->found[key] : once;
+    if (known.n > top)
+        known = {};
+    trace::Event one;
+    for (std::uint64_t n = events.before(top + 1); n > known.to && store.read(n, one); n = events.before(n)) {
+        if (!test || test(one)) {
+            known.n = n;
+            break;
+        }
+    }
+    known.to = std::max(known.to, top);
+    return known.n;
+}
+
+std::uint64_t Evidence::first(const Events& events, std::uint64_t from, std::uint64_t to, const Test& test, const std::string& key) const
+{
+    const std::uint64_t top = std::min(to, state.n);
+    Memory::Found once;
+    Memory::Found& known = memory && !key.empty() ? memory->found[key + " from " + std::to_string(from)] : once;
+    trace::Event one;
+    for (std::uint64_t n = events.after(std::max(from, known.to + 1) - 1); known.n == 0 && n != 0 && n <= top && store.read(n, one); n = events.after(n))
+        known = {!test || test(one) ? n : 0, n};
+    return known.n <= top ? known.n : 0;
+}
+
+void Evidence::each(const Events& events, std::uint64_t from, std::uint64_t to, const std::function<void(const trace::Event&)>& visit) const
+{
+    first(events, from, to, [&](const trace::Event& one) {
+        visit(one);
+        return false;
+    });
+}
+
+std::optional<trace::Event> Evidence::event(std::uint64_t n) const
+{
+    trace::Event found;
+    return n != 0 && n <= state.n && store.read(n, found) ? std::optional(std::move(found)) : std::nullopt;
+}
+
+std::uint64_t Evidence::firstAt(Time time) const
+{
+    return std::min(store.firstAtOrAfter(time), state.n);
+}
+
+Time Evidence::timeOf(std::uint64_t n) const
+{
+    const auto found = event(n);
+    return found ? found->t : Time();
+}
+
+// ------------------------------------------------------------ packets
+
+std::map<NodeId, Talk> Evidence::talks(Category category, const NodeId& asker, std::uint64_t from, std::uint64_t to, const IsMessage& isRequest,
+                                       const IsMessage& isReply) const
+{
+    struct Leg {
+        NodeId peer;
+        bool isReply = false;
+    };
+    const Events traffic(run.events(), [category](const raft::index::EventClass& one) {
+        const auto own = static_cast<Category>(one.label.category);
+        return one.is<PacketSent, PacketDuplicated, PacketDelivered, PacketLost>() && (own == Category::Heartbeats ? Category::Replication : own) == category;
+    });
+    constexpr std::uint64_t newest = 20'000; // unanswered requests are sent again, so the last one is among these
+    const std::uint64_t count = traffic.countUpTo(to);
+    const std::uint64_t low = std::max(from, count > newest ? traffic.at(count - newest) : 1);
+    std::map<NodeId, Talk> talks;
+    std::map<PacketId, Leg> legs;
+    const auto end = [&](PacketId id, const trace::Event& event, std::optional<LossCause> lost) {
+        const auto leg = legs.find(id);
+        if (leg == legs.end())
+            return;
+        Talk& talk = talks[leg->second.peer];
+        Trip& trip = leg->second.isReply ? talk.reply : talk.request;
+        if (leg->second.isReply && !lost) {
+            talk.gotReply = true;
+            talk.gotAt = event.n;
+        }
+        // A copy that is lost changes nothing where the original has come through.
+        if (trip.packet.number != id.number || (lost && trip.fate == Trip::Fate::Delivered))
+            return;
+        trip.fate = lost ? Trip::Fate::Lost : Trip::Fate::Delivered;
+        trip.cause = lost.value_or(LossCause::Loss);
+        trip.ended = event.n;
+        trip.endedAt = event.t;
+    };
+    each(traffic, low, to, [&](const trace::Event& event) {
+        if (const auto* sent = std::get_if<PacketSent>(&event.body)) {
+            const bool asks = event.node == asker && isRequest(sent->msg);
+            const bool answers = sent->to == asker && isReply(sent->msg);
+            if (!asks && !answers)
+                return;
+            const NodeId peer = asks ? sent->to : event.node;
+            legs[sent->id] = {peer, answers};
+            Talk& talk = talks[peer];
+            (answers ? talk.reply : talk.request) = Trip{Trip::Fate::Flying, sent->id, event.n, 0, Time(), LossCause::Loss};
+        } else if (const auto* copied = std::get_if<PacketDuplicated>(&event.body)) {
+            if (const auto leg = legs.find(copied->id); leg != legs.end())
+                legs[copied->copy] = leg->second;
+        } else if (const auto* arrived = std::get_if<PacketDelivered>(&event.body)) {
+            end(arrived->id, event, std::nullopt);
+        } else if (const auto* lost = std::get_if<PacketLost>(&event.body)) {
+            end(lost->id, event, lost->cause);
+        }
+    });
+    return talks;
+}
+
+std::optional<PacketStory> Evidence::packet(PacketId id) const
+{
+    const auto listed = run.packets().find(id);
+    const raft::index::Packet found = listed ? run.packets()[*listed] : raft::index::Packet();
+    const KnownPacket contents = knownPacket(store, run, id);
+    if (!contents.msg || found.sentN > state.n)
+        return std::nullopt;
+    Trip trip{Trip::Fate::Flying, id, found.sentN};
+    if (!found.isUnderWay() && found.endN <= state.n)
+        trip = {found.hasArrived() ? Trip::Fate::Delivered : Trip::Fate::Lost, id, found.sentN, found.endN, Time(found.endAt), found.cause};
+    return PacketStory{contents.from, run.timeline().nodes()[found.to].id, contents.msg, Time(found.sentAt), trip, id.copies > 0};
+}
+
+// The events by which a node handles one input stand together, with no other node's between them.
+std::uint64_t Evidence::causeOf(const trace::Event& event) const
+{
+    const raft::index::EventTable& events = run.events();
+    const auto row = run.timeline().find(event.node);
+    const auto isOwn = [&](std::uint64_t n) { return n > 0 && n <= events.size() && events.classOf(n).row == row; };
+    for (std::uint64_t n = event.n - 1; isOwn(n); --n) {
+        if (events.classOf(n).is<PacketDelivered, WriteDurable, Requested, AdminGiven, trace::Started>())
+            return n;
+        if (events.classOf(n).is<TimerFired>()) { // the event before may order the election timer to fire
+            const auto given = as<AdminGiven>(n - 1);
+            return given && given->what == "campaign" && isOwn(n - 1) ? n - 1 : n;
+        }
+    }
+    return 0;
+}
+
+Text Evidence::whyOf(std::uint64_t n, const Why& why) const
+{
+    const auto event = std::holds_alternative<raft::why::ElectionTimeout>(why) ? this->event(n) : std::nullopt;
+    if (event && followsShortenedTimeout(*this, *event))
+        return Tr::tr("its first election timeout was shortened to get the run going");
+    return event && as<AdminGiven>(causeOf(*event)) ? Tr::tr("its election timer was triggered manually") : Narrator::why(why);
+}
+
+// ------------------------------------------------------------ rules and majorities
+
+bool isOn(const ClusterState& state, Rule rule, const NodeId& node)
+{
+    if (const NodeState* own = state.node(node); own && own->ownRules.contains(rule))
+        return own->ownRules.at(rule);
+    static const RuleBook defaults;
+    const std::string_view name = toString(rule);
+    const auto holds = [&name](const std::vector<std::string>& list) { return std::find(list.begin(), list.end(), name) != list.end(); };
+    if (holds(state.rulesOff))
+        return false;
+    return holds(state.rulesOn) || defaults.isOn(rule);
+}
+
+bool isAmong(const std::vector<NodeId>& nodes, const NodeId& node)
+{
+    return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
+}
+
+bool isCampaigning(const NodeState& node)
+{
+    return node.up && (node.role == Role::Candidate || node.role == Role::PreCandidate);
+}
+
+bool isRunning(const NodeState* node)
+{
+    return node && node->up && !node->paused;
+}
+
+std::vector<Half> halvesOf(const Configuration& configuration, const ClusterState& state, const NodeId& counter)
+{
+    const bool strict = isOn(state, Rule::StrictMajority, counter);
+    const auto needed = [strict](std::size_t voters) { return strict ? majorityOf(voters) : std::max<std::size_t>(voters / 2, 1); };
+    if (!configuration.isJoint())
+        return {{Half::Which::Only, configuration.voters, needed(configuration.voters.size())}};
+    return {{Half::Which::Old, configuration.outgoing, needed(configuration.outgoing.size())},
+            {Half::Which::New, configuration.voters, needed(configuration.voters.size())}};
+}
+
+std::vector<NodeId> votersOf(const Configuration& configuration)
+{
+    std::vector<NodeId> voters = configuration.members();
+    std::erase_if(voters, [&](const NodeId& id) { return !configuration.isVoter(id); });
+    return voters;
+}
+
+std::size_t countOf(const Half& half, const Counts& counts)
+{
+    return static_cast<std::size_t>(std::count_if(half.voters.begin(), half.voters.end(), counts));
+}
+
+bool isQuorum(const std::vector<Half>& halves, const Counts& counts)
+{
+    return !halves.empty()
+        && std::all_of(halves.begin(), halves.end(), [&](const Half& half) { return !half.voters.empty() && countOf(half, counts) >= half.needed; });
+}
+
+// ------------------------------------------------------------ what stands in the way
+
+const ActiveFault* blockOf(const ClusterState& state, const NodeId& from, const NodeId& to)
+{
+    for (const ActiveFault& fault : state.faults) {
+        const auto* loss = std::get_if<fault::Loss>(&fault.fault);
+        const bool losesAll = loss && loss->ppm >= 1'000'000 && covers(fault.fault, from, to);
+        if (cuts(fault.fault, from, to) || holds(fault.fault, from, to) || losesAll)
+            return &fault;
+    }
+    return nullptr;
+}
+
+Text blockWords(const ActiveFault& block, const NodeId& from, const NodeId& to)
+{
+    const Text since = text::clock(block.since);
+    if (std::holds_alternative<fault::Hold>(block.fault))
+        return Tr::tr("the link %1 → %2 has been held since %3").arg(text::of(from), text::of(to), since);
+    if (std::holds_alternative<fault::Loss>(block.fault))
+        return Tr::tr("the link %1 → %2 has dropped every packet since %3").arg(text::of(from), text::of(to), since);
+    if (std::holds_alternative<fault::Partition>(block.fault))
+        return Tr::tr("a partition has separated %1 from %2 since %3").arg(text::of(from), text::of(to), since);
+    return Tr::tr("the link %1 → %2 has been cut since %3").arg(text::of(from), text::of(to), since);
+}
+
+Reason blockReason(const ActiveFault& block, const NodeId& from, const NodeId& to)
+{
+    Text words = blockWords(block, from, to);
+    words = words.capitalized();
+    return {Tr::tr("%1.", "a clause as a sentence").arg(words), {}, block.event, LinkRef{from, to}, {}, Reason::Weight::Blocks};
+}
+
+Text place(Index index, Term term)
+{
+    return index.isZero() ? Tr::tr("index 0 (empty)", "a log ends at") : Tr::tr("index %1 (term %2)", "a log ends at").arg(text::of(index), text::of(term));
+}
+
+namespace {
+
+// 12 of "S12"; 0 of a name that is no number of ours.
+std::size_t numberOf(const NodeId& id)
+{
+    const std::string_view name = id.view();
+    std::size_t number = 0;
+    if (!name.empty())
+        std::from_chars(name.data() + 1, name.data() + name.size(), number);
+    return number > 0 && NodeId::numbered(number) == id ? number : 0;
+}
+
+} // namespace
+
+Text nodesInRows(const std::vector<NodeId>& list)
+{
+    constexpr std::size_t shortest = 4; // nodes, of a row that is told by its ends
+    TextList names;
+    for (std::size_t i = 0; i < list.size();) {
+        const std::size_t first = numberOf(list[i]);
+        std::size_t row = 1;
+        while (first != 0 && i + row < list.size() && numberOf(list[i + row]) == first + row)
+            ++row;
+        if (row < shortest)
+            row = 1;
+        names.push_back((row == 1 ? text::of(list[i]) : Text("%1–%2").arg(text::of(list[i]), text::of(list[i + row - 1]))));
+        i += row;
+    }
+    return names.empty() ? text::nodes(list) : Text::list(names);
+}
+
+namespace {
+
+// A start that fails stops a node once more: it is down since the first time after it last ran.
+Reason notUp(const Evidence& evidence, const NodeId& id)
+{
+    const Evidence::Events stops = evidence.all<Stopped>(id);
+    const std::uint64_t last = evidence.last(stops), ran = evidence.last(evidence.all<trace::Started, TimerSet>(id));
+    const std::uint64_t n = ran == 0 ? last : evidence.first(stops, ran + 1, last);
+    const auto stopped = evidence.as<Stopped>(n), again = evidence.as<Stopped>(last);
+    const Text who = text::of(id), since = text::clock(evidence.timeOf(n));
+    const Text words = !stopped || !again ? Tr::tr("%1 is down.").arg(who)
+                        : n == last          ? Tr::tr("%1 has been down since %2: %3.").arg(who, since, Narrator::why(stopped->why))
+                                             : Tr::tr("%1 has been down since %2: %3. A restart failed at %4: %5.", "who, when, why, when, why")
+                                                   .arg(who, since, Narrator::why(stopped->why), text::clock(evidence.timeOf(last)), Narrator::why(again->why));
+    return {words, {}, n, NodeRef{id}, {}, Reason::Weight::Blocks};
+}
+
+} // namespace
+
+Reason notRunning(const Evidence& evidence, const NodeState& node)
+{
+    const NodeId id = node.id;
+    if (!node.up)
+        return notUp(evidence, id);
+    const std::uint64_t n = evidence.last(evidence.all<Paused>(id));
+    const Text words = n == 0 ? Tr::tr("%1 is paused, so its incoming messages are queued.").arg(text::of(id))
+                                 : Tr::tr("%1 has been paused since %2, so its incoming messages are queued.").arg(text::of(id), text::clock(evidence.timeOf(n)));
+    return {words, {}, n, NodeRef{id}, {}, Reason::Weight::Blocks};
+}
+
+// Its own configuration has it as a voter, and yet it is none.
+bool hasLostDisk(const NodeState* node)
+{
+    return node && node->role == Role::Learner && node->configuration.isVoter(node->id);
+}
+
+Reason lostDisk(const NodeId& node)
+{
+    return {Tr::tr("%1 lost its disk and does not count toward a majority until it has recovered.").arg(text::of(node)), {}, 0, NodeRef{node}, {}, Reason::Weight::Blocks};
+}
+
+const ActiveFault* stallOf(const ClusterState& state, const NodeId& node)
+{
+    return isOn(state, Rule::DurableVote, node) ? faultOf<fault::StallDisk>(state, node) : nullptr;
+}
+
+Reason stalledDisk(const ActiveFault& stall, const NodeId& node)
+{
+    return {Tr::tr("%1 cannot vote: its disk has been stalled since %2.").arg(text::of(node), text::clock(stall.since)), cite::dissertation("3.8"), stall.event, NodeRef{node}, Rule::DurableVote,
+            Reason::Weight::Blocks};
+}
+
+Reason ruleOff(const ClusterState& state, Rule rule, const NodeId& node)
+{
+    // What goes wrong without a liveness rule is one story among several, which may not be this run's.
+    const bool isOfSafety = std::ranges::find(allRules(), rule, &RuleInfo::rule)->harm == Harm::Safety;
+    const Text about = isOfSafety ? rules::without(rule) : Tr::tr("It says: %1", "a rule").arg(rules::what(rule));
+    const Text words = isOn(state, rule, {}) && !isOn(state, rule, node) ? Tr::tr("The rule “%1” is off on %2. %3").arg(rules::title(rule), text::of(node), about)
+                                                                            : Tr::tr("The rule “%1” is off. %2").arg(rules::title(rule), about);
+    return {words, rules::firstCitation(rule), 0, {}, rule, Reason::Weight::Plain};
+}
+
+Reason eventReason(const Evidence& evidence, const trace::Event& event)
+{
+    const Story story = evidence.narrator().tell(event);
+    Text words = Tr::tr("%1: %2 %3.", "time, who, what happened").arg(text::clock(event.t), story.subject, story.sentence);
+    if (followsShortenedTimeout(evidence, event))
+        addSentence(words, Tr::tr("This first election timeout was shortened to get the run going."));
+    return {words, story.citation, event.n, EventRef{event.n}, {}, Reason::Weight::Plain};
+}
+
+Text told(const Story& story)
+{
+    const std::string words = Tr::tr("%1 %2.", "who, what happened").arg(story.subject, story.sentence);
+    const Text sentence = Text(words.substr(words.starts_with(' ') ? 1 : 0)).capitalized();
+    return sentence;
+}
+
+void addOnce(std::vector<Reason>& reasons, const Reason& reason)
+{
+    if (std::find(reasons.begin(), reasons.end(), reason) == reasons.end())
+        reasons.push_back(reason);
+}
+
+void addSentence(Text& text, const Text& sentence)
+{
+    if (!text.contains(sentence) && !sentence.isEmpty())
+        text = text.isEmpty() ? sentence : Tr::tr("%1 %2", "two sentences").arg(text, sentence);
+}
+
+void beginWith(Answer& answer, const Text& pattern)
+{
+    if (!answer.pattern.isEmpty() || pattern.isEmpty() || answer.verdict.contains(pattern))
+        return;
+    answer.pattern = pattern;
+    addSentence(answer.verdict, std::exchange(answer.verdict, pattern));
+}
+
+void continueWith(Answer& answer, const Answer& next)
+{
+    if (answer.verdict.isEmpty())
+        answer.pattern = next.pattern;
+    addSentence(answer.verdict, next.verdict);
+    for (const Reason& reason : next.reasons)
+        addOnce(answer.reasons, reason);
+    addSentence(answer.help, next.help);
+    addSentence(answer.limit, next.limit);
+}
+
+Text Reason::toText() const
+{
+    return citation.isEmpty() ? sentence : Tr::tr("%1 (%2)", "a reason and its citation").arg(sentence, text::citation(citation));
+}
+
+Text Answer::toText() const
+{
+    TextList lines{question.words, verdict};
+    for (const Reason& reason : reasons)
+        lines.push_back(reason.toText());
+    if (!help.isEmpty())
+        lines.push_back(help);
+    if (!limit.isEmpty())
+        lines.push_back(limit);
+    return Text::join(lines, "\n");
+}
+
+} // namespace ui::why

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/analysis/why/symptom.h"
+
+namespace raft::cluster {
+struct LabOptions;
+} // namespace raft::cluster
+
+// Checks a suspected cause by running the Lab without it.
+namespace ui::why {
+
+// A fault, by the commands that injected it, a rule that is off, or a timer setting.
+struct Suspicion {
+    std::vector<std::uint64_t> commands{};
+    std::optional<raft::Rule> rule{};
+    bool isLikely = true; // else it is tried only if the likely ones are not enough, and only along with them
+    raft::cluster::TimerChange timers{};
+    [[nodiscard]] bool isSetting() const { return rule || timers != raft::cluster::TimerChange(); }
+    friend bool operator==(const Suspicion&, const Suspicion&) = default;
+};
+
+struct Claim {
+    Symptom symptom;
+    std::vector<Suspicion> suspicions;
+    std::uint64_t rulesFrom = 0;   // the event after which a rule or timer is changed
+    std::uint64_t lastCommand = 0; // the event of the last command that is repeated
+
+    // A claim stays the same while the playhead moves, until another command is given.
+    [[nodiscard]] bool isSame(const Claim& other) const;
+};
+
+struct Proof {
+    struct Cause {
+        std::vector<std::size_t> suspicions; // the symptom is gone without all of them, and not without fewer
+        raft::cluster::RunChange change;
+    };
+    std::vector<Cause> causes{};
+    Text obstacle{}; // why there is no result, as a sentence; the claim then remains an estimate
+};
+
+// A symptom that lasts counts as gone if it lasts at most half as long. Nothing means cancelled. Any thread.
+// `ofProgram` is as in ChangedRunOptions.
+std::optional<Proof> prove(const Claim& claim, const raft::trace::TraceStore& run,
+                           const std::function<bool(double)>& progress = {},
+                           const raft::cluster::LabOptions* ofProgram = nullptr);
+
+using Prover = std::function<Proof(const Claim&)>;
+// Runs the experiments at once, and each of them only once. The run must outlive the result.
+Prover proverFor(const raft::trace::TraceStore& run);
+
+} // namespace ui::why

@@ -1,0 +1,465 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/analysis/why/questions.h"
+
+#include "raftcore/analysis/index/commitcheck.h"
+#include "raftcore/analysis/narration/text.h"
+#include "raftcore/trace/leadership.h"
+#include "raftcore/analysis/why/backoff.h"
+#include "raftcore/analysis/why/commitstatus.h"
+#include "raftcore/analysis/why/entries.h"
+#include "raftcore/analysis/why/events.h"
+#include "raftcore/analysis/why/faultwords.h"
+#include "raftcore/analysis/why/leader.h"
+#include "raftcore/analysis/why/noleader.h"
+#include "raftcore/analysis/why/programruns.h"
+#include "raftcore/analysis/why/requests.h"
+#include "raftcore/analysis/why/unseating.h"
+
+#include <algorithm>
+#include <set>
+
+namespace ui::why {
+
+using namespace raft;
+using namespace raft::trace;
+
+namespace {
+
+Question make(Ask ask, Subject about, Text words)
+{
+    return {ask, std::move(about), {}, std::move(words)};
+}
+
+Text commitWords(const ClusterState& state, const NodeState& node, Index index)
+{
+    // Entries that were on disk when the run began may have been committed before it.
+    if (state.highestCommit.isZero() && node.log.termAt(index) != node.currentTerm)
+        return Tr::tr("Why is %1's commit index still 0?").arg(text::of(node.id));
+    // The entry that was committed there may survive in snapshots only.
+    if (index > committedIn(state, node) && state.leader() && index <= state.leader()->log.baseIndex())
+        return Tr::tr("Why doesn't %1 know that index %2 is committed?").arg(text::of(node.id), text::of(index));
+    return index <= committedIn(state, node) ? Tr::tr("Why doesn't %1 know that entry %2 is committed?").arg(text::of(node.id), text::of(index))
+                                             : Tr::tr("Why is entry %1 not committed yet?").arg(text::of(index));
+}
+
+Question aboutCommit(const ClusterState& state, const NodeState& leader)
+{
+    return make(Ask::CommitsNothing, NodeRef{leader.id}, commitWords(state, leader, awaitedBy(state, leader)));
+}
+
+// An old leader may still wear its crown.
+Question aboutNoLeader(const ClusterState& state)
+{
+    return make(Ask::NoLeader, {}, state.leader() ? Tr::tr("Why is there no new leader?") : Tr::tr("Why is there no leader?"));
+}
+
+Question aboutBehind(const NodeState& node, const NodeState& leader)
+{
+    return make(Ask::Behind, NodeRef{node.id}, Tr::tr("Why is %1 behind %2?").arg(text::of(node.id), text::of(leader.id)));
+}
+
+Question aboutWaiting(const PendingRequest& request)
+{
+    return make(Ask::Request, EventRef{request.event}, Tr::tr("Why is the request at %1 still waiting?").arg(text::of(request.node)));
+}
+
+// The first of the latest violations, since the others usually follow from it. A run that went on for long has other
+// questions.
+std::optional<std::uint64_t> lateViolation(const ClusterState& state, const TraceStore& store)
+{
+    constexpr std::uint64_t far = 2'000, farthest = 50'000; // events
+    std::optional<std::uint64_t> first;
+    trace::Event event;
+    for (std::uint64_t n = state.n, left = state.violationCount; left > 0 && n > 0 && first.value_or(state.n) - n < far && state.n - n < farthest; --n) {
+        if (store.read(n, event) && std::holds_alternative<Violated>(event.body)) {
+            first = n;
+            --left;
+        }
+    }
+    return first;
+}
+
+bool isOldLeader(const ClusterState& state, const NodeState& node)
+{
+    return node.up && node.role == Role::Leader && node.currentTerm < state.leader()->currentTerm;
+}
+
+std::optional<Question> aboutTwoLeaders(const ClusterState& state)
+{
+    const auto old = std::ranges::find_if(state.nodes, [&](const NodeState& node) { return isOldLeader(state, node); });
+    return old == state.nodes.end() ? std::nullopt : std::optional(make(Ask::TwoLeaders, NodeRef{old->id}, Tr::tr("Why are there two leaders?")));
+}
+
+Question aboutFault(const ActiveFault& fault)
+{
+    return make(Ask::Fault, FaultRef{fault.id}, Tr::tr("How does %1 affect the cluster?", "a fault, as after “without”").arg(faultNames({fault.fault})));
+}
+
+// What stands still or crawls although there is a leader.
+void askOfProgress(const ClusterState& state, const NodeState& leader, bool isOurs, std::vector<Question>& list)
+{
+    const bool canCommit = raft::index::canCommit(state, leader);
+    if (isOurs && (!canCommit || isTransferring(leader)))
+        list.push_back(aboutCommitting(state));
+    constexpr std::uint64_t longWayBack = 3; // entries; fewer take only a moment
+    for (const NodeState& node : state.nodes) {
+        if (isOurs && entriesToGoBack(state, leader, node) >= longWayBack)
+            list.push_back(aboutBehind(node, leader));
+    }
+    // A request at the leader waits for its entry, which has its own question.
+    if (const PendingRequest* waiting = isOurs ? overdueRequest(state, false) : nullptr; waiting && waiting->node != leader.id)
+        list.push_back(aboutWaiting(*waiting));
+    if (leader.log.lastIndex() > leader.commitIndex)
+        list.push_back(aboutCommit(state, leader));
+    if (const PendingRequest* waiting = isOurs ? overdueRequest(state, false) : nullptr)
+        list.push_back(aboutWaiting(*waiting));
+}
+
+// Of the cluster, behind the questions about what is selected.
+void askOfCluster(const ClusterState& state, const TraceStore& store, std::vector<Question>& list)
+{
+    if (state.nodes.empty())
+        return;
+    if (const auto violation = lateViolation(state, store))
+        list.push_back(make(Ask::Event, EventRef{*violation}, Tr::tr("Why was a property violated?")));
+    const NodeState* leader = leaderInForce(state);
+    const bool isOurs = store.header().knows(Known::Rules);
+    if (isOurs && !repeatedStepDowns(state, store).empty())
+        list.push_back(make(Ask::Unstable, {}, Tr::tr("Why does the leader keep changing?")));
+    if (!leader) {
+        list.push_back(aboutNoLeader(state));
+        return;
+    }
+    if (const auto two = isOurs ? aboutTwoLeaders(state) : std::nullopt)
+        list.push_back(*two);
+    if (isOurs && !leader->configuration.isMember(leader->id) && leader->configurationIndex <= leader->commitIndex)
+        list.push_back(make(Ask::NoVote, NodeRef{leader->id}, Tr::tr("Why is %1 still the leader?").arg(text::of(leader->id))));
+    askOfProgress(state, *leader, isOurs, list);
+    // A leader that was just elected or is in trouble is the news. Otherwise the newest fault is.
+    const bool isNews = !raft::index::canCommit(state, *leader) || state.faults.empty()
+        || (leader->roleSince > state.faults.back().since && state.t - leader->roleSince <= 10 * state.tuning.electionTimeoutMax);
+    const auto at = static_cast<std::ptrdiff_t>(list.size());
+    constexpr std::size_t mostFaults = 3;
+    for (std::size_t i = 0; isOurs && i < std::min(mostFaults, state.faults.size()); ++i)
+        list.push_back(aboutFault(state.faults[state.faults.size() - 1 - i]));
+    list.insert(isNews ? list.begin() + at : list.end(), make(Ask::Leads, NodeRef{leader->id}, Tr::tr("Why is %1 the leader?").arg(text::of(leader->id))));
+}
+
+void askOfNode(const NodeState& node, const ClusterState& state, const Header& header, std::vector<Question>& list)
+{
+    const NodeRef ref{node.id};
+    const Text who = text::of(node.id);
+    const NodeState* leader = leaderInForce(state);
+    const Configuration* members = state.members();
+    if (!node.up)
+        list.push_back(make(Ask::Down, ref, Tr::tr("Why is %1 down?").arg(who)));
+    else if (node.paused)
+        list.push_back(make(Ask::Paused, ref, Tr::tr("Why is %1 paused?").arg(who)));
+    else if (!hearsLeader(state, node) && (!leader || header.knows(Known::Messages))) // A log may not say whom a node follows.
+        list.push_back(leader ? make(Ask::NoLeaderHere, ref, Tr::tr("Why is %1 not hearing from the leader?").arg(who)) : aboutNoLeader(state));
+    const bool isOurs = header.knows(Known::Rules);
+    if (isOurs && isRunning(&node) && std::ranges::any_of(state.faults, [&](const ActiveFault& fault) { return isWarning(fault, node.id); }))
+        list.push_back(make(Ask::Warning, ref, Tr::tr("Why does %1 have a warning sign?").arg(who)));
+    const PendingRequest* waiting = isOurs ? overdueRequest(state, false, node.id) : nullptr;
+    if (waiting && node.role != Role::Leader)
+        list.push_back(aboutWaiting(*waiting));
+    if (node.up && node.role == Role::Leader) {
+        if (node.log.lastIndex() > node.commitIndex)
+            list.push_back(aboutCommit(state, node));
+        if (isOurs && isOldLeader(state, node))
+            list.push_back(make(Ask::TwoLeaders, ref, Tr::tr("Why are there two leaders?")));
+        list.push_back(make(Ask::Leads, ref, Tr::tr("Why is %1 the leader?").arg(who)));
+    } else if (leader && leader->id != node.id && (node.log.lastIndex() < leader->log.lastIndex() || node.commitIndex < leader->commitIndex)) {
+        list.push_back(aboutBehind(node, *leader));
+    }
+    if ((members && !members->isVoter(node.id)) || hasLostDisk(&node))
+        list.push_back(make(Ask::NoVote, ref, Tr::tr("Why can't %1 vote?").arg(who)));
+    if (node.up && !node.currentTerm.isZero())
+        list.push_back(make(Ask::Term, ref, Tr::tr("Why is %1 in term %2?").arg(who, text::of(node.currentTerm))));
+}
+
+void askOfEntry(const EntryRef& ref, const ClusterState& state, std::vector<Question>& list)
+{
+    const NodeState* node = state.node(ref.node);
+    if (!node || ref.index.isZero())
+        return;
+    const Text entry = text::of(ref.index), who = text::of(ref.node);
+    if (ref.index <= node->log.baseIndex()) {
+        list.push_back(make(Ask::Compacted, ref, Tr::tr("Why is entry %1 no longer in %2's log?").arg(entry, who)));
+    } else if (!node->log.contains(ref.index)) {
+        list.push_back(make(Ask::Missing, ref, Tr::tr("Why is %1 missing entry %2?").arg(who, entry)));
+        list.push_back(make(Ask::Removed, ref, Tr::tr("Was entry %1 removed from %2's log?").arg(entry, who)));
+    } else if (ref.index > node->commitIndex) {
+        list.push_back(make(Ask::NotCommitted, ref, commitWords(state, *node, ref.index)));
+    } else {
+        list.push_back(make(Ask::Committed, ref, Tr::tr("Why is entry %1 committed?").arg(entry)));
+        if (ref.index > node->lastApplied)
+            list.push_back(make(Ask::NotApplied, ref, Tr::tr("Why is entry %1 not applied?").arg(entry)));
+    }
+}
+
+Text wordsOf(const trace::Event& event)
+{
+    return visitSealed(Overloaded{
+                          [&](const VoteDecided& e) {
+                              if (e.candidate == event.node)
+                                  return (e.pre ? Tr::tr("Why did %1 request pre-votes?") : Tr::tr("Why did %1 start an election?")).arg(text::of(event.node));
+                              if (e.pre)
+                                  return (e.granted ? Tr::tr("Why did %1 grant %2 a pre-vote?") : Tr::tr("Why did %1 deny %2 a pre-vote?")).arg(text::of(event.node), text::of(e.candidate));
+                              return e.granted ? Tr::tr("Why did %1 vote for %2?").arg(text::of(event.node), text::of(e.candidate)) : Tr::tr("Why did %1 deny %2 its vote?").arg(text::of(event.node), text::of(e.candidate));
+                          },
+                          [&](const PacketLost&) { return Tr::tr("Why was this packet lost?"); },
+                          [&](const TermChanged& e) { return Tr::tr("Why did %1 enter term %2?").arg(text::of(event.node), text::of(e.to)); },
+                          [&](const RoleChanged& e) { return Tr::tr("Why did %1's role change to %2?", "node, role").arg(text::of(event.node), Narrator::role(e.to)); },
+                          [&](const CommitAdvanced& e) { return Tr::tr("Why did %1 commit up to index %2?").arg(text::of(event.node), text::of(e.to)); },
+                          [&](const LogTruncated& e) { return Tr::tr("Why did %1 truncate its log from index %2?").arg(text::of(event.node), text::of(e.from)); },
+                          [&](const MessageIgnored& e) { return Tr::tr("Why didn't %1 accept the message from %2?").arg(text::of(event.node), text::of(e.from)); },
+                          [&](const Stopped&) { return Tr::tr("Why did %1 stop?").arg(text::of(event.node)); },
+                          [&](const Violated&) { return Tr::tr("How could this happen?"); },
+                          [&](const auto&) { return Tr::tr("Why did this happen?"); },
+                      },
+                      event.body);
+}
+
+void askOfEvent(const EventRef& ref, const ClusterState& state, const TraceStore& store, std::vector<Question>& list)
+{
+    trace::Event event;
+    if (ref.n == 0 || ref.n > state.n || !store.read(ref.n, event))
+        return;
+    if (std::holds_alternative<Requested>(event.body))
+        list.push_back(make(Ask::Request, ref, Tr::tr("What happened to this request?")));
+    list.push_back(make(Ask::Event, ref, wordsOf(event)));
+    const auto packet = visitSealed(Overloaded{
+                                       [](const PacketSent& e) { return std::optional(e.id); },
+                                       [](const PacketDelivered& e) { return std::optional(e.id); },
+                                       [](const PacketLost& e) { return std::optional(e.id); },
+                                       [](const auto&) { return std::optional<PacketId>(); },
+                                   },
+                                   event.body);
+    if (packet)
+        list.push_back(make(Ask::Packet, PacketRef{*packet}, Tr::tr("What happened to this packet?")));
+    if (const auto* cut = std::get_if<LogTruncated>(&event.body))
+        list.push_back(make(Ask::Removed, EntryRef{event.node, cut->from}, Tr::tr("Was entry %1 removed from %2's log?").arg(text::of(cut->from), text::of(event.node))));
+    if (!event.node.isEmpty()) {
+        if (const NodeState* node = state.node(event.node))
+            askOfNode(*node, state, store.header(), list);
+    }
+}
+
+bool isListed(const std::vector<Question>& list, const Question& question)
+{
+    return std::any_of(list.begin(), list.end(), [&](const Question& other) { return other.isSame(question); });
+}
+
+} // namespace
+
+std::vector<Question> questionsFor(const Subject& subject, const ClusterState& state, const TraceStore& store)
+{
+    std::vector<Question> list;
+    const auto ofNode = [&](const NodeId& id) {
+        if (const NodeState* node = state.node(id))
+            askOfNode(*node, state, store.header(), list);
+    };
+    std::visit(Overloaded{
+                   [](const std::monostate&) {},
+                   [&](const NodeRef& ref) { ofNode(ref.node); },
+                   [&](const EntryRef& ref) {
+                       askOfEntry(ref, state, list);
+                       ofNode(ref.node);
+                   },
+                   [&](const PacketRef& ref) { list.push_back(make(Ask::Packet, ref, Tr::tr("What happened to this packet?"))); },
+                   [&](const LinkRef& ref) {
+                       list.push_back(make(Ask::Link, ref, blockOf(state, ref.from, ref.to) ? Tr::tr("Why can't %1 reach %2?").arg(text::of(ref.from), text::of(ref.to))
+                                                                                            : Tr::tr("Can %1 reach %2?").arg(text::of(ref.from), text::of(ref.to))));
+                   },
+                   [&](const EventRef& ref) { askOfEvent(ref, state, store, list); },
+                   [&](const FaultRef& ref) {
+                       for (const ActiveFault& fault : state.faults) {
+                           if (fault.id == ref.fault)
+                               list.push_back(store.header().knows(Known::Rules) ? aboutFault(fault) : make(Ask::Event, EventRef{fault.event}, Tr::tr("Why did this happen?")));
+                       }
+                   },
+               },
+               subject);
+    std::vector<Question> general;
+    askOfCluster(state, store, general);
+    if (isDiagnosable(store.header()) && state.n > 0) {
+        const bool isPressing = state.violationCount > 0 || hasFailedBy(state.n, store);
+        general.insert(isPressing ? general.begin() : general.end(), aboutFailure(state, store));
+    }
+    for (Question& question : general) {
+        if (!isListed(list, question))
+            list.push_back(std::move(question));
+    }
+    for (const bool isOfStream : {false, true}) {
+        const PendingRequest* waiting = store.header().knows(Known::Rules) ? overdueRequest(state, isOfStream) : nullptr;
+        if (waiting && !isListed(list, aboutWaiting(*waiting)))
+            list.push_back(aboutWaiting(*waiting));
+    }
+    constexpr Time lately{1'000'000};
+    if (state.n > 0)
+        list.push_back(aboutSpan({std::max(Time(), state.t - lately), state.t}));
+    return list;
+}
+
+Question aboutCommitting(const ClusterState& state)
+{
+    const NodeState* leader = leaderInForce(state);
+    if (!leader)
+        return aboutNoLeader(state);
+    const NodeRef ref{leader->id};
+    const bool canCommit = raft::index::canCommit(state, *leader);
+    if (canCommit && isTransferring(*leader))
+        return make(Ask::CannotCommit, ref, Tr::tr("Why does %1 reject writes?").arg(text::of(leader->id)));
+    if (canCommit)
+        return aboutTwoLeaders(state).value_or(holdsOnlyOldEntries(state, *leader) ? aboutCommit(state, *leader) : make(Ask::Leads, ref, Tr::tr("Why is %1 the leader?").arg(text::of(leader->id))));
+    return leader->log.lastIndex() > leader->commitIndex ? aboutCommit(state, *leader) : make(Ask::CannotCommit, ref, Tr::tr("Why can't %1 commit?").arg(text::of(leader->id)));
+}
+
+Question aboutSpan(const Span& span)
+{
+    return {Ask::Span, {}, span, Tr::tr("What happened from %1 to %2?").arg(text::clock(span.from), text::clock(span.to))};
+}
+
+namespace {
+
+// Recorded events alone answer these. The other answers reason about timers, disks and rules.
+bool isAnsweredByEvents(Ask ask)
+{
+    constexpr std::array asks{Ask::Down, Ask::Paused, Ask::Term, Ask::Committed, Ask::Removed, Ask::Compacted, Ask::Event, Ask::Packet, Ask::Span};
+    return std::find(asks.begin(), asks.end(), ask) != asks.end();
+}
+
+// Lists what is known without naming a cause, which could accuse another program falsely.
+void answerWithFacts(const Evidence& evidence, Answer& answer)
+{
+    answer.verdict = Tr::tr("The cause is unknown. These are the active faults and the latest election events.");
+    std::set<std::uint64_t> events;
+    const Evidence::Events elections = evidence.all<RoleChanged, VoteDecided, Stopped>();
+    for (std::uint64_t n = elections.before(evidence.state.n + 1); n != 0 && events.size() < 8; n = elections.before(n))
+        events.insert(n);
+    for (const ActiveFault& fault : evidence.state.faults)
+        events.insert(fault.event);
+    for (const std::uint64_t n : events) {
+        if (const auto event = evidence.event(n))
+            answer.reasons.push_back(eventReason(evidence, *event));
+    }
+    if (events.empty())
+        answer.verdict = Tr::tr("No election or fault has been recorded yet.");
+}
+
+// The recording of an embedded node shows nothing of the other members, not even whether they were up.
+std::vector<NodeId> unrecordedNodes(const Evidence& evidence)
+{
+    std::vector<NodeId> nodes;
+    if (evidence.run.knows(Known::Messages) || !evidence.run.knows(Known::Timers))
+        return nodes;
+    for (const NodeState& node : evidence.state.nodes) {
+        if (evidence.all<trace::Started>(node.id).before(evidence.store.size() + 1) == 0)
+            nodes.push_back(node.id);
+    }
+    return nodes;
+}
+
+// Says what the run does not record, and returns true if the question needs just that.
+bool tellLimit(const Evidence& evidence, const NodeState* subject, Answer& answer)
+{
+    const Ask ask = answer.question.ask;
+    if (std::holds_alternative<EntryRef>(answer.question.about) && !evidence.run.knows(Known::Logs) && !isAnsweredByEvents(ask)) {
+        answer.verdict = Tr::tr("This run does not record the entries in its nodes' logs.");
+        return true;
+    }
+    if (const std::vector<NodeId> missing = unrecordedNodes(evidence); !missing.empty()) {
+        answer.limit = Tr::tr("This run has no recording of %1. Merge the recordings of all nodes.").arg(text::nodes(missing));
+        if (isAnsweredByEvents(ask) && !(subject && isAmong(missing, subject->id)))
+            return false;
+        answer.verdict = Tr::tr("This recording cannot tell, because it does not show what %1 did.").arg(text::nodes(missing));
+        return true;
+    }
+    if (!evidence.run.knows(Known::Timers) || !evidence.run.knows(Known::Rules)) {
+        answer.limit = Tr::tr("This run does not record its nodes' timers and rules.");
+        if (isAnsweredByEvents(ask) || (ask == Ask::Leads && evidence.run.knows(Known::Votes)))
+            return false;
+        answerWithFacts(evidence, answer);
+        return true;
+    }
+    const bool isAboutMessages = ask == Ask::Packet || (ask != Ask::Leads && !isAnsweredByEvents(ask));
+    if (isAboutMessages && !evidence.run.knows(Known::Faults))
+        answer.limit = Tr::tr("This run does not record why a message was lost. Its receiver may have rejected it, for example because their keys differ.");
+    return false;
+}
+
+} // namespace
+
+Answer answerTo(const Question& question, const Evidence& evidence)
+{
+    Answer answer;
+    answer.question = question;
+    const auto* node = std::get_if<NodeRef>(&question.about);
+    const auto* entry = std::get_if<EntryRef>(&question.about);
+    const auto* event = std::get_if<EventRef>(&question.about);
+    const auto* packet = std::get_if<PacketRef>(&question.about);
+    const auto* link = std::get_if<LinkRef>(&question.about);
+    const NodeState* state = node ? evidence.state.node(node->node) : entry ? evidence.state.node(entry->node) : nullptr;
+    if ((node || entry) && !state) {
+        answer.verdict = Tr::tr("This node does not exist at the playhead.");
+        return answer;
+    }
+    if (tellLimit(evidence, state, answer))
+        return answer;
+    switch (question.ask) {
+    case Ask::Unstable:
+        if (answerUnstable(evidence, answer))
+            break;
+        [[fallthrough]];
+    case Ask::NoLeader: leaderInForce(evidence.state) ? answerLeads(evidence, leaderInForce(evidence.state)->id, answer) : answerNoLeader(evidence, answer); break;
+    case Ask::NoLeaderHere: if (node) answerNoLeaderHere(evidence, node->node, answer); break;
+    case Ask::Leads: if (node) answerLeads(evidence, node->node, answer); break;
+    case Ask::CannotCommit: if (node) answerCannotCommit(evidence, node->node, answer); break;
+    case Ask::CommitsNothing: if (node) answerNotCommitted(evidence, {node->node, awaitedBy(evidence.state, *state)}, answer); break;
+    case Ask::Down: if (node) answerDown(evidence, node->node, answer); break;
+    case Ask::Paused: if (node) answerPaused(evidence, node->node, answer); break;
+    case Ask::Behind: if (node) answerBehind(evidence, node->node, answer); break;
+    case Ask::Term: if (node) answerTerm(evidence, node->node, answer); break;
+    case Ask::NoVote: if (node) answerNoVote(evidence, node->node, answer); break;
+    case Ask::NotCommitted: if (entry) answerNotCommitted(evidence, *entry, answer); break;
+    case Ask::Committed: if (entry) answerCommitted(evidence, *entry, answer); break;
+    case Ask::NotApplied: if (entry) answerNotApplied(evidence, *entry, answer); break;
+    case Ask::Removed: if (entry) answerRemoved(evidence, *entry, answer); break;
+    case Ask::Missing: if (entry) answerMissing(evidence, *entry, answer); break;
+    case Ask::Compacted: if (entry) answerCompacted(evidence, *entry, answer); break;
+    case Ask::Event: if (event) answerEvent(evidence, event->n, answer); break;
+    case Ask::Packet: if (packet) answerPacket(evidence, packet->packet, answer); break;
+    case Ask::Link: if (link) answerLink(evidence, *link, answer); break;
+    case Ask::Request: if (event) answerRequest(evidence, event->n, answer); break;
+    case Ask::Fault: if (const auto* fault = std::get_if<FaultRef>(&question.about)) answerFault(evidence, fault->fault, answer); break;
+    case Ask::Warning: if (node) answerWarning(evidence, node->node, answer); break;
+    case Ask::TwoLeaders: if (node) answerTwoLeaders(evidence, node->node, answer); break;
+    case Ask::Span: answerSpan(evidence, question.span, answer); break;
+    case Ask::Failure: break;
+    }
+    // Parts of an answer may rest on the same fact. A comparison that proves nothing is an offer, and comes last.
+    for (const Reason& reason : std::exchange(answer.reasons, {}))
+        addOnce(answer.reasons, reason);
+    std::ranges::stable_partition(answer.reasons, [](const Reason& reason) { return !reason.experiment || reason.experiment->symptom; });
+    return answer;
+}
+
+std::optional<Question> pressing(const Subject& subject, const ClusterState& state)
+{
+    if (const auto* ref = std::get_if<NodeRef>(&subject)) {
+        const NodeState* node = state.node(ref->node);
+        if (node && isRunning(node) && leaderInForce(state) && !hearsLeader(state, *node))
+            return make(Ask::NoLeaderHere, *ref, Tr::tr("Why is %1 not hearing from the leader?").arg(text::of(node->id)));
+    }
+    const NodeState* leader = leaderInForce(state);
+    if (state.n == 0 || state.nodes.empty() || (!leader && isStartingUp(state)))
+        return std::nullopt;
+    if (!leader || !raft::index::canCommit(state, *leader))
+        return aboutCommitting(state);
+    const PendingRequest* waiting = overdueRequest(state, false);
+    const std::optional<Question> two = aboutTwoLeaders(state);
+    return two || !waiting ? two : aboutWaiting(*waiting);
+}
+
+} // namespace ui::why

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/analysis/why/evidence.h"
+
+namespace ui::why {
+
+// What can be asked about a thing at this instant, the most pressing first. Nothing selected: about the cluster.
+std::vector<Question> questionsFor(const Subject& subject, const raft::trace::ClusterState& state, const raft::trace::TraceStore& store);
+// The question behind the toolbar's "S3 can commit" or "Cannot commit".
+Question aboutCommitting(const raft::trace::ClusterState& state);
+// What happened in a range of time: for charts and the timeline.
+Question aboutSpan(const Span& span);
+// Leaves Ask::Failure unanswered. Use answerOrDiagnose() for a run that may be of another program.
+Answer answerTo(const Question& question, const Evidence& evidence);
+// What is asked in the picture itself, quietly, when something stands still; nothing when all is well.
+std::optional<Question> pressing(const Subject& subject, const raft::trace::ClusterState& state);
+
+} // namespace ui::why

@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/analysis/why/requests.h"
+
+#include "raftcore/analysis/index/commitcheck.h"
+#include "raftcore/analysis/why/causes.h"
+#include "raftcore/analysis/why/claims.h"
+#include "raftcore/analysis/why/entries.h"
+#include "raftcore/analysis/why/events.h"
+#include "raftcore/analysis/why/leader.h"
+#include "raftcore/analysis/why/noleader.h"
+#include "raftcore/cluster/commands/command.h"
+
+#include <algorithm>
+
+namespace ui::why {
+
+using namespace raft;
+using namespace raft::trace;
+
+namespace {
+
+using Weight = Reason::Weight;
+
+// Where a request is stuck, as far as the state shows; else nothing.
+Text requestPattern(const ClusterState& state, const NodeState& node, const NodeState* leader)
+{
+    const Text who = text::of(node.id);
+    const raft::index::CommitCheck check(state);
+    const auto isCutOff = [&](const NodeState& other) {
+        return &other == &node || !isRunning(&other) || blockOf(state, node.id, other.id) != nullptr
+            || blockOf(state, other.id, node.id) != nullptr;
+    };
+    const auto isOtherRunning = [&](const NodeState& other) { return &other != &node && isRunning(&other); };
+    if (!isRunning(&node))
+        return (node.up ? Tr::tr("The request waits at %1, which is paused.")
+                        : Tr::tr("The request went to %1, which is down."))
+            .arg(who);
+    if (std::ranges::any_of(state.nodes, isOtherRunning) && std::ranges::all_of(state.nodes, isCutOff))
+        return Tr::tr("The request waits at %1, which is cut off.").arg(who);
+    if (leader == nullptr)
+        return Tr::tr("The request waits for a leader.");
+    if (blockOf(state, node.id, leader->id) != nullptr || blockOf(state, leader->id, node.id) != nullptr)
+        return Tr::tr("The request waits at %1, which is cut off from the leader.").arg(who);
+    return check.canCommit(leader->id, leader->configuration)
+        ? Text()
+        : Tr::tr("The request waits for %1, a leader that cannot commit.").arg(text::of(leader->id));
+}
+
+void tellLostForward(const Evidence& evidence, const trace::Event& asked, Answer& answer)
+{
+    const auto& request = std::get<Requested>(asked.body);
+    const auto forwards = [&request](const trace::Event& event) {
+        const auto* forward = std::get_if<Forward>(&std::get<PacketSent>(event.body).msg);
+        return forward != nullptr && std::ranges::any_of(forward->entries, [&](const ForwardedEntry& entry) {
+                   return entry.client == request.client && entry.serial == request.serial;
+               });
+    };
+    const auto sent = evidence.as<PacketSent>(evidence.first(
+        evidence.all<PacketSent>(asked.node), asked.n + 1, evidence.state.n, forwards, "forward"));
+    const auto packet = sent ? evidence.packet(sent->id) : std::nullopt;
+    if (!packet || packet->trip.fate != Trip::Fate::Lost)
+        return;
+    beginWith(answer, Tr::tr("The request was lost on its way to the leader."));
+    answer.reasons.push_back(
+        {Tr::tr("%1 forwarded it to %2, but that message was lost at %3: %4.")
+             .arg(text::of(packet->from), text::of(packet->to), text::clock(packet->trip.endedAt),
+                  Narrator::cause(packet->trip.cause)),
+         {},
+         packet->trip.ended,
+         LinkRef{packet->from, packet->to},
+         {},
+         Weight::Blocks});
+}
+
+// A request that has no entry waits for the leader, and a read also for a majority to confirm that leader.
+void tellWaitForLeader(const Evidence& evidence, const NodeState* node, const NodeState* leader,
+                       std::uint64_t asked, Answer& answer)
+{
+    if (!leader) {
+        addSentence(answer.verdict, Tr::tr("There is no leader to handle the request."));
+        return tellNoLeader(evidence, answer);
+    }
+    const Goal majority = majorityGoal(evidence, *leader, {});
+    const Goal goal = [&](const Conditions& conditions) {
+        Estimate estimate = majority(conditions);
+        if (node && node != leader)
+            estimate.takes = std::max(
+                estimate.takes,
+                conditions.roundTrip(*node, *leader, MessageKind::Forward, MessageKind::ForwardResult));
+        return estimate;
+    };
+    tellDiagnosis(evidence, diagnose(evidence, goal, {asked, evidence.state.n}),
+                  lastingSymptom(evidence, Symptom::Kind::Unanswered, {}, {}, asked), answer);
+    tellMinority(evidence, *leader, answer);
+}
+
+} // namespace
+
+const PendingRequest* overdueRequest(const ClusterState& state, bool isOfStream, const NodeId& node)
+{
+    const std::string stream = cluster::command::AppendStream().client;
+    const auto found = std::ranges::find_if(state.requests, [&](const PendingRequest& each) {
+        const Duration waited = state.t - each.askedAt;
+        // In a healthy cluster, a request that was lost long ago is no longer news.
+        return (each.request.client == stream) == isOfStream && (node.isEmpty() || each.node == node)
+            && waited > state.tuning.electionTimeoutMin
+            && (!state.faults.empty() || waited < 10 * state.tuning.electionTimeoutMax);
+    });
+    return found != state.requests.end() ? &*found : nullptr;
+}
+
+void answerRequest(const Evidence& evidence, std::uint64_t n, Answer& answer)
+{
+    const auto event = evidence.event(n);
+    const Requested* request = event ? std::get_if<Requested>(&event->body) : nullptr;
+    if (!request)
+        return answerEvent(evidence, n, answer);
+    const auto isAnswer = [&](const trace::Event& later) {
+        const auto* response = std::get_if<Responded>(&later.body);
+        return response && response->client == request->client && response->serial == request->serial;
+    };
+    const std::uint64_t answered =
+        evidence.first(evidence.all<Responded>(), n + 1, evidence.state.n, isAnswer, "answer");
+    if (const auto response = evidence.event(answered)) {
+        answer.verdict = told(evidence.narrator().tell(*response));
+        const auto& body = std::get<Responded>(response->body);
+        const bool isOnce = !request->session.isZero() && isOn(evidence.state, Rule::Sessions, event->node);
+        answer.reasons.push_back(
+            {body.outcome == Outcome::Refused
+                 ? Tr::tr("A rejected request has no effect, so it is safe to retry.")
+                 : body.outcome == Outcome::Unknown && isOnce
+                 ? Tr::tr("The request may have taken effect, or may still do so. A retry with the same "
+                          "serial number is safe, because the session filters out duplicates.")
+                 : body.outcome == Outcome::Unknown
+                 ? Tr::tr(
+                       "The request may have taken effect, or may still do so. A retry could apply it twice.")
+                 : Tr::tr("The reply took %1.").arg(text::duration(response->t - event->t)),
+             body.outcome == Outcome::Unknown ? cite::paper("8") : Citation(),
+             answered,
+             EventRef{answered},
+             {},
+             Weight::Plain});
+        return;
+    }
+    const NodeState* node = evidence.state.node(event->node);
+    const ReadMode mode = request->mode.value_or(ReadMode::Log);
+    const bool isRange = request->op == ClientOp::Range, isThroughLog = !isRange && mode == ReadMode::Log;
+    answer.verdict =
+        Tr::tr("The client has had no reply for %1.").arg(text::duration(evidence.playhead - event->t));
+    if (!isRange && mode != ReadMode::Local)
+        answer.reasons.push_back(
+            {isThroughLog ? Tr::tr("A request gets its reply once its entry is committed and applied.")
+                          : Tr::tr("A read gets its reply once the leader has confirmed its leadership."),
+             cite::paper("8"),
+             n,
+             EventRef{n},
+             {},
+             Weight::Plain});
+    if (node && !isRunning(node))
+        answer.reasons.push_back(notRunning(evidence, *node));
+    const NodeState* leader = leaderFor(evidence.state, event->node);
+    const bool needsLeader = !isRange && mode != ReadMode::Local;
+    if (needsLeader && leader && leader->id != event->node && !isRunning(leader))
+        answer.reasons.push_back(notRunning(evidence, *leader));
+    if (!needsLeader)
+        return;
+    if (node)
+        beginWith(answer, requestPattern(evidence.state, *node, leader));
+    if (!isThroughLog)
+        return tellWaitForLeader(evidence, node, leader, n, answer);
+    // The entry that came of it, in the log of whoever leads.
+    const std::uint64_t appended = evidence.first(
+        evidence.all<EntryAppended>(), n + 1, evidence.state.n,
+        [&](const trace::Event& later) {
+            const auto* entry = std::get_if<EntryAppended>(&later.body);
+            return entry && entry->entry->client == request->client
+                && entry->entry->serial == request->serial;
+        },
+        "entry");
+    const auto entry = evidence.event(appended);
+    if (!entry) {
+        answer.reasons.push_back({Tr::tr("It has not been appended to any log."),
+                                  {},
+                                  n,
+                                  NodeRef{event->node},
+                                  {},
+                                  Weight::Blocks});
+        tellLostForward(evidence, *event, answer);
+        return tellWaitForLeader(evidence, node, leader, n, answer);
+    }
+    const EntryRef ref{entry->node, std::get<EntryAppended>(entry->body).index};
+    answer.reasons.push_back({Tr::tr("%2 appended it as entry %1 at %3.")
+                                  .arg(text::of(ref.index), text::of(ref.node), text::clock(entry->t)),
+                              cite::paper("5.3"),
+                              appended,
+                              ref,
+                              {},
+                              Weight::Plain});
+    const NodeState* holder = evidence.state.node(ref.node);
+    if (holder && holder->log.contains(ref.index) && holder->commitIndex < ref.index) {
+        beginWith(answer, Tr::tr("The request waits for its entry to be committed."));
+        Answer inner;
+        answerNotCommitted(evidence, ref, inner);
+        continueWith(answer, inner);
+    }
+}
+
+} // namespace ui::why

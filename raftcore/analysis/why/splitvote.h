@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/analysis/why/evidence.h"
+
+namespace ui::why {
+
+// Begins the answer and returns true if several nodes that could win are candidates in the newest term.
+bool tellRivals(const Evidence& evidence, Answer& answer);
+
+} // namespace ui::why

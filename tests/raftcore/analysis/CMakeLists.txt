@@ -1,0 +1,5 @@
+# SPDX-License-Identifier: MIT
+add_subdirectory(check)
+add_subdirectory(index)
+add_subdirectory(narration)
+add_subdirectory(why)

@@ -1,0 +1,2 @@
+# SPDX-License-Identifier: MIT
+raftarium_test(narration_narrator SOURCES tst_narrator.cpp LINK raftcore_narration raftcore_scenario)

@@ -1,2 +1,0 @@
-# SPDX-License-Identifier: MIT
-raftarium_test(ui_narration_narrator SOURCES tst_narrator.cpp LINK raftcore_narration raftcore_scenario)
