@@ -9,7 +9,7 @@
 #include "raftcore/cluster/commands/nearestname.h"
 #include "raftcore/files/limits.h"
 #include "raftcore/files/output.h"
-#include "raftcore/soak/experimentfile.h"
+#include "raftcore/scenario/soak/experimentfile.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>

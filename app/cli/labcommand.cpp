@@ -16,7 +16,7 @@
 #include "raftcore/files/output.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/scenario/monitorobserver.h"
-#include "raftcore/soak/chaosplan.h"
+#include "raftcore/scenario/soak/chaosplan.h"
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/jsontext.h"

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "app/page/page.h"
 
-#include "raftcore/course/authoring.h"
-#include "raftcore/course/course.h"
-#include "raftcore/page/labels.h"
-#include "raftcore/page/lesson.h"
+#include "raftcore/teaching/course/authoring.h"
+#include "raftcore/teaching/course/course.h"
+#include "raftcore/teaching/page/labels.h"
+#include "raftcore/teaching/page/lesson.h"
 
 #include <QCoreApplication>
 #include <QCryptographicHash>

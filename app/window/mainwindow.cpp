@@ -18,7 +18,7 @@
 #include "app/window/workspaces.h"
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/narration/text.h"
-#include "raftcore/page/runlink.h"
+#include "raftcore/teaching/page/runlink.h"
 #include "ui/actions/focuspolicy.h"
 #include "ui/charts/chartsview.h"
 #include "ui/cluster/clusterview.h"

@@ -81,7 +81,7 @@ struct GoalPart {
     bool afterward = false; // it and its events count only once the previous part has held
 };
 
-// The scenario's steps prepare the cluster, and then the student takes over. raftcore/course plays and grades it.
+// The scenario's steps prepare the cluster, and then the student takes over. raftcore/teaching/course plays and grades it.
 struct Exercise {
     std::vector<GoalPart> goal{};
     std::vector<std::string> allow{}; // kinds of moves (moves.h)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// The data that raftcore/page writes, and how to look things up in it. The player knows no rule of Raft.
+// The data that raftcore/teaching/page writes, and how to look things up in it. The player knows no rule of Raft.
 /* exported countWhile, rowAt, unpack, extend, packetsAt, newsAt, keyMomentIn, termClass, seconds, filled */
 "use strict";
 

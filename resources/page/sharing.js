@@ -4,7 +4,7 @@
 /* exported addressOf, copyLink, fileOfLink, saveFile */
 "use strict";
 
-const LONGEST_LINK = 100000; // as in raftcore/page/runlink.h
+const LONGEST_LINK = 100000; // as in raftcore/teaching/page/runlink.h
 
 /** @param {URLSearchParams} link */
 function addressOf(link) {

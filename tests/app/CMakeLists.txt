@@ -1,9 +1,6 @@
 # SPDX-License-Identifier: MIT
 add_subdirectory(cli)
 add_subdirectory(files)
-add_subdirectory(input)
 add_subdirectory(support)
 add_subdirectory(window)
-add_subdirectory(course)
 add_subdirectory(page)
-add_subdirectory(logs)

@@ -2,8 +2,8 @@
 #include "tests/webassembly/transcript.h"
 
 #include "raftcore/analysis/why/questions.h"
-#include "raftcore/course/submission.h"
 #include "raftcore/scenario/texts.h"
+#include "raftcore/teaching/course/submission.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/history.h"
 

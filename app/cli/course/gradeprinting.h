@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "app/cli/course/gradebook.h"
+#include "raftcore/teaching/gradebook/gradebook.h"
 
 namespace cli {
 

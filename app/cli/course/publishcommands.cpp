@@ -7,12 +7,12 @@
 #include "app/support/commandline.h"
 #include "app/support/console.h"
 #include "app/support/progress.h"
-#include "raftcore/course/authoring.h"
-#include "raftcore/course/course.h"
-#include "raftcore/course/submission.h"
 #include "raftcore/files/output.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/texts.h"
+#include "raftcore/teaching/course/authoring.h"
+#include "raftcore/teaching/course/course.h"
+#include "raftcore/teaching/course/submission.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // The functions of engine.wasm, which resources/page/engine.js calls. All text passes through one buffer.
-#include "raftcore/page/player.h"
+#include "raftcore/teaching/page/player.h"
 #include "raftcore/text/catalog.h"
 
 namespace {

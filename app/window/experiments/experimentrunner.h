@@ -4,7 +4,7 @@
 #include <QObject> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 #include <QPointer>
 
-#include "raftcore/soak/experiment.h"
+#include "raftcore/scenario/soak/experiment.h"
 
 #include <memory>
 #include <vector>

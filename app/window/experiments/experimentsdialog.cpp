@@ -5,7 +5,7 @@
 #include "app/window/savepath.h"
 #include "raftcore/files/input.h"
 #include "raftcore/files/output.h"
-#include "raftcore/soak/experimentfile.h"
+#include "raftcore/scenario/soak/experimentfile.h"
 #include "ui/charts/curvespane.h"
 #include "ui/export/outputdevice.h"
 #include "ui/theme/kind.h"

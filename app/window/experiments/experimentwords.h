@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/soak/experiment.h"
+#include "raftcore/scenario/soak/experiment.h"
 #include "ui/charts/curves.h"
 
 #include <QString>

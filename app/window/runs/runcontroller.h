@@ -25,7 +25,7 @@ public:
     bool startLive(const raft::cluster::LiveOptions& options, ClusterKeeper::Chosen chosen, Then ifNot = {});
     bool startLab(const raft::cluster::LabOptions& options, const raft::cluster::LabCluster::Pace& pace);
     void newCluster();
-    void openLink(const QString& link); // see raftcore/page/runlink.h
+    void openLink(const QString& link); // see raftcore/teaching/page/runlink.h
     void copyLink();
     void startUsual();                       // a cluster like the last one that the user started
     void rememberRuleSet(raft::RuleSet set); // for new clusters

@@ -4,9 +4,9 @@
 #include <QObject>
 
 #include "app/window/windowcontext.h"
-#include "raftcore/course/submission.h"
 #include "raftcore/files/reservation.h"
 #include "raftcore/scenario/texts.h"
+#include "raftcore/teaching/course/submission.h"
 
 class QPushButton;
 

@@ -2,8 +2,8 @@
 #include "app/window/scenarios/lessondraft.h"
 
 #include "app/window/runs/clusterkeeper.h"
-#include "raftcore/course/solution.h"
-#include "raftcore/course/submission.h"
+#include "raftcore/teaching/course/solution.h"
+#include "raftcore/teaching/course/submission.h"
 
 #include <algorithm>
 #include <set>

@@ -2,7 +2,7 @@
 #include "app/window/scenarios/scenariopictures.h"
 
 #include "app/window/scenarios/scenariocatalog.h"
-#include "raftcore/course/authoring.h"
+#include "raftcore/teaching/course/authoring.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/runner.h"
 #include "raftcore/trace/history.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/course/course.h"
+#include "raftcore/teaching/course/course.h"
 #include "ui/scenarios/story.h"
 
 namespace app {

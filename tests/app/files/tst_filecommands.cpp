@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest>
 
-#include "tests/app/files/filefixture.h"
+#include "tests/raftcore/files/filefixture.h"
 #include "tests/support/testclass.h"
 
 namespace tst_filecommands {

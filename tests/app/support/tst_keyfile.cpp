@@ -3,7 +3,7 @@
 
 #include "app/support/keyfile.h"
 
-#include "tests/app/files/filefixture.h"
+#include "tests/raftcore/files/filefixture.h"
 #include "tests/support/testclass.h"
 
 namespace tst_keyfile {

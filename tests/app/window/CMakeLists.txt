@@ -22,3 +22,7 @@ set_tests_properties(app_window_first_steps PROPERTIES TIMEOUT 600)
 set_tests_properties(app_window_first_steps_long PROPERTIES LABELS long TIMEOUT 1200)
 test_needs(app_window_languages raftarium)
 test_needs(app_window_first_steps raftarium)
+
+add_subdirectory(input)
+add_subdirectory(logs)
+add_subdirectory(scenarios)

@@ -14,3 +14,4 @@ foreach(name assertions basic catchingup checkquorum commitment configuration co
              rejoining replication scripts snapshots transfer values)
   raftarium_test(tst_consensus_${name} SOURCES tst_${name}.cpp LINK test_support_consensus)
 endforeach()
+add_subdirectory(rules)

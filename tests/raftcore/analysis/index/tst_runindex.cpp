@@ -4,7 +4,7 @@
 
 #include "raftcore/analysis/index/indexer.h"
 #include "raftcore/analysis/index/outcome.h"
-#include "raftcore/soak/run.h"
+#include "raftcore/scenario/soak/run.h"
 #include "raftcore/trace/clusterstate.h"
 #include "tests/support/testclass.h"
 

@@ -5,7 +5,7 @@
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/import/log.h"
 #include "raftcore/trace/import/patterns.h"
-#include "tests/app/files/filefixture.h"
+#include "tests/raftcore/files/filefixture.h"
 
 using namespace raft;
 using namespace raft::trace;

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/teaching/course/sha256.h"
+
+#include <algorithm>
+#include <bit>
+#include <string>
+
+namespace raft::course {
+
+namespace {
+
+using Digest = std::array<std::uint32_t, 8>;
+
+constexpr std::array<std::uint32_t, 64> roundConstants{
+    0x428a2f98, 0x71374491, 0xb5c0fbcf, 0xe9b5dba5, 0x3956c25b, 0x59f111f1, 0x923f82a4, 0xab1c5ed5,
+    0xd807aa98, 0x12835b01, 0x243185be, 0x550c7dc3, 0x72be5d74, 0x80deb1fe, 0x9bdc06a7, 0xc19bf174,
+    0xe49b69c1, 0xefbe4786, 0x0fc19dc6, 0x240ca1cc, 0x2de92c6f, 0x4a7484aa, 0x5cb0a9dc, 0x76f988da,
+    0x983e5152, 0xa831c66d, 0xb00327c8, 0xbf597fc7, 0xc6e00bf3, 0xd5a79147, 0x06ca6351, 0x14292967,
+    0x27b70a85, 0x2e1b2138, 0x4d2c6dfc, 0x53380d13, 0x650a7354, 0x766a0abb, 0x81c2c92e, 0x92722c85,
+    0xa2bfe8a1, 0xa81a664b, 0xc24b8b70, 0xc76c51a3, 0xd192e819, 0xd6990624, 0xf40e3585, 0x106aa070,
+    0x19a4c116, 0x1e376c08, 0x2748774c, 0x34b0bcb5, 0x391c0cb3, 0x4ed8aa4a, 0x5b9cca4f, 0x682e6ff3,
+    0x748f82ee, 0x78a5636f, 0x84c87814, 0x8cc70208, 0x90befffa, 0xa4506ceb, 0xbef9a3f7, 0xc67178f2};
+
+void addBlock(Digest& digest, std::string_view block)
+{
+    using std::rotr;
+    std::array<std::uint32_t, 64> w{};
+    for (std::size_t i = 0; i < block.size(); ++i)
+        w[i / 4] = (w[i / 4] << 8U) | static_cast<unsigned char>(block[i]);
+    for (std::size_t t = 16; t < w.size(); ++t) {
+        const std::uint32_t x = w[t - 15], y = w[t - 2];
+        w[t] = w[t - 16] + (rotr(x, 7) ^ rotr(x, 18) ^ (x >> 3U)) + w[t - 7]
+            + (rotr(y, 17) ^ rotr(y, 19) ^ (y >> 10U));
+    }
+    Digest state = digest;
+    for (std::size_t t = 0; t < w.size(); ++t) {
+        const auto [a, b, c, d, e, f, g, h] = state;
+        const std::uint32_t t1 =
+            h + (rotr(e, 6) ^ rotr(e, 11) ^ rotr(e, 25)) + ((e & f) ^ (~e & g)) + roundConstants[t] + w[t];
+        const std::uint32_t t2 = (rotr(a, 2) ^ rotr(a, 13) ^ rotr(a, 22)) + ((a & b) ^ (a & c) ^ (b & c));
+        state = {t1 + t2, a, b, c, d + t1, e, f, g};
+    }
+    std::transform(digest.begin(), digest.end(), state.begin(), digest.begin(), std::plus());
+}
+
+} // namespace
+
+Digest sha256(std::string_view bytes)
+{
+    constexpr std::size_t blockBytes = 64, lengthBytes = 8;
+    std::string padded = std::string(bytes) + '\x80';
+    while ((padded.size() + lengthBytes) % blockBytes != 0)
+        padded += '\0';
+    for (std::size_t left = lengthBytes; left > 0; --left)
+        padded += static_cast<char>((std::uint64_t{bytes.size()} * 8) >> (8 * (left - 1)));
+    Digest digest{0x6a09e667, 0xbb67ae85, 0x3c6ef372, 0xa54ff53a,
+                  0x510e527f, 0x9b05688c, 0x1f83d9ab, 0x5be0cd19};
+    for (std::size_t start = 0; start < padded.size(); start += blockBytes)
+        addBlock(digest, std::string_view(padded).substr(start, blockBytes));
+    return digest;
+}
+
+} // namespace raft::course

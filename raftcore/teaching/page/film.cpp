@@ -1,0 +1,583 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/teaching/page/film.h"
+
+#include "raftcore/analysis/index/commitcheck.h"
+#include "raftcore/analysis/narration/keymoments.h"
+#include "raftcore/analysis/narration/lognews.h"
+#include "raftcore/analysis/narration/narrator.h"
+#include "raftcore/analysis/narration/scene.h"
+#include "raftcore/analysis/narration/sides.h"
+#include "raftcore/analysis/why/commitstatus.h"
+#include "raftcore/trace/jsonlines.h"
+#include "raftcore/trace/leadership.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+namespace raft::page {
+
+using trace::Known;
+using trace::NodeState;
+using ui::Narrator;
+
+namespace {
+
+using Row = std::vector<std::int64_t>;
+
+std::int64_t whole(std::uint64_t number)
+{
+    return static_cast<std::int64_t>(number);
+}
+
+// Rows that begin with a frame. Small numbers compress better, so it counts from that of the previous row.
+class Track {
+public:
+    void add(std::int64_t frame, Row row)
+    {
+        row.insert(row.begin(), frame - std::exchange(m_frame, frame));
+        m_rows.push_back(std::move(row));
+    }
+    void set(std::int64_t frame, const Row& value)
+    {
+        if (std::exchange(m_last, value) != value)
+            add(frame, value);
+    }
+    [[nodiscard]] bool isSet() const { return m_last.has_value(); }
+    Value take() { return std::exchange(m_rows, {}); }
+
+private:
+    std::vector<Row> m_rows;
+    std::optional<Row> m_last;
+    std::int64_t m_frame = 0;
+};
+
+const char* shapeOf(MessageKind kind)
+{
+    using enum MessageKind;
+    switch (kind) {
+    case RequestVote:
+    case PreVote:
+    case TimeoutNow:
+        return "ask";
+    case VoteAccepted:
+    case PreVoteAccepted:
+        return "grant";
+    case VoteRejected:
+    case PreVoteRejected:
+        return "deny";
+    case AppendEntries:
+        return "entries";
+    case Heartbeat:
+        return "heartbeat";
+    case EntriesAccepted:
+    case SnapshotReceived:
+        return "accept";
+    case EntriesRejected:
+        return "reject";
+    case InstallSnapshot:
+        return "snapshot";
+    case Forward:
+    case ForwardResult:
+        break;
+    }
+    return "request";
+}
+
+Text valuesOf(const NodeState& node)
+{
+    constexpr std::size_t mostValues = 2;
+    constexpr std::size_t longestValue = 15;
+    TextList values;
+    for (auto each = node.keyValues->begin(); each != node.keyValues->end() && values.size() < mostValues;
+         ++each)
+        values.push_back(ui::text::plain(each->first, longestValue) + " = "
+                         + ui::text::plain(each->second, longestValue));
+    if (!node.keyValuesKnown || node.keyValues->size() > mostValues)
+        values.emplace_back("…");
+    return ui::text::plain(Text::join(values, ", "), longestValue);
+}
+
+// Where a packet waits, as a percentage of its way.
+int waitingPlace(PacketPlace place)
+{
+    return place == PacketPlace::Gate ? 30 : 95;
+}
+
+Value styleOfScene()
+{
+    namespace scene = ui::scene;
+    const auto fraction = [](double number) {
+        return Value::verbatim(std::to_string(std::lround(number * 1e3)) + "e-3");
+    };
+    return Value::object({{"overwriteStays", scene::overwriteStays},
+                          {"commitStays", scene::commitStays},
+                          {"fadingShare", fraction(scene::fadingShare)},
+                          {"fastestSlowMotion", fraction(scene::fastestSlowMotion)},
+                          {"slowestLingering", fraction(ui::slowestLingering)},
+                          {"maxLargeMessages", scene::maxLargeMessages},
+                          {"maxNodesWithLargeMessages", scene::maxNodesWithLargeMessages}});
+}
+
+Error tooLong(const trace::TraceStore& run, Time from, std::uint64_t first, std::uint64_t count)
+{
+    trace::Event beyond;
+    run.read(first + mostPageEvents, beyond);
+    Time fits = std::max(from, beyond.t - Duration(1));
+    if (const Time round = std::chrono::floor<std::chrono::seconds>(fits); round > from)
+        fits = round;
+    return {PageTr::tr("the run is too long for a web page: it has %1 events, and a page holds %2. Choose a "
+                       "shorter range, such as %3 to %4 (--from %3 --to %4)")
+                .arg(ui::text::of(count), ui::text::of(mostPageEvents), trace::toText(from),
+                     trace::toText(fits))};
+}
+
+} // namespace
+
+class Camera::Impl {
+public:
+    Impl(const trace::TraceStore& run, Time from, std::set<std::uint64_t> stops)
+        : m_run(run)
+        , m_state(run.header())
+        , m_narrator(
+              [this](PacketId id) {
+                  const auto found = m_state.inFlight.find(id);
+                  return found == m_state.inFlight.end()
+                      ? ui::KnownPacket()
+                      : ui::KnownPacket{found->second.from, found->second.msg};
+              },
+              [&run] { return &run; })
+        , m_stops(std::move(stops))
+        , m_now(from)
+    {
+        textOf({}); // so that 0 means no text
+    }
+
+    std::optional<Value> take(std::uint64_t last, Time end, const std::function<bool(double)>& goesOn)
+    {
+        bool isCanceled = false;
+        bool hasBegun = !m_shotAt.empty();
+        m_run.forEach(m_state.n + 1, last, [&](const trace::Event& event) {
+            if (event.t < m_now) {
+                m_state.apply(event);
+            } else {
+                if (!std::exchange(hasBegun, true))
+                    followAll();
+                if (m_state.n > 0 && m_state.n != m_shotEvent
+                    && (event.t > m_now || m_stops.contains(event.n - 1)))
+                    shoot();
+                m_now = event.t;
+                observe(event);
+            }
+            isCanceled = goesOn && event.n % 4'096 == 1
+                && !goesOn(static_cast<double>(event.n) / static_cast<double>(last));
+            return !isCanceled;
+        });
+        if (isCanceled)
+            return std::nullopt;
+        if (!hasBegun)
+            followAll();
+        if (m_shotAt.empty() || m_state.n != m_shotEvent)
+            shoot();
+        return piece(end);
+    }
+
+private:
+    enum class Fate : std::uint8_t { Delivered, Lost, InFlight };
+    struct NodeTracks {
+        Track state, facts, timer, log, entries, overwrites, commits;
+        std::map<Index, EntryPtr> shown;
+        Index changedFrom;
+    };
+    struct Flight {
+        trace::PacketState packet;
+        std::int64_t firstFrame = 0;
+        Row path{}; // pairs of the time since it was sent and the percentage of the way
+    };
+
+    void observe(const trace::Event& event)
+    {
+        using namespace trace;
+        narrate(event);
+        markLog(event);
+        m_state.apply(event);
+        const EventBody& body = event.body;
+        const auto is = [&body]<class... Kind>() { return (std::holds_alternative<Kind>(body) || ...); };
+        if (const auto* sent = std::get_if<PacketSent>(&body))
+            follow(sent->id);
+        else if (const auto* due = std::get_if<PacketDue>(&body))
+            follow(due->id);
+        else if (const auto* duplicated = std::get_if<PacketDuplicated>(&body))
+            follow(duplicated->copy);
+        else if (const auto* delivered = std::get_if<PacketDelivered>(&body))
+            land(delivered->id, Fate::Delivered);
+        else if (const auto* lost = std::get_if<PacketLost>(&body))
+            land(lost->id, Fate::Lost);
+        else if (const auto* appended = std::get_if<EntryAppended>(&body))
+            m_nodes[event.node].changedFrom = std::min(m_nodes[event.node].changedFrom, appended->index);
+        else if (is.operator()<Started, Stopped, Loaded>())
+            m_nodes[event.node].changedFrom = {};
+        m_concernsAll = m_concernsAll
+            || is.operator()<FaultBegan, FaultHealed, Started, Stopped, RoleChanged, TermChanged,
+                             ConfigurationTaken, trace::Paused, trace::Resumed, trace::RuleSwitched>();
+        m_hasClientNews = m_hasClientNews || is.operator()<Requested, Responded>();
+        m_touched.insert(event.node);
+    }
+
+    void shoot()
+    {
+        for (const NodeState& node : m_state.nodes) {
+            NodeTracks& tracks = m_nodes[node.id];
+            m_concernsAll = m_concernsAll || !tracks.state.isSet();
+            if (m_concernsAll || m_touched.contains(node.id)) {
+                shootNode(node, tracks);
+                shootLog(node.log, tracks);
+            }
+        }
+        m_touched.clear();
+        if (m_concernsAll || m_commitStatus.empty()) {
+            const ui::why::CommitStatus status = ui::why::commitStatusOf(m_state, m_run.header());
+            m_commitStatus = {static_cast<int>(status.kind), textOf(status.headline), textOf(status.reason)};
+        }
+        if (std::exchange(m_concernsAll, false))
+            shootFaults();
+        if (std::exchange(m_hasClientNews, false))
+            shootClient();
+        const NodeState* leader = leaderInForce(m_state);
+        m_summary.set(frame(),
+                      {leader != nullptr ? placeOf(leader->id) : -1,
+                       ifKnown(Known::Terms, m_state.highestTerm.value()),
+                       ifKnown(Known::Commits, m_state.highestCommit.value()), whole(m_state.violationCount),
+                       m_commitStatus[0], m_commitStatus[1], m_commitStatus[2]});
+        m_times.push_back(m_now.count() - (m_shotAt.empty() ? 0 : m_shotAt.back()));
+        m_shotAt.push_back(m_now.count());
+        m_events.push_back(whole(m_state.n - std::exchange(m_shotEvent, m_state.n)));
+    }
+
+    Value piece(Time end)
+    {
+        if (m_times.empty())
+            return Value::object({{"end", end}});
+        Track open;
+        for (const auto& [id, flight] : m_flights)
+            tell(flight, Fate::InFlight, open);
+        Values nodes;
+        for (const NodeState& node : m_state.nodes) {
+            NodeTracks& tracks = m_nodes[node.id];
+            nodes.push_back(Value::object({{"name", ui::text::of(node.id)},
+                                           {"state", tracks.state.take()},
+                                           {"facts", tracks.facts.take()},
+                                           {"timer", tracks.timer.take()},
+                                           {"log", tracks.log.take()},
+                                           {"entries", tracks.entries.take()},
+                                           {"overwrites", tracks.overwrites.take()},
+                                           {"commits", tracks.commits.take()}}));
+        }
+        return Value::object({{"times", std::exchange(m_times, {})},
+                              {"events", std::exchange(m_events, {})},
+                              {"texts", std::exchange(m_texts, {})},
+                              {"nodes", nodes},
+                              {"packets", m_packets.take()},
+                              {"open", open.take()},
+                              {"summary", m_summary.take()},
+                              {"faults", m_faults.take()},
+                              {"sides", m_sides.take()},
+                              {"client", m_client.take()},
+                              {"sentences", m_sentences.take()},
+                              {"keys", m_keys.take()},
+                              {"style", styleOfScene()},
+                              {"delay", usualDelay()},
+                              {"hasLogs", knows(Known::Logs)},
+                              {"end", end}});
+    }
+
+    [[nodiscard]] std::int64_t frame() const { return std::ssize(m_shotAt); }
+    [[nodiscard]] bool knows(Known fact) const { return m_run.header().knows(fact); }
+    [[nodiscard]] std::int64_t ifKnown(Known fact, std::uint64_t value) const
+    {
+        return knows(fact) ? whole(value) : -1;
+    }
+    [[nodiscard]] Duration usualDelay() const { return std::max(m_run.header().delay, Duration(1'000)); }
+    [[nodiscard]] std::int64_t placeOf(const NodeId& id) const
+    {
+        const NodeState* node = m_state.node(id);
+        return node != nullptr ? node - m_state.nodes.data() : -1;
+    }
+    std::int64_t textOf(const Text& text)
+    {
+        const auto [place, isNew] = m_textPlaces.try_emplace(text.toStdString(), std::ssize(m_textPlaces));
+        if (isNew)
+            m_texts.push_back(text);
+        return place->second;
+    }
+
+    void narrate(const trace::Event& event)
+    {
+        const bool isPacket = std::holds_alternative<trace::PacketDelivered>(event.body)
+            || std::holds_alternative<trace::PacketSent>(event.body)
+            || std::holds_alternative<trace::PacketLost>(event.body);
+        if (isPacket || m_narrator.weightOf(event) == ui::Weight::Detail)
+            return;
+        const ui::Story story = m_narrator.tell(event);
+        const bool isAlarm = std::holds_alternative<trace::Violated>(event.body);
+        // The picture shows an overwrite, so nothing else of that instant becomes the headline.
+        const bool isHeadline = story.weight == ui::Weight::Headline && m_overwriteFrame != frame();
+        m_sentences.add(frame(),
+                        {textOf(story.subject), textOf(story.sentence),
+                         isAlarm          ? 2
+                             : isHeadline ? 1
+                                          : 0});
+        if (std::holds_alternative<LogTruncated>(event.body))
+            m_overwriteFrame = frame();
+        if (m_keyMoments.isKey(event, story.weight, m_state) && isHeadline)
+            m_keys.add(
+                frame(),
+                {textOf(story.subject), textOf(story.sentence), ui::readingTime(story.sentence).count()});
+    }
+
+    // The state must be the one before the event.
+    void markLog(const trace::Event& event)
+    {
+        const NodeState* node = m_state.node(event.node);
+        if (const auto* commit = std::get_if<CommitAdvanced>(&event.body)) {
+            m_nodes[event.node].commits.add(
+                frame(),
+                {whole(commit->to.value()) - whole(commit->from.value()),
+                 std::holds_alternative<why::QuorumReached>(commit->why) ? 1 : 0});
+        } else if (const auto* truncated = std::get_if<LogTruncated>(&event.body);
+                   truncated != nullptr && node != nullptr) {
+            Row row;
+            const Index first = std::max(truncated->from, node->log.firstIndex());
+            const Index last = std::min(node->log.lastIndex(), first + (ui::scene::maxOverwrittenShown - 1));
+            for (Index index = first; index <= last; index = index.next()) {
+                const Entry& entry = *node->log.at(index);
+                row.insert(row.end(),
+                           {whole(index.value()), whole(entry.term.value()),
+                            textOf(ui::scene::wordsOf(entry)),
+                            textOf(ui::scene::aboutOverwritten(index, entry))});
+            }
+            m_nodes[event.node].overwrites.add(frame(), row);
+        }
+    }
+
+    void shootNode(const NodeState& node, NodeTracks& tracks)
+    {
+        const bool lacksMajority =
+            node.up && node.role == Role::Leader && knows(Known::Rules) && !index::canCommit(m_state, node);
+        const ui::scene::NodeLabel label = ui::scene::labelOf(
+            node, m_state.members(), {knows(Known::Roles), knows(Known::Votes), lacksMajority});
+        Text look = !node.up                                      ? "down"
+            : !knows(Known::Roles) && node.role == Role::Follower ? "unknown"
+                                                                  : Text(toString(node.role));
+        if (node.up && label.isTroubled)
+            look += node.paused ? " paused" : " stranded";
+        std::string votes;
+        if (label.votes > 0) {
+            votes = "●";
+            for (const trace::VoteView& vote : node.votes) {
+                if (vote.standing == trace::VoteStanding::Granted)
+                    votes.insert(0, "●");
+                else
+                    votes.append(vote.standing == trace::VoteStanding::Refused ? "×" : "○");
+            }
+        }
+        tracks.state.set(frame(),
+                         {textOf(look), textOf(label.status), ifKnown(Known::Terms, node.currentTerm.value()),
+                          textOf(votes),
+                          textOf(node.up && knows(Known::StateMachine) ? valuesOf(node) : Text()),
+                          textOf(label.role), textOf(label.tally)});
+        Row facts{!knows(Known::Votes) ? -1 : textOf(node.votedFor ? ui::text::of(*node.votedFor) : Text()),
+                  ifKnown(Known::StateMachine, node.lastApplied.value())};
+        for (const trace::ProgressView& peer : node.up&& node.role == Role::Leader && knows(Known::Progress)
+                 ? node.progress
+                 : std::vector<trace::ProgressView>())
+            facts.insert(facts.end(),
+                         {placeOf(peer.peer), whole(peer.next.value()), whole(peer.match.value())});
+        tracks.facts.set(frame(), facts);
+        const auto& timer = node.electionTimer;
+        tracks.timer.set(frame(),
+                         timer && node.up && !node.paused
+                             ? Row{(timer->deadline - timer->setAt).count(), timer->setAt.count()}
+                             : Row{0, 0});
+        const Index durable = knows(Known::Disks) ? node.durableIndex : node.log.lastIndex();
+        tracks.log.set(frame(),
+                       {whole(node.log.firstIndex().value()), whole(node.log.lastIndex().value()),
+                        whole(node.commitIndex.value()), whole(durable.value())});
+    }
+
+    void shootLog(const Log& log, NodeTracks& tracks)
+    {
+        for (Index index = std::max(tracks.changedFrom, log.firstIndex()); index <= log.lastIndex();
+             index = index.next()) {
+            const EntryPtr& entry = log.at(index);
+            if (std::exchange(tracks.shown[index], entry) != entry)
+                tracks.entries.add(frame(),
+                                   {whole(index.value()), whole(entry->term.value()),
+                                    entry->term == Term() ? 0 : textOf(Narrator::entry(*entry)),
+                                    entry->term == Term() ? 0 : textOf(ui::scene::wordsOf(*entry))});
+        }
+        tracks.changedFrom = log.lastIndex().next();
+    }
+
+    void shootFaults()
+    {
+        TextList faults;
+        for (const trace::ActiveFault& active : m_state.faults)
+            faults.push_back(Narrator::fault(active.fault));
+        Row cuts{textOf(Text::join(faults, " · "))};
+        for (const NodeState& from : m_state.nodes) {
+            for (const NodeState& to : m_state.nodes) {
+                if (from.id != to.id && m_state.isCut(from.id, to.id))
+                    cuts.insert(cuts.end(), {placeOf(from.id), placeOf(to.id)});
+            }
+        }
+        m_faults.set(frame(), cuts);
+        const std::vector<ui::Side> sides = ui::sidesOf(m_state);
+        const std::vector<std::size_t> places = ui::placesFor(sides, m_state.nodes.size(), true);
+        Row row{std::ssize(places)};
+        std::ranges::transform(places, std::back_inserter(row), whole);
+        for (const ui::Side& side : sides) {
+            const ui::Standing standing = ui::standingOf(side, m_state);
+            row.insert(row.end(), {textOf(standing.label), standing.hasMajority ? 1 : 0, std::ssize(side)});
+            std::ranges::transform(side, std::back_inserter(row), whole);
+        }
+        m_sides.set(frame(), row);
+    }
+
+    // The user's own request comes before that of a stream.
+    void shootClient()
+    {
+        const trace::ClientRequestView* shown = nullptr;
+        const auto rank = [](const trace::ClientRequestView& asked) {
+            return std::pair(asked.request.client == "you", std::max(asked.event, asked.answerEvent));
+        };
+        for (const trace::ClientView& client : m_state.clients) {
+            for (const trace::ClientRequestView& asked : client.history)
+                shown = shown == nullptr || rank(asked) > rank(*shown) ? &asked : shown;
+        }
+        if (shown == nullptr)
+            return;
+        const ui::scene::RequestLabel label = ui::scene::labelOf(*shown);
+        const auto& reply = shown->response;
+        m_client.set(frame(),
+                     {textOf(label.what), textOf(label.state),
+                      !reply                                     ? 0
+                          : reply->outcome == trace::Outcome::Ok ? 1
+                                                                 : 2});
+    }
+
+    void followAll()
+    {
+        for (const auto& packet : m_state.inFlight)
+            follow(packet.first);
+    }
+
+    void follow(PacketId id)
+    {
+        const auto found = m_state.inFlight.find(id);
+        if (found == m_state.inFlight.end() || !found->second.msg)
+            return;
+        const trace::PacketState& packet = found->second;
+        const auto [place, isNew] = m_flights.try_emplace(id, Flight{packet, frame()});
+        Flight& flight = place->second;
+        if (isNew)
+            flight.packet.where = PacketPlace::Link;
+        for (const PacketPlace where : {flight.packet.where, packet.where}) {
+            if (flight.packet.where != packet.where && where != PacketPlace::Link)
+                flight.path.insert(flight.path.end(),
+                                   {(m_state.t - packet.sentAt).count(), waitingPlace(where)});
+        }
+        flight.packet = packet;
+    }
+
+    void land(PacketId id, Fate fate)
+    {
+        const auto taken = m_flights.extract(id);
+        if (taken.empty())
+            return;
+        tell(taken.mapped(), fate, m_packets);
+    }
+
+    void tell(const Flight& flight, Fate fate, Track& track)
+    {
+        const trace::PacketState& packet = flight.packet;
+        if (placeOf(packet.from) < 0 || placeOf(packet.to) < 0)
+            return;
+        const MessageKind kind = kindOf(*packet.msg);
+        const std::int64_t first = flight.firstFrame < frame()
+            ? m_shotAt[static_cast<std::size_t>(flight.firstFrame)]
+            : m_now.count();
+        Row row{fate == Fate::InFlight ? -1 : frame() - flight.firstFrame,
+                placeOf(packet.from),
+                placeOf(packet.to),
+                textOf(ui::scene::isRoutine(*packet.msg) ? "heartbeat" : shapeOf(kind)),
+                textOf(Narrator::message(*packet.msg)),
+                whole(termOf(*packet.msg).value()),
+                fate == Fate::Lost ? 1 : 0,
+                packet.sentAt.count() - first,
+                whole(packet.id.number * 256 + packet.id.copies),
+                textOf(ui::scene::nameOf(kind)),
+                textOf(ui::scene::meaningOf(kind))};
+        const ui::scene::Cargo cargo = ui::scene::cargoOf(*packet.msg);
+        row.insert(row.end(), {std::ssize(cargo.entries), whole(cargo.more)});
+        for (const ui::scene::CarriedEntry& entry : cargo.entries)
+            row.insert(row.end(),
+                       {whole(entry.index.value()), whole(entry.term.value()), entry.isCommitted ? 1 : 0});
+        row.insert(row.end(), flight.path.begin(), flight.path.end());
+        if (packet.where != PacketPlace::Link)
+            row.insert(row.end(), {(m_state.t - packet.sentAt).count(), waitingPlace(packet.where)});
+        else if (fate != Fate::Delivered)
+            row.insert(row.end(),
+                       {(packet.due.value_or(m_state.t + usualDelay()) - packet.sentAt).count(), 100});
+        track.add(flight.firstFrame, std::move(row));
+    }
+
+    const trace::TraceStore& m_run;
+    trace::ClusterState m_state;
+    Narrator m_narrator;
+    std::set<std::uint64_t> m_stops;
+    Time m_now;
+    std::map<NodeId, NodeTracks> m_nodes;
+    std::set<NodeId> m_touched;
+    std::map<PacketId, Flight> m_flights;
+    Row m_commitStatus;
+    bool m_concernsAll = true; // what has happened since the last frame
+    bool m_hasClientNews = true;
+    Track m_summary, m_faults, m_sides, m_client, m_packets, m_sentences, m_keys;
+    ui::KeyMoments m_keyMoments;
+    std::int64_t m_overwriteFrame = -1;
+    Row m_times, m_events, m_shotAt;
+    TextList m_texts;
+    std::map<std::string, std::int64_t> m_textPlaces;
+    std::uint64_t m_shotEvent = 0;
+};
+
+Camera::Camera(const trace::TraceStore& run, Time from, std::set<std::uint64_t> stops)
+    : m_impl(std::make_unique<Impl>(run, from, std::move(stops)))
+{ }
+
+Camera::~Camera() = default;
+
+std::optional<Value> Camera::take(std::uint64_t last, Time end, const std::function<bool(double)>& goesOn)
+{
+    return m_impl->take(last, end, goesOn);
+}
+
+Result<Value> filmOf(const trace::TraceStore& run, std::optional<Time> from, std::optional<Time> to,
+                     const std::function<bool(double)>& progress)
+{
+    const Time begin = from.value_or(Time());
+    const Time end = std::min(to.value_or(Time::max()), run.lastTime());
+    if (begin > end)
+        return Error{PageTr::tr("there is nothing in this range; the run ends at %1")
+                         .arg(trace::toText(run.lastTime()))};
+    const std::uint64_t first = run.firstAtOrAfter(begin);
+    const std::uint64_t last = run.firstAtOrAfter(end + Duration(1)) - 1;
+    if (last + 1 - first > mostPageEvents)
+        return tooLong(run, begin, first, last + 1 - first);
+    if (auto film = Camera(run, begin).take(last, end, progress))
+        return std::move(*film);
+    return Error{PageTr::tr("the export was canceled")};
+}
+
+} // namespace raft::page

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/consensus/result.h"
+#include "raftcore/teaching/page/value.h"
+#include "raftcore/trace/store.h"
+
+#include <functional>
+#include <set>
+
+namespace raft::page {
+
+constexpr std::uint64_t mostPageEvents = 200'000;
+
+// Turns a run into everything that the page draws of it, as resources/page/film.js describes it. There is a frame for
+// each instant, and one after each event in `stops`. The run must outlive the camera, and may grow.
+class Camera {
+public:
+    Camera(const trace::TraceStore& run, Time from = {}, std::set<std::uint64_t> stops = {});
+    ~Camera();
+    Camera(const Camera&) = delete;
+    Camera& operator=(const Camera&) = delete;
+
+    // The frames up to event `last` that earlier calls have not returned. `goesOn` gets 0 to 1, and false cancels.
+    std::optional<Value> take(std::uint64_t last, Time end, const std::function<bool(double)>& goesOn = {});
+
+private:
+    class Impl;
+    std::unique_ptr<Impl> m_impl;
+};
+
+// A range that is too long is refused, and the error names one that fits.
+Result<Value> filmOf(const trace::TraceStore& run, std::optional<Time> from, std::optional<Time> to,
+                     const std::function<bool(double)>& progress);
+
+} // namespace raft::page

@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/teaching/page/lesson.h"
+
+#include "raftcore/cluster/commands/verbs.h"
+#include "raftcore/scenario/moves.h"
+
+#include <algorithm>
+
+namespace raft::page {
+
+namespace {
+
+class StoryWriter {
+public:
+    StoryWriter(const scenario::Scenario& lesson, const scenario::Texts& texts, const StagedLesson& staged)
+        : m_lesson(lesson)
+        , m_texts(texts)
+        , m_staged(staged)
+    { }
+
+    [[nodiscard]] Value write(const std::string& variant) const
+    {
+        Values variants{Value::object({{"id", scenario::standard}, {"title", PageTr::tr("Standard")}})};
+        for (const scenario::Variant& each : m_lesson.variants)
+            variants.push_back(
+                Value::object({{"id", each.name}, {"title", told(each.title)}, {"about", told(each.about)}}));
+        Values captions;
+        for (const scenario::Moment& moment : m_staged.moments)
+            captions.push_back(captionOf(moment, variant));
+        const bool showsValues = std::ranges::any_of(
+            m_lesson.panels.value_or(std::vector<std::string>()),
+            [](const std::string& panel) { return panel == "state" || panel == "clients"; });
+        return Value::object(
+            {{"title", told(m_lesson.title)},
+             {"about", told(m_lesson.about)},
+             {"moral", told(m_lesson.moral)},
+             {"variant", variant},
+             {"variants", variants},
+             {"showsValues", showsValues},
+             {"captions", captions},
+             {"exercise", m_staged.assignment ? exerciseOf(*m_staged.assignment) : Value()}});
+    }
+
+private:
+    using Names = std::map<std::string, std::string>;
+
+    [[nodiscard]] std::string told(const std::string& text, const Names& names = {}) const
+    {
+        const std::string filled = scenario::filled(m_texts.of(text), names);
+        return m_staged.assignment ? m_staged.assignment->filled(filled) : filled;
+    }
+
+    [[nodiscard]] Value questionOf(const scenario::Question& question, const Names& names) const
+    {
+        Values answers;
+        for (std::size_t i = 0; i < question.answers.size(); ++i)
+            answers.push_back(
+                Value::object({{"text", told(question.answers[i], names)},
+                               {"why", i < question.keys.size() ? told(question.keys[i].why, names) : ""}}));
+        return Value::object({{"text", told(question.text, names)},
+                              {"answers", answers},
+                              {"right", question.hasKey ? Value(question.right) : Value(-1)},
+                              {"why", told(question.why, names)}});
+    }
+
+    [[nodiscard]] Value exerciseOf(const course::Assignment& assignment) const
+    {
+        const scenario::Exercise& exercise = assignment.exercise();
+        Values goal;
+        for (const scenario::GoalPart& part : exercise.goal) {
+            const std::string words = part.say.empty() ? part.that.json : told(part.say);
+            goal.emplace_back(part.when == scenario::When::Once ? PageTr::tr("%1 (at some point)").arg(words)
+                                  : part.when == scenario::When::Always
+                                  ? PageTr::tr("%1 (the whole time)").arg(words)
+                                  : Text(words));
+        }
+        Values hints;
+        for (const std::string& hint : exercise.hints)
+            hints.emplace_back(told(hint));
+        Values questions;
+        for (const scenario::Question* question : course::questionsOf(m_lesson))
+            questions.push_back(questionOf(*question, {}));
+        TextList allowed;
+        for (const std::string& word : exercise.allow) {
+            const cluster::Verb* verb = cluster::findVerb(scenario::moveKindNamed(word));
+            if (const Text title = verb != nullptr ? verb->title() : Text(word);
+                std::ranges::count(allowed, title) == 0)
+                allowed.push_back(title);
+        }
+        return Value::object({{"goal", goal},
+                              {"hints", hints},
+                              {"questions", questions},
+                              {"moves", exercise.moves},
+                              {"allowed", Text::join(allowed, ", ")},
+                              {"varies", exercise.seedByStudent},
+                              {"event", assignment.startEvent},
+                              {"time", assignment.startTime}});
+    }
+
+    [[nodiscard]] Value captionOf(const scenario::Moment& moment, std::string_view variant) const
+    {
+        const scenario::Step& step = m_lesson.steps[moment.step];
+        Values highlight;
+        for (const NodeId& node : moment.highlight)
+            highlight.emplace_back(node.view());
+        const scenario::Question* question =
+            m_staged.assignment ? nullptr : scenario::questionOf(step, variant);
+        return Value::object(
+            {{"event", moment.n},
+             {"time", moment.at},
+             {"text", told(step.caption, moment.names)},
+             {"why", told(step.why, moment.names)},
+             {"action", told(step.tryIt, moment.names)},
+             {"highlight", highlight},
+             {"show", moment.show ? Value(*moment.show) : Value()},
+             {"question", question != nullptr ? questionOf(*question, moment.names) : Value()}});
+    }
+
+    const scenario::Scenario& m_lesson;
+    const scenario::Texts& m_texts;
+    const StagedLesson& m_staged;
+};
+
+} // namespace
+
+std::set<std::uint64_t> StagedLesson::stops() const
+{
+    std::set<std::uint64_t> events{assignment ? assignment->startEvent : 0};
+    for (const scenario::Moment& moment : moments)
+        events.insert(moment.n);
+    return events;
+}
+
+Result<StagedLesson> stage(const scenario::Scenario& lesson, const scenario::Texts& texts,
+                           const std::string& variant, const Student& student)
+{
+    StagedLesson staged;
+    if (lesson.exercise) {
+        Result<course::Assignment> assignment = course::assign(lesson, student.id, student.normalized);
+        if (!assignment)
+            return assignment.error();
+        staged = {course::startLab(*assignment), assignment->moments,
+                  std::make_unique<course::Assignment>(*assignment)};
+    } else {
+        Result<scenario::Run> run = scenario::run(lesson, variant);
+        if (!run)
+            return run.error();
+        // A run that an older release saved may end differently today. It still opens, as it does in the window.
+        const bool isSavedRun = !lesson.cluster.schedule.empty();
+        for (const scenario::Failure& failure : run->report.failures) {
+            if (failure.isOfStaging || !isSavedRun)
+                return Error{failure.message};
+        }
+        staged = {std::move(run->lab), std::move(run->report.moments)};
+    }
+    if (staged.lab->trace()->size() > mostPageEvents)
+        return Error{PageTr::tr("the lesson is too long for a web page; shorten it, or record it "
+                                "and export a range of the recording")};
+    staged.story = StoryWriter(lesson, texts, staged).write(variant);
+    return staged;
+}
+
+} // namespace raft::page

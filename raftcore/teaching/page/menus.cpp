@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/teaching/page/menus.h"
+
+#include "raftcore/analysis/narration/narrator.h"
+#include "raftcore/analysis/narration/rules.h"
+#include "raftcore/cluster/commands/verbs.h"
+
+#include <algorithm>
+#include <charconv>
+
+namespace raft::page {
+
+using cluster::Parameter;
+using cluster::Verb;
+using Kind = Parameter::Kind;
+namespace command = cluster::command;
+
+namespace {
+
+bool isPossible(Verb::Needs needs, const trace::NodeState& node)
+{
+    switch (needs) {
+    case Verb::Needs::Up:
+        return node.up;
+    case Verb::Needs::Down:
+        return !node.up;
+    case Verb::Needs::Running:
+        return node.up && !node.paused;
+    case Verb::Needs::ElectionTimer:
+        return node.up && !node.paused && node.electionTimer;
+    case Verb::Needs::Paused:
+        return node.up && node.paused;
+    case Verb::Needs::Nothing:
+    case Verb::Needs::SimulatedDisk:
+        break;
+    }
+    return true;
+}
+
+std::vector<MenuItem> nodeMenu(const trace::NodeState& node, const trace::ClusterState& state)
+{
+    std::vector<MenuItem> items;
+    for (const char* name :
+         {"start", "kill", "time-out", "isolate", "pause-node", "resume-node", "snapshot"}) {
+        const Verb& verb = *cluster::findVerbOrVariant(name);
+        if (!isPossible(verb.needs, node))
+            continue;
+        items.push_back({Verb::tr(verb.texts.titleFor).arg(ui::text::of(node.id)), verb.blank()});
+        verb.parameters.begin()->setNodes(items.back().command, {node.id});
+    }
+    for (const trace::NodeState& other : state.nodes) {
+        if (other.id != node.id)
+            std::ranges::copy(menuFor(ui::LinkRef{node.id, other.id}, state), std::back_inserter(items));
+    }
+    return items;
+}
+
+std::vector<MenuItem> packetMenu(const trace::PacketState& packet)
+{
+    using What = command::HandlePacket::What;
+    const auto item = [&packet](Text title, What what) {
+        return MenuItem{std::move(title), command::HandlePacket{packet.id.number, packet.id.copies, what}};
+    };
+    return {item(PageTr::tr("Drop"), What::Drop),
+            packet.where == PacketPlace::Gate ? item(PageTr::tr("Release"), What::Release)
+                                              : item(PageTr::tr("Hold"), What::Hold),
+            item(PageTr::tr("Deliver now"), What::DeliverNow),
+            item(PageTr::tr("Duplicate"), What::Duplicate)};
+}
+
+// How the page asks for a parameter. A number is entered in units of `factor`.
+struct Input {
+    const char* type = nullptr; // null if it does not
+    const char* unit = "";
+    std::uint64_t factor = 1;
+};
+
+Input inputFor(const Verb& verb, const Parameter& parameter)
+{
+    const Kind kind = parameter.kind;
+    if (verb.isFault() && parameter.label == nullptr && !parameter.isPositional())
+        return {};
+    if (kind != Kind::Groups && std::ranges::count(verb.parameters, Kind::Groups, &Parameter::kind) > 0)
+        return {}; // Other ways to name the same nodes.
+    if (parameter.namesNodes())
+        return {kind == Kind::Node ? "node" : "nodes"};
+    if (kind == Kind::Time || kind == Kind::SignedTime)
+        return {"number", "ms", 1'000};
+    if (kind == Kind::Share || kind == Kind::ClockRate)
+        return {"number", "%", 10'000};
+    if (kind == Kind::PacketRate || kind == Kind::RequestRate)
+        return {"number", "/s"};
+    return {kind == Kind::Count        ? "number"
+                : kind == Kind::Choice ? "choice"
+                : kind == Kind::Text   ? "text"
+                                       : nullptr};
+}
+
+Text labelOf(const Parameter& parameter)
+{
+    const std::string_view field = parameter.field;
+    if (parameter.label != nullptr)
+        return Verb::tr(parameter.label);
+    return field == "voters"                     ? PageTr::tr("Voters")
+        : field == "learners"                    ? PageTr::tr("Learners")
+        : field == "client"                      ? PageTr::tr("Client")
+        : parameter.kind == Kind::Node           ? PageTr::tr("Node")
+        : parameter.namesNodes()                 ? PageTr::tr("Nodes")
+        : field == "entries" || field == "query" ? PageTr::tr("Command")
+        : field == "retries"                     ? PageTr::tr("Retries")
+        : field == "serial"                      ? PageTr::tr("Serial number")
+        : field == "mode"                        ? PageTr::tr("Read mode")
+                                                 : PageTr::tr("Value");
+}
+
+bool hasForm(const Verb& verb)
+{
+    return verb.option.name != nullptr && verb.name != "note"
+        && std::ranges::all_of(verb.parameters, [&](const Parameter& each) {
+               return inputFor(verb, each).type != nullptr || !each.isPositional() || each.namesNodes();
+           });
+}
+
+Value fieldOf(const Parameter& parameter, const Input& input)
+{
+    const std::string_view field = parameter.field;
+    return Value::object({{"label", labelOf(parameter)},
+                          {"type", input.type},
+                          {"unit", input.unit},
+                          {"factor", input.factor},
+                          {"value",
+                           field == "client"        ? "you"
+                               : field == "entries" ? "set x 1"
+                               : field == "query"   ? "get x"
+                                                    : Value(std::max(parameter.suggested, parameter.least))},
+                          {"least", parameter.least},
+                          {"most", parameter.most},
+                          {"isOptional", parameter.isOptional || !parameter.isPositional()},
+                          {"choices", parameter.choices != nullptr ? Value(parameter.choices()) : Value()}});
+}
+
+} // namespace
+
+std::vector<MenuItem> menuFor(const ui::Subject& subject, const trace::ClusterState& state)
+{
+    if (const auto* ref = std::get_if<ui::NodeRef>(&subject))
+        return state.node(ref->node) != nullptr ? nodeMenu(*state.node(ref->node), state)
+                                                : std::vector<MenuItem>();
+    if (const auto* ref = std::get_if<ui::PacketRef>(&subject))
+        return state.inFlight.contains(ref->packet) ? packetMenu(state.inFlight.at(ref->packet))
+                                                    : std::vector<MenuItem>();
+    if (const auto* link = std::get_if<ui::LinkRef>(&subject)) {
+        const bool isCut = state.isCut(link->from, link->to);
+        return {{(isCut ? PageTr::tr("Restore %1 → %2") : PageTr::tr("Cut %1 → %2"))
+                     .arg(ui::text::of(link->from), ui::text::of(link->to)),
+                 command::CutLink{link->from, link->to, !isCut}}};
+    }
+    std::vector<MenuItem> items;
+    for (const trace::ActiveFault& fault :
+         std::holds_alternative<std::monostate>(subject) ? state.faults : std::vector<trace::ActiveFault>())
+        items.push_back(
+            {PageTr::tr("Heal: %1").arg(ui::Narrator::fault(fault.fault)), command::Heal{fault.id}});
+    return items;
+}
+
+Value forms(const std::function<bool(const cluster::Command&)>& isAllowed)
+{
+    Values all;
+    for (const Verb& verb : cluster::verbsAndVariants()) {
+        if (!hasForm(verb) || !isAllowed(verb.blank()))
+            continue;
+        Values fields;
+        for (const Parameter& parameter : verb.parameters) {
+            if (const Input input = inputFor(verb, parameter); input.type != nullptr)
+                fields.push_back(fieldOf(parameter, input));
+        }
+        all.push_back(Value::object({{"verb", verb.name},
+                                     {"title", verb.title()},
+                                     {"help", verb.texts.help != nullptr ? verb.help() : Text()},
+                                     {"fields", fields}}));
+    }
+    return all;
+}
+
+Result<cluster::Command> commandOfForm(std::string_view name, const std::vector<std::string>& values)
+{
+    const Verb* verb = cluster::findVerbOrVariant(name);
+    const Error incomplete{PageTr::tr("Fill in every field.")};
+    if (verb == nullptr || !hasForm(*verb))
+        return incomplete;
+    cluster::Command made = verb->blank();
+    auto next = values.begin();
+    for (const Parameter& parameter : verb->parameters) {
+        if (inputFor(*verb, parameter).type == nullptr)
+            continue;
+        if (next == values.end() || (next->empty() && parameter.isPositional() && !parameter.isOptional))
+            return incomplete;
+        const std::string& value = *next++;
+        if (value.empty())
+            continue;
+        if (parameter.namesNodes()) {
+            std::vector<NodeId> nodes;
+            for (std::size_t at = 0; at < value.size(); at = std::min(value.find(',', at), value.size()) + 1)
+                nodes.emplace_back(value.substr(at, std::min<std::size_t>(value.find(',', at) - at, 15)));
+            parameter.setNodes(made, nodes);
+        } else if (parameter.kind == Kind::Text) {
+            parameter.setText(made, value);
+        } else {
+            std::uint64_t number = 0;
+            std::from_chars(value.data(), value.data() + value.size(), number);
+            parameter.setNumber(made, std::clamp(number, parameter.least, parameter.most));
+        }
+    }
+    // A form has one list of nodes, so they are parted from all others.
+    auto* inflict = std::get_if<command::Inflict>(&made);
+    if (auto* partition =
+            inflict != nullptr ? std::get_if<trace::fault::Partition>(&inflict->fault) : nullptr;
+        partition != nullptr && partition->groups.size() == 1)
+        partition->groups.push_back({NodeId("others")});
+    return made;
+}
+
+Value rulesOf(const trace::ClusterState& state)
+{
+    const RuleBook book = state.rules();
+    Values rules;
+    for (const RuleInfo& info : allRules())
+        rules.push_back(Value::object({{"id", info.name},
+                                       {"title", ui::rules::title(info.rule)},
+                                       {"help", ui::rules::what(info.rule)},
+                                       {"isOn", book.isOn(info.rule)}}));
+    return rules;
+}
+
+} // namespace raft::page

@@ -1,0 +1,412 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/teaching/page/player.h"
+
+#include "raftcore/analysis/narration/labels.h"
+#include "raftcore/analysis/narration/scene.h"
+#include "raftcore/analysis/why/questions.h"
+#include "raftcore/cluster/commands/commandcodec.h"
+#include "raftcore/consensus/ruleset.h"
+#include "raftcore/scenario/monitorobserver.h"
+#include "raftcore/scenario/moves.h"
+#include "raftcore/teaching/course/submission.h"
+#include "raftcore/teaching/page/attempts.h"
+#include "raftcore/teaching/page/labels.h"
+#include "raftcore/teaching/page/lesson.h"
+#include "raftcore/teaching/page/menus.h"
+#include "raftcore/teaching/page/runlink.h"
+#include "raftcore/trace/history.h"
+
+#include <algorithm>
+
+namespace raft::page {
+
+namespace {
+
+// A member that is missing or has another type counts as empty or 0.
+struct Request {
+    const trace::Json& root;
+
+    [[nodiscard]] std::string text(std::string_view name) const
+    {
+        const trace::Json* member = trace::find(root, name);
+        return member != nullptr && member->IsString() ? std::string(trace::viewOf(*member)) : std::string();
+    }
+    [[nodiscard]] std::uint64_t number(std::string_view name) const
+    {
+        const trace::Json* member = trace::find(root, name);
+        return member != nullptr && member->IsUint64() ? member->GetUint64() : 0;
+    }
+    [[nodiscard]] std::vector<std::string> list(std::string_view name) const
+    {
+        std::vector<std::string> items;
+        if (const trace::Json* member = trace::find(root, name); member != nullptr && member->IsArray()) {
+            for (const trace::Json& item : member->GetArray())
+                items.emplace_back(item.IsString() ? trace::viewOf(item) : "");
+        }
+        return items;
+    }
+    [[nodiscard]] Time time() const
+    {
+        return Time(static_cast<std::int64_t>(std::min<std::uint64_t>(number("time"), 1ULL << 50U)));
+    }
+    [[nodiscard]] Student student() const { return {text("student"), text("normalized")}; }
+    [[nodiscard]] ui::Subject subject() const
+    {
+        const NodeId node(text("node").substr(0, 15));
+        if (const std::uint64_t id = number("packet"); id != 0)
+            return ui::PacketRef{{id / 256, static_cast<std::uint8_t>(id % 256)}};
+        if (number("index") != 0)
+            return ui::EntryRef{node, Index(number("index"))};
+        if (!text("to").empty())
+            return ui::LinkRef{node, NodeId(text("to").substr(0, 15))};
+        return node.isEmpty() ? ui::Subject() : ui::NodeRef{node};
+    }
+};
+
+std::unique_ptr<cluster::Lab> watchedLab(cluster::LabOptions options)
+{
+    scenario::Observers observers;
+    observers.push_back(std::make_unique<scenario::MonitorObserver>());
+    return std::make_unique<cluster::Lab>(std::move(options), std::move(observers));
+}
+
+Value ruleSets()
+{
+    Values sets;
+    for (const RuleSet set : allRuleSets)
+        sets.push_back(Value::object({{"id", toString(set)}, {"title", ui::scene::titleOf(set)}}));
+    return sets;
+}
+
+} // namespace
+
+class Player::Impl {
+public:
+    Result<Value> answer(const Request& request)
+    {
+        const std::string ask = request.text("ask");
+        if (ask == "words")
+            return Value::object({{"labels", labels()}, {"ruleSets", ruleSets()}});
+        if (ask == "identify")
+            return identify(request.text("file"));
+        if (ask == "relate")
+            return relate(request.list("files"), request.list("attempts"));
+        if (ask == "judge")
+            return Value(solvesItsExercise(request.text("attempt"), request.text("normalized")));
+        if (ask == "lesson")
+            return openLesson(request);
+        if (ask == "cluster")
+            return openCluster(request);
+        if (ask == "run")
+            return openRun(request.text("link"));
+        if (!m_run.lab)
+            return Error{"no run is open"};
+        if (ask == "advance")
+            return advance(request.time());
+        if (ask == "give")
+            return give(request);
+        if (ask == "undo")
+            return undo();
+        if (ask == "menu")
+            return menu(request);
+        if (ask == "forms")
+            return Value::object({{"forms", forms([&](const auto& each) { return bool(allows(each, 0)); })},
+                                  {"rules", rulesOf(stateAt(request))}});
+        if (ask == "why")
+            return why(request);
+        if (ask == "link" || ask == "save")
+            return share(request.time(), ask == "link");
+        if (ask == "goal" && m_tracker)
+            return goalAt(request.number("event"));
+        if (ask == "handIn" && m_tracker)
+            return handIn(request);
+        return Error{"unknown request"};
+    }
+
+private:
+    [[nodiscard]] const trace::TraceStore& events() const { return *m_run.lab->trace(); }
+    [[nodiscard]] std::uint64_t startEvent() const
+    {
+        return m_run.assignment ? m_run.assignment->startEvent : 0;
+    }
+    const trace::ClusterState& stateAt(const Request& request)
+    {
+        return m_history->stateAfter(std::min(request.number("event"), events().size()));
+    }
+
+    [[nodiscard]] cluster::LabOptions optionsWithCommands() const
+    {
+        cluster::LabOptions options = m_run.lab->options();
+        options.schedule = m_run.lab->schedule();
+        return options;
+    }
+
+    void use(std::unique_ptr<cluster::Lab> lab)
+    {
+        m_camera.reset();
+        m_run.lab = std::move(lab);
+        m_history = std::make_unique<trace::History>(m_run.lab->trace());
+        m_tracker = m_run.assignment ? std::make_unique<course::GoalTracker>(*m_run.assignment) : nullptr;
+    }
+
+    void begin(StagedLesson run, bool isLesson)
+    {
+        m_camera.reset();
+        m_tracker.reset();
+        m_run = std::move(run);
+        m_isLesson = isLesson;
+        m_ownFrom = startEvent();
+        use(std::move(m_run.lab));
+    }
+
+    // What the page does not have of the film. Without a camera, that is a new film.
+    Value piece()
+    {
+        const bool isNew = !m_camera;
+        if (isNew)
+            m_camera = std::make_unique<Camera>(events(), Time(), m_run.stops());
+        return Value::object({{"isNew", isNew},
+                              {"story", isNew ? m_run.story : Value()},
+                              {"isLive", !m_isLesson},
+                              {"film", m_camera->take(events().size(), m_run.lab->now()).value_or(Value())}});
+    }
+
+    Result<Value> openLesson(const Request& request)
+    {
+        const Result<scenario::Scenario> read = scenario::fromJson(request.text("file"));
+        if (!read)
+            return read.error();
+        const scenario::Scenario& lesson = *read;
+        const Result<scenario::Texts> texts = scenario::textsFromJson(request.text("texts"), lesson);
+        const std::string variant = lesson.clusterOf(request.text("variant")) != nullptr
+            ? request.text("variant")
+            : std::string(scenario::standard);
+        Result<StagedLesson> staged =
+            stage(lesson, texts ? *texts : scenario::Texts(), variant, request.student());
+        if (!staged)
+            return staged.error();
+        begin(std::move(*staged), !lesson.exercise);
+        const Result<course::Submission> attempt = course::submissionFromJson(request.text("attempt"));
+        if (attempt && m_run.assignment
+            && course::differenceBetween(attempt->exercise, lesson, course::Grading::AgainstNewGoal)
+                   .isEmpty())
+            use(course::replay(*m_run.assignment, allowedPart(*attempt, *lesson.exercise)).lab);
+        return Value::object({{"piece", piece()}});
+    }
+
+    Result<Value> openCluster(const Request& request)
+    {
+        cluster::LabOptions options;
+        options.nodes = static_cast<std::size_t>(std::clamp<std::uint64_t>(request.number("nodes"), 1, 9));
+        options.seed = request.number("seed");
+        options.rules = rulesOf(ruleSetFromString(request.text("rules")).value_or(RuleSet::Basic));
+        options.firstElectionAfter = {};
+        begin({watchedLab(options)}, false);
+        return advance({});
+    }
+
+    Result<Value> openRun(const std::string& link)
+    {
+        const Result<LinkedRun> run = runOfLink(link);
+        if (!run)
+            return run.error();
+        begin({watchedLab(run->options)}, false);
+        m_run.lab->runUntil(run->end);
+        m_run.lab->dropPlan();
+        return piece();
+    }
+
+    Result<Value> advance(Time until)
+    {
+        cluster::Lab& lab = *m_run.lab;
+        const auto isFull = [this] {
+            return events().size() > startEvent() + (m_tracker ? course::mostAttemptEvents : mostPageEvents);
+        };
+        if (isFull())
+            return Error{PageTr::tr("The run is too long for a web page. Undo a command, or start over.")};
+        if (!m_isLesson && until >= lab.now())
+            lab.runUntil(until, isFull);
+        return piece();
+    }
+
+    // From here on, the run is the user's own.
+    void returnTo(std::uint64_t n, Time time)
+    {
+        if (m_isLesson || n < events().size() || time < m_run.lab->now()) {
+            cluster::LabOptions options = optionsWithCommands();
+            options.freshRoundsFrom = std::min(options.freshRoundsFrom, n + 1);
+            auto lab = watchedLab(std::move(options));
+            lab->runAgain(n);
+            lab->dropPlan();
+            use(std::move(lab));
+        }
+        if (time > m_run.lab->now())
+            m_run.lab->runUntil(time);
+        if (std::exchange(m_isLesson, false)) {
+            m_ownFrom = n;
+            m_run.story = {};
+        }
+    }
+
+    Result<Ok> allows(const cluster::Command& given, std::uint64_t n)
+    {
+        if (!m_tracker)
+            return Ok{};
+        return scenario::checkMove(m_run.assignment->exercise(), given,
+                                   n == 0 ? 0 : m_tracker->statusAt(events(), n).moves);
+    }
+
+    Result<Value> give(const Request& request)
+    {
+        const Result<cluster::Command> given = request.text("verb").empty()
+            ? cluster::commandFromTrace(request.text("command"))
+            : commandOfForm(request.text("verb"), request.list("values"));
+        if (!given)
+            return given.error();
+        const std::uint64_t n = std::min(std::max(request.number("event"), startEvent()), events().size());
+        if (const Result<Ok> allowed = allows(*given, n); !allowed)
+            return allowed.error();
+        for (const scenario::Moment& moment : m_isLesson ? m_run.moments : std::vector<scenario::Moment>()) {
+            if (moment.n == n && moment.commands.size() == 1
+                && scenario::isSameMove(*given, moment.commands.front(), stateAt(request)))
+                return Value::object({{"isAsked", true}});
+        }
+        // A command that is refused must not cost the rest of the run, so in the past it is tried on a copy.
+        const Time time = std::max(request.time(), m_run.assignment ? m_run.assignment->startTime : Time());
+        if (m_isLesson || n < events().size()) {
+            const auto copy = watchedLab(optionsWithCommands());
+            copy->runAgain(n);
+            if (const Result<Ok> done = copy->give(*given); !done)
+                return done.error();
+        }
+        returnTo(n, time);
+        const Result<Ok> done = m_run.lab->give(*given);
+        if (!done && m_camera)
+            return done.error();
+        return piece();
+    }
+
+    Result<Value> undo()
+    {
+        std::vector<cluster::Planned> given = m_run.lab->schedule();
+        std::erase_if(given, [this](const cluster::Planned& each) {
+            return !each.byHand || each.refused || each.events < m_ownFrom;
+        });
+        if (m_isLesson || given.empty())
+            return Error{PageTr::tr("There is nothing to undo.")};
+        returnTo(given.back().events, given.back().at);
+        return piece();
+    }
+
+    Value menu(const Request& request)
+    {
+        Values items;
+        for (const MenuItem& item : menuFor(request.subject(), stateAt(request))) {
+            if (allows(item.command, 0))
+                items.push_back(
+                    Value::object({{"title", item.title}, {"command", cluster::toJson(item.command)}}));
+        }
+        return Value::object({{"items", items}});
+    }
+
+    Value why(const Request& request)
+    {
+        const trace::ClusterState& state = stateAt(request);
+        const std::vector<ui::why::Question> questions =
+            ui::why::questionsFor(request.subject(), state, events());
+        if (questions.empty())
+            return Value::object({{"questions", Values()}});
+        const index::RunIndex index = ui::indexOf(events());
+        ui::why::Evidence evidence(state, std::max(state.t, request.time()), events(), index);
+        evidence.prover = ui::why::proverFor(events());
+        const auto asked = static_cast<std::size_t>(
+            std::min<std::uint64_t>(request.number("question"), questions.size() - 1));
+        const ui::why::Answer told = ui::why::answerTo(questions[asked], evidence);
+        Values words;
+        for (const ui::why::Question& question : questions)
+            words.emplace_back(question.words);
+        Values reasons;
+        for (const ui::why::Reason& reason : told.reasons) {
+            if (!reason.experiment
+                || reason.event == 0) // The page cannot show a second run, so it offers none.
+                reasons.push_back(Value::object({{"text", reason.toText()},
+                                                 {"event", reason.event},
+                                                 {"weight", static_cast<int>(reason.weight)}}));
+        }
+        return Value::object({{"questions", words},
+                              {"asked", asked},
+                              {"verdict", told.verdict},
+                              {"reasons", reasons},
+                              {"limit", told.limit}});
+    }
+
+    [[nodiscard]] Result<Value> share(Time time, bool asLink) const
+    {
+        const LinkedRun run{optionsWithCommands(), std::min(time, m_run.lab->now())};
+        if (asLink) {
+            const Result<std::string> link = linkTo(run);
+            return link ? Result<Value>(Value::object({{"link", *link}})) : link.error();
+        }
+        scenario::Scenario saved = asScenario(run);
+        for (const trace::Violated& each : m_history->stateAt(run.end).violations) {
+            if (auto that = scenario::conditionFromText(
+                    Value::object({{"violation", toString(each.property)}}).json());
+                that && saved.expect.size() < 100)
+                saved.expect.push_back({std::move(*that), {}, {}});
+        }
+        return Value::object({{"file", scenario::toJson(saved)}});
+    }
+
+    Value goalAt(std::uint64_t n)
+    {
+        const course::GoalStatus status = m_tracker->statusAt(events(), std::min(n, events().size()));
+        const Text message = status.isSolved ? PageTr::tr("Solved at %1.").arg(ui::text::clock(status.at))
+            : status.isOverLimit
+            ? PageTr::tr("The run is too long for this exercise. Undo a move, or start over.")
+            : course::isSpoiled(m_run.assignment->exercise(), status)
+            ? PageTr::tr("A part that must hold the whole time has failed. Undo a move, or start over.")
+            : Text();
+        return Value::object({{"parts", Values(status.parts.begin(), status.parts.end())},
+                              {"moves", status.moves},
+                              {"isSolved", status.isSolved},
+                              {"message", message}});
+    }
+
+    // The whole run, wherever the playhead is.
+    Value handIn(const Request& request)
+    {
+        course::Answers answers;
+        for (const std::string& answer : request.list("answers"))
+            answers.push_back(answer.size() == 1 ? std::optional(static_cast<std::size_t>(answer[0] - '0'))
+                                                 : std::nullopt);
+        course::Submission submission =
+            course::submissionOf(*m_run.assignment, events(), events().size(), answers);
+        if (!m_run.assignment->exercise().seedByStudent)
+            submission.student = request.text("student");
+        return Value::object({{"file", course::toJson(submission)},
+                              {"hasMoves", !submission.moves.empty()},
+                              {"isSolved", m_tracker->statusAt(events(), events().size()).isSolved}});
+    }
+
+    StagedLesson m_run;
+    bool m_isLesson = false;     // It has not been changed, and ends with its last caption.
+    std::uint64_t m_ownFrom = 0; // Earlier commands cannot be undone.
+    std::unique_ptr<Camera> m_camera;
+    std::unique_ptr<trace::History> m_history;
+    std::unique_ptr<course::GoalTracker> m_tracker;
+};
+
+Player::Player() : m_impl(std::make_unique<Impl>()) { }
+
+Player::~Player() = default;
+
+std::string Player::answer(std::string_view request)
+{
+    rapidjson::Document json;
+    json.Parse<rapidjson::kParseIterativeFlag>(request.data(), request.size());
+    const Result<Value> reply =
+        json.IsObject() ? m_impl->answer({json}) : Result<Value>(Error{"the request is not an object"});
+    return (reply ? *reply : Value::object({{"error", Text(reply.error().message).capitalized()}})).json();
+}
+
+} // namespace raft::page

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/teaching/page/runlink.h"
+
+#include "raftcore/teaching/page/film.h"
+
+#include <algorithm>
+
+namespace raft::page {
+
+namespace {
+
+constexpr std::string_view linkMark = "#run=";
+constexpr std::string_view linkDigits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+
+// Reads values of `from` bits and writes values of `to` bits.
+std::string regrouped(std::string_view values, unsigned from, unsigned to)
+{
+    std::string out;
+    unsigned bits = 0;
+    unsigned count = 0;
+    for (const char value : values) {
+        bits = bits << from | static_cast<unsigned char>(value);
+        for (count += from; count >= to; count -= to)
+            out += static_cast<char>(bits >> (count - to) & ((1U << to) - 1));
+    }
+    if (count > 0 && to < from)
+        out += static_cast<char>(bits << (to - count) & ((1U << to) - 1));
+    return out;
+}
+
+Error linkTooLarge()
+{
+    return {PageTr::tr("a link holds at most %1 characters, %2 events and one hour of cluster time")
+                .arg(Text::grouped(longestLink), Text::grouped(mostPageEvents))};
+}
+
+} // namespace
+
+scenario::Scenario asScenario(const LinkedRun& run)
+{
+    std::vector<cluster::Planned> schedule = run.options.schedule;
+    std::erase_if(schedule, [&run](const cluster::Planned& each) { return each.at > run.end; });
+    return scenario::fromRun(run.options, schedule, "Raft", run.end);
+}
+
+Result<std::string> linkTo(const LinkedRun& run)
+{
+    const std::string file = scenario::toJson(asScenario(run));
+    const Result<trace::JsonLines> json = trace::JsonLines::parse(file);
+    if (!json)
+        return json.error();
+    std::string link(linkMark);
+    for (const char digit : regrouped(trace::serialized(json->root()), 8, 6))
+        link += linkDigits[static_cast<std::size_t>(digit)];
+    if (link.size() > longestLink || run.end > longestLinkedRun)
+        return linkTooLarge();
+    return link;
+}
+
+bool isRunLink(std::string_view text)
+{
+    return text.find(linkMark) != std::string_view::npos;
+}
+
+Result<LinkedRun> runOfLink(std::string_view link)
+{
+    const Error damaged{PageTr::tr("the link is damaged or incomplete")};
+    if (!isRunLink(link))
+        return damaged;
+    link.remove_prefix(link.find(linkMark) + linkMark.size());
+    if (link.size() > longestLink)
+        return linkTooLarge();
+    std::string digits;
+    for (const char letter : link.substr(0, link.find_first_not_of(linkDigits)))
+        digits += static_cast<char>(linkDigits.find(letter));
+    const Result<scenario::Scenario> read = scenario::fromJson(regrouped(digits, 6, 8));
+    if (!read || read->steps.size() != 1 || !cluster::checkLab(read->cluster))
+        return damaged;
+    const std::optional<scenario::Condition>& until = read->steps.front().until;
+    if (!until || until->kind != scenario::Condition::Kind::Time)
+        return damaged;
+    if (until->time > longestLinkedRun)
+        return linkTooLarge();
+    cluster::Lab lab(read->cluster);
+    const auto isTooLong = [&lab] { return std::max(lab.trace()->size(), lab.steps()) > mostPageEvents; };
+    lab.runUntil(until->time, isTooLong);
+    if (isTooLong())
+        return linkTooLarge();
+    return LinkedRun{read->cluster, until->time};
+}
+
+} // namespace raft::page

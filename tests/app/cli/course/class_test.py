@@ -1,0 +1,546 @@
+# SPDX-License-Identifier: MIT
+"""Grades classes as Moodle, Canvas and Gradescope hand them over. usage: class_test.py RAFTARIUM_CLI"""
+import csv
+import html
+import io
+import json
+import random
+import re
+import subprocess
+import sys
+import tempfile
+import unittest
+import zipfile
+from collections import Counter
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+CLI = Path(sys.argv.pop(1)).resolve()
+EXERCISES = Path(__file__).resolve().parents[4] / "resources/exercises"
+TITLES = ["Choose the leader", "Back in service"]
+CANVAS = "Student,ID,SIS User ID,SIS Login ID,Section"
+Members = dict[str, Any]
+
+
+def solution(exercise: Any) -> dict[str, Any]:
+    return json.loads(subprocess.check_output([CLI, "scenario", "handout", exercise, "--solution"]))
+
+
+SOLVED = [solution("e01"), solution("e02")]
+
+
+def work(typed: str, exercise: int = 0, is_solved: bool = True) -> str:
+    """A submission that earns 1 point for the goal, or none."""
+    good = SOLVED[exercise]
+    return json.dumps({**good, "student": typed, "answers": [], "moves": good["moves"] if is_solved else []})
+
+
+def zipped(members: Members, method: int = zipfile.ZIP_DEFLATED) -> bytes:
+    data = io.BytesIO()
+    with zipfile.ZipFile(data, "w", method) as archive:
+        for name, contents in members.items():
+            archive.writestr(name, contents)
+    return data.getvalue()
+
+
+def moodle(name: str, number: int, file: str = "hw.json") -> str:
+    return f"{name}_{number}_assignsubmission_file/{file}"
+
+
+def as_csv(rows: list[list[Any]], separator: str = ",") -> str:
+    text = io.StringIO()
+    csv.writer(text, delimiter=separator).writerows(rows)
+    return text.getvalue()
+
+
+class Case(unittest.TestCase):
+    def setUp(self) -> None:
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def write(self, name: str, contents: str | bytes) -> str:
+        path = self.folder / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_bytes(contents.encode() if isinstance(contents, str) else contents)
+        return name
+
+    def run_grade(self, *arguments: str, code: int = 0) -> str:
+        done = subprocess.run([CLI, "grade", *arguments], cwd=self.folder, capture_output=True, encoding="utf-8")
+        self.assertEqual(done.returncode, code, done.stderr)
+        self.said = done.stderr
+        return done.stdout
+
+    def grade(self, *arguments: str) -> dict[str, Any]:
+        return json.loads(self.run_grade(*arguments, "--json"))
+
+    def table(self, name: str = "up.csv") -> list[list[str]]:
+        return list(csv.reader((self.folder / name).read_text(encoding="utf-8").splitlines()))
+
+    def totals(self, download: Members | bytes, *rosters: str) -> dict[str, float]:
+        """The points of the roster's students who have a file."""
+        self.write("all.zip", download if isinstance(download, bytes) else zipped(download))
+        options = [word for i, text in enumerate(rosters) for word in ("--roster", self.write(f"{i}.csv", text))]
+        return {row["student"]: row["total"] for row in self.grade("e01", "all.zip", *options)["students"]
+                if row["status"] == "submitted"}
+
+
+class Rosters(Case):
+    def upload(self, platform: str, *rosters: str, typed: tuple[str, ...] = ("007", "008")) -> list[list[str]]:
+        files = [self.write(f"{i}.json", work(each)) for i, each in enumerate(typed)]
+        options = [word for i, text in enumerate(rosters) for word in ("--roster", self.write(f"{i}.csv", text))]
+        self.run_grade("e01", *files, *options, f"--{platform}", "up.csv")
+        return [row[:-1] for row in self.table()[1 if platform == "moodle" else 2:]]
+
+    def test_columns_have_one_vocabulary(self) -> None:
+        for header in ("First name,Last name,ID number,Username,Email address",
+                       "Vorname,Nachname,ID-Nummer,Anmeldename,E-Mail-Adresse", "名,姓氏,学号,用户名,电子邮件地址",
+                       "名,姓,学号,用户名,Email地址", "Vorname,Name,Matrikelnr.,Login,E-Mail"):
+            roster = f"{header}\nZoë,Ng,007,zoe,z@u.example\nBo,Li,,bo,b@u.example\n"
+            self.assertEqual(self.upload("moodle", roster, typed=("Z@u.example", "bo")),
+                             [["007", "zoe", "z@u.example"], ["", "bo", "b@u.example"]], header)
+            self.assertIn("identify users by “Username” or “Email address”", self.said)
+            self.assertEqual(self.upload("canvas", roster, typed=("7",)), [["Zoë Ng", "", "007", "zoe", ""]], header)
+
+    def test_ids_reach_the_column_of_their_kind(self) -> None:
+        for roster, row in (("Student ID,Name,Section\n007,Zoë,A", ["Zoë", "", "007", "", "A"]),
+                            ("ID,Name\n007,Zoë", ["Zoë", "", "007", "", ""]), ("007", ["", "", "007", "", ""]),
+                            ("Student Name,Student ID,Student SIS ID,Email,Section Name\nZoë,40,007,z@u.example,A",
+                             ["Zoë", "40", "007", "", "A"]),
+                            ("LastName,FirstName,ID,SIS Login ID,Section\nNg,Zoë,40,007,A",
+                             ["Zoë Ng", "40", "", "007", "A"])):
+            self.assertEqual(self.upload("canvas", roster, typed=("007",)), [row], roster)
+
+    def test_sections_add_up_and_a_student_counts_once(self) -> None:
+        self.assertEqual(self.upload("moodle", "Student ID,Name\n007,Zoë Ng", "008\n",
+                                     'SID;Name;Email\n007;"Ng, Zoë";z@u.example'),
+                         [["007", "", "z@u.example"], ["008", "", ""]])
+
+    def test_tables_come_as_people_save_them(self) -> None:
+        for roster in ("#,Student ID,Name\n1,007,Zoë\n#2,008,Bo\n# 3,009,Gone", "sep=;\nID;4711\nName;Student_ID\n;\n"
+                       'Zoë "Z" Ng;="007"\n"Bo\nLi"; 008\u00a0',
+                       "| Student ID | Name |\n|---|---|\n| 007 | Zoë |\n|008|Bo|",
+                       "Student\tRole\n007\tTutor\n008\tTutor", 'The "class\nStudent ID\n007\nStudent ID\n008'):
+            self.assertEqual(self.upload("moodle", roster), [["007", "", ""], ["008", "", ""]], roster)
+
+    def test_a_table_that_cannot_be_read_names_the_cause(self) -> None:
+        self.write("a.json", work("007"))
+        for roster, cause in (('Student ID,Name\n006,"Red\n007,Zoë', "line 2: a quote"),
+                              ('Student ID,Name\n005,Al\n006,"Red\n007,"Ng, Zoë"', "line 3: a quote"),
+                              ('Student ID,Name\n006,"Red\n007,Zoë"\n', "line 2: a quote"),
+                              ("Student ID,Name\n2.02301E+11,Zoë", "line 2: a spreadsheet has rounded"),
+                              ("Kennung;Name;Rolle\n007;Zoë;Student\n008;Bo;Student", "needs a column"),
+                              ("Kennung;Rufname\n006;Al\n007;Sid\n008;Bo", "needs a column"),
+                              ("Kennung;Name;Rolle\nzoe;Zoë;Student\nbo;Bo;Tutor", "needs a column")):
+            self.run_grade("e01", "a.json", "--roster", self.write("r.csv", roster), code=2)
+            self.assertIn(cause, self.said)
+        self.run_grade("e01", "a.json", "--roster", self.write("r.csv", "Student ID,Name\n007,Zoë\n,Bo"))
+        self.assertIn("line 3: Bo has no ID", self.said)
+
+
+class Senders(Case):
+    def test_names_match_however_they_are_written(self) -> None:
+        roster = "Name,Email\n" + "\n".join(f'"{name}",{i}@u' for i, name in enumerate(
+            ["Seán O'Brien", "Lovelace, Ada King", "陈伟", "Jörg Weiß", "Sukarno", "Robert Smith"]))
+        names = ["Sea\u0301n OBrien", "Ada King Lovelace", "伟 陈", "JOERG WEISS", ". Sukarno"]
+        download = {moodle(name, i): work("?") for i, name in enumerate(names)}
+        download["Bob Smith_9_assignsubmission_file_hw.json"] = work("5@u")
+        self.assertEqual(self.totals(download, roster), {f"{i}@u": 1 for i in range(6)})
+        self.assertIn("The roster has no Bob Smith", self.said)
+
+    def test_namesakes_are_not_guessed(self) -> None:
+        roster = "First name,Last name,Email address\nWei,Li,a@u\nWei,Li,b@u\nLi,Wei,c@u\n"
+        download = {moodle("Wei Li", 1): work("a@u"), moodle("Wei Li", 2): work("2"), moodle("Li Wei", 3): work("3")}
+        self.assertEqual(self.totals(download, roster), {"a@u": 1, "c@u": 1})
+        self.assertRegex(self.said, "Wei Li_2_.* not in the upload. Several students are named Wei Li")
+        worksheets = [f"ID,Vollständiger Name,E-Mail-Adresse\nTeilnehmer/in{n},Wei Li,b@u" for n in (92, 2)]
+        self.assertEqual(self.totals(download, roster, *worksheets), {"a@u": 1, "b@u": 1, "c@u": 1})
+        # The namesake is in another section.
+        self.assertEqual(self.totals({moodle("Wei Li", 1): work("1", is_solved=False), moodle("Wei Li", 2): work("2")},
+                                     "Name,Email\nWei Li,a@u"), {})
+
+    def test_namesakes_with_one_id_need_the_worksheet(self) -> None:
+        roster = "Name,ID number\nWei Li,007\nWei Li,008"
+        download = {moodle("Wei Li", 1): work("007", is_solved=False), moodle("Wei Li", 2): work("007")}
+        self.assertEqual(self.totals(download, roster), {"007": 0})
+        self.assertEqual(self.said.count("counts for Wei Li (007). Add the assignment's grading worksheet"), 2)
+        self.assertNotIn("By the ID in the file", self.said)
+        worksheet = "Identifier,ID number\nParticipant 1,007\nParticipant 2,008"
+        self.assertEqual(self.totals(download, roster, worksheet), {"007": 0, "008": 1})
+        self.assertIn("Wei Li (008) sent it, but it has the ID of Wei Li (007)", self.said)
+
+    def test_an_id_that_nobody_has_is_reported(self) -> None:
+        for roster, typed, warning in (("Name,ID number\nBo Li,008", "999", "nobody on the roster has its ID"),
+                                       ("Name,Email\nBo Li,b@u", "x@u", "nobody on the roster has its ID, “x@u”"),
+                                       ("Name,Email\nBo Li,b@u", "999", "could not be checked")):
+            self.assertEqual(list(self.totals({moodle("Bo Li", 1): work(typed)}, roster).values()), [1])
+            self.assertIn(warning, self.said)
+
+    def test_a_groups_file_counts_for_its_members(self) -> None:
+        roster = 'Name,ID number,Groups\nZoë Ng,007,"A, Team-1"\nJean-Luc Li,008,Team-1\nLuc Li,009,A'
+        for names in (["Team-1"], ["Team-1-Zoë Ng", "Team-1-Jean-Luc Li"]):
+            download = {moodle(name, i): work("007") for i, name in enumerate(names)}
+            self.assertEqual(self.totals(download, roster), {"007": 1, "008": 1}, names)
+            self.assertEqual(self.said, "")
+        self.assertEqual(self.totals({moodle("Zoë Ng", 1): work("007"), moodle("Paul-Luc Li", 2): work("5")}, roster),
+                         {"007": 1})
+
+    def test_gradescopes_export_names_the_senders(self) -> None:
+        metadata = ("---\nsubmission_1:\n  :submitters:\n  - :name: Zoë Ng\n    :sid: '007'\n  - :sid:\n"
+                    "    :email: b@u\n  :history:\n  - :submitters:\n    - :sid: '010'\n"
+                    "submission_12:\n  :score: 0.0\n  :submitters:\n  - :name: 'E: O''Hara'\n    :sid: \"009\"")
+        roster = "Name,SID,Email\nZoë Ng,007,\nBo Li,008,b@u\nEve,009,\nAl,010,"
+        for text in (metadata, metadata.replace("\n", "\r\n")):
+            download = {"export/submission_1/a.json": work("007"), "export/submission_12/a.json": work("007"),
+                        "export/submission_metadata.yml": text}
+            self.assertEqual(self.totals(download, roster), {"007": 1, "008": 1, "009": 1})
+            self.assertRegex(self.said,
+                             r"\A.*submission_12/a.json: Eve \(009\) sent it, but it has the ID of Zoë.*\n\Z")
+
+    def test_a_borrowed_id_gives_its_holder_nothing(self) -> None:
+        roster = f'{CANVAS}\n"Ng, Zoë",41,007,zoe,A\n"Li, Bo",42,008,bo,A\n'
+        for bo, stranger in ((moodle("Bo Li", 1), moodle("Eve Adams", 2)),
+                             ("libo_LATE_42_90001_hw.json", "ngzoë_43_90002_hw.json")):
+            self.assertEqual(self.totals({bo: work("007"), stranger: work("zoe")}, roster), {"008": 1})
+            self.assertRegex(self.said, r"sent it, but it has the ID of Ng, Zoë \(007\)")
+            self.assertIn("is not on the roster", self.said)
+
+    def test_the_typed_id_counts_where_the_sender_is_unknown(self) -> None:
+        for names in (["hw_1_2026_zoe.json", "hw_1_2026_bo.json"], [moodle("Participant", n) for n in (1, 2)],
+                      ["anon_12345_90001_hw.json", "LATE_anon_12346_90002_hw.json"]):
+            download = dict(zip(names, [work("007"), work("008")]))
+            for rosters in ([], ["007\n008"], [f"{CANVAS}\nZoë,41,007,zoe,A\nBo,42,008,bo,A"]):
+                self.assertEqual(self.totals(download, *rosters), {"007": 1, "008": 1}, names)
+                self.assertEqual(self.said, "")
+        self.write("hw_1_2026_all.zip", zipped({"a.json": work("007"), "b.json": work("008")}))
+        self.assertEqual(len(self.grade("e01", "hw_1_2026_all.zip")["students"]), 2)
+
+    def test_an_unpacked_download_has_senders_too(self) -> None:
+        self.write(f"in/{moodle('Zoë Ng', 1, 'a.zip')}", zipped({moodle("Bo Li", 2): work("x")}))
+        self.write("r.csv", "Student ID,Name\n007,Zoë Ng\n008,Bo Li")
+        self.assertEqual(self.grade("e01", "in", "--roster", "r.csv")["submissions"][0]["counts_for"], "007")
+
+    def test_gradescope_names_the_senders_beside_the_submission(self) -> None:
+        users = [{"id": 1, "name": "Zoë Ng", "email": "z@u"}, {"id": 2, "name": "B. Li", "email": "b@u", "sid": "008"}]
+        self.write("submission_metadata.json", json.dumps({"users": users}))
+        self.write("submission/submission_metadata.json", json.dumps({"users": [{"id": 3, "email": "e@u"}]}))
+        self.write("submission/hw.json", work("009"))
+        self.write("r.csv", "Full Name,Email,SID\nZoë Ng,z@u,007\nBo Li,bo@u,008\nEve,e@u,009")
+        [row] = self.grade("e01", "submission", "--roster", "r.csv", "--gradescope", "results.json")["submissions"]
+        self.assertEqual((row["sender"], row["counts_for"]), ("Zoë Ng, B. Li", "007, 008"))
+        self.assertIn("has the ID of Eve", row["warning"])
+        self.assertEqual(json.loads((self.folder / "results.json").read_bytes())["tests"][0]["score"], 1)
+
+
+class Downloads(Case):
+    ROSTER = "Student ID,Name\n007,Zoë Müller\n008,Bo Li\n009,陈伟\n010,Seán Ng"
+
+    def test_a_damaged_download_writes_nothing(self) -> None:
+        whole = zipped({moodle("Bo Li", 1): work("008"), moodle("陈伟", 2): work("009")}, zipfile.ZIP_STORED)
+        for data, cause in ((whole[:-30], "its end is missing"), (b"", "0 bytes"), (b"<html>Log in", "Not a zip"),
+                            (whole.replace(b'"009"', b'"000"'), "CRC")):
+            self.run_grade("e01", self.write("all.zip", data), "--moodle", "up.csv", code=2)
+            self.assertIn(cause, self.said)
+            self.assertFalse((self.folder / "up.csv").exists())
+
+    def test_no_upload_fails_another(self) -> None:
+        for name, contents in (("a.zip", zipped({str(i): "" for i in range(10_001)})), ("a.zip", zipped({})),
+                               ("a.zip", b"PK"), (".hidden", "x"), ("ü\x01.txt", "x"), ("üXX.txt", "x")):
+            download = zipped({moodle("Zoë Müller", 1, name): contents, moodle("Bo Li", 2, "b.zip"):
+                               zipped({"b.json": work("8")})}).replace("üXX".encode(), b"\xff\xfe\xfd\xfc")
+            self.assertEqual(self.totals(download, self.ROSTER), {"008": 1}, name)
+            self.assertRegex(self.said, "_1_assignsubmission_file.*Not graded")
+
+    def test_names_come_in_code_pages(self) -> None:
+        for name, code_page, student in (("Zoë Müller", "cp850", "007"), ("Zoë Müller", "cp1252", "007"),
+                                         ("陈伟", "gbk", "009"), ("Seán Ng", "cp1252", "010")):
+            raw = name.encode(code_page)
+            download = zipped({moodle("X" * len(raw), 1): work("?")}).replace(b"X" * len(raw), raw)
+            self.assertEqual(self.totals(download, self.ROSTER), {student: 1}, code_page)
+
+    def test_an_unknown_compression_method_is_no_damage(self) -> None:
+        data = bytearray(zipped({"a.json": work("007"), "b.json": work("008")}))
+        data[8] = data[data.index(b"PK\1\2") + 10] = 9
+        rows = self.grade("e01", self.write("all.zip", bytes(data)))["submissions"]
+        self.assertEqual([row["result"] for row in rows], ["unsupported", "solved"])
+        self.assertRegex(self.said, "Deflate64. Unpack")
+
+
+class PastedText(Case):
+    def test_a_submission_in_a_text_box_is_graded(self) -> None:
+        text = json.dumps(json.loads(work('<b>&amp;"}')), indent=2)
+        lines = html.escape(text, quote=False).replace("  ", "&nbsp;\u00a0").splitlines()
+        for body in (html.escape(text).replace("\n", "<br>"), "".join(f'<p dir="ltr">{each}</p>' for each in lines),
+                     f"Here {{it}} is:<pre>{html.escape(text).replace('&quot;', '&#34;')}</pre>Thanks :-}}"):
+            page = f"<html><head><style>p {{}}</style></head><body><h1>Homework: Bo</h1>{body}</body></html>"
+            for name in ("Bo Li_1_assignsubmission_onlinetext/onlinetext.html", "libo_42_text.html"):
+                self.assertEqual(self.totals({name: page}, "Name,ID number\nBo Li,008"), {"008": 1}, body)
+            [row] = self.grade("e01", self.write("a.html", page))["submissions"]
+            self.assertEqual((row["student"], row["result"]), ('<b>&amp;"}', "solved"))
+
+    def test_each_pasted_submission_is_accounted_for(self) -> None:
+        page = "<p>".join(html.escape(each) for each in (work("8", is_solved=False), work("8")[:50], work("8")))
+        self.write("all.zip", zipped({moodle("Bo Li", 1, "a.html"): page, moodle("Eve", 2, "a.html"): "<p>Sorry"}))
+        self.assertEqual([row["result"] for row in self.grade("e01", "all.zip")["submissions"]],
+                         ["unsolved", "damaged", "solved", "damaged"])
+        self.assertRegex(self.said, "Bo Li.*Not graded.*\n.*Eve.*contains no submission")
+
+
+class Strays(Case):
+    NAMES = ["Ada", "Bo", "Cy", "Dee", "Eve", "Fay"]
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.write("r.csv", as_csv([["Name", "ID number"], *([name, name] for name in self.NAMES)]))
+        for week in (1, 2):
+            exercise = json.loads(next(EXERCISES.glob(f"e0{week}*.json")).read_bytes())
+            self.write(f"course/week{week}.json", json.dumps({**exercise, "title": f"Homework {week}: Raft"}))
+
+    def download(self, name: str, files: str) -> str:
+        """In the files, "Ada1+" is Ada's solution for week 1, and "Ada1-" her draft."""
+        return self.write(name, zipped({moodle(who, self.NAMES.index(who), f"{week}{mark}.json"):
+                                        work(who, int(week) - 1, mark == "+")
+                                        for who, week, mark in re.findall(r"(\w+)(\d)([+-])", files)}))
+
+    def upload(self, *arguments: str, points: str = "8,0") -> str:
+        """The upload's grades, written like the files."""
+        self.run_grade(*arguments, "--roster", "r.csv", "--points", points, "--moodle", "up.csv")
+        header, *rows = self.table()
+        return " ".join(row[0] + title.split()[1][0] + ("-" if cell == "0" else "+")
+                        for row in rows for title, cell in zip(header[3:], row[3:]) if cell)
+
+    def test_the_name_says_what_a_download_is_for(self) -> None:
+        for name in ("DS-Homework 2-4711.zip", "homework_02.zip", "week1/Week 2 (1).zip"):
+            for exercises in ("course", "course/week1.json"):
+                self.assertEqual(self.upload(exercises, self.download(name, "Cy1-")), "", name)
+                self.assertIn("could replace a better grade", self.said)
+            self.assertEqual(self.upload("course", self.download(name, "Ada2- Bo1+ Cy1-")), "Ada2-")
+        for name in ("DS-Homework 1-2.zip", "Raft.zip", "Homework-4711.zip", "week2/late.zip"):
+            self.assertEqual(self.upload("course", self.download(name, "Cy1-")), "Cy1-", name)
+
+    def test_a_mixed_download_is_reported_and_lowers_no_grade(self) -> None:
+        crowd = " ".join(f"{name}1- {name}2+" for name in self.NAMES)
+        for name, files, uploaded in (("a.zip", "Ada2+ Bo2- Cy1-", "Ada2+ Bo2-"), ("a.zip", "Ada2- Dee1+", ""),
+                                      ("a.zip", "Ada1+ Ada2+ Bo2+ Cy1-", ""), ("a.zip", crowd, crowd),
+                                      ("Homework 1, Homework 2.zip", "Ada1- Bo2-", "Ada1- Bo2-")):
+            self.assertEqual(self.upload("course", self.download(name, files)), uploaded, files)
+            self.assertIn(f"{name} mixes exercises", self.said)
+
+    def test_a_stray_needs_full_points_or_its_students_own_download(self) -> None:
+        second = self.download("b.zip", "Ada2+ Bo2+ Eve2+ Cy1- Dee1+")
+        late = self.download("late.zip", "Fay1+")
+        self.assertEqual(self.upload("course", second, late), "Ada2+ Bo2+ Dee1+ Eve2+ Fay1+")
+        self.assertEqual(self.upload("course/week1.json", second), "Dee1+")
+        self.assertEqual(self.upload("course/week1.json", second, late, points="8,2"), "Fay1+")
+        self.assertRegex(self.said, r"Dee.*Its points \(8\) are not in the upload.*could replace a better grade")
+        first = self.download("a.zip", "Cy1+ Dee1-")
+        self.assertEqual(self.upload("course/week1.json", first, second, points="8,2"), "Cy1+ Dee1+")
+
+    def test_the_advice_on_empty_cells_works(self) -> None:
+        downloads = self.download("a.zip", "Ada1+ Bo1+ Dee1-"), self.download("b.zip", "Ada2+ Bo2- Dee1+")
+        self.upload("course", *downloads)
+        self.assertRegex(self.said, r"Empty cells in “Homework 2: Raft”: Dee \(Dee\)\..* one upload for each exercise")
+        for week, uploaded, other in ((1, "Ada1+ Bo1+ Dee1+", "b.zip"), (2, "Ada2+ Bo2-", "a.zip")):
+            self.assertEqual(self.upload(f"course/week{week}.json", *downloads), uploaded)
+            self.assertNotRegex(self.said, "Empty cells|(Ada|Bo)_.*Not graded")
+            self.assertIn(f"{other}: The files for other exercises", self.said)
+
+    def test_the_printed_table_stays_in_line(self) -> None:
+        self.write("a.zip", zipped({f"{name}.json": work("007") for name in ("a", "b" * 70, "c" * 900, "陈伟")}))
+        header, *rows = self.run_grade("e01", "a.zip").replace("陈伟", "wide").splitlines()[:5]
+        self.assertEqual([row.index("solved") for row in rows], [header.index("Result")] * 4)
+        self.assertLess(len(header), 300)
+
+
+class Uploads(Case):
+    def test_no_grade_is_erased_silently(self) -> None:
+        self.write("all.zip", zipped({"a.json": work("007"), "b.json": work("008", 1), "c.json": work("009", 1)}))
+        self.write("r.csv", f"{CANVAS},Choose the leader (51)\n    Points Possible,,,,,5.00\n" + "".join(
+            f"S{i},4{i},00{i},s{i},A,{grade}\n" for i, grade in ((6, "4"), (7, "3"), (8, "EX"), (9, ""))))
+        self.run_grade("all", "all.zip", "--roster", "r.csv", "--canvas", "up.csv")
+        self.assertEqual([row[5:] for row in self.table()],
+                         [["Choose the leader (51)", TITLES[1]], ["5", "2"], ["1", ""], ["EX", "1"], ["", "1"]])
+        for note in ("Empty cells in “Choose the leader (51)”: S9 (009). Canvas will erase",
+                     "has 5 points in Canvas", "lowers the roster's grade in “Choose the leader (51)” for 007"):
+            self.assertIn(note, self.said)
+        # A file for another exercise is no reason to upload 0 points.
+        self.run_grade("e01", "all.zip", "--roster", "r.csv", "--moodle", "up.csv")
+        self.assertEqual(self.table()[1:], [["007", "s7", "", "1"]])
+
+    def test_an_excuse_stays_and_another_word_is_reported(self) -> None:
+        self.write("all.zip", zipped({"a.json": work("007"), "b.json": work("008")}))
+        self.write("r.csv", f"{CANVAS},{TITLES[0]} (51)\nZoë,41,007,zoe,A,EX\nBo,42,008,bo,A,B+")
+        self.assertEqual(self.grade("e01", "all.zip", "--roster", "r.csv", "--canvas", "up.csv")["not_uploaded"], 1)
+        self.assertEqual([row[5] for row in self.table()[2:]], ["EX", "1"])
+        self.assertRegex(self.said, r"not a number .* 008 \(B\+\).\n.*keeps “EX” .* 007")
+
+    def test_a_roster_without_its_leading_zeros_is_reported(self) -> None:
+        self.write("a.json", work("007"))
+        for roster, option, advice in (("ID number,Email\n7,z@u", "--moodle", ["“Email address”"]),
+                                       ("ID number\n7", "--moodle", []),
+                                       (f"{CANVAS}\nZoë,41,7,zoe,A", "--canvas", [])):
+            self.run_grade("e01", "a.json", "--roster", self.write("r.csv", roster), option, "up.csv")
+            self.assertIn("has the ID “7”, but the student typed “007”", self.said)
+            self.assertEqual(re.findall(r"identify users by (.*)\.", self.said), advice)
+        self.run_grade("e01", "a.json", "--roster", self.write("r.csv", "7\n08"), "--moodle", "up.csv")
+        self.assertNotIn("leading zeros", self.said)
+
+    def test_a_file_that_is_not_graded_gives_no_points_and_says_so(self) -> None:
+        self.write("r.csv", "Name,ID number\nZoë Ng,007\nBo Li,008\nEve,009")
+        self.write("all.zip", zipped({moodle("Zoë Ng", 1): work("007", 1), moodle("Bo Li", 2, "hw.pdf"): "%PDF"}))
+        self.assertNotIn("not in the upload", self.run_grade("e01", "all.zip", "--roster", "r.csv", "--csv", "up.csv"))
+        self.assertEqual([row[2:] for row in self.table()[1:]],
+                         [["missing", "", "0", "Sent “hw.json”, which was not graded."],
+                          ["missing", "", "0", "Sent “hw.pdf”, which was not graded."], ["missing", "", "0", ""]])
+        self.assertIn("grade its exercise too, with all downloads", self.said)
+        exercise = json.loads(next(EXERCISES.glob("e02*.json")).read_bytes())
+        exercise["exercise"]["moves"] = 99
+        printed = self.run_grade(self.write("hw.json", json.dumps(exercise)), "all.zip", "--moodle", "m.csv")
+        self.assertIn("not in the upload: 0 graded, 2 not graded", printed)
+        self.assertRegex(self.said, r"(?s)add --regrade\.\n.*has no grades. Do not import it")
+
+    def test_an_assignment_is_used_only_if_it_is_clear(self) -> None:
+        exercise = json.loads(next(EXERCISES.glob("e01*.json")).read_bytes())
+        self.write("hw.json", json.dumps({**exercise, "title": "Homework 1: Leaders"}))
+        self.write("a.json", work("007"))
+        for columns, used in (("Homework 10 (1),homework 1 (2)", "homework 1 (2)"), ("Homework (1)", None),
+                              ("Homework 1 (1),Homework 1 - Leaders (2)", "Homework 1 - Leaders (2)"),
+                              ("Homework 1 (1),Homework 1 (2)", None), ("Homework 1: Logs (1)", None)):
+            self.write("r.csv", f"{CANVAS},{columns}\nZoë,41,007,zoe,A\n")
+            self.run_grade("hw.json", "a.json", "--roster", "r.csv", "--canvas", "up.csv")
+            self.assertEqual(self.table()[0][5:], [used or "Homework 1: Leaders"])
+
+    def test_only_force_replaces_the_lecturers_tables(self) -> None:
+        self.write("a.json", work("007"))
+        for option, name, contents in (("--excel", "own.xlsx", zipped({"[Content_Types].xml": ""})),
+                                       ("--canvas", "own.csv", f"{CANVAS}\r\n    Points Possible,,,,\r\n".encode()),
+                                       ("--csv", "class.csv", b"Name;Student ID\nBo;008\n")):
+            self.run_grade("e01", "a.json", option, self.write(name, contents), code=2)
+            self.assertEqual((self.folder / name).read_bytes(), contents)
+            self.run_grade("e01", "a.json", option, name, "--force")
+            self.run_grade("e01", "a.json", option, name)
+
+    def test_regrading_finds_the_exercise_after_its_title_changed(self) -> None:
+        def publish(*versions: tuple[str, str, str]) -> None:
+            for i, (title, about, node) in enumerate(versions):
+                self.write(f"course/{i}.json", json.dumps({
+                    "scenario": 1, "title": title, "about": about, "steps": [{"until": {"committed": 1}}],
+                    "exercise": {"goal": [{"node": node, "up": False}], "allow": ["kill"], "within": "1s",
+                                 "solution": [{"do": [{"do": "kill", "node": each} for each in ("S1", "S2")]}]}}))
+
+        publish(("A", "a", "S1"), ("B", "b", "S2"))
+        self.write("b.json", json.dumps({**solution(self.folder / "course/1.json"), "student": "007"}))
+        for versions, expected in (((("A", "a", "S1"), ("New", "new", "S2")), ("New", "solved")),
+                                   ((("B", "a", "S1"), ("A", "b", "S2")), ("A", "solved")),
+                                   ((("A", "a", "S1"), ("New", "b", "S3")), ("New", "unsolved")),
+                                   ((("A", "a", "S1"), ("New", "new", "S3")), ("A", "changed"))):
+            publish(*versions)
+            [row] = self.grade("course", "b.json", "--regrade")["submissions"]
+            self.assertEqual((row["exercise"], row["result"]), expected, versions)
+
+
+@dataclass
+class Person:
+    first: str
+    last: str
+    number: int
+    is_listed: bool
+    files: list[tuple[str, int, int]] = field(default_factory=list)  # the path, the exercise, the points
+
+    @property
+    def ids(self) -> list[str]:
+        return [f"00{self.number}", f"user{self.number}", f"mail{self.number}@u.example"]
+
+
+class GeneratedClasses(Case):
+    FIRST = ["Ada", "Zoë", "Seán", "伟", "Mary Jane", "Jean-Luc", "Bo"]
+    LAST = ["Müller", "O'Brien", "陈", "van der Berg", "Ng", "Lovelace"]
+
+    def hand_in(self, chance: random.Random, platform: str, people: list[Person]) -> list[str]:
+        """Writes a download for each of two weeks."""
+        downloads: list[Members] = [{}, {}]
+        for week, download in enumerate(downloads):
+            for person in people:
+                folder = f"{person.number}/"
+                if platform == "gradescope":
+                    user = {"id": person.number, "name": f"{person.first} {person.last}", "email": person.ids[2]}
+                    download[folder + "submission_metadata.json"] = json.dumps({"users": [user]})
+                for attempt in range(chance.choice([0, 1, 1, 1, 2])):
+                    typed = chance.choice([*person.ids, person.ids[2].upper(), "", "me", chance.choice(people).ids[0]])
+                    exercise = week if chance.random() < 0.9 else 1 - week
+                    points = int(chance.random() < 0.8)
+                    contents: str | bytes = work(typed, exercise, points == 1)
+                    name = f"hw{attempt}.json"
+                    if chance.random() < 0.1:
+                        contents, points = contents[:50], 0
+                    elif chance.random() < 0.2:
+                        contents, name = zipped({name: contents}), f"hw{attempt}.zip"
+                    joined = re.sub(r"\W", "", person.last + person.first).lower()
+                    upload = 90_000 + 100 * person.number + 10 * week + attempt
+                    path = {"moodle": moodle(f"{person.first} {person.last}".replace("'", ""),
+                                             1_000 * week + person.number, name),
+                            "canvas": f"{joined}{chance.choice(['', '_LATE'])}_{person.number}_{upload}_{name}",
+                            "gradescope": f"{folder}submission/{name}"}[platform]
+                    download[path] = contents
+                    person.files.append((f"{week}.zip/{path}", exercise, points))
+        return [self.write(f"{week}.zip", zipped(download)) for week, download in enumerate(downloads)]
+
+    def roster(self, chance: random.Random, platform: str, people: list[Person]) -> str:
+        listed = [each for each in people if each.is_listed]
+        if platform == "canvas":
+            rows = [CANVAS.split(","), ["    Points Possible"],
+                    *([f"{each.last}, {each.first}", each.number, *each.ids[:2], "A"] for each in listed)]
+        else:
+            header = chance.choice([["First name", "Last name", "Email address"], ["名", "姓", "电子邮件地址"],
+                                    ["Vorname", "Nachname", "E-Mail-Adresse", "ID-Nummer"]])
+            rows = [header, *([each.first, each.last, each.ids[2], each.ids[0]][:len(header)] for each in listed)]
+        return self.write("class.csv", chance.choice(["", "\ufeff"]) + as_csv(rows, chance.choice(",;")))
+
+    def check(self, seed: int, platform: str) -> Counter[str]:
+        chance = random.Random(seed)
+        people = [Person(chance.choice(self.FIRST), chance.choice(self.LAST), 100 + i, i == 0 or chance.random() < 0.9)
+                  for i in range(12)]
+        for person in people:  # Nothing could tell an unlisted student from a namesake who hands in nothing.
+            person.is_listed |= sum((each.first, each.last) == (person.first, person.last) for each in people) > 1
+        option = "--canvas" if platform == "canvas" else "--moodle"
+        report = self.grade("e01", *self.hand_in(chance, platform, people), "--exercise", "e02", "--points", "1,0",
+                            "--roster", self.roster(chance, platform, people), option, "up.csv")
+        header, *rows = self.table()
+        uploaded = {(row[2], TITLES.index(title)): cell for row in rows if row[0] != "Points Possible"
+                    for title, cell in zip(header, row) if title in TITLES}
+        warnings = {path: next(row for row in report["submissions"] if row["file"].startswith(path))["warning"]
+                    for person in people for path, _, _ in person.files}
+        self.assertEqual(len(report["submissions"]), len(warnings))
+        self.assertEqual(report["not_uploaded"], self.said.count("are not in the upload"))
+        self.assertEqual("" in uploaded.values(), "will erase" in self.said)
+        names = Counter((each.first, each.last) for each in people)
+        seen: Counter[str] = Counter()
+        for person in people:
+            is_clear = person.is_listed and (platform != "moodle" or names[person.first, person.last] == 1)
+            for exercise in (0, 1):
+                cell = uploaded.get((person.ids[0 if platform == "canvas" else 2], exercise))
+                earned = [path for path, which, points in person.files if which == exercise and points]
+                if is_clear and earned:
+                    self.assertEqual(cell, "1", earned)
+                for path in earned:
+                    seen["uploaded" if cell == "1" else "reported"] += 1
+                    if cell != "1":
+                        self.assertRegex(warnings[path], "not in the upload|counts for|named", path)
+                        self.assertIn(path, self.said)
+                if is_clear and cell == "0":
+                    self.assertTrue(any(path.startswith(f"{exercise}.zip") for path, _, _ in person.files)
+                                    or platform == "gradescope", person)
+                if cell == "1" and not earned:
+                    self.assertRegex(self.said, rf"counts for [^\n]*\(({'|'.join(person.ids)})\)")
+        return seen
+
+    def test_no_earned_point_disappears_without_a_warning(self) -> None:
+        for platform in ("moodle", "canvas", "gradescope"):
+            seen: Counter[str] = Counter()
+            for seed in range(25):
+                with self.subTest(platform=platform, seed=seed):
+                    seen += self.check(seed, platform)
+            self.assertTrue(seen["uploaded"] > seen["reported"] > 0, seen)
+
+
+if __name__ == "__main__":
+    unittest.main()

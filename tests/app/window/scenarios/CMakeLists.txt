@@ -1,0 +1,3 @@
+# SPDX-License-Identifier: MIT
+raftarium_test(app_course_classroom SOURCES tst_classroom.cpp LINK app_window GUI
+  NEEDS raftarium-cli DEFINES RAFTARIUM_CLI="$<TARGET_FILE:raftarium-cli>")

@@ -1,0 +1,450 @@
+// SPDX-License-Identifier: MIT
+#include <QtTest/QtTest>
+
+#include "raftcore/files/output.h"
+#include "raftcore/scenario/library.h"
+#include "raftcore/scenario/moves.h"
+#include "raftcore/scenario/texts.h"
+#include "raftcore/teaching/course/authoring.h"
+#include "raftcore/teaching/course/course.h"
+#include "raftcore/teaching/course/review.h"
+#include "raftcore/teaching/course/sha256.h"
+#include "raftcore/teaching/course/submission.h"
+
+#include <random>
+
+using namespace raft;
+using namespace raft::course;
+using namespace std::chrono_literals;
+using scenario::Scenario;
+namespace command = cluster::command;
+
+namespace {
+
+template <class T>
+T must(Result<T> result)
+{
+    if (!result)
+        qFatal("%s", result.error().message.c_str());
+    return std::move(*result);
+}
+
+cluster::Command crash(const char* node)
+{
+    return command::KillNode{NodeId(node)};
+}
+cluster::Command restart(const char* node)
+{
+    return command::StartNode{NodeId(node)};
+}
+cluster::Command timeOut(const char* node)
+{
+    return command::TimeOutNode{NodeId(node)};
+}
+cluster::Command write7()
+{
+    return command::AppendCommand{NodeId("S1"), "you", {"set x 7"}, {}, {}};
+}
+cluster::Command isolate(const char* node)
+{
+    return command::Inflict{trace::fault::Partition{"isolate", {{NodeId(node)}, {NodeId("others")}}}};
+}
+
+// What a student hands in who waits after each command.
+Submission attempt(const Assignment& assignment, const std::vector<cluster::Command>& commands)
+{
+    const auto lab = startLab(assignment);
+    for (const cluster::Command& each : commands) {
+        must(lab->give(each));
+        lab->runUntil(lab->now() + 1s);
+    }
+    return must(submissionFromJson(toJson(submissionOf(assignment, *lab->trace(), lab->trace()->size()))));
+}
+
+QString verdictOf(const Scenario& exercise, const Submission& submission)
+{
+    return QString::fromStdString(std::string(toString(grade(exercise, submission).verdict)));
+}
+
+Result<Scenario> exerciseWith(const std::string& members)
+{
+    return scenario::fromJson(
+        R"({"scenario": 1, "title": "T", "cluster": {"nodes": 3, "rules": "figure-2", "jitter": 0},
+        "steps": [{"until": {"committed": 1}, "as": {"old": "leader"}}], "exercise": {)"
+        + members + "}}");
+}
+
+} // namespace
+
+class TestCourse : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void shippedExercise_data();
+    void shippedExercise();
+    void studentsCopyKeepsNoSecret();
+    void graderTrustsOnlyTheMoves();
+    void replayIsTheStudentsRun();
+    void goalPartsHoldAtTheirTimes();
+    void steppingDownIsNotLeadingTheNewTerm();
+    void seedDependsOnTheStudent();
+    void seedsUseTheStandardHash();
+    void authorIsWarned();
+    void goalCandidatesHoldInTheirState();
+    void learnersMoveIsRecognized();
+    void shippedCourseHasEverythingOnce();
+    void folderIsACourse();
+    void damagedFilesAreRefusedOrRead();
+};
+
+void TestCourse::shippedExercise_data()
+{
+    QTest::addColumn<QString>("name");
+    QVERIFY(scenario::shippedExercises().size() >= 12);
+    for (const scenario::Shipped& each : scenario::shippedExercises())
+        QTest::newRow(each.name.c_str()) << QString::fromStdString(each.name.substr(0, 3));
+}
+
+void TestCourse::shippedExercise()
+{
+    QFETCH(QString, name);
+    const Scenario exercise = must(scenario::find(name.toStdString()));
+    QVERIFY(!exercise.exercise->solution.empty());
+    const auto problems = problemsOf(exercise); // the solution, and doing nothing
+    QVERIFY2(problems.empty(), problems.empty() ? "" : problems.front().c_str());
+    QCOMPARE(scenario::toJson(must(scenario::fromJson(scenario::toJson(exercise)))),
+             scenario::toJson(exercise));
+
+    // A person hesitates before every command.
+    for (const std::string hesitation : {"37ms", "410ms", "2s"}) {
+        Scenario slow = exercise;
+        auto& steps = slow.exercise->solution;
+        for (const scenario::Step& step : std::exchange(steps, {})) {
+            steps.emplace_back().until = step.until;
+            for (const cluster::Command& each : step.commands) {
+                steps.emplace_back().until =
+                    must(scenario::conditionFromText(R"({"after": ")" + hesitation + "\"}"));
+                steps.back().commands = {each};
+            }
+        }
+        const auto solution = solve(must(assign(slow)));
+        QVERIFY2(solution, solution ? "" : (hesitation + ": " + solution.error().message).c_str());
+        QCOMPARE(verdictOf(exercise, must(submissionFromJson(toJson(*solution)))), "solved");
+    }
+
+    const NodeId s1("S1");
+    const std::map<QString, std::vector<cluster::Command>> mistakes{
+        {"e01", {crash("S2"), crash("S3"), crash("S1")}},
+        {"e02", {write7(), write7()}},
+        {"e03", {crash("S1"), restart("S1")}},
+        {"e04", {timeOut("S1"), timeOut("S3"), timeOut("S1")}},
+        {"e05", {timeOut("S3"), timeOut("S3"), timeOut("S3")}},
+        {"e06", {write7(), isolate("S1"), command::HealAll{}}},
+        {"e07", {isolate("S1"), command::HealAll{}}},
+        {"e08", {command::TakeSnapshot{s1}, crash("S3"), write7(), restart("S3")}},
+        {"e09",
+         {isolate("S1"), command::ReadState{s1, "you", "get x"},
+          command::AppendCommand{NodeId("leader"), "you", {"set x 2"}, {}, {}}}},
+        {"e10", {timeOut("S1"), isolate("S1"), timeOut("S3")}},
+        {"e11", {crash("S3"), write7(), restart("S3"), timeOut("S3")}},
+        {"e12", {crash("S3"), command::AddNode{}}},
+        {"e13", {timeOut("S1"), crash("S1"), timeOut("S5"), restart("S1")}},
+    };
+    const Assignment assignment = must(assign(studentsCopy(exercise)));
+    QCOMPARE(verdictOf(exercise, attempt(assignment, mistakes.at(name))), "unsolved");
+    QCOMPARE(verdictOf(exercise, attempt(assignment, {})), "unsolved");
+}
+
+void TestCourse::studentsCopyKeepsNoSecret()
+{
+    const QTemporaryDir folder;
+    const std::string path = folder.filePath("copy.json").toStdString();
+    for (const scenario::Shipped& each : scenario::shippedExercises()) {
+        const Scenario exercise = must(scenario::find(each.name));
+        must(saveStudentsCopy(path, exercise));
+        const Scenario copy = must(scenario::load(path));
+        QVERIFY(!questionsOf(copy).front()->hasKey);
+        QVERIFY(!solve(must(assign(copy))));
+        for (const std::string language : {".", "de", "zh_CN"}) {
+            const auto texts =
+                language == "." ? scenario::Texts() : must(scenario::textsBeside(exercise, {language}));
+            const std::string file =
+                must(scenario::readText(folder.filePath(QString::fromStdString(language) + "/copy.json")));
+            QVERIFY(file.find(texts.of(exercise.exercise->hints.front())) != std::string::npos);
+            for (const std::string& secret :
+                 {exercise.moral, questionsOf(exercise).front()->why, std::string("\"right\"")})
+                QVERIFY2(file.find(texts.of(secret)) == std::string::npos, secret.c_str());
+        }
+    }
+    const Scenario original = must(scenario::find("e01"));
+    must(scenario::save(path, original));
+    QVERIFY(!saveStudentsCopy(path, original));
+}
+
+void TestCourse::graderTrustsOnlyTheMoves()
+{
+    Scenario exercise = must(scenario::find("e01"));
+    exercise.exercise->within = 3s;
+    const Submission good = must(solve(must(assign(exercise, "ada"))));
+    const auto edited = [&](const std::function<void(Submission&)>& edit) {
+        Submission submission = good;
+        edit(submission);
+        return verdictOf(exercise, submission);
+    };
+    QCOMPARE(edited([](Submission& s) { s.moves.clear(); }), "unsolved");
+    QCOMPARE(edited([](Submission& s) { s.moves[0].command = command::Transfer{NodeId("S4")}; }),
+             "forbidden");
+    QCOMPARE(edited([](Submission& s) {
+                 s.moves[0].command = command::Inflict{trace::fault::Down{NodeId("leader")}, 1s, 2s};
+             }),
+             "forbidden");
+    QCOMPARE(edited([](Submission& s) { s.exercise.exercise->allow.emplace_back("transfer"); }), "changed");
+    QCOMPARE(edited([](Submission& s) { ++s.exercise.cluster.seed; }), "changed");
+    QCOMPARE(edited([](Submission& s) { s.moves[0].at = {}; }), "damaged");
+    QCOMPARE(edited([](Submission& s) { s.moves[0].at = 1h; }), "over-limit");
+    QCOMPARE(edited([](Submission& s) { s.moves.resize(4, s.moves[0]); }), "over-limit");
+    QCOMPARE(edited([](Submission& s) { s.moves[0].command = crash("followers"); }), "over-limit");
+    QCOMPARE(edited([](Submission& s) { s.events = UINT64_MAX; }), "over-limit");
+    QCOMPARE(edited([](Submission& s) {
+                 s.moves.clear();
+                 s.events = 100'000;
+             }),
+             "over-limit");
+
+    QCOMPARE(grade(exercise, good).rightAnswers, 1U);
+    exercise.exercise->questions[0].right = 0; // a key can be corrected afterward
+    QCOMPARE(grade(exercise, good).rightAnswers, 0U);
+    QCOMPARE(verdictOf(exercise, good), "solved");
+}
+
+// Without jitter many inputs share an instant, and a student who steps can act between them.
+void TestCourse::replayIsTheStudentsRun()
+{
+    const Assignment assignment = must(assign(must(exerciseWith(R"("goal": [{"term": 999}], "allow": [])"))));
+    const std::vector<cluster::Command> commands{crash("S1"),
+                                                 restart("S1"),
+                                                 crash("leader"),
+                                                 timeOut("followers"),
+                                                 write7(),
+                                                 isolate("S2"),
+                                                 command::HealAll{},
+                                                 command::PauseNode{NodeId("S3")},
+                                                 command::Note{"hm"},
+                                                 command::AppendStream{{}, "stream", 50}};
+    for (unsigned seed = 0; seed < 40; ++seed) {
+        std::mt19937 random(seed);
+        const auto lab = startLab(assignment);
+        for (int k = 0; k < 300; ++k) {
+            if (random() % 8 == 0)
+                (void)lab->give(commands[random() % commands.size()]);
+            else if (random() % 8 == 0)
+                lab->moveTo(lab->now() + 1ms);
+            else
+                lab->step();
+        }
+        const trace::TraceStore& run = *lab->trace();
+        const Replay again =
+            replay(assignment, must(submissionFromJson(toJson(submissionOf(assignment, run, run.size())))));
+        QCOMPARE(again.lab->trace()->hash(), run.hash());
+        QVERIFY(again.status == GoalTracker(assignment).statusAt(run, run.size()));
+    }
+}
+
+void TestCourse::goalPartsHoldAtTheirTimes()
+{
+    const Assignment assignment = must(assign(must(exerciseWith(R"("allow": [], "goal": [
+        {"node": "old", "up": false}, {"node": "old", "up": false, "when": "once"},
+        {"node": "old", "up": true, "when": "always"}, {"event": "started"}, {"leaderless": "50ms"}])"))));
+    const auto lab = startLab(assignment);
+    const trace::TraceStore& run = *lab->trace();
+    GoalTracker tracker(assignment);
+    const std::vector atFirst{false, false, true, false, false};
+    QCOMPARE(tracker.statusAt(run, run.size()).parts, atFirst);
+    must(lab->give(crash("leader")));
+    QCOMPARE(tracker.statusAt(run, run.size()).parts, (std::vector{true, true, false, false, false}));
+    must(lab->give(command::StartAll{}));
+    lab->runUntil(lab->now() + 1s);
+    QCOMPARE(tracker.statusAt(run, run.size()).parts, (std::vector{false, true, false, true, true}));
+    QCOMPARE(tracker.statusAt(run, run.size()).moves, 2U);
+    QCOMPARE(tracker.statusAt(run, assignment.startEvent).parts, atFirst);
+    QVERIFY(submissionOf(assignment, run, assignment.startEvent).moves.empty());
+}
+
+void TestCourse::steppingDownIsNotLeadingTheNewTerm()
+{
+    const Scenario exercise = must(
+        exerciseWith(R"("allow": ["time-out"], "goal": [{"node": "old", "role": "leader", "term": 2}])"));
+    QCOMPARE(verdictOf(exercise, attempt(must(assign(exercise)), {timeOut("follower-1")})), "unsolved");
+}
+
+void TestCourse::seedDependsOnTheStudent()
+{
+    const Scenario exercise = must(exerciseWith(R"("allow": ["time-out"], "seedByStudent": true,
+        "goal": [{"node": "S2", "role": "leader"}], "solution": [{"do": [{"do": "time-out", "node": "S2"}]}])"));
+    QCOMPARE(must(assign(exercise, " Ada ")).options.seed,
+             must(assign(studentsCopy(exercise), "ada")).options.seed);
+    std::set<std::uint64_t> seeds;
+    for (int id = 0; id < 12; ++id) {
+        const Assignment assignment = must(assign(exercise, std::to_string(id)));
+        QVERIFY(seeds.insert(assignment.options.seed).second);
+        QCOMPARE(verdictOf(exercise, attempt(assignment, {})),
+                 "unsolved"); // though S2 leads with a third of all seeds
+        QCOMPARE(verdictOf(exercise, must(solve(assignment))), "solved");
+    }
+}
+
+void TestCourse::seedsUseTheStandardHash()
+{
+    QByteArray bytes;
+    for (int size = 0; size < 200; bytes += static_cast<char>(size++ * 37)) {
+        QString digits;
+        for (const std::uint32_t word : raft::course::sha256(bytes.toStdString()))
+            digits += QString::number(word, 16).rightJustified(8, u'0');
+        QCOMPARE(digits.toLatin1(), QCryptographicHash::hash(bytes, QCryptographicHash::Sha256).toHex());
+    }
+}
+
+void TestCourse::authorIsWarned()
+{
+    const auto warning = [](const std::string& members) {
+        const auto exercise = exerciseWith(R"("within": "2s", )" + members);
+        const auto problems = exercise ? problemsOf(*exercise) : std::vector{exercise.error().message};
+        return problems.empty() ? QString() : QString::fromStdString(problems.front());
+    };
+    const std::string solution = R"("solutionSchedule": [{"at": "1s", "do": "kill-leader"}], )";
+    QCOMPARE(warning(solution + R"("allow": ["kill"], "goal": [{"leaders": 0}])"), "");
+    QVERIFY(warning(solution + R"("allow": ["cut"], "goal": [{"leaders": 0}])")
+                .contains("does not allow “kill”"));
+    QVERIFY(warning(solution + R"("allow": ["kill"], "goal": [{"leaders": 2}])").contains("not met"));
+    QVERIFY(warning(R"("allow": [], "goal": [{"nodes": "all", "commit": 1}])").contains("without any move"));
+    QVERIFY(warning(R"("allow": ["partiton"], "goal": [{"leaders": 0}])").contains("partition"));
+    QVERIFY(warning(R"("allow": [], "goal": [])").contains("goal"));
+    QVERIFY(
+        warning(R"("allow": [], "goal": [{"term": 9}], "questions": [{"text": "?", "answers": ["a", "b"]}])")
+            .contains("right"));
+}
+
+void TestCourse::goalCandidatesHoldInTheirState()
+{
+    for (const char* name : {"e09", "e12"}) {
+        Assignment assignment = must(assign(must(scenario::find(name))));
+        const auto run = replay(assignment, must(solve(assignment))).lab->trace();
+        trace::ClusterState state(run->header());
+        run->forEach(1, run->size(), [&state](const trace::Event& event) {
+            state.apply(event);
+            return true;
+        });
+        assignment.scenario.exercise->goal = goalCandidates(state, *run, assignment.startEvent);
+        QVERIFY(assignment.exercise().goal.size() > 5);
+        QVERIFY(!GoalTracker(assignment).statusAt(*run, assignment.startEvent).isSolved);
+        QVERIFY(GoalTracker(assignment).statusAt(*run, run->size()).isSolved);
+        QVERIFY(scenario::fromJson(scenario::toJson(assignment.scenario)));
+    }
+}
+
+void TestCourse::learnersMoveIsRecognized()
+{
+    const auto run = startLab(must(assign(must(scenario::find("e06")))))->trace();
+    trace::ClusterState state(run->header());
+    run->forEach(1, run->size(), [&state](const trace::Event& event) {
+        state.apply(event);
+        return true;
+    });
+    QVERIFY(scenario::isSameMove(command::KillLeader{}, crash("S1"), state));
+    QVERIFY(!scenario::isSameMove(crash("S2"), crash("S1"), state));
+    QVERIFY(!scenario::isSameMove(timeOut("S1"), crash("S1"), state));
+    const command::Inflict drawn{
+        trace::fault::Partition{"free", {{NodeId("S3"), NodeId("S2")}, {NodeId("S1")}}}};
+    QVERIFY(scenario::isSameMove(drawn, isolate("S1"), state));
+    QVERIFY(!scenario::isSameMove(drawn, isolate("S2"), state));
+}
+
+void TestCourse::shippedCourseHasEverythingOnce()
+{
+    const Course course = shippedCourse({"fr", "de"});
+    QVERIFY2(course.problems.empty(), course.problems.empty() ? "" : course.problems.front().c_str());
+    QCOMPARE(course.chapters.front().title, std::string("Einführung"));
+    std::set<std::string> ids;
+    std::uint64_t number = 0;
+    for (const Chapter& chapter : course.chapters) {
+        for (const Lesson& lesson : chapter.lessons) {
+            QVERIFY(ids.insert(lesson.id).second);
+            QVERIFY(lesson.scenario.exercise
+                    || std::exchange(number, lesson.scenario.lesson) <= lesson.scenario.lesson);
+        }
+    }
+    QCOMPARE(ids.size(), scenario::shipped().size() + scenario::shippedExercises().size());
+}
+
+void TestCourse::folderIsACourse()
+{
+    const QTemporaryDir folder;
+    const std::string path = folder.path().toStdString();
+    const auto outline = [&path] {
+        QString titles;
+        const Course course = must(loadCourse(path));
+        for (const Chapter& chapter : course.chapters) {
+            for (const Lesson& lesson : chapter.lessons)
+                titles += QString::fromStdString(lesson.scenario.title) + ' ';
+            titles += "| ";
+        }
+        return titles + QString::number(course.problems.size());
+    };
+    QVERIFY(!loadCourse(path));
+    QVERIFY(QDir(folder.path()).mkdir("more") && QDir(folder.path()).mkdir("de"));
+    for (const std::string name : {"/10.json", "/2.JSON", "/more/1.json"})
+        must(files::writeFile(path + name, R"({"scenario": 1, "steps": [{}], "title": ")" + name + "\"}"));
+    must(files::writeFile(path + "/de/10.json", R"({"translation": 1, "texts": {}})"));
+    must(files::writeFile(path + "/broken.json", "{"));
+    QCOMPARE(outline(), "/2.JSON /10.json | /more/1.json | 1");
+    QVERIFY(QDir(folder.path()).mkpath("more/a/b")
+            && QFile::link(folder.path(), folder.filePath("more/a/up")));
+    must(files::writeFile(path + "/more/a/b/1.json", R"({"scenario": 1, "steps": [{}], "title": "deep"})"));
+    must(files::writeFile(path + "/more/a/package.json", R"({"name": "lab"})"));
+    must(files::writeFile(path + "/more/a/broken.json", "{"));
+    QCOMPARE(outline(), "/2.JSON /10.json | /more/1.json | deep | 2");
+    QCOMPARE(must(loadCourse(path)).chapters.back().title, "more / a / b");
+    must(files::writeFile(path + "/Course.json", R"({"course": 1, "title": "C",
+        "chapters": [{"title": "A", "lessons": ["more/1.json", "gone.json", "1", "nothing"]}]})"));
+    QCOMPARE(outline(), "/more/1.json The first election | 2");
+    QVERIFY(isCourse(path + "/Course.json") && !isCourse(path + "/10.json"));
+}
+
+void TestCourse::damagedFilesAreRefusedOrRead()
+{
+    const Scenario exercise = must(scenario::find("e10"));
+    const std::string submission = toJson(must(solve(must(assign(exercise)))));
+    const QTemporaryDir folder;
+    const std::string path = folder.filePath("course.json").toStdString();
+    const std::array values{"null", "-1", "7",    "1e99", "18446744073709551615",
+                            "[]",   "{}", "[[]]", "\"\"", "true"};
+    const QRegularExpression value(R"re((?<=[:\[]) ?("[^"]*"|\d+|\[[^\[\]]*\]|\{[^{}]*\}))re");
+    int graded = 0;
+    for (unsigned seed = 0; seed < 400; ++seed) {
+        std::mt19937 random(seed);
+        const auto damaged = [&](const std::string& original) {
+            QString text = QString::fromStdString(original);
+            const auto match = value.match(text, static_cast<qsizetype>(random() % original.size()));
+            return match.hasMatch() ? text.replace(match.capturedStart(), match.capturedLength(),
+                                                   values.at(random() % values.size()))
+                                          .toStdString()
+                                    : original.substr(1);
+        };
+        if (const auto read = submissionFromJson(damaged(submission))) {
+            const Grade result = grade(exercise, *read);
+            QCOMPARE(result.reason.empty(), result.verdict == Verdict::Solved);
+            ++graded;
+        }
+        if (seed % 4 == 0) {
+            must(files::writeFile(
+                path,
+                damaged(R"({"course": 1, "title": "C", "chapters": [{"title": "A", "lessons": ["1"]}]})")));
+            const auto course = loadCourse(path);
+            QVERIFY(course ? !course->chapters.empty() : !course.error().message.empty());
+        }
+    }
+    QVERIFY(graded > 10 && graded < 390);
+}
+
+QTEST_GUILESS_MAIN(TestCourse)
+#include "course_test.moc"
