@@ -2,6 +2,7 @@
 #include "raftcore/cluster/commands/nearestname.h"
 
 #include "raftcore/files/errortext.h"
+#include "raftcore/text/ascii.h"
 
 #include <algorithm>
 #include <numeric>
@@ -15,7 +16,7 @@ std::string significantLetters(std::string_view name)
     std::string letters;
     for (const char c : name) {
         if (c != '-' && c != '_' && c != ' ')
-            letters += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+            letters += toAsciiLower(c);
     }
     return letters;
 }

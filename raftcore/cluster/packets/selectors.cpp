@@ -5,6 +5,7 @@
 #include "raftcore/cluster/commands/nodefields.h"
 #include "raftcore/cluster/packets/packetrules.h"
 #include "raftcore/network/coin.h"
+#include "raftcore/text/ascii.h"
 #include "raftcore/trace/clusterstate.h"
 
 #include <algorithm>
@@ -36,10 +37,7 @@ std::optional<std::size_t> countOf(std::string_view name, std::string_view prefi
 
 NodeId inLowerCase(const NodeId& name)
 {
-    std::string letters = name.toString();
-    for (char& c : letters)
-        c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-    return NodeId(letters);
+    return NodeId(toAsciiLower(name.view()));
 }
 
 std::vector<NodeId> allExcept(std::vector<NodeId> nodes, const std::vector<NodeId>& excluded)

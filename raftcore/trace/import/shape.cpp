@@ -2,6 +2,7 @@
 #include "raftcore/trace/import/shape.h"
 
 #include "raftcore/files/limits.h"
+#include "raftcore/text/ascii.h"
 
 #include <algorithm>
 #include <charconv>
@@ -80,7 +81,7 @@ private:
     void add(std::string_view token)
     {
         for (const char c : token)
-            m_shape.words += isUpper(c) ? static_cast<char>(c - 'A' + 'a') : c;
+            m_shape.words += toAsciiLower(c);
         m_shape.words += ' ';
     }
 

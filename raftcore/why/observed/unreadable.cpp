@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Messages that could not be read because of a mistake of their sender.
+#include "raftcore/text/ascii.h"
 #include "raftcore/why/observed/cause.h"
 #include "raftcore/why/observed/claimkinds.h"
 
@@ -34,14 +35,6 @@ Classified<Misfit> examineUnreadable(const Inquiry& inquiry)
     return {{Misfit::Entries, detection}};
 }
 
-std::string foldedName(std::string_view name)
-{
-    std::string folded(name);
-    for (char& c : folded)
-        c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-    return folded;
-}
-
 // The names of a JSON object's own fields, in lower case. It is empty if the recording has cut the object off.
 std::set<std::string> fieldNamesIn(std::string_view json)
 {
@@ -57,7 +50,7 @@ std::set<std::string> fieldNamesIn(std::string_view json)
             while (at < json.size() && json[at] != '"')
                 at += json[at] == '\\' ? 2U : 1U;
             if (depth == 1 && at + 1 < json.size() && json[at + 1] == ':')
-                names.insert(foldedName(json.substr(first, at - first)));
+                names.insert(raft::toAsciiLower(json.substr(first, at - first)));
         }
     }
     return {};
@@ -90,11 +83,11 @@ Detected detectUnsentField(const Inquiry& inquiry)
         std::set<std::string> names = fieldNamesIn(unreadable->message);
         std::vector<std::string_view> missing;
         for (const std::string_view name : shape.needed) {
-            if (names.erase(foldedName(name)) == 0)
+            if (names.erase(raft::toAsciiLower(name)) == 0)
                 missing.push_back(name);
         }
         for (const std::string_view name : shape.optional)
-            names.erase(foldedName(name));
+            names.erase(raft::toAsciiLower(name));
         if (!unreadable->message.starts_with(shape.method) || !names.empty() || missing.size() != 1)
             continue;
         const Events events{unreadable->at.n};

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest>
 
+#include "raftcore/text/ascii.h"
 #include "raftcore/text/catalog.h"
 #include "raftcore/text/utf8.h"
 
@@ -28,6 +29,13 @@ class TextTest : public QObject {
 
 private Q_SLOTS:
     void cleanup() { Language::use(nullptr); }
+
+    void lowerCaseChangesOnlyAsciiLetters()
+    {
+        QCOMPARE(raft::toAsciiLower("@AZ[`az{ S1-Ä"), "@az[`az{ s1-Ä");
+        QCOMPARE(raft::toAsciiLower('Q'), 'q');
+        QVERIFY(raft::toAsciiLower("").empty());
+    }
 
     void placeholdersAreFilledInOnePass()
     {
