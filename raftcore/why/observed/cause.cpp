@@ -110,6 +110,7 @@ void dropRepeats(Suspicions& likely)
         {"state-lost-in-restart", "snapshot-index-not-restored"},
         {"wrong-snapshot-saved", "old-snapshot-saved"},
         {"wrong-snapshot-saved", "snapshot-dropped"},
+        {"snapshot-not-restored", "snapshot-dropped"},
         {"snapshot-not-restored", "lastapplied-not-restored"},
         {"snapshot-dropped", "lastapplied-not-restored"},
         {"wrong-snapshot-sent", "wrong-snapshot"},

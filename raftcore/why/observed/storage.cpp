@@ -285,8 +285,6 @@ Detected detectUnrestoredSnapshot(const Inquiry& inquiry)
 
 Detected detectDroppedSnapshot(const Inquiry& inquiry)
 {
-    if (detectUnrestoredSnapshot(inquiry))
-        return std::nullopt;
     std::map<NodeId, const Sighting*> latest;
     for (const Sighting* saved : inquiry.hasFailed() && !inquiry.all(witness::snapshot).empty()
              ? inquiry.all(witness::persist)
