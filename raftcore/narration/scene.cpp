@@ -2,6 +2,7 @@
 #include "raftcore/narration/scene.h"
 
 #include "raftcore/narration/narrator.h"
+#include "raftcore/trace/filler.h"
 
 #include <algorithm>
 
@@ -82,20 +83,11 @@ Text titleOf(raft::RuleSet set)
                                         : RuleSetTr::tr("Production");
 }
 
-// A scenario that gives only the terms of a log fills it with commands such as "set e4 t2", which mean nothing.
-static bool isFiller(const raft::Entry& entry)
-{
-    constexpr std::string_view start = "set e";
-    const std::size_t end = entry.data.find_first_not_of("0123456789", start.size());
-    return entry.data.starts_with(start) && end != start.size() && end != std::string::npos
-        && std::string_view(entry.data).substr(end) == " t" + std::to_string(entry.term.value());
-}
-
 Text wordsOf(const raft::Entry& entry)
 {
     switch (entry.type) {
     case raft::EntryType::Command:
-        return isFiller(entry) ? Text() : text::plain(entry.data, 60);
+        return raft::trace::isFiller(entry) ? Text() : text::plain(entry.data, 60);
     case raft::EntryType::NoOp:
         return SceneTr::tr("no-op");
     case raft::EntryType::Configuration:

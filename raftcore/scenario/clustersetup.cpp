@@ -6,6 +6,7 @@
 #include "raftcore/consensus/ruleset.h"
 #include "raftcore/files/errortext.h"
 #include "raftcore/files/limits.h"
+#include "raftcore/trace/filler.h"
 #include "raftcore/trace/jsonin.h"
 #include "raftcore/trace/jsonout.h"
 
@@ -287,7 +288,7 @@ EntryPtr plainEntry(Term term, Index index)
 {
     Entry entry;
     entry.term = term;
-    entry.data = "set e" + std::to_string(index.value()) + " t" + std::to_string(term.value());
+    entry.data = trace::fillerCommand(term, index);
     return std::make_shared<const Entry>(std::move(entry));
 }
 

@@ -3,6 +3,7 @@
 #include "randomevent.h"
 #include "samestate.h"
 
+#include "raftcore/trace/filler.h"
 #include "raftcore/trace/store.h"
 #include "tests/support/synthetictrace.h"
 #include "tests/support/testclass.h"
@@ -27,6 +28,17 @@ static Requested asked(std::string data, std::uint64_t serial)
 class FoldTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    void aFillerIsRecognizedOnlyInItsOwnTerm()
+    {
+        Entry filler;
+        filler.term = Term(2);
+        filler.data = fillerCommand(filler.term, Index(14));
+        QCOMPARE(filler.data, "set e14 t2");
+        QVERIFY(isFiller(filler));
+        filler.term = Term(3);
+        QVERIFY(!isFiller(filler));
+    }
+
     void everyNodeOfTheHeaderIsThereAndDown()
     {
         const Folded f;
