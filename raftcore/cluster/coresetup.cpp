@@ -116,7 +116,7 @@ std::vector<Command> firstCommands(const RuleBook& rules)
 
 Duration usualRequestTimeout(const RaftTuning& tuning)
 {
-    return std::max(tuning.electionTimeoutMax * 10, Duration(1'000'000));
+    return std::max(tuning.electionTimeoutMax * electionTimeoutsPerRequest, Duration(1'000'000));
 }
 
 } // namespace raft::cluster

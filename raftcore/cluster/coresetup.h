@@ -46,6 +46,8 @@ CoreOptions coreOptionsOf(const ClusterOptions& options, const Configuration& bo
 // told first of all: so they are in the trace.
 std::vector<Command> firstCommands(const RuleBook& rules);
 
+// A client waits this long for an answer, which leaves time for several elections.
+constexpr int electionTimeoutsPerRequest = 10;
 Duration usualRequestTimeout(const RaftTuning& tuning); // ten election timeouts, and a second at least
 
 } // namespace raft::cluster

@@ -2,6 +2,7 @@
 #include "raftcore/why/requests.h"
 
 #include "raftcore/cluster/commands/command.h"
+#include "raftcore/cluster/coresetup.h"
 #include "raftcore/index/commitcheck.h"
 #include "raftcore/why/causes.h"
 #include "raftcore/why/claims.h"
@@ -104,7 +105,8 @@ const PendingRequest* overdueRequest(const ClusterState& state, bool isOfStream,
         // In a healthy cluster, a request that was lost long ago is no longer news.
         return (each.request.client == stream) == isOfStream && (node.isEmpty() || each.node == node)
             && waited > state.tuning.electionTimeoutMin
-            && (!state.faults.empty() || waited < 10 * state.tuning.electionTimeoutMax);
+            && (!state.faults.empty()
+                || waited < cluster::electionTimeoutsPerRequest * state.tuning.electionTimeoutMax);
     });
     return found != state.requests.end() ? &*found : nullptr;
 }
