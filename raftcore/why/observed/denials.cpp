@@ -2,11 +2,189 @@
 #include "raftcore/why/observed/denials.h"
 
 #include "raftcore/why/observed/claimkinds.h"
+#include "raftcore/why/observed/leaderless.h"
+#include "raftcore/why/observed/progress.h"
 
 #include <algorithm>
 
 namespace ui::why::observed {
 
+namespace {
+
+// The voter had not voted in that term, knew no later one, and had no better log.
+bool isGroundless(const Inquiry& inquiry, const Rpc& denial)
+{
+    return denial.replyTerm <= denial.term && inquiry.lastRpc([&](const Rpc& rpc) {
+        const bool hasReached = rpc.to == denial.to && rpc.delivered && rpc.delivered < denial.answered;
+        const bool isOwn = rpc.from == denial.to && rpc.sent.t <= denial.answered.t + threshold::scheduling;
+        const bool wasTold = rpc.from == denial.to && rpc.returned && rpc.returned < denial.answered
+            && rpc.replyTerm > denial.term;
+        return wasTold
+            || (rpc.kind != Rpc::Kind::PreVote && rpc.term >= denial.term
+                && (isOwn || (hasReached && (rpc.term > denial.term || rpc.isAccepted))));
+    }) == nullptr
+        && denial.last >= inquiry.logEndOf(denial.to, denial.answered)
+        && !inquiry.wasStalled(denial.sent.t, denial.answered.t + threshold::scheduling);
+}
+
+// Whether some node has voted for another candidate than before, which it can do only if it clears votedFor.
+bool hasChangedVote(const Inquiry& inquiry)
+{
+    std::map<NodeId, NodeId> votes;
+    for (const Rpc* rpc : inquiry.rpcsWhere([](const Rpc& each) { return each.kind == Rpc::Kind::Vote; })) {
+        votes[rpc->from] = rpc->from;
+        const NodeId before = rpc->isAccepted ? std::exchange(votes[rpc->to], rpc->from) : NodeId();
+        if (!before.isEmpty() && before != rpc->from)
+            return true;
+    }
+    return false;
+}
+
+// Whether the voter saved one more -1, which is "nobody", while it handled this request.
+bool hasSavedNobody(const Inquiry& inquiry, const Rpc& request)
+{
+    const auto negativesBefore = [&](Mark mark) {
+        const Sighting* saved = inquiry.latest(witness::persist, request.to,
+                                               [&](const Sighting& seen) { return seen.at < mark; });
+        return saved == nullptr ? 0 : std::ranges::count(saved->text, '-');
+    };
+    return negativesBefore(request.answered) > negativesBefore(request.delivered);
+}
+
+enum class Denial : std::uint8_t { OfEveryone, ForLog, ForOldVote };
+
+Classified<Denial> examineDenials(const Inquiry& inquiry)
+{
+    const std::optional<Period> period = leaderlessPeriod(inquiry);
+    Rpcs denials;
+    for (const Rpcs& asked : period ? candidaciesIn(inquiry.recent) : std::vector<Rpcs>()) {
+        std::ranges::copy_if(asked, std::back_inserter(denials), [&](const Rpc* rpc) {
+            return rpc->kind == Rpc::Kind::Vote && rpc->isRejected() && rpc->sent > period->from
+                && isGroundless(inquiry, *rpc);
+        });
+    }
+    if (denials.size() < 2) // a single one may be a voter that still trusts its leader
+        return std::nullopt;
+    const auto tell = [&](Denial kind, const Rpc& rpc) {
+        return Classified<Denial>(
+            {kind,
+             {rpc.to,
+              {says::deniedVote({rpc.answered.n, rpc.sent.n}, rpc.to, rpc.from, rpc.term),
+               kind == Denial::OfEveryone ? says::hadNeverVoted({rpc.answered.n}, rpc.to)
+                                          : says::hadNotVoted({rpc.answered.n}, rpc.to, rpc.term),
+               toldBallot(rpc),
+               says::hadNoNewerLog({rpc.answered.n}, rpc.to, rpc.last.index, rpc.last.term)}}});
+    };
+    // A node that has never voted has no vote to clear.
+    const Rpc* first = inquiry.ledger.rpcs.front().isBallot() ? &inquiry.ledger.rpcs.front() : nullptr;
+    if (first != nullptr && inquiry.lastRpc([](const Rpc& rpc) { return rpc.isAccepted; }) == nullptr
+        && first->isRejected() && isGroundless(inquiry, *first))
+        return tell(Denial::OfEveryone, *first);
+    const Rpc& last = *denials.back();
+    const bool wereAllShorter = std::ranges::all_of(denials, [&](const Rpc* rpc) {
+        return rpc->last.index < inquiry.logEndOf(rpc->to, rpc->answered).index;
+    });
+    const bool blamesLog = !last.last.index.isZero()
+        && (wereAllShorter || hasChangedVote(inquiry) || hasSavedNobody(inquiry, last));
+    return tell(blamesLog ? Denial::ForLog : Denial::ForOldVote, last);
+}
+
+// Whether some node has started an election so soon after a denial that this cannot have reset its timer.
+bool hasTimedOutAfterDenial(const Inquiry& inquiry)
+{
+    return std::ranges::any_of(candidaciesIn(inquiry.recent), [&](const Rpcs& asked) {
+        const Rpc& own = *asked.front();
+        return std::ranges::any_of(inquiry.recent, [&](const Rpc* rpc) {
+            const Duration pause = own.sent.t - rpc->answered.t;
+            return rpc->isBallot() && rpc->to == own.from && rpc->isRejected() && rpc->replyTerm <= rpc->term
+                && pause > threshold::crossing && pause < threshold::shortestTimeout / 2;
+        });
+    });
+}
+
+Detected detectIdleFavorite(const Inquiry& inquiry, const Leaderless& period)
+{
+    constexpr std::size_t minDenials = 3;
+    constexpr Duration longestTimeout = std::chrono::milliseconds(1'500);
+    std::map<NodeId, LogPosition> logs;
+    for (const NodeId& node : inquiry.group)
+        logs[node] = inquiry.logEndOf(node, period.to);
+    const auto canWin = [&](const NodeId& node) {
+        return logs.contains(node)
+            && std::cmp_greater_equal(
+                   std::ranges::count_if(logs,
+                                         [&](const auto& other) { return other.second <= logs.at(node); }),
+                   inquiry.majority);
+    };
+    // The election that ends the period does not count.
+    Period idle, last = period;
+    for (const Rpc* rpc : inquiry.recent) {
+        if (!rpc->isBallot() || !canWin(rpc->from) || rpc->sent < period.from || rpc->sent > period.to)
+            continue;
+        if (const Period gap{last.from, rpc->sent}; gap.length() > idle.length())
+            idle = gap;
+        last.from = rpc->sent;
+    }
+    idle = last.length() > idle.length() ? last : idle;
+    for (const NodeId& node : idle.length() >= longestTimeout ? inquiry.group : Nodes()) {
+        Events denials;
+        for (const Rpc* rpc : inquiry.recent) {
+            if (rpc->isBallot() && rpc->to == node && rpc->isRejected() && rpc->answered > idle.from
+                && rpc->answered < idle.to)
+                denials.push_back(rpc->answered.n);
+        }
+        if (canWin(node) && denials.size() >= minDenials && !hasTimedOutAfterDenial(inquiry))
+            return {{node,
+                     {says::noElection({idle.from.n, idle.to.n}, {node}, idle.length()),
+                      says::deniedVotes(denials, node, denials.size())}}};
+    }
+    return std::nullopt;
+}
+
+// A node that was told of a term must go beyond it in its next election.
+Detected findLowTerm(const Inquiry& inquiry, const Leaderless& period, bool byDenial)
+{
+    // The widest gap between the two terms shows it best.
+    Detected found;
+    std::uint64_t widest = 0;
+    for (const Rpcs& asked : period.candidacies) {
+        const Rpc& own = *asked.front();
+        for (const Rpc* rpc : own.kind == Rpc::Kind::Vote ? inquiry.recent : Rpcs()) {
+            const bool isRequest = rpc->to == own.from && rpc->kind != Rpc::Kind::PreVote && rpc->answered;
+            const bool isDenial = isRequest && rpc->isBallot() && rpc->isRejected();
+            const Mark told = isRequest                      ? rpc->delivered
+                : rpc->from == own.from && rpc->isRejected() ? rpc->returned
+                                                             : Mark();
+            const Term term = isRequest ? rpc->term : rpc->replyTerm;
+            if (isDenial != byDenial || !told || term < own.term
+                || own.sent.t - told.t < threshold::scheduling
+                || (isRequest && own.sent.t - rpc->answered.t < threshold::scheduling)
+                || inquiry.wasStalled(told.t, own.sent.t))
+                continue;
+            if (found && term.value() - own.term.value() <= widest)
+                continue;
+            widest = term.value() - own.term.value();
+            found = {own.from,
+                     {isDenial ? says::deniedVote({rpc->answered.n, rpc->sent.n}, own.from, rpc->from, term)
+                               : says::heardOfTerm({told.n}, own.from, term),
+                      says::askedForVotes({own.sent.n}, own.from, own.term)}};
+        }
+    }
+    return found;
+}
+
+Detected detectTermKeptByDenial(const Inquiry& inquiry, const Leaderless& period)
+{
+    return findLowTerm(inquiry, period, true);
+}
+
+Detected detectTermKept(const Inquiry& inquiry, const Leaderless& period)
+{
+    return findLowTerm(inquiry, period, false);
+}
+
+// A node keeps denying its vote and starts no election, although it hears from no leader. Its timer must fire whether
+// or not it could win, so this needs no connected majority, which an exam's item may leave out on purpose.
 Detected detectIdleDenier(const Inquiry& inquiry)
 {
     for (const NodeId& node : inquiry.isReadable ? inquiry.awaited : Nodes()) {
@@ -35,6 +213,44 @@ Detected detectIdleDenier(const Inquiry& inquiry)
                       says::deniedVotes(denials, node, denials.size())}}};
     }
     return std::nullopt;
+}
+
+} // namespace
+
+Causes denialCauses()
+{
+    using raft::Rule;
+    using raft::cite::paper;
+    return {
+        {"denies-every-vote", Step::Election, standstill, when(Denial::OfEveryone, examineDenials),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "a candidate with an equal log is refused, votedFor does not begin as “nobody”, "
+                             "or the grant is not set in the reply (Figure 2, RequestVote)."),
+         paper("5.4.1"), Rule::ElectionRestriction, "01-clean-election"},
+        {"denies-up-to-date-log", Step::Election, standstill, when(Denial::ForLog, examineDenials),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "logs are compared wrongly. The last term decides first, and an equal log is up "
+                             "to date (Figure 2, RequestVote)."),
+         paper("5.4.1"), Rule::ElectionRestriction, "11-election-restriction"},
+        {"vote-not-cleared", Step::Election, standstill, when(Denial::ForOldVote, examineDenials),
+         RAFT_TRANSLATE_NOOP("ui::why", "votedFor is not cleared in a new term (Figure 2, State)."),
+         paper("5.2"), Rule::OneVoteATerm, "01-clean-election"},
+        {"denial-keeps-term", Step::Election, standstill, withoutLeader(detectTermKeptByDenial),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "a voter that denies its vote does not adopt the candidate's higher term. "
+                             "Compare the terms first (Figure 2, All Servers)."),
+         paper("5.1"), Rule::StepDownOnHigherTerm, "05-stale-leader"},
+        {"term-not-adopted", Step::Election, standstill, withoutLeader(detectTermKept),
+         RAFT_TRANSLATE_NOOP("ui::why",
+                             "a higher term in a request or reply is not adopted (Figure 2, All Servers)."),
+         paper("5.1"), Rule::StepDownOnHigherTerm, "05-stale-leader"},
+        {"timer-reset-by-denied-request", Step::Election, standstill, withoutLeader(detectIdleFavorite),
+         RAFT_TRANSLATE_NOOP(
+             "ui::why",
+             "a denied request resets the election timer. Only a granted vote may (Figure 2, Followers)."),
+         paper("5.2"), Rule::TimerOnlyForGoodReason, "02-timer-resets"},
+        {"timer-reset-by-denied-request", Step::Election, {Complaint::Expectation}, detectIdleDenier},
+    };
 }
 
 } // namespace ui::why::observed
