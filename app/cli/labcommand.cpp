@@ -232,9 +232,7 @@ int runLab(const QStringList& arguments)
     }
     if (const int code = parsed->files.check(parsed->show.style == Style::Json); code != 0)
         return code;
-    std::vector<std::unique_ptr<raft::cluster::EventObserver>> observers;
-    observers.push_back(std::make_unique<raft::scenario::MonitorObserver>());
-    Lab lab(parsed->lab, std::move(observers));
+    Lab lab(parsed->lab, raft::scenario::monitors());
     std::unique_ptr<raft::trace::FileWriter> file;
     if (parsed->show.trace) {
         auto created = raft::trace::FileWriter::create(*parsed->show.trace, lab.trace()->header());

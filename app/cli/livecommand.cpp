@@ -153,9 +153,7 @@ int runLive(const QStringList& arguments)
     files.addOutput(parsed->show.trace);
     if (const int code = files.check(parsed->show.style == Style::Json); code != 0)
         return code;
-    std::vector<std::unique_ptr<raft::cluster::EventObserver>> observers;
-    observers.push_back(std::make_unique<raft::scenario::MonitorObserver>());
-    auto created = LiveCluster::create(parsed->cluster, std::move(observers));
+    auto created = LiveCluster::create(parsed->cluster, raft::scenario::monitors());
     if (!created) {
         Terminal::problem(QString::fromStdString(created.error().message));
         return 3;

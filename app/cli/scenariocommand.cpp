@@ -166,9 +166,7 @@ Result<Report> runLive(const Scenario& scenario, const std::string& variant, std
     static_cast<raft::cluster::ClusterOptions&>(options) = (*player)->options();
     options.durable = false;
     options.rate = 1;
-    std::vector<std::unique_ptr<raft::cluster::EventObserver>> observers;
-    observers.push_back(std::make_unique<raft::scenario::MonitorObserver>());
-    auto cluster = raft::cluster::LiveCluster::create(options, std::move(observers));
+    auto cluster = raft::cluster::LiveCluster::create(options, raft::scenario::monitors());
     if (!cluster)
         return cluster.error();
     QEventLoop loop;

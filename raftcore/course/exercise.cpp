@@ -103,9 +103,7 @@ Result<Assignment> assign(Scenario exercise, const std::string& student, const s
 
 std::unique_ptr<cluster::Lab> startLab(const Assignment& assignment)
 {
-    scenario::Observers observers;
-    observers.push_back(std::make_unique<scenario::MonitorObserver>());
-    auto lab = std::make_unique<cluster::Lab>(assignment.options, std::move(observers));
+    auto lab = std::make_unique<cluster::Lab>(assignment.options, scenario::monitors());
     lab->runUntil(assignment.startTime);
     return lab;
 }

@@ -7,6 +7,7 @@
 #include "raftcore/exam/tr.h"
 #include "raftcore/outside/lockstep/lockstep.h"
 #include "raftcore/outside/virtual/labbuild.h"
+#include "raftcore/scenario/monitorobserver.h"
 
 #include <QTimer>
 
@@ -74,7 +75,7 @@ void Exam::buildForRealTime()
     building.command = {QStringLiteral("go"), QStringLiteral("test"), QStringLiteral("-c"),
                         QStringLiteral("-o"), built};
     building.onlyBuilds = true;
-    m_builder = std::make_unique<Program>(building, examMonitors);
+    m_builder = std::make_unique<Program>(building, scenario::monitors);
     connect(m_builder.get(), &Program::noticed, this, &Exam::noticed);
     connect(m_builder.get(), &Program::finished, this,
             [this, built](Program::Outcome outcome, const QString& text) {
@@ -137,7 +138,7 @@ void Exam::launchInLockstep(std::size_t item)
         QMetaObject::invokeMethod(this, [this, text] { notice(text); });
     };
     m_threads.start([this, item, options = outside::lockstepOptions(m_build, optionsFor(item), {hint})] {
-        cluster::Lab lab(options, examMonitors());
+        cluster::Lab lab(options, scenario::monitors());
         QMetaObject::invokeMethod(this, [this, item, report = attemptIn(lab, m_items[item], m_isCanceled)] {
             --m_inLockstep;
             Q_EMIT attemptBegan(std::make_shared<EndedCluster>(report));
@@ -151,7 +152,7 @@ void Exam::launchInRealTime(std::size_t item)
     const outside::Options options = optionsFor(item);
     const auto examiner = std::make_shared<Examiner>(m_items[item], true);
     Attempt& attempt = m_attempts.emplace_back(
-        Attempt{item, examiner, std::make_unique<Program>(options, examMonitors, examiner), {}});
+        Attempt{item, examiner, std::make_unique<Program>(options, scenario::monitors, examiner), {}});
     const Program* program = attempt.program.get();
     connect(program, &Program::clusterBegan, this, [this, &attempt] {
         attempt.cluster = attempt.program->takeCluster();

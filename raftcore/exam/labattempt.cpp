@@ -32,13 +32,6 @@ private:
 
 } // namespace
 
-scenario::Observers examMonitors()
-{
-    scenario::Observers observers;
-    observers.push_back(std::make_unique<scenario::MonitorObserver>());
-    return observers;
-}
-
 AttemptReport attemptIn(cluster::Lab& lab, const Item& item, const std::atomic<bool>& isCanceled)
 {
     Examiner examiner(item, false);
@@ -76,7 +69,7 @@ ItemResult takeInLab(const Item& item, const std::vector<Rule>& off, std::uint64
     ItemResult result;
     for (bool isFinal = false; !isFinal;) {
         options.seed = (item.scenario.cluster.seed + seed - 1 + result.attempts) % Term::limit;
-        cluster::Lab lab(options, examMonitors());
+        cluster::Lab lab(options, scenario::monitors());
         isFinal = addAttempt(result, attemptIn(lab, item, false), false);
     }
     return result;

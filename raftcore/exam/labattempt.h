@@ -8,8 +8,6 @@
 // Attempts in virtual time, on the caller's thread.
 namespace raft::exam {
 
-scenario::Observers examMonitors();
-
 // Takes a Lab that has not run yet. The report means nothing once `isCanceled` is set.
 AttemptReport attemptIn(cluster::Lab& lab, const Item& item, const std::atomic<bool>& isCanceled);
 

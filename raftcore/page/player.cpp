@@ -65,9 +65,7 @@ struct Request {
 
 std::unique_ptr<cluster::Lab> watchedLab(cluster::LabOptions options)
 {
-    scenario::Observers observers;
-    observers.push_back(std::make_unique<scenario::MonitorObserver>());
-    return std::make_unique<cluster::Lab>(std::move(options), std::move(observers));
+    return std::make_unique<cluster::Lab>(std::move(options), scenario::monitors());
 }
 
 Value ruleSets()

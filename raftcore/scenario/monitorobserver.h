@@ -40,4 +40,12 @@ private:
     std::uint64_t m_seen = 0; // the number of the latest event
 };
 
+// The observers of a new cluster.
+inline std::vector<std::unique_ptr<cluster::EventObserver>> monitors()
+{
+    std::vector<std::unique_ptr<cluster::EventObserver>> observers;
+    observers.push_back(std::make_unique<MonitorObserver>());
+    return observers;
+}
+
 } // namespace raft::scenario

@@ -126,10 +126,8 @@ Result<Run> run(const Scenario& scenario, const std::string& variant, const Prog
         return noSuchVariant(scenario, variant);
     if (const auto sound = cluster::checkLab(*options); !sound)
         return sound.error();
-    Observers observers;
-    observers.push_back(std::make_unique<MonitorObserver>());
     Run run;
-    run.lab = std::make_unique<cluster::Lab>(*options, std::move(observers));
+    run.lab = std::make_unique<cluster::Lab>(*options, monitors());
     LabRun played(scenario, variant, *run.lab, progress);
     const Director& director = played.play();
     if (played.wasCancelled())

@@ -3,7 +3,6 @@
 
 #include "app/cli/summary.h"
 #include "raftcore/index/indexer.h"
-#include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/why/observed/failure.h"
 
 #include <QFileInfo>
@@ -49,13 +48,6 @@ Diagnosis diagnoseEnded(const raft::trace::TraceStore& run)
     const raft::index::Indexer empty(run.header());
     ui::why::Memory memory;
     return diagnose(state, state.t, run, empty.index(), &memory);
-}
-
-std::vector<std::unique_ptr<raft::cluster::EventObserver>> outsideMonitors()
-{
-    std::vector<std::unique_ptr<raft::cluster::EventObserver>> observers;
-    observers.push_back(std::make_unique<raft::scenario::MonitorObserver>());
-    return observers;
 }
 
 QString unusedRecordingName(QString title)

@@ -24,7 +24,6 @@ private:
 };
 
 Diagnosis diagnoseEnded(const raft::trace::TraceStore& run); // any thread
-std::vector<std::unique_ptr<raft::cluster::EventObserver>> outsideMonitors();
 // A file in the current directory. It is compressed, because leaders repeat the same entries thousands of times.
 QString unusedRecordingName(QString title);
 

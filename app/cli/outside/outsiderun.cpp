@@ -15,6 +15,7 @@
 #include "raftcore/narration/text.h"
 #include "raftcore/outside/gooutput.h"
 #include "raftcore/outside/virtual/labbuild.h"
+#include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/trace/observe/witness.h"
 
 #include <QElapsedTimer>
@@ -134,7 +135,7 @@ public:
 private:
     void startProgram()
     {
-        const Program* program = &m_program.emplace(m_arguments.program, outsideMonitors);
+        const Program* program = &m_program.emplace(m_arguments.program, raft::scenario::monitors);
         connect(program, &Program::clusterBegan, this, [this] { begin(m_program->takeCluster()); });
         connect(program, &Program::noticed, this, &Terminal::problem);
         connect(program, &Program::printed, this, &OutsideRun::echo);

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "app/cli/outside/playedcluster.h"
 
-#include "app/cli/outside/followedcluster.h"
+#include "raftcore/scenario/monitorobserver.h"
 
 namespace cli {
 
-PlayedCluster::PlayedCluster(raft::cluster::LabOptions options) : m_lab(std::move(options), outsideMonitors())
+PlayedCluster::PlayedCluster(raft::cluster::LabOptions options)
+    : m_lab(std::move(options), raft::scenario::monitors())
 { }
 
 void PlayedCluster::runUntil(raft::Time time)

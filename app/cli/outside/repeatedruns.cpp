@@ -6,6 +6,7 @@
 #include "app/cli/outside/outsiderun.h"
 #include "app/cli/tr.h"
 #include "app/support/progress.h"
+#include "raftcore/scenario/monitorobserver.h"
 
 #include <QEventLoop>
 #include <QTimer>
@@ -55,7 +56,8 @@ private:
 
     void launch()
     {
-        Job& job = m_jobs.emplace_back(Job{std::make_unique<Program>(m_arguments.program, outsideMonitors)});
+        Job& job = m_jobs.emplace_back(
+            Job{std::make_unique<Program>(m_arguments.program, raft::scenario::monitors)});
         const Program* program = job.program.get();
         connect(program, &Program::clusterBegan, this,
                 [&job] { job.clusters.emplace_back(job.program->takeCluster()); });

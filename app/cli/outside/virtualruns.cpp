@@ -9,6 +9,7 @@
 #include "app/support/progress.h"
 #include "raftcore/outside/gooutput.h"
 #include "raftcore/outside/virtual/replays.h"
+#include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/trace/file.h"
 
 namespace cli {
@@ -201,7 +202,8 @@ std::optional<int> runInVirtualTime(const OutsideArguments& arguments)
     }
     if (!(*build)->notice.isEmpty())
         Terminal::problem((*build)->notice);
-    const raft::outside::TestRunner runner(*build, arguments.program, outsideMonitors, isInterrupted);
+    const raft::outside::TestRunner runner(*build, arguments.program, raft::scenario::monitors,
+                                           isInterrupted);
     const auto tests = runner.selectedTests(arguments.show.trace.has_value());
     return tests ? VirtualRuns(arguments, runner).run(*tests) : cannotRun(tests.error());
 }

@@ -2,7 +2,6 @@
 #include "app/window/runs/clusterkeeper.h"
 
 #include "raftcore/node/keyvaluemachine.h"
-#include "raftcore/scenario/monitorobserver.h"
 #include "ui/session/session.h"
 
 #include <QDir>
@@ -16,13 +15,6 @@ using raft::Ok;
 using raft::Result;
 using raft::cluster::LabCluster;
 using raft::cluster::LiveCluster;
-
-LabCluster::Observers monitors()
-{
-    LabCluster::Observers observers;
-    observers.push_back(std::make_unique<raft::scenario::MonitorObserver>());
-    return observers;
-}
 
 ClusterKeeper::ClusterKeeper(ui::Session& session, QObject* parent) : QObject(parent), m_session(session)
 {

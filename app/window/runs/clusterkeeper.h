@@ -6,6 +6,7 @@
 #include "app/window/runs/recordingjudge.h"
 #include "raftcore/cluster/lab/labcluster.h"
 #include "raftcore/cluster/live/livecluster.h"
+#include "raftcore/scenario/monitorobserver.h"
 #include "ui/branches/branchtree.h"
 
 #include <QObject>
@@ -20,7 +21,7 @@ class Session;
 
 namespace app {
 
-raft::cluster::LabCluster::Observers monitors(); // of a new cluster: the safety monitor
+using raft::scenario::monitors;
 
 // Keeps the cluster that the window shows, and the other branches of its run: starts and closes them, opens recordings,
 // records, saves. A branch that is not shown waits. GUI thread.

@@ -2,6 +2,7 @@
 #include <QtTest/QtTest>
 
 #include "raftcore/scenario/keptrun.h"
+#include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/scenario/runner.h"
 #include "tests/support/testclass.h"
 
@@ -51,6 +52,13 @@ class TestScenarioFeatures : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void aNewClusterGetsOneObserverWithTheMonitors()
+    {
+        const Observers observers = monitors();
+        QCOMPARE(observers.size(), std::size_t{1});
+        QVERIFY(dynamic_cast<const MonitorObserver*>(observers.front().get()) != nullptr);
+    }
+
     void anAnswerKeyIsComparedWithTheRun()
     {
         QCOMPARE(problemOf(askIfLeaderIsUp(0, "question")), "");
