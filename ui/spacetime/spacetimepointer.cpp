@@ -332,8 +332,7 @@ bool SpaceTimeView::event(QEvent* event)
 {
     if (event->type() == QEvent::ShortcutOverride && m_session.isOpen()) {
         const auto* key = static_cast<QKeyEvent*>(event);
-        const bool zooms = key->key() == Qt::Key_Plus || key->key() == Qt::Key_Equal || key->key() == Qt::Key_Minus || key->key() == Qt::Key_0;
-        if (zooms && (key->modifiers() & ~(Qt::ShiftModifier | Qt::KeypadModifier)) == Qt::NoModifier) {
+        if (timeline::isZoomKey(key->key(), key->modifiers())) {
             event->accept();
             return true;
         }
