@@ -249,7 +249,9 @@ Result<TappedLab> overlayLab(const Options& options, const QString& scratch, boo
         packages.insert({sibling.filePath(), sibling.filePath() + QStringLiteral("/rsm")});
     packages.erase(labrpc.path());
     TappedLab lab;
+    QStringList constructors{QStringLiteral("Make")}; // for the probes, which also reach deeper packages
     for (const QString& package : packages) {
+        constructors << constructorIn(sourcesIn(package));
         hookTests(package, overlay);
         if (hooksTester) {
             hookTester(package, labrpc.dirName(), overlay);
@@ -268,6 +270,7 @@ Result<TappedLab> overlayLab(const Options& options, const QString& scratch, boo
     setup.directory = directory.path();
     setup.command = options.command.isEmpty() ? QStringList{QStringLiteral("go"), QStringLiteral("test")}
                                               : options.command;
+    setup.environment.insert(QStringLiteral("RAFTARIUM_MAKE"), constructors.join(u' ').simplified());
     if (options.play) {
         if (const Result<Ok> added = addPlayTest(directory, labrpc.dirName(), overlay); !added)
             return added.error();

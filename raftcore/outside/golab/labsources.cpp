@@ -99,7 +99,6 @@ QString labrpcImportIn(const Sources& sources, const QString& network)
     return {};
 }
 
-// canBeMake in raftcore/outside/golab/shim/virtual/tool/probes.go looks for the same function in Go's syntax tree.
 QString constructorIn(const Sources& sources)
 {
     // The second fits "func MakeRaft(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg)".

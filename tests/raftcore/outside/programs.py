@@ -130,6 +130,10 @@ class Tap(Case):
         self.tap(0, "Idle", "--virtual", "--trace", "r")
         seen = {event.get("what") for event in events_of((self.cwd / "r").read_text())}
         self.assertLessEqual({"start", "apply", "passed"}, seen)
+        source = self.cwd / "raft.go"  # Only a failure is run again with probes.
+        source.write_text(source.read_text().replace("rf.role = leader\n", 'rf.role = leader; panic("planted")\n'))
+        self.tap(1, "Idle", "--virtual", "--seed", "1", "--trace", "probed")
+        self.assertIn("made", {event.get("what") for event in events_of((self.cwd / "probed").read_text())})
 
     def test_panic_is_diagnosed_however_the_tests_are_started(self):
         for flags in ["."], ["-json"], ["-trimpath"], ["-cover"]:

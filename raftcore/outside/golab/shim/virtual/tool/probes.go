@@ -12,6 +12,7 @@ import (
 	"go/token"
 	"hash/crc32"
 	"io/ioutil"
+	"os"
 	"path/filepath"
 	"regexp"
 	"sort"
@@ -422,16 +423,11 @@ func (p *probedPackage) addFunction(s *source, function *ast.FuncDecl) {
 	}
 }
 
-// canBeMake also accepts another name, if the function is exported and takes a channel, as constructorIn in
-// raftcore/outside/golab/labsources.cpp does.
-func canBeMake(function *ast.FuncDecl) bool {
-	if function.Recv != nil || !function.Name.IsExported() || function.Type.Params.NumFields() < 4 ||
-		function.Type.Results.NumFields() != 1 {
-		return false
-	}
+// isProbeableMake tells whether Raftarium took this function for Make, and the probes can read its peers and its number.
+func isProbeableMake(function *ast.FuncDecl) bool {
 	list := function.Type.Params.List
-	_, takesChannel := list[len(list)-1].Type.(*ast.ChanType)
-	if len(list) < 2 || (function.Name.Name != "Make" && !takesChannel) {
+	if !strings.Contains(" "+os.Getenv("RAFTARIUM_MAKE")+" ", " "+function.Name.Name+" ") ||
+		function.Recv != nil || function.Type.Results.NumFields() != 1 || len(list) < 2 {
 		return false
 	}
 	number, isPlain := list[1].Type.(*ast.Ident)
@@ -476,7 +472,7 @@ func (p *probedPackage) survey() (labrpc string) {
 	for _, s := range p.sources {
 		for _, function := range s.declarations() {
 			p.ownsCall = p.ownsCall || function.Name.Name == "Call"
-			if !canBeMake(function) || (p.constructor != nil && function.Name.Name != "Make") {
+			if !isProbeableMake(function) || (p.constructor != nil && function.Name.Name != "Make") {
 				continue
 			}
 			// The first parameter is a list such as []*labrpc.ClientEnd.
