@@ -19,6 +19,7 @@
 namespace cli {
 
 using namespace Qt::StringLiterals;
+using namespace raft::gradebook;
 using app::Usage;
 
 namespace {

@@ -9,6 +9,7 @@
 namespace cli {
 
 using namespace Qt::StringLiterals;
+using namespace raft::gradebook;
 
 namespace {
 

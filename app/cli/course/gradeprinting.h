@@ -6,6 +6,6 @@
 namespace cli {
 
 // Prints a row for each file, and one for each student if there is a roster.
-void printGrades(const Gradebook& book);
+void printGrades(const raft::gradebook::Gradebook& book);
 
 } // namespace cli

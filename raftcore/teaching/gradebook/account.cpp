@@ -2,7 +2,7 @@
 // Accounts for every file and every student, so that no earned point disappears without a warning.
 #include "raftcore/teaching/gradebook/gradebook.h"
 
-namespace cli {
+namespace raft::gradebook {
 
 using namespace Qt::StringLiterals;
 
@@ -139,4 +139,4 @@ Account settleAccount(Gradebook& book, const std::vector<Platform>& platforms)
     return account;
 }
 
-} // namespace cli
+} // namespace raft::gradebook

@@ -6,7 +6,7 @@
 #include <map>
 #include <zip.h>
 
-namespace cli {
+namespace raft::gradebook {
 
 using namespace Qt::StringLiterals;
 
@@ -48,7 +48,7 @@ zip_stat_t factsOf(zip* archive, std::uint64_t member)
 
 Archive::Archive(zip* opened) : m_zip(opened, zip_discard) { }
 
-raft::Result<Archive> Archive::open(std::span<char> bytes)
+Result<Archive> Archive::open(std::span<char> bytes)
 {
     if (bytes.empty()) // libzip would take it for a new archive.
         return gradeError(GradeTr::tr("this is not a readable zip file (it has 0 bytes)"));
@@ -84,7 +84,7 @@ std::uint64_t Archive::sizeOf(std::uint64_t member) const
     return factsOf(m_zip.get(), member).size;
 }
 
-std::optional<raft::Error> Archive::whyUnsupported(std::uint64_t member) const
+std::optional<Error> Archive::whyUnsupported(std::uint64_t member) const
 {
     const zip_stat_t facts = factsOf(m_zip.get(), member);
     if (facts.encryption_method != ZIP_EM_NONE)
@@ -98,7 +98,7 @@ std::optional<raft::Error> Archive::whyUnsupported(std::uint64_t member) const
                           .arg(name != names.end() ? name->second : QString::number(facts.comp_method)));
 }
 
-raft::Result<std::string> Archive::read(std::uint64_t member) const
+Result<std::string> Archive::read(std::uint64_t member) const
 {
     const auto damaged = [](const QString& reason) {
         return gradeError(GradeTr::tr("the file is damaged (%1)").arg(reason));
@@ -118,9 +118,9 @@ raft::Result<std::string> Archive::read(std::uint64_t member) const
     return bytes;
 }
 
-raft::Result<std::string> zipped(const std::vector<std::pair<std::string, std::string>>& members)
+Result<std::string> zipped(const std::vector<std::pair<std::string, std::string>>& members)
 {
-    const raft::Error failed{GradeTr::tr("the workbook could not be made").toStdString()};
+    const Error failed{GradeTr::tr("the workbook could not be made").toStdString()};
     const std::unique_ptr<zip_source_t, decltype(&zip_source_free)> memory(
         zip_source_buffer_create(nullptr, 0, 0, nullptr), zip_source_free);
     std::unique_ptr<zip_t, decltype(&zip_discard)> archive(
@@ -146,7 +146,7 @@ raft::Result<std::string> zipped(const std::vector<std::pair<std::string, std::s
     std::string bytes(facts.size, '\0');
     const bool isRead = zip_source_read(memory.get(), bytes.data(), bytes.size()) == std::ssize(bytes);
     zip_source_close(memory.get());
-    return isRead ? raft::Result<std::string>(bytes) : failed;
+    return isRead ? Result<std::string>(bytes) : failed;
 }
 
-} // namespace cli
+} // namespace raft::gradebook

@@ -7,7 +7,7 @@
 
 #include <map>
 
-namespace cli {
+namespace raft::gradebook {
 
 using namespace Qt::StringLiterals;
 
@@ -81,4 +81,4 @@ std::optional<QString> participantNumber(const QString& text)
     return match.hasMatch() ? std::optional(match.captured(1)) : std::nullopt;
 }
 
-} // namespace cli
+} // namespace raft::gradebook

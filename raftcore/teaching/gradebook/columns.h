@@ -6,7 +6,7 @@
 #include <span>
 
 // The names of the columns that describe a student, for reading rosters and for writing uploads.
-namespace cli {
+namespace raft::gradebook {
 
 enum class Platform : std::uint8_t { Moodle, Canvas, Gradescope };
 
@@ -43,4 +43,4 @@ std::span<const UploadColumn> uploadColumns(Platform platform);
 // The number in "Participant 17", or nothing. Moodle also uses this word for students who are graded anonymously.
 std::optional<QString> participantNumber(const QString& text);
 
-} // namespace cli
+} // namespace raft::gradebook

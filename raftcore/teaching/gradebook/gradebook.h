@@ -11,19 +11,19 @@
 #include <set>
 
 // What `grade` reads and writes.
-namespace cli {
+namespace raft::gradebook {
 
 struct GradeTr {
     Q_DECLARE_TR_FUNCTIONS(cli::grade)
 };
 
-inline raft::Error gradeError(const QString& message)
+inline Error gradeError(const QString& message)
 {
     return {message.toStdString()};
 }
 
 struct GradedExercise {
-    raft::scenario::Scenario scenario;
+    scenario::Scenario scenario;
     std::vector<double> weights{}; // of the goal, and then of each question
 
     [[nodiscard]] QString title() const { return QString::fromStdString(scenario.title); }
@@ -33,14 +33,14 @@ struct GradedExercise {
 struct GradedFile {
     std::string path; // not always UTF-8: folders from Windows have names in other encodings
     std::vector<Sender> senders{};
-    std::optional<raft::Result<raft::course::Submission>> contents{}; // none: the path is a file to read
+    std::optional<Result<course::Submission>> contents{}; // none: the path is a file to read
     bool isUnsupported = false; // It may be intact, but is packed in a way that we cannot read.
     bool isPasted = false;      // into a platform's text box
 
     bool isSubmission = false;
     std::size_t exercise = 0; // the nearest one, if the file is not graded
     QString madeFor{};        // its title, or else the one in the file
-    raft::course::Grade grade{};
+    course::Grade grade{};
     std::vector<double> points{}; // like the weights
 
     std::vector<std::size_t> owners{}; // among the students; several for a group
@@ -52,10 +52,7 @@ struct GradedFile {
 
     [[nodiscard]] double total() const;
     // If not, its 0 points say nothing about the student's work, and must not replace a grade.
-    [[nodiscard]] bool isGraded() const
-    {
-        return isSubmission && grade.verdict != raft::course::Verdict::Changed;
-    }
+    [[nodiscard]] bool isGraded() const { return isSubmission && grade.verdict != course::Verdict::Changed; }
     [[nodiscard]] QString result() const;
     [[nodiscard]] QString senderLabel() const;
 };
@@ -79,15 +76,15 @@ struct Gradebook {
 };
 
 // A course stands for its exercises.
-raft::Result<std::vector<GradedExercise>> exercisesNamed(const QStringList& names);
+Result<std::vector<GradedExercise>> exercisesNamed(const QStringList& names);
 // Takes lists of points such as "8,1,1". The last number stands for the remaining questions, and the last list for the remaining exercises.
-raft::Result<raft::Ok> weigh(std::vector<GradedExercise>& exercises, const QStringList& lists);
+Result<Ok> weigh(std::vector<GradedExercise>& exercises, const QStringList& lists);
 
 // Every file gets a row, so that a wrong upload is noticed. Folders and zip files stand for what is in them.
 // A damaged download is an error, because nobody knows whose files it lacks.
-raft::Result<std::vector<GradedFile>> filesToGrade(const QStringList& arguments, const QStringList& ownFiles);
+Result<std::vector<GradedFile>> filesToGrade(const QStringList& arguments, const QStringList& ownFiles);
 
-void gradeFile(const std::vector<GradedExercise>& exercises, raft::course::Grading how, GradedFile& file);
+void gradeFile(const std::vector<GradedExercise>& exercises, course::Grading how, GradedFile& file);
 
 // Gives each graded file to its student, and compares it with those of the others.
 void findOwners(Gradebook& book);
@@ -119,10 +116,10 @@ Account settleAccount(Gradebook& book, const std::vector<Platform>& platforms);
 
 std::string gradesAsJson(const Gradebook& book, const Account& account);
 // These have the same signature, for a table of options.
-raft::Result<std::string> gradesAsCsv(const Gradebook& book);
-raft::Result<std::string> gradesForExcel(const Gradebook& book);
-raft::Result<std::string> gradesForMoodle(const Gradebook& book);
-raft::Result<std::string> gradesForCanvas(const Gradebook& book);
-raft::Result<std::string> gradesForGradescope(const Gradebook& book);
+Result<std::string> gradesAsCsv(const Gradebook& book);
+Result<std::string> gradesForExcel(const Gradebook& book);
+Result<std::string> gradesForMoodle(const Gradebook& book);
+Result<std::string> gradesForCanvas(const Gradebook& book);
+Result<std::string> gradesForGradescope(const Gradebook& book);
 
-} // namespace cli
+} // namespace raft::gradebook

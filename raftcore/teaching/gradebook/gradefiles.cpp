@@ -12,7 +12,7 @@
 
 #include <filesystem>
 
-namespace cli {
+namespace raft::gradebook {
 
 using namespace Qt::StringLiterals;
 
@@ -109,7 +109,7 @@ class Collector {
 public:
     explicit Collector(const QStringList& ownFiles) : m_ownFiles(ownFiles) { }
 
-    raft::Result<raft::Ok> addArgument(const QString& argument)
+    Result<Ok> addArgument(const QString& argument)
     {
         const auto first = std::ssize(m_rows);
         const Place place = Place::ofArgument(argument);
@@ -123,7 +123,7 @@ public:
         addSendersWithoutFiles(first);
         applyMetadata(argument, first);
         std::ranges::stable_sort(m_rows.begin() + first, m_rows.end(), {}, &GradedFile::path);
-        return raft::Ok{};
+        return Ok{};
     }
 
     // Empty downloads alone are no submissions.
@@ -142,7 +142,7 @@ private:
     void refuse(const Place& place, const QString& reason) { addRow(place).contents = gradeError(reason); }
 
     // A platform does not damage what it packs, so damage to its own zip file is not a student's doing.
-    void reportDamage(const Place& place, const raft::Error& error, bool isInDownload)
+    void reportDamage(const Place& place, const Error& error, bool isInDownload)
     {
         if (!isInDownload)
             addRow(place).contents = error;
@@ -179,13 +179,11 @@ private:
 
     void addFile(const Place& place, bool isArgument)
     {
-        if (const auto html = isWebPage(place.path)
-                ? raft::files::readText(place.path, raft::files::limit::scenarioBytes)
-                : raft::Error{})
+        if (const auto html =
+                isWebPage(place.path) ? files::readText(place.path, files::limit::scenarioBytes) : Error{})
             return addPasted(place, *html);
         if (!isArchive(place.path)) {
-            if (!isMetadata(place)
-                || !addMetadata(place, raft::files::readText(place.path, maxMetadataBytes)))
+            if (!isMetadata(place) || !addMetadata(place, files::readText(place.path, maxMetadataBytes)))
                 addRow(place);
             return;
         }
@@ -205,7 +203,7 @@ private:
 
     void unpack(std::span<char> bytes, const Place& place, int depth, bool isDownload, Allowance& allowance)
     {
-        const raft::Result<Archive> archive = Archive::open(bytes);
+        const Result<Archive> archive = Archive::open(bytes);
         if (!archive)
             return reportDamage(place, archive.error(), isDownload);
         if (!isDownload && archive->count() > allowance.files)
@@ -243,28 +241,28 @@ private:
         }
         if (isZip && depth == deepestArchive)
             return refuse(place, GradeTr::tr("zip files may be nested %1 deep").arg(deepestArchive));
-        if (!isZip && size > (isMetadata(place) ? maxMetadataBytes : raft::files::limit::scenarioBytes))
+        if (!isZip && size > (isMetadata(place) ? maxMetadataBytes : files::limit::scenarioBytes))
             return refuse(place, GradeTr::tr("the file is too large for a submission"));
         if (size > allowance.bytes)
             return refuse(place,
                           GradeTr::tr("the zip file holds more than %1 MiB").arg(Allowance().bytes >> 20U));
-        if (const std::optional<raft::Error> why = archive.whyUnsupported(index)) {
+        if (const std::optional<Error> why = archive.whyUnsupported(index)) {
             addRow(place).contents = *why;
             m_rows.back().isUnsupported = true;
             return;
         }
         allowance.bytes -= size;
         m_left.bytes -= size;
-        raft::Result<std::string> bytes = archive.read(index);
+        Result<std::string> bytes = archive.read(index);
         if (!bytes)
             return reportDamage(place, bytes.error(), isInDownload);
         if (isZip)
             return unpack(*bytes, place, depth + 1, false, allowance);
-        const std::string text = raft::files::cleanText(*bytes);
+        const std::string text = files::cleanText(*bytes);
         if (isWebPage(place.path))
             return addPasted(place, text);
         if (!isMetadata(place) || !addMetadata(place, text))
-            addRow(place).contents = raft::course::submissionFromJson(text);
+            addRow(place).contents = course::submissionFromJson(text);
     }
 
     void addPasted(const Place& place, const std::string& html)
@@ -273,7 +271,7 @@ private:
         if (submissions.empty())
             refuse(place, GradeTr::tr("the text contains no submission"));
         for (const std::string& text : submissions) {
-            addRow(place).contents = raft::course::submissionFromJson(text);
+            addRow(place).contents = course::submissionFromJson(text);
             m_rows.back().isPasted = true;
         }
     }
@@ -303,7 +301,7 @@ private:
         return !place.sender && (name == gradescopeMetadata || name == gradescopeExport);
     }
 
-    bool addMetadata(const Place& place, const raft::Result<std::string>& text)
+    bool addMetadata(const Place& place, const Result<std::string>& text)
     {
         if (!text)
             return false;
@@ -321,10 +319,9 @@ private:
         const QString absolute = QDir::cleanPath(QFileInfo(argument).absoluteFilePath()) + u'/';
         const qsizetype folder = absolute.lastIndexOf(u"/submission/");
         const auto beside = folder < 0
-            ? raft::Error{}
-            : raft::files::readText(
-                  (absolute.first(folder + 1) + gradescopeMetadata.toString()).toStdString(),
-                  maxMetadataBytes);
+            ? Error{}
+            : files::readText((absolute.first(folder + 1) + gradescopeMetadata.toString()).toStdString(),
+                              maxMetadataBytes);
         if (std::vector<Sender> senders = beside ? sendersInMetadata(*beside) : std::vector<Sender>();
             !senders.empty())
             m_metadata[{}] = std::move(senders);
@@ -349,14 +346,14 @@ private:
 
 } // namespace
 
-raft::Result<std::vector<GradedFile>> filesToGrade(const QStringList& arguments, const QStringList& ownFiles)
+Result<std::vector<GradedFile>> filesToGrade(const QStringList& arguments, const QStringList& ownFiles)
 {
     Collector collector(ownFiles);
     for (const QString& argument : arguments) {
-        if (const raft::Result<raft::Ok> added = collector.addArgument(argument); !added)
+        if (const Result<Ok> added = collector.addArgument(argument); !added)
             return added.error();
     }
     return collector.take();
 }
 
-} // namespace cli
+} // namespace raft::gradebook

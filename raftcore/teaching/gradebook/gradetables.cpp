@@ -11,10 +11,10 @@
 
 #include <numeric>
 
-namespace cli {
+namespace raft::gradebook {
 
 using namespace Qt::StringLiterals;
-using raft::course::Verdict;
+using course::Verdict;
 
 namespace {
 
@@ -50,7 +50,7 @@ Table fileTable(const Gradebook& book)
                  u"sender"_s, u"counts_for"_s, u"warning"_s}};
     for (const GradedFile& file : book.files) {
         const GradedExercise& exercise = book.exercises[file.exercise];
-        const raft::course::Grade& grade = file.grade;
+        const course::Grade& grade = file.grade;
         table.append({textOf(file.path), textOf(grade.student), file.result(), qulonglong{grade.partsMet},
                       qulonglong{exercise.scenario.exercise->goal.size()}, qulonglong{grade.moves},
                       qulonglong{grade.rightAnswers}, qulonglong{exercise.weights.size() - 1},
@@ -167,7 +167,7 @@ std::string csvOf(const Table& table)
     std::string csv;
     for (const QVariantList& row : table) {
         for (const QVariant& cell : row)
-            csv.append(raft::trace::csvText(cellText(cell).toStdString())).append(",");
+            csv.append(trace::csvText(cellText(cell).toStdString())).append(",");
         csv.back() = '\r';
         csv += '\n';
     }
@@ -219,12 +219,12 @@ std::string gradesAsJson(const Gradebook& book, const Account& account)
         .toStdString();
 }
 
-raft::Result<std::string> gradesAsCsv(const Gradebook& book)
+Result<std::string> gradesAsCsv(const Gradebook& book)
 {
     return csvOf(book.hasRoster ? studentsToShow(book) : fileTable(book));
 }
 
-raft::Result<std::string> gradesForExcel(const Gradebook& book)
+Result<std::string> gradesForExcel(const Gradebook& book)
 {
     const std::string schemas = "http://schemas.openxmlformats.org/";
     const std::string office = schemas + "officeDocument/2006/relationships";
@@ -261,7 +261,7 @@ raft::Result<std::string> gradesForExcel(const Gradebook& book)
 }
 
 // Gradescope runs a grader for each student, so all files are one student's, and the best for each exercise counts.
-raft::Result<std::string> gradesForGradescope(const Gradebook& book)
+Result<std::string> gradesForGradescope(const Gradebook& book)
 {
     QJsonArray tests;
     for (std::size_t i = 0; i < book.exercises.size(); ++i) {
@@ -288,4 +288,4 @@ raft::Result<std::string> gradesForGradescope(const Gradebook& book)
     return QJsonDocument(QJsonObject{{u"tests"_s, tests}}).toJson().toStdString();
 }
 
-} // namespace cli
+} // namespace raft::gradebook

@@ -7,7 +7,7 @@
 #include <QRegularExpression>
 #include <QStringDecoder>
 
-namespace cli {
+namespace raft::gradebook {
 
 using namespace Qt::StringLiterals;
 
@@ -52,7 +52,7 @@ bool looksLikeGb2312(std::string_view bytes)
 QStringList readingsOf(std::string_view bytes)
 {
     const QByteArrayView view(bytes.begin(), bytes.end());
-    if (raft::isUtf8(bytes))
+    if (isUtf8(bytes))
         return {QString::fromUtf8(view)};
     QStringList readings;
     for (const char* codePage :
@@ -114,4 +114,4 @@ QStringList partsOfTitle(const QString& title)
     return title.split(between);
 }
 
-} // namespace cli
+} // namespace raft::gradebook

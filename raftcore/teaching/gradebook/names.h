@@ -6,7 +6,7 @@
 #include <string_view>
 
 // The names of people and exercises, as platforms, zip files and lecturers write them.
-namespace cli {
+namespace raft::gradebook {
 
 // The ways to read a file name, the likeliest first. One that is not UTF-8 is in some code page of Windows.
 QStringList readingsOf(std::string_view bytes);
@@ -23,4 +23,4 @@ bool containsPartOf(const QString& other, const QString& name);
 // "Homework 1" and " Leaders" for "Homework 1: Leaders".
 QStringList partsOfTitle(const QString& title);
 
-} // namespace cli
+} // namespace raft::gradebook

@@ -6,7 +6,7 @@
 
 #include <QRegularExpression>
 
-namespace cli {
+namespace raft::gradebook {
 
 using namespace Qt::StringLiterals;
 
@@ -16,7 +16,7 @@ using Students = std::set<std::size_t>;
 
 QString idKey(const QString& id)
 {
-    return QString::fromStdString(raft::course::normalizedId(id.toStdString()));
+    return QString::fromStdString(course::normalizedId(id.toStdString()));
 }
 
 QString typedIn(const GradedFile& file)
@@ -558,4 +558,4 @@ void findOwners(Gradebook& book)
     compareFiles(book);
 }
 
-} // namespace cli
+} // namespace raft::gradebook

@@ -5,7 +5,7 @@
 
 #include <map>
 
-namespace cli {
+namespace raft::gradebook {
 
 using namespace Qt::StringLiterals;
 
@@ -65,4 +65,4 @@ std::vector<std::string> submissionsInHtml(const std::string& html)
     return submissions;
 }
 
-} // namespace cli
+} // namespace raft::gradebook

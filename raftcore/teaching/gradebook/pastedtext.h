@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-namespace cli {
+namespace raft::gradebook {
 
 // The submissions that a student pasted into a platform's text box, which the download holds as a web page.
 std::vector<std::string> submissionsInHtml(const std::string& html);
 
-} // namespace cli
+} // namespace raft::gradebook

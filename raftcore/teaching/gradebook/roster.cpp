@@ -8,11 +8,11 @@
 
 #include <QRegularExpression>
 
-namespace cli {
+namespace raft::gradebook {
 
 using namespace Qt::StringLiterals;
-using raft::files::CsvReader;
-using raft::files::CsvRow;
+using files::CsvReader;
+using files::CsvRow;
 
 namespace {
 
@@ -43,11 +43,11 @@ std::size_t rateHeader(const CsvRow& row)
     return ids > 0 || keys.contains(u"student") ? static_cast<std::size_t>(2 * ids + others) : 0;
 }
 
-raft::Result<std::vector<CsvRow>> rowsOf(CsvReader reader)
+Result<std::vector<CsvRow>> rowsOf(CsvReader reader)
 {
     std::vector<CsvRow> rows;
     for (CsvRow row;; rows.push_back(row)) {
-        const raft::Result<bool> isRow = reader.read(row);
+        const Result<bool> isRow = reader.read(row);
         if (!isRow)
             return isRow.error();
         if (!*isRow)
@@ -155,10 +155,10 @@ bool isSameStudent(const Student& one, const Student& other)
 
 class RosterReader {
 public:
-    raft::Result<raft::Ok> read(const QString& path)
+    Result<Ok> read(const QString& path)
     {
         m_path = path;
-        const raft::Result<std::string> text = raft::files::readText(path.toStdString(), maxRosterBytes);
+        const Result<std::string> text = files::readText(path.toStdString(), maxRosterBytes);
         if (!text)
             return text.error();
         if (const QString decoded = QString::fromStdString(*text);
@@ -188,7 +188,7 @@ private:
         });
     }
 
-    raft::Error noStudents() const
+    Error noStudents() const
     {
         return gradeError(
             GradeTr::tr("%1 lists no students; it needs a column such as “Student ID”, “ID number”, "
@@ -201,7 +201,7 @@ private:
         return GradeTr::tr("%1: line %2: %3").arg(m_path, QString::number(row.line), problem);
     }
 
-    raft::Result<raft::Ok> addRows(const CsvRow& header, const std::vector<CsvRow>& rows, char separator)
+    Result<Ok> addRows(const CsvRow& header, const std::vector<CsvRow>& rows, char separator)
     {
         const QStringList keys = withCanvasId(keysIn(header));
         const bool isFromCanvas = keys.contains(keysOf(Column::CanvasId).first());
@@ -227,7 +227,7 @@ private:
             hasStudents = true;
             add(std::move(student));
         }
-        return hasStudents ? raft::Result<raft::Ok>(raft::Ok{}) : noStudents();
+        return hasStudents ? Result<Ok>(Ok{}) : noStudents();
     }
 
     static QString problemIn(const CsvRow& row, const QStringList& keys, char separator)
@@ -313,18 +313,18 @@ void Student::addBareId(const QString& value)
 
 bool hasRosterHeader(const QString& path)
 {
-    const raft::Result<std::string> text = raft::files::readText(path.toStdString(), maxRosterBytes);
+    const Result<std::string> text = files::readText(path.toStdString(), maxRosterBytes);
     return text && CsvReader::afterHeader(*text, rateHeader);
 }
 
-raft::Result<Roster> loadRoster(const QStringList& paths)
+Result<Roster> loadRoster(const QStringList& paths)
 {
     RosterReader reader;
     for (const QString& path : paths) {
-        if (const raft::Result<raft::Ok> read = reader.read(path); !read)
+        if (const Result<Ok> read = reader.read(path); !read)
             return read.error();
     }
     return reader.take();
 }
 
-} // namespace cli
+} // namespace raft::gradebook

@@ -6,7 +6,7 @@
 
 #include <map>
 
-namespace cli {
+namespace raft::gradebook {
 
 struct GradedFile;
 
@@ -40,7 +40,7 @@ struct Roster {
 };
 
 // Class lists, as Moodle, Canvas, Gradescope or a spreadsheet saves them. A student may be in several.
-raft::Result<Roster> loadRoster(const QStringList& paths);
+Result<Roster> loadRoster(const QStringList& paths);
 bool hasRosterHeader(const QString& path);
 
-} // namespace cli
+} // namespace raft::gradebook

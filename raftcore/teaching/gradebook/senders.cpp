@@ -6,7 +6,7 @@
 #include <QJsonObject>
 #include <QRegularExpression>
 
-namespace cli {
+namespace raft::gradebook {
 
 using namespace Qt::StringLiterals;
 
@@ -83,4 +83,4 @@ std::map<std::string, std::vector<Sender>> sendersInExport(const std::string& te
     return folders;
 }
 
-} // namespace cli
+} // namespace raft::gradebook

@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-namespace cli {
+namespace raft::gradebook {
 
 // Who sent a file, as a learning platform says. Unlike the ID in the file, students cannot choose it.
 struct Sender {
@@ -35,4 +35,4 @@ std::vector<Sender> sendersInMetadata(const std::string& text);
 // The same for each folder in the download of a whole class, by the folder's path and a slash.
 std::map<std::string, std::vector<Sender>> sendersInExport(const std::string& text, const QString& download);
 
-} // namespace cli
+} // namespace raft::gradebook

@@ -7,7 +7,7 @@
 #include <QFileInfo>
 #include <QRegularExpression>
 
-namespace cli {
+namespace raft::gradebook {
 
 using namespace Qt::StringLiterals;
 
@@ -192,4 +192,4 @@ void findStrays(Gradebook& book)
     }
 }
 
-} // namespace cli
+} // namespace raft::gradebook

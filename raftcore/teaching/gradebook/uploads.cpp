@@ -4,7 +4,7 @@
 #include "raftcore/teaching/gradebook/gradebook.h"
 #include "raftcore/teaching/gradebook/names.h"
 
-namespace cli {
+namespace raft::gradebook {
 
 using namespace Qt::StringLiterals;
 
@@ -284,14 +284,14 @@ Upload uploadFor(const Gradebook& book, Platform platform)
     return UploadWriter(book, platform).write();
 }
 
-raft::Result<std::string> gradesForMoodle(const Gradebook& book)
+Result<std::string> gradesForMoodle(const Gradebook& book)
 {
     return csvOf(uploadFor(book, Platform::Moodle).table);
 }
 
-raft::Result<std::string> gradesForCanvas(const Gradebook& book)
+Result<std::string> gradesForCanvas(const Gradebook& book)
 {
     return csvOf(uploadFor(book, Platform::Canvas).table);
 }
 
-} // namespace cli
+} // namespace raft::gradebook

@@ -7,7 +7,7 @@
 #include <string>
 
 // English for other people's tools: short, one line, the same words every time, so that they can be searched for and
-// read back. (Sentences for people in their own language are made in ui/narration.)
+// read back. (Sentences for people in their own language are made in raftcore/analysis/narration.)
 namespace raft::trace {
 
 // "AppendEntries term 3, prev 7 (term 2), 2 entries, commit 6"
