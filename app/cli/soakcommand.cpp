@@ -9,6 +9,7 @@
 #include "app/cli/whytext.h"
 #include "app/support/progress.h"
 #include "raftcore/narration/text.h"
+#include "raftcore/platform/parallel.h"
 #include "raftcore/scenario/runner.h"
 #include "raftcore/soak/asscenario.h"
 #include "raftcore/soak/shrink.h"
@@ -22,7 +23,6 @@
 #include <QElapsedTimer>
 
 #include <algorithm>
-#include <atomic>
 #include <map>
 #include <mutex>
 #include <thread>
@@ -153,7 +153,7 @@ Result<SoakArguments> parseSoak(const QStringList& arguments, bool isSearch)
 class Seeds {
 public:
     Seeds(const SoakArguments& arguments, Terminal& terminal)
-        : m_arguments(arguments), m_terminal(terminal), m_next(arguments.first), m_summed(arguments.first - 1)
+        : m_arguments(arguments), m_terminal(terminal), m_summed(arguments.first - 1)
     {
     }
 
@@ -161,11 +161,9 @@ public:
     {
         m_clock.start();
         app::Progress progress(SoakTr::tr("Seeds"));
-        std::vector<std::thread> threads;
-        for (std::uint64_t k = 0; k < m_arguments.jobs; ++k)
-            threads.emplace_back([this, &progress] { work(progress); });
-        for (std::thread& thread : threads)
-            thread.join();
+        raft::platform::parallelFor(m_arguments.last - m_arguments.first + 1, m_arguments.jobs, [&](std::uint64_t k) {
+            return !isInterrupted() && work(m_arguments.first + k, progress);
+        });
     }
 
     struct Hit {
@@ -207,28 +205,23 @@ private:
 
     double seconds() const { return std::max(static_cast<double>(m_clock.nsecsElapsed()) / 1e9, 1e-9); }
 
-    void work(app::Progress& progress)
+    // Returns whether later seeds are still wanted.
+    bool work(std::uint64_t seed, app::Progress& progress)
     {
-        for (;;) {
-            const std::uint64_t seed = m_next.fetch_add(1);
-            if (seed > m_arguments.last || isInterrupted() || seed > m_stopAt.load())
-                return;
-            soak::Case of = m_arguments.lostDisks
-                ? soak::lostDisksCaseOf(seed, m_arguments.lab, m_arguments.length, m_arguments.members)
-                : soak::caseOf(seed, m_arguments.lab, m_arguments.length, m_arguments.members, m_arguments.beyondModel);
-            soak::Outcome outcome = soak::run(of, m_arguments.goal ? &*m_arguments.goal : nullptr);
-            const std::lock_guard lock(m_mutex);
-            const Sums sums{1, outcome.events, outcome.hash * (2 * seed + 1), outcome.ended};
-            m_all.add(sums);
-            m_ready.emplace(seed, sums);
-            if (outcome.found && (!m_hit || seed < m_hit->seed)) {
-                m_hit = Hit{seed, std::move(of), std::move(outcome)};
-                m_stopAt = seed;
-            }
-            sumUp();
-            if (!m_arguments.isQuiet)
-                progress.set(m_all.runs, m_arguments.last - m_arguments.first + 1);
-        }
+        soak::Case of = m_arguments.lostDisks
+            ? soak::lostDisksCaseOf(seed, m_arguments.lab, m_arguments.length, m_arguments.members)
+            : soak::caseOf(seed, m_arguments.lab, m_arguments.length, m_arguments.members, m_arguments.beyondModel);
+        soak::Outcome outcome = soak::run(of, m_arguments.goal ? &*m_arguments.goal : nullptr);
+        const std::lock_guard lock(m_mutex);
+        const Sums sums{1, outcome.events, outcome.hash * (2 * seed + 1), outcome.ended};
+        m_all.add(sums);
+        m_ready.emplace(seed, sums);
+        if (outcome.found && (!m_hit || seed < m_hit->seed))
+            m_hit = Hit{seed, std::move(of), std::move(outcome)};
+        sumUp();
+        if (!m_arguments.isQuiet)
+            progress.set(m_all.runs, m_arguments.last - m_arguments.first + 1);
+        return !m_hit;
     }
 
     // Those before which no seed is missing: so none can be found any more that lies before them.
@@ -245,8 +238,6 @@ private:
     const SoakArguments& m_arguments;
     Terminal& m_terminal;
     QElapsedTimer m_clock;
-    std::atomic<std::uint64_t> m_next;
-    std::atomic<std::uint64_t> m_stopAt{~std::uint64_t{0}};
     std::mutex m_mutex;
     Sums m_all;                            // of every run
     Sums m_sums;                           // of the seeds up to m_summed

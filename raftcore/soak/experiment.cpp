@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/soak/experiment.h"
 
+#include "raftcore/platform/parallel.h"
 #include "raftcore/soak/trials.h"
 
 #include <algorithm>
-#include <atomic>
-#include <thread>
 
 namespace raft::soak {
 
@@ -39,27 +38,16 @@ std::vector<Group> conduct(const Experiment& experiment, const std::vector<std::
     for (const std::string& name : groups.empty() ? experiment.groups() : groups)
         results.push_back(Group{name, std::vector<Sample>(static_cast<std::size_t>(trials))});
     const std::uint64_t all = trials * results.size();
-    std::atomic<std::uint64_t> next{0};
-    std::atomic<bool> isCancelled{false};
-    const auto work = [&] {
-        for (std::uint64_t k = next.fetch_add(1); k < all && !isCancelled; k = next.fetch_add(1)) {
-            Group& group = results[static_cast<std::size_t>(k % results.size())]; // all grow together, for whoever looks
-            const std::uint64_t trial = k / results.size() + 1;
-            const Sample sample{trial, experiment.trial(seed, group.name, trial)};
-            group.samples[static_cast<std::size_t>(trial - 1)] = sample;
-            if (seen)
-                seen(group.name, sample);
-            if (progress && !progress(static_cast<double>(k + 1) / static_cast<double>(all)))
-                isCancelled = true;
-        }
-    };
-    std::vector<std::thread> threads;
-    for (std::uint64_t k = 1; k < jobs; ++k)
-        threads.emplace_back(work);
-    work();
-    for (std::thread& thread : threads)
-        thread.join();
-    if (isCancelled)
+    const bool isComplete = platform::parallelFor(all, jobs, [&](std::uint64_t k) {
+        Group& group = results[static_cast<std::size_t>(k % results.size())]; // all grow together, for whoever looks
+        const std::uint64_t trial = k / results.size() + 1;
+        const Sample sample{trial, experiment.trial(seed, group.name, trial)};
+        group.samples[static_cast<std::size_t>(trial - 1)] = sample;
+        if (seen)
+            seen(group.name, sample);
+        return !progress || progress(static_cast<double>(k + 1) / static_cast<double>(all));
+    });
+    if (!isComplete)
         results.clear();
     return results;
 }

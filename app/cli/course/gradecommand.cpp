@@ -11,6 +11,7 @@
 #include "raftcore/files/errortext.h"
 #include "raftcore/files/input.h"
 #include "raftcore/files/output.h"
+#include "raftcore/platform/parallel.h"
 #include "raftcore/scenario/library.h"
 
 #include <QFileInfo>
@@ -211,19 +212,12 @@ void gradeFile(const std::vector<GradedExercise>& exercises, raft::course::Gradi
 void gradeFiles(Gradebook& book, raft::course::Grading how)
 {
     app::Progress progress(GradeTr::tr("Grading"));
-    std::atomic<std::size_t> next = 0;
     std::atomic<std::size_t> done = 0;
-    const auto work = [&] {
-        for (std::size_t k = next++; k < book.files.size(); k = next++) {
-            gradeFile(book.exercises, how, book.files[k]);
-            progress.set(++done, book.files.size());
-        }
-    };
-    std::vector<std::thread> workers(std::max(1U, std::thread::hardware_concurrency()));
-    for (std::thread& worker : workers)
-        worker = std::thread(work);
-    for (std::thread& worker : workers)
-        worker.join();
+    raft::platform::parallelFor(book.files.size(), std::thread::hardware_concurrency(), [&](std::size_t k) {
+        gradeFile(book.exercises, how, book.files[k]);
+        progress.set(++done, book.files.size());
+        return true;
+    });
 }
 
 raft::Result<Gradebook> gradebookFor(const app::CommandLine& line)

@@ -3,6 +3,7 @@
 
 #include "raftcore/outside/tr.h"
 #include "raftcore/outside/virtual/testrecorder.h"
+#include "raftcore/platform/parallel.h"
 
 #include <QDir>
 
@@ -184,26 +185,23 @@ void TestRunner::runAll(std::uint64_t count, const std::function<Trial(std::uint
     std::mutex mutex;
     std::condition_variable changed;
     std::map<std::uint64_t, Report> reports; // empty for a run that was canceled
-    std::uint64_t started = 0, reported = 0;
+    std::uint64_t reported = 0;
     std::atomic<bool> isOver = false;
-    const auto work = [&] {
-        for (std::unique_lock lock(mutex);;) {
-            changed.wait(lock, [&] { return isOver || started < reported + maxAhead; });
-            if (isOver || started == count)
-                return;
-            const std::uint64_t number = started++;
-            lock.unlock();
-            const TestRun done =
-                run(trial(number), [&] { return isOver || (m_isCanceled && m_isCanceled()); });
-            Report report = done.result == TestRun::Result::Canceled ? nullptr : examine(done);
-            lock.lock();
-            reports.emplace(number, std::move(report));
-            changed.notify_all();
-        }
+    const auto work = [&](std::uint64_t number) {
+        std::unique_lock lock(mutex);
+        changed.wait(lock, [&] { return isOver || number < reported + maxAhead; });
+        if (isOver)
+            return false;
+        lock.unlock();
+        const TestRun done = run(trial(number), [&] { return isOver || (m_isCanceled && m_isCanceled()); });
+        Report report = done.result == TestRun::Result::Canceled ? nullptr : examine(done);
+        lock.lock();
+        reports.emplace(number, std::move(report));
+        changed.notify_all();
+        return true;
     };
-    std::vector<std::thread> workers;
-    while (workers.size() < std::min<std::uint64_t>(jobs, count))
-        workers.emplace_back(work);
+    // The loop gets a thread of its own, because the caller's thread delivers the reports meanwhile.
+    std::thread loop([&] { platform::parallelFor(count, jobs, work); });
     for (std::unique_lock lock(mutex); !isOver && reported < count; changed.notify_all()) {
         changed.wait(lock, [&] { return reports.contains(reported); });
         const Report report = std::move(reports.extract(reported).mapped());
@@ -213,8 +211,7 @@ void TestRunner::runAll(std::uint64_t count, const std::function<Trial(std::uint
         isOver = !goesOn;
         ++reported;
     }
-    for (std::thread& worker : workers)
-        worker.join();
+    loop.join();
 }
 
 } // namespace raft::outside
