@@ -4,6 +4,7 @@ raftarium_library(ui_session
     bookmarks.cpp
     bookmarks.h
     indexedhistory.cpp
+    job.cpp
     judgement.cpp
     judgement.h
     session.cpp
