@@ -2,6 +2,7 @@
 #include "ui/events/eventrows.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace ui::events {
 
@@ -60,7 +61,7 @@ Filter Filter::standard()
 
 void EventRows::open(std::shared_ptr<const TraceStore> store, const raft::index::RunIndex& run)
 {
-    m_search = {};
+    m_search.cancel();
     m_store = std::move(store);
     m_run = {};
     m_folded.clear();
@@ -70,22 +71,21 @@ void EventRows::open(std::shared_ptr<const TraceStore> store, const raft::index:
 
 void EventRows::setFilter(const Filter& filter)
 {
-    m_search = {};
+    m_search.cancel();
     m_filter = filter;
     m_found.clear();
-    m_searched = 0;
+    m_searched = m_finishedAt = 0;
     select();
     search();
 }
 
 void EventRows::update(const raft::index::RunIndex& run)
 {
-    if (isSearching()) {
-        if (m_finishedAt == 0)
-            return;
-        m_search.join();
+    if (m_search.isBusy())
+        return;
+    if (m_finishedAt != 0) {
         m_found.insert(m_found.end(), m_finding.begin(), m_finding.end());
-        m_searched = m_finishedAt;
+        m_searched = std::exchange(m_finishedAt, 0);
     }
     if (run.size() > m_run.size()) {
         const auto& repeats = run.events().repeats();
@@ -127,26 +127,27 @@ void EventRows::search()
     const std::uint64_t to = std::min(m_run.events().size(), m_searched + part);
     if (m_filter.text.isEmpty() || to == m_searched)
         return;
-    const auto find = [this, to](const std::stop_token& stop, Numbers* found) {
+    const auto find = [this, to](const Job::Context* job, Numbers& found) {
         const Narrator teller = narrator();
         Event each;
         for (std::uint64_t n = m_passing.after(m_searched);
-             n != 0 && n <= to && !stop.stop_requested() && event(n, each); n = m_passing.after(n)) {
+             n != 0 && n <= to && !(job && job->isCanceled()) && event(n, each); n = m_passing.after(n)) {
             const Story story = teller.tell(each);
             if (QString(story.sentence).contains(m_filter.text, Qt::CaseInsensitive)
                 || QString(story.subject).contains(m_filter.text, Qt::CaseInsensitive))
-                found->push_back(static_cast<std::uint32_t>(n));
+                found.push_back(static_cast<std::uint32_t>(n));
         }
-        m_finishedAt = to;
     };
     if (to - m_searched <= instant) {
-        find({}, &m_found);
+        find(nullptr, m_found);
         m_searched = to;
         return;
     }
     m_finding.clear();
-    m_finishedAt = 0;
-    m_search = std::jthread(find, &m_finding);
+    m_search.start([this, find, to](const Job::Context& job) {
+        find(&job, m_finding);
+        return [this, to] { m_finishedAt = to; };
+    });
 }
 
 std::size_t EventRows::countUpTo(std::uint64_t n) const

@@ -2,11 +2,9 @@
 #pragma once
 
 #include "raftcore/narration/labels.h"
+#include "ui/session/job.h"
 
 #include <QString>
-
-#include <atomic>
-#include <thread>
 
 namespace ui::events {
 
@@ -37,7 +35,7 @@ public:
     void update(const raft::index::RunIndex& run); // takes a later snapshot, and what the search has found
     void setFilter(const Filter& filter);
     const Filter& filter() const { return m_filter; }
-    bool isSearching() const { return m_search.joinable(); }
+    bool isSearching() const { return m_search.isBusy() || m_finishedAt != 0; }
     std::uint64_t lookedAt() const { return m_filter.text.isEmpty() ? m_run.size() : m_searched; }
 
     std::size_t countUpTo(std::uint64_t n) const;
@@ -62,8 +60,8 @@ private:
     std::unordered_map<std::uint64_t, Numbers> m_folded; // by the event that they repeat
     Numbers m_found, m_finding;                          // the second belongs to the running search
     std::uint64_t m_searched = 0;
-    std::atomic<std::uint64_t> m_finishedAt{0}; // the last event of the running search, once it is done
-    std::jthread m_search;
+    std::uint64_t m_finishedAt = 0; // the last event of a finished search that update() has not taken, or 0
+    Job m_search;
 };
 
 } // namespace ui::events

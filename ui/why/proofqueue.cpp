@@ -7,16 +7,9 @@
 
 namespace ui {
 
-ProofQueue::~ProofQueue()
-{
-    clear();
-}
-
 void ProofQueue::clear()
 {
-    ++m_generation;
-    if (m_thread.joinable())
-        m_thread.join();
+    m_job.cancel();
     m_known.clear();
 }
 
@@ -32,20 +25,18 @@ why::Proof ProofQueue::proofOf(const why::Claim& claim,
         // The thread has a copy, because the cluster may be closed meanwhile.
         const auto lab =
             ofProgram != nullptr ? std::make_shared<raft::cluster::LabOptions>(*ofProgram) : nullptr;
-        m_thread = std::thread([this, claim, run, lab, generation = m_generation.load()] {
-            const auto isWanted = [this, generation](double /*share*/) { return m_generation == generation; };
-            const auto finish = [this, claim, isWanted,
-                                 proof = why::prove(claim, *run, isWanted, lab.get())] {
-                if (!proof || !isWanted(1))
-                    return;
-                m_thread.join();
+        m_job.start([this, claim, run, lab](const Job::Context& job) -> Job::Callback {
+            const auto isWanted = [&job](double /*share*/) { return !job.isCanceled(); };
+            const auto proof = why::prove(claim, *run, isWanted, lab.get());
+            if (!proof)
+                return {};
+            return [this, claim, proof] {
                 constexpr std::size_t mostKept = 64;
                 if (m_known.size() == mostKept)
                     m_known.pop_front();
                 m_known.emplace_back(claim, *proof);
                 Q_EMIT proved();
             };
-            QMetaObject::invokeMethod(this, finish, Qt::QueuedConnection);
         });
     }
     return {{}, tr("Checking the estimate in the Lab…").toStdString()};

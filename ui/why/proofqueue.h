@@ -4,10 +4,9 @@
 #include <QObject> // First, because moc 6.4 cannot read the standard headers otherwise.
 
 #include "raftcore/why/proof.h"
+#include "ui/session/job.h"
 
-#include <atomic>
 #include <deque>
-#include <thread>
 
 namespace ui {
 
@@ -16,15 +15,11 @@ class ProofQueue : public QObject {
     Q_OBJECT
 
 public:
-    ProofQueue() = default;
-    ~ProofQueue() override;
-    Q_DISABLE_COPY_MOVE(ProofQueue)
-
     // The result if it is known. Otherwise the claim is an estimate for now, and proved() follows.
     // `ofProgram` has the options of the run's Lab if that has a program, and is null otherwise.
     why::Proof proofOf(const why::Claim& claim, const std::shared_ptr<const raft::trace::TraceStore>& run,
                        const raft::cluster::LabOptions* ofProgram = nullptr);
-    [[nodiscard]] bool isBusy() const { return m_thread.joinable(); }
+    [[nodiscard]] bool isBusy() const { return m_job.isBusy(); }
     void clear(); // for another run or language
 
 Q_SIGNALS:
@@ -32,8 +27,7 @@ Q_SIGNALS:
 
 private:
     std::deque<std::pair<why::Claim, why::Proof>> m_known;
-    std::thread m_thread;
-    std::atomic<std::uint64_t> m_generation{0}; // A thread of an earlier one gives up.
+    Job m_job;
 };
 
 } // namespace ui

@@ -12,7 +12,6 @@ namespace app {
 namespace soak = raft::soak;
 
 struct ExperimentRunner::Shared {
-    std::atomic<bool> cancelled{false};
     std::atomic<std::uint64_t> count{0};
     std::uint64_t all = 1;
     mutable std::mutex mutex;
@@ -29,15 +28,6 @@ struct ExperimentRunner::Shared {
 
 ExperimentRunner::ExperimentRunner(QObject* parent) : QObject(parent) {}
 
-ExperimentRunner::~ExperimentRunner()
-{
-    cancel();
-    for (const QPointer<QThread>& thread : m_leaving) {
-        if (thread)
-            thread->wait();
-    }
-}
-
 std::uint64_t ExperimentRunner::usualJobs()
 {
     return static_cast<std::uint64_t>(std::max(1, QThread::idealThreadCount() - 1));
@@ -50,39 +40,11 @@ void ExperimentRunner::begin(const Order& order)
     for (const std::string& name : order.experiment->groups())
         m_shared->groups.push_back({name, {}});
     m_shared->all = order.trials * m_shared->groups.size();
-    QPointer<ExperimentRunner> self(this);
-    m_thread.reset(QThread::create([self, shared = m_shared, order] {
+    m_job.start([this, shared = m_shared, order](const ui::Job::Context& job) {
         const auto seen = [&shared](const std::string& group, const soak::Sample& sample) { shared->take(group, sample); };
-        soak::conduct(*order.experiment, {}, order.seed, order.trials, order.jobs, [&shared](double) { return !shared->cancelled; }, seen);
-        if (shared->cancelled)
-            return;
-        // It waits for this thread before it goes, so it is still there.
-        QMetaObject::invokeMethod(self.data(), [self, shared] {
-            if (self && !shared->cancelled)
-                self->finish();
-        }, Qt::QueuedConnection);
-    }));
-    m_thread->start();
-}
-
-void ExperimentRunner::finish()
-{
-    m_thread->wait();
-    m_thread.reset();
-    Q_EMIT done();
-}
-
-void ExperimentRunner::cancel()
-{
-    if (!m_thread)
-        return;
-    m_shared->cancelled = true;
-    QThread* thread = m_thread.release();
-    std::erase_if(m_leaving, [](const QPointer<QThread>& each) { return each.isNull(); });
-    m_leaving.emplace_back(thread);
-    connect(thread, &QThread::finished, thread, &QObject::deleteLater);
-    if (thread->isFinished())
-        thread->deleteLater();
+        soak::conduct(*order.experiment, {}, order.seed, order.trials, order.jobs, [&job](double) { return !job.isCanceled(); }, seen);
+        return [this] { Q_EMIT done(); };
+    });
 }
 
 double ExperimentRunner::share() const

@@ -2,14 +2,12 @@
 #pragma once
 
 #include <QObject> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
-#include <QPointer>
 
 #include "raftcore/soak/experiment.h"
+#include "ui/session/job.h"
 
 #include <memory>
 #include <vector>
-
-class QThread;
 
 namespace app {
 
@@ -25,11 +23,10 @@ public:
     };
 
     explicit ExperimentRunner(QObject* parent = nullptr);
-    ~ExperimentRunner() override;
 
     void begin(const Order& order); // cancels what it was at
-    void cancel();                  // does not wait for the runs that are under way; done() does not follow
-    bool isBusy() const { return m_thread != nullptr; }
+    void cancel() { m_job.abandon(); } // does not wait for the runs that are under way; done() does not follow
+    bool isBusy() const { return m_job.isBusy(); }
     double share() const; // 0 … 1
     // In the experiment's order; of each group the trials that are done. Empty groups are left out.
     std::vector<raft::soak::Group> soFar() const;
@@ -40,10 +37,8 @@ Q_SIGNALS:
 
 private:
     struct Shared;
-    void finish();
     std::shared_ptr<Shared> m_shared;
-    std::unique_ptr<QThread> m_thread;
-    std::vector<QPointer<QThread>> m_leaving; // cancelled, but at their last runs; they delete themselves
+    ui::Job m_job;
 };
 
 } // namespace app

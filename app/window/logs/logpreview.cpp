@@ -15,7 +15,6 @@
 #include <QProgressBar>
 #include <QPushButton>
 #include <QTableView>
-#include <QThread>
 #include <QTreeWidget>
 
 namespace app {
@@ -128,7 +127,6 @@ LogPreview::LogPreview(const QStringList& paths, QWidget* parent)
 
 LogPreview::~LogPreview()
 {
-    stopReading();
     m_runs->disconnect(this);
 }
 
@@ -269,37 +267,24 @@ void LogPreview::addPattern()
 
 void LogPreview::read()
 {
-    stopReading();
     m_open->setEnabled(false);
     m_patterns->setVisible(m_patterns->count() > 0);
     m_summary->setText(tr("Reading…"));
     m_progress->setValue(0);
     m_progress->show();
-    m_reader.reset(QThread::create([this, reading = ++m_readings, used = patterns()] {
+    m_reader.start([this, used = patterns()](const ui::Job::Context& job) {
         int shown = 0;
         const auto progress = [&](double share) {
             if (const int percent = static_cast<int>(share * 100); std::exchange(shown, percent) != percent)
-                QMetaObject::invokeMethod(this, [this, percent] { m_progress->setValue(percent); });
-            return !QThread::currentThread()->isInterruptionRequested();
+                job.post([this, percent] { m_progress->setValue(percent); });
+            return !job.isCanceled();
         };
         auto found = logs::readLog(m_paths, {{}, used, progress});
         const auto outcome = std::make_shared<logs::Log>(found ? std::move(*found) : logs::Log());
         if (!found)
             outcome->problem = found.error();
-        QMetaObject::invokeMethod(this, [this, reading, outcome] {
-            if (reading == m_readings)
-                showLog(outcome);
-        });
-    }));
-    m_reader->start();
-}
-
-void LogPreview::stopReading()
-{
-    if (m_reader) {
-        m_reader->requestInterruption();
-        m_reader->wait();
-    }
+        return [this, outcome] { showLog(outcome); };
+    });
 }
 
 void LogPreview::showLog(std::shared_ptr<const logs::Log> log)

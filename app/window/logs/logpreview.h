@@ -5,6 +5,7 @@
 #include <QDialog>
 
 #include "raftcore/trace/import/log.h"
+#include "ui/session/job.h"
 
 class QComboBox;
 class QLabel;
@@ -12,7 +13,6 @@ class QLineEdit;
 class QListWidget;
 class QProgressBar;
 class QTableView;
-class QThread;
 class QTreeWidget;
 
 namespace app {
@@ -38,14 +38,12 @@ private:
     std::vector<std::string> patterns() const;
     void addPattern();
     void read();
-    void stopReading();
     void showLog(std::shared_ptr<const logs::Log> log);
     void showRun();
 
     std::vector<std::string> m_paths;
     std::shared_ptr<const logs::Log> m_log;
-    std::unique_ptr<QThread> m_reader;
-    int m_readings = 0; // tells the result of the newest one from earlier ones
+    ui::Job m_reader;
 
     QLabel* m_summary;
     QProgressBar* m_progress;

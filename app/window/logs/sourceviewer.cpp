@@ -5,6 +5,7 @@
 #include "raftcore/files/terminaltext.h"
 #include "raftcore/trace/event.h"
 #include "raftcore/trace/header.h"
+#include "ui/session/job.h"
 #include "ui/theme/plaintext.h"
 
 #include <QBoxLayout>
@@ -15,7 +16,6 @@
 #include <QFontDatabase>
 #include <QPlainTextEdit>
 #include <QTextBlock>
-#include <QThread>
 
 namespace app {
 
@@ -39,31 +39,27 @@ public:
         layout->addWidget(buttons);
         resize(900, 420);
     }
-    ~SourceViewer() override { stopReading(); }
 
     void load(const QString& path, std::uint32_t line)
     {
-        stopReading();
         m_text->setExtraSelections({});
         m_text->setPlainText(tr("Reading…"));
-        m_reader.reset(QThread::create([this, path, line] {
-            const QStringList lines = linesAround(path, line);
-            QMetaObject::invokeMethod(this, [this, path, line, lines] { display(path, line, lines); });
-        }));
-        m_reader->start();
+        m_reader.start([this, path, line](const ui::Job::Context& job) {
+            return [this, path, line, lines = linesAround(path, line, job)] { display(path, line, lines); };
+        });
     }
 
 private:
     static constexpr std::uint32_t neighbors = 500; // on each side
 
     // Empty if the file has no such line.
-    static QStringList linesAround(const QString& path, std::uint64_t wanted)
+    static QStringList linesAround(const QString& path, std::uint64_t wanted, const ui::Job::Context& job)
     {
         namespace files = raft::files;
         QStringList lines;
         std::uint64_t number = 0;
         const auto take = [&](std::string_view line) -> raft::Result<raft::Ok> {
-            if (++number > wanted + neighbors || QThread::currentThread()->isInterruptionRequested())
+            if (++number > wanted + neighbors || job.isCanceled())
                 return raft::Error{};
             if (number + neighbors >= wanted)
                 lines << QStringLiteral("%1  %2").arg(number, 7).arg(
@@ -98,17 +94,8 @@ private:
         m_text->centerCursor();
     }
 
-    void stopReading()
-    {
-        if (m_reader) {
-            m_reader->requestInterruption();
-            m_reader->wait();
-            QCoreApplication::removePostedEvents(this, QEvent::MetaCall);
-        }
-    }
-
     QPlainTextEdit* m_text;
-    std::unique_ptr<QThread> m_reader;
+    ui::Job m_reader;
 };
 
 } // namespace

@@ -2,7 +2,6 @@
 #include "app/window/runs/backgroundwork.h"
 
 #include <QProgressDialog>
-#include <QThread>
 #include <QTimer>
 
 #include <algorithm>
@@ -26,11 +25,7 @@ BackgroundWork::~BackgroundWork()
 
 void BackgroundWork::giveUp()
 {
-    if (!m_thread)
-        return;
-    m_shared->cancelled = true;
-    m_thread->wait(); // it asks every few thousand events
-    m_thread.reset();
+    m_job.cancel(); // it asks every few thousand events
     closeDialog();
 }
 
@@ -46,7 +41,7 @@ void BackgroundWork::showDialog(const QString& title, const QString& label)
         Q_EMIT cancelled();
     }, Qt::QueuedConnection);
     auto* look = new QTimer(m_dialog);
-    connect(look, &QTimer::timeout, m_dialog, [dialog = m_dialog.data(), shared = m_shared] { dialog->setValue(shared->permille); });
+    connect(look, &QTimer::timeout, m_dialog, [this] { m_dialog->setValue(m_permille); });
     look->start(lookMs);
     m_dialog->setValue(0); // from now on it counts the time
 }
@@ -62,32 +57,19 @@ void BackgroundWork::closeDialog()
 void BackgroundWork::begin(const QString& title, const QString& label, Work work)
 {
     giveUp();
-    m_shared = std::make_shared<Shared>();
+    m_permille = 0;
     showDialog(title, label);
-    QPointer<BackgroundWork> self(this);
-    m_thread.reset(QThread::create([self, shared = m_shared, work = std::move(work)] {
-        Finish finish = work([&shared](double share) {
-            shared->permille = static_cast<int>(std::clamp(share, 0.0, 1.0) * (whole - 1)); // the last one comes with the result
-            return !shared->cancelled;
+    m_job.start([this, work = std::move(work)](const ui::Job::Context& job) -> Finish {
+        Finish finish = work([&](double share) {
+            m_permille = static_cast<int>(std::clamp(share, 0.0, 1.0) * (whole - 1)); // the last one comes with the result
+            return !job.isCanceled();
         });
-        if (shared->cancelled)
-            return;
-        // It waits for this thread before it goes, so it is still there.
-        QMetaObject::invokeMethod(self.data(), [self, shared, finish = std::move(finish)] {
-            if (self && !shared->cancelled)
-                self->finish(finish);
-        }, Qt::QueuedConnection);
-    }));
-    m_thread->start();
-}
-
-void BackgroundWork::finish(const Finish& finish)
-{
-    m_thread->wait();
-    m_thread.reset();
-    closeDialog();
-    if (finish)
-        finish();
+        return [this, finish = std::move(finish)] {
+            closeDialog();
+            if (finish)
+                finish();
+        };
+    });
 }
 
 } // namespace app

@@ -4,12 +4,12 @@
 #include <QObject> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 #include <QPointer>
 
+#include "ui/session/job.h"
+
 #include <atomic>
 #include <functional>
-#include <memory>
 
 class QProgressDialog;
-class QThread;
 class QWidget;
 
 namespace app {
@@ -30,25 +30,19 @@ public:
     // Gives up what it was doing before. What a work that was cancelled comes to is not finished.
     void begin(const QString& title, const QString& label, Work work);
     void giveUp(); // waits until the thread has come back
-    bool isBusy() const { return m_thread != nullptr; }
+    bool isBusy() const { return m_job.isBusy(); }
 
 Q_SIGNALS:
     void cancelled(); // by the person
 
 private:
-    struct Shared {
-        std::atomic<bool> cancelled{false};
-        std::atomic<int> permille{0};
-    };
-
     void showDialog(const QString& title, const QString& label);
     void closeDialog();
-    void finish(const Finish& finish);
 
     QWidget* m_window;
-    std::shared_ptr<Shared> m_shared;
-    std::unique_ptr<QThread> m_thread;
     QPointer<QProgressDialog> m_dialog;
+    std::atomic<int> m_permille{0};
+    ui::Job m_job;
 };
 
 } // namespace app

@@ -5,8 +5,6 @@
 #include "raftcore/outside/lockstep/lockstep.h"
 #include "raftcore/outside/virtual/labbuild.h"
 
-#include <QThread>
-
 #include <mutex>
 
 namespace app {
@@ -20,36 +18,25 @@ struct LabPlay::Hints {
 LabPlay::LabPlay(ClusterKeeper& keeper, const raft::outside::Options& options)
     : m_keeper(keeper)
     , m_hints(std::make_shared<Hints>())
-    , m_builder(QThread::create([this, options] { build(options); }))
 {
     constexpr int lookMs = 250; // A program may flood its output.
     m_timer.setInterval(lookMs);
     connect(&m_timer, &QTimer::timeout, this, &LabPlay::look);
     // The caller connects to the signals first, because they are emitted from the event loop.
-    m_builder->start();
+    m_builder.start([this, options](const ui::Job::Context& job) { return build(options, job); });
 }
 
-LabPlay::~LabPlay()
-{
-    m_builder->requestInterruption();
-    m_builder->wait();
-}
-
-void LabPlay::build(const raft::outside::Options& options)
+ui::Job::Callback LabPlay::build(const raft::outside::Options& options, const ui::Job::Context& job)
 {
     // A lab's timers are two to four times as long as ours, so the picture runs faster to look the same.
     constexpr double rate = 1.0 / 10;
     constexpr raft::Time longestSilence{3'000'000}; // The tests expect a leader by then.
-    const auto isCanceled = [] { return QThread::currentThread()->isInterruptionRequested(); };
-    const auto tell = [this](auto call) {
-        QMetaObject::invokeMethod(this, std::move(call), Qt::QueuedConnection);
-    };
+    const auto isCanceled = [&job] { return job.isCanceled(); };
     const auto built = raft::outside::buildVirtual(options, isCanceled);
     if (!built)
-        return tell(
-            [this, text = QString::fromStdString(built.error().message)] { Q_EMIT buildFailed(text); });
+        return [this, text = QString::fromStdString(built.error().message)] { Q_EMIT buildFailed(text); };
     if (const QString reason = (*built)->misfit; !reason.isEmpty())
-        return tell([this, reason] { Q_EMIT misfit(reason); });
+        return [this, reason] { Q_EMIT misfit(reason); };
 
     const auto note = [hints = m_hints](const QString& text) {
         const std::scoped_lock lock(hints->mutex);
@@ -64,12 +51,12 @@ void LabPlay::build(const raft::outside::Options& options)
     // Nobody should have to watch the first election timeout run out.
     const raft::cluster::ClusterCore& core = (*lab)->core();
     (*lab)->runUntil(longestSilence, [&] { return !core.network().inFlight().empty() || isCanceled(); });
-    tell([this, lab] {
+    return [this, lab] {
         const std::uint64_t seed = (*lab)->options().seed;
         m_keeper.show(std::move(*lab), {.rate = rate});
         m_timer.start();
         Q_EMIT began(seed);
-    });
+    };
 }
 
 void LabPlay::look()

@@ -5,10 +5,9 @@
 #include <QTimer>
 
 #include "raftcore/outside/options.h"
+#include "ui/session/job.h"
 
 #include <memory>
-
-class QThread;
 
 namespace app {
 
@@ -21,8 +20,6 @@ class LabPlay : public QObject {
 public:
     // Returns at once. The destructor cancels a build, and leaves the Lab to the keeper.
     LabPlay(ClusterKeeper& keeper, const raft::outside::Options& options);
-    ~LabPlay() override;
-    Q_DISABLE_COPY_MOVE(LabPlay)
 
 Q_SIGNALS:
     // One of these three follows.
@@ -36,15 +33,15 @@ Q_SIGNALS:
 private:
     struct Hints;
 
-    void build(const raft::outside::Options& options); // on the thread
+    ui::Job::Callback build(const raft::outside::Options& options, const ui::Job::Context& job);
     void look();
 
     ClusterKeeper& m_keeper;
     std::shared_ptr<Hints> m_hints;
-    std::unique_ptr<QThread> m_builder;
     QTimer m_timer;
     qsizetype m_toldHints = 0;
     QString m_output;
+    ui::Job m_builder;
 };
 
 } // namespace app

@@ -3,12 +3,10 @@
 
 #include <QObject> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 
+#include "ui/session/job.h"
 #include "ui/session/judgement.h"
 
-#include <atomic>
 #include <memory>
-
-class QThread;
 
 namespace raft::trace {
 class TraceStore;
@@ -22,7 +20,6 @@ class RecordingJudge : public QObject {
 
 public:
     explicit RecordingJudge(QObject* parent = nullptr);
-    ~RecordingJudge() override;
 
     void judge(std::shared_ptr<const raft::trace::TraceStore> recording); // gives up what it was judging before
     void giveUp(); // waits until the thread has come back
@@ -33,10 +30,9 @@ Q_SIGNALS:
     void judged();
 
 private:
-    std::unique_ptr<QThread> m_thread;
-    std::shared_ptr<std::atomic<bool>> m_isCancelled;
     const raft::trace::TraceStore* m_recording = nullptr; // which judgement() is about; only compared
     ui::Judgement m_judgement;
+    ui::Job m_job;
 };
 
 } // namespace app

@@ -17,7 +17,8 @@ namespace {
 std::vector<std::uint32_t> shown(EventRows& rows)
 {
     while (rows.isSearching()) {
-        std::this_thread::yield();
+        QThread::yieldCurrentThread();
+        QCoreApplication::sendPostedEvents();
         rows.update({});
     }
     std::vector<std::uint32_t> all(rows.countUpTo(rows.lookedAt()));
