@@ -5,6 +5,7 @@ stays, and what every file has or must not have. Prints each offence as file:lin
 
 usage: repository_rules.py ROOT [QT_INCLUDE_FOLDER …]
 """
+import graphlib
 import re
 import subprocess
 import sys
@@ -14,59 +15,45 @@ CORE = {"Core"}
 PLAIN = CORE | {"Network"}  # what runs without a display
 WINDOW = PLAIN | {"Gui", "Widgets", "Svg"}
 
-# ui: what every view may use.
-SHARED = {"ui/session", "ui/theme", "raftcore/analysis/narration", "ui/actions", "ui/accessible"}
-WATCHED = {"raftcore/cluster", "raftcore/analysis/index", "raftcore/trace", "raftcore/consensus", "raftcore/analysis/why"}
 
-# folder: (the folders it may include and link, the Qt modules it may use). "*" stands for one name.
-# Read from the top: a folder uses only what stands above it (app/support: what both programs share), so there is no
-# way round in a circle.
+def core(names):
+    return {f"raftcore/{name}" for name in names.split()}
+
+
+RUNS = core("consensus wire storage network trace node cluster")
+WATCHED = core("consensus trace cluster analysis/index analysis/narration analysis/why")
+VIEW = WATCHED | {"ui/session", "ui/theme", "ui/actions", "ui/accessible"}
+
+# folder: (the folders it may include and link, the Qt modules it may use). A folder stands for all that is in it, and
+# the longest one that fits a file decides. Folders that share a row may use each other if the row names their parent,
+# but never in a circle.
 RULES = {
     "raftcore/consensus": (set(), set()),
     "raftcore/platform": (set(), set()),  # every folder below may use these three
     "raftcore/text": (set(), CORE),
-    "raftcore/files": ({"raftcore/consensus"}, set()),
-    "raftcore/wire": ({"raftcore/consensus"}, PLAIN),
-    "raftcore/storage": ({"raftcore/consensus"}, PLAIN),
-    "raftcore/network": ({"raftcore/consensus", "raftcore/wire"}, PLAIN),
-    "raftcore/trace": ({"raftcore/consensus"}, PLAIN),
-    "raftcore/analysis/export": ({"raftcore/consensus", "raftcore/wire", "raftcore/trace"}, PLAIN),
-    "raftcore/analysis/index": ({"raftcore/consensus", "raftcore/trace"}, set()),
-    "raftcore/analysis/check": ({"raftcore/consensus", "raftcore/trace"}, set()),
-    "raftcore/node": ({"raftcore/consensus", "raftcore/wire", "raftcore/storage", "raftcore/network",
-                       "raftcore/trace"}, PLAIN),
-    "raftcore/cluster": ({"raftcore/consensus", "raftcore/wire", "raftcore/storage", "raftcore/network",
-                          "raftcore/node", "raftcore/trace"}, PLAIN),
-    "raftcore/scenario": ({"raftcore/consensus", "raftcore/trace", "raftcore/analysis/index", "raftcore/analysis/check",
-                           "raftcore/cluster"}, PLAIN),
-    "raftcore/teaching/course": ({"raftcore/consensus", "raftcore/trace", "raftcore/analysis/check", "raftcore/cluster",
-                         "raftcore/scenario"}, PLAIN),
-    "raftcore/outside": ({"raftcore/consensus", "raftcore/trace", "raftcore/network", "raftcore/node",
-                          "raftcore/cluster"}, PLAIN),
-    "raftcore/outside/exam": ({"raftcore/consensus", "raftcore/trace", "raftcore/analysis/check", "raftcore/cluster",
-                       "raftcore/scenario", "raftcore/outside"}, PLAIN),
-    "raftcore/scenario/soak": ({"raftcore/consensus", "raftcore/trace", "raftcore/analysis/check", "raftcore/scenario",
-                       "raftcore/analysis/index", "raftcore/network", "raftcore/node", "raftcore/cluster"}, PLAIN),
-    "raftcore/analysis/narration": ({"raftcore/consensus", "raftcore/wire", "raftcore/trace", "raftcore/analysis/index"}, set()),
-    "raftcore/analysis/why": (WATCHED | {"raftcore/analysis/narration", "raftcore/network", "raftcore/analysis/check", "raftcore/node"}, set()),
-    "raftcore/teaching/page": (WATCHED | {"raftcore/analysis/narration", "raftcore/scenario", "raftcore/teaching/course"}, set()),
-    "ui/theme": ({"raftcore/consensus"}, WINDOW),
-    "ui/accessible": ({"ui/theme"}, WINDOW),
-    "ui/session": (WATCHED | {"raftcore/analysis/narration", "ui/theme"}, WINDOW),
-    "ui/actions": (WATCHED | {"raftcore/analysis/narration", "ui/theme", "ui/session"}, WINDOW),
-    "ui/charts": (WATCHED | SHARED, WINDOW | {"Charts"}),
-    "ui/cluster": (WATCHED | SHARED | {"ui/rules"}, WINDOW),
-    "ui/spacetime": (WATCHED | SHARED | {"ui/timeline", "ui/cluster"}, WINDOW),
-    "ui/dialogs": (WATCHED | SHARED | {"ui/rules", "ui/scenarios", "ui/tuning"}, WINDOW),
-    "ui/export": (WATCHED | SHARED | {"ui/cluster", "ui/dialogs"}, WINDOW),
-    "ui/packets": (WATCHED | SHARED | {"raftcore/wire"}, WINDOW),  # reads datagrams
-    "ui/alight": (WATCHED | SHARED, WINDOW),
-    "ui/machines": (WATCHED | SHARED, WINDOW),
-    "ui/*": (WATCHED | SHARED, WINDOW),
-    "app/window": ({"raftcore/*", "ui/*", "app/support", "app/page"}, WINDOW),
-    "app/cli": ({"raftcore/*", "app/support", "app/page"}, PLAIN),
-    "app/*": ({"raftcore/*", "app/support"}, PLAIN),  # app/page and app/support, for both programs
+    "raftcore/files": (core("consensus"), set()),
+    "raftcore/wire": (core("consensus"), PLAIN),
+    "raftcore/storage": (core("consensus"), PLAIN),
+    "raftcore/network": (core("consensus wire"), PLAIN),
+    "raftcore/trace": (core("consensus"), PLAIN),
+    "raftcore/node": (RUNS - core("cluster"), PLAIN),
+    "raftcore/cluster": (RUNS, PLAIN),
+    "raftcore/analysis/check": (core("consensus trace"), set()),
+    "raftcore/analysis": (RUNS | core("analysis"), CORE),
+    "raftcore/scenario": (RUNS | core("analysis"), PLAIN),
+    "raftcore/teaching": (RUNS | core("analysis scenario teaching"), PLAIN),
+    "raftcore/outside": (RUNS | core("analysis scenario outside"), PLAIN),
+    "ui/theme": (core("consensus"), WINDOW),
+    "ui/charts": (VIEW, WINDOW | {"Charts"}),
+    "ui": (VIEW, WINDOW),
+    "app/window": ({"raftcore", "ui", "app/support", "app/page"}, WINDOW),
+    "app": ({"raftcore", "app/support", "app/page"}, PLAIN),
 }
+# The few views that use more.
+ALSO = {"ui/cluster": {"ui/rules"}, "ui/spacetime": {"ui/timeline", "ui/cluster"},
+        "ui/dialogs": {"ui/rules", "ui/scenarios", "ui/tuning"}, "ui/export": {"ui/cluster", "ui/dialogs"},
+        "ui/packets": core("wire"), "ui/why": core("outside/diagnosis")}
+GROUPS = core("analysis teaching outside")  # each of their subfolders counts as a folder
 BASE = ["raftcore/consensus", "raftcore/platform", "raftcore/text", "raftcore/files"]
 RULES = {folder: (uses | set(BASE[1:BASE.index(folder) if folder in BASE else None]), modules)
          for folder, (uses, modules) in RULES.items()}
@@ -98,7 +85,6 @@ FORBIDDEN_CALLS = re.compile(r"processEvents\(|BlockingQueuedConnection")
 FORBIDDEN_WORDS = re.compile(r"(?<![\w.-])/work[/]|\.\./share[d]")
 INCLUDE = re.compile(r'^\s*#\s*include\s*(?:<([^>]+)>|"([^"]+)")')
 TARGET = re.compile(r"\b(raftcore|ui|app)_([a-z]+)\b")
-NESTED_TARGETS = {"raftcore_observe": "raftcore/trace", "raftcore_import": "raftcore/trace"}
 QT_TARGET = re.compile(r"\bQt6::(\w+)")
 
 def files_of(root):
@@ -116,18 +102,20 @@ def files_of(root):
     return [PurePosixPath(name) for name in sorted(set(names)) if name and (root / name).is_file()]
 
 def folder_of(path):
-    """The folder a rule speaks of: its first two parts. None for what lies elsewhere."""
+    """The folder a rule speaks of: its first two parts, or three in a group. None for what lies elsewhere."""
     parts = PurePosixPath(path).parts
-    return "/".join(parts[:2]) if len(parts) > 2 and parts[0] in PARTS else None
+    depth = 3 if len(parts) > 3 and "/".join(parts[:2]) in GROUPS else 2
+    return "/".join(parts[:depth]) if len(parts) > 2 and parts[0] in PARTS else None
 
 def matches(folder, patterns):
-    return folder in patterns or folder.split("/")[0] + "/*" in patterns
+    return any(f"{folder}/".startswith(f"{pattern}/") for pattern in patterns)
 
 class Checker:
     def __init__(self, root, qt_includes):
         self.root = root
         self.offences = []
         self.includes = 0
+        self.uses = {}  # folder: {another folder: the first place that includes it}
         self.module_of = {}
         for include in qt_includes:
             for module in include.glob("Qt*"):
@@ -145,7 +133,15 @@ class Checker:
             self.check_file(path)
         self.check_reach([path for path in files if folder_of(path) == "raftcore/analysis/check"])
         self.check_engine([path for path in files if path.name == "CMakeLists.txt" and folder_of(path)])
+        self.check_circles()
         return len(files)
+
+    def check_circles(self):
+        try:
+            graphlib.TopologicalSorter(self.uses).prepare()
+        except graphlib.CycleError as error:
+            circle = error.args[1][::-1]
+            self.offend(*self.uses[circle[0]][circle[1]], "folders include each other: " + " → ".join(circle))
 
     def check_engine(self, lists):
         waiting = [path.parent / name for path in lists
@@ -212,9 +208,9 @@ class Checker:
         folder = folder_of(path)
         if folder is None:
             return None, None
-        for pattern in (folder, folder.split("/")[0] + "/*"):
-            if pattern in RULES:
-                return folder, RULES[pattern]
+        if fitting := [pattern for pattern in RULES if matches(folder, [pattern])]:
+            uses, modules = RULES[max(fitting, key=len)]
+            return folder, (uses | ALSO.get(folder, set()), modules)
         self.offend(path, 1, f"{folder} has no rule yet: say in repository_rules.py what it may use")
         return None, None
 
@@ -263,6 +259,8 @@ class Checker:
             return
         if target != folder and not matches(target, allowed):
             self.offend(path, number, f"{folder} may not include {target}")
+        elif target != folder:
+            self.uses.setdefault(folder, {}).setdefault(target, (path, number))
         if folder == "raftcore/analysis/check" and target == "raftcore/consensus" and \
                 PurePosixPath(header).name not in CHECK_MAY_READ:
             self.offend(path, number, f"raftcore/analysis/check reads only values of raftcore/consensus, not {header}")
@@ -277,7 +275,8 @@ class Checker:
                 elif not rule and module == "Charts" and path.parts[:3] != ("tests", "ui", "charts"):
                     self.offend(path, number, "Qt Charts is linked by ui/charts alone")
             for part, name in TARGET.findall(line):
-                target = NESTED_TARGETS.get(f"{part}_{name}", f"{part}/{name}")
+                places = [*self.root.glob(f"{part}/{name}"), *self.root.glob(f"{part}/*/{name}"), self.root / part / name]
+                target = folder_of(places[0].relative_to(self.root) / "CMakeLists.txt")
                 if rule and target != folder and not matches(target, rule[0]):
                     self.offend(path, number, f"{folder} may not link {target}")
 

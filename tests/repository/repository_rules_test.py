@@ -94,12 +94,22 @@ class RepositoryRulesTest(unittest.TestCase):
                                ("raftcore/storage", "raftcore/wire"), ("raftcore/network", "raftcore/node"),
                                ("raftcore/trace", "raftcore/cluster"), ("raftcore/analysis/check", "raftcore/node"),
                                ("raftcore/node", "raftcore/analysis/index"), ("raftcore/cluster", "raftcore/analysis/check"),
-                               ("raftcore/cluster", "ui/session"), ("raftcore/analysis/narration", "raftcore/cluster"),
+                               ("raftcore/cluster", "ui/session"), ("raftcore/analysis/why", "raftcore/scenario"),
+                               ("raftcore/analysis/why", "raftcore/outside/diagnosis"),
+                               ("raftcore/teaching/page", "raftcore/outside/exam"), ("ui/logs", "raftcore/analysis/check"),
                                ("ui/logs", "raftcore/node"), ("ui/logs", "ui/charts"), ("ui/logs", "app/window"),
-                               ("ui/theme", "ui/session"), ("ui/session", "ui/actions"),
+                               ("ui/theme", "ui/session"),
                                ("app/cli", "ui/session"), ("app/cli", "app/window"),
                                ("app/support", "ui/session"), ("app/window", "app/cli")):
             self.assert_include_reported(folder, f'"{target}/x.h"', f"{folder} may not include {target}")
+
+    def test_folders_that_share_a_row_do_not_go_in_a_circle(self):
+        for one, other in ("raftcore/outside/host", "raftcore/outside/golab"), ("ui/session", "ui/actions"):
+            self.write(self.root / one / "x.h", f'{SPDX}#include "{other}/x.h"\n')
+            self.assertEqual(self.offences(), [])
+            self.write(self.root / other / "x.h", f'{SPDX}#include "{one}/x.h"\n')
+            self.assertRegex("".join(self.offences()), "^[^ ]+/x.h:2: folders include each other")
+            (self.root / other / "x.h").unlink()
 
     def test_the_monitor_reads_values_of_the_consensus_only(self):
         self.assert_include_reported("raftcore/analysis/check", '"raftcore/consensus/raft.h"', "reads only values")
