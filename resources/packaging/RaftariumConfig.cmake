@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: MIT
-# find_package(Raftarium) defines Raftarium::node and Raftarium::consensus. With COMPONENTS consensus, it needs no Qt.
+# find_package(Raftarium) defines Raftarium::node, Raftarium::cluster and Raftarium::consensus.
+# With COMPONENTS consensus, it needs no Qt.
 include(CMakeFindDependencyMacro)
 include(${CMAKE_CURRENT_LIST_DIR}/RaftariumConsensus.cmake)
 

@@ -39,6 +39,7 @@ class Library(Case):
         self.assertNotIn("Qt", self.call("ldd", "build/majority"))
         if has_qt:
             self.assertEqual(self.call("build/first"), "green\n")
+            self.assertEqual(self.call("build/lab").count(" leads term "), 3)
 
     def test_find_package_in_a_moved_prefix(self):
         self.call("cmake", "--install", BUILD, "--prefix", self.place / "prefix")

@@ -59,6 +59,7 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("output");
         QTest::newRow("first") << QByteArray("green\n");
         QTest::newRow("counter") << QByteArray("2\n42\n42\n");
+        QTest::newRow("lab") << QByteArray("LABOUT");
     }
     void theExamplesAreTheDocumentedOnes()
     {
@@ -67,7 +68,7 @@ private Q_SLOTS:
         const QByteArray source =
             contentOf(RAFTARIUM_SOURCE_DIR "/resources/examples/embedding/" + name + ".cpp");
         QVERIFY(
-            contentOf(RAFTARIUM_SOURCE_DIR "/docs/embedding.md").contains(source.mid(source.indexOf('#'))));
+            contentOf(name == u"lab" ? RAFTARIUM_SOURCE_DIR "/docs/lab.md" : RAFTARIUM_SOURCE_DIR "/docs/embedding.md").contains(source.mid(source.indexOf('#'))));
         const QTemporaryDir place;
         QProcess program;
         program.setWorkingDirectory(place.path());
