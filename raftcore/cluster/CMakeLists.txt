@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(raftcore_cluster
   ENGINE
-    breakpoint.cpp clientcommands.cpp clustercommands.cpp clustercore.cpp commands/command.cpp
-    commands/commandcodec.cpp commands/commandfields.cpp commands/commandtexts.cpp commands/commandverbs.cpp
-    commands/faultverbs.cpp commands/nearestname.cpp commands/verbs.cpp coresetup.cpp diskfaults.cpp faultlist.cpp
-    faulttiming.cpp lab/changedrun.cpp lab/lab.cpp lab/labdisk.cpp lab/labworld.cpp lab/reenactor.cpp lab/reenactorinputs.cpp
-    lab/replay.cpp lab/replaytexts.cpp linkcommands.cpp loadedstate.cpp lostdisks.cpp membercommands.cpp
-    nodefaults.cpp packets/deliveries.cpp packets/linkfaultcheck.cpp packets/packetorder.cpp packets/packetrules.cpp
+    breakpoint.cpp clientcommands.cpp clustercommands.cpp clustercore.cpp commands/command.cpp coresetup.cpp
+    diskfaults.cpp faultlist.cpp faulttiming.cpp lab/changedrun.cpp lab/lab.cpp lab/labdisk.cpp lab/labworld.cpp
+    lab/reenactor.cpp lab/reenactorinputs.cpp lab/replay.cpp linkcommands.cpp loadedstate.cpp lostdisks.cpp
+    membercommands.cpp nodefaults.cpp packets/deliveries.cpp packets/packetorder.cpp packets/packetrules.cpp
     packets/selectors.cpp recorder.cpp servernode.cpp settingcommands.cpp
+  COLD_ENGINE
+    commands/commandcodec.cpp commands/commandfields.cpp commands/commandtexts.cpp commands/commandverbs.cpp
+    commands/faultverbs.cpp commands/nearestname.cpp commands/verbs.cpp lab/replaytexts.cpp packets/linkfaultcheck.cpp
   SOURCES
     breakpointdesk.cpp lab/labcluster.cpp lab/labfiles.cpp live/livecluster.cpp live/liveengine.cpp
     live/livesettings.cpp live/liveworld.cpp live/walldriver.cpp pacedengine.cpp

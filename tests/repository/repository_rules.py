@@ -146,7 +146,7 @@ class Checker:
     def check_engine(self, lists):
         waiting = [path.parent / name for path in lists
                    for found in ENGINE_SOURCES.finditer(re.sub("#.*", "", (self.root / path).read_text(encoding="utf-8")))
-                   for name in (found[1] or found[2]).split()]
+                   for name in (found[1] or found[2]).split() if name != "COLD_ENGINE"]
         seen = set(waiting)
         while waiting:
             path = waiting.pop()
