@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: MIT
 # Most folders are named after what they test: tests/raftcore/consensus tests raftcore/consensus.
 include(support/tests.cmake)
-add_subdirectory(repository)
 add_subdirectory(support)
 add_subdirectory(mutants)
 foreach(folder platform text files consensus wire storage network node trace cluster analysis scenario teaching/course outside)
@@ -16,7 +15,7 @@ add_subdirectory(fuzz)
 if(RAFTARIUM_BENCHMARKS)
   add_subdirectory(benchmarks EXCLUDE_FROM_ALL)
   add_test(NAME benchmarks-compile COMMAND ${CMAKE_COMMAND} --build ${CMAKE_BINARY_DIR} --target benchmarks)
-  set_tests_properties(benchmarks-compile PROPERTIES LABELS long RUN_SERIAL ON TIMEOUT 1800)
+  set_tests_properties(benchmarks-compile PROPERTIES LABELS benchmarks PROCESSORS 2 TIMEOUT 1800)
 endif()
 if(NOT RAFTARIUM_SANITIZE)
   add_subdirectory(webassembly)
@@ -24,3 +23,4 @@ endif()
 if(RAFTARIUM_INSTALL AND NOT RAFTARIUM_SANITIZE) # other programs cannot link instrumented libraries
   add_subdirectory(packaging)
 endif()
+add_subdirectory(repository) # last, because the linter needs every moc file

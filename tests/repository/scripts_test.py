@@ -186,6 +186,28 @@ class ScriptsTest(unittest.TestCase):
                            capture_output=True, check=False)
             self.assertTrue(self.calls().endswith(f"recommends zlib1g-dev{packages}\ncmake --preset release{options}\n"), self.calls())
 
+    def test_each_kind_of_test_installs_only_its_own_packages_and_ci_installs_all(self):
+        shutil.copy(TOP / "test", self.top / "test")
+        for folder, package in (("tests", "product"), (".ci", "linter"), ("tests/packaging", "lintian"),
+                                ("resources/packaging", "cpack"), ("tests/support", "sanitizer")):
+            (self.top / folder).mkdir(exist_ok=True)
+            (self.top / folder / "debian-packages.txt").write_text(package + "\n")
+        self.play("dpkg-query", "for name in cmake ninja-build zlib1g-dev; do echo $name ii; done")
+        self.play("id", "echo 0")
+        for name in ("cmake", "tee", "grep", "locale", "python3"):
+            self.play(name, "true")
+        self.play("ctest", f'echo "ctest $*" >> {self.top}/calls')
+        for command, packages, preset in (
+                (["test"], "product", "release"), (["test", "--lint"], "linter", "release-lint"),
+                (["test", "--packaging"], "lintian cpack", "release-packaging"),
+                ([".ci/run"], "product linter lintian cpack", "release-ci"),
+                (["test", "--all"], "product linter lintian cpack sanitizer", "release-long")):
+            (self.top / "calls").write_text("")
+            subprocess.run([str(self.bin / "bash"), *command], cwd=self.top, env={"PATH": str(self.bin)},
+                           capture_output=True, check=True)
+            self.assertIn(f"--no-install-recommends {packages}\n", self.calls())
+            self.assertIn(f"ctest --preset {preset}\n", self.calls())
+
     def test_run_shows_the_window_or_the_terminal(self):
         shutil.copy(TOP / "run", self.top / "run")
         (self.top / "CMakePresets.json").write_text("{}")
