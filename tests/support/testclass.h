@@ -11,6 +11,12 @@ using Main = int (*)(int count, char** arguments);
 
 bool add(const char* name, Main main);
 
+// A test of many seeds takes a sample of them, unless this holds. ./test --ci sets the variable.
+inline bool triesEverySeed()
+{
+    return qEnvironmentVariableIsSet("RAFTARIUM_EVERY_SEED");
+}
+
 template <class Test, class Application>
 int run(int count, char** arguments)
 {

@@ -59,7 +59,7 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("output");
         QTest::newRow("first") << QByteArray("green\n");
         QTest::newRow("counter") << QByteArray("2\n42\n42\n");
-        QTest::newRow("lab") << QByteArray("LABOUT");
+        QTest::newRow("lab") << QByteArray("S3 leads term 1\nS5 leads term 2\nS4 leads term 3\n");
     }
     void theExamplesAreTheDocumentedOnes()
     {
@@ -67,8 +67,9 @@ private Q_SLOTS:
         const QString name = QTest::currentDataTag();
         const QByteArray source =
             contentOf(RAFTARIUM_SOURCE_DIR "/resources/examples/embedding/" + name + ".cpp");
-        QVERIFY(
-            contentOf(name == u"lab" ? RAFTARIUM_SOURCE_DIR "/docs/lab.md" : RAFTARIUM_SOURCE_DIR "/docs/embedding.md").contains(source.mid(source.indexOf('#'))));
+        QVERIFY(contentOf(name == u"lab" ? RAFTARIUM_SOURCE_DIR "/docs/lab.md"
+                                         : RAFTARIUM_SOURCE_DIR "/docs/embedding.md")
+                    .contains(source.mid(source.indexOf('#'))));
         const QTemporaryDir place;
         QProcess program;
         program.setWorkingDirectory(place.path());

@@ -348,7 +348,8 @@ private Q_SLOTS:
         QStringList wrong;
         const QRegularExpression templated(
             QStringLiteral(R"(same for|any node to|_res\b|without “|about \d| \| )"));
-        for (int i = 0; i < 1'000; ++i) {
+        const int runs = testclass::triesEverySeed() ? 1'000 : 100;
+        for (int i = 0; i < runs; ++i) {
             const QString options = generatedOptions(prng);
             const Time at = 1400ms + static_cast<int>(prng.below(900)) * 1ms;
             std::unique_ptr<cluster::Lab> lab;
@@ -401,7 +402,10 @@ private Q_SLOTS:
         for (const QString& each : std::as_const(wrong))
             qWarning("%s", qPrintable(each));
         QCOMPARE(wrong.size(), 0);
-        QVERIFY(confirmed > 400 && joint > 5 && rules > 20 && timers > 5);
+        QVERIFY(confirmed > runs * 2 / 5);
+        if (!testclass::triesEverySeed())
+            return; // The sample need not contain the rare kinds.
+        QVERIFY(joint > 5 && rules > 20 && timers > 5);
         for (const char* kind : {"won", "started", "split", "cannot commit", "can commit", "unstable", "deaf",
                                  "one heartbeat", "waiting", "back-off", "time", "duration"})
             QVERIFY2(statements.value(QLatin1String(kind)) > 0, kind);

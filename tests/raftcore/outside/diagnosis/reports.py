@@ -1,11 +1,13 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""How `tap` and `why` report a diagnosis. tst_pinned tests the causes themselves. Usage: reports.py CLI [TEST…]"""
+"""How `tap` and `why` report a diagnosis. tst_pinned tests the causes themselves.
+
+Usage: python3 -m diagnosis.reports CLI [TEST…]
+"""
 import json
 import shutil
 import unittest
 
-from programs import HERE, Case
+from case import HERE, Case
 from variants import GO_BUGS, patched
 
 

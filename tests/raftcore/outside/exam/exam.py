@@ -1,6 +1,5 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Examines planted bugs and correct styles. Usage: exam.py CLI [TEST…]
+"""Examines planted bugs and correct styles. Usage: python3 -m exam.exam CLI [TEST…]
 
 It tries a sample of them, or all if RAFTARIUM_ALL_VARIANTS is set. RAFTARIUM_EXAM_SEEDS is the number of seeds.
 """
@@ -15,7 +14,7 @@ import time
 import unittest
 from xml.etree import ElementTree
 
-from programs import CLI, EXAMPLE, HERE, Case, events_of
+from case import CLI, EXAMPLE, HERE, Case, events_of
 from variants import GO_BUGS, GO_STYLES, GO_STYLES_WITHOUT_SNAPSHOTS, PYTHON_BUGS, PYTHON_STYLES, patched
 
 TRIES_ALL = bool(os.environ.get("RAFTARIUM_ALL_VARIANTS"))

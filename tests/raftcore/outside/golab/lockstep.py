@@ -1,10 +1,9 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Runs `raftarium-cli tap --play --virtual` with real Go. Usage: lockstep.py CLI [TEST…]"""
+"""Runs `raftarium-cli tap --play --virtual` with real Go. Usage: python3 -m golab.lockstep CLI [TEST…]"""
 import shutil
 import unittest
 
-from programs import HERE, Case, events_of
+from case import HERE, Case, events_of
 
 PLAY = ("tap", "--play", "--virtual")
 

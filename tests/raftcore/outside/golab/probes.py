@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""Runs the probes on correct programs in virtual time. Usage: probes.py RAFTARIUM-CLI [unittest's arguments]"""
+"""Runs the probes on correct programs in virtual time. Usage: python3 -m golab.probes CLI [TEST…]"""
 import json
 import os
 import pathlib

@@ -1,6 +1,5 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Runs our Go lab under `tap --virtual`. Usage: virtual.py CLI [TEST…]"""
+"""Runs our Go lab under `tap --virtual`. Usage: python3 -m golab.virtual CLI [TEST…]"""
 import gzip
 import json
 import os
@@ -9,7 +8,7 @@ import shlex
 import shutil
 import unittest
 
-from programs import HERE, Case, events_of
+from case import HERE, Case, events_of
 from variants import GO_BUGS, GO_STYLES, GO_STYLES_WITHOUT_SNAPSHOTS, patched
 
 TICKER = "func (rf *Raft) ticker() {"

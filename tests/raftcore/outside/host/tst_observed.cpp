@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Messages that look wrong and are not, each next to a variant that is. programs.py has the planted bugs.
+// Messages that look wrong and are not, each next to a variant that is. golab/tap.py has the planted bugs.
 #include "raftcore/analysis/check/verdict.h"
 #include "raftcore/analysis/narration/violationtext.h"
 #include "raftcore/outside/host/dialect.h"
