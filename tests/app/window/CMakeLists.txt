@@ -18,7 +18,7 @@ raftarium_test(app_window_tour_steps SOURCES tst_tour.cpp LINK app_window_tour r
 set(first_steps Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/first_steps.py $<TARGET_FILE:raftarium>)
 add_test(NAME app_window_first_steps COMMAND ${first_steps})
 add_test(NAME app_window_first_steps_long COMMAND ${first_steps} --hesitate 30)
-set_tests_properties(app_window_first_steps PROPERTIES TIMEOUT 600)
+set_tests_properties(app_window_first_steps PROPERTIES TIMEOUT 600 COST 70) # It mostly waits, so it starts early.
 set_tests_properties(app_window_first_steps_long PROPERTIES LABELS long TIMEOUT 1200)
 test_needs(app_window_languages raftarium)
 test_needs(app_window_first_steps raftarium)

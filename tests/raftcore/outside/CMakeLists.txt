@@ -9,7 +9,7 @@ add_subdirectory(etcd)
 function(outside_test name module)
   add_test(NAME outside_${name} COMMAND python3 -B -m ${module} $<TARGET_FILE:raftarium-cli>
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
-  set_tests_properties(outside_${name} PROPERTIES TIMEOUT 900 LABELS outside)
+  set_tests_properties(outside_${name} PROPERTIES TIMEOUT 900 LABELS outside COST 40)
   test_needs(outside_${name} raftarium-cli)
 endfunction()
 outside_test(tap golab.tap)
@@ -21,3 +21,11 @@ outside_test(reports diagnosis.reports)
 outside_test(exam exam.exam)
 outside_test(exam_long exam.exam)
 set_tests_properties(outside_exam_long PROPERTIES TIMEOUT 3600 LABELS long ENVIRONMENT RAFTARIUM_ALL_VARIANTS=1)
+
+# Go compiles its library for virtual time once, into the user's cache. Tests that start together would each compile it.
+add_test(NAME outside_go_cache COMMAND raftarium-cli tap --virtual --seed 1 -- go test -run TestIdle
+  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/golab/lab/src/timed)
+set_tests_properties(outside_go_cache PROPERTIES TIMEOUT 900 LABELS outside COST 100 FIXTURES_SETUP go_cache)
+test_needs(outside_go_cache raftarium-cli)
+set_tests_properties(outside_tap outside_virtual outside_lockstep outside_probes outside_reports outside_exam
+  PROPERTIES FIXTURES_REQUIRED go_cache)

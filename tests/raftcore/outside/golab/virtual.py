@@ -8,7 +8,7 @@ import shlex
 import shutil
 import unittest
 
-from case import HERE, Case, events_of
+from case import HERE, TRIES_EVERY_SEED, Case, events_of
 from variants import GO_BUGS, GO_STYLES, GO_STYLES_WITHOUT_SNAPSHOTS, patched
 
 TICKER = "func (rf *Raft) ticker() {"
@@ -100,7 +100,7 @@ class Seeds(VirtualCase):
 
     def test_correct_styles(self):
         seeds = os.environ.get("RAFTARIUM_SEEDS", "4")
-        for name, patches in GO_STYLES.items():
+        for name, patches in list(GO_STYLES.items())[::1 if TRIES_EVERY_SEED else 4]:
             with self.subTest(name):
                 self.plant(patches)
                 tests = "Churn|Rejoin" if name in GO_STYLES_WITHOUT_SNAPSHOTS else "Churn|SnapshotLag"
