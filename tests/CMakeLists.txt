@@ -3,7 +3,7 @@
 include(support/tests.cmake)
 add_subdirectory(support)
 add_subdirectory(mutants)
-foreach(folder platform text files consensus wire storage network node trace cluster analysis scenario teaching/course outside)
+foreach(folder platform text files jobs consensus wire storage network node trace cluster analysis scenario teaching/course outside)
   add_subdirectory(raftcore/${folder})
 endforeach()
 foreach(folder theme session actions cluster logs timeline spacetime branches events inspector charts faults rules members clients packets tuning scenarios dialogs export why alight machines pictures)

@@ -9,7 +9,7 @@
 #include "app/cli/whytext.h"
 #include "app/support/progress.h"
 #include "raftcore/analysis/narration/text.h"
-#include "raftcore/platform/parallel.h"
+#include "raftcore/jobs/parallel.h"
 #include "raftcore/scenario/runner.h"
 #include "raftcore/scenario/soak/asscenario.h"
 #include "raftcore/scenario/soak/shrink.h"
@@ -161,7 +161,7 @@ public:
     {
         m_clock.start();
         app::Progress progress(SoakTr::tr("Seeds"));
-        raft::platform::parallelFor(m_arguments.last - m_arguments.first + 1, m_arguments.jobs, [&](std::uint64_t k) {
+        raft::parallelFor(m_arguments.last - m_arguments.first + 1, m_arguments.jobs, [&](std::uint64_t k) {
             return !isInterrupted() && work(m_arguments.first + k, progress);
         });
     }

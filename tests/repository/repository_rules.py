@@ -29,9 +29,10 @@ VIEW = WATCHED | {"ui/session", "ui/theme", "ui/actions", "ui/accessible"}
 # but never in a circle.
 RULES = {
     "raftcore/consensus": (set(), set()),
-    "raftcore/platform": (set(), set()),  # every folder below may use these three
+    "raftcore/platform": (set(), set()),  # every folder below may use these four
     "raftcore/text": (set(), CORE),
     "raftcore/files": (core("consensus"), set()),
+    "raftcore/jobs": (set(), CORE),
     "raftcore/wire": (core("consensus"), PLAIN),
     "raftcore/storage": (core("consensus"), PLAIN),
     "raftcore/network": (core("consensus wire"), PLAIN),
@@ -54,7 +55,7 @@ ALSO = {"ui/cluster": {"ui/rules"}, "ui/spacetime": {"ui/timeline", "ui/cluster"
         "ui/dialogs": {"ui/rules", "ui/scenarios", "ui/tuning"}, "ui/export": {"ui/cluster", "ui/dialogs"},
         "ui/packets": core("wire"), "ui/why": core("outside/diagnosis")}
 GROUPS = core("analysis teaching outside")  # each of their subfolders counts as a folder
-BASE = ["raftcore/consensus", "raftcore/platform", "raftcore/text", "raftcore/files"]
+BASE = ["raftcore/consensus", "raftcore/platform", "raftcore/text", "raftcore/files", "raftcore/jobs"]
 RULES = {folder: (uses | set(BASE[1:BASE.index(folder) if folder in BASE else None]), modules)
          for folder, (uses, modules) in RULES.items()}
 PARTS = ("raftcore", "ui", "app")

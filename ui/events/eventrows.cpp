@@ -127,7 +127,7 @@ void EventRows::search()
     const std::uint64_t to = std::min(m_run.events().size(), m_searched + part);
     if (m_filter.text.isEmpty() || to == m_searched)
         return;
-    const auto find = [this, to](const Job::Context* job, Numbers& found) {
+    const auto find = [this, to](const raft::Job::Context* job, Numbers& found) {
         const Narrator teller = narrator();
         Event each;
         for (std::uint64_t n = m_passing.after(m_searched);
@@ -144,7 +144,7 @@ void EventRows::search()
         return;
     }
     m_finding.clear();
-    m_search.start([this, find, to](const Job::Context& job) {
+    m_search.start([this, find, to](const raft::Job::Context& job) {
         find(&job, m_finding);
         return [this, to] { m_finishedAt = to; };
     });

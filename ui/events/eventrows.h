@@ -2,7 +2,7 @@
 #pragma once
 
 #include "raftcore/analysis/narration/labels.h"
-#include "ui/session/job.h"
+#include "raftcore/jobs/job.h"
 
 #include <QString>
 
@@ -61,7 +61,7 @@ private:
     Numbers m_found, m_finding;                          // the second belongs to the running search
     std::uint64_t m_searched = 0;
     std::uint64_t m_finishedAt = 0; // the last event of a finished search that update() has not taken, or 0
-    Job m_search;
+    raft::Job m_search;
 };
 
 } // namespace ui::events

@@ -4,7 +4,6 @@ raftarium_library(ui_session
     bookmarks.cpp
     bookmarks.h
     indexedhistory.cpp
-    job.cpp
     judgement.cpp
     judgement.h
     session.cpp
@@ -15,4 +14,4 @@ raftarium_library(ui_session
     timemarks.h
     waypoints.cpp
     waypoints.h
-  LINK raftcore_cluster raftcore_index raftcore_trace raftcore_narration raftcore_why Qt6::Core)
+  LINK raftcore_jobs raftcore_cluster raftcore_index raftcore_trace raftcore_narration raftcore_why Qt6::Core)

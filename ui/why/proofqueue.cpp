@@ -25,7 +25,7 @@ why::Proof ProofQueue::proofOf(const why::Claim& claim,
         // The thread has a copy, because the cluster may be closed meanwhile.
         const auto lab =
             ofProgram != nullptr ? std::make_shared<raft::cluster::LabOptions>(*ofProgram) : nullptr;
-        m_job.start([this, claim, run, lab](const Job::Context& job) -> Job::Callback {
+        m_job.start([this, claim, run, lab](const raft::Job::Context& job) -> raft::Job::Callback {
             const auto isWanted = [&job](double /*share*/) { return !job.isCanceled(); };
             const auto proof = why::prove(claim, *run, isWanted, lab.get());
             if (!proof)

@@ -4,7 +4,7 @@
 #include <QObject> // First, because moc 6.4 cannot read the standard headers otherwise.
 
 #include "raftcore/analysis/why/proof.h"
-#include "ui/session/job.h"
+#include "raftcore/jobs/job.h"
 
 #include <deque>
 
@@ -27,7 +27,7 @@ Q_SIGNALS:
 
 private:
     std::deque<std::pair<why::Claim, why::Proof>> m_known;
-    Job m_job;
+    raft::Job m_job;
 };
 
 } // namespace ui

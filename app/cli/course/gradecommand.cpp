@@ -10,7 +10,7 @@
 #include "raftcore/files/errortext.h"
 #include "raftcore/files/input.h"
 #include "raftcore/files/output.h"
-#include "raftcore/platform/parallel.h"
+#include "raftcore/jobs/parallel.h"
 
 #include <QFileInfo>
 
@@ -76,7 +76,7 @@ void gradeFiles(Gradebook& book, raft::course::Grading how)
 {
     app::Progress progress(GradeTr::tr("Grading"));
     std::atomic<std::size_t> done = 0;
-    raft::platform::parallelFor(book.files.size(), std::thread::hardware_concurrency(), [&](std::size_t k) {
+    raft::parallelFor(book.files.size(), std::thread::hardware_concurrency(), [&](std::size_t k) {
         gradeFile(book.exercises, how, book.files[k]);
         progress.set(++done, book.files.size());
         return true;

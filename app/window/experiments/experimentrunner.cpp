@@ -40,7 +40,7 @@ void ExperimentRunner::begin(const Order& order)
     for (const std::string& name : order.experiment->groups())
         m_shared->groups.push_back({name, {}});
     m_shared->all = order.trials * m_shared->groups.size();
-    m_job.start([this, shared = m_shared, order](const ui::Job::Context& job) {
+    m_job.start([this, shared = m_shared, order](const raft::Job::Context& job) {
         const auto seen = [&shared](const std::string& group, const soak::Sample& sample) { shared->take(group, sample); };
         soak::conduct(*order.experiment, {}, order.seed, order.trials, order.jobs, [&job](double) { return !job.isCanceled(); }, seen);
         return [this] { Q_EMIT done(); };

@@ -4,7 +4,7 @@
 #include <QObject> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 
 #include "raftcore/scenario/soak/experiment.h"
-#include "ui/session/job.h"
+#include "raftcore/jobs/job.h"
 
 #include <memory>
 #include <vector>
@@ -38,7 +38,7 @@ Q_SIGNALS:
 private:
     struct Shared;
     std::shared_ptr<Shared> m_shared;
-    ui::Job m_job;
+    raft::Job m_job;
 };
 
 } // namespace app

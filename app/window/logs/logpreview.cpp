@@ -272,7 +272,7 @@ void LogPreview::read()
     m_summary->setText(tr("Reading…"));
     m_progress->setValue(0);
     m_progress->show();
-    m_reader.start([this, used = patterns()](const ui::Job::Context& job) {
+    m_reader.start([this, used = patterns()](const raft::Job::Context& job) {
         int shown = 0;
         const auto progress = [&](double share) {
             if (const int percent = static_cast<int>(share * 100); std::exchange(shown, percent) != percent)

@@ -4,8 +4,8 @@
 #include <QCoreApplication>
 #include <QDialog>
 
+#include "raftcore/jobs/job.h"
 #include "raftcore/trace/import/log.h"
-#include "ui/session/job.h"
 
 class QComboBox;
 class QLabel;
@@ -43,7 +43,7 @@ private:
 
     std::vector<std::string> m_paths;
     std::shared_ptr<const logs::Log> m_log;
-    ui::Job m_reader;
+    raft::Job m_reader;
 
     QLabel* m_summary;
     QProgressBar* m_progress;

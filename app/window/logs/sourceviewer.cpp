@@ -3,9 +3,9 @@
 
 #include "raftcore/files/input.h"
 #include "raftcore/files/terminaltext.h"
+#include "raftcore/jobs/job.h"
 #include "raftcore/trace/event.h"
 #include "raftcore/trace/header.h"
-#include "ui/session/job.h"
 #include "ui/theme/plaintext.h"
 
 #include <QBoxLayout>
@@ -44,7 +44,7 @@ public:
     {
         m_text->setExtraSelections({});
         m_text->setPlainText(tr("Reading…"));
-        m_reader.start([this, path, line](const ui::Job::Context& job) {
+        m_reader.start([this, path, line](const raft::Job::Context& job) {
             return [this, path, line, lines = linesAround(path, line, job)] { display(path, line, lines); };
         });
     }
@@ -53,7 +53,7 @@ private:
     static constexpr std::uint32_t neighbors = 500; // on each side
 
     // Empty if the file has no such line.
-    static QStringList linesAround(const QString& path, std::uint64_t wanted, const ui::Job::Context& job)
+    static QStringList linesAround(const QString& path, std::uint64_t wanted, const raft::Job::Context& job)
     {
         namespace files = raft::files;
         QStringList lines;
@@ -95,7 +95,7 @@ private:
     }
 
     QPlainTextEdit* m_text;
-    ui::Job m_reader;
+    raft::Job m_reader;
 };
 
 } // namespace

@@ -59,7 +59,7 @@ void BackgroundWork::begin(const QString& title, const QString& label, Work work
     giveUp();
     m_permille = 0;
     showDialog(title, label);
-    m_job.start([this, work = std::move(work)](const ui::Job::Context& job) -> Finish {
+    m_job.start([this, work = std::move(work)](const raft::Job::Context& job) -> Finish {
         Finish finish = work([&](double share) {
             m_permille = static_cast<int>(std::clamp(share, 0.0, 1.0) * (whole - 1)); // the last one comes with the result
             return !job.isCanceled();

@@ -4,7 +4,7 @@
 #include <QObject> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 #include <QPointer>
 
-#include "ui/session/job.h"
+#include "raftcore/jobs/job.h"
 
 #include <atomic>
 #include <functional>
@@ -42,7 +42,7 @@ private:
     QWidget* m_window;
     QPointer<QProgressDialog> m_dialog;
     std::atomic<int> m_permille{0};
-    ui::Job m_job;
+    raft::Job m_job;
 };
 
 } // namespace app

@@ -23,10 +23,10 @@ LabPlay::LabPlay(ClusterKeeper& keeper, const raft::outside::Options& options)
     m_timer.setInterval(lookMs);
     connect(&m_timer, &QTimer::timeout, this, &LabPlay::look);
     // The caller connects to the signals first, because they are emitted from the event loop.
-    m_builder.start([this, options](const ui::Job::Context& job) { return build(options, job); });
+    m_builder.start([this, options](const raft::Job::Context& job) { return build(options, job); });
 }
 
-ui::Job::Callback LabPlay::build(const raft::outside::Options& options, const ui::Job::Context& job)
+raft::Job::Callback LabPlay::build(const raft::outside::Options& options, const raft::Job::Context& job)
 {
     // A lab's timers are two to four times as long as ours, so the picture runs faster to look the same.
     constexpr double rate = 1.0 / 10;

@@ -4,8 +4,8 @@
 #include <QObject> // First, because moc 6.4 cannot read the standard headers otherwise.
 #include <QTimer>
 
+#include "raftcore/jobs/job.h"
 #include "raftcore/outside/host/options.h"
-#include "ui/session/job.h"
 
 #include <memory>
 
@@ -33,7 +33,7 @@ Q_SIGNALS:
 private:
     struct Hints;
 
-    ui::Job::Callback build(const raft::outside::Options& options, const ui::Job::Context& job);
+    raft::Job::Callback build(const raft::outside::Options& options, const raft::Job::Context& job);
     void look();
 
     ClusterKeeper& m_keeper;
@@ -41,7 +41,7 @@ private:
     QTimer m_timer;
     qsizetype m_toldHints = 0;
     QString m_output;
-    ui::Job m_builder;
+    raft::Job m_builder;
 };
 
 } // namespace app

@@ -20,7 +20,7 @@ void RecordingJudge::judge(std::shared_ptr<const raft::trace::TraceStore> record
     giveUp();
     m_recording = recording.get();
     m_judgement = Judgement{Judgement::Scope::Pending};
-    m_job.start([this, recording = std::move(recording)](const ui::Job::Context& job) -> ui::Job::Callback {
+    m_job.start([this, recording = std::move(recording)](const raft::Job::Context& job) -> raft::Job::Callback {
         const auto goesOn = [&job](double) { return !job.isCanceled(); };
         if (!recording->waitUntilLoaded(goesOn))
             return {};

@@ -3,7 +3,7 @@
 
 #include <QObject> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 
-#include "ui/session/job.h"
+#include "raftcore/jobs/job.h"
 #include "ui/session/judgement.h"
 
 #include <memory>
@@ -32,7 +32,7 @@ Q_SIGNALS:
 private:
     const raft::trace::TraceStore* m_recording = nullptr; // which judgement() is about; only compared
     ui::Judgement m_judgement;
-    ui::Job m_job;
+    raft::Job m_job;
 };
 
 } // namespace app

@@ -7,4 +7,4 @@ raftarium_library(raftcore_exam COLD
     grading.cpp
     items.cpp
     labattempt.cpp
-  LINK raftcore_outside raftcore_scenario raftcore_check Qt6::Core)
+  LINK raftcore_jobs raftcore_outside raftcore_scenario raftcore_check Qt6::Core)

@@ -37,8 +37,13 @@ Exam::Exam(outside::Options program, std::vector<Item> items, std::size_t jobs, 
 
 Exam::~Exam()
 {
-    m_isCanceled = true;
-    m_threads.waitForDone();
+    m_isCanceled = true; // All workers stop at once, although their destructors wait for them in turn.
+}
+
+Job& Exam::idleWorker()
+{
+    const auto idle = std::ranges::find(m_workers, false, &Job::isBusy);
+    return idle != m_workers.end() ? *idle : m_workers.emplace_back();
 }
 
 std::optional<std::uint64_t> Exam::seed() const
@@ -50,9 +55,9 @@ std::optional<std::uint64_t> Exam::seed() const
 void Exam::buildForVirtualTime()
 {
     m_program.isVirtual = true;
-    m_threads.start([this, options = m_program] {
+    idleWorker().start([this, options = m_program](const Job::Context&) {
         const auto built = outside::buildVirtual(options, [this] { return m_isCanceled.load(); });
-        QMetaObject::invokeMethod(this, [this, built] {
+        return [this, built] {
             if (!built)
                 return abort(QString::fromStdString(built.error().message));
             if (const QString misfit = (*built)->misfit; !misfit.isEmpty()) {
@@ -61,9 +66,9 @@ void Exam::buildForVirtualTime()
             }
             m_build = *built;
             // These attempts never wait, so more of them than cores would only take more memory.
-            m_jobs = std::min(m_jobs, static_cast<std::size_t>(m_threads.maxThreadCount()));
+            m_jobs = std::min(m_jobs, static_cast<std::size_t>(QThread::idealThreadCount()));
             launchMore();
-        });
+        };
     });
 }
 
@@ -137,13 +142,14 @@ void Exam::launchInLockstep(std::size_t item)
     const auto hint = [this](const QString& text) {
         QMetaObject::invokeMethod(this, [this, text] { notice(text); });
     };
-    m_threads.start([this, item, options = outside::lockstepOptions(m_build, optionsFor(item), {hint})] {
+    const cluster::LabOptions options = outside::lockstepOptions(m_build, optionsFor(item), {hint});
+    idleWorker().start([this, item, options](const Job::Context&) {
         cluster::Lab lab(options, scenario::monitors());
-        QMetaObject::invokeMethod(this, [this, item, report = attemptIn(lab, m_items[item], m_isCanceled)] {
+        return [this, item, report = attemptIn(lab, m_items[item], m_isCanceled)] {
             --m_inLockstep;
             Q_EMIT attemptBegan(std::make_shared<EndedCluster>(report));
             count(item, report);
-        });
+        };
     });
 }
 

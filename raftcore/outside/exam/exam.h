@@ -3,8 +3,8 @@
 
 #include <QElapsedTimer>
 #include <QTemporaryDir>
-#include <QThreadPool>
 
+#include "raftcore/jobs/job.h"
 #include "raftcore/outside/exam/items.h"
 #include "raftcore/outside/host/program.h"
 
@@ -49,6 +49,7 @@ private:
         std::shared_ptr<outside::OutsideCluster> cluster;
     };
 
+    Job& idleWorker();
     void buildForVirtualTime();
     void buildForRealTime();
     void notice(const QString& text);
@@ -75,7 +76,7 @@ private:
     std::shared_ptr<const outside::LabBuild> m_build; // null in real time
     std::size_t m_inLockstep = 0;                     // attempts that run there now
     std::atomic<bool> m_isCanceled = false;
-    QThreadPool m_threads;
+    std::deque<Job> m_workers; // for the build and those attempts
 };
 
 } // namespace raft::exam

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/scenario/soak/experiment.h"
 
-#include "raftcore/platform/parallel.h"
+#include "raftcore/jobs/parallel.h"
 #include "raftcore/scenario/soak/trials.h"
 
 #include <algorithm>
@@ -38,7 +38,7 @@ std::vector<Group> conduct(const Experiment& experiment, const std::vector<std::
     for (const std::string& name : groups.empty() ? experiment.groups() : groups)
         results.push_back(Group{name, std::vector<Sample>(static_cast<std::size_t>(trials))});
     const std::uint64_t all = trials * results.size();
-    const bool isComplete = platform::parallelFor(all, jobs, [&](std::uint64_t k) {
+    const bool isComplete = parallelFor(all, jobs, [&](std::uint64_t k) {
         Group& group = results[static_cast<std::size_t>(k % results.size())]; // all grow together, for whoever looks
         const std::uint64_t trial = k / results.size() + 1;
         const Sample sample{trial, experiment.trial(seed, group.name, trial)};

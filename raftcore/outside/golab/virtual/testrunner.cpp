@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/outside/golab/virtual/testrunner.h"
 
+#include "raftcore/jobs/parallel.h"
 #include "raftcore/outside/golab/virtual/testrecorder.h"
 #include "raftcore/outside/host/tr.h"
-#include "raftcore/platform/parallel.h"
 
 #include <QDir>
 
@@ -201,7 +201,7 @@ void TestRunner::runAll(std::uint64_t count, const std::function<Trial(std::uint
         return true;
     };
     // The loop gets a thread of its own, because the caller's thread delivers the reports meanwhile.
-    std::thread loop([&] { platform::parallelFor(count, jobs, work); });
+    std::thread loop([&] { parallelFor(count, jobs, work); });
     for (std::unique_lock lock(mutex); !isOver && reported < count; changed.notify_all()) {
         changed.wait(lock, [&] { return reports.contains(reported); });
         const Report report = std::move(reports.extract(reported).mapped());

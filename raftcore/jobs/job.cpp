@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "ui/session/job.h"
+#include "raftcore/jobs/job.h"
 
 #include <utility>
 
-namespace ui {
+namespace raft {
 
 void Job::Context::post(Callback callback) const
 {
@@ -26,7 +26,7 @@ void Job::start(Work work, QThread::Priority priority)
 {
     cancel();
     m_thread.reset(QThread::create([context = Context{this, m_generation}, work = std::move(work)]() mutable {
-        // The work's captures are freed before the result is posted, so that the GUI thread does not wait for that.
+        // The work's captures are freed before the result is posted, so that the owner does not wait for that.
         Callback finish = std::exchange(work, nullptr)(context);
         context.post([job = context.job, finish = std::move(finish)] {
             job->cancel(); // The work has returned, so this only joins the thread.
@@ -53,4 +53,4 @@ void Job::abandon()
         m_abandoned.push_back(std::move(m_thread));
 }
 
-} // namespace ui
+} // namespace raft

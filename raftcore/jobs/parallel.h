@@ -7,7 +7,7 @@
 #include <thread>
 #include <vector>
 
-namespace raft::platform {
+namespace raft {
 
 // Calls body(0) to body(count - 1) on up to `jobs` threads, one of which is the caller's, and waits for all calls.
 // A call that returns false stops the loop, and the result is then false. Indexes are handed out in rising order,
@@ -35,4 +35,4 @@ inline bool parallelFor(std::uint64_t count, std::uint64_t jobs,
     return !isStopped;
 }
 
-} // namespace raft::platform
+} // namespace raft

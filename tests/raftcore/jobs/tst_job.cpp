@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest>
 
+#include "raftcore/jobs/job.h"
 #include "tests/support/testclass.h"
-#include "ui/session/job.h"
 
 #include <future>
 
 namespace tst_job {
 
-using ui::Job;
+using raft::Job;
 
 class JobTest : public QObject {
     Q_OBJECT

@@ -8,13 +8,13 @@
 #include <memory>
 #include <vector>
 
-namespace ui {
+namespace raft {
 
-// Runs one piece of work at a time on a thread, and hands its result to the GUI thread. No callback of a canceled
+// Runs one piece of work at a time on a thread, and hands its result to the thread that owns it. No callback of a canceled
 // work ever runs. The destructor cancels and waits, so declare a Job after the members that its work uses.
 class Job {
 public:
-    // It runs on the GUI thread, from the event loop. It may start, cancel or destroy the Job.
+    // It runs on the thread that owns it, from the event loop. It may start, cancel or destroy the Job.
     using Callback = std::function<void()>;
 
     // Any thread may use this until the work returns.
@@ -43,4 +43,4 @@ private:
     std::vector<std::unique_ptr<QThread>> m_abandoned;
 };
 
-} // namespace ui
+} // namespace raft

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest>
 
-#include "raftcore/platform/parallel.h"
+#include "raftcore/jobs/parallel.h"
 #include "tests/support/testclass.h"
 
 #include <algorithm>
 
 namespace tst_parallel {
 
-using raft::platform::parallelFor;
+using raft::parallelFor;
 
 class ParallelTest : public QObject {
     Q_OBJECT
