@@ -215,7 +215,9 @@ private:
         const auto number = [](std::uint64_t value) { return QJsonValue(static_cast<qint64>(value)); };
         QJsonArray runs;
         for (const logs::Run& each : log.runs) {
-            QJsonArray nodes, leaders;
+            QJsonArray nodes, leaders, warnings;
+            for (const std::string& warning : each.warnings)
+                warnings << text(warning);
             for (const raft::NodeId& node : each.nodes)
                 nodes << text(node.view());
             for (const std::size_t election : each.elections) {
@@ -230,11 +232,9 @@ private:
             const QJsonValue passed = each.result == logs::TestResult::Unknown
                 ? QJsonValue()
                 : QJsonValue(each.result == logs::TestResult::Passed);
-            runs << QJsonObject{{text("run"), number(each.number)},
-                                {text("name"), text(each.name)},
-                                {text("passed"), passed},
-                                {text("nodes"), nodes},
-                                {text("leaders"), leaders}};
+            runs << QJsonObject{{text("run"), number(each.number)}, {text("name"), text(each.name)},
+                                {text("passed"), passed},           {text("nodes"), nodes},
+                                {text("leaders"), leaders},         {text("warnings"), warnings}};
         }
         const QJsonObject all{{text("format"), text(log.format)},
                               {text("lines"), number(log.lines)},

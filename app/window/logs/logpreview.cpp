@@ -320,8 +320,10 @@ void LogPreview::showRun()
 {
     const logs::Run* chosen = run();
     m_model->show(m_log, chosen, m_filter->currentIndex());
-    m_warning->setText(chosen && !chosen->warnings.empty() ? QString::fromStdString(chosen->warnings.front())
-                                                           : QString());
+    QStringList warnings;
+    for (std::size_t i = 0; chosen && i < chosen->warnings.size(); ++i)
+        warnings << QString::fromStdString(chosen->warnings[i]);
+    m_warning->setText(warnings.join(u'\n'));
     m_warning->setVisible(!m_warning->text().isEmpty());
     m_open->setEnabled(chosen && !m_log->problem && m_progress->isHidden());
 }

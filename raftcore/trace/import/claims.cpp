@@ -313,6 +313,34 @@ void judgeRivals(Run& run, const Log& log, const Line* verdict)
 
 } // namespace
 
+void warnOfDoubtfulNodes(Run& run)
+{
+    constexpr std::size_t rarity =
+        10; // A real node that is cut off or down still has a tenth of the usual lines.
+    std::map<NodeId, std::size_t> lines;
+    std::set<NodeId> active;
+    std::size_t total = 0;
+    for (const Line& line : run.lines) {
+        ++lines[line.node];
+        total += line.node.isEmpty() ? 0U : 1U;
+        if (line.isUnderstood())
+            active.insert({line.node, line.peer});
+    }
+    const auto ports = std::ranges::count_if(run.nodes, isNamedByPort);
+    std::set<std::string> doubtful;
+    for (const NodeId& node : run.nodes) {
+        const bool isRare = !active.contains(node) && lines[node] * rarity * run.nodes.size() < total;
+        if (isRare || (isNamedByPort(node) && ports < std::ssize(run.nodes)))
+            doubtful.insert(node.toString());
+    }
+    if (!doubtful.empty())
+        run.warnings.push_back(
+            files::ErrorText::tr(
+                "Check that these are nodes, because the log hardly mentions them or names them "
+                "unlike the others: %1. A pattern “ignore” hides their lines.")
+                .arg(firstOf(doubtful)));
+}
+
 void settleClaims(Log& log)
 {
     Evidence best = Evidence::Behavior;

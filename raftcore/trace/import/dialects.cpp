@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Lines with fixed wording: Go's test runner, etcd, hashicorp/raft and our own exports.
-#include "raftcore/trace/import/reading.h"
+#include "raftcore/trace/import/addresses.h"
 
 namespace raft::trace::logs {
 
@@ -34,11 +34,7 @@ QRegularExpressionMatch matchPhrase(const std::vector<Phrase>& phrases, const QS
 // In a file that one node wrote, the remaining lines are that node's too.
 void giveToOnlyWriter(Lines& lines)
 {
-    std::set<NodeId> writers;
-    for (const Line& line : lines) {
-        if (!line.node.isEmpty() && !line.isHearsay)
-            writers.insert(line.node);
-    }
+    const std::set<NodeId> writers = writersOf(lines);
     for (Line& line : lines) {
         if (writers.size() == 1 && line.node.isEmpty() && line.time && !line.isInterpreted)
             line.node = *writers.begin();
@@ -184,7 +180,21 @@ bool isHashicorp(const Lines& lines)
     });
 }
 
-void readHashicorp(Lines& lines, HostNames& names)
+std::map<std::string, Lines> splitByContainer(const Lines& lines)
+{
+    // "vault-1  | …" or "[pod/vault-1/vault] …"
+    static const auto prefix = expression(R"(^(?|([A-Za-z][\w.-]*) +\| |\[pod/([\w.-]+)/[\w.-]+\] ))");
+    std::map<std::string, Lines> containers;
+    for (const Line& line : lines) {
+        if (const auto found = prefix.match(searchedPart(line.text)); found.hasMatch())
+            containers[found.captured(1).toStdString()].push_back(line);
+    }
+    if (std::ranges::count_if(containers, [](const auto& each) { return isHashicorp(each.second); }) < 2)
+        containers.clear();
+    return containers;
+}
+
+void readHashicorp(Lines& lines, Addresses& addresses, const NodeId& unnamed)
 {
     const std::string term = R"((?:.*?[ "]term"?[ =:](?<term>\d+))?)";
     static const std::vector<Phrase> phrases{
@@ -199,13 +209,13 @@ void readHashicorp(Lines& lines, HostNames& names)
             continue;
         const std::string host = address.match(text).captured(1).toStdString();
         if (!host.empty())
-            line.node =
-                names.of(host, host.size() > NodeId::maxSize ? host.substr(0, host.rfind(':')) : host);
+            line.node = addresses.nodeNamedBy(host);
     }
     // The JSON form leaves out the address.
-    if (std::all_of(lines.begin(), lines.end(), [](const Line& line) { return line.node.isEmpty(); })
-        && !lines.empty())
-        lines.front().node = NodeId::numbered(lines.front().source.file + 1);
+    const auto first = std::ranges::find_if(
+        lines, [](const Line& line) { return !line.isInterpreted && line.isUnderstood(); });
+    if (first != lines.end() && writersOf(lines).empty())
+        first->node = unnamed;
     giveToOnlyWriter(lines);
 }
 

@@ -17,7 +17,7 @@ QRegularExpression rule(const char* source)
         {"NODE",
          "(?:s|n|p|r|node|server?|sever|srv|svr|peers?|raft|rf|me|id|machine|replica|instance|inst|member|"
          "host|"
-         "self|nodeid|serverid|peerid|raftid|process|worker|localhost)"},
+         "self|nodeid|serverid|peerid|raftid|process|worker|hostport)"},
         {"ROLE", "(?:leader|pre ?candidate|c[ao]n?d[a-z]{2,4}te[sr]?|foll?owers?|follow(?= $))"},
         {"FILLER", "(?:(?:an?|the|new|now|as|to|be|state|role|raft|real|cluster) )*"},
         {"TERM", "(?:t|terms?|(?:cur|curr|current|my|new|c)term|ct|epoch)"},
@@ -55,7 +55,7 @@ public:
         static const auto state = rule(" (?:state|role|status|identity) (?:is )?(#) ");
         m_result.state = slotAt(state.match(m_text).capturedStart(1));
         if (m_text.contains(preVote))
-            return m_result; // its term has not begun
+            return labeled(); // its term has not begun
         if (!findChange() && !findVote() && !findMessage())
             findStatus();
         m_result.showsLeader = m_result.peer != Sentence::none && m_text.contains(leading);
@@ -65,10 +65,18 @@ public:
         findTerms();
         if (m_result.meaning == Meaning::Leader)
             findContext();
-        return m_result;
+        findOwnAddress();
+        return labeled();
     }
 
 private:
+    Sentence labeled()
+    {
+        static const auto word = rule(" (?!(?:info|debug|warn|error) )([a-z]+) $");
+        if (m_nodeAt >= 0)
+            m_result.label = word.match(m_text.left(m_nodeAt)).captured(1).toStdString();
+        return m_result;
+    }
     int slotAt(qsizetype position) const
     {
         return position < 0 ? Sentence::none
@@ -95,11 +103,15 @@ private:
             rule(" (?:from|form|to|for|by|with|->|<-|grants?|votedfor|target|counter|args|log|"
                  "TERM|index|len) (?:(?:NODE|[cfl]) )*$|"
                  " (?:from|form|for|by|args|(?:RPC|send) to) ROLE (?:id )?$");
-        static const auto afterCounter = rule("^ (?:@\\S+ )*# NODE $");
+        static const auto afterCounter = rule("^ (?:@\\S+ )*(?:hostport )?# (?!hostport)NODE $");
+        // Elsewhere in a line, an address is a peer's or a client's.
+        static const auto beforeOwnAddress =
+            rule("(?:^ (?:(?:@\\S+|#|,|info|debug|warn|error|at|NODE|ROLE|TERM) )*| NODE )hostport $");
         qsizetype at = m_text.indexOf(u'#');
         for (int slot = 0; at >= 0 && slot < 6; ++slot, at = m_text.indexOf(u'#', at + 1)) {
             const QString before = m_text.left(at);
-            if (slot == m_result.group || before.contains(object))
+            if (slot == m_result.group || before.contains(object)
+                || (before.endsWith(u" hostport ") && !before.contains(beforeOwnAddress)))
                 continue;
             const bool isNamed = before.contains(named);
             // In "17 S1 …" the first number is a counter.
@@ -120,12 +132,12 @@ private:
     void guessNode()
     {
         static const auto loose = rule(" (?!(?:TERM|from|to|for|by|with|got|has|votes?|count|counter|index|"
-                                       "idx|len|log|state|status|role|is|at|in|of|#|,) )"
+                                       "idx|len|log|state|status|role|is|at|in|of|hostport|#|,) )"
                                        "\\S+ (#) (?!votes? |ms |term $|# )");
         if (m_result.peer != Sentence::none)
             return;
         static const auto starter =
-            rule(" (?:election|leader) (?:from|for|by|in|on|at) (?:NODE )?(#) (?!term $|ms )");
+            rule(" (?:election|leader) (?:from|for|by|in|on|at) (?:(?!hostport)NODE )?(#) (?!term $|ms )");
         const bool namesStarter = m_result.meaning == Meaning::Candidate && m_text.contains(starter);
         m_nodeAt = (namesStarter ? starter : loose).match(m_text).capturedStart(1);
         m_result.node = slotAt(m_nodeAt);
@@ -258,6 +270,10 @@ private:
             return false;
         m_result.meaning = meaning;
         m_result.peer = slotAt(found.capturedStart(u"peer"));
+        static const auto rangeEnd = rule("(?:(?<! term| t) #| up| index) to $");
+        static const auto rangeStart = rule("^# (?:to|->) # ");
+        m_result.isPeerInRange = m_text.left(found.capturedStart(u"peer")).contains(rangeEnd)
+            || m_text.mid(found.capturedStart(u"peer")).contains(rangeStart);
         return true;
     }
 
@@ -332,6 +348,23 @@ private:
                 && !m_text.contains(u" sen") && meaning != Meaning::Vote)
                 m_result.terms.push_back(slotAt(found.capturedStart(2)));
         }
+    }
+
+    void findOwnAddress()
+    {
+        static const auto besideNode = rule("^# (?:at|on|addr|address) hostport (#) ");
+        // "Node 3 listening on localhost:5003" or "Address: localhost:5003"
+        static const auto announced =
+            rule("^(?:(?!(?:ROLE|peers?|to|with|for|from|not|connect[a-z]*) )\\S* )*?"
+                 "(?:(?:listen|start|serving|run|bind|bound|init)[a-z]* "
+                 "(?:(?!(?:ROLE|peers?|to|with|for|from) )\\S+ ){0,4}?"
+                 "(?:on|at) (?:addr |address )?|(?:(?<=^ |# )|@\\S+ |raft |my |own |listen )addr(?:ess)? "
+                 ")hostport (#) ");
+        const Match beside = m_nodeAt >= 0 ? besideNode.match(m_text.mid(m_nodeAt)) : Match();
+        m_result.ownAddress = slotAt(beside.hasMatch() ? m_nodeAt + beside.capturedStart(1)
+                                                       : announced.match(m_text).capturedStart(1));
+        if (m_result.subject == m_result.ownAddress)
+            m_result.subject = Sentence::none;
     }
 
     void findContext()

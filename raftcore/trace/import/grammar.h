@@ -15,7 +15,10 @@ struct Sentence {
     int node = none;
     bool isNodeNamed = false; // "node 7" is certainly a node; a bare 7 may be anything
     int subject = none;       // the node that the verb is about; the meaning holds only if that is `node`
+    std::string label;        // the word before `node`; empty if there is none, or only a tag
     int peer = none;
+    bool isPeerInRange = false; // In "entries 3 to 7", it is probably an index.
+    int ownAddress = none;      // the writer's
     int group = none;
     int state = none;          // a role given as a number
     std::vector<int> terms;    // the highest one is the node's

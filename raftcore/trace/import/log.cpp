@@ -5,8 +5,8 @@
 #include "raftcore/files/input.h"
 #include "raftcore/files/reservation.h"
 #include "raftcore/trace/export/wording.h"
+#include "raftcore/trace/import/addresses.h"
 #include "raftcore/trace/import/importer.h"
-#include "raftcore/trace/import/reading.h"
 
 #include <QDir>
 
@@ -120,7 +120,7 @@ private:
             if (const auto applied = applyPatterns(run.lines, m_options, m_names); !applied)
                 return applied.error();
             readExportedLines(run.lines);
-            readSentences(run.lines, m_options.progress);
+            readSentences(run.lines, m_addresses, m_options.progress);
         }
         return Ok{};
     }
@@ -132,6 +132,9 @@ private:
             format = "etcd";
         if (format.empty() && std::any_of(files.begin(), files.end(), isHashicorp))
             format = "hashicorp";
+        std::vector<std::string> fileNames = m_log.files;
+        if (format == "hashicorp")
+            splitContainers(files, fileNames);
         bool hasTicks = false;
         for (Lines& lines : files) {
             readStackTraces(lines);
@@ -142,35 +145,49 @@ private:
             if (format == "etcd")
                 readEtcd(lines, m_names);
             else if (format == "hashicorp")
-                readHashicorp(lines, m_names);
+                readHashicorp(lines, m_addresses, NodeId::numbered(m_filesDone + 1));
             else
                 readFreeText(lines);
             ++m_filesDone;
         }
         if (format.empty())
             format = hasTicks ? "dslogs" : "text";
+        m_addresses.settle(files, fileNames);
         m_log.runs = splitRuns(std::move(files));
         for (Run& run : m_log.runs)
             settleTimes(run, hasTicks && &run == &m_log.runs.front());
         return Ok{};
     }
 
+    // Each container counts as a file.
+    void splitContainers(std::vector<Lines>& files, std::vector<std::string>& fileNames)
+    {
+        for (std::size_t i = 0; i < m_log.files.size(); ++i) {
+            for (auto& [name, lines] : splitByContainer(files[i])) {
+                files[i].clear();
+                files.push_back(std::move(lines));
+                fileNames.push_back(name);
+            }
+        }
+        m_fileCount = files.size();
+    }
+
     void readFreeText(Lines& lines)
     {
         readExportedLines(lines);
-        readSentences(lines, m_options.progress);
+        readSentences(lines, m_addresses, m_options.progress);
         if (m_fileCount == 1 || std::any_of(lines.begin(), lines.end(), [](const Line& line) {
                 return line.meaning != Meaning::None;
             }))
             return;
         // A node that has a file of its own need not name itself.
         Lines named = lines;
+        const std::set<NodeId> writers = writersOf(lines);
         const NodeId node =
-            m_names.of(m_log.files[m_filesDone],
-                       QFileInfo(QString::fromStdString(m_log.files[m_filesDone])).baseName().toStdString());
+            writers.size() == 1 ? *writers.begin() : m_names.ofFile(m_log.files[m_filesDone], m_log.files);
         for (Line& line : named)
             line.node = node;
-        readSentences(named, m_options.progress);
+        readSentences(named, m_addresses, m_options.progress);
         for (Line& line : named) // the numbers of its peers cannot be matched with file names
             line.peer = NodeId();
         if (std::any_of(named.begin(), named.end(),
@@ -187,6 +204,8 @@ private:
         run.nodes.assign(nodes.begin(), nodes.end());
         m_names.explainIn(run);
         pairMessages(run);
+        m_addresses.warnIn(run);
+        warnOfDoubtfulNodes(run);
     }
 
     void assess(const std::string& path)
@@ -218,6 +237,13 @@ private:
                           "happened, "
                           "such as “S1 becomes leader in term 3”. Add a pattern for other wording.")
                           .arg(path, m_log.understood, m_log.lines)};
+        } else if (m_log.format != "etcd" && m_log.format != "hashicorp"
+                   && m_log.understood * 20 < m_log.lines) {
+            for (Run& run : m_log.runs) // Those two formats have fixed words for every election.
+                run.warnings.push_back(
+                    files::ErrorText::tr("Few lines were understood (%1 of %2), so elections may be missing. "
+                                         "Add a pattern for other wording.")
+                        .arg(m_log.understood, m_log.lines));
         }
     }
 
@@ -225,6 +251,7 @@ private:
     Progress m_report;
     Log m_log;
     HostNames m_names;
+    Addresses m_addresses{m_names};
     std::size_t m_bytes = 0, m_fileCount = 0, m_filesDone = 0;
     double m_done = 0;
 };
@@ -254,6 +281,16 @@ NodeId HostNames::of(const std::string& host, const std::string& shorter)
         id = NodeId::parse(std::string("host-").append(std::to_string(number)));
     m_taken.insert(*id);
     return m_ids[host] = *id;
+}
+
+NodeId HostNames::ofFile(const std::string& path, const std::vector<std::string>& paths)
+{
+    const auto fileOf = [](const std::string& each) { return QFileInfo(QString::fromStdString(each)); };
+    const QFileInfo file = fileOf(path);
+    const bool isShared = std::ranges::any_of(paths, [&](const std::string& other) {
+        return fileOf(other).path() != file.path() && fileOf(other).baseName() == file.baseName();
+    });
+    return of(path, (isShared ? file.dir().dirName() : file.baseName()).toStdString());
 }
 
 void HostNames::explainIn(Run& run) const
@@ -302,6 +339,28 @@ Error tooManyNodes(const std::string& path)
 {
     return Error{files::ErrorText::tr("%1: the log has more than %2 nodes, the limit for a recording")
                      .arg(path, limit::recordingNodes)};
+}
+
+std::set<NodeId> writersOf(const Lines& lines)
+{
+    std::set<NodeId> writers;
+    for (const Line& line : lines) {
+        if (!line.node.isEmpty() && !line.isHearsay)
+            writers.insert(line.node);
+    }
+    return writers;
+}
+
+std::string firstOf(const std::set<std::string>& names)
+{
+    constexpr std::size_t most = 5;
+    std::string text;
+    for (std::size_t count = 0; const std::string& name : names) {
+        if (count++ == most)
+            return text + ", …";
+        text.append(text.empty() ? "" : ", ").append(name);
+    }
+    return text;
 }
 
 const std::vector<std::string>& formatNames()

@@ -12,11 +12,14 @@
 namespace raft::trace::logs {
 
 using Lines = std::vector<Line>;
+class Addresses;
 
 // Gives hosts ids that fit into a NodeId.
 class HostNames {
 public:
     NodeId of(const std::string& host, const std::string& shorter = {});
+    // The file's name, or its folder's if one of the other paths has that name too.
+    NodeId ofFile(const std::string& path, const std::vector<std::string>& paths);
     std::size_t size() const { return m_ids.size(); }
     void explainIn(Run& run) const;
 
@@ -31,6 +34,9 @@ QString withPlainSpaces(QString text); // no-break spaces and other wide or narr
 Term termFrom(const QString& digits);
 Meaning roleNamed(const QString& word);
 Error tooManyNodes(const std::string& path);
+std::set<NodeId> writersOf(const Lines& lines);
+bool isNamedByPort(const NodeId& node);                  // such as S5001
+std::string firstOf(const std::set<std::string>& names); // "a, b, c, …"
 
 bool isShiviz(const Lines& lines);
 Result<std::vector<Run>> readShiviz(const Lines& lines, Log& log);
@@ -44,13 +50,16 @@ Result<Ok> applyPatterns(Lines& lines, const Options& options, HostNames& names)
 bool isEtcd(const Lines& lines);
 bool isHashicorp(const Lines& lines);
 void readEtcd(Lines& lines, HostNames& names);
-void readHashicorp(Lines& lines, HostNames& names);
+// The lines of each container in the joint output of Docker Compose or kubectl, if several of them run Raft.
+std::map<std::string, Lines> splitByContainer(const Lines& lines);
+void readHashicorp(Lines& lines, Addresses& addresses, const NodeId& unnamed);
 void readExportedLines(Lines& lines);
-void readSentences(Lines& lines, const Progress& progress);
+void readSentences(Lines& lines, Addresses& addresses, const Progress& progress);
 
 std::vector<Run> splitRuns(std::vector<Lines> files);
 void settleTimes(Run& run, bool keepsOrigin);
 void settleClaims(Log& log);
+void warnOfDoubtfulNodes(Run& run);
 void pairMessages(Run& run);
 Message messageOf(const Line& line);
 std::string_view afterNode(const Line& line); // the words, without the topic and node of a dslogs line

@@ -10,16 +10,6 @@ namespace {
 
 using std::chrono::milliseconds;
 
-std::set<NodeId> writersOf(const Lines& lines)
-{
-    std::set<NodeId> writers;
-    for (const Line& line : lines) {
-        if (!line.node.isEmpty() && !line.isHearsay)
-            writers.insert(line.node);
-    }
-    return writers;
-}
-
 void moveLines(Lines::iterator first, Lines::iterator last, Lines& to)
 {
     to.insert(to.end(), std::make_move_iterator(first), std::make_move_iterator(last));

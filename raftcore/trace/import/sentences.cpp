@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Applies the grammar to a whole file. What one line leaves open, the file's habits often decide.
+#include "raftcore/trace/import/addresses.h"
 #include "raftcore/trace/import/grammar.h"
-#include "raftcore/trace/import/reading.h"
 #include "raftcore/trace/import/shape.h"
 
 #include <unordered_map>
@@ -11,6 +11,8 @@ namespace raft::trace::logs {
 namespace {
 
 constexpr std::int64_t largestBareNode = 15;
+// Each address gets a number from here on, which is beyond those of a shape.
+constexpr std::int64_t firstAddress = 1'000'000'000'000;
 
 struct Occurrence {
     Line* line = nullptr;
@@ -48,9 +50,11 @@ std::string withTaggedTopic(const std::string& words)
 
 class SentenceReader {
 public:
+    explicit SentenceReader(Addresses& addresses) : m_addresses(addresses) { }
+
     void add(Line& line)
     {
-        Shape shape = shapeOf(withTaggedTopic(line.words));
+        Shape shape = numberedShapeOf(withTaggedTopic(line.words));
         const auto [known, isNew] = m_formOf.try_emplace(shape.words, m_forms.size());
         if (isNew)
             m_forms.push_back({QString::fromStdString(shape.words)});
@@ -62,7 +66,7 @@ public:
     void addHost(const NodeId& host)
     {
         if (m_hosts.insert(host).second) {
-            if (const auto numbers = shapeOf(host.view()).numbers; !numbers.empty())
+            if (const auto numbers = numberedShapeOf(host.view()).numbers; !numbers.empty())
                 m_numbered.emplace(numbers.back(), host);
         }
     }
@@ -83,7 +87,11 @@ public:
             form.sentence = parseSentence(form.shape.toStdString());
         }
         skipCounters();
-        findNodes();
+        if (m_hosts.empty()) {
+            findNodes();
+            findAddressedNodes();
+        }
+        findOldTerms();
         dropConstantTerms();
         findLeaderState();
         for (const Occurrence& each : m_lines)
@@ -91,6 +99,25 @@ public:
     }
 
 private:
+    Shape numberedShapeOf(std::string_view text)
+    {
+        Shape shape = shapeOf(text);
+        for (const auto& [slot, address] : shape.addresses) {
+            const auto [known, isNew] =
+                m_numberOf.try_emplace(address, firstAddress + std::ssize(m_addressList));
+            if (isNew)
+                m_addressList.push_back(address);
+            shape.numbers[slot] = known->second;
+        }
+        return shape;
+    }
+    // A plain number may be a port.
+    std::string addressOf(std::int64_t number) const
+    {
+        return number >= firstAddress ? m_addressList[static_cast<std::size_t>(number - firstAddress)]
+                                      : std::string(":").append(std::to_string(number));
+    }
+
     // How many lines contradict the guess that these slots hold a node and its term.
     static std::size_t contradictions(const std::vector<const Occurrence*>& lines, int node, int term)
     {
@@ -172,27 +199,129 @@ private:
         }
     }
 
-    // A number is a node if it does something that nodes do, or is the first thing in its line and has a label.
+    static bool acts(const Sentence& sentence)
+    {
+        return sentence.meaning != Meaning::None && sentence.evidence != Evidence::Behavior;
+    }
+
+    // A number may be a node if it does something that nodes do, or is the first thing in its line and has a label.
+    bool mayBeNode(const Occurrence& each) const
+    {
+        const Form& form = m_forms[each.form];
+        const Sentence& sentence = form.sentence;
+        const std::int64_t node = each.at(sentence.node);
+        const bool isSmall = node <= largestBareNode;
+        if (node < 0 || node >= firstAddress)
+            return false;
+        return sentence.isNodeNamed
+            ? acts(sentence) || (sentence.node == 0 && (isSmall || form.shape.indexOf(u'#') < 14))
+            : isSmall && ((acts(sentence) && !form.shape.contains(u"# -> # ")) || !sentence.terms.empty());
+    }
+
+    // Indexes, counts and ports stand in such places too, as in "(T1,I7)", "N=7" and "server 8080". So a number
+    // needs evidence: it has a role or a vote, it sends or receives, or it is written like the numbers that do.
     void findNodes()
+    {
+        static const auto clearLabel =
+            expression("^(?:s|node|server|peer|raft|rf|me|replica|leader|candidate|follower)$");
+        std::set<std::string> labels;
+        for (const Form& form : m_forms) {
+            if (QString::fromStdString(form.sentence.label).contains(clearLabel))
+                labels.insert(form.sentence.label);
+        }
+        std::set<std::int64_t> peers;
+        for (const Occurrence& each : m_lines) {
+            const Sentence& sentence = m_forms[each.form].sentence;
+            const bool isMessage = sentence.meaning == Meaning::Send || sentence.meaning == Meaning::Receive;
+            const bool isPlainWriter = sentence.isNodeNamed || sentence.label.empty();
+            if (!mayBeNode(each) || !acts(sentence) || (isMessage && !isPlainWriter))
+                continue;
+            addNumbered(each.at(sentence.node));
+            labels.insert(sentence.label);
+            if (!sentence.isPeerInRange)
+                peers.insert(each.at(sentence.peer));
+        }
+        m_hasNumberedActors = !m_numbered.empty();
+        const bool hasLargeActors = m_hasNumberedActors && m_numbered.rbegin()->first > largestBareNode;
+        std::set<std::int64_t> others;
+        for (const Occurrence& each : m_lines) {
+            const Sentence& sentence = m_forms[each.form].sentence;
+            const std::int64_t node = each.at(sentence.node);
+            if (!mayBeNode(each))
+                continue;
+            const bool fits = node <= largestBareNode || hasLargeActors || m_numbered.contains(node - 1);
+            if (peers.contains(node) || (fits && labels.contains(sentence.label)))
+                addNumbered(node);
+            else
+                others.insert(node);
+        }
+        if (m_numbered.empty()) { // The log has nothing to compare with.
+            for (const std::int64_t node : others)
+                addNumbered(node);
+        }
+        for (const Occurrence& each : m_lines) { // In an excerpt, some nodes write nothing.
+            const Sentence& sentence = m_forms[each.form].sentence;
+            const std::int64_t peer = each.at(sentence.peer);
+            if (peer >= 0 && peer <= largestBareNode && sentence.isNodeNamed && !sentence.isPeerInRange
+                && m_lines.size() < 100)
+                addNumbered(peer);
+        }
+        dropOtherLabels(labels);
+    }
+
+    // If "I7" and "I8" are no nodes, then "I2" is not S2.
+    void dropOtherLabels(const std::set<std::string>& labels)
+    {
+        std::map<std::string, std::map<std::int64_t, bool>> values;
+        for (const Occurrence& each : m_lines) {
+            const Sentence& sentence = m_forms[each.form].sentence;
+            const std::int64_t number = each.at(sentence.node);
+            if (number >= 0 && number < firstAddress && !sentence.label.empty()
+                && !labels.contains(sentence.label))
+                values[sentence.label][number] = m_numbered.contains(number);
+        }
+        for (const auto& [label, numbers] : values) {
+            const auto nodes = std::ranges::count_if(numbers, [](const auto& each) { return each.second; });
+            for (Form& form : m_forms) {
+                if (nodes * 2 <= std::ssize(numbers) && form.sentence.label == label)
+                    form.sentence.node = Sentence::none;
+            }
+        }
+    }
+
+    // An address that writes a line is the node that says it has this address. Without one, the address is the
+    // node's name, unless the log's nodes have numbers.
+    void findAddressedNodes()
+    {
+        std::map<std::int64_t, NodeId> owners;
+        for (const Occurrence& each : m_lines) {
+            const Sentence& sentence = m_forms[each.form].sentence;
+            if (const NodeId node = nodeNumbered(each.at(sentence.node)); !node.isEmpty())
+                owners.emplace(each.at(sentence.ownAddress), node);
+        }
+        for (const Occurrence& each : m_lines) {
+            const Sentence& sentence = m_forms[each.form].sentence;
+            const std::int64_t number = each.at(sentence.node);
+            if (number < firstAddress || m_numbered.contains(number))
+                continue;
+            const std::string address = addressOf(number);
+            const NodeId byPort =
+                nodeNumbered(QByteArray::fromStdString(address).split(':').last().toLongLong());
+            if (owners.contains(number) || !byPort.isEmpty())
+                m_numbered.emplace(number, owners.contains(number) ? owners[number] : byPort);
+            else if (!m_hasNumberedActors
+                     && (acts(sentence) || (sentence.node == 0 && !sentence.terms.empty())))
+                m_numbered.emplace(number, m_addresses.nodeNamedBy(address));
+        }
+    }
+
+    void findOldTerms()
     {
         for (const Occurrence& each : m_lines) {
             Form& form = m_forms[each.form];
-            const Sentence& sentence = form.sentence;
-            if (sentence.meaning == Meaning::Candidate && sentence.evidence >= Evidence::Change
+            if (form.sentence.meaning == Meaning::Candidate && form.sentence.evidence >= Evidence::Change
                 && termOf(each) == 0)
                 form.printsOldTerm = true;
-            const std::int64_t node = each.at(sentence.node);
-            const bool acts = sentence.meaning != Meaning::None && sentence.evidence != Evidence::Behavior;
-            const bool isSmall = node <= largestBareNode;
-            if (node < 0 || !m_hosts.empty())
-                continue;
-            if (sentence.isNodeNamed
-                    ? acts || (sentence.node == 0 && (isSmall || form.shape.indexOf(u'#') < 14))
-                    : isSmall && ((acts && !form.shape.contains(u"# -> # ")) || !sentence.terms.empty()))
-                addNumbered(node);
-            const std::int64_t peer = each.at(sentence.peer);
-            if (peer >= 0 && peer <= largestBareNode && sentence.isNodeNamed && m_lines.size() < 100)
-                addNumbered(peer); // in an excerpt, some nodes write nothing
         }
     }
     void addNumbered(std::int64_t number)
@@ -270,6 +399,8 @@ private:
         const NodeId named = nodeNumbered(each.at(sentence.node));
         if (line.node.isEmpty())
             line.node = named;
+        if (sentence.ownAddress != Sentence::none)
+            m_addresses.addOwn(line, addressOf(each.at(sentence.ownAddress)));
         for (const int slot : sentence.allTerms)
             line.mentionedTerm =
                 std::max(line.mentionedTerm,
@@ -292,10 +423,16 @@ private:
         line.isInTermZero = term == 0;
         const std::int64_t peer = each.at(sentence.peer);
         line.peer = nodeNumbered(peer);
-        if (line.peer.isEmpty() && peer >= 0 && m_numbered.size() == 1) // the others have their own files
+        const bool isAlone = m_numbered.size() == 1; // the others have their own files
+        if (line.peer.isEmpty() && isAlone && peer >= 0 && peer < Shape::lowestPort && !sentence.isPeerInRange
+            && (peer <= largestBareNode || m_numbered.begin()->first > largestBareNode))
             line.peer = NodeId::numbered(static_cast<std::uint64_t>(peer));
-        if (sentence.peer != Sentence::none
-            && (line.peer.isEmpty() || (line.peer == line.node && sentence.meaning != Meaning::Vote)))
+        const bool isElsewhere = line.peer.isEmpty() && peer >= 0 && (isAlone || peer >= Shape::lowestPort)
+            && (m_hosts.empty() || (m_hosts.size() == 1 && peer >= firstAddress));
+        if (isElsewhere)
+            m_addresses.addPeer(line, addressOf(peer));
+        else if (sentence.peer != Sentence::none
+                 && (line.peer.isEmpty() || (line.peer == line.node && sentence.meaning != Meaning::Vote)))
             return;
         line.meaning = sentence.meaning;
         line.showsLeader = sentence.showsLeader || (term > 0 && each.at(sentence.state) == m_leaderState);
@@ -308,6 +445,9 @@ private:
             line.context = qHash(each.at(slot), line.context);
     }
 
+    Addresses& m_addresses;
+    std::vector<std::string> m_addressList;
+    std::unordered_map<std::string, std::int64_t> m_numberOf; // of each address
     std::unordered_map<std::string, std::size_t> m_formOf;
     std::vector<Form> m_forms;
     std::vector<Occurrence> m_lines;
@@ -315,13 +455,14 @@ private:
     std::map<std::int64_t, NodeId> m_numbered;
     std::optional<std::int64_t> m_leaderState;
     bool m_hasGuessedLabels = false;
+    bool m_hasNumberedActors = false;
 };
 
 } // namespace
 
-void readSentences(Lines& lines, const Progress& progress)
+void readSentences(Lines& lines, Addresses& addresses, const Progress& progress)
 {
-    SentenceReader reader;
+    SentenceReader reader(addresses);
     for (std::size_t i = 0; i < lines.size(); ++i) {
         if (i % 1024 == 0 && !progress(static_cast<double>(i) / static_cast<double>(lines.size())))
             return;

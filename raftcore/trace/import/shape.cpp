@@ -5,7 +5,9 @@
 #include "raftcore/text/ascii.h"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
+#include <optional>
 
 namespace raft::trace::logs {
 
@@ -61,7 +63,8 @@ public:
         m_shape.words.push_back(' ');
         while (m_at < m_text.size()) {
             const char c = m_text[m_at];
-            m_at += c == ' ' ? 1 : isLetter(c) ? word() : isDigit(c) ? number() : symbol();
+            const std::size_t taken = c == ' ' ? 1 : address();
+            m_at += taken > 0 ? taken : isLetter(c) ? word() : isDigit(c) ? number() : symbol();
         }
         return std::move(m_shape);
     }
@@ -85,7 +88,53 @@ private:
         m_shape.words += ' ';
     }
 
+    // The length of the host in "localhost:5002", "10.0.0.2:7000", "[::]:7000" or " on :7000".
+    std::optional<std::size_t> hostLength() const
+    {
+        const std::string_view rest = m_text.substr(m_at);
+        if (rest.starts_with("localhost"))
+            return std::string_view("localhost").size();
+        if (isDigit(peek(0))) {
+            const std::size_t end = skip(0, [](char c) { return isDigit(c) || c == '.'; });
+            return std::ranges::count(rest.substr(0, end), '.') == 3 ? std::optional(end) : std::nullopt;
+        }
+        if (peek(0) == '[') {
+            const std::size_t end =
+                skip(1, [](char c) { return isDigit(c) || c == ':' || (c >= 'a' && c <= 'f'); });
+            return peek(end) == ']' && rest.substr(0, end).find("::") != std::string_view::npos
+                ? std::optional(end + 1)
+                : std::nullopt;
+        }
+        if (peek(0) != ':' || isLetter(behind(1)) || isDigit(behind(1)))
+            return std::nullopt;
+        constexpr std::array<std::string_view, 8> before{" node ", " server ", " peer ", " on ",
+                                                         " at ",   " to ",     " from ", " for "};
+        const bool isPort = skip(1, isDigit) > 4
+            && std::ranges::any_of(before,
+                                   [this](std::string_view word) { return m_shape.words.ends_with(word); });
+        return isPort ? std::optional<std::size_t>(0) : std::nullopt;
+    }
+
     // These return the number of bytes that they have read.
+    std::size_t address()
+    {
+        const std::optional<std::size_t> host = hostLength();
+        const bool hasPort = host && peek(*host) == ':' && isDigit(peek(*host + 1));
+        const bool isBarePort = !host && m_shape.words.ends_with(" port ") && skip(0, isDigit) >= 4;
+        if (!hasPort && !isBarePort)
+            return 0;
+        const std::size_t size = skip(hasPort ? *host + 1 : 0, isDigit);
+        if (isBarePort)
+            m_shape.words.resize(m_shape.words.size() - std::string_view("port ").size());
+        if (m_shape.words.ends_with(" # ") && (behind(1) == '(' || behind(1) == '[' || behind(1) == '@'))
+            add("at"); // "node 1 (localhost:5001)"
+        add("hostport #");
+        m_shape.addresses.emplace_back(m_shape.numbers.size(),
+                                       std::string(isBarePort ? ":" : "").append(m_text.substr(m_at, size)));
+        m_shape.numbers.push_back(Shape::unusable);
+        return size;
+    }
+
     std::size_t word()
     {
         if (!isLetter(behind(1)) && !isDigit(behind(1))) {
@@ -118,15 +167,15 @@ private:
     std::size_t number()
     {
         std::size_t size = skip(0, isDigit);
+        const bool isDate = size == 4 && (peek(4) == '/' || peek(4) == '-') && skip(5, isDigit) == 7
+            && peek(7) == peek(4) && skip(8, isDigit) == 10;
+        if (isDate)
+            return skip(8, isDigit);
         std::int64_t value = Shape::unusable;
         const bool isNegative =
             behind(1) == '-' && std::string_view(" :=[({").find(behind(2)) != std::string_view::npos;
         if (peek(size) == '.' && isDigit(peek(size + 1))) {
             size = skip(size, [](char c) { return isDigit(c) || c == '.'; });
-            if (peek(size) == ':' && isDigit(peek(size + 1))) { // the port stands for an address
-                m_shape.quoted += m_text.substr(m_at, size);
-                return size;
-            }
         } else if (size <= 12 && !isNegative) {
             std::from_chars(m_text.data() + m_at, m_text.data() + m_at + size, value);
         }

@@ -13,11 +13,14 @@ namespace raft::trace::logs {
 // The lines of one print statement share a shape, so a log has few of them.
 // Quoted text, dumps of entries and source locations are left out. A function's name in brackets becomes one
 // word, such as "@becomeleader", because it says where the line was printed and not what happened.
+// An address such as "localhost:5002" or "port 5002" becomes " hostport # ".
 struct Shape {
-    static constexpr std::int64_t unusable = -1; // negative, fractional or huge
+    static constexpr std::int64_t unusable = -1;     // negative, fractional or huge
+    static constexpr std::int64_t lowestPort = 1024; // that a program may listen on without privileges
     std::string words;
     std::vector<std::int64_t> numbers;
-    std::string quoted; // what was left out between quotation marks
+    std::vector<std::pair<std::size_t, std::string>> addresses; // with their places in `numbers`
+    std::string quoted;                                         // what was left out between quotation marks
 };
 Shape shapeOf(std::string_view text);
 

@@ -35,6 +35,18 @@ private Q_SLOTS:
         QCOMPARE(preview.run()->name, "Test (3A): a");
     }
 
+    void everyDoubtIsShown()
+    {
+        filetest::put(
+            "d.log",
+            "S1 sends RequestVote to localhost:5002\nS1 becomes leader T1\nserver 8080 votes for 1\n");
+        app::LogPreview preview({"d.log"});
+        QTRY_VERIFY_WITH_TIMEOUT(preview.run(), patience);
+        const auto* warning = preview.findChild<QLabel*>("warning");
+        QVERIFY(!warning->isHidden() && warning->text().contains("localhost:5002")
+                && warning->text().contains("S8080"));
+    }
+
     void aSavedPatternMakesALogReadable()
     {
         filetest::put("b.log", "oak rules round 3\n");

@@ -48,6 +48,35 @@ QString story(const QByteArray& text, const logs::Options& options = {})
     return runs.join(" | ");
 }
 
+// The first run's nodes and leaders, and then its warnings.
+QString overview(const Result<logs::Log>& log)
+{
+    if (!log || log->problem)
+        return QString::fromStdString((log ? *log->problem : log.error()).message);
+    const logs::Run& run = log->runs.front();
+    std::string text;
+    for (const NodeId& node : run.nodes)
+        text.append(node.view()).append(" ");
+    text.append("/ ").append(logs::leadersText(run, 9));
+    for (const std::string& warning : run.warnings)
+        text.append(" ! ").append(warning);
+    return QString::fromStdString(text);
+}
+
+// Each letter of `roles` is a line, one second after the other: F for a follower, and a digit for a won term.
+QByteArray hashicorpLog(const char* address, int second, const char* roles, const char* prefix = "")
+{
+    QString text;
+    for (const char role : QByteArray(roles)) {
+        const QString start = prefix + QString("2024-03-05T10:00:%1.100Z [INFO]  raft: ").arg(10 + second++);
+        const QString at = QString("Node at ") + address;
+        text += role == 'F' ? start + "entering follower state: follower=\"" + at + " [Follower]\"\n"
+                            : start + "entering candidate state: node=\"" + at + " [Candidate]\" term=" + role
+                + '\n' + start + "election won: tally=2\n";
+    }
+    return text.toUtf8();
+}
+
 QByteArray etcdLine(const char* time, const char* message)
 {
     return QString(R"({"level":"info","ts":"2024-03-05T%1","logger":"raft","msg":"%2"})")
@@ -281,6 +310,106 @@ private Q_SLOTS:
         QFETCH(QByteArray, text);
         QFETCH(QString, expected);
         QCOMPARE(story(text), expected);
+    }
+
+    void aNodeNeedsEvidence_data()
+    {
+        QTest::addColumn<QByteArray>("text");
+        QTest::addColumn<QString>("expected");
+        QTest::addColumn<QString>("warning");
+        const auto row = [](const char* name, const QByteArray& text, const char* expected,
+                            const char* warning = "") { QTest::newRow(name) << text << expected << warning; };
+        const QByteArray election = "S1 votes for S0 in T1\nS0 becomes leader in T1\n";
+        for (const char* line : {"(T1,I7) from leader", "(T1,C7) ok", "N=7 is committed in term 1",
+                                 "id 42 applied", "server 8080 is ready", "S0 sends entries 3 to 7",
+                                 "S1 received entries from 7 to 9", "entry 7 is of term 1", "logsLen: 10 T1",
+                                 "server addr is :127.0.0.1:8001", "2022/08/28 raft 1 is in term 1"})
+            row(line, election + line, "S0 S1 / S0 (1)");
+        row("a quiet node", election + "S2 waits", "S0 S1 S2 / S0 (1)");
+        row("a quiet bare node", "[0] becomes leader in term 1\n[2] term 1 waits", "S0 S2 / S0 (1)");
+        row("a rare node", election.repeated(30) + "S3 needs a snapshot", "S0 S1 S3 / S0 (1)",
+            "are nodes.*: S3\\.");
+        row("a port among numbers", election + "server 5001 votes for 0", "S0 S1 S5001 / S0 (1)",
+            ": S5001\\.");
+        row("little is understood", election.repeated(3) + QByteArray("noise\n").repeated(200),
+            "S0 S1 / S0 (1)", "Few lines");
+
+        const QByteArray leader = "10:00:01 [node1] received vote from localhost:5002\n"
+                                  "10:00:02 [node1] becomes leader for term 1\n";
+        row("an unknown address", leader, "S1 / S1 (1)", "left out: localhost:5002\\.");
+        row("an unknown port", "node 1 sends RequestVote to 5002\nnode 1 becomes leader in term 1",
+            "S1 / S1 (1)", "left out: 5002\\.");
+        for (const char* own :
+             {"Node node2 listening on localhost:5002", "Address: 127.0.0.1:5002",
+              "node 2 started on port 5002", "node 2 (0.0.0.0:5002) is up", "listening on [::]:5002"})
+            row(own, leader + "\f10:00:00 " + own + "\n10:00:01 [node2] votes for node1 in term 1",
+                "S1 S2 / S1 (1)");
+        row("an address beside the number", "node 1 at 10.0.0.1:7000 became leader in term 1", "S1 / S1 (1)");
+        row("an address before the number", "[10.0.0.1:7000] node 1 became leader in term 1", "S1 / S1 (1)");
+        row("addresses as names",
+            "10.0.0.1:7000 became leader in term 1\n10.0.0.2:7000 became leader in term 2",
+            "10.0.0.1:7000 10.0.0.2:7000 / 10.0.0.1:7000 (1), 10.0.0.2:7000 (2)");
+        row("ports as names",
+            "node 5001 sends RequestVote to localhost:5002\nnode 5001 becomes leader in term 1",
+            "S5001 S5002 / S5001 (1)");
+        row("a leader's address",
+            "10:00:01 became leader in term 1\f10:00:02 became follower of 10.0.0.1:7000 in term 1",
+            "n0 n1 / n0 (1)");
+        row("one address in free text",
+            "10:00:01 server [::]:7000 became leader in term 1\f10:00:02 server [::]:7000 became leader in "
+            "term 2",
+            "n0 n1 / n0 (1), n1 (2)", "a node of its own");
+
+        const auto twoFiles = [](const char* address, int start) {
+            return QByteArray(hashicorpLog(address, 0, "F2F") + '\f' + hashicorpLog(address, start, "F3"));
+        };
+        row("one wildcard", twoFiles("[::]:7000", 1), "n0 n1 / n0 (2), n1 (3)");
+        row("one wildcard, later", twoFiles("0.0.0.0:7000", 9), "n0 n1 / n0 (2), n1 (3)",
+            "a node of its own");
+        row("one address", twoFiles("127.0.0.1:70", 1), "n0 n1 / n0 (2), n1 (3)", "a node of its own");
+        row("one address, later", twoFiles("a:1", 9), "a:1 / a:1 (2), a:1 (3)", "as one node");
+        row("containers",
+            hashicorpLog(":7000", 0, "F2F", "a-1  | ") + hashicorpLog(":7000", 1, "F3", "b-1  | "),
+            "a-1 b-1 / a-1 (2), b-1 (3)");
+        row("servers in one file", hashicorpLog("[::]:7000", 0, "FF2"), "[::]:7000 / [::]:7000 (2)",
+            "several servers");
+        row("another program's file", hashicorpLog("a:1", 0, "F2") + "\f2024-03-05T10:00:11Z proxy is up",
+            "a:1 / a:1 (2)");
+    }
+    void aNodeNeedsEvidence()
+    {
+        QFETCH(QByteArray, text);
+        QFETCH(QString, expected);
+        QFETCH(QString, warning);
+        const QString told = overview(logOf(text));
+        QCOMPARE(told.section(" ! ", 0, 0), expected);
+        QVERIFY2(told.count(" ! ") == (warning.isEmpty() ? 0 : 1)
+                     && told.contains(QRegularExpression(warning)),
+                 qPrintable(told));
+    }
+
+    void anIndexIsNotTheNodeWithItsNumber()
+    {
+        QCOMPARE(story("S0 becomes leader in T1\n(T6,I0) ok\n(T6,I7) ok\n(T6,I8) ok"), "S0:leader@1");
+    }
+
+    void aMessageReachesTheOwnerOfItsAddress()
+    {
+        QCOMPARE(
+            story("10:00:00 node 2 listening on localhost:5002\n10:00:01 node 2 votes for localhost:5001 in "
+                  "term 1\f"
+                  "10:00:00 node 1 listening on localhost:5001\n10:00:02 node 1 becomes leader in term 1"),
+            "S2>S1@1 S1:leader@1");
+    }
+
+    void filesAreNamedByTheirFoldersAndMayBeRotated()
+    {
+        QVERIFY(QDir().mkdir("a") && QDir().mkdir("b"));
+        filetest::put("a/raft.log.1", hashicorpLog("[::]:7000", 0, "F2"));
+        filetest::put("a/raft.log", hashicorpLog("[::]:7000", 5, "F4"));
+        filetest::put("b/raft.log", hashicorpLog("[::]:7000", 0, "F3F").replace(":11.", ":12."));
+        QCOMPARE(overview(logs::readLog({"a"})), "[::]:7000 / [::]:7000 (2), [::]:7000 (4)");
+        QCOMPARE(overview(logs::readLog({"a", "b"})), "a b / a (2), b (3), a (4)");
     }
 
     void rivalsWithoutProofGetAWarning()
