@@ -218,17 +218,32 @@ private:
             : isSmall && ((acts(sentence) && !form.shape.contains(u"# -> # ")) || !sentence.terms.empty());
     }
 
+    // The words that clearly mean a node, and the one that most lines have before theirs.
+    std::set<std::string> plainLabels() const
+    {
+        std::set<std::string> labels{"s",  "node",    "server", "peer",      "raft",    "rf",
+                                     "me", "replica", "leader", "candidate", "follower"};
+        std::map<std::string, std::size_t> counts;
+        std::size_t total = 0;
+        for (const Occurrence& each : m_lines) {
+            if (mayBeNode(each)) {
+                ++counts[m_forms[each.form].sentence.label];
+                ++total;
+            }
+        }
+        for (const auto& [label, count] : counts) {
+            // In a wrapped log, "(T1,I7)" may begin many lines.
+            if (count * 2 > total && label != "i")
+                labels.insert(label);
+        }
+        return labels;
+    }
+
     // Indexes, counts and ports stand in such places too, as in "(T1,I7)", "N=7" and "server 8080". So a number
     // needs evidence: it has a role or a vote, it sends or receives, or it is written like the numbers that do.
     void findNodes()
     {
-        static const auto clearLabel =
-            expression("^(?:s|node|server|peer|raft|rf|me|replica|leader|candidate|follower)$");
-        std::set<std::string> labels;
-        for (const Form& form : m_forms) {
-            if (QString::fromStdString(form.sentence.label).contains(clearLabel))
-                labels.insert(form.sentence.label);
-        }
+        std::set<std::string> labels = plainLabels();
         std::set<std::int64_t> peers;
         for (const Occurrence& each : m_lines) {
             const Sentence& sentence = m_forms[each.form].sentence;

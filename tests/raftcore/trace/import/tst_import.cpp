@@ -327,6 +327,7 @@ private Q_SLOTS:
             row(line, election + line, "S0 S1 / S0 (1)");
         row("a quiet node", election + "S2 waits", "S0 S1 S2 / S0 (1)");
         row("a quiet bare node", "[0] becomes leader in term 1\n[2] term 1 waits", "S0 S2 / S0 (1)");
+        row("the usual label", "S0 becomes leader in T1\np1 waits\np2 waits", "S0 S1 S2 / S0 (1)");
         row("a rare node", election.repeated(30) + "S3 needs a snapshot", "S0 S1 S3 / S0 (1)",
             "are nodes.*: S3\\.");
         row("a port among numbers", election + "server 5001 votes for 0", "S0 S1 S5001 / S0 (1)",
