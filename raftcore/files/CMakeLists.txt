@@ -3,5 +3,5 @@ raftarium_library(raftcore_files
   ENGINE
     cleaning.cpp decoder.cpp encoding.cpp errortext.cpp terminaltext.cpp
   SOURCES
-    csv.cpp input.cpp linereader.cpp output.cpp reservation.cpp
+    csv.cpp gzip.cpp input.cpp linereader.cpp output.cpp reservation.cpp
   LINK raftcore_text raftcore_platform ZLIB::ZLIB Threads::Threads)

@@ -11,6 +11,7 @@
 #include "raftcore/files/input.h"
 #include "raftcore/files/output.h"
 #include "raftcore/platform/parallel.h"
+#include "raftcore/text/shellword.h"
 
 #include <QFileInfo>
 
@@ -83,6 +84,38 @@ void gradeFiles(Gradebook& book, raft::course::Grading how)
     });
 }
 
+// The exercises whose numbers the lists of --only lack.
+raft::Result<std::set<std::size_t>> exercisesLeftOut(const QStringList& lists, std::size_t count)
+{
+    std::set<std::size_t> leftOut;
+    if (lists.isEmpty())
+        return leftOut;
+    for (std::size_t i = 0; i < count; ++i)
+        leftOut.insert(i);
+    for (const QString& word : lists.join(u',').split(u',')) {
+        if (word.toUInt() < 1 || word.toUInt() > count)
+            return gradeError(
+                GradeTr::tr("--only: “%1” is not the number of an exercise; expected numbers from 1 to %2")
+                    .arg(word, QString::number(count)));
+        leftOut.erase(word.toUInt() - 1);
+    }
+    return leftOut;
+}
+
+// `arguments` begin with "grade".
+QString commandWithOnly(const QStringList& arguments, const QString& list)
+{
+    QStringList words{u"raftarium-cli grade --only"_s, list};
+    const qsizetype optionsEnd = arguments.contains(u"--") ? arguments.indexOf(u"--") : arguments.size();
+    for (qsizetype i = 1; i < arguments.size(); ++i) {
+        if (i >= optionsEnd || arguments[i].section(u'=', 0, 0) != u"--only")
+            words << raft::shellWord(arguments[i]);
+        else if (!arguments[i].contains(u'='))
+            ++i;
+    }
+    return words.join(u' ');
+}
+
 raft::Result<Gradebook> gradebookFor(const app::CommandLine& line)
 {
     const QStringList words = line.words();
@@ -99,6 +132,10 @@ raft::Result<Gradebook> gradebookFor(const app::CommandLine& line)
     Gradebook book{std::move(*exercises),       {},
                    std::move(roster->students), std::move(roster->assignments),
                    line.isSet(u"roster"_s),     roster->warnings};
+    const auto leftOut = exercisesLeftOut(line.values(u"only"_s), book.exercises.size());
+    if (!leftOut)
+        return leftOut.error();
+    book.leftOut = *leftOut;
     for (const QString& word : words.mid(1)) {
         if (const auto readable = raft::files::checkReadable(word.toStdString()); !readable)
             return readable.error();
@@ -209,6 +246,10 @@ Usage gradeUsage()
            {u"excel"_s, u"FILE"_s, GradeTr::tr("Write both tables as an .xlsx workbook.")},
            {u"moodle"_s, u"FILE"_s, GradeTr::tr("Write a CSV file for Moodle's grade import.")},
            {u"canvas"_s, u"FILE"_s, GradeTr::tr("Write a CSV file for the Canvas gradebook.")},
+           {u"only"_s, u"LIST"_s,
+            GradeTr::tr("Put only these exercises into the uploads for Moodle and Canvas. They are numbered "
+                        "in order, "
+                        "as in 1,3.")},
            {u"gradescope"_s, u"FILE"_s,
             GradeTr::tr("Write Gradescope's results.json for one student's files.")},
            {u"json"_s, {}, GradeTr::tr("Print the table as JSON.")},
@@ -230,6 +271,7 @@ int runGrade(const QStringList& arguments)
     gradeFiles(*book,
                line.isSet(u"regrade"_s) ? raft::course::Grading::AgainstNewGoal
                                         : raft::course::Grading::AsHandedOut);
+    book->commandWithOnly = [&arguments](const QString& list) { return commandWithOnly(arguments, list); };
     findOwners(*book);
     findStrays(*book);
     report(*book, line);

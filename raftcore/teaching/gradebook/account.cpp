@@ -11,7 +11,7 @@ namespace {
 QString adviceFor(const Gradebook& book, const GradedFile& file)
 {
     if (file.isUnsupported)
-        return GradeTr::tr("Unpack the zip file with another program, and grade the folder.");
+        return GradeTr::tr("Unpack it with another program, and grade the folder.");
     if (!file.isSubmission)
         return GradeTr::tr("Look at it, or ask for the file that “Hand in” saved.");
     if (file.grade.reason.find("--regrade") != std::string::npos)
@@ -67,15 +67,8 @@ bool reachesStudents(const Gradebook& book, GradedFile& file, const std::vector<
 QString withoutGrades(const Gradebook& book)
 {
     const auto listed = std::ranges::count(book.students, true, &Student::isListed);
-    std::set<std::size_t> graded;
-    for (const GradedFile& file : book.files) {
-        for (const std::size_t owner : file.owners) {
-            if (book.hasGrade(owner, file.exercise))
-                graded.insert(owner);
-        }
-    }
     return GradeTr::tr("Students without a grade, who are in no upload: %1 of %2")
-        .arg(listed - std::ssize(graded))
+        .arg(listed - std::ssize(book.gradedStudents()))
         .arg(listed);
 }
 
@@ -104,7 +97,7 @@ Account settleAccount(Gradebook& book, const std::vector<Platform>& platforms)
         const bool isLost = file.total() > 0 && !isOnlyGradescope && !reachesStudents(book, file, uploads);
         account.graded += file.isGraded() ? 1U : 0U;
         account.notUploaded += isLost ? 1U : 0U;
-        if (isLost)
+        if (isLost && !book.leftOut.contains(file.exercise))
             file.warnings.prepend(GradeTr::tr("Its points (%1) are not in the upload.").arg(file.total()));
         if (!file.warnings.isEmpty())
             account.warnings << QString::fromStdString(file.path) + u": "_s + file.warnings.join(u' ');

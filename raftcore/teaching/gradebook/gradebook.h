@@ -8,6 +8,7 @@
 #include <QCoreApplication>
 #include <QVariant>
 
+#include <functional>
 #include <set>
 
 // What `grade` reads and writes.
@@ -47,7 +48,6 @@ struct GradedFile {
     QStringList warnings{};            // each says what to do
     bool isDuplicate = false;          // another file for this exercise has the same student ID or owner
     std::string sameMovesAs{};         // the path of another student's file
-    bool isStray = false;              // Its download is not known to be for its exercise.
     bool isForOtherUpload = false;     // Its whole download is for an exercise that is not being graded.
 
     [[nodiscard]] double total() const;
@@ -64,14 +64,26 @@ struct Gradebook {
     std::vector<CanvasAssignment> assignments{};
     bool hasRoster = false;
     QStringList warnings{}; // that are not about one file
-    std::set<std::pair<std::size_t, std::size_t>>
-        withheld{}; // students and exercises whose strays do not count
+    // The students and exercises with a graded file that was not sent to the wrong assignment.
+    std::set<std::pair<std::size_t, std::size_t>> handedIn{};
+    std::set<std::size_t> leftOut{}; // the exercises that --only keeps out of the uploads
+    // The lecturer's command with this value for --only, quoted for a shell.
+    std::function<QString(const QString&)> commandWithOnly{};
 
     // For an upload.
     [[nodiscard]] bool hasGrade(std::size_t student, std::size_t exercise) const
     {
-        return students[student].isListed && students[student].best[exercise] != nullptr
-            && !withheld.contains({student, exercise});
+        return students[student].isListed && handedIn.contains({student, exercise})
+            && !leftOut.contains(exercise);
+    }
+    [[nodiscard]] std::set<std::size_t> gradedStudents() const
+    {
+        std::set<std::size_t> graded;
+        for (const auto& [student, exercise] : handedIn) {
+            if (hasGrade(student, exercise))
+                graded.insert(student);
+        }
+        return graded;
     }
 };
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Finds the submissions in folders and zip files, and who sent them.
+#include "raftcore/files/gzip.h"
 #include "raftcore/files/input.h"
 #include "raftcore/teaching/gradebook/archive.h"
 #include "raftcore/teaching/gradebook/gradebook.h"
@@ -179,11 +180,12 @@ private:
 
     void addFile(const Place& place, bool isArgument)
     {
-        if (const auto html =
-                isWebPage(place.path) ? files::readText(place.path, files::limit::scenarioBytes) : Error{})
-            return addPasted(place, *html);
         if (!isArchive(place.path)) {
-            if (!isMetadata(place) || !addMetadata(place, files::readText(place.path, maxMetadataBytes)))
+            std::error_code ignored; // A pipe can be read only once, and gradeFile() does that.
+            const auto text = std::filesystem::is_regular_file(place.path, ignored)
+                ? files::readText(place.path, maxBytesOf(place))
+                : Error{};
+            if (!text || !(addMetadata(place, *text) || addPasted(place, *text)))
                 addRow(place);
             return;
         }
@@ -241,7 +243,7 @@ private:
         }
         if (isZip && depth == deepestArchive)
             return refuse(place, GradeTr::tr("zip files may be nested %1 deep").arg(deepestArchive));
-        if (!isZip && size > (isMetadata(place) ? maxMetadataBytes : files::limit::scenarioBytes))
+        if (!isZip && size > maxBytesOf(place))
             return refuse(place, GradeTr::tr("the file is too large for a submission"));
         if (size > allowance.bytes)
             return refuse(place,
@@ -258,22 +260,34 @@ private:
             return reportDamage(place, bytes.error(), isInDownload);
         if (isZip)
             return unpack(*bytes, place, depth + 1, false, allowance);
+        const auto room =
+            std::min<std::uint64_t>({files::limit::scenarioBytes, allowance.bytes, m_left.bytes});
+        bytes = files::gunzipped(std::move(*bytes), room);
+        const std::uint64_t growth = bytes ? std::max<std::uint64_t>(bytes->size(), size) - size : room;
+        allowance.bytes -= growth;
+        m_left.bytes -= growth;
+        if (!bytes)
+            return reportDamage(place, bytes.error(), false);
         const std::string text = files::cleanText(*bytes);
-        if (isWebPage(place.path))
-            return addPasted(place, text);
-        if (!isMetadata(place) || !addMetadata(place, text))
+        if (!addMetadata(place, text) && !addPasted(place, text))
             addRow(place).contents = course::submissionFromJson(text);
     }
 
-    void addPasted(const Place& place, const std::string& html)
+    // Returns false for a file that should itself be a submission.
+    bool addPasted(const Place& place, const std::string& text)
     {
-        const std::vector<std::string> submissions = submissionsInHtml(html);
-        if (submissions.empty())
+        const bool isPage = isWebPage(place.path);
+        if (!isPage && text.starts_with('{') && !text.starts_with("{\\rtf"))
+            return false;
+        const std::vector<std::string> submissions =
+            isPage ? submissionsInHtml(text) : submissionsInLinks(text);
+        if (isPage && submissions.empty())
             refuse(place, GradeTr::tr("the text contains no submission"));
-        for (const std::string& text : submissions) {
-            addRow(place).contents = course::submissionFromJson(text);
+        for (const std::string& each : submissions) {
+            addRow(place).contents = course::submissionFromJson(each);
             m_rows.back().isPasted = true;
         }
+        return isPage || !submissions.empty();
     }
 
     void noteSender(const Place& place)
@@ -294,6 +308,10 @@ private:
 
     // It holds the results of all earlier attempts.
     static constexpr std::size_t maxMetadataBytes = 64U << 20U;
+    static std::size_t maxBytesOf(const Place& place)
+    {
+        return isMetadata(place) ? maxMetadataBytes : files::limit::scenarioBytes;
+    }
 
     static bool isMetadata(const Place& place)
     {
@@ -301,13 +319,13 @@ private:
         return !place.sender && (name == gradescopeMetadata || name == gradescopeExport);
     }
 
-    bool addMetadata(const Place& place, const Result<std::string>& text)
+    bool addMetadata(const Place& place, const std::string& text)
     {
-        if (!text)
+        if (!isMetadata(place))
             return false;
         const std::string folder = place.path.substr(0, place.path.rfind('/') + 1);
-        auto found = sendersInExport(*text, QString::fromStdString(folder));
-        if (std::vector<Sender> senders = sendersInMetadata(*text); !senders.empty())
+        auto found = sendersInExport(text, QString::fromStdString(folder));
+        if (std::vector<Sender> senders = sendersInMetadata(text); !senders.empty())
             found[folder] = std::move(senders);
         m_metadata.insert(found.begin(), found.end());
         return !found.empty();

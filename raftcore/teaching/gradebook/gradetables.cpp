@@ -138,6 +138,25 @@ QJsonArray objectsOf(const Table& table)
     return objects;
 }
 
+// For an exercise without a graded file. A student may have uploaded a whole project, so only a few files are named.
+QString adviceToStudent(const Gradebook& book, std::size_t exercise)
+{
+    constexpr qsizetype maxLines = 7;
+    const auto nearest = std::ranges::find(book.files, exercise, &GradedFile::exercise);
+    QStringList lines{nearest != book.files.end() ? nearest->result() : u"missing"_s,
+                      GradeTr::tr("No file was graded for “%1”. Work on this exercise, click “Hand in”, and "
+                                  "upload the .json file that it saves.")
+                          .arg(book.exercises[exercise].title())};
+    for (const GradedFile& file : book.files) {
+        const QString why = file.isGraded() ? GradeTr::tr("it is for “%1”").arg(file.madeFor)
+            : file.isSubmission             ? textOf(file.grade.reason)
+                                            : GradeTr::tr("it is not a readable submission");
+        if (lines.size() < maxLines)
+            lines << cellText(u"%1: %2"_s.arg(textOf(file.path).section(u'/', -1), why));
+    }
+    return lines.join(u'\n');
+}
+
 } // namespace
 
 QString cellText(const QVariant& value)
@@ -267,8 +286,10 @@ Result<std::string> gradesForGradescope(const Gradebook& book)
     for (std::size_t i = 0; i < book.exercises.size(); ++i) {
         const GradedExercise& exercise = book.exercises[i];
         const GradedFile* best = nullptr;
-        for (const GradedFile& file : book.files)
-            best = file.exercise == i && (best == nullptr || file.total() > best->total()) ? &file : best;
+        for (const GradedFile& file : book.files) {
+            if (file.exercise == i && file.isGraded() && (best == nullptr || file.total() > best->total()))
+                best = &file;
+        }
         const QString title = textOf(exercise.scenario.title);
         for (std::size_t part = 0; part < exercise.weights.size(); ++part) {
             QJsonObject test{
@@ -279,7 +300,7 @@ Result<std::string> gradesForGradescope(const Gradebook& book)
             if (part == 0)
                 test.insert(u"output"_s,
                             best != nullptr ? (best->result() + u' ' + textOf(best->grade.reason)).trimmed()
-                                            : u"missing"_s);
+                                            : adviceToStudent(book, i));
             else // It would give the answer away to a student who submits again.
                 test.insert(u"visibility"_s, u"after_published"_s);
             tests.append(test);

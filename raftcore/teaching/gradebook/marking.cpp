@@ -4,6 +4,8 @@
 #include "raftcore/teaching/course/course.h"
 #include "raftcore/teaching/gradebook/gradebook.h"
 
+#include <QRegularExpression>
+
 #include <numeric>
 
 namespace raft::gradebook {
@@ -135,7 +137,12 @@ void gradeFile(const std::vector<GradedExercise>& exercises, course::Grading how
         file.madeFor = file.isGraded() ? exercises[file.exercise].title()
                                        : QString::fromStdString(submission->exercise.title);
     } else {
-        file.grade.reason = submission.error().message;
+        static const QRegularExpression packed(uR"((?i)\.(7z|rar|tar|tar\.gz|tgz|bz2|xz|zst)\z)"_s);
+        const QString method = packed.match(QString::fromStdString(file.path)).captured(1);
+        file.isUnsupported = file.isUnsupported || !method.isEmpty();
+        file.grade.reason = method.isEmpty()
+            ? submission.error().message
+            : GradeTr::tr("Raftarium lacks the compression method %1").arg(method).toStdString();
     }
     file.points = exercises[file.exercise].weights;
     for (std::size_t i = 0; i < file.points.size(); ++i) {

@@ -4,6 +4,7 @@
 #include <QRegularExpression>
 
 #include <map>
+#include <set>
 
 namespace raft::gradebook {
 
@@ -56,10 +57,30 @@ QStringView firstObjectIn(QStringView text)
 
 } // namespace
 
+std::vector<std::string> submissionsInLinks(const std::string& html)
+{
+    // "course.html#file=eyJzdWJt…", also inside a mail filter's link. In base64, "{" and what follows begin so.
+    static const QRegularExpression link(uR"((?:#|%23)file(?:=|%3[Dd])(e[wy][\w-]+))"_s);
+    // An editor may keep the whole link only as the target of a shortened text, or put markup into a long word.
+    const QString page = QString::fromStdString(html);
+    std::set<QString> codes;
+    for (const auto& match : link.globalMatch(page + u' ' + textOfHtml(page)))
+        codes.insert(match.captured(1));
+    std::set<std::string> files;
+    for (const QString& code : codes) {
+        if (const auto next = codes.upper_bound(code); next != codes.end() && next->startsWith(code))
+            continue;
+        const QString file =
+            QString::fromUtf8(QByteArray::fromBase64(code.toLatin1(), QByteArray::Base64UrlEncoding));
+        files.insert(firstObjectIn(file).toString().toStdString());
+    }
+    return {files.begin(), files.end()};
+}
+
 std::vector<std::string> submissionsInHtml(const std::string& html)
 {
     static const QRegularExpression start(uR"((?=\{\s*"submission"\s*:))"_s);
-    std::vector<std::string> submissions;
+    std::vector<std::string> submissions = submissionsInLinks(html);
     for (const QString& part : textOfHtml(QString::fromStdString(html)).split(start).mid(1))
         submissions.push_back(firstObjectIn(part).toString().toStdString());
     return submissions;

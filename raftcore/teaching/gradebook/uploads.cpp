@@ -158,12 +158,7 @@ public:
 
     Upload write()
     {
-        for (std::size_t i = 0; i < m_book.students.size(); ++i) {
-            for (std::size_t exercise = 0; exercise < m_book.exercises.size(); ++exercise) {
-                if (m_book.hasGrade(i, exercise))
-                    m_upload.students.insert(i);
-            }
-        }
+        m_upload.students = m_book.gradedStudents();
         if (m_platform == Platform::Moodle)
             keepKnownToMoodle(m_book, m_upload);
         else
@@ -177,10 +172,12 @@ public:
         for (std::size_t exercise = 0; exercise < m_book.exercises.size(); ++exercise) {
             if (std::ranges::any_of(m_upload.students,
                                     [&](std::size_t each) { return m_book.hasGrade(each, exercise); }))
-                addColumn(exercise);
-            else
+                m_columns.push_back(exercise);
+            else if (!m_book.leftOut.contains(exercise))
                 leftOut << u"“%1”"_s.arg(m_book.exercises[exercise].title());
         }
+        for (const std::size_t exercise : m_columns)
+            addColumn(exercise);
         if (m_platform == Platform::Canvas)
             m_upload.table.insert(1, m_pointsPossible);
         if (m_upload.students.empty())
@@ -246,12 +243,20 @@ private:
                                   "Cells of “%1” that repeat the roster's grade, because the student has no "
                                   "file: %2.")
                                   .arg(title, QString::number(repeated));
-        if (!empty.isEmpty())
-            m_upload.notes << GradeTr::tr(
-                                  "Empty cells in “%1”: %2. %3 will erase any grade that these students have "
-                                  "there. To avoid that, write one upload for each exercise: name only that "
-                                  "exercise, and keep all downloads in the command.")
-                                  .arg(title, empty.join(u"; "), m_name);
+        if (empty.isEmpty())
+            return;
+        // A student has a row only for a grade, so a column with gaps is never the only one.
+        QStringList others;
+        for (const std::size_t other : m_columns) {
+            if (other != index)
+                others << QString::number(other + 1);
+        }
+        m_upload.notes
+            << GradeTr::tr("Empty cells in “%1”: %2. %3 will erase any grade that these students have there. "
+                           "With --only %4, the upload has this column alone, without empty cells. "
+                           "To leave the column out, run: %5")
+                   .arg(title, empty.join(u"; "), m_name, QString::number(index + 1),
+                        m_book.commandWithOnly(others.join(u',')));
     }
 
     void addPointsPossible(const GradedExercise& exercise, const CanvasAssignment* assignment,
@@ -274,6 +279,7 @@ private:
     Platform m_platform;
     QString m_name;
     Upload m_upload;
+    std::vector<std::size_t> m_columns; // the exercises that have a grade in the upload
     QVariantList m_pointsPossible{u"Points Possible"_s, {}, {}, {}, {}}; // Canvas's second row
 };
 

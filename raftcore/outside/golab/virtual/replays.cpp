@@ -2,6 +2,7 @@
 #include "raftcore/outside/golab/virtual/replays.h"
 
 #include "raftcore/outside/host/tr.h"
+#include "raftcore/text/shellword.h"
 
 #include <QRegularExpression>
 
@@ -44,12 +45,6 @@ Time timeOfFailure(const trace::TraceStore& run)
         return !std::holds_alternative<trace::Violated>(event.body);
     });
     return time;
-}
-
-QString shellWord(QString word)
-{
-    static const QRegularExpression plain(QStringLiteral(R"(\A[\w./=:,+-]+\z)"));
-    return word.contains(plain) ? word : u'\'' + word.replace(u'\'', QStringLiteral(R"('\'')")) + u'\'';
 }
 
 // Each test has a process of its own, so other tests that a script or the name selects change nothing.

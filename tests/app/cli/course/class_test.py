@@ -1,9 +1,12 @@
 # SPDX-License-Identifier: MIT
 """Grades classes as Moodle, Canvas and Gradescope hand them over. usage: class_test.py RAFTARIUM_CLI"""
+import base64
 import csv
+import gzip
 import html
 import io
 import json
+import os
 import random
 import re
 import subprocess
@@ -264,8 +267,31 @@ class Downloads(Case):
         self.assertEqual([row["result"] for row in rows], ["unsupported", "solved"])
         self.assertRegex(self.said, "Deflate64. Unpack")
 
+    def test_gzip_is_unpacked_and_other_methods_are_named(self) -> None:
+        packed = gzip.compress(work("007").encode())
+        self.write("all.zip", zipped({"a.json.gz": packed, "b.json.gz": packed[:-9], "d.7z": "7z",
+                                      "c.tar.gz": gzip.compress(bytes(512)),
+                                      "e.json.gz": gzip.compress(b" " * 5_000_000)}))
+        self.assertEqual([row["result"] for row in self.grade("e01", "all.zip")["submissions"]],
+                         ["solved", "damaged", "unsupported", "unsupported", "damaged"])
+        self.assertRegex(self.said, r"(?s)b.json.gz.*gzip data is damaged.*method tar.gz.*method 7z.*more than 4")
+
 
 class PastedText(Case):
+    def test_a_link_holds_a_submission(self) -> None:
+        code = base64.urlsafe_b64encode(work("陈?>>?").encode()).decode().rstrip("=")
+        link = f"https://u.example/course.html#file={code}"
+        for name, text in (("a.html", f'<p><a href="{link}">{link}</a></p><p>Thanks</p>'),
+                           ("a.html", f'<a href="{link}">{link[:60]}…</a>'),
+                           ("a.html", f"{link[:90]}<wbr>{link[90:]}".replace("=", "&#61;")),
+                           ("libo_42_link.html", f'<head><meta http-equiv="Refresh" content="0; url={link}"></head>'),
+                           ("a.txt", f"Here it is: <{link}>.\n"), ("a.url", f"[InternetShortcut]\r\nURL={link}")):
+            for path in (self.write(name, text), self.write("all.zip", zipped({name: text}))):
+                [row] = self.grade("e01", path)["submissions"]
+                self.assertEqual((row["student"], row["result"]), ("陈?>>?", "solved"), text)
+        [row] = self.grade("e01", self.write("a.html", link[:200]))["submissions"]
+        self.assertEqual(row["result"], "damaged")
+
     def test_a_submission_in_a_text_box_is_graded(self) -> None:
         text = json.dumps(json.loads(work('<b>&amp;"}')), indent=2)
         lines = html.escape(text, quote=False).replace("  ", "&nbsp;\u00a0").splitlines()
@@ -311,38 +337,51 @@ class Strays(Case):
     def test_the_name_says_what_a_download_is_for(self) -> None:
         for name in ("DS-Homework 2-4711.zip", "homework_02.zip", "week1/Week 2 (1).zip"):
             for exercises in ("course", "course/week1.json"):
-                self.assertEqual(self.upload(exercises, self.download(name, "Cy1-")), "", name)
-                self.assertIn("could replace a better grade", self.said)
+                self.assertEqual(self.upload(exercises, self.download(name, "Cy1+")), "", name)
+                self.assertRegex(self.said, r"Its points \(8\) are not in the upload.*could replace a better grade")
             self.assertEqual(self.upload("course", self.download(name, "Ada2- Bo1+ Cy1-")), "Ada2-")
-        for name in ("DS-Homework 1-2.zip", "Raft.zip", "Homework-4711.zip", "week2/late.zip"):
-            self.assertEqual(self.upload("course", self.download(name, "Cy1-")), "Cy1-", name)
 
-    def test_a_mixed_download_is_reported_and_lowers_no_grade(self) -> None:
-        crowd = " ".join(f"{name}1- {name}2+" for name in self.NAMES)
-        for name, files, uploaded in (("a.zip", "Ada2+ Bo2- Cy1-", "Ada2+ Bo2-"), ("a.zip", "Ada2- Dee1+", ""),
-                                      ("a.zip", "Ada1+ Ada2+ Bo2+ Cy1-", ""), ("a.zip", crowd, crowd),
-                                      ("Homework 1, Homework 2.zip", "Ada1- Bo2-", "Ada1- Bo2-")):
-            self.assertEqual(self.upload("course", self.download(name, files)), uploaded, files)
-            self.assertIn(f"{name} mixes exercises", self.said)
+    def test_any_other_download_counts_for_all_exercises(self) -> None:
+        both = " ".join(f"{name}1- {name}2+" for name in self.NAMES[:4])
+        for files in (both, "Ada2- Dee1+", "Ada2+ Bo2- Cy1-"):
+            self.assertEqual(self.upload("course", self.download("submissions (1).zip", files)), files)
+        for name in ("Raft.zip", "Homework-4711.zip", "week2/late.zip", "Homework 1, Homework 2.zip",
+                     "Homework 1 and 2.zip", "week1-2.zip"):
+            self.assertEqual(self.upload("course", self.download(name, both)), both, name)
+            self.assertNotRegex(self.said, "not in the upload|Empty cells")
 
-    def test_a_stray_needs_full_points_or_its_students_own_download(self) -> None:
-        second = self.download("b.zip", "Ada2+ Bo2+ Eve2+ Cy1- Dee1+")
-        late = self.download("late.zip", "Fay1+")
-        self.assertEqual(self.upload("course", second, late), "Ada2+ Bo2+ Dee1+ Eve2+ Fay1+")
-        self.assertEqual(self.upload("course/week1.json", second), "Dee1+")
-        self.assertEqual(self.upload("course/week1.json", second, late, points="8,2"), "Fay1+")
-        self.assertRegex(self.said, r"Dee.*Its points \(8\) are not in the upload.*could replace a better grade")
-        first = self.download("a.zip", "Cy1+ Dee1-")
-        self.assertEqual(self.upload("course/week1.json", first, second, points="8,2"), "Cy1+ Dee1+")
+    def test_a_stray_counts_beside_its_students_own_file(self) -> None:
+        downloads = self.download("week1.zip", "Cy1+ Dee1-"), self.download("week2.zip", "Ada2+ Cy1- Dee1+ Eve1+")
+        self.assertEqual(self.upload("course/week1.json", *downloads), "Cy1+ Dee1+")
+        self.assertRegex(self.said, "Dee.*whether it came too late")
+        self.assertIn("week2.zip: The files for other exercises", self.said)
+        self.assertNotIn("Not graded", self.said)
 
-    def test_the_advice_on_empty_cells_works(self) -> None:
-        downloads = self.download("a.zip", "Ada1+ Bo1+ Dee1-"), self.download("b.zip", "Ada2+ Bo2- Dee1+")
-        self.upload("course", *downloads)
-        self.assertRegex(self.said, r"Empty cells in “Homework 2: Raft”: Dee \(Dee\)\..* one upload for each exercise")
-        for week, uploaded, other in ((1, "Ada1+ Bo1+ Dee1+", "b.zip"), (2, "Ada2+ Bo2-", "a.zip")):
-            self.assertEqual(self.upload(f"course/week{week}.json", *downloads), uploaded)
-            self.assertNotRegex(self.said, "Empty cells|(Ada|Bo)_.*Not graded")
-            self.assertIn(f"{other}: The files for other exercises", self.said)
+    def test_the_warning_about_empty_cells_has_a_command_that_works(self) -> None:
+        download = self.download("-it's `$HOME` \"%1\" (1).zip", "Ada1+ Ada2+ Bo2- Dee1+")
+        for only in ([], ["--only", "1,2"], ["--only=2", "--only=1"]):
+            self.run_grade("course", "--roster", "r.csv", *only, "--moodle", "up.csv", "--", download)
+            commands = re.findall(r"Empty cells in “Homework (\d): Raft”: (\w+).*--only \1,.*run: (.*)", self.said)
+            self.assertEqual([each[:2] for each in commands], [("1", "Bo"), ("2", "Dee")])
+            for (_, _, command), rows in zip(commands, ([["Ada", "1"], ["Bo", "0"]], [["Ada", "1"], ["Dee", "1"]])):
+                done = subprocess.run(["/bin/sh", "-c", command], cwd=self.folder, capture_output=True, check=True,
+                                      env={**os.environ, "PATH": f"{CLI.parent}:{os.environ['PATH']}"})
+                self.assertEqual([[row[0], *row[3:]] for row in self.table()[1:]], rows)
+                self.assertNotIn(b"Empty cells", done.stderr)
+        for wrong in ("0", "3", "1,", "week1"):
+            self.run_grade("course", "./" + download, "--only", wrong, code=2)
+
+    def test_gradescope_tells_a_student_which_file_to_send(self) -> None:
+        def outputs(*files: str) -> list[str]:
+            self.run_grade("course", *files, "--gradescope", "results.json")
+            tests = json.loads((self.folder / "results.json").read_bytes())["tests"]
+            return [each["output"] for each in tests if "output" in each]
+
+        first, second = outputs(self.write("report.pdf", "%PDF\0"), self.write("b.json", work("Bo", 1)))
+        self.assertRegex(first, "“Homework 1: Raft”.*“Hand in”.*json.*\nreport.pdf: it is not a .*\n"
+                                "b.json: it is for “Homework 2: Raft”")
+        self.assertEqual(second, "solved")
+        self.assertRegex(outputs("report.pdf", self.write("a.json", work("Bo", is_solved=False)))[0], "^unsolved")
 
     def test_the_printed_table_stays_in_line(self) -> None:
         self.write("a.zip", zipped({f"{name}.json": work("007") for name in ("a", "b" * 70, "c" * 900, "陈伟")}))
@@ -527,8 +566,7 @@ class GeneratedClasses(Case):
                         self.assertRegex(warnings[path], "not in the upload|counts for|named", path)
                         self.assertIn(path, self.said)
                 if is_clear and cell == "0":
-                    self.assertTrue(any(path.startswith(f"{exercise}.zip") for path, _, _ in person.files)
-                                    or platform == "gradescope", person)
+                    self.assertIn(exercise, [which for _, which, _ in person.files], person)
                 if cell == "1" and not earned:
                     self.assertRegex(self.said, rf"counts for [^\n]*\(({'|'.join(person.ids)})\)")
         return seen
