@@ -132,7 +132,7 @@ raft::Result<raft::Ok> explain(const WhyArguments& arguments,
     if (ui::why::isDiagnosable(run->header()) && std::holds_alternative<std::monostate>(*subject))
         answer = ui::why::answerOrDiagnose(ui::why::aboutFailure(state, *run), evidence);
     if (answer.findings.empty())
-        answer = ui::why::answerOrDiagnose(ui::why::questionsFor(*subject, state, *run).front(), evidence);
+        answer = ui::why::explain(evidence, *subject, {}, ui::why::answerOrDiagnose).answer;
     if (arguments.isJson) {
         app::console::printJson(answerJson(answer, evidence));
         return raft::Ok{};

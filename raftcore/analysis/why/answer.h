@@ -42,7 +42,8 @@ enum class Ask : std::uint8_t {
     TwoLeaders,       // why does this node still lead, though a newer one does?
     Failure,          // why did another program's test fail, or its cluster stand still?
     Unstable,         // why does the leader keep changing?
-    CannotCommit      // why could this leader not commit a new entry?
+    CannotCommit,     // why could this leader not commit a new entry?
+    MemberChange      // why has this leader's membership change not finished?
 };
 
 // A range of time, both ends included: a chart's spike.

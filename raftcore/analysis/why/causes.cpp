@@ -199,6 +199,15 @@ bool tellConfirmed(const Evidence& evidence, Diagnosis diagnosis, std::vector<Ti
 
 } // namespace
 
+bool isNamed(const Diagnosis& diagnosis, const Answer& answer, bool (*isKind)(const Fault&, const NodeId&),
+             const NodeId& node)
+{
+    return std::ranges::any_of(diagnosis.causes, [&](const Suspect& cause) {
+        return isKind(cause.fault, node)
+            && std::ranges::count(answer.reasons, cause.event, &Reason::event) > 0;
+    });
+}
+
 Text causeSentence(const TextList& all, bool isEstimate)
 {
     constexpr std::size_t most = 4;

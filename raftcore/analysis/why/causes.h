@@ -13,6 +13,9 @@ bool tellDiagnosis(const Evidence& evidence, const Diagnosis& estimated, const S
 // The same for timer settings alone.
 bool tellTimerCauses(const Evidence& evidence, const std::vector<TimerSuspect>& timers,
                      const Symptom& symptom, Answer& answer);
+// Whether the answer names one of the estimated causes that passes a test for this node.
+bool isNamed(const Diagnosis& diagnosis, const Answer& answer,
+             bool (*isKind)(const raft::trace::Fault&, const raft::NodeId&), const raft::NodeId& node);
 Text causeSentence(const TextList& all, bool isEstimate);
 // The timers that only this node has, if any.
 void tellOwnTimers(const raft::trace::NodeState& node, std::vector<Reason>& reasons);

@@ -53,6 +53,15 @@ Sight progressSight(const ClusterState& state)
             state.highestCommit.value(), text::of(state.highestCommit)};
 }
 
+// While a change is under way, the old voters count.
+Sight votersSight(const ClusterState& state)
+{
+    const Configuration none;
+    const Configuration& members = state.members() != nullptr ? *state.members() : none;
+    const Text voters = nodesInRows(members.isJoint() ? members.outgoing : members.voters);
+    return {Tr::tr("the voters are %1").arg(voters), state.membersIndex().value(), voters};
+}
+
 Sight nodeSight(const NodeState& node, Symptom::Kind kind)
 {
     using enum Symptom::Kind;
@@ -96,6 +105,8 @@ Facet facetOf(const Symptom& symptom, const TraceStore& run)
                          : Sight{Tr::tr("the request has its reply"), 1};
         };
     }
+    if (symptom.kind == ChangeUnfinished)
+        return votersSight;
     if (symptom.kind == Violation)
         return safetySight;
     if (symptom.kind == Unstable || symptom.kind == Challenged || symptom.kind == Deposed)

@@ -7,7 +7,8 @@
 #include "raftcore/analysis/why/backoff.h"
 #include "raftcore/analysis/why/causes.h"
 #include "raftcore/analysis/why/claims.h"
-#include "raftcore/analysis/why/commitstatus.h"
+#include "raftcore/analysis/why/commits.h"
+#include "raftcore/analysis/why/disruptions.h"
 #include "raftcore/analysis/why/leader.h"
 #include "raftcore/analysis/why/noleader.h"
 #include "raftcore/analysis/why/recovery.h"
@@ -126,14 +127,19 @@ Text shortfall(const Evidence& evidence, const NodeState& leader, Index index)
 void tellShortfall(const Evidence& evidence, const NodeState& leader, Index index, Answer& answer)
 {
     if (answer.verdict.isEmpty() && evidence.state.leader() == &leader)
-        beginWith(answer, cannotCommitWords(evidence.state, leader));
+        tellCannotCommit(evidence.state, leader, answer);
     const bool isOpening = answer.verdict.isEmpty();
     addSentence(answer.verdict, shortfall(evidence, leader, index));
     tellHolders(evidence, leader, index, answer.reasons);
     if (tellLostDisks(evidence, answer))
         return;
     const Period period = replicationPeriod(evidence, leader, index);
-    if (tellDiagnosis(evidence, diagnose(evidence, majorityGoal(evidence, leader, index), period), lastingSymptom(evidence, Symptom::Kind::Uncommitted, leader.id, index, period.from), answer) && isOpening)
+    const Diagnosis diagnosis = diagnose(evidence, majorityGoal(evidence, leader, index), period);
+    const bool hasCause = tellDiagnosis(evidence, diagnosis, lastingSymptom(evidence, Symptom::Kind::Uncommitted, leader.id, index, period.from), answer);
+    if (isOpening && isNamed(diagnosis, answer, isSlowNode, leader.id))
+        beginWith(answer, Tr::tr("The entry waits because the leader, %1, is slow.").arg(text::of(leader.id)));
+    const auto holds = [&](const NodeId& id) { return matchOf(evidence.state, leader, id) >= index; };
+    if (isOpening && (hasCause || period.hasFailed) && !isQuorum(halvesOf(leader.configuration, evidence.state, leader.id), holds))
         beginWith(answer, Tr::tr("The leader is still waiting for a majority."));
     tellMinority(evidence, leader, answer);
 }
@@ -167,6 +173,7 @@ Text unawareWords(const NodeState& node, Index index)
 void answerUnaware(const Evidence& evidence, const NodeState& node, Index index, Answer& answer)
 {
     answer.verdict = unawareWords(node, index);
+    addSentence(answer.verdict, commitAndReplyWords(evidence, index, firstCommitOf(evidence, {node.id, index})));
     const NodeState* leader = evidence.state.leader();
     if (leader != &node)
         answer.reasons.push_back({Tr::tr("A node learns the commit index from the current leader's AppendEntries and heartbeats."), cite::paper("5.3"), 0, NodeRef{node.id}, {}, Weight::Plain});
@@ -189,6 +196,9 @@ void answerOlderTerm(const Evidence& evidence, const NodeState& leader, Index in
     const Text entry = text::of(index), own = text::of(leader.currentTerm);
     answer.verdict = onMajority ? Tr::tr("Entry %1 is stored on a majority, but it is from term %2. %3 can commit it only by committing an entry from its own term, %4.").arg(entry, text::of(term), text::of(leader.id), own)
                                 : Tr::tr("Entry %1 is from term %2. The leader can commit it only by committing an entry from its own term, %3.").arg(entry, text::of(term), own);
+    // Otherwise, a leader that has an entry of its own is merely waiting for a majority, as it would be anyway.
+    if (onMajority || (leader.log.lastTerm() < leader.currentTerm && raft::index::canCommit(evidence.state, leader)))
+        beginWith(answer, requestFor(evidence.state, *leader.log.at(index)) ? Tr::tr("The request waits because its entry is from an earlier term.") : Tr::tr("The entry waits because it is from an earlier term."));
     answer.reasons.push_back(ownTermOnlyReason());
     if (const Index committed = committedIn(evidence.state, leader); committed > leader.commitIndex) {
         Reason reason = howLeadersLearn(leader);
@@ -323,19 +333,18 @@ void answerCommitted(const Evidence& evidence, const EntryRef& ref, Answer& answ
             return event.node == id && commit && commit->from < ref.index && commit->to >= ref.index;
         });
     };
-    const auto n = commits(ref.node);
+    const std::uint64_t n = commits(ref.node), first = firstCommitOf(evidence, ref);
     const auto commit = evidence.as<CommitAdvanced>(n);
-    if (!commit) {
-        answer.verdict = Tr::tr("Entry %1 is committed: %2's commit index is %3.").arg(entry, who, text::of(evidence.state.node(ref.node)->commitIndex));
-        return;
-    }
     const auto tellQuorum = [&](const raft::why::QuorumReached& quorum, std::uint64_t at) {
-        answer.reasons.push_back({Tr::tr("Entry %1 was stored on %2 (%3 acknowledged, %4 needed).").arg(text::of(quorum.index), text::nodes(quorum.nodes), text::of(quorum.have), text::of(quorum.needed)), cite::paper("5.3"), at,
-                                  EntryRef{ref.node, quorum.index}, {}, Weight::Helps});
+        const auto event = evidence.event(at);
+        const auto members = evidence.as<ConfigurationTaken>(evidence.last(evidence.all<ConfigurationTaken>(event->node), {}, {}, at));
+        const Text stored = members && members->configuration.isJoint()
+            ? Tr::tr("Entry %1 was stored on %2, a majority of both the old and the new configuration.").arg(text::of(quorum.index), text::nodes(quorum.nodes))
+            : Tr::tr("Entry %1 was stored on %2 (%3 acknowledged, %4 needed).").arg(text::of(quorum.index), text::nodes(quorum.nodes), text::of(quorum.have), text::of(quorum.needed));
+        answer.reasons.push_back({stored, cite::paper("5.3"), at, EntryRef{ref.node, quorum.index}, {}, Weight::Helps});
         const NodeState* node = evidence.state.node(ref.node);
         const auto own = node->log.termAt(quorum.index), term = node->log.termAt(ref.index);
-        const auto event = evidence.event(at);
-        if (const auto counted = event ? evidence.narrator().counted(*event) : std::nullopt; counted && counted->isOlder()) {
+        if (const auto counted = evidence.narrator().counted(*event); counted && counted->isOlder()) {
             answer.reasons.push_back({Tr::tr("Entry %1 is from term %2, so the leader of term %3 should not have committed it by counting replicas.").arg(text::of(counted->index), text::of(counted->term), text::of(counted->own)), cite::paper("5.4.2"), at, EntryRef{ref.node, quorum.index}, {}, Weight::Blocks});
             const Symptom committed{Symptom::Kind::Committed, event->node, quorum.index, {}, at, event->t, event->t + evidence.store.header().delay};
             tellRulesOff(evidence, committed, {Rule::CommitOwnTermOnly}, evidence.firstAt(event->t) - 1, answer);
@@ -347,25 +356,25 @@ void answerCommitted(const Evidence& evidence, const EntryRef& ref, Answer& answ
         else if (own)
             answer.reasons.push_back({Tr::tr("It is from the leader's own term, %1, so a majority is enough to commit it.").arg(text::of(*own)), cite::paper("5.4.2"), at, EntryRef{ref.node, quorum.index}, Rule::CommitOwnTermOnly, Weight::Helps});
     };
+    answer.verdict = commitAndReplyWords(evidence, ref.index, first);
+    if (const auto counted = evidence.as<CommitAdvanced>(first); counted && !answer.verdict.isEmpty()) {
+        tellQuorum(std::get<raft::why::QuorumReached>(counted->why), first);
+        if (n == first)
+            return;
+    }
+    // How this node came to know it. After a restart, it learns that once more.
     const Text when = text::clock(evidence.timeOf(n));
-    if (const auto* quorum = std::get_if<raft::why::QuorumReached>(&commit->why)) {
-        answer.verdict = Tr::tr("%1 committed entry %2 at %3, after a majority acknowledged it.").arg(who, entry, when);
-        tellQuorum(*quorum, n);
-        return;
-    }
-    if (std::holds_alternative<raft::why::Unknown>(commit->why)) {
-        answer.verdict = Tr::tr("%1's commit index reached entry %2 at %3.").arg(who, entry, when);
-        return;
-    }
-    answer.verdict = Tr::tr("%1 learned at %2 that entry %3 is committed: %4.").arg(who, when, entry, Narrator::why(commit->why));
-    answer.reasons.push_back({Tr::tr("A follower adopts the leader's commit index, up to the last entry known to match the leader's log."), cite::paper("5.3"), n, NodeRef{ref.node}, Rule::CommitWithinMatch, Weight::Plain});
-    if (const auto* told = std::get_if<raft::why::LeaderCommit>(&commit->why)) {
-        const std::uint64_t at = commits(told->leader);
-        const auto first = evidence.as<CommitAdvanced>(at);
-        if (const auto* quorum = first ? std::get_if<raft::why::QuorumReached>(&first->why) : nullptr) {
-            answer.reasons.push_back({Tr::tr("Leader %1 committed it at %2.").arg(text::of(told->leader), text::clock(evidence.timeOf(at))), cite::paper("5.3"), at, EntryRef{told->leader, ref.index}, {}, Weight::Helps});
-            tellQuorum(*quorum, at);
-        }
+    if (!commit) {
+        addSentence(answer.verdict, Tr::tr("Entry %1 is committed: %2's commit index is %3.").arg(entry, who, text::of(evidence.state.node(ref.node)->commitIndex)));
+    } else if (const auto* quorum = std::get_if<raft::why::QuorumReached>(&commit->why)) {
+        addSentence(answer.verdict, Tr::tr("%1 learned of the commit at %2, when it committed its log up to index %3 as a later leader.").arg(who, when, text::of(quorum->index)));
+        if (evidence.state.node(ref.node)->log.termAt(quorum->index) != evidence.state.node(ref.node)->log.termAt(ref.index))
+            answer.reasons.push_back({howLeadersLearn(*evidence.state.node(ref.node)).sentence, cite::paper("8"), n, NodeRef{ref.node}, {}, Weight::Plain});
+    } else if (std::holds_alternative<raft::why::Unknown>(commit->why)) {
+        addSentence(answer.verdict, Tr::tr("%1's commit index reached entry %2 at %3.").arg(who, entry, when));
+    } else {
+        addSentence(answer.verdict, Tr::tr("%1 learned at %2 that entry %3 is committed: %4.").arg(who, when, entry, Narrator::why(commit->why)));
+        answer.reasons.push_back({Tr::tr("A follower adopts the leader's commit index, up to the last entry known to match the leader's log."), cite::paper("5.3"), n, NodeRef{ref.node}, Rule::CommitWithinMatch, Weight::Plain});
     }
 }
 
@@ -457,6 +466,7 @@ void answerCompacted(const Evidence& evidence, const EntryRef& ref, Answer& answ
     answer.verdict = node.snapshot ? Tr::tr("%2 replaced entry %1 with a snapshot, which covers the log up to index %3. Its log now starts at index %4.")
                                          .arg(text::of(ref.index), text::of(ref.node), text::of(node.snapshot->index), text::of(node.log.firstIndex()))
                                    : Tr::tr("%1's log starts at index %2.").arg(text::of(ref.node), text::of(node.log.firstIndex()));
+    addSentence(answer.verdict, commitAndReplyWords(evidence, ref.index, firstCommitOf(evidence, ref)));
     const std::uint64_t n = evidence.last(evidence.all<SnapshotNoted>(ref.node), "snapshot " + ref.node.toString() + ' ' + std::to_string(ref.index.value()), [&](const trace::Event& event) {
         const auto* noted = std::get_if<SnapshotNoted>(&event.body);
         return event.node == ref.node && noted && noted->what != SnapshotNoted::What::Sending && noted->index >= ref.index;
@@ -508,6 +518,12 @@ void answerBehind(const Evidence& evidence, const NodeId& id, Answer& answer)
     if (!lacks && node.durableIndex < leader->log.lastIndex())
         addOnce(answer.reasons, missing(evidence, *leader, id, leader->log.lastIndex(), {}));
     answer.reasons.push_back({Tr::tr("One slow follower does not delay commits as long as a majority keeps up."), cite::paper("5.3"), 0, {}, {}, Weight::Plain});
+}
+
+const PendingRequest* requestFor(const ClusterState& state, const Entry& entry)
+{
+    const auto found = std::ranges::find_if(state.requests, [&](const PendingRequest& each) { return each.request.client == entry.client && each.request.serial == entry.serial; });
+    return found != state.requests.end() ? &*found : nullptr;
 }
 
 Reason ownTermOnlyReason()

@@ -22,6 +22,8 @@ raft::Index committedIn(const raft::trace::ClusterState& state, const raft::trac
 raft::Index awaitedBy(const raft::trace::ClusterState& state, const raft::trace::NodeState& leader);
 // Whom a node takes for the leader: itself, whom it follows, or else the leader of the highest term.
 const raft::trace::NodeState* leaderFor(const raft::trace::ClusterState& state, const raft::NodeId& node);
+// The request that an entry came from, if it still waits for its reply.
+const raft::trace::PendingRequest* requestFor(const raft::trace::ClusterState& state, const raft::Entry& entry);
 Reason ownTermOnlyReason(); // the rule of Figure 8
 
 } // namespace ui::why

@@ -7,6 +7,7 @@
 #include "raftcore/analysis/why/campaign.h"
 #include "raftcore/analysis/why/causes.h"
 #include "raftcore/analysis/why/claims.h"
+#include "raftcore/analysis/why/commits.h"
 #include "raftcore/analysis/why/entries.h"
 #include "raftcore/analysis/why/leader.h"
 #include "raftcore/analysis/why/noleader.h"
@@ -73,13 +74,15 @@ void tellVote(const Evidence& evidence, const trace::Event& event, const VoteDec
 void tellViolation(const Evidence& evidence, std::uint64_t n, const Violated& violated, Answer& answer)
 {
     std::vector<Reason>& reasons = answer.reasons;
-    if (violated.property != Property::Liveness)
+    if (violated.property != Property::Liveness) {
+        tellReplacedCommit(evidence, answer);
         tellViolationCauses(evidence, n, answer);
+    }
     const bool isRuleOff = rules::isAnyOfSafety(evidence.state.rulesEverOff);
     for (const std::uint64_t cause : violated.events) {
         if (const auto one = evidence.event(cause)) {
-            const Story story = evidence.narrator().tell(*one);
-            reasons.push_back({told(story), story.citation, cause, EventRef{cause}, {}, Weight::Blocks});
+            reasons.push_back(eventReason(evidence, *one));
+            reasons.back().weight = Weight::Blocks;
         }
     }
     const Citation section = ui::reasons::citationOf(violated.property);

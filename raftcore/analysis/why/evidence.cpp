@@ -30,7 +30,7 @@ bool followsShortenedTimeout(const Evidence& evidence, const trace::Event& event
 } // namespace
 
 Evidence::Evidence(const ClusterState& now, Time at, const TraceStore& trace, const raft::index::RunIndex& index, Memory* remembered)
-    : state(now), playhead(at), store(trace), run(index), memory(remembered)
+    : state(now), playhead(std::max(at, now.t)), store(trace), run(index), memory(remembered)
 {
 }
 
@@ -417,6 +417,60 @@ void beginWith(Answer& answer, const Text& pattern)
         return;
     answer.pattern = pattern;
     addSentence(answer.verdict, std::exchange(answer.verdict, pattern));
+}
+
+void leadWith(Answer& answer, const Text& story)
+{
+    if (story.isEmpty())
+        return;
+    answer.pattern = story;
+    addSentence(answer.verdict, std::exchange(answer.verdict, story));
+}
+
+namespace {
+
+// A sentence ends with a full stop and a blank, or with the full stop of Chinese.
+TextList sentencesOf(std::string_view words)
+{
+    constexpr std::string_view stop = ". ", wideStop = "。";
+    TextList sentences;
+    while (!words.empty()) {
+        const std::size_t narrow = words.find(stop), wide = words.find(wideStop);
+        const std::size_t length = narrow < wide ? narrow + 1 : wide < narrow ? wide + wideStop.size() : words.size();
+        sentences.emplace_back(words.substr(0, length));
+        words.remove_prefix(narrow < wide ? narrow + stop.size() : length);
+    }
+    return sentences;
+}
+
+Text withoutRepeats(const Text& words)
+{
+    const TextList all = sentencesOf(words);
+    TextList kept;
+    for (const Text& sentence : all) {
+        if (std::ranges::find(kept, sentence) == kept.end())
+            kept.push_back(sentence);
+    }
+    if (kept.size() == all.size())
+        return words;
+    Text joined;
+    for (const Text& sentence : kept)
+        addSentence(joined, sentence);
+    return joined;
+}
+
+} // namespace
+
+void dropRepeats(Answer& answer)
+{
+    for (Text* words : {&answer.verdict, &answer.help, &answer.limit})
+        *words = withoutRepeats(*words);
+    for (Reason& reason : std::exchange(answer.reasons, {})) {
+        const bool isTold = std::ranges::count(answer.reasons, reason.sentence, &Reason::sentence) > 0
+            || (!reason.experiment && answer.verdict.contains(reason.sentence));
+        if (!isTold)
+            answer.reasons.push_back(std::move(reason));
+    }
 }
 
 void continueWith(Answer& answer, const Answer& next)

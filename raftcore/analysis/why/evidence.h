@@ -161,6 +161,10 @@ void addOnce(std::vector<Reason>& reasons, const Reason& reason);
 void addSentence(Text& text, const Text& sentence);
 // Puts the sentence that names the pattern before the rest of the verdict, unless it has one.
 void beginWith(Answer& answer, const Text& pattern);
+// Puts a sentence before the rest of the verdict, and makes it the pattern, even if the answer has one.
+void leadWith(Answer& answer, const Text& story);
+// Keeps only the first of each sentence and reason, because the parts of an answer may rest on the same fact.
+void dropRepeats(Answer& answer);
 // Continues an answer with the answer to the next "why?".
 void continueWith(Answer& answer, const Answer& next);
 

@@ -3,10 +3,12 @@
 #include "raftcore/analysis/why/causes.h"
 #include "raftcore/analysis/why/claims.h"
 #include "raftcore/analysis/why/commitstatus.h"
+#include "raftcore/analysis/why/disruptions.h"
 #include "raftcore/analysis/why/entries.h"
 #include "raftcore/analysis/why/events.h"
 #include "raftcore/analysis/why/faultwords.h"
 #include "raftcore/analysis/why/leader.h"
+#include "raftcore/analysis/why/memberchange.h"
 #include "raftcore/analysis/why/noleader.h"
 #include "raftcore/analysis/why/unseating.h"
 #include "raftcore/trace/leadership.h"
@@ -58,21 +60,19 @@ void tellEffect(const Evidence& evidence, Answer& answer)
     if (answer.question.ask == Ask::Fault)
         beginWith(answer, effect);
     addSentence(answer.verdict, effect);
-    TextList awaited;
-    for (const CatchUpView& newcomer : leader->change && leader->change->isUnderWay()
-             ? leader->change->newcomers
-             : std::vector<CatchUpView>()) {
-        if (!newcomer.done)
-            awaited.push_back(text::of(newcomer.peer));
-    }
-    if (!awaited.empty())
-        addSentence(answer.verdict,
-                    Tr::tr("A membership change is waiting for %1 to catch up.").arg(Text::list(awaited)));
+    addSentence(answer.verdict, blockedChangeWords(state));
     for (const NodeState& node : state.nodes) {
         if (const ActiveFault* block = blockOf(state, leader->id, node.id);
             block != nullptr && &node != leader)
             answer.reasons.push_back(blockReason(*block, leader->id, node.id));
     }
+}
+
+void tellTolerated(const Evidence& evidence, const ActiveFault& fault, Answer& answer)
+{
+    const NodeState* leader = leaderInForce(evidence.state);
+    if (leader != nullptr && cannotCommitWords(evidence.state, *leader).isEmpty())
+        leadWith(answer, toleratedWords(evidence, fault, *leader));
 }
 
 } // namespace
@@ -88,11 +88,15 @@ void answerFault(const Evidence& evidence, FaultId id, Answer& answer)
     if (const std::uint64_t elected = lastElected(evidence);
         elected > fault->event && leaderInForce(evidence.state) != nullptr) {
         Answer loss;
-        tellLeaderLoss(evidence, lastElected(evidence, elected - 1), loss);
+        const Text story = tellLeaderLoss(evidence, lastElected(evidence, elected - 1), loss);
         loss.help.clear();
+        if (std::ranges::count(loss.reasons, fault->event, &Reason::event) > 0) // This fault is its cause.
+            leadWith(answer, story);
         continueWith(answer, loss);
+        tellOverlap(evidence, elected, answer);
     }
     tellEffect(evidence, answer);
+    tellTolerated(evidence, *fault, answer);
 }
 
 bool isWarning(const ActiveFault& fault, const NodeId& node)
@@ -114,6 +118,10 @@ void answerWarning(const Evidence& evidence, const NodeId& id, Answer& answer)
         continueWith(answer, behind);
     }
     tellEffect(evidence, answer);
+    for (const ActiveFault& fault : evidence.state.faults) {
+        if (isWarning(fault, id))
+            tellTolerated(evidence, fault, answer);
+    }
 }
 
 void answerTwoLeaders(const Evidence& evidence, const NodeId& id, Answer& answer)
@@ -143,7 +151,9 @@ void answerTwoLeaders(const Evidence& evidence, const NodeId& id, Answer& answer
                 "%1 cannot commit new entries.")
              .arg(text::of(id)),
          cite::paper("5.2"), 0, NodeRef{id}, Rule::StepDownOnHigherTerm, Reason::Weight::Plain});
-    tellLeaderLoss(evidence, evidence.last(evidence.all(raft::index::Milestone::Leader, id)), answer);
+    leadWith(
+        answer,
+        tellLeaderLoss(evidence, evidence.last(evidence.all(raft::index::Milestone::Leader, id)), answer));
     if (old.paused)
         answer.reasons.push_back(notRunning(evidence, old));
     else

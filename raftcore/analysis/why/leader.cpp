@@ -9,6 +9,8 @@
 #include "raftcore/analysis/why/causes.h"
 #include "raftcore/analysis/why/claims.h"
 #include "raftcore/analysis/why/commitstatus.h"
+#include "raftcore/analysis/why/disruptions.h"
+#include "raftcore/analysis/why/memberchange.h"
 #include "raftcore/analysis/why/noleader.h"
 #include "raftcore/analysis/why/replication.h"
 #include "raftcore/analysis/why/unseating.h"
@@ -83,7 +85,7 @@ void tellHold(const Evidence& evidence, const NodeState& leader, Answer& answer)
         tellMinority(evidence, leader, answer);
         reasons.push_back({Tr::tr("An entry is committed only when a majority has stored it and acknowledged it."), cite::paper("5.3"), 0, NodeRef{leader.id}, {}, Weight::Plain});
     } else if (!deaf.empty() && isNewest) {
-        reasons.push_back({Tr::tr("%1 may start an election unless a heartbeat arrives in time.").arg(nodesInRows(deaf)), cite::paper("5.2"), 0, NodeRef{deaf.front()}, {},
+        reasons.push_back({Tr::tr("%1 may time out unless a heartbeat arrives in time.").arg(nodesInRows(deaf)), cite::paper("5.2"), 0, NodeRef{deaf.front()}, {},
                            Weight::Blocks});
     } else if (isNewest) {
         reasons.push_back({Tr::tr("It has not seen a higher term, and its heartbeats keep the other nodes from starting an election."), cite::paper("5.2"), 0, NodeRef{leader.id}, {}, Weight::Helps});
@@ -154,6 +156,14 @@ bool mayStillCommit(const ClusterState& state, const NodeState& leader, Index in
     };
     return leader.up && leader.role == Role::Leader && leader.log.termAt(index) == leader.currentTerm
         && isQuorum(halvesOf(leader.configuration, state, leader.id), counts);
+}
+
+void tellCannotCommit(const ClusterState& state, const NodeState& leader, Answer& answer)
+{
+    const Text words = cannotCommitWords(state, leader);
+    beginWith(answer, words);
+    if (!words.isEmpty() && isRunning(&leader))
+        leadWith(answer, blockedVotersWords(state));
 }
 
 void tellMinority(const Evidence& evidence, const NodeState& leader, Answer& answer)
@@ -268,7 +278,17 @@ void answerLeads(const Evidence& evidence, const NodeId& id, Answer& answer)
     addSentence(answer.verdict, cannotCommitWords(state, leader));
     addSentence(answer.verdict, transferWords(leader));
     tellHold(evidence, leader, answer);
-    tellRecentLeaderLoss(evidence, won, answer);
+    Answer before;
+    const Text story = won > 1 ? tellLeaderLoss(evidence, lastElected(evidence, won - 1), before, won) : Text();
+    before.help.clear();
+    if (!before.verdict.isEmpty()) // It may be about another candidate's election.
+        before.verdict = Tr::tr("Before that: %1").arg(before.verdict);
+    continueWith(answer, before);
+    tellOverlap(evidence, won, answer);
+    leadWith(answer, story.isEmpty() ? earlyTimeoutWords(evidence, id, won) : story);
+    const Text comeback = harmlessComebackWords(evidence, leader, won);
+    beginWith(answer, comeback);
+    addSentence(answer.verdict, comeback);
 }
 
 void answerCannotCommit(const Evidence& evidence, const NodeId& id, Answer& answer)
@@ -276,7 +296,7 @@ void answerCannotCommit(const Evidence& evidence, const NodeId& id, Answer& answ
     const NodeState& leader = *evidence.state.node(id);
     if (!leader.up || leader.role != Role::Leader)
         return tellNoLeader(evidence, answer);
-    beginWith(answer, cannotCommitWords(evidence.state, leader));
+    tellCannotCommit(evidence.state, leader, answer);
     if (answer.pattern.isEmpty() && isTransferring(leader)) {
         beginWith(answer, transferWords(leader));
         return tellTransfer(evidence, leader, leader.transfer->to, answer);

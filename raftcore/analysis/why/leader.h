@@ -15,6 +15,8 @@ std::uint64_t lastElected(const Evidence& evidence, std::uint64_t upTo = 0);
 std::uint64_t tellLastLeader(const Evidence& evidence, std::vector<Reason>& reasons);
 // Acknowledgments count even after their senders have moved on to a later term.
 bool mayStillCommit(const raft::trace::ClusterState& state, const raft::trace::NodeState& leader, raft::Index index);
+// Begins the answer with what keeps this leader from committing, if anything does.
+void tellCannotCommit(const raft::trace::ClusterState& state, const raft::trace::NodeState& leader, Answer& answer);
 // Whom a leader without a majority still reaches, and whether it will step down.
 void tellMinority(const Evidence& evidence, const raft::trace::NodeState& leader, Answer& answer);
 // A node follows a leader that runs, leads its term, and can be heard.

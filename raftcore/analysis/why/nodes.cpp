@@ -3,6 +3,7 @@
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/analysis/why/claims.h"
 #include "raftcore/analysis/why/events.h"
+#include "raftcore/analysis/why/leader.h"
 #include "raftcore/analysis/why/recovery.h"
 #include "raftcore/analysis/why/unseating.h"
 
@@ -106,8 +107,13 @@ void answerTerm(const Evidence& evidence, const NodeId& id, Answer& answer)
                 answer.reasons.push_back({Tr::tr("Trigger: %1 %2.", "who, what happened").arg(story.subject, story.sentence), story.citation, cause, EventRef{cause}, {}, Weight::Plain});
             }
         }
-        if (!higher && term == evidence.state.highestTerm)
-            tellRecentLeaderLoss(evidence, n, answer);
+        if (!higher && term == evidence.state.highestTerm && n > 1) {
+            Answer loss;
+            const Text story = tellLeaderLoss(evidence, lastElected(evidence, n - 1), loss);
+            loss.help.clear();
+            continueWith(answer, loss);
+            leadWith(answer, story);
+        }
         if (!higher || higher->from.isEmpty() || higher->from == at)
             return;
         at = higher->from;

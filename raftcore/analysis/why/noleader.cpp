@@ -6,6 +6,7 @@
 #include "raftcore/analysis/why/causes.h"
 #include "raftcore/analysis/why/claims.h"
 #include "raftcore/analysis/why/leader.h"
+#include "raftcore/analysis/why/memberchange.h"
 #include "raftcore/analysis/why/recovery.h"
 #include "raftcore/analysis/why/splitvote.h"
 #include "raftcore/analysis/why/unseating.h"
@@ -259,6 +260,11 @@ void tellTimers(const Evidence& evidence, Answer& answer)
     reasons.push_back({Tr::tr("Of the nodes that can win, %1 times out next, in %2.")
                            .arg(text::of(next->id), text::duration(left)),
                        cite::paper("5.2"), 0, NodeRef{next->id}, Rule::RandomTimeouts, Weight::Helps});
+    if (evidence.all<TimerFired>().countUpTo(evidence.state.n) == 0
+        && next->electionTimer->deadline - next->electionTimer->setAt
+            == evidence.store.header().firstElectionAfter)
+        addSentence(reasons.back().sentence,
+                    Tr::tr("This first election timeout was shortened to get the run going."));
     tellOwnTimers(*next, reasons);
     const ActiveFault* drift = faultOf<fault::Drift>(evidence.state, next->id);
     if (drift
@@ -366,6 +372,7 @@ void answerNoLeader(const Evidence& evidence, Answer& answer)
         const NodeState* candidate = frontRunner(evidence);
         if (const auto campaign = candidate ? lastCampaign(evidence, candidate->id) : std::nullopt)
             answer.reasons.push_back(campaignReason(evidence, *campaign));
+        beginWith(answer, blockedVotersWords(state));
         return;
     }
     const bool isElecting = tellElection(evidence, answer);
@@ -381,7 +388,7 @@ void answerNoLeader(const Evidence& evidence, Answer& answer)
         beginWith(answer, Tr::tr("The election has been delayed."));
         continueWith(answer, causes);
     } else {
-        tellLeaderLoss(evidence, elected, answer);
+        leadWith(answer, tellLeaderLoss(evidence, elected, answer));
     }
     if (isElecting)
         beginWith(answer, Tr::tr("An election is under way."));

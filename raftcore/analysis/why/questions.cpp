@@ -10,6 +10,7 @@
 #include "raftcore/analysis/why/events.h"
 #include "raftcore/analysis/why/faultwords.h"
 #include "raftcore/analysis/why/leader.h"
+#include "raftcore/analysis/why/memberchange.h"
 #include "raftcore/analysis/why/noleader.h"
 #include "raftcore/analysis/why/programruns.h"
 #include "raftcore/analysis/why/requests.h"
@@ -63,6 +64,32 @@ Question aboutWaiting(const PendingRequest& request)
     return make(Ask::Request, EventRef{request.event}, Tr::tr("Why is the request at %1 still waiting?").arg(text::of(request.node)));
 }
 
+Question aboutMemberChange(const NodeState& leader)
+{
+    return make(Ask::MemberChange, NodeRef{leader.id}, hasChangeFailed(leader) ? Tr::tr("Why did the membership change fail?") : Tr::tr("Why is the membership change not finished?"));
+}
+
+bool isChangeBlocked(const ClusterState& state, const NodeState& leader)
+{
+    return leader.change && leader.change->isUnderWay() && !blockedChangeWords(state).isEmpty();
+}
+
+// The first violation of a safety property, however long ago it was. It is recorded soon after the last event that it cites.
+std::optional<std::uint64_t> firstViolation(const ClusterState& state, const TraceStore& store)
+{
+    constexpr std::uint64_t soon = 2'000; // events
+    const auto first = std::ranges::find_if(state.violations, [](const Violated& each) { return each.property != Property::Liveness; });
+    if (first == state.violations.end() || first->events.empty())
+        return std::nullopt;
+    std::optional<std::uint64_t> found;
+    store.forEach(first->events.back(), std::min(state.n, first->events.back() + soon), [&](const trace::Event& event) {
+        if (const auto* violated = std::get_if<Violated>(&event.body); violated && *violated == *first)
+            found = event.n;
+        return !found;
+    });
+    return found;
+}
+
 // The first of the latest violations, since the others usually follow from it. A run that went on for long has other
 // questions.
 std::optional<std::uint64_t> lateViolation(const ClusterState& state, const TraceStore& store)
@@ -101,6 +128,8 @@ void askOfProgress(const ClusterState& state, const NodeState& leader, bool isOu
     const bool canCommit = raft::index::canCommit(state, leader);
     if (isOurs && (!canCommit || isTransferring(leader)))
         list.push_back(aboutCommitting(state));
+    if (isOurs && isChangeBlocked(state, leader))
+        list.push_back(aboutMemberChange(leader));
     constexpr std::uint64_t longWayBack = 3; // entries; fewer take only a moment
     for (const NodeState& node : state.nodes) {
         if (isOurs && entriesToGoBack(state, leader, node) >= longWayBack)
@@ -109,10 +138,13 @@ void askOfProgress(const ClusterState& state, const NodeState& leader, bool isOu
     // A request at the leader waits for its entry, which has its own question.
     if (const PendingRequest* waiting = isOurs ? overdueRequest(state, false) : nullptr; waiting && waiting->node != leader.id)
         list.push_back(aboutWaiting(*waiting));
-    if (leader.log.lastIndex() > leader.commitIndex)
+    if (leader.log.lastIndex() > leader.commitIndex && !isStreamFlowing(state, leader))
         list.push_back(aboutCommit(state, leader));
     if (const PendingRequest* waiting = isOurs ? overdueRequest(state, false) : nullptr)
         list.push_back(aboutWaiting(*waiting));
+    const bool hasJustFailed = hasChangeFailed(leader) && (state.faults.empty() || leader.change->at > state.faults.back().since);
+    if (isOurs && (isChangeOverdue(state, leader) || hasJustFailed))
+        list.push_back(aboutMemberChange(leader));
 }
 
 // Of the cluster, behind the questions about what is selected.
@@ -120,8 +152,10 @@ void askOfCluster(const ClusterState& state, const TraceStore& store, std::vecto
 {
     if (state.nodes.empty())
         return;
-    if (const auto violation = lateViolation(state, store))
-        list.push_back(make(Ask::Event, EventRef{*violation}, Tr::tr("Why was a property violated?")));
+    const auto aboutViolation = [](std::uint64_t n) { return make(Ask::Event, EventRef{n}, Tr::tr("Why was a property violated?")); };
+    const auto late = lateViolation(state, store);
+    if (late)
+        list.push_back(aboutViolation(*late));
     const NodeState* leader = leaderInForce(state);
     const bool isOurs = store.header().knows(Known::Rules);
     if (isOurs && !repeatedStepDowns(state, store).empty())
@@ -135,6 +169,10 @@ void askOfCluster(const ClusterState& state, const TraceStore& store, std::vecto
     if (isOurs && !leader->configuration.isMember(leader->id) && leader->configurationIndex <= leader->commitIndex)
         list.push_back(make(Ask::NoVote, NodeRef{leader->id}, Tr::tr("Why is %1 still the leader?").arg(text::of(leader->id))));
     askOfProgress(state, *leader, isOurs, list);
+    // An old violation remains the most surprising thing until another fault is injected.
+    const auto followsFaults = [&](const Violated& each) { return state.faults.empty() || (!each.events.empty() && each.events.back() > state.faults.back().event); };
+    if (const auto old = late ? std::nullopt : firstViolation(state, store); old && std::ranges::any_of(state.violations, followsFaults))
+        list.push_back(aboutViolation(*old));
     // A leader that was just elected or is in trouble is the news. Otherwise the newest fault is.
     const bool isNews = !raft::index::canCommit(state, *leader) || state.faults.empty()
         || (leader->roleSince > state.faults.back().since && state.t - leader->roleSince <= 10 * state.tuning.electionTimeoutMax);
@@ -143,6 +181,8 @@ void askOfCluster(const ClusterState& state, const TraceStore& store, std::vecto
     for (std::size_t i = 0; isOurs && i < std::min(mostFaults, state.faults.size()); ++i)
         list.push_back(aboutFault(state.faults[state.faults.size() - 1 - i]));
     list.insert(isNews ? list.begin() + at : list.end(), make(Ask::Leads, NodeRef{leader->id}, Tr::tr("Why is %1 the leader?").arg(text::of(leader->id))));
+    if (isStreamFlowing(state, *leader))
+        list.push_back(aboutCommit(state, *leader));
 }
 
 void askOfNode(const NodeState& node, const ClusterState& state, const Header& header, std::vector<Question>& list)
@@ -311,8 +351,15 @@ Question aboutCommitting(const ClusterState& state)
     const bool canCommit = raft::index::canCommit(state, *leader);
     if (canCommit && isTransferring(*leader))
         return make(Ask::CannotCommit, ref, Tr::tr("Why does %1 reject writes?").arg(text::of(leader->id)));
-    if (canCommit)
-        return aboutTwoLeaders(state).value_or(holdsOnlyOldEntries(state, *leader) ? aboutCommit(state, *leader) : make(Ask::Leads, ref, Tr::tr("Why is %1 the leader?").arg(text::of(leader->id))));
+    if (canCommit) { // No fault rules out a commit, and yet none may be happening.
+        const bool hasWork = leader->log.lastIndex() > committedIn(state, *leader) && !isStreamFlowing(state, *leader);
+        const PendingRequest* stalled = stalledWrite(state, *leader);
+        if (const auto two = stalled ? std::nullopt : aboutTwoLeaders(state))
+            return *two;
+        if (hasWork)
+            return aboutCommit(state, *leader);
+        return stalled ? aboutWaiting(*stalled) : make(Ask::Leads, ref, Tr::tr("Why is %1 the leader?").arg(text::of(leader->id)));
+    }
     return leader->log.lastIndex() > leader->commitIndex ? aboutCommit(state, *leader) : make(Ask::CannotCommit, ref, Tr::tr("Why can't %1 commit?").arg(text::of(leader->id)));
 }
 
@@ -435,14 +482,31 @@ Answer answerTo(const Question& question, const Evidence& evidence)
     case Ask::Fault: if (const auto* fault = std::get_if<FaultRef>(&question.about)) answerFault(evidence, fault->fault, answer); break;
     case Ask::Warning: if (node) answerWarning(evidence, node->node, answer); break;
     case Ask::TwoLeaders: if (node) answerTwoLeaders(evidence, node->node, answer); break;
+    case Ask::MemberChange: if (node) answerMemberChange(evidence, *state, answer); break;
     case Ask::Span: answerSpan(evidence, question.span, answer); break;
     case Ask::Failure: break;
     }
-    // Parts of an answer may rest on the same fact. A comparison that proves nothing is an offer, and comes last.
-    for (const Reason& reason : std::exchange(answer.reasons, {}))
-        addOnce(answer.reasons, reason);
+    dropRepeats(answer);
+    // A comparison that proves nothing is an offer, and comes last.
     std::ranges::stable_partition(answer.reasons, [](const Reason& reason) { return !reason.experiment || reason.experiment->symptom; });
     return answer;
+}
+
+Explanation explain(const Evidence& evidence, const Subject& subject, const Choice& choice, Answerer answerer)
+{
+    Explanation told{questionsFor(subject, evidence.state, evidence.store), {}};
+    const auto* chosen = std::get_if<Question>(&choice);
+    const auto* position = std::get_if<std::size_t>(&choice);
+    const Question* open = told.questions.empty() ? nullptr : &told.questions.front();
+    if (chosen && chosen->ask == Ask::Span) // Any range may be asked about.
+        open = chosen;
+    for (std::size_t i = 0; i < told.questions.size(); ++i) {
+        if (chosen ? told.questions[i].isSame(*chosen) : i == *position)
+            open = &told.questions[i];
+    }
+    if (open)
+        told.answer = answerer(*open, evidence);
+    return told;
 }
 
 std::optional<Question> pressing(const Subject& subject, const ClusterState& state)
@@ -457,6 +521,8 @@ std::optional<Question> pressing(const Subject& subject, const ClusterState& sta
         return std::nullopt;
     if (!leader || !raft::index::canCommit(state, *leader))
         return aboutCommitting(state);
+    if (isChangeBlocked(state, *leader))
+        return aboutMemberChange(*leader);
     const PendingRequest* waiting = overdueRequest(state, false);
     const std::optional<Question> two = aboutTwoLeaders(state);
     return two || !waiting ? two : aboutWaiting(*waiting);

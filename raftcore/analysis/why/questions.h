@@ -13,6 +13,16 @@ Question aboutCommitting(const raft::trace::ClusterState& state);
 Question aboutSpan(const Span& span);
 // Leaves Ask::Failure unanswered. Use answerOrDiagnose() for a run that may be of another program.
 Answer answerTo(const Question& question, const Evidence& evidence);
+// The questions about a subject, and the answer to one of them.
+struct Explanation {
+    std::vector<Question> questions;
+    Answer answer; // empty if there is no question
+};
+// The question that a reader has chosen, or its position in the list. One that is not offered means the first.
+using Choice = std::variant<std::size_t, Question>;
+using Answerer = Answer (*)(const Question&, const Evidence&);
+// The window, the page and the command line all ask through this, so that they say the same.
+Explanation explain(const Evidence& evidence, const Subject& subject, const Choice& choice = {}, Answerer answerer = answerTo);
 // What is asked in the picture itself, quietly, when something stands still; nothing when all is well.
 std::optional<Question> pressing(const Subject& subject, const raft::trace::ClusterState& state);
 

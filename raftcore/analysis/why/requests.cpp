@@ -4,6 +4,7 @@
 #include "raftcore/analysis/index/commitcheck.h"
 #include "raftcore/analysis/why/causes.h"
 #include "raftcore/analysis/why/claims.h"
+#include "raftcore/analysis/why/commits.h"
 #include "raftcore/analysis/why/entries.h"
 #include "raftcore/analysis/why/events.h"
 #include "raftcore/analysis/why/leader.h"
@@ -73,6 +74,58 @@ void tellLostForward(const Evidence& evidence, const trace::Event& asked, Answer
          Weight::Blocks});
 }
 
+// Once the fate of the request's entry is decided, only the leader that appended it tells the client.
+void tellMissingReply(const Evidence& evidence, const NodeId& asked, const trace::Event& appended,
+                      Answer& answer)
+{
+    const auto& [index, entry] = std::get<EntryAppended>(appended.body);
+    const std::vector<NodeState>& nodes = evidence.state.nodes;
+    const auto knower = std::ranges::find_if(nodes, [at = index](const NodeState& node) {
+        return node.commitIndex >= at && node.log.contains(at);
+    });
+    if (knower == nodes.end())
+        return;
+    if (*knower->log.at(index) == *entry) {
+        beginWith(answer, Tr::tr("The request's entry is committed, but no reply has reached the client."));
+        addSentence(answer.verdict,
+                    commitAndReplyWords(evidence, index, firstCommitOf(evidence, {knower->id, index})));
+    } else {
+        beginWith(answer,
+                  Tr::tr("Another entry was committed in place of the request's, and the client does not "
+                         "know that."));
+    }
+    const auto isResult = [&, lastOfBatch = index + entry->more](const trace::Event& event) {
+        const auto& sent = std::get<PacketSent>(event.body);
+        const auto* result = std::get_if<ForwardResult>(&sent.msg);
+        return result != nullptr && sent.to == asked && result->lastIndex == lastOfBatch;
+    };
+    const std::uint64_t last = evidence.state.n;
+    const auto sent = evidence.as<PacketSent>(
+        evidence.first(evidence.all<PacketSent>(appended.node), appended.n, last, isResult, "result"));
+    const auto packet = sent ? evidence.packet(sent->id) : std::nullopt;
+    const auto stopped =
+        evidence.event(evidence.first(evidence.all<Stopped>(appended.node), appended.n, last));
+    if (packet && packet->trip.fate == Trip::Fate::Lost)
+        answer.reasons.push_back(
+            {Tr::tr("The reply was lost on %1 → %2 at %3: %4.")
+                 .arg(text::of(packet->from), text::of(packet->to), text::clock(packet->trip.endedAt),
+                      Narrator::cause(packet->trip.cause)),
+             {},
+             packet->trip.ended,
+             LinkRef{packet->from, packet->to},
+             {},
+             Weight::Blocks});
+    else if (!sent && stopped && appended.node != asked)
+        answer.reasons.push_back(
+            {Tr::tr("%1 stopped at %2 before it replied, and no other node replies for it.")
+                 .arg(text::of(appended.node), text::clock(stopped->t)),
+             {},
+             stopped->n,
+             NodeRef{appended.node},
+             {},
+             Weight::Blocks});
+}
+
 // A request that has no entry waits for the leader, and a read also for a majority to confirm that leader.
 void tellWaitForLeader(const Evidence& evidence, const NodeState* node, const NodeState* leader,
                        std::uint64_t asked, Answer& answer)
@@ -109,6 +162,32 @@ const PendingRequest* overdueRequest(const ClusterState& state, bool isOfStream,
                 || waited < cluster::electionTimeoutsPerRequest * state.tuning.electionTimeoutMax);
     });
     return found != state.requests.end() ? &*found : nullptr;
+}
+
+const PendingRequest* stalledWrite(const ClusterState& state, const NodeState& leader)
+{
+    Time lastAccepted{};
+    for (const trace::Answer& each : state.answers) {
+        if (each.response.outcome == Outcome::Ok && !each.response.mode)
+            lastAccepted = each.answeredAt;
+    }
+    const raft::index::CommitCheck check(state);
+    const auto found = std::ranges::find_if(state.requests, [&](const PendingRequest& each) {
+        return each.request.op == ClientOp::Append && each.askedAt >= lastAccepted
+            && state.t - each.askedAt > state.tuning.electionTimeoutMin
+            && check.reaches(leader.id, each.node);
+    });
+    return found != state.requests.end() ? &*found : nullptr;
+}
+
+bool isStreamFlowing(const ClusterState& state, const NodeState& leader)
+{
+    if (!leader.log.contains(leader.commitIndex.next()))
+        return false;
+    const Entry& entry = *leader.log.at(leader.commitIndex.next());
+    const PendingRequest* request = requestFor(state, entry);
+    return request != nullptr && entry.client == cluster::command::AppendStream().client
+        && entry.term == leader.currentTerm && state.t - request->askedAt <= state.tuning.electionTimeoutMin;
 }
 
 void answerRequest(const Evidence& evidence, std::uint64_t n, Answer& answer)
@@ -199,10 +278,14 @@ void answerRequest(const Evidence& evidence, std::uint64_t n, Answer& answer)
                               {},
                               Weight::Plain});
     const NodeState* holder = evidence.state.node(ref.node);
-    if (holder && holder->log.contains(ref.index) && holder->commitIndex < ref.index) {
-        beginWith(answer, Tr::tr("The request waits for its entry to be committed."));
+    const bool isHeld = holder && holder->log.contains(ref.index)
+        && holder->log.termAt(ref.index) == std::get<EntryAppended>(entry->body).entry->term;
+    tellMissingReply(evidence, event->node, *entry, answer);
+    if (isHeld && holder->commitIndex < ref.index) {
         Answer inner;
         answerNotCommitted(evidence, ref, inner);
+        beginWith(answer, inner.pattern);
+        beginWith(answer, Tr::tr("The request waits for its entry to be committed."));
         continueWith(answer, inner);
     }
 }

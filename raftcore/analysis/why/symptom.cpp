@@ -152,6 +152,7 @@ private:
         case Kind::Unanswered:
         case Kind::CannotCommit:
         case Kind::Unstable:
+        case Kind::ChangeUnfinished:
         case Kind::Violation:
             break; // Only the events tell.
         }
@@ -179,6 +180,17 @@ Duration waitFor(const trace::Requested& request, const Symptom& symptom, const 
         return answered == symptom.until;
     });
     return answered - symptom.from;
+}
+
+bool completesChange(Time since, const trace::TraceStore& run)
+{
+    bool isDone = false;
+    run.forEach(run.firstAtOrAfter(since), run.size(), [&isDone](const trace::Event& event) {
+        const auto* change = std::get_if<MembersChanging>(&event.body);
+        isDone = change != nullptr && change->what == MembersChanging::What::Done;
+        return !isDone;
+    });
+    return isDone;
 }
 
 bool violates(trace::Property property, const trace::TraceStore& run)
@@ -216,6 +228,8 @@ Result<Duration> measure(const Symptom& symptom, const trace::TraceStore& run,
         const trace::ClusterState& state = history.stateAt(symptom.until);
         return Duration(state.leader() != nullptr && raft::index::canCommit(state, *state.leader()) ? 0 : 1);
     }
+    if (symptom.kind == Kind::ChangeUnfinished)
+        return Duration(completesChange(symptom.from, *(*lab)->trace()) ? 0 : 1);
     trace::Event event;
     if (symptom.event != 0 && run.read(symptom.event, event)) {
         if (const auto* request = std::get_if<trace::Requested>(&event.body);
@@ -252,6 +266,8 @@ Text reliefWords(const Symptom& symptom)
         return Tr::tr("there are at most half as many elections");
     case Kind::TermAhead:
         return Tr::tr("%1 stays in the leader's term").arg(who);
+    case Kind::ChangeUnfinished:
+        return Tr::tr("the membership change is completed");
     case Kind::Challenged:
         return Tr::tr("this election does not take place");
     case Kind::Deposed:

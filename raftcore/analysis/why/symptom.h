@@ -22,9 +22,10 @@ struct Symptom {
         Unheard,     // the node is out of touch with the leader
         Unanswered,  // the request of `event` has not been accepted
         StaysLeader,
-        CannotCommit, // the newest leader could not commit a new entry
-        Unstable,     // new terms begin; their number is measured instead of a time
-        TermAhead,    // the node's term is higher than the leader's
+        CannotCommit,     // the newest leader could not commit a new entry
+        Unstable,         // new terms begin; their number is measured instead of a time
+        TermAhead,        // the node's term is higher than the leader's
+        ChangeUnfinished, // no membership change has been completed since `from`
         // These happen or do not.
         Challenged, // a node starts a term while the leader is up
         Deposed,    // a leader steps down

@@ -4,7 +4,9 @@
 #include "raftcore/analysis/narration/reasons.h"
 #include "raftcore/analysis/why/causes.h"
 #include "raftcore/analysis/why/claims.h"
+#include "raftcore/analysis/why/disruptions.h"
 #include "raftcore/analysis/why/leader.h"
+#include "raftcore/analysis/why/replication.h"
 
 #include <algorithm>
 #include <set>
@@ -23,7 +25,9 @@ struct Unseating {
     trace::Event challenge{};              // … with this event.
     std::uint64_t lostHeartbeats = 0;      // while it waited
     Diagnosis diagnosis{};
-    bool hasLost = false; // The next leader came from another election than the challenger's.
+    bool hasLost = false;     // The next leader came from another election than the challenger's.
+    bool wasReplaced = false; // The next leader was elected while this one was still in office.
+    std::optional<Comeback> comeback{};
 
     template <class Kind>
     [[nodiscard]] const Kind* endedBy() const
@@ -61,12 +65,17 @@ Unseating unseatingOf(const Evidence& evidence, std::uint64_t elected, std::uint
     if (!election || found.leader == nullptr)
         return found;
     found.end = endOfLeadership(evidence, *election);
+    const auto won =
+        evidence.event(evidence.first(evidence.all(raft::index::Milestone::Leader), elected + 1, upTo));
+    found.wasReplaced = won && (!found.end || found.end->n > won->n);
     if (found.end && found.endedBy<raft::why::QuorumLost>() != nullptr)
         found.diagnosis = diagnose(evidence, majorityGoal(evidence, *found.leader, {}),
                                    timeoutBefore(evidence, found.leader->id, found.end->n, true));
-    const auto* higher = found.endedBy<raft::why::HigherTerm>();
-    if (found.end && higher == nullptr)
+    const auto* higher = found.wasReplaced ? nullptr : found.endedBy<raft::why::HigherTerm>();
+    if (found.end && !found.wasReplaced && higher == nullptr)
         return found;
+    if (higher != nullptr)
+        found.comeback = comebackOf(evidence, *election, *found.end);
     const Term next = std::get<RoleChanged>(election->body).term.next();
     const auto startOf = [&](Term term, const NodeId& node) {
         const auto startsTerm = [term](const trace::Event& event) {
@@ -80,13 +89,13 @@ Unseating unseatingOf(const Evidence& evidence, std::uint64_t elected, std::uint
     };
     // The next leader counts if it timed out itself. Otherwise the last candidate does, because an earlier one
     // may have been cut off.
-    const auto won =
-        evidence.event(evidence.first(evidence.all(raft::index::Milestone::Leader), elected + 1, upTo));
     auto began = won ? startOf(next, won->node) : std::nullopt;
     if (!began)
         began = startOf(higher != nullptr ? higher->messageTerm : next, {});
-    if (!began || began->node == found.leader->id || began->n < elected
-        || evidence.as<AdminGiven>(evidence.causeOf(*began)))
+    if (found.comeback)
+        began = found.comeback->firstRise;
+    else if (!began || began->node == found.leader->id || began->n < elected
+             || evidence.as<AdminGiven>(evidence.causeOf(*began)))
         return found;
     found.challenger = evidence.state.node(began->node);
     found.challenge = *began;
@@ -109,10 +118,14 @@ bool followsOneLostHeartbeat(const ClusterState& state, const Unseating& unseati
         > state.tuningOf(unseating.challenger->id).electionTimeoutMin;
 }
 
-void tellOneLostHeartbeat(const ClusterState& state, const Unseating& unseating, Answer& answer)
+Text oneLostHeartbeatWords()
+{
+    return Tr::tr("One lost heartbeat is enough to start an election.");
+}
+
+void tellHeartbeatGap(const ClusterState& state, const Unseating& unseating, Answer& answer)
 {
     const Duration interval = state.tuningOf(unseating.leader->id).heartbeatInterval;
-    beginWith(answer, Tr::tr("One lost heartbeat is enough to start an election."));
     addSentence(
         answer.verdict,
         Tr::tr("Heartbeats are %1 apart, so losing one leaves a gap of %2, and a follower may time out "
@@ -128,21 +141,68 @@ bool fillsQueue(const Suspect& cause)
         || std::holds_alternative<fault::Rate>(cause.fault);
 }
 
+Text stepDownWords(const trace::Event& end)
+{
+    const Text leader = text::of(end.node);
+    const Why& why = *ui::reasons::whyOf(end.body);
+    return std::holds_alternative<raft::why::QuorumLost>(why)
+        ? Tr::tr("%1 stepped down at %2 because it did not hear from a majority.")
+              .arg(leader, text::clock(end.t))
+        : Tr::tr("%1 stopped being the leader at %2: %3.")
+              .arg(leader, text::clock(end.t), Narrator::why(why));
+}
+
 Text unseatingWords(const Unseating& unseating)
 {
     const Text leader = text::of(unseating.leader->id);
+    if (const auto& back = unseating.comeback)
+        return Tr::tr(
+                   "%1 was out of touch with %2 until %3, and its term rose from %4 to %5. %2 saw that term "
+                   "at %6 and stepped down.")
+            .arg(text::of(back->firstRise.node), leader, text::clock(back->reconnected),
+                 text::of(std::get<TermChanged>(back->firstRise.body).from), text::of(back->term),
+                 text::clock(unseating.end->t));
     if (unseating.challenger != nullptr)
         return Tr::tr(
                    "%1 started an election for term %4 at %2 because it did not hear from leader %3 in time.")
             .arg(text::of(unseating.challenger->id), text::clock(unseating.challenge.t), leader,
                  text::of(std::get<TermChanged>(unseating.challenge.body).to));
-    if (!unseating.end)
-        return {};
-    const Text when = text::clock(unseating.end->t);
-    return unseating.endedBy<raft::why::QuorumLost>() != nullptr
-        ? Tr::tr("%1 stepped down at %2 because it did not hear from a majority.").arg(leader, when)
-        : Tr::tr("%1 stopped being the leader at %2: %3.")
-              .arg(leader, when, Narrator::why(*ui::reasons::whyOf(unseating.end->body)));
+    return unseating.end ? stepDownWords(*unseating.end) : Text();
+}
+
+// The classic story that this is an instance of, if any. A fault is part of it only if `told` names it as a cause.
+Text storyOf(const Evidence& evidence, const Unseating& unseating, const Answer& told)
+{
+    const NodeId& leader = unseating.leader->id;
+    const bool isLeaderSlow = isNamed(unseating.diagnosis, told, isSlowNode, leader);
+    if (unseating.challenger == nullptr)
+        return isLeaderSlow
+            ? Tr::tr("%1 was a slow leader: it handled its followers' replies too late, and stepped down.")
+                  .arg(text::of(leader))
+            : Text();
+    const NodeId& challenger = unseating.challenger->id;
+    const auto about = [&](const Text& words) { return words.arg(text::of(challenger), text::of(leader)); };
+    if (unseating.comeback) {
+        const bool hasPreVote = isOn(evidence.state, Rule::PreVote, challenger)
+            || std::holds_alternative<raft::why::PreVoteWon>(
+                                    std::get<TermChanged>(unseating.challenge.body).why);
+        return about(hasPreVote
+                         ? Tr::tr("%1 came back with a higher term and deposed the healthy leader %2.")
+                         : Tr::tr("%1 came back with a higher term and deposed the healthy leader %2, which "
+                                  "PreVote prevents."));
+    }
+    if (isLeaderSlow)
+        return about(
+            Tr::tr("%2 was a slow leader: its heartbeats came so late that %1 started an election."));
+    if (isNamed(unseating.diagnosis, told, isFastClock, challenger))
+        return about(
+            unseating.endedBy<raft::why::HigherTerm>() != nullptr && wasHealthy(evidence, *unseating.end)
+                ? Tr::tr("%1's clock ran fast, so it timed out early and deposed the healthy leader %2.")
+                : Tr::tr("%1's clock ran fast, so it timed out early and challenged the leader %2."));
+    if (isNamed(unseating.diagnosis, told, isSlowClock, leader))
+        return about(
+            Tr::tr("%2's clock ran slow, so its heartbeats came too rarely and %1 started an election."));
+    return followsOneLostHeartbeat(evidence.state, unseating) ? oneLostHeartbeatWords() : Text();
 }
 
 // What all of these have in common, as the end of "The leader keeps changing, because …". It may be nothing.
@@ -167,6 +227,8 @@ Text commonCause(const ClusterState& state, const std::vector<Unseating>& all)
             return !each.leader->configuration.isMember(each.challenger->id);
         }))
         return Tr::tr("%1 is not a member but keeps starting elections", "because …").arg(first);
+    if (challengers.size() == 1 && always([](const Unseating& each) { return each.comeback.has_value(); }))
+        return Tr::tr("%1 keeps coming back with a higher term", "because …").arg(first);
     const NodeId& one = *involved.begin();
     const NodeId& other = *involved.rbegin();
     if (involved.size() == 2 && blockOf(state, one, other) != nullptr
@@ -179,6 +241,13 @@ Text commonCause(const ClusterState& state, const std::vector<Unseating>& all)
                                        : Tr::tr("no leader is heard by all nodes", "because …");
     if (always([](const Unseating& each) { return each.lostHeartbeats > 0; }))
         return Tr::tr("heartbeats get lost", "because …");
+    const auto hasFastClock = [](const Unseating& each) {
+        return std::ranges::any_of(each.diagnosis.causes, [&](const Suspect& cause) {
+            return isFastClock(cause.fault, each.challenger->id);
+        });
+    };
+    if (challengers.size() == 1 && always(hasFastClock))
+        return Tr::tr("%1's clock runs fast, so that it times out early", "because …").arg(first);
     return challengers.size() == 1 ? Tr::tr("%1 times out before it gets a heartbeat", "because …").arg(first)
                                    : Tr::tr("followers time out before they get a heartbeat", "because …");
 }
@@ -204,6 +273,60 @@ Diagnosis merged(const std::vector<Unseating>& all)
         add(sum.others, each.diagnosis.others);
     sum.isMistuned = sum.isMistuned && sum.causes.empty();
     return sum;
+}
+
+Text tellUnseating(const Evidence& evidence, std::uint64_t elected, Answer& answer, std::uint64_t upTo)
+{
+    const Unseating unseating = unseatingOf(evidence, elected, upTo);
+    const bool isOvertaken = unseating.endedBy<raft::why::HigherTerm>() != nullptr;
+    if (unseating.leader == nullptr
+        || ((isOvertaken || unseating.wasReplaced) && unseating.challenger == nullptr))
+        return {};
+    const auto deposed = [&] {
+        return pastSymptom(evidence, Symptom::Kind::Deposed, unseating.end.value_or(trace::Event()).n,
+                           elected);
+    };
+    addSentence(answer.verdict, unseatingWords(unseating));
+    if (unseating.challenger == nullptr) {
+        tellDiagnosis(evidence, unseating.diagnosis, deposed(), answer);
+        return storyOf(evidence, unseating, answer);
+    }
+    const NodeId& challenger = unseating.challenger->id;
+    const Symptom challenged =
+        pastSymptom(evidence, Symptom::Kind::Challenged,
+                    evidence.all(raft::index::Milestone::Election, challenger).after(elected), elected);
+    if (unseating.comeback) {
+        tellDiagnosis(evidence, unseating.diagnosis, deposed(), answer);
+    } else if (!unseating.leader->configuration.isMember(challenger)) {
+        addSentence(answer.verdict,
+                    Tr::tr("%1 is not in %2's configuration, so %2 does not replicate to it.")
+                        .arg(text::of(challenger), text::of(unseating.leader->id)));
+    } else if (followsOneLostHeartbeat(evidence.state, unseating)) {
+        tellHeartbeatGap(evidence.state, unseating, answer);
+        tellDiagnosis(evidence, unseating.diagnosis, challenged, answer);
+    } else if (std::ranges::any_of(unseating.diagnosis.causes, fillsQueue)) {
+        tellDiagnosis(evidence, unseating.diagnosis, challenged, answer);
+    } else {
+        tellSilence(evidence, *unseating.leader, unseating.diagnosis, challenged, answer);
+    }
+    if (unseating.hasLost && !unseating.comeback)
+        addSentence(
+            answer.verdict,
+            Tr::tr("%1 did not win term %2.")
+                .arg(text::of(challenger), text::of(std::get<TermChanged>(unseating.challenge.body).to)));
+    // No rule keeps a leader in office that has been replaced already.
+    if (isOvertaken && !unseating.wasReplaced)
+        tellRulesOff(evidence, deposed(), {Rule::PreVote, Rule::LeaderStickiness}, elected, answer);
+    return storyOf(evidence, unseating, answer);
+}
+
+// It saw a higher term about as soon as its first heartbeats were answered.
+bool wasOvertakenAtOnce(const Evidence& evidence, std::uint64_t elected)
+{
+    const auto election = evidence.event(elected);
+    const auto end = election ? endOfLeadership(evidence, *election) : std::nullopt;
+    return end && std::holds_alternative<raft::why::HigherTerm>(*ui::reasons::whyOf(end->body))
+        && end->t - election->t <= usualReplicationTime(evidence);
 }
 
 } // namespace
@@ -241,57 +364,50 @@ void tellSilence(const Evidence& evidence, const NodeState& leader, const Diagno
     tellDiagnosis(evidence, diagnosis, symptom, answer);
 }
 
-void tellLeaderLoss(const Evidence& evidence, std::uint64_t elected, Answer& answer, std::uint64_t upTo)
+Text tellLeaderLoss(const Evidence& evidence, std::uint64_t elected, Answer& answer, std::uint64_t upTo)
 {
-    const Unseating unseating = unseatingOf(evidence, elected, upTo == 0 ? evidence.state.n : upTo);
-    const bool isOvertaken = unseating.endedBy<raft::why::HigherTerm>() != nullptr;
-    if (unseating.leader == nullptr || (isOvertaken && unseating.challenger == nullptr))
-        return;
-    const auto deposed = [&] {
-        return pastSymptom(evidence, Symptom::Kind::Deposed, unseating.end.value_or(trace::Event()).n,
-                           elected);
-    };
-    const bool isFragile = followsOneLostHeartbeat(evidence.state, unseating);
-    if (isFragile)
-        tellOneLostHeartbeat(evidence.state, unseating, answer);
-    addSentence(answer.verdict, unseatingWords(unseating));
-    if (unseating.challenger == nullptr) {
-        tellDiagnosis(evidence, unseating.diagnosis, deposed(), answer);
-        return;
+    const std::uint64_t last = upTo == 0 ? evidence.state.n : upTo;
+    // After a disruption, a leader may be overtaken at once. The story is then that of the leader before it.
+    constexpr int mostBriefLeaders = 3;
+    std::uint64_t earlier = elected;
+    for (int i = 0; i < mostBriefLeaders && wasOvertakenAtOnce(evidence, earlier); ++i)
+        earlier = lastElected(evidence, earlier - 1);
+    if (Answer disruption; earlier != elected) {
+        if (Text story = tellUnseating(evidence, earlier, disruption, last); !story.isEmpty()) {
+            continueWith(answer, disruption);
+            return story;
+        }
     }
-    const NodeId& challenger = unseating.challenger->id;
-    const Symptom challenged =
-        pastSymptom(evidence, Symptom::Kind::Challenged,
-                    evidence.all(raft::index::Milestone::Election, challenger).after(elected), elected);
-    if (!unseating.leader->configuration.isMember(challenger)) {
-        addSentence(answer.verdict,
-                    Tr::tr("%1 is not in %2's configuration, so %2 does not replicate to it.")
-                        .arg(text::of(challenger), text::of(unseating.leader->id)));
-    } else if (isFragile || std::ranges::any_of(unseating.diagnosis.causes, fillsQueue)) {
-        tellDiagnosis(evidence, unseating.diagnosis, challenged, answer);
-    } else {
-        tellSilence(evidence, *unseating.leader, unseating.diagnosis, challenged, answer);
-    }
-    if (unseating.hasLost)
-        addSentence(
-            answer.verdict,
-            Tr::tr("%1 did not win term %2.")
-                .arg(text::of(challenger), text::of(std::get<TermChanged>(unseating.challenge.body).to)));
-    // No rule keeps a leader in office that has been replaced already.
-    if (isOvertaken && lastElected(evidence, deposed().event) == elected)
-        tellRulesOff(evidence, deposed(), {Rule::PreVote, Rule::LeaderStickiness}, elected, answer);
+    return tellUnseating(evidence, elected, answer, last);
 }
 
-void tellRecentLeaderLoss(const Evidence& evidence, std::uint64_t n, Answer& answer)
+void tellOverlap(const Evidence& evidence, std::uint64_t won, Answer& answer)
 {
-    if (n <= 1 || evidence.playhead - evidence.timeOf(n) > 10 * evidence.state.tuning.electionTimeoutMax)
+    const auto victory = evidence.event(won);
+    const auto previous = won > 1 ? evidence.event(lastElected(evidence, won - 1)) : std::nullopt;
+    const auto end = victory && previous ? endOfLeadership(evidence, *previous) : std::nullopt;
+    if (!end || end->t <= victory->t)
         return;
-    Answer before;
-    tellLeaderLoss(evidence, lastElected(evidence, n - 1), before, n);
-    before.help.clear();
-    if (!before.verdict.isEmpty()) // It may be about another candidate's election.
-        before.verdict = Tr::tr("Before that: %1").arg(before.verdict);
-    continueWith(answer, before);
+    const Text old = text::of(previous->node);
+    // Times are shown to the millisecond, and a reader may subtract them.
+    using std::chrono::milliseconds;
+    const Duration shown =
+        std::chrono::round<milliseconds>(end->t) - std::chrono::round<milliseconds>(victory->t);
+    const Duration overlap = shown > Duration::zero() ? shown : end->t - victory->t;
+    addSentence(answer.verdict,
+                Tr::tr("The two leaders, %1 and %2, overlapped for %3.")
+                    .arg(old, text::of(victory->node), text::duration(overlap)));
+    addSentence(answer.verdict, stepDownWords(*end));
+    if (const Term term = std::get<RoleChanged>(previous->body).term;
+        term < std::get<RoleChanged>(victory->body).term)
+        answer.reasons.push_back(
+            {Tr::tr("Raft allows one leader per term, and %1 was the leader of the earlier term %2.")
+                 .arg(old, text::of(term)),
+             cite::paper("5.2"),
+             end->n,
+             NodeRef{previous->node},
+             {},
+             Reason::Weight::Plain});
 }
 
 std::vector<std::uint64_t> repeatedStepDowns(const ClusterState& state, const TraceStore& store)
@@ -351,7 +467,9 @@ bool answerUnstable(const Evidence& evidence, Answer& answer)
     const Text because = commonCause(state, latest);
     const Diagnosis diagnosis = merged(latest);
     if (fragile != latest.end())
-        tellOneLostHeartbeat(state, *fragile, answer);
+        tellHeartbeatGap(state, *fragile, answer);
+    if (fragile != latest.end())
+        beginWith(answer, oneLostHeartbeatWords());
     else if (because.isEmpty())
         beginWith(answer, Tr::tr("No leader stays in office for long."));
     else if (leaders.size() > 1)

@@ -9,10 +9,12 @@ namespace ui::why {
 // The event that ended the leadership that began with `elected`, if it has ended.
 std::optional<raft::trace::Event> endOfLeadership(const Evidence& evidence,
                                                   const raft::trace::Event& elected);
-// The faults, timers or rules that unseated the leader of event `elected`, if any did by event `upTo` (0 = now).
-void tellLeaderLoss(const Evidence& evidence, std::uint64_t elected, Answer& answer, std::uint64_t upTo = 0);
-// The same for the last leader before event n, if that event is recent.
-void tellRecentLeaderLoss(const Evidence& evidence, std::uint64_t n, Answer& answer);
+// Tells what unseated the leader of event `elected`, if anything did by event `upTo` (0 = now). If that is a classic
+// story, this returns a sentence that names it, for the beginning of the answer.
+[[nodiscard]] Text tellLeaderLoss(const Evidence& evidence, std::uint64_t elected, Answer& answer,
+                                  std::uint64_t upTo = 0);
+// For how long the previous leader stayed in office after the victory of event `won`, if it did and has left since.
+void tellOverlap(const Evidence& evidence, std::uint64_t won, Answer& answer);
 // What keeps a leader's heartbeats from a follower.
 void tellSilence(const Evidence& evidence, const raft::trace::NodeState& leader, const Diagnosis& diagnosis,
                  const Symptom& symptom, Answer& answer);

@@ -13,6 +13,22 @@
 
 namespace ui::test {
 
+// The reasons, and the sentences of the verdict and the advice, that an answer has more than once.
+inline QStringList repeatedLines(const why::Answer& answer)
+{
+    static const QRegularExpression betweenSentences(QStringLiteral(R"((?<=\.) )"));
+    QStringList lines = QString(answer.verdict).split(betweenSentences)
+        + QString(answer.help).split(betweenSentences, Qt::SkipEmptyParts);
+    for (const why::Reason& reason : answer.reasons)
+        lines << reason.sentence;
+    QStringList repeated;
+    for (qsizetype i = 0; i < lines.size(); ++i) {
+        if (lines.indexOf(lines[i]) < i)
+            repeated << lines[i];
+    }
+    return repeated;
+}
+
 // Reads an answer as a person would, and checks its figures and patterns against the index of a run that ends at
 // the playhead. It uses none of Why's code.
 class FigureCheck {
@@ -29,6 +45,8 @@ public:
         checkElections();
         checkLeaders();
         checkWaiting();
+        checkOrder();
+        wrong << repeatedLines(answer);
         checkTimes();
     }
 
@@ -160,6 +178,52 @@ private:
                   return peer->next.value() == m.captured(4).toULong() + 1
                       && m.captured(3).toULong() - m.captured(4).toULong() <= rejections;
               });
+    }
+
+    // What is told as earlier, later or at the same time must be so.
+    void checkOrder()
+    {
+        using std::chrono::milliseconds, std::chrono::round;
+        const auto seconds = [](const Match& m, int group) { return m.captured(group).toDouble(); };
+        const auto& reigns = m_timeline.leadership().reigns();
+        check("before", R"(([\d.]+) s\.[^:\n]* Before that: (.+?)\.(?: |\n))", [&](const Match& m) {
+            static const QRegularExpression time(QStringLiteral(R"((\d+\.\d{3}) s)"));
+            bool isEarlier = true;
+            for (const Match& each : time.globalMatch(m.captured(2)))
+                isEarlier = isEarlier && seconds(each, 1) <= seconds(m, 1);
+            return isEarlier;
+        });
+        check("predecessor", R"((S\d) won the election for term (\d+))", [&](const Match& m) {
+            const auto own = std::ranges::find(reigns, term(m, 2), &raft::index::Reign::term);
+            return own == reigns.begin() || std::prev(own)->to.value_or(own->from) <= own->from
+                || m_text.contains(u"overlapped");
+        });
+        check("overlap", R"(The two leaders, (S\d) and (S\d), overlapped for (.+?s)\.)", [&](const Match& m) {
+            const auto overlaps = [&](const raft::index::Reign& old, const raft::index::Reign& next) {
+                return old.leader == node(m, 1) && next.leader == node(m, 2) && old.to > next.from
+                    && (measures(m.captured(3), round<milliseconds>(*old.to) - round<milliseconds>(next.from))
+                        || measures(m.captured(3), *old.to - next.from));
+            };
+            return std::ranges::adjacent_find(reigns, overlaps) != reigns.end();
+        });
+        check("comeback", R"(out of touch with (S\d) until ([\d.]+) s, .+? saw that term at (([\d.]+) s))",
+              [&](const Match& m) {
+                  return seconds(m, 2) <= seconds(m, 4)
+                      && std::ranges::any_of(reigns, [&](const raft::index::Reign& reign) {
+                             return reign.leader == node(m, 1) && reign.to
+                                 && clock(*reign.to) == m.captured(3);
+                         });
+              });
+        check("first commit", R"(S\d committed entry (\d+) at ([\d.]+ s))", [&](const Match& m) {
+            const auto& commits = m_timeline.commits();
+            std::size_t first = 0;
+            while (first < commits.size() && commits[first].index.value() < m.captured(1).toULongLong())
+                ++first;
+            return first < commits.size() && clock(commits[first].at) == m.captured(2);
+        });
+        check("reply",
+              R"(committed entry \d+ at ([\d.]+) s, [^.]+\. S\d (?:replied|learned) \D*at ([\d.]+) s)",
+              [&](const Match& m) { return seconds(m, 1) <= seconds(m, 2); });
     }
 
     // Each time in the verdict is that of an event. Each duration is a setting, was measured, or is called an estimate.

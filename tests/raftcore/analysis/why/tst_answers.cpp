@@ -408,7 +408,7 @@ private Q_SLOTS:
         QVERIFY(cut.give(command::Inflict{fault::Partition{"free", {{others[0]}, rest(5, {others[0]})}}}));
         cut.runUntil(Time(5'000'000));
         const Told minority = Run(cut.trace()).ask(Ask::Leads, NodeRef{leader});
-        SAYS(minority, "may start an election unless a heartbeat arrives");
+        SAYS(minority, "may time out unless a heartbeat arrives");
         SAYS_NOT(minority, "keep the other nodes");
         QVERIFY(oneWay.give(command::Inflict{fault::Cut{others, {leader}}}));
         oneWay.runUntil(Time(4'050'000));

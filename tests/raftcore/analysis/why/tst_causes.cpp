@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest>
 
-#include "app/cli/labcommand.h"
-#include "app/cli/runoptions.h"
-#include "app/support/commandline.h"
 #include "raftcore/analysis/index/commitcheck.h"
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/narration/text.h"
@@ -16,13 +13,14 @@
 #include "raftcore/scenario/runner.h"
 #include "raftcore/trace/history.h"
 #include "tests/raftcore/analysis/why/figures.h"
-#include "tests/support/consensus/prng.h"
+#include "tests/raftcore/analysis/why/runs.h"
 #include "tests/support/testclass.h"
 
 namespace tst_causes {
 
 using namespace raft;
 using namespace std::chrono_literals;
+using namespace whyruns;
 
 namespace {
 
@@ -124,96 +122,6 @@ constexpr auto harmless = " --skew S1=30s@950ms --duplicate 1%,from=S4,to=S1@950
                           "--offset 100us,from=S1,to=S2@950ms"
                           " --rule-packet drop,types=timeout_now@950ms --crash-at "
                           "S3:snapshot-installed@950ms --disk-slow S3=1ms@950ms";
-
-QStringList argumentsOf(const QString& options)
-{
-    const QStringList words = QProcess::splitCommand(
-        QStringLiteral("--nodes 5 --delay 10ms --jitter 0ms --disk-latency 0ms ") + options);
-    QStringList arguments{QStringLiteral("lab")};
-    for (qsizetype i = 0; i + 1 < words.size(); i += 2) {
-        for (const char follower : {'1', '2', '4', '5'}) {
-            arguments << words[i] << QString(words[i + 1]).replace(u'*', QLatin1Char(follower));
-            if (!words[i + 1].contains(u'*'))
-                break;
-        }
-    }
-    return arguments;
-}
-
-void record(const QString& options, Time until, std::unique_ptr<cluster::Lab>& made,
-            bool mayBeRefused = false)
-{
-    app::CommandLine parser(cli::labUsage());
-    QVERIFY2(parser.parse(argumentsOf(options)), qPrintable(parser.errorText()));
-    cli::OptionReader reader(parser);
-    cluster::LabOptions settings;
-    settings.seed =
-        parser.isSet(QStringLiteral("seed")) ? parser.value(QStringLiteral("seed")).toULongLong() : 7;
-    std::vector<cli::Timed> schedule;
-    cli::readRun(reader, settings);
-    reader.read(schedule);
-    QCOMPARE(reader.problem().value_or(Error()).message.c_str(), "");
-    made = std::make_unique<cluster::Lab>(settings);
-    cluster::Lab& lab = *made;
-    trace::History history(lab.trace());
-    for (const cli::Timed& timed : schedule) {
-        lab.runUntil(timed.at);
-        if (const auto given = lab.give(timed.make(history.stateAt(timed.at))); !given && !mayBeRefused)
-            QFAIL(given.error().message.c_str());
-    }
-    lab.runUntil(until);
-}
-
-void record(const QString& options, Time until, std::shared_ptr<const trace::TraceStore>& store)
-{
-    std::unique_ptr<cluster::Lab> lab;
-    record(options, until, lab);
-    if (!QTest::currentTestFailed())
-        store = lab->trace();
-}
-
-// What the panel shows when it is opened.
-ui::why::Answer firstAnswer(const trace::TraceStore& store, const raft::index::RunIndex& run,
-                            const trace::ClusterState& state, Time at, const ui::Subject& selected = {},
-                            const ui::why::Prover& prover = {})
-{
-    ui::why::Evidence evidence(state, at, store, run);
-    evidence.prover = prover ? prover : ui::why::proverFor(store);
-    return ui::why::answerTo(ui::why::questionsFor(selected, state, store).front(), evidence);
-}
-
-// One to three faults of the table, each at a time of its own.
-QString generatedOptions(test::Prng& prng)
-{
-    static const QStringList faults =
-        QStringLiteral(
-            "--cut A->B|--cut A+B->leader|--cut leader->followers|--hold leader->A|--isolate A|"
-            "--isolate leader|--partition A,B|--kill A|--kill leader|--pause-node A|--loss 70%|"
-            "--link-delay 400ms,from=leader|--link-delay 600ms,to=A|--disk-slow A=400ms|--disk-stall A|"
-            "--slow-node A=100ms|--drift A=200%|--hold-timer A|--rule-packet drop,types=AppendEntries,to=A|"
-            "--duplicate 30%|--cut followers->A|--loss 30%|--tune heartbeat=140ms|--isolate A,for=300ms")
-            .split(u'|');
-    const std::array sets{"basic", "figure-2", "production"};
-    const std::array extras{"--append 20/s",
-                            "--append 20/s",
-                            "--append 20/s --add S6@1s --members S1,S2,S3,S4,S5,S6@1s",
-                            "--write x@1350ms,node=S1",
-                            "--tune heartbeat=130ms@200ms --loss 25%@200ms",
-                            "--cut S1->S2@200ms --cut S2->S1@200ms --time-out S1@201ms"};
-    QString options = QStringLiteral("--seed %1 --rules %2 %3")
-                          .arg(1 + prng.below(1'000'000))
-                          .arg(QLatin1String(sets.at(prng.below(3))))
-                          .arg(QLatin1String(extras.at(prng.below(extras.size()))));
-    for (std::uint64_t i = 0, count = 1 + prng.below(3); i < count; ++i) {
-        QString fault =
-            faults.at(static_cast<qsizetype>(prng.below(static_cast<std::uint64_t>(faults.size()))));
-        const std::uint64_t node = prng.below(5);
-        fault.replace(QRegularExpression(QStringLiteral("\\bA\\b")), QStringLiteral("S%1").arg(1 + node));
-        fault.replace(u'B', QStringLiteral("S%1").arg(1 + (node + 1 + prng.below(4)) % 5));
-        options += QStringLiteral(" %1@%2ms").arg(fault).arg(1'003 + 100 * i + prng.below(90));
-    }
-    return options;
-}
 
 // The generated runs change no timer but the heartbeat interval.
 cluster::command::Tune retuned(cluster::command::Tune tune, const cluster::TimerChange& timers)
@@ -366,7 +274,9 @@ private Q_SLOTS:
                 return proof;
             };
             for (const ui::Subject& subject :
-                 {ui::Subject(), ui::Subject(ui::NodeRef{NodeId::numbered(1 + prng.below(5))})}) {
+                 {ui::Subject(), ui::Subject(ui::NodeRef{NodeId::numbered(1 + prng.below(5))}),
+                  ui::Subject(
+                      ui::EntryRef{NodeId::numbered(1 + prng.below(5)), Index(1 + prng.below(25))})}) {
                 named.clear();
                 const ui::why::Answer answer =
                     firstAnswer(store, facts, history.stateAt(at), at, subject, prover);
@@ -407,7 +317,8 @@ private Q_SLOTS:
             return; // The sample need not contain the rare kinds.
         QVERIFY(joint > 5 && rules > 20 && timers > 5);
         for (const char* kind : {"won", "started", "split", "cannot commit", "can commit", "unstable", "deaf",
-                                 "one heartbeat", "waiting", "back-off", "time", "duration"})
+                                 "one heartbeat", "waiting", "back-off", "time", "duration", "before",
+                                 "overlap", "comeback", "first commit", "reply"})
             QVERIFY2(statements.value(QLatin1String(kind)) > 0, kind);
     }
 
@@ -630,8 +541,10 @@ private Q_SLOTS:
                     continue;
                 const trace::ClusterState& state = history.stateAfter(moment.n);
                 for (const trace::NodeState& node : state.nodes) {
-                    const QString text =
-                        firstAnswer(history.store(), facts, state, state.t, ui::NodeRef{node.id}).toText();
+                    const ui::why::Answer answer =
+                        firstAnswer(history.store(), facts, state, state.t, ui::NodeRef{node.id});
+                    const QString text = answer.toText();
+                    QVERIFY2(ui::test::repeatedLines(answer).isEmpty(), qPrintable(text));
                     QVERIFY2(!text.contains(unfinished), qPrintable(text));
                 }
             }

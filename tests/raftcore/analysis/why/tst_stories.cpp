@@ -1,0 +1,290 @@
+// SPDX-License-Identifier: MIT
+#include <QtTest>
+
+#include "raftcore/analysis/why/contrast.h"
+#include "raftcore/cluster/lab/changedrun.h"
+#include "raftcore/scenario/library.h"
+#include "raftcore/scenario/runner.h"
+#include "tests/raftcore/analysis/why/figures.h"
+#include "tests/raftcore/analysis/why/runs.h"
+#include "tests/support/testclass.h"
+
+namespace tst_stories {
+
+using namespace raft;
+using namespace std::chrono_literals;
+using namespace whyruns;
+
+namespace {
+
+struct Story {
+    const char* name;
+    const char* options; // of `raftarium-cli lab`; N1 and N2 stand for two nodes beyond the cluster's
+    int atMs;
+    const char* first;               // a regular expression for the first sentence
+    const char* withPreVote = first; // likewise, under the production rules
+};
+
+#define NEWCOMERS "--add N1@1s --add N2@1s --members S1,N1,N2@1200ms "
+
+// clang-format off
+constexpr Story stories[] = {
+    {"comeback", "--isolate follower-1@0.5s --heal-at 2s", 3200,
+     R"(S\d came back with a higher term and deposed the healthy leader S\d, which PreVote prevents\.)",
+     R"(S\d came back without deposing S\d, because PreVote kept it from raising its term\.)"},
+    {"comeback with a stale log", "--append 20/s --isolate follower-1@0.5s --heal-at 2s", 2100,
+     R"(S\d came back with a higher term and deposed the healthy leader S\d, which PreVote prevents\.)",
+     R"(S\d came back without deposing S\d.*)"},
+    {"fast clock", "--election 150ms-200ms --heartbeat 120ms --drift follower-1=200%@1s", 4000,
+     R"(S\d's clock ran fast, so it timed out early and deposed the healthy leader S\d\.)",
+     R"(S\d's clock runs fast and it has timed out early, but PreVote has kept it from deposing S\d\.)"},
+    {"harmless fast clock", "--drift follower-1=200%@1s", 2000,
+     R"(S\d's clock runs fast, but S\d's heartbeats have always arrived before it timed out\.)"},
+    {"slow leader", "--slow-node leader=300ms@1s", 2500, R"(S\d was a slow leader: .*)"},
+    {"slow leader in office", "--slow-node leader=5ms@1s", 2000,
+     R"(S\d is a slow leader, but it stays in office, because no follower has timed out\.)"},
+    {"dead newcomers", NEWCOMERS "--kill N1@1100ms --kill N2@1100ms", 4000,
+     R"(The membership change waits for S\d, S\d, which are down\.)"},
+    {"unreachable newcomer", NEWCOMERS "--isolate N2@1100ms", 2000,
+     R"(The membership change waits for S\d, which the leader cannot reach\.)"},
+    {"dead new voters", NEWCOMERS "--rule catchUpFirst=off@900ms --kill N1@1100ms --kill N2@1100ms", 2500,
+     R"(The membership change waits for S\d, S\d, which are down\.)"},
+};
+// clang-format on
+
+constexpr auto network = "--delay 12ms --jitter 3ms --disk-latency 5ms ";
+
+// A run, and Why's answers at its end.
+struct Ending {
+    Ending(const QString& options, Time until) : at(until)
+    {
+        record(options, at, lab);
+        if (!QTest::currentTestFailed())
+            state = trace::History(lab->trace()).stateAt(at);
+    }
+
+    // It also checks the answer's figures.
+    [[nodiscard]] ui::why::Answer answer(const ui::Subject& subject = {}) const
+    {
+        const auto facts = ui::indexOf(*lab->trace());
+        ui::why::Answer told = firstAnswer(*lab->trace(), facts, state, at, subject);
+        if (const QStringList wrong = ui::test::FigureCheck(told, facts, state, at).wrong; !wrong.isEmpty())
+            QTest::qFail(qPrintable(wrong.join(u'|') + u'\n' + told.toText()), __FILE__, __LINE__);
+        return told;
+    }
+
+    Time at;
+    std::unique_ptr<cluster::Lab> lab;
+    trace::ClusterState state;
+};
+
+} // namespace
+
+class StoriesTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { QLocale::setDefault(QLocale::c()); }
+
+    void theFirstSentenceTellsTheStory_data()
+    {
+        QTest::addColumn<QString>("options");
+        QTest::addColumn<int>("atMs");
+        QTest::addColumn<QString>("first");
+        for (const Story& story : stories) {
+            for (int seed = 1; seed <= (testclass::triesEverySeed() ? 12 : 3); ++seed) {
+                const int nodes = 3 + 2 * (seed % 3);
+                for (const QString rules : {"basic", "figure-2", "production"}) {
+                    QTest::addRow("%s, %s, seed %d", story.name, qPrintable(rules), seed)
+                        << QStringLiteral("--seed %1 --nodes %2 --rules %3 ").arg(seed).arg(nodes).arg(rules)
+                            + QString::fromUtf8(story.options)
+                                  .replace(u"N1"_qs, QStringLiteral("S%1").arg(nodes + 1))
+                                  .replace(u"N2"_qs, QStringLiteral("S%1").arg(nodes + 2))
+                        << story.atMs
+                        << QString::fromUtf8(rules == u"production" ? story.withPreVote : story.first);
+                }
+            }
+        }
+    }
+
+    void theFirstSentenceTellsTheStory()
+    {
+        QFETCH(QString, options);
+        QFETCH(int, atMs);
+        QFETCH(QString, first);
+        const Ending run(network + options, atMs * 1ms);
+        QVERIFY(!QTest::currentTestFailed());
+        const ui::why::Answer answer = run.answer();
+        const QRegularExpression expected(QRegularExpression::anchoredPattern(first));
+        QVERIFY2(QString(answer.pattern).contains(expected), qPrintable(answer.toText()));
+        QVERIFY2(QString(answer.verdict).startsWith(QString(answer.pattern)), qPrintable(answer.toText()));
+    }
+
+    void aLeaderWithoutAMajorityIsNotCalledHealthy()
+    {
+        const Ending run(network
+                             + u"--seed 1 --rules basic --isolate S1@0.5s,for=1500ms --kill S2@1s "
+                               "--kill S3@1s"_qs,
+                         2600ms);
+        const QString text = run.answer().toText();
+        QVERIFY2(text.contains(u"won the election") && !text.contains(u"healthy"), qPrintable(text));
+    }
+
+    void aLeaderOfOneMomentDoesNotHideTheComeback()
+    {
+        const Ending run(
+            network
+                + u"--nodes 7 --seed 83 --rules figure-2 --append 20/s --isolate S5,for=700ms@1s --write x@1020ms"_qs,
+            3s);
+        QCOMPARE(ui::indexOf(*run.lab->trace()).timeline().leadership().reigns().size(), 3U);
+        QVERIFY2(run.answer().pattern.contains("S5 came back"), qPrintable(run.answer().toText()));
+    }
+
+    void aCommittedRequestWaitsForItsReply()
+    {
+        for (const auto& [options, reason] :
+             {std::pair("--kill S4@1030ms", "S4 stopped at 1.030 s before it replied"),
+              std::pair("--cut S4->S1,for=60ms@1020ms", "The reply was lost on S4 → S1")}) {
+            const Ending run(network + u"--seed 1 --rules figure-2 --write x@1s,node=S1 "_qs + options, 2s);
+            const ui::why::Answer answer = run.answer();
+            QVERIFY2(answer.pattern.contains("is committed, but no reply")
+                         && answer.toText().contains(reason),
+                     qPrintable(answer.toText()));
+        }
+    }
+
+    void twoLeadersOverlap()
+    {
+        const QString verdict =
+            Ending(network + u"--rules production --seed 1 --isolate leader@1s"_qs, 2s).answer().verdict;
+        QVERIFY2(verdict.contains(u"Before that: S3 started an election for term 2 at 1.178 s")
+                     && verdict.contains(u"The two leaders, S4 and S3, overlapped for 46 ms. S4 stepped down "
+                                         "at 1.259 s"),
+                 qPrintable(verdict));
+    }
+
+    void anEntryWasCommittedByItsFirstLeader()
+    {
+        for (const QString rules : {"basic", "production"}) {
+            const Ending run(
+                "--nodes 3 --seed 1 --delay 2ms --write x@1s,client=w,node=S3 --isolate S3@1.0065s "
+                "--rules "
+                    + rules,
+                3s);
+            const Index index = run.state.node(NodeId("S3"))->log.lastIndex();
+            for (const char* node : {"S1", "S2", "S3"}) {
+                const QString verdict = run.answer(ui::EntryRef{NodeId(node), index}).verdict;
+                QVERIFY2(
+                    verdict.contains(QStringLiteral("S3 committed entry %1 at 1.004 s, after a majority "
+                                                    "acknowledged it. S3 replied to the client at 1.004 s.")
+                                         .arg(index.value())),
+                    qPrintable(verdict));
+            }
+        }
+    }
+
+    void showMeComparesTheVoters()
+    {
+        const Ending run(network
+                             + u"--nodes 3 --seed 1 --add S4@1s --add S5@1s --kill S4@1.1s --kill S5@1.1s "
+                               "--members S1,S4,S5@1.2s"_qs,
+                         4s);
+        const ui::why::Answer answer = run.answer();
+        QVERIFY2(answer.verdict.contains("Cause: S4, S5 are down."), qPrintable(answer.toText()));
+        const auto checked = std::ranges::find_if(
+            answer.reasons, [](const auto& each) { return each.experiment.has_value(); });
+        QVERIFY(checked != answer.reasons.end());
+        const auto lab = cluster::runChanged(*run.lab->trace(), checked->experiment->change, {run.at});
+        QVERIFY(lab);
+        trace::History real(run.lab->trace());
+        trace::History changed((*lab)->trace());
+        const QString sentence = ui::why::contrastOf(*checked->experiment, real, changed, run.at).sentence;
+        QVERIFY2(sentence.contains(u"the voters are S1, S2, S3 on the left, but S1, S4, S5"),
+                 qPrintable(sentence));
+    }
+
+    void aChangeIsGivenUp()
+    {
+        const Ending run(u"--nodes 3 --add S4@1s --kill S4@1.1s --members S1,S2,S3,S4@1.2s"_qs, 32s);
+        QCOMPARE(QString(run.answer().pattern),
+                 u"The membership change was given up, because S4 did not catch up in time."_qs);
+    }
+
+    // The leader is killed before any reply arrives, and its successor has no entry of its own.
+    void aRequestWaitsForAnEntryFromAnEarlierTerm()
+    {
+        const Ending run(network + u"--rules basic --seed 1 --write x@1s,node=S1 --kill leader@1030ms"_qs,
+                         2s);
+        QCOMPARE(run.state.requests.size(), 1U);
+        for (const ui::Subject& subject :
+             {ui::Subject(), ui::Subject(ui::EventRef{run.state.requests.front().event}),
+              ui::Subject(ui::NodeRef{run.state.leader()->id})})
+            QCOMPARE(QString(run.answer(subject).pattern),
+                     QStringLiteral("The request waits because its entry is from an earlier term."));
+    }
+
+    void figure8WithoutItsRuleCommitsTwoEntries()
+    {
+        const auto run = scenario::run(*scenario::find("09-figure-8"), "old-terms-count");
+        QVERIFY(run);
+        const auto verdictAt = [&run](Time at) {
+            run->lab->runUntil(at);
+            trace::History history(run->lab->trace());
+            return QString(
+                firstAnswer(history.store(), ui::indexOf(history.store()), history.stateAt(at), at).verdict);
+        };
+        QString verdict = verdictAt(run->lab->now());
+        QVERIFY2(verdict.startsWith(u"A committed entry was deleted at index 2."), qPrintable(verdict));
+        for (const Time at : {1s, 60s}) {
+            verdict = verdictAt(at);
+            QVERIFY2(verdict.startsWith(u"Two different entries were committed at index 2. At 0.217 s, S1")
+                         && verdict.contains(u"S5 committed the entry from term 3")
+                         && verdict.contains(u"as in Figure 8"),
+                     qPrintable(verdict));
+        }
+    }
+
+    // No fault makes a commit impossible here, and yet there is none.
+    void theToolbarAsksAboutWhatWaits()
+    {
+        const auto askedAfter = [](const char* options) {
+            const Ending run(network + u"--rules basic --seed 1 "_qs + options, 2500ms);
+            const auto facts = ui::indexOf(*run.lab->trace());
+            ui::why::Evidence evidence(run.state, run.at, *run.lab->trace(), facts);
+            evidence.prover = ui::why::proverFor(*run.lab->trace());
+            const ui::why::Question question = ui::why::aboutCommitting(run.state);
+            return QString(ui::why::explain(evidence, question.about, question).answer.toText());
+        };
+        for (const char* options : {"--loss 99%,to=leader@1s --write x@1.1s,node=S4",
+                                    "--loss 99%,to=leader@1s --append 20/s,node=S4"}) {
+            const QString text = askedAfter(options);
+            QVERIFY2(text.contains(u"not committed yet?\nThe leader is still waiting for a majority.")
+                         && text.contains(u"Cause: 99% packet loss"),
+                     qPrintable(text));
+        }
+        for (const char* options : {"--loss 99%,to=leader@1s --write x@1.1s,node=S1",
+                                    "--rule-packet drop,types=forward@1s --append 20/s,node=S1"}) {
+            const QString text = askedAfter(options);
+            QVERIFY2(text.contains(u"?\nThe request was lost on its way"), qPrintable(text));
+        }
+    }
+
+    void aRepeatedSentenceIsDroppedInAnyLanguage()
+    {
+        ui::why::Answer answer;
+        answer.verdict = "S1 is down. It was at 1.5 s. S1 is down. S2 leads.";
+        answer.help = "重启 S1。重启 S1。";
+        for (const std::uint64_t event : {1U, 2U})
+            answer.reasons.push_back({"S3 voted.", {}, event, {}, {}});
+        answer.reasons.push_back({"S2 leads.", {}, 3, {}, {}});
+        ui::why::dropRepeats(answer);
+        QCOMPARE(QString(answer.toText()),
+                 u"\nS1 is down. It was at 1.5 s. S2 leads.\nS3 voted.\n重启 S1。"_qs);
+    }
+};
+
+RAFTARIUM_TEST(StoriesTest, QCoreApplication)
+
+} // namespace tst_stories
+
+#include "tst_stories.moc"
