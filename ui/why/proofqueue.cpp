@@ -3,6 +3,8 @@
 
 #include "raftcore/cluster/lab/lab.h"
 
+#include <QElapsedTimer>
+
 #include <algorithm>
 
 namespace ui {
@@ -15,31 +17,45 @@ void ProofQueue::clear()
 
 why::Proof ProofQueue::proofOf(const why::Claim& claim,
                                const std::shared_ptr<const raft::trace::TraceStore>& run,
-                               const raft::cluster::LabOptions* ofProgram)
+                               const raft::cluster::LabOptions* ofProgram, bool isMoving)
 {
-    const auto known =
-        std::ranges::find_if(m_known, [&](const auto& each) { return each.first.isSame(claim); });
+    const auto known = std::ranges::find(m_known, claim, &std::pair<why::Claim, why::Proof>::first);
     if (known != m_known.end())
         return known->second;
-    if (!isBusy()) {
-        // The thread has a copy, because the cluster may be closed meanwhile.
-        const auto lab =
-            ofProgram != nullptr ? std::make_shared<raft::cluster::LabOptions>(*ofProgram) : nullptr;
-        m_job.start([this, claim, run, lab](const Job::Context& job) -> Job::Callback {
-            const auto isWanted = [&job](double /*share*/) { return !job.isCanceled(); };
-            const auto proof = why::prove(claim, *run, isWanted, lab.get());
-            if (!proof)
-                return {};
-            return [this, claim, proof] {
-                constexpr std::size_t mostKept = 64;
-                if (m_known.size() == mostKept)
-                    m_known.pop_front();
-                m_known.emplace_back(claim, *proof);
-                Q_EMIT proved();
-            };
-        });
-    }
+    const auto similar =
+        std::ranges::find_if(m_known, [&](const auto& each) { return each.first.isSimilar(claim); });
+    const bool hasSimilar = similar != m_known.end();
+    const bool hasCause = hasSimilar && !similar->second.causes.empty();
+    const bool isGoodEnough = isMoving && hasSimilar && (hasCause || !m_rest.hasExpired());
+    if (!isGoodEnough && !isBusy())
+        check(claim, run, ofProgram);
+    if (hasCause || (hasSimilar && isMoving))
+        return similar->second;
     return {{}, tr("Checking the estimate in the Lab…").toStdString()};
+}
+
+void ProofQueue::check(const why::Claim& claim, const std::shared_ptr<const raft::trace::TraceStore>& run,
+                       const raft::cluster::LabOptions* ofProgram)
+{
+    // The thread has a copy, because the cluster may be closed meanwhile.
+    const auto lab = ofProgram != nullptr ? std::make_shared<raft::cluster::LabOptions>(*ofProgram) : nullptr;
+    m_job.start([this, claim, run, lab](const Job::Context& job) -> Job::Callback {
+        QElapsedTimer timer;
+        timer.start();
+        const auto isWanted = [&job](double /*share*/) { return !job.isCanceled(); };
+        const auto proof = why::prove(claim, *run, isWanted, lab.get());
+        if (!proof)
+            return {};
+        return [this, claim, proof, took = timer.elapsed()] {
+            constexpr std::size_t mostKept = 64;
+            constexpr qint64 restPerCheck = 10; // Repeated checks take a tenth of the time at most.
+            if (m_known.size() == mostKept)
+                m_known.pop_back();
+            m_known.emplace_front(claim, *proof);
+            m_rest.setRemainingTime(restPerCheck * took);
+            Q_EMIT proved();
+        };
+    });
 }
 
 } // namespace ui

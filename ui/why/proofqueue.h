@@ -6,6 +6,8 @@
 #include "raftcore/analysis/why/proof.h"
 #include "ui/session/job.h"
 
+#include <QDeadlineTimer>
+
 #include <deque>
 
 namespace ui {
@@ -15,10 +17,11 @@ class ProofQueue : public QObject {
     Q_OBJECT
 
 public:
-    // The result if it is known. Otherwise the claim is an estimate for now, and proved() follows.
-    // `ofProgram` has the options of the run's Lab if that has a program, and is null otherwise.
+    // The result if it is known. Otherwise the result at another playhead stands in for it, or else the claim is an
+    // estimate for now, and proved() follows. A playhead that moves would never get its own result, so it keeps a
+    // confirmed cause. `ofProgram` has the options of the run's Lab if that has a program, and is null otherwise.
     why::Proof proofOf(const why::Claim& claim, const std::shared_ptr<const raft::trace::TraceStore>& run,
-                       const raft::cluster::LabOptions* ofProgram = nullptr);
+                       const raft::cluster::LabOptions* ofProgram, bool isMoving);
     [[nodiscard]] bool isBusy() const { return m_job.isBusy(); }
     void clear(); // for another run or language
 
@@ -26,7 +29,11 @@ Q_SIGNALS:
     void proved(); // Ask again: a claim that had to wait is checked next.
 
 private:
-    std::deque<std::pair<why::Claim, why::Proof>> m_known;
+    void check(const why::Claim& claim, const std::shared_ptr<const raft::trace::TraceStore>& run,
+               const raft::cluster::LabOptions* ofProgram);
+
+    std::deque<std::pair<why::Claim, why::Proof>> m_known; // the newest first
+    QDeadlineTimer m_rest; // Until then, a playhead that moves has no claim checked again.
     Job m_job;
 };
 

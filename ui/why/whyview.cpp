@@ -30,6 +30,7 @@ WhyView::WhyView(Session& session, ThemeManager& themes, QWidget* parent)
     m_soon.setSingleShot(true);
     connect(&m_soon, &QTimer::timeout, this, [this] { refresh(false); });
     connect(&m_session, &Session::refreshed, this, &WhyView::soon);
+    connect(&m_session, &Session::transportChanged, this, &WhyView::soon); // At rest, causes are checked again.
     connect(&m_proofs, &ProofQueue::proved, this, &WhyView::soon);
     connect(&m_session, &Session::selectionChanged, this, [this] {
         if (m_isFollowing)
@@ -43,7 +44,7 @@ WhyView::WhyView(Session& session, ThemeManager& themes, QWidget* parent)
         m_proofs.clear();
         m_kept.reset();
         m_chosen.reset();
-        refresh(true);
+        m_soon.start(0); // Until the session has placed its playhead, its state is the one at the end of the run.
     });
     connect(this, &QTextBrowser::highlighted, this, [this](const QUrl& link) {
         const std::size_t item = link.isEmpty() ? m_links.size() : link.path().toUInt();
@@ -73,31 +74,21 @@ void WhyView::refresh(bool anew)
         return;
     }
     if (!m_kept) { // else only the look has changed
-        m_questions = why::questionsFor(m_session.selected(), m_session.state(), *m_session.trace());
-        const auto chosen = std::find_if(m_questions.begin(), m_questions.end(), [this](const why::Question& q) { return m_chosen && q.isSame(*m_chosen); });
-        std::optional<why::Question> open;
-        if (chosen != m_questions.end())
-            open = *chosen;
-        else if (m_chosen && m_chosen->ask == why::Ask::Span)
-            open = m_chosen; // of a range that somebody chose
-        else if (!m_questions.empty())
-            open = m_questions.front();
-        const bool isOther = !open || !open->isSame(m_answer.question);
-        why::Answer answer;
         why::Evidence evidence(m_session.state(), m_session.playhead(), *m_session.trace(), m_session.index(), &m_memory);
         const auto* lab = dynamic_cast<const raft::cluster::LabCluster*>(m_session.cluster());
         const raft::cluster::LabOptions* ofProgram = lab && lab->options().program ? &lab->options() : nullptr;
-        evidence.prover = [&](const why::Claim& claim) { return m_proofs.proofOf(claim, m_session.trace(), ofProgram); };
-        if (open)
-            answer = why::answerOrDiagnose(*open, evidence);
-        if (open && ofProgram)
-            why::tellProgramCauses(evidence, answer);
+        evidence.prover = [&](const why::Claim& claim) { return m_proofs.proofOf(claim, m_session.trace(), ofProgram, m_session.isRunning()); };
+        why::Explanation told = why::explain(evidence, m_session.selected(), m_chosen ? why::Choice(*m_chosen) : why::Choice(), why::answerOrDiagnose);
+        if (ofProgram && !told.questions.empty())
+            why::tellProgramCauses(evidence, told.answer);
         m_answerTook = m_sinceAnswer.elapsed();
-        if (!anew && answer == m_answer)
+        const bool isAsBefore = told.answer == m_answer && std::ranges::equal(told.questions, m_questions, [](const why::Question& a, const why::Question& b) { return a.ask == b.ask && a.about == b.about; });
+        m_questions = std::move(told.questions);
+        if (!anew && isAsBefore)
             return;
-        m_answer = std::move(answer);
-        if (isOther)
+        if (!told.answer.question.isSame(m_answer.question))
             goToTop();
+        m_answer = std::move(told.answer);
     }
     setAccessibleDescription(m_answer.toText());
     lay();

@@ -23,6 +23,7 @@ public:
 
     const why::Answer& answer() const { return m_answer; }
     const std::vector<why::Question>& questions() const { return m_questions; }
+    bool isSettled() const { return !m_soon.isActive() && !m_proofs.isBusy(); } // no check or refresh is pending
     bool isKept() const { return m_kept.has_value(); }
 
 public Q_SLOTS:

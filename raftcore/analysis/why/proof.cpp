@@ -133,7 +133,7 @@ private:
 
 } // namespace
 
-bool Claim::isSame(const Claim& other) const
+bool Claim::isSimilar(const Claim& other) const
 {
     const auto key = [](const Claim& claim) {
         const Symptom& of = claim.symptom;
@@ -181,8 +181,7 @@ std::optional<Proof> prove(const Claim& claim, const trace::TraceStore& run,
 Prover proverFor(const trace::TraceStore& run)
 {
     return [&run, known = std::vector<std::pair<Claim, Proof>>()](const Claim& claim) mutable {
-        const auto found =
-            std::ranges::find_if(known, [&](const auto& each) { return each.first.isSame(claim); });
+        const auto found = std::ranges::find(known, claim, &std::pair<Claim, Proof>::first);
         return found != known.end() ? found->second
                                     : known.emplace_back(claim, prove(claim, run).value_or(Proof())).second;
     };

@@ -26,8 +26,9 @@ struct Claim {
     std::uint64_t rulesFrom = 0;   // the event after which a rule or timer is changed
     std::uint64_t lastCommand = 0; // the event of the last command that is repeated
 
-    // A claim stays the same while the playhead moves, until another command is given.
-    [[nodiscard]] bool isSame(const Claim& other) const;
+    // The same claim at another playhead. Its proof can differ, because the symptom is looked for at another time.
+    [[nodiscard]] bool isSimilar(const Claim& other) const;
+    friend bool operator==(const Claim&, const Claim&) = default;
 };
 
 struct Proof {
