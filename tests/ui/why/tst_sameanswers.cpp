@@ -63,9 +63,6 @@ private Q_SLOTS:
         QTest::newRow("lossy leader")
             << "--seed 1 --rules basic --delay 12ms --jitter 3ms --disk-latency 5ms "
                "--loss 99%,to=leader@1s --write x@1.1s,node=S4";
-        // At first, the entry takes too little longer for the delay to count as its cause.
-        QTest::newRow("late cause") << "--tune election=20s-40s@900ms --link-delay 800ms,from=S3@1s "
-                                       "--link-delay 100ms,to=S3@1s --write x@1100ms,node=S3";
         raft::test::Prng prng(51);
         for (int i = 0; i < (testclass::triesEverySeed() ? 100 : 8); ++i)
             QTest::addRow("generated %d", i) << whyruns::generatedOptions(prng);
@@ -131,6 +128,35 @@ private Q_SLOTS:
                                                {"node", node}});
             QCOMPARE(linesOf(drawn["questions"][drawn["asked"].toInt()], drawn), cited);
         }
+    }
+
+    void anotherInstantsResultDoesNotHideACause_data()
+    {
+        QTest::addColumn<bool>("isMoving");
+        QTest::newRow("at rest") << false;
+        QTest::newRow("playing") << true;
+    }
+
+    void anotherInstantsResultDoesNotHideACause()
+    {
+        QFETCH(bool, isMoving);
+        std::shared_ptr<const trace::TraceStore> store;
+        whyruns::record(QStringLiteral("--loss 99%,to=leader@1s --rules basic --write x@1.1s,node=S3"), 2s,
+                        store);
+        QVERIFY(store);
+        ui::why::Claim claim;
+        const auto keepClaim = [&claim](const ui::why::Claim& made) {
+            claim = made;
+            return ui::why::Proof();
+        };
+        whyruns::firstAnswer(*store, ui::indexOf(*store), trace::History(store).stateAt(2s), 2s, {},
+                             keepClaim);
+        ui::why::Claim early = claim;
+        early.symptom.from = early.symptom.until = 1050ms; // Nothing waits yet.
+        ui::ProofQueue queue;
+        QTRY_VERIFY(queue.proofOf(early, store, nullptr, isMoving).obstacle.isEmpty());
+        QVERIFY(queue.proofOf(early, store, nullptr, isMoving).causes.empty());
+        QTRY_COMPARE_WITH_TIMEOUT(queue.proofOf(claim, store, nullptr, isMoving).causes.size(), 1U, 60'000);
     }
 
 private:
