@@ -204,6 +204,8 @@ void askOfNode(const NodeState& node, const ClusterState& state, const Header& h
     if (waiting && node.role != Role::Leader)
         list.push_back(aboutWaiting(*waiting));
     if (node.up && node.role == Role::Leader) {
+        if (isOurs && &node == leader && isChangeBlocked(state, node))
+            list.push_back(aboutMemberChange(node));
         if (node.log.lastIndex() > node.commitIndex)
             list.push_back(aboutCommit(state, node));
         if (isOurs && isOldLeader(state, node))

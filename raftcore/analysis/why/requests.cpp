@@ -284,6 +284,12 @@ void answerRequest(const Evidence& evidence, std::uint64_t n, Answer& answer)
     if (isHeld && holder->commitIndex < ref.index) {
         Answer inner;
         answerNotCommitted(evidence, ref, inner);
+        const NodeState* newest = evidence.state.leader();
+        if (newest != nullptr && ref.index > newest->log.baseIndex()
+            && newest->log.termAt(ref.index) != holder->log.termAt(ref.index))
+            beginWith(answer,
+                      Tr::tr("The request waits because the new leader, %1, does not have its entry.")
+                          .arg(text::of(newest->id)));
         beginWith(answer, inner.pattern);
         beginWith(answer, Tr::tr("The request waits for its entry to be committed."));
         continueWith(answer, inner);

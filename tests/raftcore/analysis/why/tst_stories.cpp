@@ -153,6 +153,14 @@ private Q_SLOTS:
         }
     }
 
+    void aRequestWaitsForAnEntryThatTheLeaderLacks()
+    {
+        const Ending run(
+            network + u"--seed 1 --rules basic --write x@1s,node=S4 --isolate S4,for=400ms@1.005s"_qs, 2s);
+        QCOMPARE(QString(run.answer().pattern),
+                 u"The request waits because the new leader, S3, does not have its entry."_qs);
+    }
+
     void twoLeadersOverlap()
     {
         const QString verdict =
@@ -190,6 +198,7 @@ private Q_SLOTS:
                                "--members S1,S4,S5@1.2s"_qs,
                          4s);
         const ui::why::Answer answer = run.answer();
+        QCOMPARE(run.answer(ui::NodeRef{NodeId("S3")}), answer);
         QVERIFY2(answer.verdict.contains("Cause: S4, S5 are down."), qPrintable(answer.toText()));
         const auto checked = std::ranges::find_if(
             answer.reasons, [](const auto& each) { return each.experiment.has_value(); });
