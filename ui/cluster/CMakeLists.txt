@@ -22,8 +22,6 @@ raftarium_library(ui_cluster
     legend.h
     lineparting.cpp
     lineparting.h
-    linkcondition.cpp
-    linkcondition.h
     logmarkpainting.cpp
     logmarks.cpp
     motion.cpp

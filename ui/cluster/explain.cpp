@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // What the things in the picture are, in words: for tool tips, F1 and screen readers.
+#include "raftcore/analysis/index/linkeffect.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/cluster/clusterview.h"
-#include "ui/cluster/linkcondition.h"
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/text.h"
 #include "ui/rules/rulesets.h"
@@ -164,13 +164,13 @@ QString ClusterView::explainLink(const LinkRef& link) const
 {
     const ClusterState& state = m_session.state();
     const QString from = text::of(link.from), to = text::of(link.to);
-    const picture::LinkCondition condition = picture::conditionOf(state, link.from, link.to, m_session.playhead());
+    const raft::index::LinkEffect effect = raft::index::LinkFaults(state, m_session.playhead()).effectOn(link.from, link.to);
     QString flows = explainFlows(link);
-    for (const Fault* cause : condition.causes)
+    for (const Fault* cause : effect.causes)
         flows += QLatin1Char('\n') + tr("Fault: %1").arg(Narrator::fault(*cause));
-    if (condition.cut)
+    if (effect.state == raft::index::LinkState::Blocked)
         return tr("%1 → %2 is blocked: all packets in this direction are dropped.").arg(from, to) + flows;
-    if (condition.held)
+    if (effect.state == raft::index::LinkState::Held)
         return tr("%1 → %2 is held: packets wait until you release them.").arg(from, to) + flows;
     if (!flows.isEmpty())
         return tr("%1 → %2").arg(from, to) + flows;

@@ -4,7 +4,6 @@
 #include "raftcore/analysis/index/commitcheck.h"
 #include "raftcore/trace/import/importer.h"
 #include "ui/cluster/clients.h"
-#include "ui/cluster/linkcondition.h"
 #include "ui/cluster/logmarks.h"
 #include "ui/cluster/sides.h"
 #include "ui/cluster/smalllog.h"
@@ -83,6 +82,8 @@ void addLinks(Picture& picture, const ClusterState& state, const Look& look)
     const bool hasRoom = picture.arrangement == Arrangement::Ring || picture.nodes.size() <= mostInRows;
     const NodeState* leader = look.allLinks && hasRoom ? state.leader() : nullptr;
     const bool isWhole = state.faults.empty();
+    using raft::index::LinkState;
+    const raft::index::LinkFaults faults(state, look.playhead);
     for (const NodeShape& from : picture.nodes) {
         for (const NodeShape& to : picture.nodes) {
             if (&from == &to)
@@ -90,17 +91,15 @@ void addLinks(Picture& picture, const ClusterState& state, const Look& look)
             const bool leads = leader && (from.id == leader->id || to.id == leader->id);
             if (isWhole && !mesh && !leads)
                 continue;
-            const LinkCondition condition = conditionOf(state, from.id, to.id, look.playhead);
-            if (!mesh && !leads && !condition.isTargeted)
+            const raft::index::LinkEffect effect = faults.effectOn(from.id, to.id);
+            if (!mesh && !leads && !effect.isTargeted)
                 continue;
             LinkShape link = linkBetween(from, to);
-            link.cut = condition.cut;
-            link.held = condition.held;
-            link.impaired = condition.isTargeted && !link.cut && !link.held;
-            if (!isWhole) {
-                const LinkCondition back = conditionOf(state, to.id, from.id, look.playhead);
-                link.isOneWay = link.cut != back.cut;
-            }
+            link.cut = effect.state == LinkState::Blocked;
+            link.held = effect.state == LinkState::Held;
+            link.impaired = effect.isTargeted && !link.cut && !link.held;
+            if (!isWhole)
+                link.isOneWay = link.cut != (faults.effectOn(to.id, from.id).state == LinkState::Blocked);
             picture.links.push_back(link);
         }
     }

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: MIT
 #include "ui/faults/linkmatrix.h"
 
-#include "raftcore/analysis/narration/text.h"
+#include "raftcore/analysis/index/linkeffect.h"
+#include "raftcore/analysis/narration/narrator.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 
 #include <QHelpEvent>
 #include <QMouseEvent>
 #include <QPainter>
+#include <QPainterPath>
 #include <QToolTip>
 
 #include <cmath>
@@ -15,10 +17,30 @@
 namespace ui {
 
 namespace command = raft::cluster::command;
+using raft::index::LinkFaults;
+using raft::index::LinkState;
 
 namespace {
 
 constexpr double flatness = 0.74; // of a cell: its height, in widths
+
+// A cross for a blocked link, a pause sign for a held one and a wave for a degraded one, so that color is not the only cue.
+void drawSign(QPainter& painter, const QRectF& cell, LinkState state)
+{
+    const QPointF c = cell.center();
+    const double arm = cell.height() * 0.24;
+    if (state == LinkState::Blocked) {
+        painter.drawLine(c + QPointF(-arm, -arm), c + QPointF(arm, arm));
+        painter.drawLine(c + QPointF(-arm, arm), c + QPointF(arm, -arm));
+    } else if (state == LinkState::Held) {
+        painter.drawLine(c + QPointF(-2.5, -arm), c + QPointF(-2.5, arm));
+        painter.drawLine(c + QPointF(2.5, -arm), c + QPointF(2.5, arm));
+    } else if (state == LinkState::Degraded) {
+        QPainterPath wave(c - QPointF(1.4 * arm, 0));
+        wave.cubicTo(c - QPointF(0.3 * arm, 2.2 * arm), c + QPointF(0.3 * arm, 2.2 * arm), c + QPointF(1.4 * arm, 0));
+        painter.strokePath(wave, painter.pen());
+    }
+}
 
 } // namespace
 
@@ -124,30 +146,23 @@ void LinkMatrix::paintEvent(QPaintEvent*)
         painter.drawText(QRectF(column.left() - 10, 0, column.width() + 20, theme.scaled(17)), static_cast<int>(Qt::AlignCenter) | Qt::TextDontClip, name);
         painter.drawText(QRectF(0, row.top() - 4, labelWidth() - 4, row.height() + 8), Qt::AlignVCenter | Qt::AlignLeft, name);
     }
+    const LinkFaults faults(state, m_session.playhead());
     for (std::size_t from = 0; from < n; ++from) {
         for (std::size_t to = 0; to < n; ++to) {
             if (from == to)
                 continue;
             const raft::NodeId &a = state.nodes[from].id, &b = state.nodes[to].id;
-            const bool cut = state.isCut(a, b), held = state.isHeld(a, b);
+            const LinkState link = faults.effectOn(a, b).state;
             const QRectF rect = rectOf({from, to});
-            const QColor line = theme.color(cut || held ? ColorRole::Fault : ColorRole::Good);
+            const QColor line = theme.color(link == LinkState::Working ? ColorRole::Good : ColorRole::Fault);
             const bool hot = (hovered && hovered->from == a && hovered->to == b) || (hasFocus() && m_cursor == Cell{from, to});
             painter.setPen(QPen(hot ? theme.color(ColorRole::Focus) : line, hot ? 2.0 : 1.2));
-            painter.setBrush(theme.color(cut || held ? ColorRole::FaultSoft : ColorRole::GoodSoft));
+            painter.setBrush(theme.color(link == LinkState::Working ? ColorRole::GoodSoft : link == LinkState::Degraded ? ColorRole::Surface : ColorRole::FaultSoft));
             painter.drawRoundedRect(rect, roomy ? 4 : 1, roomy ? 4 : 1);
             if (!roomy)
                 continue;
             painter.setPen(QPen(line, 1.6, Qt::SolidLine, Qt::RoundCap));
-            const QPointF c = rect.center();
-            const double arm = rect.height() * 0.24;
-            if (cut) {
-                painter.drawLine(c + QPointF(-arm, -arm), c + QPointF(arm, arm));
-                painter.drawLine(c + QPointF(-arm, arm), c + QPointF(arm, -arm));
-            } else if (held) {
-                painter.drawLine(c + QPointF(-2.5, -arm), c + QPointF(-2.5, arm));
-                painter.drawLine(c + QPointF(2.5, -arm), c + QPointF(2.5, arm));
-            }
+            drawSign(painter, rect, link);
         }
     }
 }
@@ -292,7 +307,16 @@ QString LinkMatrix::describe(Cell cell) const
         return tr("%1 → %2 is cut. Click to restore it.").arg(a, b);
     if (state.isHeld(from, to))
         return tr("%1 → %2 is holding packets. Ctrl+click to release them.").arg(a, b);
-    return tr("%1 → %2 is working. Click to cut it, or Ctrl+click to hold its packets.").arg(a, b);
+    const raft::index::LinkEffect effect = LinkFaults(state, m_session.playhead()).effectOn(from, to);
+    if (effect.state == LinkState::Working)
+        return tr("%1 → %2 is working. Click to cut it, or Ctrl+click to hold its packets.").arg(a, b);
+    TextList causes;
+    for (const raft::trace::Fault* cause : effect.causes)
+        causes.push_back(Narrator::fault(*cause));
+    return (effect.state == LinkState::Blocked ? tr("%1 → %2 drops every packet: %3.", "from, to, faults")
+            : effect.state == LinkState::Held  ? tr("%1 → %2 is holding packets: %3.", "from, to, faults")
+                                               : tr("%1 → %2 is degraded: %3.", "from, to, faults"))
+        .arg(a, b, QString(Text::join(causes, "; ")));
 }
 
 bool LinkMatrix::event(QEvent* event)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/inspector/facts.h"
 
+#include "raftcore/analysis/index/linkeffect.h"
 #include "raftcore/analysis/narration/citationtext.h"
 #include "raftcore/analysis/narration/violationtext.h"
 #include "raftcore/analysis/narration/labels.h"
@@ -308,7 +309,13 @@ Facts factsOfLink(const LinkRef& ref, const ClusterState& state)
 {
     Facts facts;
     facts.title = Tr::tr("%1 → %2").arg(text::of(ref.from), text::of(ref.to));
-    facts.subtitle = state.isCut(ref.from, ref.to) ? Tr::tr("cut") : state.isHeld(ref.from, ref.to) ? Tr::tr("held") : Tr::tr("connected");
+    using raft::index::LinkState;
+    const LinkState link = raft::index::LinkFaults(state, state.t).effectOn(ref.from, ref.to).state;
+    facts.subtitle = state.isCut(ref.from, ref.to) ? Tr::tr("cut")
+                     : link == LinkState::Blocked  ? Tr::tr("drops every packet", "a link")
+                     : link == LinkState::Held     ? Tr::tr("held")
+                     : link == LinkState::Degraded ? Tr::tr("degraded", "a link")
+                                                   : Tr::tr("connected");
     Section section{Tr::tr("IN FLIGHT"), {}};
     for (const auto& [id, packet] : state.inFlight) {
         if (packet.from == ref.from && packet.to == ref.to && packet.msg)
@@ -334,9 +341,7 @@ Section effectsOf(const Fault& what, const FaultTally::Counts& counts)
         if (applies)
             section.facts.push_back({name, counts.isComplete ? text::of(n) : Tr::tr("at least %1, still counting").arg(text::of(n))});
     };
-    const auto* rule = std::get_if<fault::PacketRule>(&what);
-    const bool loses = rule ? rule->deed == PacketDeed::Drop || rule->deed == PacketDeed::Corrupt
-                            : isOneOf<fault::Cut, fault::Partition, fault::Loss, fault::Burst, fault::Corrupt, fault::Rate, fault::Down, fault::Pause>(what);
+    const bool loses = raft::index::dropsPackets(what) || isOneOf<fault::Cut, fault::Partition, fault::Rate, fault::Down, fault::Pause>(what);
     add(isOneOf<fault::Pause>(what), Tr::tr("packets queued"), counts.waited);
     add(loses, Tr::tr("packets lost"), counts.lost);
     add(isOneOf<fault::Hold, fault::Reorder>(what), Tr::tr("packets held"), counts.waited);

@@ -7,44 +7,7 @@ namespace raft::index {
 
 using namespace trace;
 
-namespace {
-
-constexpr std::uint64_t everyPacket = 1'000'000; // ppm
-
-// Whether a packet rule stops all entries to a follower, or all of its acknowledgments, for good.
-bool ruleStops(const fault::PacketRule& rule, const NodeId& from, const NodeId& to, bool isToLeader)
-{
-    const auto names = [](Party party, const std::vector<NodeId>& listed, const NodeId& node, bool isLeader) {
-        return party == Party::Listed ? listed.empty() || std::ranges::count(listed, node) > 0
-                                      : party == (isLeader ? Party::Leader : Party::Followers);
-    };
-    const auto isOfReplication = [isToLeader](std::string_view type) {
-        return isToLeader ? type == "append_entries_res" || type == toString(MessageKind::EntriesAccepted)
-                          : type == "append_entries" || type == toString(MessageKind::AppendEntries);
-    };
-    const bool isTotal = rule.ppm >= everyPacket && rule.nth <= 1 && rule.count == 0 && rule.since == Time()
-        && rule.until == Time();
-    const bool isFatal =
-        rule.deed == PacketDeed::Drop || rule.deed == PacketDeed::Corrupt || rule.deed == PacketDeed::Hold;
-    return isTotal && isFatal && names(rule.fromParty, rule.from, from, !isToLeader)
-        && names(rule.toParty, rule.to, to, isToLeader)
-        && (rule.types.empty() || std::ranges::any_of(rule.types, isOfReplication));
-}
-
-bool stopsPackets(const Fault& what, const NodeId& from, const NodeId& to, bool isToLeader)
-{
-    if (const auto* loss = std::get_if<fault::Loss>(&what))
-        return loss->ppm >= everyPacket && cuts(fault::Cut{loss->from, loss->to}, from, to);
-    if (const auto* corrupt = std::get_if<fault::Corrupt>(&what))
-        return corrupt->ppm >= everyPacket && cuts(fault::Cut{corrupt->from, corrupt->to}, from, to);
-    if (const auto* rule = std::get_if<fault::PacketRule>(&what))
-        return from != to && ruleStops(*rule, from, to, isToLeader);
-    return cuts(what, from, to) || holds(what, from, to);
-}
-
-} // namespace
-
-CommitCheck::CommitCheck(Nodes nodes, std::vector<const Fault*> faults)
+CommitCheck::CommitCheck(Nodes nodes, LinkFaults faults)
     : m_nodes(std::move(nodes))
     , m_faults(std::move(faults))
 { }
@@ -57,16 +20,14 @@ CommitCheck::CommitCheck(const ClusterState& state)
                                       node->role == Role::Learner && node->configuration.isVoter(id),
                                       node->ownRules.empty() ? common : state.rulesOf(id)};
     })
-{
-    for (const ActiveFault& active : state.faults)
-        m_faults.push_back(&active.fault);
-}
+    , m_faults(state, state.t)
+{ }
 
 Obstacle CommitCheck::obstacle(const NodeId& leader, const NodeId& voter) const
 {
     const Node node = m_nodes(voter);
     const auto isActive = [this](const auto& test) {
-        return std::ranges::any_of(m_faults, [&](const Fault* what) { return test(*what); });
+        return std::ranges::any_of(m_faults.all(), [&](const Fault* what) { return test(*what); });
     };
     if (!node.up)
         return Obstacle::Down;
@@ -74,9 +35,8 @@ Obstacle CommitCheck::obstacle(const NodeId& leader, const NodeId& voter) const
         return Obstacle::Paused;
     if (node.hasLostDisk)
         return Obstacle::LostDisk;
-    if (isActive([&](const Fault& what) {
-            return stopsPackets(what, leader, voter, false) || stopsPackets(what, voter, leader, true);
-        }))
+    if (m_faults.effectOn(leader, voter, MessageKind::AppendEntries).stoppedBy != nullptr
+        || m_faults.effectOn(voter, leader, MessageKind::EntriesAccepted).stoppedBy != nullptr)
         return Obstacle::Link;
     if (node.rules.isOn(voter == leader ? Rule::OwnDiskCounts : Rule::DurableEntries)
         && isActive([&](const Fault& what) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/trace/clusterstate.h"
+#include "raftcore/analysis/index/linkeffect.h"
 
 #include <functional>
 
@@ -32,7 +32,7 @@ public:
     };
     using Nodes = std::function<Node(const NodeId&)>; // A node that does not exist is down.
 
-    CommitCheck(Nodes nodes, std::vector<const trace::Fault*> faults);
+    CommitCheck(Nodes nodes, LinkFaults faults);
     explicit CommitCheck(const trace::ClusterState& state); // The state must outlive this object.
 
     [[nodiscard]] Obstacle obstacle(const NodeId& leader, const NodeId& voter) const;
@@ -46,7 +46,7 @@ public:
 
 private:
     Nodes m_nodes;
-    std::vector<const trace::Fault*> m_faults;
+    LinkFaults m_faults;
 };
 
 // False for a node that does not lead.

@@ -5,6 +5,7 @@
 #include "raftcore/trace/rulesoff.h"
 
 #include <deque>
+#include <set>
 
 namespace raft::index {
 
@@ -39,6 +40,8 @@ public:
             ++stats().events;
 
         m_milestone = Milestone::None;
+        while (!m_ruleStarts.empty() && *m_ruleStarts.begin() <= m_now)
+            updateCommitter(m_ruleStarts.extract(m_ruleStarts.begin()).value());
         if (m_counted.events == 1 || !isRoutine(event))
             extendTimeline(event);
         visitSealed([&](const auto& body) { take(event, body); }, event.body);
@@ -106,6 +109,10 @@ private:
                 m_nodes[row].rules.set(*rule, isOn);
         }
     }
+    void updateCommitter(Time time)
+    {
+        m_timeline.updateCommitter(time, [this](std::size_t row) { return m_nodes[row].rules; });
+    }
     void extendTimeline(const Event& event)
     {
         const std::optional<Term> candidacy = m_timeline.leadership().candidacyIn(event);
@@ -117,7 +124,11 @@ private:
         if (EventClass{event.body.index()}
                 .is<Started, Stopped, Paused, Resumed, ConfigurationTaken, TermChanged, RoleChanged,
                     FaultBegan, FaultHealed, RuleSwitched>())
-            m_timeline.updateCommitter(m_now, [this](std::size_t row) { return m_nodes[row].rules; });
+            updateCommitter(m_now);
+        if (const auto* began = std::get_if<FaultBegan>(&event.body)) {
+            if (const auto* rule = std::get_if<fault::PacketRule>(&began->fault); rule && rule->since > m_now)
+                m_ruleStarts.insert(rule->since);
+        }
         if (candidacy) {
             m_timeline.m_elections.push_back({m_now, event.node, *candidacy, false});
             m_milestone = Milestone::Election;
@@ -437,7 +448,8 @@ private:
     PacketTable& m_packets = m_index.m_packets;
     Annotator m_annotator;
 
-    Time m_now{}; // these three describe the current event
+    std::set<Time> m_ruleStarts; // No event marks the time at which a packet rule begins to act.
+    Time m_now{};                // these three describe the current event
     std::size_t m_row = noRow;
     Milestone m_milestone = Milestone::None;
 

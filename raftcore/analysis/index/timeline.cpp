@@ -171,7 +171,12 @@ void Timeline::updateCommitter(Time time, const std::function<RuleBook(std::size
     faults.reserve(m_acting.size());
     for (const auto& [id, position] : m_acting)
         faults.push_back(&m_faults[position].fault);
-    const CommitCheck check(nodeOf, std::move(faults));
+    std::vector<NodeId> present;
+    for (const NodeLife& life : m_nodes) {
+        if (life.spans.back().standing != Standing::Absent)
+            present.push_back(life.id);
+    }
+    const CommitCheck check(nodeOf, LinkFaults(std::move(faults), present, std::nullopt, time));
     LeaderSpan span{time};
     for (const auto& [node, reign] : m_leadership.claimants()) {
         const std::size_t row = m_rows.at(node);

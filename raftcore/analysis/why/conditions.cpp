@@ -2,6 +2,7 @@
 #include "raftcore/analysis/why/conditions.h"
 
 #include "raftcore/analysis/why/recovery.h"
+#include "raftcore/cluster/faultlist.h"
 
 #include <algorithm>
 
@@ -9,28 +10,14 @@ namespace ui::why {
 
 using namespace raft;
 using namespace raft::trace;
+using raft::index::LinkEffect;
+using raft::index::LinkFaults;
 
 namespace {
 
 double shareOf(std::uint64_t ppm)
 {
     return static_cast<double>(ppm) / 1e6;
-}
-
-Parties partiesOf(const ClusterState& state)
-{
-    std::vector<NodeId> nodes;
-    nodes.reserve(state.nodes.size());
-    for (const NodeState& node : state.nodes)
-        nodes.push_back(node.id);
-    Parties parties;
-    if (const NodeState* leader = state.leader())
-        parties.leader = leader->id;
-    for (const ActiveFault& active : state.faults) {
-        if (const auto* partition = std::get_if<fault::Partition>(&active.fault))
-            cluster::setSides(parties, *partition, nodes);
-    }
-    return parties;
 }
 
 // A reordered packet waits until enough others, which are not waiting themselves, have passed it.
@@ -44,30 +31,16 @@ Wait overtaking(double share, std::uint64_t packets, Wait atMost, Wait interval)
 
 bool disturbs(const ClusterState& state, const Fault& fault, const LinkRef& link)
 {
-    if (const auto* rule = std::get_if<fault::PacketRule>(&fault)) {
-        PacketRule anyKind = cluster::toNetwork(0, *rule);
-        anyKind.kinds = 0;
-        return rule->deed != PacketDeed::Duplicate
-            && fits(anyKind, state.t, link.from, link.to, MessageKind::Heartbeat, partiesOf(state));
-    }
-    return !std::holds_alternative<fault::Duplicate>(fault) && covers(fault, link.from, link.to);
+    const auto* rule = std::get_if<fault::PacketRule>(&fault);
+    if (std::holds_alternative<fault::Duplicate>(fault) || (rule && rule->deed == PacketDeed::Duplicate))
+        return false;
+    return std::ranges::any_of(LinkFaults(state, state.t).effectOn(link.from, link.to).causes,
+                               [&fault](const Fault* cause) { return *cause == fault; });
 }
 
 bool isStopped(const ClusterState& state, const LinkRef& link, MessageKind kind)
 {
-    const auto stops = [&](const ActiveFault& active) {
-        if (const auto* corrupt = std::get_if<fault::Corrupt>(&active.fault))
-            return shareOf(corrupt->ppm) >= 1 && covers(active.fault, link.from, link.to);
-        const auto* rule = std::get_if<fault::PacketRule>(&active.fault);
-        if (rule == nullptr || shareOf(rule->ppm) < 1 || rule->nth > 1 || rule->count != 0)
-            return false;
-        Parties parties = partiesOf(state);
-        parties.leader = kind == MessageKind::EntriesAccepted ? link.to : link.from;
-        return (rule->deed == PacketDeed::Drop || rule->deed == PacketDeed::Corrupt
-                || rule->deed == PacketDeed::Hold)
-            && fits(cluster::toNetwork(0, *rule), state.t, link.from, link.to, kind, parties);
-    };
-    return blockOf(state, link.from, link.to) != nullptr || std::ranges::any_of(state.faults, stops);
+    return LinkFaults(state, state.t).effectOn(link.from, link.to, kind).stoppedBy != nullptr;
 }
 
 Conditions::Conditions(const Evidence& evidence, const std::vector<Suspect>& suspects)
@@ -77,14 +50,14 @@ Conditions::Conditions(const Evidence& evidence, const std::vector<Suspect>& sus
     , m_evidence(evidence)
     , m_suspects(suspects)
     , m_places(evidence.state.nodes.size() * evidence.state.nodes.size())
-    , m_parties(partiesOf(evidence.state))
+    , m_links(evidence.state, now)
 {
     const ClusterState& state = evidence.state;
     for (std::size_t i = 0; i < suspects.size(); ++i) {
         const auto target = targetOf(suspects[i].fault);
         for (const Node& from : state.nodes) {
             for (const Node& to : state.nodes) {
-                if (&from == &to ? target == from.id : !target && covers(suspects[i].fault, from.id, to.id))
+                if (&from == &to ? target == from.id : cluster::actsOn(suspects[i].fault, from.id, to.id))
                     m_places[placeOf(from, to)].suspects.push_back(i);
             }
         }
@@ -103,12 +76,12 @@ std::size_t Conditions::placeOf(const Node& from, const Node& to) const
     return static_cast<std::size_t>((&from - nodes.data()) * std::ssize(nodes) + (&to - nodes.data()));
 }
 
-// As in the network, the newest fault of a kind is the one that counts.
+// Of a node's faults of one kind, the newest counts.
 template <class Kind>
-const Kind* Conditions::newest(const Node& from, const Node& to) const
+const Kind* Conditions::newest(const Node& node) const
 {
     const Kind* found = nullptr;
-    for (const std::size_t i : m_places[placeOf(from, to)].suspects) {
+    for (const std::size_t i : m_places[placeOf(node, node)].suspects) {
         if (const auto* fault = acts[i] ? std::get_if<Kind>(&m_suspects[i].fault) : nullptr)
             found = fault;
     }
@@ -117,37 +90,36 @@ const Kind* Conditions::newest(const Node& from, const Node& to) const
 
 bool Conditions::isRunning(const Node& node) const
 {
-    return !newest<fault::Down>(node, node) && !newest<fault::Pause>(node, node);
+    return !newest<fault::Down>(node) && !newest<fault::Pause>(node);
 }
 
 bool Conditions::hasDisk(const Node& node) const
 {
-    return !newest<fault::Wipe>(node, node);
+    return !newest<fault::Wipe>(node);
 }
 
 bool Conditions::isTimerHeld(const Node& node) const
 {
-    return newest<fault::HoldTimer>(node, node) != nullptr;
+    return newest<fault::HoldTimer>(node) != nullptr;
 }
 
 double Conditions::clockRate(const Node& node) const
 {
-    const auto* drift = newest<fault::Drift>(node, node);
+    const auto* drift = newest<fault::Drift>(node);
     return drift && drift->ratePpm > 0 ? shareOf(drift->ratePpm) : 1;
 }
 
 Wait Conditions::handling(const Node& node) const
 {
-    const auto* slow = newest<fault::SlowNode>(node, node);
+    const auto* slow = newest<fault::SlowNode>(node);
     return slow ? slow->latency * (1 + m_places[placeOf(node, node)].queued) : Wait();
 }
 
 Wait Conditions::write(const Node& node) const
 {
-    if (newest<fault::StallDisk>(node, node) || newest<fault::FullDisk>(node, node)
-        || newest<fault::BrokenDisk>(node, node))
+    if (newest<fault::StallDisk>(node) || newest<fault::FullDisk>(node) || newest<fault::BrokenDisk>(node))
         return never;
-    const auto* slow = newest<fault::LyingDisk>(node, node) ? nullptr : newest<fault::SlowDisk>(node, node);
+    const auto* slow = newest<fault::LyingDisk>(node) ? nullptr : newest<fault::SlowDisk>(node);
     return std::max(m_evidence.store.header().diskLatency, slow ? slow->latency : Duration())
         + handling(node);
 }
@@ -162,75 +134,41 @@ Wait Conditions::shortestTimeout(const Node& node) const
     return m_evidence.state.tuningOf(node.id).electionTimeoutMin / clockRate(node);
 }
 
-void Conditions::applyRules(const Node& from, const Node& to, MessageKind kind, Leg& result) const
-{
-    double unclaimed = 1; // only the first rule that acts on a packet applies
-    for (const std::size_t i : m_places[placeOf(from, to)].suspects) {
-        const auto* rule = acts[i] ? std::get_if<fault::PacketRule>(&m_suspects[i].fault) : nullptr;
-        if (!rule)
-            continue;
-        Parties parties = m_parties;
-        if (kind == MessageKind::AppendEntries || kind == MessageKind::Heartbeat)
-            parties.leader = from.id;
-        else if (kind == MessageKind::EntriesAccepted)
-            parties.leader = to.id;
-        if (!fits(cluster::toNetwork(0, *rule), now, from.id, to.id, kind, parties))
-            continue;
-        const double share = unclaimed * shareOf(rule->ppm) / std::max(1.0, static_cast<double>(rule->nth));
-        unclaimed -= share;
-        const auto count = static_cast<double>(rule->count);
-        switch (rule->deed) {
-        case PacketDeed::Drop:
-        case PacketDeed::Corrupt:
-        case PacketDeed::Hold: // a rule with a count costs at most that many retries
-            result.chance *= std::max(1 - share, rule->count == 0 ? 0 : 1 / (count + 1));
-            break;
-        case PacketDeed::Delay:
-            result.delay += share * rule->delay;
-            break;
-        case PacketDeed::Reorder:
-            result.delay += overtaking(share, rule->packets, rule->delay, heartbeatInterval(from));
-            break;
-        case PacketDeed::Duplicate:
-            break;
-        }
-    }
-}
-
 Conditions::Leg Conditions::leg(const Node& from, const Node& to, MessageKind kind) const
 {
-    if (!isRunning(from) || !isRunning(to) || newest<fault::Cut>(from, to)
-        || newest<fault::Partition>(from, to) || newest<fault::Hold>(from, to))
+    std::vector<const Fault*> acting;
+    for (const std::size_t i : m_places[placeOf(from, to)].suspects) {
+        if (acts[i])
+            acting.push_back(&m_suspects[i].fault);
+    }
+    const LinkEffect link = m_links.effectOf(acting, from.id, to.id, kind);
+    if (!isRunning(from) || !isRunning(to) || link.stoppedBy != nullptr)
         return {.chance = 0};
-    Leg result{m_evidence.store.header().delay, m_evidence.store.header().jitter};
-    if (const auto* delay = newest<fault::Delay>(from, to)) {
+    Leg result{m_evidence.store.header().delay, m_evidence.store.header().jitter, link.arriving};
+    if (const auto* delay = link.delay) {
         const Duration longest = delay->delay + delay->jitter;
         result.delay =
             delay->shape == DelayShape::Exponential ? longest : std::max(delay->delay, longest / 3);
         result.jitter = delay->jitter;
     }
     result.delay += handling(to);
-    if (const auto* offset = newest<fault::Offset>(from, to))
-        result.delay += offset->delay;
-    if (const auto* reorder = newest<fault::Reorder>(from, to)) {
+    if (link.offset != nullptr)
+        result.delay += link.offset->delay;
+    if (const auto* reorder = link.reorder) {
         const Wait wait =
             overtaking(shareOf(reorder->ppm), reorder->packets, reorder->atMost, heartbeatInterval(from));
         result.delay += wait;
         result.jitter += wait;
     }
-    if (const auto* rate = newest<fault::Rate>(from, to); rate && rate->perSecond > 0) {
+    if (const auto* rate = link.rate) {
         const Wait spacing = Wait(std::chrono::seconds(1)) / static_cast<double>(rate->perSecond);
         const double waiting = std::min(m_places[placeOf(from, to)].queued, static_cast<double>(rate->queue));
         result.delay += spacing * std::max(1.0, waiting);
     }
-    if (const auto* loss = newest<fault::Loss>(from, to))
-        result.chance *= 1 - shareOf(loss->ppm);
-    if (const auto* corrupt = newest<fault::Corrupt>(from, to))
-        result.chance *= 1 - shareOf(corrupt->ppm);
-    if (const auto* burst = newest<fault::Burst>(from, to); burst && burst->enterPpm > 0)
-        result.chance *=
-            1 - shareOf(burst->ppm) * shareOf(burst->enterPpm) / shareOf(burst->enterPpm + burst->leavePpm);
-    applyRules(from, to, kind, result);
+    for (const auto& [rule, share] : link.slowingRules)
+        result.delay += rule->deed == PacketDeed::Delay
+            ? share * rule->delay
+            : overtaking(share, rule->packets, rule->delay, heartbeatInterval(from));
     return result;
 }
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/analysis/index/linkeffect.h"
 #include "raftcore/analysis/why/evidence.h"
-#include "raftcore/cluster/packets/packetrules.h"
 
 #include <limits>
 
@@ -60,15 +60,14 @@ private:
 
     std::size_t placeOf(const Node& from, const Node& to) const;
     template <class Kind>
-    const Kind* newest(const Node& from, const Node& to) const;
+    const Kind* newest(const Node& node) const;
     double clockRate(const Node& node) const;
     Wait handling(const Node& node) const;
-    void applyRules(const Node& from, const Node& to, raft::MessageKind kind, Leg& result) const;
 
     const Evidence& m_evidence;
     const std::vector<Suspect>& m_suspects;
     std::vector<Place> m_places;
-    raft::Parties m_parties;
+    raft::index::LinkFaults m_links;
 };
 
 // Whether no message of this kind gets from a leader to a follower or back.

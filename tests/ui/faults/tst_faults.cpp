@@ -272,6 +272,23 @@ private Q_SLOTS:
         }
     }
 
+    void theMatrixShowsEachDegradedLink()
+    {
+        const auto trace = raft::test::syntheticElection();
+        const NodeId s1("S1"), s2("S2"), s3("S3");
+        trace->append(trace->lastTime(), {}, FaultBegan{101, fault::Loss{{s1}, {s2}, 990'000}});
+        trace->append(trace->lastTime(), {}, FaultBegan{102, fault::Corrupt{{s1}, {s3}, 1'000'000}});
+        Stage stage(trace);
+        ui::LinkMatrix matrix(stage.session, stage.themes);
+        matrix.resize(200, matrix.heightForWidth(200));
+        QTRY_VERIFY2(matrix.itemName(0).startsWith(u"S1 → S2 is degraded: 99% packet loss"), qPrintable(matrix.itemName(0)));
+        QVERIFY(matrix.itemName(1).startsWith(u"S1 → S3 drops every packet"));
+        QVERIFY(matrix.itemName(2).startsWith(u"S1 → S4 is working"));
+        const QImage picture = matrix.grab().toImage();
+        const auto groundOf = [&](int item) { return picture.pixel(matrix.itemRect(item).topLeft() + QPoint(4, 4)); };
+        QCOMPARE((std::set{groundOf(0), groundOf(1), groundOf(2), groundOf(3)}).size(), std::size_t{3});
+    }
+
     void aClickInTheMatrixCutsThatDirection()
     {
         const auto trace = raft::test::syntheticElection();
