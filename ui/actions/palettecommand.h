@@ -15,13 +15,14 @@ class ActionRegistry;
 
 // What a query says besides the name of a command.
 struct PaletteArguments {
-    QList<QStringList> sides; // "s1 s2 | s3" has two sides
-    bool oneWay = false;      // "s1 -> s2", "s1 to s2"
-    QString emptySelector;    // "leader" while there is no leader
-    QStringList values;       // with units: "200ms", "5%"
-    QString lasts, every;     // "for 200ms every 1s"
-    std::optional<bool> on;   // "enable", "off"
-    QString text;             // what PaletteCommand::textPattern captured
+    QList<QStringList>
+        sides;              // "s1 s2 | s3" has two sides; in "to s2", the first is empty and means all nodes
+    bool oneWay = false;    // from the first side to the second: "s1 -> s2", "to s2 from s1"
+    QString emptySelector;  // "leader" while there is no leader
+    QStringList values;     // with units: "200ms", "5%"
+    QString lasts, every;   // "for 200ms every 1s"
+    std::optional<bool> on; // "enable", "off"
+    QString text;           // what PaletteCommand::textPattern captured
 
     QStringList nodes() const; // of all sides, each node once
 };

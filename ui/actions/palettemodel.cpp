@@ -28,7 +28,7 @@ QString titleWithArguments(const PaletteCommand& command, const PaletteArguments
     const QString comma = QStringLiteral(", ");
     QStringList sides;
     for (const QStringList& side : given.sides)
-        sides << side.join(comma);
+        sides << (side.isEmpty() && given.oneWay ? PaletteModel::tr("all", "nodes, as one end of a link") : side.join(comma));
     const char* between = command.nodes == PaletteCommand::Nodes::Groups ? " | " : given.oneWay ? " → " : " ↔ ";
     QStringList details{offered.isEmpty() ? sides.join(QString::fromUtf8(between)) : QString(),
                         given.values.join(QStringLiteral("–")), given.text};

@@ -2,6 +2,7 @@
 #include "ui/actions/palettequery.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace ui {
 
@@ -11,6 +12,8 @@ constexpr int argumentScore = 20;
 constexpr int ambiguousScore = 14;  // less than the same token scores as a word
 constexpr int secondNodeScore = 10; // "disconnect s1 s2" more likely means a link than two nodes
 constexpr int allNodesScore = 2;    // "heal all" is an action of its own
+constexpr int directionScore = 3;   // less than "to" scores in the title "Cut links to S3"
+constexpr int nodeWordScore = 5;    // as much as "node" scores in "kill node 2"
 constexpr unsigned mostAmbiguousTokens = 4;
 
 bool isOneOf(const QString& word, const char* list)
@@ -55,6 +58,74 @@ std::optional<bool> switchNamed(const QString& word)
             "aus ausschalten deaktivieren 关闭 禁用"))
         return false;
     return std::nullopt;
+}
+
+bool isWordForNode(const QString& word)
+{
+    return isOneOf(word, "node nodes server servers");
+}
+
+// Which end of a link some nodes are.
+enum class LinkEnd : std::uint8_t { Unsaid, Sender, Receiver, Both };
+
+// Collects what the words of a query say about the end of a link that its next nodes are.
+class EndReader {
+public:
+    // Returns false for a word that says nothing about it.
+    bool take(const QString& word)
+    {
+        const bool receives =
+            isOneOf(word, "incoming inbound to toward towards into -> > → an nach zu 到 至 向");
+        if (!receives && !isOneOf(word, "outgoing outbound from out von 从 来自"))
+            return false;
+        const LinkEnd said = receives ? LinkEnd::Receiver : LinkEnd::Sender;
+        LinkEnd& end = isOneOf(word, "incoming inbound outgoing outbound") ? m_adjective : m_preposition;
+        end = end == LinkEnd::Unsaid || end == said ? said : LinkEnd::Both; // "to and from s2"
+        (&end == &m_adjective ? m_adjectives : m_prepositions) << word;
+        return true;
+    }
+
+    // A preposition must stand right before its nodes: in "set loss to 5% on s2", it is an ordinary word again.
+    QStringList passOver(const QString& word)
+    {
+        if (isOneOf(word, "the of and or") || isWordForNode(word))
+            return {};
+        m_preposition = LinkEnd::Unsaid;
+        return std::exchange(m_prepositions, {});
+    }
+
+    LinkEnd takeEnd()
+    {
+        const EndReader said = std::exchange(*this, {});
+        return said.m_preposition != LinkEnd::Unsaid ? said.m_preposition : said.m_adjective;
+    }
+
+    [[nodiscard]] LinkEnd adjective() const { return m_adjective; } // It may also follow its nodes.
+    [[nodiscard]] QStringList unusedWords() const { return m_adjectives + m_prepositions; }
+
+private:
+    LinkEnd m_adjective = LinkEnd::Unsaid;
+    LinkEnd m_preposition = LinkEnd::Unsaid;
+    QStringList m_adjectives;
+    QStringList m_prepositions;
+};
+
+// Orders the sides of a link from the sender to the receiver. `ends` has what the query says of each side.
+void orient(PaletteArguments& arguments, const QList<LinkEnd>& ends, bool takesValue)
+{
+    using enum LinkEnd;
+    if (ends.isEmpty() || ends.contains(Both))
+        return;
+    // "Disconnect s1 from s2" parts the two, but "loss 5% at s1 from s2" says where the packets come from.
+    const bool isReversed = ends == QList{Receiver, Sender} || (takesValue && ends == QList{Unsaid, Sender});
+    if (isReversed)
+        std::swap(arguments.sides[0], arguments.sides[1]);
+    else if (ends == QList{Receiver})
+        arguments.sides.prepend({});
+    else if (ends == QList{Sender})
+        arguments.sides.append(QStringList());
+    arguments.oneWay =
+        isReversed || ends.mid(1).contains(Receiver) || (ends.size() == 1 && ends.first() != Unsaid);
 }
 
 QString withoutAccents(const QString& text)
@@ -175,6 +246,9 @@ PaletteQuery::Reading PaletteQuery::read(const PaletteCommand& command, unsigned
     PaletteArguments& arguments = reading.arguments;
     QList<QStringList> mentions;
     QString separator;
+    const bool hasDirection = hasSides && command.nodes != Nodes::Groups;
+    QList<LinkEnd> ends; // of each side
+    EndReader nextEnd;
     for (std::size_t at = 0; at < m_tokens.size(); ++at) {
         const Token& token = m_tokens[at];
         bool isArgument = token.isName && command.nodes != Nodes::None;
@@ -187,10 +261,17 @@ PaletteQuery::Reading PaletteQuery::read(const PaletteCommand& command, unsigned
                 reading.words << separator;
             const bool isRepeated =
                 !hasSides && mentions.contains(*token.nodes); // as if it were a link's other end
-            if (mentions.isEmpty() || (hasSides && !separator.isEmpty()))
+            const LinkEnd end = nextEnd.takeEnd();
+            if (end != LinkEnd::Unsaid && reading.words.removeIf(isWordForNode) > 0) // "from node 2"
+                reading.score += nodeWordScore;
+            // "To s2 and to s3" is one side.
+            const bool continuesSide = !mentions.isEmpty() && ends.size() == 1 && end == ends.first();
+            if (mentions.isEmpty()
+                || (hasSides && (!separator.isEmpty() || (end != LinkEnd::Unsaid && !continuesSide)))) {
                 arguments.sides.emplace_back();
+                ends << end;
+            }
             arguments.sides.last() += *token.nodes;
-            arguments.oneWay = arguments.oneWay || isOneOf(separator, "-> > → to");
             if (token.nodes->isEmpty())
                 arguments.emptySelector = token.text;
             const int selectorScore = token.text == u"all" ? allNodesScore : ambiguousScore;
@@ -205,14 +286,25 @@ PaletteQuery::Reading PaletteQuery::read(const PaletteCommand& command, unsigned
             reading.score += ambiguousScore;
         } else if (token.unit && takeNumber(at, command, arguments)) {
             reading.score += argumentScore;
+            reading.words += nextEnd.passOver(token.text);
+        } else if (hasDirection && nextEnd.take(token.text)) {
+            continue;
         } else if (!mentions.isEmpty() && isOneOf(token.text, "| <-> -> > → to from vs")) {
             separator = token.text;
         } else {
+            reading.words += nextEnd.passOver(token.text);
             reading.words << token.text + token.unit.value_or(QString());
         }
     }
-    if (hasSides && mentions.size() == 2 && command.nodes != Nodes::Groups)
+    if (ends == QList{LinkEnd::Unsaid})
+        ends.first() = nextEnd.adjective();
+    if (mentions.isEmpty())
+        reading.words += nextEnd.unusedWords();
+    else if (hasDirection && ends == QList{LinkEnd::Unsaid} && mentions.size() == 2)
         arguments.sides = mentions;
+    else if (hasDirection)
+        orient(arguments, ends, !command.defaults.isEmpty());
+    reading.score += arguments.oneWay ? directionScore : 0;
     return reading;
 }
 

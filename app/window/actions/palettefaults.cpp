@@ -58,8 +58,28 @@ bool isAimedAt(const Fault& active, const NodeId& node)
         active);
 }
 
+// Whether the fault acts only on links in this direction.
+bool runsAlong(const Fault& active, const Direction& link)
+{
+    const auto isWithin = [](const NodeList& own, const NodeList& named) {
+        const auto isNamed = [&named](const NodeId& node) { return std::ranges::count(named, node) > 0; };
+        return named.empty() || (!own.empty() && std::ranges::all_of(own, isNamed));
+    };
+    return visitSealed(
+        [&](const auto& kind) {
+            if constexpr (requires { isWithin(kind.from, link.from); })
+                return isWithin(kind.from, link.from) && isWithin(kind.to, link.to);
+            else
+                return false;
+        },
+        active);
+}
+
 bool concernsEachSide(const Fault& active, const PaletteArguments& given)
 {
+    if (given.oneWay)
+        return std::ranges::any_of(directionsOf(given),
+                                   [&active](const Direction& link) { return runsAlong(active, link); });
     return std::all_of(given.sides.begin(), given.sides.end(), [&active](const QStringList& side) {
         const NodeList nodes = nodesNamed(side);
         return std::any_of(nodes.begin(), nodes.end(),
@@ -188,7 +208,7 @@ Result<Commands> onLinks(const ui::Session& session, const Verb& verb, PaletteAr
         if (amount == 0)
             given.on = false;
     }
-    if (given.sides.size() > 1 && given.nodes().size() == 1)
+    if (given.sides.size() > 1 && !given.sides.contains(QStringList()) && given.nodes().size() == 1)
         return refusal(Tr::tr("A link needs two different nodes."));
     Commands faults;
     for (const Direction& link : directionsOf(given)) {
@@ -206,7 +226,8 @@ Result<Commands> onLinks(const ui::Session& session, const Verb& verb, PaletteAr
 void addLinkFault(const PaletteSection& section, ui::Session& session, const Verb& verb)
 {
     PaletteCommand& entry = section.add(QString::fromStdString(placeOf(verb).id), verb.title(), verb.help());
-    entry.phrases << QString::fromUtf8(verb.texts.title);
+    entry.phrases << QString::fromUtf8(verb.texts.title)
+                  << QString::fromUtf8(verb.name) + QStringLiteral(" link");
     entry.unavailable = needsSupport(session, verb.suggestion());
     entry.asksForValue = verb.amount() != nullptr;
     entry.nodes = entry.asksForValue ? PaletteCommand::Nodes::Links : PaletteCommand::Nodes::TwoSides;

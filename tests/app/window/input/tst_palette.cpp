@@ -172,6 +172,55 @@ private Q_SLOTS:
                     && m_lab->state().tuning.electionTimeoutMax == 3s);
     }
 
+    void toAndFromGiveEveryLinkFaultItsDirection()
+    {
+        const std::vector<std::pair<const char*, const char*>> phrases{
+            {"to s2", "all → S2"},
+            {"toward the leader", "all → S3"},
+            {"-> s2", "all → S2"},
+            {"from node 2", "S2 → all"},
+            {"to s2 and s4", "all → S2, S4"},
+            {"to s2 and to s4", "all → S2, S4"},
+            {"from s1 to s2", "S1 → S2"},
+            {"to s2 from s1", "S1 → S2"},
+            {"from s1 s2 to s4", "S1, S2 → S4"},
+            {"s1 -> s2", "S1 → S2"},
+            {"s1 s2", "S1 ↔ S2"},
+            {"to the link between s1 and s2", "S1 ↔ S2"}};
+        QStringList misses;
+        for (const raft::cluster::Verb& verb : raft::cluster::verbsAndVariants()) {
+            if (app::placeOf(verb).menu != app::VerbPlace::Menu::LinkPalette)
+                continue;
+            for (const auto& [phrase, links] : phrases) {
+                const QString query = QString::fromUtf8(verb.name) + u' ' + phrase;
+                const ui::PaletteRow row = first(query);
+                // A node's own action may say the same: "Cut links to S2".
+                const bool isOfNode =
+                    row.id == (QString(links).startsWith(u"all") ? u"node.deaf" : u"node.mute")
+                    && QString(links).contains(u"all") && verb.name == "cut";
+                if (!isOfNode
+                    && (row.id != app::placeOf(verb).id.c_str() || !row.title.contains(links) || row.isGuess))
+                    misses << query + " finds " + row.title;
+            }
+        }
+        QVERIFY2(misses.isEmpty(), qPrintable(misses.join('\n')));
+        for (const char* both :
+             {"loss 30% to and from s2", "set loss to 30% on s2", "loss s2 to 30%", "out of order s2"})
+            QVERIFY2(!first(both).title.contains(u'→') && first(both).title.contains(u"S2"), both);
+        QVERIFY(first("disconnect s1 from s2").title.contains(u"S1 ↔ S2"));
+        QVERIFY(first("loss 5% at s1 from s2").title.contains(u"S2 → S1"));
+        QVERIFY(first("incoming loss 5% s1").title.contains(u"all → S1"));
+
+        const std::vector<NodeId> s2{NodeId("S2")};
+        const fault::Loss outgoing{s2, {}, 100'000};
+        QVERIFY(enter("loss 30% to s2") && becomesActive(fault::Loss{{}, s2, 300'000}));
+        QVERIFY(enter("10% loss from s2") && becomesActive(outgoing));
+        QCOMPARE(m_lab->state().faults.size(), std::size_t{2});
+        QVERIFY(enter("loss to s2 off"));
+        QTRY_COMPARE(m_lab->state().faults.size(), std::size_t{1});
+        QVERIFY(becomesActive(outgoing));
+    }
+
     void faultsRepeatAndAreTurnedOff()
     {
         for (const auto& [on, off] :
