@@ -47,6 +47,8 @@ void Director::observe(const trace::Event& event)
 {
     m_elections.observe(event);
     const std::string_view kind = trace::kindOf(event.body);
+    if (!m_isDone && kind == m_scenario.steps[m_step].before && (!m_before || m_before->first != event.t))
+        m_before = {event.t, event.n};
     const bool isAsked = std::any_of(m_counters.begin(), m_counters.end(), [kind](const Counter& counter) {
         return counter.condition->event == kind;
     });
@@ -98,6 +100,7 @@ void Director::enterStep()
         ++m_step;
     for (Counter& counter : m_counters)
         counter.atStep = counter.count;
+    m_before.reset();
     m_isDone = m_isDone || m_step == m_scenario.steps.size();
 }
 
@@ -169,8 +172,11 @@ void Director::reach(const Step& step, raft::Time now)
     }
     if (step.show)
         m_show = step.show;
+    const bool isBefore = m_before && m_before->first == m_state.t;
+    if (!step.before.empty() && !isBefore)
+        fail(step.line, ErrorText::tr("“before” names the event “%1”, but there is none at this instant").arg(step.before));
     if (isTold(step, m_variant)) {
-        m_moments.push_back({m_step, m_state.n, now, step.caption, step.why, namesIn(wordsOf(step)), m_show, resolveAll(step.highlight, m_state, m_names)});
+        m_moments.push_back({m_step, isBefore ? m_before->second - 1 : m_state.n, isBefore ? m_state.t : now, step.caption, step.why, namesIn(wordsOf(step)), m_show, resolveAll(step.highlight, m_state, m_names)});
         for (const auto& [name, who] : m_names) // expectations have them without braces
             m_moments.back().names.emplace(name.toString(), who.toString());
         checkAnswers(CheckAt::NextCaption, now);

@@ -87,6 +87,7 @@ private:
     raft::Time m_stepBegan{};
     const Step* m_repeated = nullptr; // the previous step, if it has `every`
     raft::Time m_repeatAt{};
+    std::optional<std::pair<raft::Time, std::uint64_t>> m_before; // the first event for `before` at the latest instant that had one
     std::uint64_t m_awaitedPacket = 0, m_keptPacket = 0;
     bool m_isDone = false, m_hasFinished = false;
     std::vector<cluster::Command> m_commands;

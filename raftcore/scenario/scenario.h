@@ -68,6 +68,8 @@ struct Step {
     std::string tryIt{};             // asks the learner to give the step's commands by hand
     bool keep = false;               // from here on, packet 0 in a command is the one that `until` waited for
     Duration every{};                // its commands are given again at this interval, until the next step
+    // A kind of event. One input can make a node commit, apply and reply; the caption then shows the state before that.
+    std::string before{};
 };
 
 // When a part of a goal must hold: together with the other parts, at any time before that, or all the time until then.

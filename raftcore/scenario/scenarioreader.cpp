@@ -313,7 +313,7 @@ private:
     void readStep(const Json& json, std::vector<Step>& out)
     {
         Step step;
-        only(json, {"in", "until", "within", "as", "caption", "why", "ask", "expect", "do", "mayBeRefused", "show", "highlight", "try", "keep", "every"});
+        only(json, {"in", "until", "within", "as", "caption", "why", "ask", "expect", "do", "mayBeRefused", "show", "highlight", "try", "keep", "every", "before"});
         if (m_error)
             return;
         step.line = m_lines.lineOf(json);
@@ -353,6 +353,7 @@ private:
                 fail(json, "every", ErrorText::tr("should be a time of 1 ms or more"));
         }
         text(json, "try", step.tryIt);
+        text(json, "before", step.before);
         if (!step.tryIt.empty() && (step.commands.empty() || step.caption.empty()))
             fail(json, "try", ErrorText::tr("needs a caption and a command in the same step"));
         out.push_back(std::move(step));

@@ -136,6 +136,7 @@ std::string written(const Step& step)
             names.text(name.view(), who.view());
         json.raw("as", names.json());
     }
+    json.text("before", step.before);
     json.text("caption", step.caption);
     json.text("why", step.why);
     if (step.show)

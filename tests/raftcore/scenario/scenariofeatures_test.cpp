@@ -52,6 +52,27 @@ class TestScenarioFeatures : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void aCaptionCanStandBetweenACommitAndItsReply()
+    {
+        const auto lesson = [](const std::string& before) {
+            return scenarioWith(R"({"do": [{"do": "append", "node": "old", "entries": ["set x 1"]}]},
+                {"until": {"event": "response"}, "caption": "committed", "before": ")"
+                                + before + R"("}, {"caption": "applied"})");
+        };
+        const auto read = fromJson(lesson("apply"));
+        QVERIFY(read);
+        const auto played = run(*fromJson(toJson(*read)));
+        QVERIFY(played && played->report.passed());
+        const auto kindAt = [&played](std::size_t caption) {
+            trace::Event event;
+            played->lab->trace()->read(played->report.moments.at(caption).n + 1, event);
+            return trace::kindOf(event.body);
+        };
+        QCOMPARE(kindAt(0), "apply");
+        QVERIFY(played->report.moments[0].n + 1 < played->report.moments[1].n);
+        QVERIFY(problemOf(lesson("request")).find("none at this instant") != std::string::npos);
+    }
+
     void aNewClusterGetsOneObserverWithTheMonitors()
     {
         const Observers observers = monitors();
