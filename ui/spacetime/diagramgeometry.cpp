@@ -77,19 +77,23 @@ LineShape shapeOf(const FilteredRun& index, std::uint32_t number, const Frame& f
     const double end = frame.centre(line.to) - sign * away;
     const double left = frame.alongOf(line.sentAt);
     shape.from = frame.at(left, begin);
+    // What stops short ends in the last gap before its receiver. On or beside another lane, it would seem to be that node's.
+    const double way = std::max(1.0, std::abs(end - begin));
+    const double gap = std::clamp(frame.pitch - 2 * away, 0.0, way);
+    const auto inLastGap = [&](double part) { return 1 - (1 - part) * gap / way; };
     double share = 1;
     double right = frame.alongOf(line.endAt);
     if (line.fate == Fate::Lost) {
         shape.style = LineStyle::Dies;
-        // What is lost as it leaves comes a little way, so that it is seen whither it went.
-        const double least = std::min(0.45, 20 / std::max(1.0, std::abs(end - begin)));
-        share = std::max(least, static_cast<double>(line.reach) / MessageLine::wholeWay);
-        right = std::max(right, left + (share <= least ? 7 : 0));
+        constexpr double least = 0.45; // Even what is lost as it leaves comes this far, so that its direction shows.
+        const double reach = static_cast<double>(line.reach) / MessageLine::wholeWay;
+        share = inLastGap(std::max(least, reach));
+        right = std::max(right, left + (line.reach == 0 ? 7 : 0));
     } else if (line.isUnderWay()) {
         const bool isHeld = line.fate == Fate::Held || line.endAt == MessageLine::never;
         shape.style = line.fate == Fate::UnderWay && !isHeld ? LineStyle::UnderWay : LineStyle::Held;
-        const double way = isHeld ? 0 : static_cast<double>(line.endAt - line.sentAt);
-        share = line.fate == Fate::InInbox ? 1 : isHeld ? 0.5 : way <= 0 ? 1 : std::clamp(static_cast<double>(edge.count() - line.sentAt) / way, 0.0, 1.0);
+        const double takes = isHeld ? 0 : static_cast<double>(line.endAt - line.sentAt);
+        share = line.fate == Fate::InInbox ? 1 : isHeld ? inLastGap(0.5) : takes <= 0 ? 1 : std::clamp(static_cast<double>(edge.count() - line.sentAt) / takes, 0.0, 1.0);
         right = frame.alongOf(std::max(edge.count(), line.sentAt));
     }
     shape.to = frame.at(right, begin + (end - begin) * share);

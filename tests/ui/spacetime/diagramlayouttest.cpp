@@ -187,6 +187,28 @@ private Q_SLOTS:
         QVERIFY(std::abs(lost.to.y() - middle) < 2);
     }
 
+    void aMessageThatStopsShortEndsBesideItsReceiver()
+    {
+        const raft::test::TraceBuilder names({"S1", "S2", "S3", "S4", "S5"});
+        auto store = std::make_shared<TraceStore>(names.header);
+        const NodeId from("S5"), to("S1");
+        const raft::RequestVote request{raft::Term(1), from, {}, {}, false, false};
+        for (std::uint64_t packet = 1; packet <= 3; ++packet)
+            store->append(Time(100'000), from, PacketSent{{packet, 0}, to, request});
+        store->append(Time(100'000), to, PacketLost{{1, 0}, raft::LossCause::Cut});
+        store->append(Time(100'000), to, PacketDue{{2, 0}, Time(120'000), raft::PacketPlace::Link});
+        store->append(Time(100'000), to, PacketDue{{3, 0}, {}, raft::PacketPlace::Gate});
+        store->append(Time(110'000), to, PacketLost{{2, 0}, raft::LossCause::CutInFlight});
+        const World world(store);
+        for (const double height : {160.0, 300.0, 600.0}) {
+            const Diagram diagram = world.layOut({Time(90'000), Time(130'000)}, {1000, height});
+            const Frame& frame = diagram.frame;
+            QCOMPARE(diagram.lines.size(), std::size_t{3});
+            for (const LineShape& line : diagram.lines)
+                QVERIFY(line.to.y() > frame.centre(0) + frame.thick / 2 && line.to.y() < frame.centre(1) - frame.thick / 2);
+        }
+    }
+
     void aMessageThatBeganBeforeIsStillSeen()
     {
         const World world(twoMessages());
