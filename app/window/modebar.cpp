@@ -45,7 +45,8 @@ ModeBar::ModeBar(ui::Session& session, ui::ActionRegistry& actions, QMenuBar& me
         if (std::exchange(m_knowsRules, areKnown) != areKnown)
             fit();
         m_rules->setEnabled(!actions.reason(actionFor(raft::RuleSet::Figure2)));
-        m_rules->setRuleSet(ui::rulesets::inUse(session.state()));
+        m_rules->setRuleSet(ui::rulesets::nearest(session.state().rules()),
+                            !ui::rulesets::inUse(session.state()));
     };
     connect(&session, &ui::Session::opened, this, refresh);
     connect(&session, &ui::Session::refreshed, this, refresh);

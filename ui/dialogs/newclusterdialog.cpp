@@ -5,6 +5,7 @@
 #include "ui/dialogs/limitsdialog.h"
 #include "ui/dialogs/rulesdialog.h"
 #include "ui/rules/rulesetbox.h"
+#include "ui/rules/rulesets.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"
@@ -296,7 +297,7 @@ void NewClusterDialog::chooseLimits()
 
 void NewClusterDialog::showChosen()
 {
-    m_ruleSet->setRuleSet(raft::ruleSetOf(m_former.rules));
+    m_ruleSet->setRuleSet(rulesets::nearest(m_former.rules), !raft::ruleSetOf(m_former.rules));
     raft::RaftTuning limits = m_former; // the timers have fields of their own
     const raft::RaftTuning usual;
     limits.electionTimeoutMin = usual.electionTimeoutMin;

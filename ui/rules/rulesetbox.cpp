@@ -6,8 +6,6 @@
 
 #include <QEvent>
 
-#include <utility>
-
 namespace ui {
 
 RuleSetBox::RuleSetBox(QWidget* parent) : QComboBox(parent)
@@ -21,10 +19,13 @@ RuleSetBox::RuleSetBox(QWidget* parent) : QComboBox(parent)
     fill();
 }
 
-void RuleSetBox::setRuleSet(std::optional<raft::RuleSet> set)
+void RuleSetBox::setRuleSet(raft::RuleSet nearest, bool isChanged)
 {
-    if (std::exchange(m_set, set) != set)
-        fill();
+    if (m_set == nearest && m_isChanged == isChanged)
+        return;
+    m_set = nearest;
+    m_isChanged = isChanged;
+    fill();
 }
 
 void RuleSetBox::fill()
@@ -34,10 +35,10 @@ void RuleSetBox::fill()
         addItem(scene::titleOf(set));
         setItemData(count() - 1, rulesets::description(set), Qt::ToolTipRole);
     }
-    if (!m_set)
-        addItem(tr("Custom"));
-    setCurrentIndex(m_set ? findText(scene::titleOf(*m_set)) : count() - 1);
-    setToolTip(m_set ? rulesets::description(*m_set) : tr("Some rules were changed individually."));
+    if (m_isChanged)
+        addItem(rulesets::titleOf(m_set, true));
+    setCurrentIndex(findText(rulesets::titleOf(m_set, m_isChanged)));
+    setToolTip(m_isChanged ? tr("Some rules were changed individually.") : rulesets::description(m_set));
     setAccessibleName(tr("Rule set"));
 }
 

@@ -7,14 +7,14 @@
 
 namespace ui {
 
-// Chooses a rule set. It has the extra item "Custom" while the rules match none.
+// Chooses a rule set. While the rules match none, it has an extra item such as "Basic (changed)".
 class RuleSetBox : public QComboBox {
     Q_OBJECT
 
 public:
     explicit RuleSetBox(QWidget* parent = nullptr);
 
-    void setRuleSet(std::optional<raft::RuleSet> set);
+    void setRuleSet(raft::RuleSet nearest, bool isChanged);
 
 Q_SIGNALS:
     void chosen(raft::RuleSet set); // The box keeps its value until setRuleSet() confirms the choice.
@@ -25,7 +25,8 @@ protected:
 private:
     void fill();
 
-    std::optional<raft::RuleSet> m_set = raft::RuleSet::Production;
+    raft::RuleSet m_set = raft::RuleSet::Production;
+    bool m_isChanged = false;
 };
 
 } // namespace ui

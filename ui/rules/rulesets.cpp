@@ -66,6 +66,12 @@ RuleSet nearest(const raft::RuleBook& book)
                                      [&book](RuleSet set) { return differences(book, set).size(); });
 }
 
+QString titleOf(RuleSet set, bool isChanged)
+{
+    const QString title = scene::titleOf(set);
+    return isChanged ? SetsTr::tr("%1 (changed)", "a rule set").arg(title) : title;
+}
+
 bool isNeeded(Rule rule)
 {
     if (!raft::rulesOf(RuleSet::Basic).isOn(rule))
@@ -105,7 +111,7 @@ QStringList badges(const raft::trace::ClusterState& state)
 {
     const raft::RuleBook book = state.rules();
     const RuleSet set = nearest(book);
-    QStringList parts{SetsTr::tr("Rules: %1").arg(scene::titleOf(set))};
+    QStringList parts{SetsTr::tr("Rules: %1").arg(titleOf(set, !inUse(state)))};
     for (const Rule rule : differences(book, set)) {
         if (!isNeeded(rule))
             parts << switched(rule, book.isOn(rule));

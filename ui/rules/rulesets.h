@@ -17,6 +17,9 @@ std::optional<raft::RuleSet> inUse(const raft::trace::ClusterState& state);
 // The rule set that the fewest switches separate from `book`.
 raft::RuleSet nearest(const raft::RuleBook& book);
 
+// "Basic", or "Basic (changed)" if the rules only come nearest to that set.
+QString titleOf(raft::RuleSet set, bool isChanged);
+
 // False for optimizations and for additions to Figure 2: turning those off deserves no warning.
 bool isNeeded(raft::Rule rule);
 
@@ -26,7 +29,7 @@ std::vector<std::string> neededRulesOff(const raft::trace::ClusterState& state);
 // What a node does differently from the cluster: "PreVote off, own timers". Empty if nothing.
 QString ownSettings(const raft::trace::NodeState& node);
 
-// The rule set with its harmless changes, then a line about nodes with their own settings, if there are any.
+// The title of the rules with their harmless changes, then a line about nodes with their own settings, if there are any.
 QStringList badges(const raft::trace::ClusterState& state);
 
 } // namespace ui::rulesets

@@ -153,7 +153,7 @@ private Q_SLOTS:
             if (box->count() == 4 && box->currentIndex() == 3)
                 sets = box;
         }
-        QVERIFY(sets); // "Custom"
+        QVERIFY(sets && sets->currentText().endsWith(u"(changed)"));
         Q_EMIT sets->activated(sets->findText(QStringLiteral("Optimized")));
         QVERIFY(dialog.options().rules == raft::RuleBook::paper());
         QCOMPARE(sets->count(), 3);

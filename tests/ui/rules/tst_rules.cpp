@@ -3,6 +3,8 @@
 
 #include "tests/support/synthetictrace.h"
 #include "tests/ui/session/fakecluster.h"
+#include "ui/rules/rulesetbox.h"
+#include "ui/rules/rulesets.h"
 #include "ui/rules/rulesmodel.h"
 #include "ui/rules/rulespanel.h"
 #include "ui/session/session.h"
@@ -20,6 +22,19 @@ class RulesTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void changedRulesHaveOneName()
+    {
+        trace::ClusterState state;
+        for (const Rule rule : rulesOf(RuleSet::Basic).off())
+            state.rulesOff.emplace_back(toString(rule));
+        QCOMPARE(ui::rulesets::badges(state).first(), QStringLiteral("Rules: Basic"));
+        state.rulesOff.emplace_back(toString(Rule::CommitOwnTermOnly));
+        QCOMPARE(ui::rulesets::badges(state).first(), QStringLiteral("Rules: Basic (changed)"));
+        ui::RuleSetBox box;
+        box.setRuleSet(ui::rulesets::nearest(state.rules()), !ui::rulesets::inUse(state));
+        QCOMPARE(box.currentText(), QStringLiteral("Basic (changed)"));
+    }
+
     void theSwitchesFollowTheState()
     {
         trace::ClusterState state;
