@@ -36,7 +36,8 @@
  * @property {Track} faults description, and then the two ends of each cut link
  * @property {Track} sides the number of nodes and their places, and then for each side of a partition its label,
  *     1 for a majority, its size and its nodes
- * @property {Track} client request, its state, and 0 while it waits, 1 if it succeeded or 2 if it did not
+ * @property {Track} client request, its state, and 0 while it waits, 1 if it succeeded, 2 if it did not, or 3
+ *     for the result of a local read
  * @property {Track} sentences subject, the rest, and 1 for a headline or 2 for a violation
  * @property {Track} keys subject, the rest, and for how many milliseconds playback lingers on it
  * @property {Record<string, number>} style the constants of the same names in raftcore/analysis/narration

@@ -160,7 +160,8 @@ function drawPanels(view, hasNews) {
   update(byId("faults"), film.texts[rowAt(film.faults, frame)[0]]);
   const [request, state, outcome] = rowAt(film.client, frame);
   update(byId("client"), ...state === undefined ? [] : [html("b", "", labels.client),
-    html("span", "", film.texts[request]), html("b", ["waiting", "right", "wrong"][outcome], film.texts[state])]);
+    html("span", "", film.texts[request]),
+    html("b", ["waiting", "right", "wrong", ""][outcome], film.texts[state])]);
   drawSummary(view);
   drawLogs(view);
   if (!hasNews) return;

@@ -40,7 +40,8 @@ class Player {
     /** @type {{key: number[], until: number} | undefined} */
     this.lingering = undefined;
     this.isTurning = false; // on the way to the next caption, after Next
-    this.drawn = {frame: -1, step: -2, sentences: -1, controlsAt: 0};
+    this.currentUntil = Infinity; // Later than this, the caption that is shown is dated.
+    this.drawn = {frame: -1, step: -2, sentences: -1, controlsAt: 0, isDated: false};
     /** @type {Subject} */
     this.selected = {};
     this.question = -1; // of Why; -1 while it is closed
@@ -329,12 +330,23 @@ class Player {
 
   /** @param {string} atFirst */
   headline(atFirst) {
-    const {sentences, texts} = this.film;
+    const {sentences, texts, times} = this.film;
     for (let i = countWhile(sentences, row => row[0] <= this.frame) - 1; i >= 0; --i) {
-      const [, subject, rest, weight] = this.lingering ? this.lingering.key : sentences[i];
-      if (weight > 0 && this.time > 0) return `${texts[subject]} ${texts[rest]}.`.replace(/^./, x => x.toUpperCase());
+      const [frame, subject, rest, weight] = this.lingering ? this.lingering.key : sentences[i];
+      if (weight > 0 && this.time > 0)
+        return this.dated(`${texts[subject]} ${texts[rest]}.`.replace(/^./, x => x.toUpperCase()), times[frame]);
     }
     return atFirst;
+  }
+
+  /**
+   * A caption is in the present tense, so an old one also says when it was true.
+   * @param {string} text
+   * @param {number} time
+   */
+  dated(text, time) {
+    this.currentUntil = time + this.film.style.captionStaysCurrent;
+    return this.time > this.currentUntil ? filled(labels.dated, seconds(time), text) : text;
   }
 
   drawStory() {
@@ -347,7 +359,7 @@ class Player {
     const parts = exercise ? exercise.parts
       : isOwn ? [html("p", "text", this.headline(labels.begin)),
         html("p", "why", lesson ? labels.ownRun : labels.freeHelp)]
-        : [html("p", "text", caption ? caption.text : story.about || story.title),
+        : [html("p", "text", caption ? this.dated(caption.text, caption.time) : story.about || story.title),
           html("p", "why", caption ? caption.why : variant && variant.about || "")];
     if (caption && caption.question)
       parts.push(...questionParts(caption.question, this.picks[step], answer => this.pick(answer)));
@@ -397,7 +409,8 @@ class Player {
     const hasChanged = isForced || step !== drawn.step || frame !== drawn.frame;
     if (hasChanged && this.exercise && this.exercise.update() && this.animation) return this.pause();
     const hasNews = isForced || step !== drawn.step || sentences !== drawn.sentences;
-    if (step !== drawn.step || (hasNews && this.isLive)) this.drawStory();
+    if (step !== drawn.step || (hasNews && this.isLive) || (time > this.currentUntil) !== drawn.isDated)
+      this.drawStory();
     if (hasChanged) {
       drawPanels(view, hasNews);
       byId("inspector-panel").hidden = !view.shows("everything");
@@ -411,6 +424,7 @@ class Player {
     const now = performance.now();
     const showsTime = isForced || now - drawn.controlsAt > 200; // Text is what costs the most to draw.
     if (showsTime) this.drawControls();
-    this.drawn = {frame, step, sentences, controlsAt: showsTime ? now : drawn.controlsAt};
+    this.drawn = {frame, step, sentences, controlsAt: showsTime ? now : drawn.controlsAt,
+      isDated: time > this.currentUntil};
   }
 }

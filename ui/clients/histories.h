@@ -4,6 +4,7 @@
 #include "ui/session/judgement.h"
 
 #include <cstddef>
+#include <functional>
 #include <optional>
 #include <vector>
 
@@ -22,6 +23,9 @@ struct Interval {
     Fate fate = Fate::Waiting;
     raft::Time from{}, to{}; // the answer; of what waits, the instant that is looked at
     int row = 0;             // within its client: those that overlap stand below each other
+    std::optional<raft::Index> missed{}; // of a stale read: the entry of the write that it missed
+
+    bool isLocalRead() const { return request.response && request.response->mode == raft::ReadMode::Local; }
 };
 
 struct Lane { // of one client
@@ -30,12 +34,16 @@ struct Lane { // of one client
     int rows = 1;
 };
 
+using MissedWrites = std::function<std::optional<raft::Index>(const raft::trace::ClientRequestView& read)>;
+
 // The newest requests of each client up to `now`, at most so many each.
-std::vector<Lane> lanesOf(const raft::trace::ClusterState& state, raft::Time now, std::size_t most);
+std::vector<Lane> lanesOf(const raft::trace::ClusterState& state, raft::Time now, std::size_t most, const MissedWrites& missedBy = {});
 
 // What the monitor found about the clients' histories up to this state.
 struct Verdict {
     std::size_t answered = 0; // requests that are shown and were answered with success
+    bool hasLocalReads = false; // among those; the monitor does not check them
+    std::optional<Interval> stale; // the newest stale read among those
     std::optional<raft::trace::Violated> broken; // the newest violation of linearizability
     Judgement::Scope scope = Judgement::Scope::Trace;
     std::uint64_t undecided = 0; // keys of which nothing is claimed

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/clients/historyview.h"
 
-#include "raftcore/analysis/narration/text.h"
+#include "raftcore/analysis/index/staleread.h"
+#include "raftcore/analysis/narration/narrator.h"
 #include "ui/clients/requestsmodel.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
@@ -36,7 +37,10 @@ HistoryView::HistoryView(Session& session, ThemeManager& themes, QWidget* parent
     setFocusPolicy(Qt::StrongFocus);
     setAccessibleName(tr("Client history"));
     connect(&m_session, &Session::refreshed, this, &HistoryView::refresh);
-    connect(&m_session, &Session::opened, this, &HistoryView::refresh);
+    connect(&m_session, &Session::opened, this, [this] {
+        m_missed.clear();
+        refresh();
+    });
     connect(&m_themes, &ThemeManager::changed, this, &HistoryView::lay);
 }
 
@@ -44,7 +48,12 @@ void HistoryView::refresh()
 {
     if (!isVisible())
         return;
-    m_lanes = histories::lanesOf(m_session.state(), m_session.playhead(), mostOfClient);
+    const auto known = std::exchange(m_missed, {});
+    const auto missedBy = [&](const raft::trace::ClientRequestView& read) {
+        const auto found = known.find(read.answerEvent);
+        return m_missed[read.answerEvent] = found != known.end() ? found->second : raft::index::missedWrite(read, *m_session.trace(), m_session.index());
+    };
+    m_lanes = histories::lanesOf(m_session.state(), m_session.playhead(), mostOfClient, missedBy);
     m_verdict = histories::verdictOf(m_session.state(), m_lanes, m_session.judgement());
     setAccessibleDescription(verdict());
     lay();
@@ -53,10 +62,35 @@ void HistoryView::refresh()
 bool HistoryView::isProved() const
 {
     const bool isJudged = m_verdict.scope == Judgement::Scope::Trace || m_verdict.scope == Judgement::Scope::Whole;
-    return !m_verdict.broken && m_verdict.answered > 0 && isJudged && m_verdict.undecided == 0;
+    return !m_verdict.broken && m_verdict.answered > 0 && isJudged && m_verdict.undecided == 0 && !m_verdict.hasLocalReads;
+}
+
+QString HistoryView::wordsOfWrite(raft::Index entry) const
+{
+    for (const raft::trace::NodeState& node : m_session.state().nodes) {
+        if (node.log.firstIndex() <= entry && entry <= std::min(node.commitIndex, node.log.lastIndex()))
+            return tr("%1 (entry %2)", "a write, its index").arg(QString(Narrator::entry(*node.log.at(entry))), QString(text::of(entry)));
+    }
+    return tr("the write in entry %1").arg(text::of(entry));
+}
+
+QString HistoryView::aboutStaleRead(const Interval& read) const
+{
+    const auto& request = read.request;
+    return (read.isLocalRead() ? tr("Stale read: %1 at %2 returned %3 and missed %4. A local read may do that, so this is no violation.", "request, node, result, write")
+                               : tr("Stale read: %1 at %2 returned %3 and missed %4.", "request, node, result, write"))
+        .arg(QString(text::data(request.request.query)), QString(text::of(request.node)), QString(text::data(request.response->result)), wordsOfWrite(*read.missed));
 }
 
 QString HistoryView::verdict() const
+{
+    if (!m_verdict.stale)
+        return aboutOrder();
+    const QString stale = aboutStaleRead(*m_verdict.stale);
+    return m_verdict.broken ? aboutOrder() + u'\n' + stale : stale + u'\n' + aboutOrder();
+}
+
+QString HistoryView::aboutOrder() const
 {
     if (m_lanes.empty() && m_session.isOpen() && !m_session.header().knows(raft::trace::Known::Clients))
         return tr("This run does not record its clients' requests.");
@@ -75,6 +109,8 @@ QString HistoryView::verdict() const
     if (m_verdict.undecided > 0)
         return tr("? Undecided for %n keys: the check would take too long. All other keys are linearizable.", nullptr,
                   static_cast<int>(std::min<std::uint64_t>(m_verdict.undecided, 1'000'000)));
+    if (m_verdict.hasLocalReads)
+        return tr("Apart from local reads, the requests are linearizable as far as checked.");
     if (m_verdict.scope == Judgement::Scope::Trace) // what its monitor gave up deciding is not told in a trace
         return tr("✓ Linearizable as far as checked: each request appears to take effect at one instant within its bar.");
     return tr("✓ Linearizable: each request appears to take effect at one instant within its bar.");
@@ -134,11 +170,11 @@ QRectF HistoryView::barOf(int item) const
 
 // ------------------------------------------------------------ painting
 
-QColor HistoryView::colorOf(Fate fate) const
+QColor HistoryView::colorOf(const Interval& interval) const
 {
     const Theme& theme = m_themes.theme();
-    switch (fate) {
-    case Fate::Done: return theme.color(ColorRole::Good);
+    switch (interval.fate) {
+    case Fate::Done: return theme.color(interval.missed ? ColorRole::Fault : ColorRole::Good);
     case Fate::Refused:
     case Fate::Unknown: return theme.color(ColorRole::Fault);
     case Fate::Waiting: break;
@@ -155,7 +191,7 @@ void HistoryView::paintEvent(QPaintEvent*)
     painter.translate(0, -verticalScrollBar()->value());
     const double margin = theme.size(SizeRole::PanelMargin);
     painter.setFont(theme.font(FontRole::Small));
-    painter.setPen(theme.color(m_verdict.broken ? (m_verdict.broken->assumption ? ColorRole::Fault : ColorRole::Alarm) : isProved() ? ColorRole::Good : ColorRole::TextMuted));
+    painter.setPen(theme.color(m_verdict.broken ? (m_verdict.broken->assumption ? ColorRole::Fault : ColorRole::Alarm) : m_verdict.stale ? ColorRole::Fault : isProved() ? ColorRole::Good : ColorRole::TextMuted));
     painter.drawText(QRectF(margin, theme.scaled(4), viewport()->width() - 2 * margin, m_top), Qt::TextWordWrap, verdict());
     painter.setFont(theme.font(FontRole::Caption));
     double bottom = m_top;
@@ -166,6 +202,10 @@ void HistoryView::paintEvent(QPaintEvent*)
         painter.setPen(QPen(theme.color(ColorRole::Grid), 1));
         painter.drawLine(QPointF(m_left, bottom), QPointF(viewport()->width() - margin, bottom));
         bottom += theme.scaled(4);
+    }
+    for (const Bar& bar : m_bars) {
+        if (intervalOf(bar).missed)
+            paintMiss(painter, bar);
     }
     for (std::size_t i = 0; i < m_bars.size(); ++i)
         paintBar(painter, m_bars[i], hasFocus() && m_current == static_cast<int>(i));
@@ -185,12 +225,54 @@ void HistoryView::paintEvent(QPaintEvent*)
     }
 }
 
+// A dotted line leads from the write that a stale read has missed to the read. The words stand as near to the read as they fit.
+void HistoryView::paintMiss(QPainter& painter, const Bar& read) const
+{
+    const Theme& theme = m_themes.theme();
+    const raft::Index entry = *intervalOf(read).missed;
+    const double y = read.rect.center().y(), gap = theme.scaled(6);
+    double freeFrom = m_left, freeTo = m_right;
+    std::optional<QPointF> write;
+    for (const Bar& other : m_bars) {
+        const Interval& interval = intervalOf(other);
+        const auto& request = interval.request;
+        if (interval.fate == Fate::Done && request.request.op == raft::trace::ClientOp::Append && entry <= request.response->index
+            && request.response->index.value() < entry.value() + request.request.entries.size())
+            write = other.rect.center();
+        if (other.lane != read.lane || !interval.missed)
+            continue;
+        if (other.interval < read.interval)
+            freeFrom = std::max(freeFrom, other.rect.right());
+        else if (other.interval > read.interval)
+            freeTo = read.rect.right(); // The next stale read writes there.
+    }
+    if (write) {
+        painter.setPen(QPen(theme.color(ColorRole::Fault), theme.scaled(1.3), Qt::DotLine));
+        painter.drawPolyline(QPolygonF({*write, QPointF(write->x(), y), QPointF(read.rect.left(), y)}));
+    }
+    const double turn = write ? std::max(freeFrom, write->x()) : freeFrom;
+    painter.setPen(theme.color(ColorRole::Fault));
+    // On the dotted line, after the read, or before the line.
+    for (const auto& [from, to] : {std::pair(turn + gap, read.rect.left()), std::pair(read.rect.right(), freeTo), std::pair(freeFrom, turn)}) {
+        const bool isAfter = from > read.rect.left();
+        for (const QString& words : {tr("stale, missed %1", "a read; a write").arg(wordsOfWrite(entry)), tr("stale", "a read")}) {
+            const double width = QFontMetricsF(painter.font()).horizontalAdvance(words) + gap;
+            if (width + 1 > to - from)
+                continue;
+            const QRectF room(isAfter ? from + 1 : to - width - 1, read.rect.top(), width, read.rect.height());
+            painter.fillRect(room, theme.color(ColorRole::Surface));
+            painter.drawText(room, Qt::AlignCenter, words);
+            return;
+        }
+    }
+}
+
 // Full: done. An outline with a cross: refused. Dashed, and on to the edge: nobody knows. An outline: it waits.
 void HistoryView::paintBar(QPainter& painter, const Bar& bar, bool isCurrent) const
 {
     const Theme& theme = m_themes.theme();
     const Interval& interval = intervalOf(bar);
-    const QColor color = colorOf(interval.fate);
+    const QColor color = colorOf(interval);
     const double radius = theme.scaled(3);
     if (interval.fate == Fate::Unknown) { // it may take effect any time from here on
         QPen pen(color, theme.scaled(1.4), Qt::DashLine);
@@ -199,7 +281,7 @@ void HistoryView::paintBar(QPainter& painter, const Bar& bar, bool isCurrent) co
         painter.drawText(QRectF(m_right + theme.scaled(5), bar.rect.top(), theme.scaled(10), bar.rect.height()), Qt::AlignVCenter, tr("?", "outcome not known"));
     }
     const bool isDone = interval.fate == Fate::Done;
-    painter.setBrush(isDone ? QBrush(theme.color(ColorRole::GoodSoft)) : QBrush(Qt::NoBrush));
+    painter.setBrush(isDone ? QBrush(theme.color(interval.missed ? ColorRole::Fault : ColorRole::GoodSoft)) : QBrush(Qt::NoBrush));
     painter.setPen(QPen(color, theme.scaled(1.3), interval.fate == Fate::Unknown ? Qt::DashLine : Qt::SolidLine));
     painter.drawRoundedRect(bar.rect, radius, radius);
     if (interval.fate == Fate::Refused) {
@@ -210,7 +292,7 @@ void HistoryView::paintBar(QPainter& painter, const Bar& bar, bool isCurrent) co
     }
     if (const QRectF room = bar.rect.adjusted(theme.scaled(4), 0, -theme.scaled(3), 0); room.width() > theme.scaled(24)) {
         painter.setFont(theme.font(FontRole::Caption));
-        painter.setPen(theme.color(ColorRole::Text));
+        painter.setPen(theme.color(interval.missed ? ColorRole::FaultText : ColorRole::Text));
         painter.drawText(room, Qt::AlignVCenter, QFontMetricsF(painter.font()).elidedText(RequestsModel::words(interval.request.request), Qt::ElideRight, room.width()));
     }
     if (isCurrent) {
@@ -235,8 +317,9 @@ QString HistoryView::itemName(int item) const
     if (interval.fate == Fate::Unknown)
         return tr("%1, request %2: %3. Sent at %4, outcome unknown: it may have taken effect, or may still do so.", "client, serial, request, instant")
             .arg(client, QString::number(request.request.serial), words, text::clock(interval.from));
-    return tr("%1, request %2: %3. Sent at %4, took %5, %6", "client, serial, request, instant, duration, outcome")
+    const QString name = tr("%1, request %2: %3. Sent at %4, took %5, %6", "client, serial, request, instant, duration, outcome")
         .arg(client, QString::number(request.request.serial), words, text::clock(interval.from), text::duration(interval.to - interval.from), RequestsModel::outcome(request));
+    return interval.missed ? name + u'\n' + aboutStaleRead(interval) : name;
 }
 
 QRect HistoryView::itemRect(int item) const

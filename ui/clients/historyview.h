@@ -6,6 +6,8 @@
 #include "ui/accessible/items.h"
 #include "ui/clients/histories.h"
 
+#include <map>
+
 namespace ui {
 
 class Session;
@@ -53,16 +55,21 @@ private:
     void refresh();
     void lay();
     bool isProved() const; // that there is an order
+    QString aboutOrder() const;
+    QString aboutStaleRead(const histories::Interval& read) const;
+    QString wordsOfWrite(raft::Index entry) const;
     double xOf(raft::Time time) const;
     const histories::Interval& intervalOf(const Bar& bar) const { return m_lanes[bar.lane].intervals[bar.interval]; }
     void paintBar(QPainter& painter, const Bar& bar, bool isCurrent) const;
+    void paintMiss(QPainter& painter, const Bar& read) const;
     int itemAt(QPoint point) const;
-    QColor colorOf(histories::Fate fate) const;
+    QColor colorOf(const histories::Interval& interval) const;
 
     Session& m_session;
     ThemeManager& m_themes;
     std::vector<histories::Lane> m_lanes;
     histories::Verdict m_verdict;
+    std::map<std::uint64_t, std::optional<raft::Index>> m_missed; // by the event of the reply, for the reads that are shown
     std::vector<Bar> m_bars;
     std::vector<double> m_laneTops; // of each lane's words
     raft::Time m_from{}, m_to{};

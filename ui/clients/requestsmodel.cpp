@@ -190,6 +190,8 @@ QVariant RequestsModel::data(const QModelIndex& index, int role) const
             return {};
         if (!found->response)
             return m_theme.color(ColorRole::TextMuted);
+        if (found->response->outcome == raft::trace::Outcome::Ok && found->response->mode == raft::ReadMode::Local)
+            return {}; // Green would vouch for a result that may be stale.
         return m_theme.color(found->response->outcome == raft::trace::Outcome::Ok ? ColorRole::Good : ColorRole::Fault);
     }
     default: return {};

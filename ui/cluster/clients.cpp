@@ -182,6 +182,7 @@ void addClients(Picture& picture, const ClusterState& state, const Look& look)
         RequestShape& shape = picture.requests.emplace_back();
         shape.what = isOne ? label.what : text::plain(asked->request.client, 8) + ": " + label.what;
         shape.state = label.state;
+        shape.mayBeStale = label.mayBeStale;
         shape.outcome = asked->response ? std::optional(asked->response->outcome) : std::nullopt;
         const NodeState* node = state.node(asked->node);
         if (node == nullptr || !isFresh(*asked) || !picture.flows.empty())

@@ -154,6 +154,7 @@ struct RequestShape { // one row of that card
     QString what, state;                          // "set x 3 → S2", "waiting…"
     std::optional<raft::trace::Outcome> outcome;  // none while it waits
     std::optional<LinkShape> line;                // to the node while it waits, and back for a fresh reply
+    bool mayBeStale = false;
     friend bool operator==(const RequestShape&, const RequestShape&) = default;
 };
 

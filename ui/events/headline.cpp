@@ -92,6 +92,7 @@ Headline::Headline(Session& session, ThemeManager& themes, QWidget* parent)
     if (parent)
         parent->installEventFilter(this); // how high it wants to be depends on the room that there is
     connect(&m_session, &Session::refreshed, this, &Headline::refresh);
+    connect(&m_session, &Session::transportChanged, this, &Headline::refresh);
     connect(&m_session, &Session::refreshed, this, &Headline::alert);
     connect(&m_session, &Session::frameChanged, this, &Headline::watchForKeyMoment);
     connect(&m_session, &Session::selectionChanged, this, [this] {
@@ -202,6 +203,25 @@ QString Headline::present() const
                                       : tr("There is no leader. The highest term is %1.").arg(text::of(state.highestTerm));
 }
 
+QString Headline::hint() const
+{
+    if (!m_session.isOpen())
+        return m_awaitsProgram ? tr("Its nodes will appear in the picture.") : tr("Start one with Ctrl+N, or open a recording with Ctrl+O.");
+    const bool runs = m_session.isRunning();
+    if (!m_session.hasCluster())
+        return runs ? tr("Press Space to pause the recording, or drag along the timeline.") : tr("Press Space to play the recording, or drag along the timeline.");
+    if (QString noAppend = m_session.unsupported(raft::cluster::command::AppendCommand{}); !noAppend.isEmpty())
+        return noAppend;
+    if (m_session.state().leader())
+        return runs ? tr("Press A to append an entry, L to kill the leader, or Space to pause.") : tr("Press A to append an entry, L to kill the leader, or Space to continue.");
+    return runs ? tr("Press A to append an entry, or Space to pause.") : tr("Press A to append an entry, or Space to continue.");
+}
+
+bool Headline::isDated() const
+{
+    return m_session.playhead() - m_shownAt > scene::captionStaysCurrent;
+}
+
 QString Headline::sentence() const
 {
     return m_words;
@@ -215,20 +235,14 @@ QString Headline::explanation() const
 void Headline::refresh()
 {
     const std::uint64_t n = chosenEvent();
-    if (n == m_shown && !m_force && (n != 0 || m_words == present()))
+    if (n == m_shown && !m_force && (n != 0 ? m_isDated == isDated() : m_words == present() && m_background->text() == hint()))
         return;
     m_force = false;
     m_shown = n;
     Event event;
     if (n == 0 || !m_session.trace()->read(n, event)) {
         m_words = present();
-        const QString noAppend = m_session.unsupported(raft::cluster::command::AppendCommand{});
-        const QString noCluster = m_awaitsProgram ? tr("Its nodes will appear in the picture.") : tr("Start one with Ctrl+N, or open a recording with Ctrl+O.");
-        m_background->setText(!m_session.isOpen()          ? noCluster
-                              : !m_session.hasCluster()    ? tr("Press Space to play the recording, or drag along the timeline.")
-                              : !noAppend.isEmpty()        ? noAppend
-                              : m_session.state().leader() ? tr("Press A to append an entry, L to kill the leader, or Space to pause.")
-                                                           : tr("Press A to append an entry, or Space to pause."));
+        m_background->setText(hint());
         m_section->clear();
         fit();
         return;
@@ -236,6 +250,10 @@ void Headline::refresh()
     const Story story = m_narrator.tell(event);
     m_words = tr("%1 %2.", "who, what happened").arg(story.subject, story.sentence).trimmed();
     m_words[0] = m_words[0].toUpper(); // "you …"
+    m_shownAt = event.t;
+    m_isDated = isDated();
+    if (m_isDated)
+        m_words = QString(scene::datedCaption()).arg(QString(text::clock(event.t)), m_words);
     m_background->setText(background(event));
     m_section->setText(text::fullCitation(story.citation));
     fit();

@@ -56,6 +56,8 @@ private:
     std::uint64_t chosenEvent();
     // What a reader should know to understand such an event; empty for events that explain themselves.
     QString background(const raft::trace::Event& event) const;
+    QString hint() const;    // what to do next, where no event is told
+    bool isDated() const;    // the event that is told lies well before the playhead
     QString present() const; // what is true now, where no event tells it
 
     Session& m_session;
@@ -68,6 +70,8 @@ private:
     QLabel* m_background;
     QLabel* m_section;
     std::uint64_t m_shown = 0;
+    raft::Time m_shownAt{};
+    bool m_isDated = false;
     std::uint64_t m_newest = 0;   // the last headline …
     std::uint64_t m_lookedTo = 0; // … up to this event; 0: nothing was looked at
     std::uint64_t m_chosenAt = 0; // the newest event when one was selected

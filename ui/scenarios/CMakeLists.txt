@@ -14,4 +14,4 @@ raftarium_library(ui_scenarios COLD
     story.h
     storypanel.cpp
     storypanel.h
-  LINK ui_accessible ui_theme raftcore_consensus Qt6::Widgets)
+  LINK ui_accessible ui_theme raftcore_narration Qt6::Widgets)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/scenarios/storypanel.h"
 
+#include "raftcore/analysis/narration/scene.h"
 #include "ui/scenarios/lessonbar.h"
 #include "ui/theme/fittingarea.h"
 #include "ui/theme/flowlayout.h"
@@ -261,7 +262,7 @@ QString StoryPanel::captionWords() const
     if (caption->isEnd && caption->text.isEmpty())
         return m_story.passed ? tr("The scenario is over. You can keep experimenting with the cluster.")
                               : tr("The scenario is over, but the run did not go as expected.");
-    return caption->text;
+    return m_position.isDated && !caption->text.isEmpty() ? QString(scene::datedCaption()).arg(QString(text::clock(caption->at)), caption->text) : caption->text;
 }
 
 QString StoryPanel::expectedWords(const Caption& caption) const

@@ -31,6 +31,7 @@ public:
         int caption = -1; // of the story; −1 = before the first
         bool isRunning = false;
         Place place = Place::Story;
+        bool isDated = false; // The playhead is well past the caption.
         friend bool operator==(const Position&, const Position&) = default;
     };
 

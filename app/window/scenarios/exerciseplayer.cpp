@@ -290,7 +290,7 @@ void ExercisePlayer::showStatus()
         status.message = tr("A part that must hold the whole time has failed. Undo a move, or start over.");
     } else {
         status.message = m_purpose == Purpose::Solution
-            ? tr("This is the solution. Press Space to play it.")
+            ? tr("This is the solution. Space plays and pauses it.")
             : tr("Space runs and pauses the cluster. Allowed: %1").arg(allowedTitles(exercise));
         status.kind = "muted";
     }

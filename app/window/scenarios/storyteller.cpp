@@ -2,6 +2,7 @@
 #include "app/window/scenarios/storyteller.h"
 
 #include "app/window/scenarios/scenariocatalog.h"
+#include "raftcore/analysis/narration/scene.h"
 #include "ui/session/session.h"
 
 #include <algorithm>
@@ -155,6 +156,8 @@ StoryTeller::Position StoryTeller::position() const
         position.place = StoryPanel::Place::OtherBranch;
     else if (m_hasLeft && m_session.state().n > m_player->followedTo())
         position.place = StoryPanel::Place::OwnRun;
+    else if (position.caption >= 0)
+        position.isDated = m_session.playhead() - m_story.captions[static_cast<std::size_t>(position.caption)].at > ui::scene::captionStaysCurrent;
     return position;
 }
 

@@ -215,6 +215,24 @@ KnownPacket knownPacket(const TraceStore& trace, const RunIndex& run, raft::Pack
     return id.copies > 0 ? knownPacket(trace, run, {id.number, 0}) : KnownPacket();
 }
 
+namespace {
+
+std::optional<raft::Configuration> configurationAt(const TraceStore& trace, const RunIndex& run,
+                                                   const raft::NodeId& node, std::uint64_t n)
+{
+    const auto row = run.timeline().find(node);
+    const raft::index::EventSet taken(run.events(), [row](const raft::index::EventClass& event) {
+        return event.is<raft::ConfigurationTaken>() && row == event.row;
+    });
+    Event event;
+    const std::uint64_t last = taken.before(std::min(n, run.size() + 1));
+    if (last == 0 || !trace.read(last, event))
+        return std::nullopt;
+    return std::get<raft::ConfigurationTaken>(event.body).configuration;
+}
+
+} // namespace
+
 Narrator narratorFor(const TraceStore& trace, const RunIndex& run)
 {
     return Narrator([&trace, &run](raft::PacketId id) { return knownPacket(trace, run, id); },
@@ -223,6 +241,9 @@ Narrator narratorFor(const TraceStore& trace, const RunIndex& run)
                         const raft::index::FaultSpan* span = run.timeline().fault(id, healed);
                         return span ? std::optional(FaultBegan{span->id, span->fault, span->repeat})
                                     : std::nullopt;
+                    },
+                    [&trace, &run](const raft::NodeId& node, std::uint64_t n) {
+                        return configurationAt(trace, run, node, n);
                     });
 }
 

@@ -131,6 +131,21 @@ std::optional<Counted> Narrator::counted(const Event& commit) const
     return Counted{quorum->index, *term, own.value_or(*term)}; // appended after the election: of the leader's own term
 }
 
+std::optional<Configuration> Narrator::jointAt(const Event& decision) const
+{
+    constexpr std::uint64_t stretch = 1'024, furthest = 16 * stretch; // events; a membership change rarely takes longer
+    std::optional<Configuration> used = m_configurations ? m_configurations(decision.node, decision.n) : std::nullopt;
+    const TraceStore* trace = m_trace && !m_configurations ? m_trace() : nullptr;
+    for (std::uint64_t end = decision.n; trace && !used && end > 1 && decision.n - end < furthest; end -= std::min(end, stretch)) {
+        trace->forEach(end > stretch ? end - stretch : 1, end - 1, [&](const Event& event) {
+            if (const auto* taken = std::get_if<ConfigurationTaken>(&event.body); taken && event.node == decision.node)
+                used = taken->configuration;
+            return true;
+        });
+    }
+    return used && used->isJoint() ? used : std::nullopt;
+}
+
 Category Narrator::categoryOf(const Event& event) const
 {
     const auto ofPacket = [this](PacketId id) { return ui::categoryOf(packet(id).msg.get()); };

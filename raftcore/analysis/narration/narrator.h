@@ -51,18 +51,23 @@ struct Counted {
 using FaultLookup = std::function<std::optional<raft::trace::FaultBegan>(raft::trace::FaultId id, std::uint64_t healed)>;
 FaultLookup faultsOf(const raft::trace::TraceStore& run); // looks back in it; the run must live as long
 
+// The configuration that a node used at event n; none if unknown.
+using ConfigurationLookup = std::function<std::optional<raft::Configuration>(const raft::NodeId& node, std::uint64_t n)>;
+
 // Makes sentences of events, in the reader's language. Holds no state: a sentence is made when it is shown.
 class Narrator {
     RAFT_TR_CONTEXT(ui::Narrator)
 
 public:
-    explicit Narrator(PacketLookup packets = {}, TraceLookup trace = {}, FaultLookup faults = {})
-        : m_packets(std::move(packets)), m_trace(std::move(trace)), m_faults(std::move(faults)) {}
+    explicit Narrator(PacketLookup packets = {}, TraceLookup trace = {}, FaultLookup faults = {}, ConfigurationLookup configurations = {})
+        : m_packets(std::move(packets)), m_trace(std::move(trace)), m_faults(std::move(faults)), m_configurations(std::move(configurations)) {}
 
     Story tell(const raft::trace::Event& event) const;
     Category categoryOf(const raft::trace::Event& event) const; // cheap: makes no sentence
     Weight weightOf(const raft::trace::Event& event) const;
     std::optional<Counted> counted(const raft::trace::Event& commit) const; // nothing where it is not known
+    // The configuration in which a node decided, if it was joint. The numbers in its reason then count only the new voters.
+    std::optional<raft::Configuration> jointAt(const raft::trace::Event& decision) const;
     KnownPacket packet(raft::PacketId id) const;
 
     static Text why(const raft::Why& why);          // a clause: "its log ends at (3, 7), the candidate's at (2, 9)"
@@ -91,6 +96,7 @@ private:
     PacketLookup m_packets;
     TraceLookup m_trace;
     FaultLookup m_faults; // quicker than looking back in the trace
+    ConfigurationLookup m_configurations; // likewise
 };
 
 } // namespace ui

@@ -51,9 +51,11 @@ NodeLabel labelOf(const raft::trace::NodeState& node, const raft::Configuration*
             + static_cast<int>(std::ranges::count(node.votes, raft::trace::VoteStanding::Granted,
                                                   &raft::trace::VoteView::standing));
         label.votes = static_cast<std::size_t>(votes);
-        label.tally = (node.role == Role::Candidate ? SceneTr::tr("%n votes, needs %1", nullptr, votes)
-                                                    : SceneTr::tr("%n pre-votes, needs %1", nullptr, votes))
-                          .arg(own.voters.size() / 2 + 1);
+        label.tally = own.isJoint() // No single number of votes is enough.
+            ? SceneTr::tr("needs two majorities")
+            : (node.role == Role::Candidate ? SceneTr::tr("%n votes, needs %1", nullptr, votes)
+                                            : SceneTr::tr("%n pre-votes, needs %1", nullptr, votes))
+                  .arg(own.voters.size() / 2 + 1);
     }
     return label;
 }
@@ -73,7 +75,17 @@ RequestLabel labelOf(const raft::trace::ClientRequestView& asked)
     if (asked.response->outcome == Outcome::Unknown)
         return {what, SceneTr::tr("unknown", "the outcome of a request")};
     const bool isRead = request.entries.empty() && !asked.response->result.empty();
+    if (isRead && asked.response->mode == raft::ReadMode::Local)
+        return {
+            what,
+            SceneTr::tr("%1 (local)", "the result of a read").arg(text::plain(asked.response->result, 10)),
+            true};
     return {what, isRead ? "✓ " + text::plain(asked.response->result, 10) : SceneTr::tr("accepted")};
+}
+
+Text datedCaption()
+{
+    return SceneTr::tr("Earlier, at %1: %2", "a time, what happened");
 }
 
 Text titleOf(raft::RuleSet set)

@@ -27,8 +27,9 @@ struct NodeFacts {
 NodeLabel labelOf(const raft::trace::NodeState& node, const raft::Configuration* members, NodeFacts facts);
 
 struct RequestLabel {
-    Text what;  // "set x 3 → S2"
-    Text state; // "waiting…"
+    Text what;               // "set x 3 → S2"
+    Text state;              // "waiting…"
+    bool mayBeStale = false; // The reply is to a local read, so it is not drawn as a success.
 };
 RequestLabel labelOf(const raft::trace::ClientRequestView& asked);
 
@@ -40,6 +41,10 @@ Text committedWord();
 Text aboutOverwritten(raft::Index index, const raft::Entry& entry);
 Text aboutNextIndex();
 Text aboutTimer();
+
+// A caption is in the present tense. Once the playhead is further past it than this, it also says when that was.
+inline constexpr raft::Duration captionStaysCurrent{1'000'000};
+Text datedCaption(); // with %1 for the time and %2 for the caption
 
 // Heartbeats and their replies are many and alike, so they are drawn faintly.
 bool isRoutine(const raft::Message& message);

@@ -10,6 +10,9 @@ StreamNarrator::StreamNarrator(const TraceStore* run)
                [run] { return run; },
                [this](FaultId id, std::uint64_t) {
                    return m_active.contains(id) ? std::optional(m_active.at(id)) : std::nullopt;
+               },
+               [this](const raft::NodeId& node, std::uint64_t) {
+                   return m_members.contains(node) ? std::optional(m_members.at(node)) : std::nullopt;
                })
 { }
 
@@ -23,6 +26,8 @@ void StreamNarrator::remember(const Event& event)
                              KnownPacket{*copied->from, std::make_shared<const raft::Message>(*copied->msg)});
         else if (const auto original = m_flying.find(copied->id); original != m_flying.end())
             m_flying.emplace(copied->copy, original->second);
+    } else if (const auto* taken = std::get_if<raft::ConfigurationTaken>(&event.body)) {
+        m_members.insert_or_assign(event.node, taken->configuration);
     } else if (const auto* began = std::get_if<FaultBegan>(&event.body)) {
         m_active.insert_or_assign(began->id, *began);
         if (began->repeat)

@@ -7,7 +7,8 @@
 
 namespace ui {
 
-// Narrates events in order, without an index. It remembers the packets in flight and the active faults.
+// Narrates events in order, without an index. It remembers the packets in flight, the active faults and
+// the configuration of each node.
 class StreamNarrator : public Narrator {
 public:
     explicit StreamNarrator(const raft::trace::TraceStore* run); // may be null
@@ -21,6 +22,7 @@ public:
 private:
     std::unordered_map<raft::PacketId, KnownPacket> m_flying;
     std::unordered_map<raft::trace::FaultId, raft::trace::FaultBegan> m_active;
+    std::unordered_map<raft::NodeId, raft::Configuration> m_members;
 };
 
 } // namespace ui

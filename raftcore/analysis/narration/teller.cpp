@@ -23,12 +23,55 @@ Text Teller::nameOf(PacketId id) const
     return msg ? Narrator::message(*msg) : tr("packet %1").arg(Text(toString(id)));
 }
 
+namespace {
+
+// A run may shorten one node's first election timeout, so that it begins without a wait.
+bool isShortened(const Header& header, const RandomDrawn& draw)
+{
+    return draw.key == 1 && header.firstElectionAfter > Duration::zero() && Duration(static_cast<std::int64_t>(draw.value)) == header.firstElectionAfter;
+}
+
+bool followsShortenedTimeout(const TraceStore& run, const Event& event)
+{
+    if (event.t >= run.header().electionTimeoutMin) // Only the beginning of the run is read.
+        return false;
+    bool follows = false;
+    run.forEach(1, event.n, [&](const Event& earlier) {
+        if (const auto* draw = std::get_if<RandomDrawn>(&earlier.body); draw && earlier.node == event.node && earlier.t < event.t)
+            follows = isShortened(run.header(), *draw);
+        return true;
+    });
+    return follows;
+}
+
+} // namespace
+
 Text Teller::reason()
 {
     const reasons::Info info = reasons::of(m_event.body);
     m_story.citation = info.citation;
     const Why* cause = reasons::whyOf(m_event.body);
-    return cause && std::holds_alternative<why::ElectionTimeout>(*cause) && isFiredByHand() ? tr("its election timer was triggered manually") : info.clause;
+    if (cause && std::holds_alternative<why::ElectionTimeout>(*cause)) {
+        if (isFiredByHand())
+            return tr("its election timer was triggered manually");
+        if (run() && followsShortenedTimeout(*run(), m_event))
+            return tr("its first election timeout was shortened to %1 to get the run going").arg(text::duration(run()->header().firstElectionAfter));
+    } else if (const auto* won = std::get_if<why::ElectionWon>(cause)) {
+        if (const Text both = jointMajorities(won->needed <= won->votes ? won->needed : 0); !both.isEmpty())
+            return tr("it has votes from %1", "a majority of both").arg(both);
+    } else if (const auto* polled = std::get_if<why::PreVoteWon>(cause)) {
+        if (const Text both = jointMajorities(polled->needed <= polled->votes ? polled->needed : 0); !both.isEmpty())
+            return tr("it has pre-votes from %1", "a majority of both").arg(both);
+    }
+    return info.clause;
+}
+
+Text Teller::jointMajorities(std::uint64_t counted) const
+{
+    const std::optional<Configuration> joint = m_narrator.jointAt(m_event);
+    if (!joint || counted < majorityOf(joint->voters.size())) // A rule may be off, or disks may be lost.
+        return {};
+    return tr("a majority of both the old voters (%1) and the new voters (%2)").arg(text::nodesInShort(joint->outgoing), text::nodesInShort(joint->voters));
 }
 
 // The order stands right before the timer, and that before the new term and role.
@@ -90,9 +133,12 @@ Text Teller::operator()(const TimerSet& e)
 
 Text Teller::operator()(const RandomDrawn& e)
 {
+    const Duration timeout(static_cast<std::int64_t>(e.value));
+    if (run() && isShortened(run()->header(), e))
+        return tr("gets a first election timeout of only %1, to get the run going").arg(text::duration(timeout));
     m_story.citation = cite::paper("5.2");
     return tr("picks a random election timeout of %2 (draw %1)")
-        .arg(text::of(e.key), text::duration(Duration(static_cast<std::int64_t>(e.value))));
+        .arg(text::of(e.key), text::duration(timeout));
 }
 
 Text Teller::operator()(const TimerFired& e)
@@ -257,6 +303,12 @@ Text Teller::counting(const CommitAdvanced& e)
     const Text words = reason();
     const auto* quorum = std::get_if<why::QuorumReached>(&e.why);
     const std::optional<Counted> counted = m_narrator.counted(m_event);
+    const Text both = quorum ? jointMajorities(quorum->needed) : Text();
+    if (!both.isEmpty() && counted && counted->isOlder())
+        return tr("entry %1 is stored on %2. It is from term %3, not the current term %4, but the rule “%5” is off", "a majority of both")
+            .arg(text::of(counted->index), both, text::of(counted->term), text::of(counted->own), rules::title(Rule::CommitOwnTermOnly));
+    if (!both.isEmpty())
+        return tr("entry %1 is stored on %2", "a majority of both").arg(text::of(quorum->index), both);
     if (!quorum || !counted)
         return words;
     const Text nodes = text::nodesInShort(quorum->nodes), have = text::of(quorum->have), needed = text::of(quorum->needed);

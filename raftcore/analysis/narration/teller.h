@@ -71,6 +71,8 @@ private:
     Text nameOf(raft::PacketId id) const;
     Text reason(); // the event's reason as a clause; also sets the citation
     bool isFiredByHand() const; // the election timer that made a node campaign
+    // "a majority of both the old voters (…) and the new voters (…)". Empty unless that is what decided.
+    Text jointMajorities(std::uint64_t counted) const;
     Text counting(const raft::CommitAdvanced& e); // why a node may commit: whose copies it counted, and of which term
 
     const Narrator& m_narrator;

@@ -111,6 +111,7 @@ Value styleOfScene()
         return Value::verbatim(std::to_string(std::lround(number * 1e3)) + "e-3");
     };
     return Value::object({{"overwriteStays", scene::overwriteStays},
+                          {"captionStaysCurrent", scene::captionStaysCurrent},
                           {"commitStays", scene::commitStays},
                           {"fadingShare", fraction(scene::fadingShare)},
                           {"fastestSlowMotion", fraction(scene::fastestSlowMotion)},
@@ -146,7 +147,11 @@ public:
                       ? ui::KnownPacket()
                       : ui::KnownPacket{found->second.from, found->second.msg};
               },
-              [&run] { return &run; })
+              [&run] { return &run; }, {},
+              [this](const NodeId& id, std::uint64_t) {
+                  const NodeState* node = m_state.node(id);
+                  return node != nullptr ? std::optional(node->configuration) : std::nullopt;
+              })
         , m_stops(std::move(stops))
         , m_now(from)
     {
@@ -425,9 +430,10 @@ private:
         for (const trace::ActiveFault& active : m_state.faults)
             faults.push_back(Narrator::fault(active.fault));
         Row cuts{textOf(Text::join(faults, " · "))};
+        const index::LinkFaults links(m_state, m_now);
         for (const NodeState& from : m_state.nodes) {
             for (const NodeState& to : m_state.nodes) {
-                if (from.id != to.id && m_state.isCut(from.id, to.id))
+                if (links.effectOn(from.id, to.id).state == index::LinkState::Blocked)
                     cuts.insert(cuts.end(), {placeOf(from.id), placeOf(to.id)});
             }
         }
@@ -462,6 +468,7 @@ private:
         m_client.set(frame(),
                      {textOf(label.what), textOf(label.state),
                       !reply                                     ? 0
+                          : label.mayBeStale                     ? 3
                           : reply->outcome == trace::Outcome::Ok ? 1
                                                                  : 2});
     }

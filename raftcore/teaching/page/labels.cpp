@@ -30,6 +30,7 @@ Value labels()
         {"keys",
          PageTr::tr("Keys: Space plays, the arrow keys go back and forward, and comma and period step "
                     "through events.")},
+        {"dated", ui::scene::datedCaption()},
         {"ask", "RequestVote"},
         {"grant", PageTr::tr("Vote granted")},
         {"deny", PageTr::tr("Vote denied")},

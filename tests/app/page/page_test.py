@@ -106,6 +106,18 @@ class Page(BrowserTest):
         webdriver.ActionChains(self.browser).drag_and_drop_by_offset(self.find("#scrub"), 560, 0).perform()
         self.assertEqual(self.find("#position").text, "6 of 6")
 
+    def test_a_caption_shows_its_own_instant(self):
+        self.open(self.cli("scenario", "export", "1.5"))
+        for step, state in ((5, "waiting"), (6, "accepted")):
+            self.follow(f"step={step}")
+            self.assertIn(state, self.find("#client").text)
+        self.open(self.cli("scenario", "export", "leader-removed"), "step=2")
+        self.assertEqual(len(self.browser.find_elements("css selector", ".node.leader")), 1)
+        self.open(self.cli("scenario", "export", "partial-connectivity"))
+        for link, is_dated in (("step=1", False), ("t=5", True), ("step=1", False)):
+            self.follow(link)
+            self.assertEqual(self.find("#caption .text").text.startswith("Earlier, at 0."), is_dated)
+
     def test_messages_move(self):
         self.open(self.cli("scenario", "export", "figure-8"), "t=0.005")
         place = self.find("#motion .message").get_attribute("transform")

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
+#include "raftcore/cluster/lab/lab.h"
 #include "tests/support/synthetictrace.h"
 #include "tests/support/tracebuilder.h"
 #include "tests/ui/session/fakecluster.h"
@@ -219,6 +220,36 @@ private Q_SLOTS:
         view.selectItem(0);
         QTest::keyClick(&view, Qt::Key_Return);
         QCOMPARE(session.state().n, answered);
+    }
+
+    void aStaleLocalReadIsShownWithTheWriteThatItMissed()
+    {
+        using namespace std::chrono_literals;
+        const NodeId s1("S1"), s2("S2");
+        raft::cluster::LabOptions options;
+        options.nodes = 3;
+        const auto plan = [&options](Time at, raft::cluster::Command given) { options.schedule.push_back({at, std::move(given), {}}); };
+        plan(500ms, command::AppendCommand{s2, "you", {"set x 1"}, {}, {}});
+        plan(800ms, command::ReadState{s1, "you", "get x", ReadMode::Local});
+        plan(1s, command::Inflict{fault::Cut{{}, {s1}}});
+        plan(1500ms, command::AppendCommand{s2, "you", {"set x 2"}, {}, {}});
+        plan(2s, command::ReadState{s1, "you", "get x", ReadMode::Local});
+        raft::cluster::Lab lab(options);
+        lab.runUntil(2100ms);
+        ui::ThemeManager themes;
+        ui::Session session;
+        ui::HistoryView view(session, themes);
+        view.show();
+        session.open(nullptr, lab.trace());
+        session.seekEvent(lab.trace()->size());
+        QTRY_COMPARE(view.itemCount(), 4);
+        const QString stale = QStringLiteral("Stale read: “get x” at S1 returned “1” and missed “set x 2” (entry 3). A local read may do that, so this is no violation.");
+        QVERIFY2(view.verdict().startsWith(stale) && !view.verdict().contains(u"each request"), qPrintable(view.verdict()));
+        QVERIFY(view.itemName(3).endsWith(stale) && !view.itemName(1).contains(u"Stale"));
+        QVERIFY(view.barOf(3).top() > view.barOf(2).top());
+        session.seek(900ms);
+        QTRY_COMPARE(view.itemCount(), 2);
+        QVERIFY2(view.verdict().startsWith(u"Apart from local reads"), qPrintable(view.verdict()));
     }
 
     void aClientIsShownAsTheRunSaysItAsks()

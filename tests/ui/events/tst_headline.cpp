@@ -97,6 +97,32 @@ private Q_SLOTS:
         QVERIFY(!headline.explanation().contains(QStringLiteral("kill")));
     }
 
+    void theHintFollowsTheClockAndAnOldCaptionSaysWhenItWasTrue()
+    {
+        raft::test::SyntheticCluster cluster({.nodes = 3, .seed = 4, .betweenRequests = Duration(60'000'000)});
+        const auto fake = std::make_shared<ui::test::FakeCluster>(cluster.trace());
+        ui::Session session;
+        ui::ThemeManager themes;
+        ui::Headline headline(session, themes);
+        session.open(fake, cluster.trace());
+        const auto goOn = [&](Time until, bool isPaused) {
+            cluster.runUntil(until);
+            fake->reading = {until, 0.001, isPaused, false};
+            Q_EMIT fake->clockChanged();
+            Q_EMIT fake->grown();
+        };
+        goOn(Time(1), false);
+        QTRY_VERIFY2(headline.explanation().endsWith(u"Space to pause."), qPrintable(headline.explanation()));
+        goOn(Time(1), true);
+        QTRY_VERIFY2(headline.explanation().endsWith(u"Space to continue."), qPrintable(headline.explanation()));
+        goOn(Time(700'000), true);
+        QTRY_VERIFY2(headline.sentence().contains(u"accepted"), qPrintable(headline.sentence()));
+        const QString current = headline.sentence();
+        QVERIFY(current.startsWith(u'S'));
+        goOn(Time(3'000'000), true);
+        QTRY_VERIFY2(headline.sentence().startsWith(u"Earlier, at 0.") && headline.sentence().endsWith(current), qPrintable(headline.sentence()));
+    }
+
     // At speed more happens between two looks than is looked at: then old news gives way to what is true now.
     void oldNewsGivesWayWhenMuchWasMissed()
     {

@@ -5,10 +5,12 @@
 #include "raftcore/cluster/lab/lab.h"
 #include "raftcore/analysis/narration/citationtext.h"
 #include "raftcore/analysis/narration/commandtext.h"
+#include "raftcore/analysis/narration/labels.h"
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/reasons.h"
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/narration/scene.h"
+#include "raftcore/analysis/narration/streamnarrator.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/analysis/narration/timing.h"
 #include "raftcore/scenario/clustersetup.h"
@@ -360,6 +362,49 @@ private Q_SLOTS:
             entry.data = command;
             QVERIFY2(!ui::scene::wordsOf(entry).isEmpty(), command);
         }
+    }
+
+    void aJointDecisionNamesBothMajoritiesAndAShortenedTimeoutSaysSo()
+    {
+        namespace command = cluster::command;
+        using namespace std::chrono_literals;
+        cluster::LabOptions options;
+        options.nodes = 3;
+        cluster::Lab lab(options);
+        lab.runUntil(1s);
+        const NodeId s1("S1"), s2("S2"), s3("S3"), s4("S4"), s5("S5");
+        QVERIFY(lab.give(command::AddNode{s4}) && lab.give(command::AddNode{s5}));
+        QVERIFY(lab.give(command::ChangeMembers{{s1, s2, s3, s4, s5}, {}, true}));
+        // The leader crashes in joint consensus, so the next election needs both majorities too.
+        ClusterState state(lab.trace()->header());
+        const auto isJoint = [](const NodeState& node) { return node.configuration.isJoint(); };
+        while (!std::ranges::all_of(state.nodes, isJoint) && lab.now() < 2s && lab.step()) {
+            lab.trace()->forEach(state.n + 1, lab.trace()->size(), [&state](const Event& event) {
+                state.apply(event);
+                return true;
+            });
+        }
+        QVERIFY(lab.give(command::KillLeader{}));
+        lab.runUntil(3s);
+
+        const TraceStore& run = *lab.trace();
+        const raft::index::RunIndex index = ui::indexOf(run);
+        ui::StreamNarrator stream(&run);
+        QStringList told;
+        for (Event event; run.read(event.n + 1, event);) {
+            stream.remember(event);
+            if (!std::holds_alternative<RoleChanged>(event.body) && !std::holds_alternative<CommitAdvanced>(event.body) && !std::holds_alternative<RandomDrawn>(event.body))
+                continue;
+            told << stream.tell(event).sentence;
+            QCOMPARE(QString(ui::narratorFor(run, index).tell(event).sentence), told.last());
+            QCOMPARE(QString(Narrator({}, [&run] { return &run; }).tell(event).sentence), told.last());
+        }
+        const QStringList joint = told.filter(QStringLiteral("a majority of both the old voters (S1, S2, S3) and the new voters (S1, S2, S3, S4, S5)"));
+        for (const char* decision : {"has pre-votes from", "has votes from", "is stored on"})
+            QVERIFY2(joint.filter(QLatin1String(decision)).size() == 1, qPrintable(told.join(u'\n')));
+        QVERIFY(told.filter(QStringLiteral("is stored on")).last().contains(u"needed: 3"));
+        QCOMPARE(told.filter(QStringLiteral(" 2 ms")).size(), 2); // its draw, and the pre-vote
+        QCOMPARE(told.filter(QStringLiteral("to get the run going")), told.filter(QStringLiteral(" 2 ms")));
     }
 
     void durationsAreShortAndByLocale()
