@@ -44,13 +44,16 @@ void CommitButton::paintEvent(QPaintEvent* /*event*/)
     const ui::Theme& theme = m_themes.theme();
     const bool isKnown = m_status.kind != Kind::Unknown;
     const bool canCommit = m_status.kind == Kind::Can;
+    const bool isOverdue =
+        m_status.kind == Kind::Overdue; // It has a dashed outline, like all that is not final.
     const ColorRole color = !isKnown ? ColorRole::TextMuted : canCommit ? ColorRole::Good : ColorRole::Fault;
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(hasFocus()         ? QPen(theme.color(ColorRole::Focus), 2)
                        : underMouse() ? QPen(theme.color(color))
+                       : isOverdue    ? QPen(theme.color(color), 1.4, Qt::DashLine)
                                       : QPen(Qt::NoPen));
-    if (isKnown)
+    if (isKnown && !isOverdue)
         painter.setBrush(theme.color(canCommit ? ColorRole::GoodSoft : ColorRole::FaultSoft));
     const double corner = theme.size(ui::SizeRole::Radius);
     painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), corner, corner);

@@ -163,7 +163,8 @@ void TopBar::refresh()
 void TopBar::refreshCommit()
 {
     const raft::trace::ClusterState& state = m_session.state();
-    const ui::why::CommitStatus status = m_session.isOpen() ? ui::why::commitStatusOf(state, m_session.header()) : ui::why::CommitStatus{.headline = "–", .reason = {}};
+    const ui::why::CommitStatus status = m_session.isOpen() ? ui::why::commitStatusOf(state, m_session.header(), raft::index::commitHistoryOf(m_session.index(), state))
+                                                            : ui::why::CommitStatus{.headline = "–", .reason = {}};
     m_commit->setStatus(status);
     m_commit->setEnabled(m_session.isOpen());
     QStringList lines{status.headline, status.reason};

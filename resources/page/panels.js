@@ -139,7 +139,7 @@ function drawSummary({film, frame, shows}) {
     html("div", "", html("dt", "", label), html("dd", classes, value === -1 ? "?" : String(value)));
   const node = film.nodes[leader];
   const color = node && shows("terms") ? termClass(rowAt(node.state, frame)[2]) : "";
-  const answer = html("div", "status", html("dd", ["right", "wrong", ""][status], film.texts[headline]),
+  const answer = html("div", "status", html("dd", ["right", "wrong", "", "overdue"][status], film.texts[headline]),
     html("dt", "", html(engine && film.texts[reason] ? "button" : "span", "plain", film.texts[reason])));
   update(byId("summary"),
     shows("logs") ? answer : shows("roles") ? fact(labels.leader, node ? node.name : "–", color) : "",

@@ -37,11 +37,6 @@ raft::index::LinkFaults faultsAt(const raft::index::Timeline& timeline, const ra
 
 } // namespace
 
-bool covers(const Fault& fault, const NodeId& from, const NodeId& to)
-{
-    return raft::cluster::actsOn(fault, from, to);
-}
-
 bool appliesTo(const raft::index::RunIndex& run, const Fault& fault, const raft::index::Packet& packet)
 {
     const NodeId& from = run.timeline().nodes()[packet.from].id;

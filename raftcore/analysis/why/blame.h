@@ -6,8 +6,6 @@
 // Which packets a fault affects. Why and the Inspector share these answers.
 namespace ui {
 
-bool covers(const raft::trace::Fault& fault, const raft::NodeId& from, const raft::NodeId& to); // this link
-
 // The packet uses one of the fault's links, goes to its node, or matched its rule when it was sent.
 bool appliesTo(const raft::index::RunIndex& run, const raft::trace::Fault& fault,
                const raft::index::Packet& packet);

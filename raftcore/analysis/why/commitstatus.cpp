@@ -120,6 +120,16 @@ Text provisoOf(const ClusterState& state, const NodeState& committer, bool isKno
         : Tr::tr("leader of term %1").arg(text::of(committer.currentTerm));
 }
 
+CommitStatus statusOf(const raft::index::CommitWait& wait)
+{
+    using Tenths = std::chrono::duration<std::int64_t, std::deci>; // Finer digits would only flicker.
+    const Duration shown = wait.length < Tenths(1) ? wait.length : std::chrono::floor<Tenths>(wait.length);
+    return {CommitStatus::Kind::Overdue, Tr::tr("No commit for %1").arg(text::duration(shown)),
+            wait.entry.isZero()
+                ? Tr::tr("a write waits at %1").arg(text::of(wait.node))
+                : Tr::tr("entry %1 waits at %2").arg(text::of(wait.entry), text::of(wait.node))};
+}
+
 } // namespace
 
 bool isStartingUp(const ClusterState& state)
@@ -134,7 +144,8 @@ Text cannotCommitWords(const ClusterState& state, const NodeState& leader)
     return raft::index::canCommit(state, leader) ? Text() : blockageOf(state, leader).sentence;
 }
 
-CommitStatus commitStatusOf(const ClusterState& state, const Header& header)
+CommitStatus commitStatusOf(const ClusterState& state, const Header& header,
+                            const std::optional<raft::index::CommitHistory>& history)
 {
     using enum CommitStatus::Kind;
     const NodeState* newest = state.leader();
@@ -151,6 +162,8 @@ CommitStatus commitStatusOf(const ClusterState& state, const Header& header)
     }
     if (committer == nullptr)
         return {Cannot, Tr::tr("Cannot commit"), blockageOf(state, *newest).brief};
+    if (const auto wait = isKnown && history ? overdueCommit(state, *committer, *history) : std::nullopt)
+        return statusOf(*wait);
     return {isKnown ? Can : Unknown,
             (isKnown ? Tr::tr("%1 can commit") : Tr::tr("%1 leads")).arg(text::of(committer->id)),
             provisoOf(state, *committer, isKnown)};

@@ -1,18 +1,26 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/analysis/index/commitwait.h"
 #include "raftcore/analysis/why/evidence.h"
 
 namespace ui::why {
 
 // The toolbar's answer to the main question about a cluster.
 struct CommitStatus {
-    enum class Kind : std::uint8_t { Can, Cannot, Unknown }; // Another program's run may not tell.
+    enum class Kind : std::uint8_t {
+        Can,
+        Cannot,
+        Unknown, // Another program's run may not tell.
+        Overdue  // No fault rules out a commit, but one that is due has not come.
+    };
     Kind kind = Kind::Unknown;
-    Text headline; // "S3 can commit", "Cannot commit"
+    Text headline; // "S3 can commit", "Cannot commit", "No commit for 1.4 s"
     Text reason;   // "leader of term 2", "3 of 5 disks stalled"
 };
-CommitStatus commitStatusOf(const raft::trace::ClusterState& state, const raft::trace::Header& header);
+// Without the history, it judges by the faults alone.
+CommitStatus commitStatusOf(const raft::trace::ClusterState& state, const raft::trace::Header& header,
+                            const std::optional<raft::index::CommitHistory>& history = {});
 
 // "S3 cannot commit, because too many disks are stalled." Empty if it can.
 Text cannotCommitWords(const raft::trace::ClusterState& state, const raft::trace::NodeState& leader);

@@ -337,9 +337,9 @@ void answerCommitted(const Evidence& evidence, const EntryRef& ref, Answer& answ
     const auto commit = evidence.as<CommitAdvanced>(n);
     const auto tellQuorum = [&](const raft::why::QuorumReached& quorum, std::uint64_t at) {
         const auto event = evidence.event(at);
-        const auto members = evidence.as<ConfigurationTaken>(evidence.last(evidence.all<ConfigurationTaken>(event->node), {}, {}, at));
-        const Text stored = members && members->configuration.isJoint()
-            ? Tr::tr("Entry %1 was stored on %2, a majority of both the old and the new configuration.").arg(text::of(quorum.index), text::nodes(quorum.nodes))
+        const auto joint = evidence.narrator().jointAt(*event); // The quorum's nodes are then only the new voters.
+        const Text stored = joint && quorum.have >= majorityOf(joint->voters.size())
+            ? Tr::tr("Entry %1 was stored on a majority of both the old voters (%2) and the new voters (%3).").arg(text::of(quorum.index), text::nodes(joint->outgoing), text::nodes(joint->voters))
             : Tr::tr("Entry %1 was stored on %2 (%3 acknowledged, %4 needed).").arg(text::of(quorum.index), text::nodes(quorum.nodes), text::of(quorum.have), text::of(quorum.needed));
         answer.reasons.push_back({stored, cite::paper("5.3"), at, EntryRef{ref.node, quorum.index}, {}, Weight::Helps});
         const NodeState* node = evidence.state.node(ref.node);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/why/evidence.h"
 
+#include "raftcore/analysis/index/linkeffect.h"
 #include "raftcore/analysis/narration/citationtext.h"
 #include "raftcore/analysis/narration/reasons.h"
 #include "raftcore/analysis/narration/rules.h"
@@ -257,21 +258,17 @@ bool isQuorum(const std::vector<Half>& halves, const Counts& counts)
 
 const ActiveFault* blockOf(const ClusterState& state, const NodeId& from, const NodeId& to)
 {
-    for (const ActiveFault& fault : state.faults) {
-        const auto* loss = std::get_if<fault::Loss>(&fault.fault);
-        const bool losesAll = loss && loss->ppm >= 1'000'000 && covers(fault.fault, from, to);
-        if (cuts(fault.fault, from, to) || holds(fault.fault, from, to) || losesAll)
-            return &fault;
-    }
-    return nullptr;
+    const Fault* block = raft::index::LinkFaults(state, state.t).effectOn(from, to).stoppedBy;
+    const auto found = std::ranges::find(state.faults, block, [](const ActiveFault& active) { return &active.fault; });
+    return found == state.faults.end() ? nullptr : &*found;
 }
 
 Text blockWords(const ActiveFault& block, const NodeId& from, const NodeId& to)
 {
     const Text since = text::clock(block.since);
-    if (std::holds_alternative<fault::Hold>(block.fault))
+    if (const auto* rule = std::get_if<fault::PacketRule>(&block.fault); rule ? rule->deed == PacketDeed::Hold : std::holds_alternative<fault::Hold>(block.fault))
         return Tr::tr("the link %1 → %2 has been held since %3").arg(text::of(from), text::of(to), since);
-    if (std::holds_alternative<fault::Loss>(block.fault))
+    if (raft::index::dropsPackets(block.fault))
         return Tr::tr("the link %1 → %2 has dropped every packet since %3").arg(text::of(from), text::of(to), since);
     if (std::holds_alternative<fault::Partition>(block.fault))
         return Tr::tr("a partition has separated %1 from %2 since %3").arg(text::of(from), text::of(to), since);
@@ -386,9 +383,7 @@ Reason ruleOff(const ClusterState& state, Rule rule, const NodeId& node)
 Reason eventReason(const Evidence& evidence, const trace::Event& event)
 {
     const Story story = evidence.narrator().tell(event);
-    Text words = Tr::tr("%1: %2 %3.", "time, who, what happened").arg(text::clock(event.t), story.subject, story.sentence);
-    if (followsShortenedTimeout(evidence, event))
-        addSentence(words, Tr::tr("This first election timeout was shortened to get the run going."));
+    const Text words = Tr::tr("%1: %2 %3.", "time, who, what happened").arg(text::clock(event.t), story.subject, story.sentence);
     return {words, story.citation, event.n, EventRef{event.n}, {}, Reason::Weight::Plain};
 }
 

@@ -162,15 +162,6 @@ void tellImpossible(const Evidence& evidence, Answer& answer)
     tellChances(chances, answer.reasons);
 }
 
-bool losesPackets(const Suspect& cause)
-{
-    const auto* rule = std::get_if<fault::PacketRule>(&cause.fault);
-    return std::holds_alternative<fault::Loss>(cause.fault)
-        || std::holds_alternative<fault::Burst>(cause.fault)
-        || std::holds_alternative<fault::Corrupt>(cause.fault)
-        || (rule != nullptr && (rule->deed == PacketDeed::Drop || rule->deed == PacketDeed::Corrupt));
-}
-
 // The estimate is a mean, so an election may succeed all the same. Returns false if this run shows that they do.
 bool tellTooSlow(const Evidence& evidence, const Diagnosis& diagnosis, Answer& answer)
 {
@@ -178,7 +169,7 @@ bool tellTooSlow(const Evidence& evidence, const Diagnosis& diagnosis, Answer& a
     const Estimate& estimate = diagnosis.estimate;
     const RaftTuning& tuning = evidence.state.tuningOf(estimate.node->id);
     const bool mayBeEnough = estimate.strain() < Wait(tuning.electionTimeoutMax) / tuning.electionTimeoutMin;
-    const bool isLossy = std::ranges::any_of(diagnosis.causes, losesPackets);
+    const bool isLossy = std::ranges::any_of(diagnosis.causes, raft::index::dropsPackets, &Suspect::fault);
     std::uint64_t since = evidence.last(evidence.all<AdminGiven>(), "timers", [](const trace::Event& event) {
         return std::get<AdminGiven>(event.body).tuning.has_value();
     });

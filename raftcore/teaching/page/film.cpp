@@ -164,7 +164,7 @@ public:
         bool hasBegun = !m_shotAt.empty();
         m_run.forEach(m_state.n + 1, last, [&](const trace::Event& event) {
             if (event.t < m_now) {
-                m_state.apply(event);
+                apply(event);
             } else {
                 if (!std::exchange(hasBegun, true))
                     followAll();
@@ -192,6 +192,7 @@ private:
     struct NodeTracks {
         Track state, facts, timer, log, entries, overwrites, commits;
         std::map<Index, EntryPtr> shown;
+        std::map<Index, Time> appendedAt;
         Index changedFrom;
     };
     struct Flight {
@@ -200,12 +201,22 @@ private:
         Row path{}; // pairs of the time since it was sent and the percentage of the way
     };
 
+    void apply(const trace::Event& event)
+    {
+        const Index committed = m_state.highestCommit;
+        m_state.apply(event);
+        if (m_state.highestCommit > committed)
+            m_lastCommit = event.t;
+        if (const auto* appended = std::get_if<EntryAppended>(&event.body))
+            m_nodes[event.node].appendedAt[appended->index] = event.t;
+    }
+
     void observe(const trace::Event& event)
     {
         using namespace trace;
         narrate(event);
         markLog(event);
-        m_state.apply(event);
+        apply(event);
         const EventBody& body = event.body;
         const auto is = [&body]<class... Kind>() { return (std::holds_alternative<Kind>(body) || ...); };
         if (const auto* sent = std::get_if<PacketSent>(&body))
@@ -240,10 +251,7 @@ private:
             }
         }
         m_touched.clear();
-        if (m_concernsAll || m_commitStatus.empty()) {
-            const ui::why::CommitStatus status = ui::why::commitStatusOf(m_state, m_run.header());
-            m_commitStatus = {static_cast<int>(status.kind), textOf(status.headline), textOf(status.reason)};
-        }
+        shootCommitStatus();
         if (std::exchange(m_concernsAll, false))
             shootFaults();
         if (std::exchange(m_hasClientNews, false))
@@ -363,6 +371,22 @@ private:
             }
             m_nodes[event.node].overwrites.add(frame(), row);
         }
+    }
+
+    // While something waits for a commit, the status also changes with time.
+    void shootCommitStatus()
+    {
+        const NodeState* leader = m_state.leader();
+        const bool awaitsCommit =
+            leader != nullptr && (!m_state.requests.empty() || leader->log.lastIndex() > leader->commitIndex);
+        if (!std::exchange(m_awaitsCommit, awaitsCommit) && !awaitsCommit && !m_concernsAll)
+            return;
+        const auto appendedAt = [this](const NodeState& node, Index entry) {
+            return m_nodes[node.id].appendedAt[entry];
+        };
+        const ui::why::CommitStatus status =
+            ui::why::commitStatusOf(m_state, m_run.header(), index::CommitHistory{m_lastCommit, appendedAt});
+        m_commitStatus = {static_cast<int>(status.kind), textOf(status.headline), textOf(status.reason)};
     }
 
     void shootNode(const NodeState& node, NodeTracks& tracks)
@@ -548,7 +572,9 @@ private:
     std::set<NodeId> m_touched;
     std::map<PacketId, Flight> m_flights;
     Row m_commitStatus;
-    bool m_concernsAll = true; // what has happened since the last frame
+    Time m_lastCommit{};
+    bool m_awaitsCommit = false; // in the last frame
+    bool m_concernsAll = true;   // what has happened since the last frame
     bool m_hasClientNews = true;
     Track m_summary, m_faults, m_sides, m_client, m_packets, m_sentences, m_keys;
     ui::KeyMoments m_keyMoments;

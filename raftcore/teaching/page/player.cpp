@@ -309,17 +309,15 @@ private:
 
     Value why(const Request& request)
     {
-        const trace::ClusterState& state = stateAt(request);
-        const std::vector<ui::why::Question> questions =
-            ui::why::questionsFor(request.subject(), state, events());
+        const index::RunIndex index = ui::indexOf(events());
+        ui::why::Evidence evidence(stateAt(request), request.time(), events(), index);
+        evidence.prover = ui::why::proverFor(events());
+        const auto [questions, told] = ui::why::explain(evidence, request.subject(),
+                                                        static_cast<std::size_t>(request.number("question")));
         if (questions.empty())
             return Value::object({{"questions", Values()}});
-        const index::RunIndex index = ui::indexOf(events());
-        ui::why::Evidence evidence(state, std::max(state.t, request.time()), events(), index);
-        evidence.prover = ui::why::proverFor(events());
-        const auto asked = static_cast<std::size_t>(
-            std::min<std::uint64_t>(request.number("question"), questions.size() - 1));
-        const ui::why::Answer told = ui::why::answerTo(questions[asked], evidence);
+        const auto asked =
+            static_cast<std::size_t>(std::ranges::find(questions, told.question) - questions.begin());
         Values words;
         for (const ui::why::Question& question : questions)
             words.emplace_back(question.words);

@@ -192,6 +192,14 @@ class Page(BrowserTest):
         self.press(self.find(".node.stranded").get_attribute("data-node")[1])
         self.assertRegex(self.find("#inspector").text, r"Role\s+leader")
 
+    def test_the_summary_says_how_long_a_commit_is_overdue(self):
+        self.cli("lab", "--rules", "basic", "--for", "3s", "--loss", "99%,to=leader@1s", "--write",
+                 "set x 1@1.1s,node=leader", "--heal-at", "2.6s", "--trace", "run.raftlog")
+        self.open(self.cli("trace", "export", "run.raftlog", "--format", "html"))
+        for time, status in ((1.3, "can commit"), (2.56, "No commit for 1.4 s"), (2.9, "can commit")):
+            self.follow(f"t={time}")
+            self.assertIn(status, self.find(".status dd").text)
+
     def test_the_course_is_small_and_only_practice_has_answers(self):
         page = self.cli("scenario", "export", "all")
         self.assertLess(len(page.encode()), 3_000_000)

@@ -490,6 +490,25 @@ private Q_SLOTS:
         EVENTUALLY(status->text().endsWith(u" can commit"));
     }
 
+    void theToolbarSaysHowLongACommitIsOverdue()
+    {
+        const NodeId leader("leader");
+        raft::cluster::LabOptions options;
+        options.rules = raft::rulesOf(raft::RuleSet::Basic);
+        options.schedule = {
+            {1s, command::Inflict{raft::trace::fault::Loss{{}, {leader}, 990'000}}, {}, false},
+            {1100ms, command::AppendCommand{leader, "you", {"set x 1"}, {}, {}}, {}, false}};
+        QVERIFY(m_window->startLab(options, {1.0, true, 2560ms}));
+        auto* status = m_window->findChild<QAbstractButton*>(QStringLiteral("commitStatus"));
+        EVENTUALLY(status->text() == u"No commit for 1.4 s"
+                   && status->accessibleDescription().startsWith(u"entry 1 waits at S"));
+        status->click();
+        const auto* why = m_window->findChild<ui::WhyView*>();
+        EVENTUALLY(why->isVisible() && QString(why->answer().verdict).contains(u"waiting for a majority"));
+        left().seek(1300ms);
+        EVENTUALLY(status->text().endsWith(u" can commit"));
+    }
+
     void aKillThatFindsNoLeaderOnOneSideIsListed()
     {
         raft::cluster::LabOptions options;

@@ -212,7 +212,7 @@ private Q_SLOTS:
         const Told answer = now.ask(Ask::Leads, NodeRef{leader});
         SAYS(answer, "it has enough votes");
         SAYS(answer, "voted for itself");
-        SAYS(answer, "has not heard from a leader");
+        SAYS(answer, "first election timeout was shortened");
         SAYS_NOT(answer, "reaches only");
         QCOMPARE(now.questions({}).front().ask, Ask::Leads);
     }
@@ -709,12 +709,13 @@ private Q_SLOTS:
         fault::PacketRule drop;
         drop.fromParty = Party::Leader;
         drop.to = {others[1]};
-        QVERIFY(run.give(command::Inflict{fault::Corrupt{{leader}, {others[0]}, 1'000'000}}));
+        QVERIFY(run.give(command::Inflict{fault::Corrupt{{leader}, {others[0]}, 900'000}}));
         QVERIFY(run.give(command::Inflict{drop}));
         run.runUntil(Time(4'100'000));
         const Run now(run.trace());
         SAYS(now.ask(Ask::Link, ui::LinkRef{leader, others[0]}), "is up, but a fault drops or delays");
-        SAYS(now.ask(Ask::Link, ui::LinkRef{leader, others[0]}), "100% of packets corrupted");
+        SAYS(now.ask(Ask::Link, ui::LinkRef{leader, others[0]}), "90% of packets corrupted");
+        SAYS(now.ask(Ask::Link, ui::LinkRef{leader, others[1]}), "has dropped every packet");
         SAYS(now.ask(Ask::Link, ui::LinkRef{leader, others[1]}), "a packet rule that drops");
         SAYS(now.ask(Ask::Link, ui::LinkRef{others[1], leader}), "is working normally");
         SAYS_NOT(now.ask(Ask::Link, ui::LinkRef{others[1], leader}), "The opposite direction");
