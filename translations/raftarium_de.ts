@@ -1608,10 +1608,6 @@
         <translation>Ein Teilziel, das durchgehend gelten muss, ist verletzt. Nehmen Sie einen Zug zurück oder beginnen Sie neu.</translation>
     </message>
     <message>
-        <source>This is the solution. Press Space to play it.</source>
-        <translation>Dies ist die Lösung. Die Leertaste spielt sie ab.</translation>
-    </message>
-    <message>
         <source>Space runs and pauses the cluster. Allowed: %1</source>
         <translation>Die Leertaste startet den Cluster und hält ihn an. Erlaubt: %1</translation>
     </message>
@@ -1679,6 +1675,10 @@
     <message>
         <source>The submission was not saved: %1</source>
         <translation>Die Abgabe wurde nicht gespeichert: %1</translation>
+    </message>
+    <message>
+        <source>This is the solution. Space plays and pauses it.</source>
+        <translation>Dies ist die Lösung. Die Leertaste spielt sie ab und hält sie an.</translation>
     </message>
 </context>
 <context>
@@ -7045,10 +7045,6 @@ Ein Lauf, den das Format nicht darstellen kann, wird abgelehnt. Die Datei - ist 
         <translation>%1 nennt niemanden; nötig ist eine Spalte wie „Matrikelnummer“, „ID-Nummer“, „SIS User ID“, „Anmeldename“ oder „Email“, oder eine Kennung pro Zeile</translation>
     </message>
     <message>
-        <source>Unpack the zip file with another program, and grade the folder.</source>
-        <translation>Entpacken Sie die Zip-Datei mit einem anderen Programm und bewerten Sie den Ordner.</translation>
-    </message>
-    <message>
         <source>Look at it, or ask for the file that “Hand in” saved.</source>
         <translation>Sehen Sie sich die Datei an oder bitten Sie um die Datei, die „Abgeben“ gespeichert hat.</translation>
     </message>
@@ -7303,24 +7299,44 @@ Exit-Code: 0 = jede Datei hat eine Zeile, 2 = ungültige Argumente oder Übung, 
         <translation>der Text enthält keine Abgabe</translation>
     </message>
     <message>
-        <source>It is for “%1”, but its download may be for another exercise.</source>
-        <translation>Sie gehört zu „%1“, ihr Download aber vielleicht zu einer anderen Übung.</translation>
-    </message>
-    <message>
-        <source>Uploads leave it out, because it could replace a better grade or erase those of others. If the download is for this exercise, put the title in the download&apos;s name. Otherwise add the student&apos;s own download, or enter the grade by hand.</source>
-        <translation>Sie wird nicht hochgeladen, denn sie könnte eine bessere Bewertung ersetzen oder die anderer löschen. Gehört der Download zu dieser Übung, nehmen Sie den Titel in seinen Namen auf. Geben Sie sonst auch den richtigen Download dieser Person an oder tragen Sie die Punkte von Hand ein.</translation>
-    </message>
-    <message>
-        <source>%1 mixes exercises (with their numbers of senders): %2. Check that no old file replaces a better grade.</source>
-        <translation>%1 enthält mehrere Übungen (mit der Zahl der Absender): %2. Prüfen Sie, dass keine alte Datei eine bessere Bewertung ersetzt.</translation>
-    </message>
-    <message>
         <source>%1: The files for other exercises, such as “%2”, need an upload of their own.</source>
         <translation>%1: Die Dateien zu anderen Übungen, etwa „%2“, brauchen einen eigenen Upload.</translation>
     </message>
     <message>
-        <source>Empty cells in “%1”: %2. %3 will erase any grade that these students have there. To avoid that, write one upload for each exercise: name only that exercise, and keep all downloads in the command.</source>
-        <translation>Leere Zellen in „%1“: %2. %3 löscht dort jede vorhandene Bewertung dieser Personen. Um das zu vermeiden, erstellen Sie je Übung einen Upload: Nennen Sie nur diese Übung, aber weiterhin alle Downloads.</translation>
+        <source>--only: “%1” is not the number of an exercise; expected numbers from 1 to %2</source>
+        <translation>--only: „%1“ ist nicht die Nummer einer Übung; erwartet werden Zahlen von 1 bis %2</translation>
+    </message>
+    <message>
+        <source>Put only these exercises into the uploads for Moodle and Canvas. They are numbered in order, as in 1,3.</source>
+        <translation>Nimmt nur diese Übungen in die Importdateien für Moodle und Canvas auf. Sie sind der Reihe nach nummeriert, etwa 1,3.</translation>
+    </message>
+    <message>
+        <source>Unpack it with another program, and grade the folder.</source>
+        <translation>Entpacken Sie die Datei mit einem anderen Programm und bewerten Sie den Ordner.</translation>
+    </message>
+    <message>
+        <source>No file was graded for “%1”. Work on this exercise, click “Hand in”, and upload the .json file that it saves.</source>
+        <translation>Für „%1“ wurde keine Datei bewertet. Bearbeiten Sie diese Übung, klicken Sie auf „Abgeben“ und laden Sie die dabei gespeicherte .json-Datei hoch.</translation>
+    </message>
+    <message>
+        <source>it is for “%1”</source>
+        <translation>sie gehört zu „%1“</translation>
+    </message>
+    <message>
+        <source>it is not a readable submission</source>
+        <translation>sie ist keine lesbare Abgabe</translation>
+    </message>
+    <message>
+        <source>Uploads leave it out, because it could replace a better grade. To count it, add the title to the download&apos;s name, or enter the grade by hand.</source>
+        <translation>Sie kommt nicht in die Importdatei, denn sie könnte eine bessere Bewertung ersetzen. Soll sie zählen, ergänzen Sie den Namen des Downloads um den Titel oder tragen Sie die Punkte von Hand ein.</translation>
+    </message>
+    <message>
+        <source>It is for “%1”, but its download is named after another exercise.</source>
+        <translation>Sie gehört zu „%1“, aber ihr Download ist nach einer anderen Übung benannt.</translation>
+    </message>
+    <message>
+        <source>Empty cells in “%1”: %2. %3 will erase any grade that these students have there. With --only %4, the upload has this column alone, without empty cells. To leave the column out, run: %5</source>
+        <translation>Leere Zellen in „%1“: %2. %3 löscht dort jede vorhandene Bewertung dieser Personen. Mit --only %4 enthält die Importdatei nur diese Spalte, ohne leere Zellen. Dieser Befehl lässt die Spalte weg: %5</translation>
     </message>
 </context>
 <context>
@@ -10530,6 +10546,38 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <source>This did not happen within %1: %2.</source>
         <translation>Dies geschah nicht innerhalb von %1: %2.</translation>
     </message>
+    <message>
+        <source>the gzip data holds more than %1</source>
+        <translation>die gzip-Daten enthalten mehr als %1</translation>
+    </message>
+    <message>
+        <source>“before” names the event “%1”, but there is none at this instant</source>
+        <translation>„before“ nennt das Ereignis „%1“, aber zu diesem Zeitpunkt gibt es keines</translation>
+    </message>
+    <message>
+        <source>Several files log the address %1 at different times, so they are read as one node.</source>
+        <translation>Mehrere Dateien nennen die Adresse %1 zu verschiedenen Zeiten und gelten daher als ein Knoten.</translation>
+    </message>
+    <message>
+        <source>Several files log the address %1, and each is read as a node of its own. If they are one server&apos;s log, join them into one file.</source>
+        <translation>Mehrere Dateien nennen die Adresse %1, und jede gilt als eigener Knoten. Stammen sie vom selben Server, fügen Sie sie zu einer Datei zusammen.</translation>
+    </message>
+    <message>
+        <source>%1 may be several servers that listen on the same address. If so, give each server a file of its own.</source>
+        <translation>Hinter %1 stehen vielleicht mehrere Server mit derselben Adresse. Geben Sie dann jedem Server eine eigene Datei.</translation>
+    </message>
+    <message>
+        <source>The log does not say which nodes have these addresses, so their messages and votes are left out: %1. Add the logs of those nodes.</source>
+        <translation>Das Log sagt nicht, welche Knoten diese Adressen haben, daher fehlen ihre Nachrichten und Stimmen: %1. Öffnen Sie auch die Logs dieser Knoten.</translation>
+    </message>
+    <message>
+        <source>Check that these are nodes, because the log hardly mentions them or names them unlike the others: %1. A pattern “ignore” hides their lines.</source>
+        <translation>Prüfen Sie, ob dies Knoten sind, denn das Log erwähnt sie kaum oder benennt sie anders als die übrigen: %1. Ein Muster „ignore“ blendet ihre Zeilen aus.</translation>
+    </message>
+    <message>
+        <source>Few lines were understood (%1 of %2), so elections may be missing. Add a pattern for other wording.</source>
+        <translation>Nur wenige Zeilen wurden erkannt (%1 von %2), daher können Wahlen fehlen. Ergänzen Sie für anderen Wortlaut ein Muster.</translation>
+    </message>
 </context>
 <context>
     <name>raft::outside::OutsideText</name>
@@ -12022,6 +12070,20 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <source>deleted</source>
         <translation>gelöscht</translation>
     </message>
+    <message>
+        <source>needs two majorities</source>
+        <translation>braucht zwei Mehrheiten</translation>
+    </message>
+    <message>
+        <source>%1 (local)</source>
+        <comment>the result of a read</comment>
+        <translation>%1 (lokal)</translation>
+    </message>
+    <message>
+        <source>Earlier, at %1: %2</source>
+        <comment>a time, what happened</comment>
+        <translation>Zuvor, bei %1: %2</translation>
+    </message>
 </context>
 <context>
     <name>ui::ClusterView</name>
@@ -12905,6 +12967,18 @@ Zum Neustarten klicken.</translation>
         <source>Its nodes will appear in the picture.</source>
         <translation>Seine Knoten erscheinen dann im Bild.</translation>
     </message>
+    <message>
+        <source>Press Space to pause the recording, or drag along the timeline.</source>
+        <translation>Die Leertaste hält die Aufzeichnung an; oder ziehen Sie auf der Zeitleiste.</translation>
+    </message>
+    <message>
+        <source>Press A to append an entry, L to kill the leader, or Space to continue.</source>
+        <translation>A hängt einen Eintrag an, L lässt den Leader abstürzen, die Leertaste setzt den Lauf fort.</translation>
+    </message>
+    <message>
+        <source>Press A to append an entry, or Space to continue.</source>
+        <translation>A hängt einen Eintrag an, die Leertaste setzt den Lauf fort.</translation>
+    </message>
 </context>
 <context>
     <name>ui::HistoryView</name>
@@ -12974,6 +13048,39 @@ Zum Neustarten klicken.</translation>
     <message>
         <source>This run does not record its clients&apos; requests.</source>
         <translation>Dieser Lauf zeichnet keine Client-Anfragen auf.</translation>
+    </message>
+    <message>
+        <source>%1 (entry %2)</source>
+        <comment>a write, its index</comment>
+        <translation>%1 (Eintrag %2)</translation>
+    </message>
+    <message>
+        <source>the write in entry %1</source>
+        <translation>den Schreibzugriff in Eintrag %1</translation>
+    </message>
+    <message>
+        <source>Stale read: %1 at %2 returned %3 and missed %4. A local read may do that, so this is no violation.</source>
+        <comment>request, node, result, write</comment>
+        <translation>Veraltet gelesen: %1 auf %2 lieferte %3 und hat %4 verpasst. Ein lokaler Lesezugriff darf das, also ist es keine Verletzung.</translation>
+    </message>
+    <message>
+        <source>Stale read: %1 at %2 returned %3 and missed %4.</source>
+        <comment>request, node, result, write</comment>
+        <translation>Veraltet gelesen: %1 auf %2 lieferte %3 und hat %4 verpasst.</translation>
+    </message>
+    <message>
+        <source>Apart from local reads, the requests are linearizable as far as checked.</source>
+        <translation>Bis auf lokale Lesezugriffe sind die Anfragen linearisierbar, soweit geprüft.</translation>
+    </message>
+    <message>
+        <source>stale, missed %1</source>
+        <comment>a read; a write</comment>
+        <translation>veraltet, hat %1 verpasst</translation>
+    </message>
+    <message>
+        <source>stale</source>
+        <comment>a read</comment>
+        <translation>veraltet</translation>
     </message>
 </context>
 <context>
@@ -13271,6 +13378,21 @@ Zum Neustarten klicken.</translation>
     <message>
         <source>%1 → %2 is working. Click to cut it, or Ctrl+click to hold its packets.</source>
         <translation>%1 → %2 funktioniert. Ein Klick trennt, Strg+Klick hält Pakete zurück.</translation>
+    </message>
+    <message>
+        <source>%1 → %2 drops every packet: %3.</source>
+        <comment>from, to, faults</comment>
+        <translation>%1 → %2 verwirft jedes Paket: %3.</translation>
+    </message>
+    <message>
+        <source>%1 → %2 is holding packets: %3.</source>
+        <comment>from, to, faults</comment>
+        <translation>%1 → %2 hält Pakete zurück: %3.</translation>
+    </message>
+    <message>
+        <source>%1 → %2 is degraded: %3.</source>
+        <comment>from, to, faults</comment>
+        <translation>%1 → %2 ist gestört: %3.</translation>
     </message>
 </context>
 <context>
@@ -15458,6 +15580,38 @@ Zum Neustarten klicken.</translation>
         <source>the run fails: %1</source>
         <translation>der Lauf schlägt fehl: %1</translation>
     </message>
+    <message>
+        <source>its first election timeout was shortened to %1 to get the run going</source>
+        <translation>sein erster Wahl-Timeout wurde auf %1 verkürzt, damit der Lauf gleich beginnt</translation>
+    </message>
+    <message>
+        <source>it has votes from %1</source>
+        <comment>a majority of both</comment>
+        <translation>er hat Stimmen von %1</translation>
+    </message>
+    <message>
+        <source>it has pre-votes from %1</source>
+        <comment>a majority of both</comment>
+        <translation>er hat Pre-Votes von %1</translation>
+    </message>
+    <message>
+        <source>a majority of both the old voters (%1) and the new voters (%2)</source>
+        <translation>je einer Mehrheit der alten Voter (%1) und der neuen Voter (%2)</translation>
+    </message>
+    <message>
+        <source>gets a first election timeout of only %1, to get the run going</source>
+        <translation>erhält einen ersten Wahl-Timeout von nur %1, damit der Lauf gleich beginnt</translation>
+    </message>
+    <message>
+        <source>entry %1 is stored on %2. It is from term %3, not the current term %4, but the rule “%5” is off</source>
+        <comment>a majority of both</comment>
+        <translation>Eintrag %1 liegt auf %2. Er stammt aus Term %3 statt aus dem aktuellen Term %4, aber die Regel „%5“ ist aus</translation>
+    </message>
+    <message>
+        <source>entry %1 is stored on %2</source>
+        <comment>a majority of both</comment>
+        <translation>Eintrag %1 liegt auf %2</translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
@@ -16067,6 +16221,11 @@ Zum Neustarten klicken.</translation>
         <source>%1, in %2, unavailable: %3</source>
         <translation>%1, in %2, nicht verfügbar: %3</translation>
     </message>
+    <message>
+        <source>all</source>
+        <comment>nodes, as one end of a link</comment>
+        <translation>alle</translation>
+    </message>
 </context>
 <context>
     <name>ui::PartitionDialog</name>
@@ -16349,10 +16508,6 @@ Zum Neustarten klicken.</translation>
 </context>
 <context>
     <name>ui::RuleSetBox</name>
-    <message>
-        <source>Custom</source>
-        <translation>Angepasst</translation>
-    </message>
     <message>
         <source>Some rules were changed individually.</source>
         <translation>Einzelne Regeln wurden geändert.</translation>
@@ -19112,6 +19267,16 @@ ab %2</translation>
         <source>Last change: %1 %2</source>
         <translation>Letzte Änderung: %1 %2</translation>
     </message>
+    <message>
+        <source>drops every packet</source>
+        <comment>a link</comment>
+        <translation>verwirft jedes Paket</translation>
+    </message>
+    <message>
+        <source>degraded</source>
+        <comment>a link</comment>
+        <translation>gestört</translation>
+    </message>
 </context>
 <context>
     <name>ui::machines</name>
@@ -20275,6 +20440,11 @@ ab %2</translation>
         <source>Also adds PreVote, CheckQuorum and leader stickiness, as many production systems do.</source>
         <translation>Ergänzt außerdem PreVote, CheckQuorum und Leader-Stickiness, wie viele Produktivsysteme.</translation>
     </message>
+    <message>
+        <source>%1 (changed)</source>
+        <comment>a rule set</comment>
+        <translation>%1 (geändert)</translation>
+    </message>
 </context>
 <context>
     <name>ui::scenarios</name>
@@ -21180,10 +21350,6 @@ ab %2</translation>
         <translation>Ein Follower übernimmt den Commit-Index des Leaders, höchstens bis zum letzten mit ihm abgeglichenen Eintrag.</translation>
     </message>
     <message>
-        <source>Leader %1 committed it at %2.</source>
-        <translation>Leader %1 hat ihn bei %2 committet.</translation>
-    </message>
-    <message>
         <source>Entry %1 is committed, but %2 has applied entries only up to index %3.</source>
         <translation>Eintrag %1 ist committet, aber %2 hat Einträge erst bis Index %3 angewendet.</translation>
     </message>
@@ -21476,10 +21642,6 @@ ab %2</translation>
     <message>
         <source>It sends no heartbeats while it is paused, so the other nodes may elect another leader.</source>
         <translation>Solange er angehalten ist, sendet er keine Heartbeats; die anderen können daher einen neuen Leader wählen.</translation>
-    </message>
-    <message>
-        <source>%1 may start an election unless a heartbeat arrives in time.</source>
-        <translation>%1 kann eine Wahl starten, wenn nicht rechtzeitig ein Heartbeat ankommt.</translation>
     </message>
     <message>
         <source>It has not seen a higher term, and its heartbeats keep the other nodes from starting an election.</source>
@@ -22170,10 +22332,6 @@ ab %2</translation>
     <message>
         <source>Also violated in this run: %1.</source>
         <translation>In diesem Lauf ebenfalls verletzt: %1.</translation>
-    </message>
-    <message>
-        <source>A membership change is waiting for %1 to catch up.</source>
-        <translation>Eine Mitgliedschaftsänderung wartet darauf, dass %1 aufholt.</translation>
     </message>
     <message>
         <source>%1 was elected in term %2, but %3, the leader of term %4, ignores higher terms.</source>
@@ -24275,6 +24433,220 @@ ab %2</translation>
     <message>
         <source>Entry %1 is from an earlier term. The leader %2 can commit it only with an entry from its own term, %3, and has none yet. Append one.</source>
         <translation>Eintrag %1 stammt aus einem früheren Term. Der Leader %2 kann ihn nur mit einem Eintrag aus seinem eigenen Term %3 committen und hat noch keinen. Hängen Sie einen an.</translation>
+    </message>
+    <message>
+        <source>%1 replied to the client at %2.</source>
+        <translation>%1 antwortete dem Client bei %2.</translation>
+    </message>
+    <message>
+        <source>At %1, %2 committed the entry from term %3 there: %4.</source>
+        <translation>Bei %1 committete %2 dort den Eintrag aus Term %3: %4.</translation>
+    </message>
+    <message>
+        <source>At %1, %2 deleted it.</source>
+        <translation>Bei %1 löschte %2 ihn.</translation>
+    </message>
+    <message>
+        <source>%1 had counted the replicas of an entry from an earlier term, as in Figure 8 of the paper.</source>
+        <translation>%1 hatte die Replikate eines Eintrags aus einem früheren Term gezählt, wie in Abbildung 8 des Papers.</translation>
+    </message>
+    <message>
+        <source>Two different entries were committed at index %1.</source>
+        <translation>An Index %1 wurden zwei verschiedene Einträge committet.</translation>
+    </message>
+    <message>
+        <source>A committed entry was deleted at index %1.</source>
+        <translation>An Index %1 wurde ein committeter Eintrag gelöscht.</translation>
+    </message>
+    <message>
+        <source>No commit for %1</source>
+        <translation>Seit %1 kein Commit</translation>
+    </message>
+    <message>
+        <source>a write waits at %1</source>
+        <translation>Anfrage wartet bei %1</translation>
+    </message>
+    <message>
+        <source>entry %1 waits at %2</source>
+        <translation>Eintrag %1 wartet bei %2</translation>
+    </message>
+    <message>
+        <source>the voters are %1</source>
+        <translation>die Voter sind %1</translation>
+    </message>
+    <message>
+        <source>%1 came back without deposing %2, because PreVote kept it from raising its term.</source>
+        <translation>%1 kam zurück, ohne %2 abzusetzen, denn PreVote hielt ihn davon ab, seinen Term zu erhöhen.</translation>
+    </message>
+    <message>
+        <source>%1 timed out early, because its clock ran fast.</source>
+        <translation>Der Timer von %1 lief früh ab, weil seine Uhr zu schnell ging.</translation>
+    </message>
+    <message>
+        <source>%1 is a slow leader, but it stays in office, because no follower has timed out.</source>
+        <translation>%1 ist ein langsamer Leader, bleibt aber im Amt, weil bei keinem Follower der Timer abgelaufen ist.</translation>
+    </message>
+    <message>
+        <source>%1&apos;s clock runs fast and it has timed out early, but PreVote has kept it from deposing %2.</source>
+        <translation>Die Uhr von %1 geht zu schnell, und sein Timer lief zu früh ab, aber PreVote hat verhindert, dass er %2 absetzt.</translation>
+    </message>
+    <message>
+        <source>%1&apos;s clock runs fast, but %2&apos;s heartbeats have always arrived before it timed out.</source>
+        <translation>Die Uhr von %1 geht zu schnell, aber die Heartbeats von %2 kamen bisher immer an, bevor sein Timer ablief.</translation>
+    </message>
+    <message>
+        <source>The entry waits because the leader, %1, is slow.</source>
+        <translation>Der Eintrag wartet, weil der Leader %1 langsam ist.</translation>
+    </message>
+    <message>
+        <source>The request waits because its entry is from an earlier term.</source>
+        <translation>Die Anfrage wartet, weil ihr Eintrag aus einem früheren Term stammt.</translation>
+    </message>
+    <message>
+        <source>The entry waits because it is from an earlier term.</source>
+        <translation>Der Eintrag wartet, weil er aus einem früheren Term stammt.</translation>
+    </message>
+    <message>
+        <source>Entry %1 was stored on a majority of both the old voters (%2) and the new voters (%3).</source>
+        <translation>Eintrag %1 war auf einer Mehrheit sowohl der alten Voter (%2) als auch der neuen Voter (%3) gespeichert.</translation>
+    </message>
+    <message>
+        <source>%1 learned of the commit at %2, when it committed its log up to index %3 as a later leader.</source>
+        <translation>%1 erfuhr bei %2 von dem Commit, als er als späterer Leader sein Log bis Index %3 committete.</translation>
+    </message>
+    <message>
+        <source>%1 may time out unless a heartbeat arrives in time.</source>
+        <translation>Bei %1 kann der Timer ablaufen, wenn nicht rechtzeitig ein Heartbeat ankommt.</translation>
+    </message>
+    <message>
+        <source>The membership change waits for %1, which the leader cannot reach.</source>
+        <translation>Die Mitgliedschaftsänderung wartet auf %1, doch der Leader hat dorthin keine Verbindung.</translation>
+    </message>
+    <message>
+        <source>The membership change waits for %1, which is down.</source>
+        <translation>Die Mitgliedschaftsänderung wartet auf %1, der ausgefallen ist.</translation>
+    </message>
+    <message>
+        <source>The membership change waits for %1, which are down.</source>
+        <translation>Die Mitgliedschaftsänderung wartet auf %1, die ausgefallen sind.</translation>
+    </message>
+    <message>
+        <source>The membership change waits for %1, which is paused.</source>
+        <translation>Die Mitgliedschaftsänderung wartet auf %1, der angehalten ist.</translation>
+    </message>
+    <message>
+        <source>The membership change waits for %1, which are not running.</source>
+        <translation>Die Mitgliedschaftsänderung wartet auf %1, die nicht laufen.</translation>
+    </message>
+    <message>
+        <source>No membership change is under way.</source>
+        <translation>Es läuft keine Mitgliedschaftsänderung.</translation>
+    </message>
+    <message>
+        <source>%1 has been working on it since %2.</source>
+        <translation>%1 arbeitet seit %2 daran.</translation>
+    </message>
+    <message>
+        <source>The membership change was given up, because %1 did not catch up in time.</source>
+        <translation>Die Mitgliedschaftsänderung wurde aufgegeben, weil %1 nicht rechtzeitig aufgeholt hat.</translation>
+    </message>
+    <message>
+        <source>%1 waited from %2 to %3.</source>
+        <translation>%1 wartete von %2 bis %3.</translation>
+    </message>
+    <message>
+        <source>The membership change waits for an entry to be committed.</source>
+        <translation>Die Mitgliedschaftsänderung wartet darauf, dass ein Eintrag committet wird.</translation>
+    </message>
+    <message>
+        <source>The membership change waits for %1 to catch up.</source>
+        <translation>Die Mitgliedschaftsänderung wartet auf das Aufholen von %1.</translation>
+    </message>
+    <message>
+        <source>It changes the voters only after every new node has caught up.</source>
+        <translation>Er ändert die Voter erst, wenn jeder neue Knoten aufgeholt hat.</translation>
+    </message>
+    <message>
+        <source>The voters are still %1, and they can commit other entries.</source>
+        <translation>Voter sind weiterhin %1, und sie können andere Einträge committen.</translation>
+    </message>
+    <message>
+        <source>Why did the membership change fail?</source>
+        <translation>Warum ist die Mitgliedschaftsänderung gescheitert?</translation>
+    </message>
+    <message>
+        <source>Why is the membership change not finished?</source>
+        <translation>Warum ist die Mitgliedschaftsänderung nicht abgeschlossen?</translation>
+    </message>
+    <message>
+        <source>The request&apos;s entry is committed, but no reply has reached the client.</source>
+        <translation>Der Eintrag der Anfrage ist committet, aber beim Client ist keine Antwort angekommen.</translation>
+    </message>
+    <message>
+        <source>Another entry was committed in place of the request&apos;s, and the client does not know that.</source>
+        <translation>An der Stelle des Eintrags der Anfrage wurde ein anderer committet, und der Client weiß das nicht.</translation>
+    </message>
+    <message>
+        <source>%1 stopped at %2 before it replied, and no other node replies for it.</source>
+        <translation>%1 stoppte bei %2, bevor er antwortete, und kein anderer Knoten antwortet für ihn.</translation>
+    </message>
+    <message>
+        <source>The request waits because the new leader, %1, does not have its entry.</source>
+        <translation>Die Anfrage wartet, weil der neue Leader %1 ihren Eintrag nicht hat.</translation>
+    </message>
+    <message>
+        <source>the membership change is completed</source>
+        <translation>wird die Mitgliedschaftsänderung abgeschlossen</translation>
+    </message>
+    <message>
+        <source>%1 was out of touch with %2 until %3, and its term rose from %4 to %5. %2 saw that term at %6 and stepped down.</source>
+        <translation>%1 hatte bis %3 keinen Kontakt zu %2, und sein Term stieg von %4 auf %5. %2 sah diesen Term bei %6 und trat zurück.</translation>
+    </message>
+    <message>
+        <source>%1 was a slow leader: it handled its followers&apos; replies too late, and stepped down.</source>
+        <translation>%1 war ein langsamer Leader: Er bearbeitete die Antworten seiner Follower zu spät und trat zurück.</translation>
+    </message>
+    <message>
+        <source>%1 came back with a higher term and deposed the healthy leader %2.</source>
+        <translation>%1 kam mit einem höheren Term zurück und setzte den gesunden Leader %2 ab.</translation>
+    </message>
+    <message>
+        <source>%1 came back with a higher term and deposed the healthy leader %2, which PreVote prevents.</source>
+        <translation>%1 kam mit einem höheren Term zurück und setzte den gesunden Leader %2 ab, was PreVote verhindern würde.</translation>
+    </message>
+    <message>
+        <source>%2 was a slow leader: its heartbeats came so late that %1 started an election.</source>
+        <translation>%2 war ein langsamer Leader: Seine Heartbeats kamen so spät, dass %1 eine Wahl startete.</translation>
+    </message>
+    <message>
+        <source>%1&apos;s clock ran fast, so it timed out early and deposed the healthy leader %2.</source>
+        <translation>Die Uhr von %1 ging zu schnell, also lief sein Timer zu früh ab, und er setzte den gesunden Leader %2 ab.</translation>
+    </message>
+    <message>
+        <source>%1&apos;s clock ran fast, so it timed out early and challenged the leader %2.</source>
+        <translation>Die Uhr von %1 ging zu schnell, also lief sein Timer zu früh ab, und er trat gegen den Leader %2 an.</translation>
+    </message>
+    <message>
+        <source>%2&apos;s clock ran slow, so its heartbeats came too rarely and %1 started an election.</source>
+        <translation>Die Uhr von %2 ging zu langsam, also kamen seine Heartbeats zu selten, und %1 startete eine Wahl.</translation>
+    </message>
+    <message>
+        <source>%1 keeps coming back with a higher term</source>
+        <comment>because …</comment>
+        <translation>%1 immer wieder mit einem höheren Term zurückkommt</translation>
+    </message>
+    <message>
+        <source>%1&apos;s clock runs fast, so that it times out early</source>
+        <comment>because …</comment>
+        <translation>die Uhr von %1 zu schnell geht und sein Timer deshalb zu früh abläuft</translation>
+    </message>
+    <message>
+        <source>The two leaders, %1 and %2, overlapped for %3.</source>
+        <translation>Die beiden Leader %1 und %2 waren %3 lang gleichzeitig im Amt.</translation>
+    </message>
+    <message>
+        <source>Raft allows one leader per term, and %1 was the leader of the earlier term %2.</source>
+        <translation>Raft erlaubt einen Leader pro Term, und %1 war der Leader des früheren Terms %2.</translation>
     </message>
 </context>
 </TS>

@@ -1605,10 +1605,6 @@
         <translation>有一项须全程成立的条件已不成立。请撤销一步，或重新开始。</translation>
     </message>
     <message>
-        <source>This is the solution. Press Space to play it.</source>
-        <translation>这是参考解法。按空格键播放。</translation>
-    </message>
-    <message>
         <source>Space runs and pauses the cluster. Allowed: %1</source>
         <translation>按空格键运行或暂停集群。允许的操作：%1</translation>
     </message>
@@ -1676,6 +1672,10 @@
     <message>
         <source>The submission was not saved: %1</source>
         <translation>作业未保存：%1</translation>
+    </message>
+    <message>
+        <source>This is the solution. Space plays and pauses it.</source>
+        <translation>这是参考解法。按空格键播放或暂停。</translation>
     </message>
 </context>
 <context>
@@ -7037,10 +7037,6 @@ A run that the format cannot express is refused. The file - is standard input. d
         <translation>%1 中没有学生；需要有“学号”“ID number”“SIS User ID”“Username”或“Email”这样的列，或者每行一个学号</translation>
     </message>
     <message>
-        <source>Unpack the zip file with another program, and grade the folder.</source>
-        <translation>请用其他程序解压 zip 文件，再对文件夹评分。</translation>
-    </message>
-    <message>
         <source>Look at it, or ask for the file that “Hand in” saved.</source>
         <translation>请查看该文件，或请学生提供“交作业”保存的文件。</translation>
     </message>
@@ -7295,24 +7291,44 @@ Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, a missin
         <translation>文本中没有提交内容</translation>
     </message>
     <message>
-        <source>It is for “%1”, but its download may be for another exercise.</source>
-        <translation>它属于“%1”，但所在的下载包可能属于另一个练习。</translation>
-    </message>
-    <message>
-        <source>Uploads leave it out, because it could replace a better grade or erase those of others. If the download is for this exercise, put the title in the download&apos;s name. Otherwise add the student&apos;s own download, or enter the grade by hand.</source>
-        <translation>上传文件不包含它，因为它可能覆盖更高的成绩或清除他人的成绩。如果该下载包确属此练习，请把练习标题写进下载包的名称；否则请加上含有该学生作业的下载包，或手动录入成绩。</translation>
-    </message>
-    <message>
-        <source>%1 mixes exercises (with their numbers of senders): %2. Check that no old file replaces a better grade.</source>
-        <translation>%1 混有多个练习（括号内为提交人数）：%2。请确认没有旧文件覆盖更高的成绩。</translation>
-    </message>
-    <message>
         <source>%1: The files for other exercises, such as “%2”, need an upload of their own.</source>
         <translation>%1：其他练习（如“%2”）的文件需要单独生成上传文件。</translation>
     </message>
     <message>
-        <source>Empty cells in “%1”: %2. %3 will erase any grade that these students have there. To avoid that, write one upload for each exercise: name only that exercise, and keep all downloads in the command.</source>
-        <translation>“%1”中以下学生的单元格为空：%2。%3 会清除这些学生在该项的已有成绩。为避免这种情况，请为每个练习单独生成上传文件：命令中只写该练习，并保留全部下载包。</translation>
+        <source>--only: “%1” is not the number of an exercise; expected numbers from 1 to %2</source>
+        <translation>--only：“%1”不是练习的编号；应为 1 到 %2 之间的数字</translation>
+    </message>
+    <message>
+        <source>Put only these exercises into the uploads for Moodle and Canvas. They are numbered in order, as in 1,3.</source>
+        <translation>只把这些练习写入 Moodle 和 Canvas 的导入文件。练习按顺序编号，如 1,3。</translation>
+    </message>
+    <message>
+        <source>Unpack it with another program, and grade the folder.</source>
+        <translation>请用其他程序解压，再对文件夹评分。</translation>
+    </message>
+    <message>
+        <source>No file was graded for “%1”. Work on this exercise, click “Hand in”, and upload the .json file that it saves.</source>
+        <translation>“%1”没有可评分的文件。请完成该练习，点击“交作业”，再上传保存下来的 .json 文件。</translation>
+    </message>
+    <message>
+        <source>it is for “%1”</source>
+        <translation>它属于“%1”</translation>
+    </message>
+    <message>
+        <source>it is not a readable submission</source>
+        <translation>它不是可读取的作业文件</translation>
+    </message>
+    <message>
+        <source>Uploads leave it out, because it could replace a better grade. To count it, add the title to the download&apos;s name, or enter the grade by hand.</source>
+        <translation>导入文件不包含它，因为它可能覆盖更高的成绩。如需计入，请把练习标题加到下载包的名称中，或手动录入成绩。</translation>
+    </message>
+    <message>
+        <source>It is for “%1”, but its download is named after another exercise.</source>
+        <translation>它属于“%1”，但所在下载包的名称指向另一个练习。</translation>
+    </message>
+    <message>
+        <source>Empty cells in “%1”: %2. %3 will erase any grade that these students have there. With --only %4, the upload has this column alone, without empty cells. To leave the column out, run: %5</source>
+        <translation>“%1”中以下学生的单元格为空：%2。%3 会清除这些学生在该项的已有成绩。使用 --only %4 时，导入文件只含这一列，且没有空单元格。如需去掉这一列，请运行：%5</translation>
     </message>
 </context>
 <context>
@@ -10510,6 +10526,38 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <source>This did not happen within %1: %2.</source>
         <translation>以下情况没有在 %1 内发生：%2。</translation>
     </message>
+    <message>
+        <source>the gzip data holds more than %1</source>
+        <translation>gzip 数据解压后超过 %1</translation>
+    </message>
+    <message>
+        <source>“before” names the event “%1”, but there is none at this instant</source>
+        <translation>“before”指定了事件“%1”，但此刻没有这种事件</translation>
+    </message>
+    <message>
+        <source>Several files log the address %1 at different times, so they are read as one node.</source>
+        <translation>多个文件在不同时间段记录了地址 %1，因此按同一个节点读取。</translation>
+    </message>
+    <message>
+        <source>Several files log the address %1, and each is read as a node of its own. If they are one server&apos;s log, join them into one file.</source>
+        <translation>多个文件都记录了地址 %1，每个文件按一个独立节点读取。如果它们来自同一台服务器，请合并为一个文件。</translation>
+    </message>
+    <message>
+        <source>%1 may be several servers that listen on the same address. If so, give each server a file of its own.</source>
+        <translation>%1 可能是监听同一地址的多台服务器。若是如此，请为每台服务器使用单独的文件。</translation>
+    </message>
+    <message>
+        <source>The log does not say which nodes have these addresses, so their messages and votes are left out: %1. Add the logs of those nodes.</source>
+        <translation>日志没有说明以下地址属于哪些节点，因此略去了相关的消息和投票：%1。请一并提供这些节点的日志。</translation>
+    </message>
+    <message>
+        <source>Check that these are nodes, because the log hardly mentions them or names them unlike the others: %1. A pattern “ignore” hides their lines.</source>
+        <translation>请确认以下名称确实是节点，因为日志很少提到它们，或其命名方式与其他节点不同：%1。可用“ignore”模式隐藏相关的行。</translation>
+    </message>
+    <message>
+        <source>Few lines were understood (%1 of %2), so elections may be missing. Add a pattern for other wording.</source>
+        <translation>识别出的行很少（%1 / %2），可能遗漏了选举。其他写法请添加模式。</translation>
+    </message>
 </context>
 <context>
     <name>raft::outside::OutsideText</name>
@@ -11999,6 +12047,20 @@ forked from %2 at %3, ends at %4</source>
         <source>deleted</source>
         <translation>已删除</translation>
     </message>
+    <message>
+        <source>needs two majorities</source>
+        <translation>需要两个多数派</translation>
+    </message>
+    <message>
+        <source>%1 (local)</source>
+        <comment>the result of a read</comment>
+        <translation>%1（本地）</translation>
+    </message>
+    <message>
+        <source>Earlier, at %1: %2</source>
+        <comment>a time, what happened</comment>
+        <translation>此前（%1）：%2</translation>
+    </message>
 </context>
 <context>
     <name>ui::ClusterView</name>
@@ -12882,6 +12944,18 @@ Click to restart it.</source>
         <source>Its nodes will appear in the picture.</source>
         <translation>它的节点将显示在图中。</translation>
     </message>
+    <message>
+        <source>Press Space to pause the recording, or drag along the timeline.</source>
+        <translation>按空格键暂停运行记录，或在时间线上拖动。</translation>
+    </message>
+    <message>
+        <source>Press A to append an entry, L to kill the leader, or Space to continue.</source>
+        <translation>按 A 追加条目，按 L 终止领导者，按空格键继续。</translation>
+    </message>
+    <message>
+        <source>Press A to append an entry, or Space to continue.</source>
+        <translation>按 A 追加条目，按空格键继续。</translation>
+    </message>
 </context>
 <context>
     <name>ui::HistoryView</name>
@@ -12950,6 +13024,39 @@ Click to restart it.</source>
     <message>
         <source>This run does not record its clients&apos; requests.</source>
         <translation>这次运行未记录客户端请求。</translation>
+    </message>
+    <message>
+        <source>%1 (entry %2)</source>
+        <comment>a write, its index</comment>
+        <translation>%1（条目 %2）</translation>
+    </message>
+    <message>
+        <source>the write in entry %1</source>
+        <translation>条目 %1 中的写入</translation>
+    </message>
+    <message>
+        <source>Stale read: %1 at %2 returned %3 and missed %4. A local read may do that, so this is no violation.</source>
+        <comment>request, node, result, write</comment>
+        <translation>过期读：%2 上的 %1 返回了 %3，没有读到 %4。本地读允许出现这种情况，因此不算违反安全性。</translation>
+    </message>
+    <message>
+        <source>Stale read: %1 at %2 returned %3 and missed %4.</source>
+        <comment>request, node, result, write</comment>
+        <translation>过期读：%2 上的 %1 返回了 %3，没有读到 %4。</translation>
+    </message>
+    <message>
+        <source>Apart from local reads, the requests are linearizable as far as checked.</source>
+        <translation>除本地读之外，已检查的请求都满足线性一致性。</translation>
+    </message>
+    <message>
+        <source>stale, missed %1</source>
+        <comment>a read; a write</comment>
+        <translation>过期，未读到 %1</translation>
+    </message>
+    <message>
+        <source>stale</source>
+        <comment>a read</comment>
+        <translation>过期</translation>
     </message>
 </context>
 <context>
@@ -13247,6 +13354,21 @@ Click to restart it.</source>
     <message>
         <source>%1 → %2 is working. Click to cut it, or Ctrl+click to hold its packets.</source>
         <translation>%1 → %2 正常。点击可切断，按住 Ctrl 点击可暂扣数据包。</translation>
+    </message>
+    <message>
+        <source>%1 → %2 drops every packet: %3.</source>
+        <comment>from, to, faults</comment>
+        <translation>%1 → %2 丢弃所有数据包：%3。</translation>
+    </message>
+    <message>
+        <source>%1 → %2 is holding packets: %3.</source>
+        <comment>from, to, faults</comment>
+        <translation>%1 → %2 正在暂扣数据包：%3。</translation>
+    </message>
+    <message>
+        <source>%1 → %2 is degraded: %3.</source>
+        <comment>from, to, faults</comment>
+        <translation>%1 → %2 受到干扰：%3。</translation>
     </message>
 </context>
 <context>
@@ -15427,6 +15549,38 @@ Click to restart it.</source>
         <source>the run fails: %1</source>
         <translation>运行失败：%1</translation>
     </message>
+    <message>
+        <source>its first election timeout was shortened to %1 to get the run going</source>
+        <translation>为了让运行尽快开始，其首次选举超时被缩短为 %1</translation>
+    </message>
+    <message>
+        <source>it has votes from %1</source>
+        <comment>a majority of both</comment>
+        <translation>已获得%1的选票</translation>
+    </message>
+    <message>
+        <source>it has pre-votes from %1</source>
+        <comment>a majority of both</comment>
+        <translation>已获得%1的预投票</translation>
+    </message>
+    <message>
+        <source>a majority of both the old voters (%1) and the new voters (%2)</source>
+        <translation>旧投票成员（%1）和新投票成员（%2）各自的多数派</translation>
+    </message>
+    <message>
+        <source>gets a first election timeout of only %1, to get the run going</source>
+        <translation>首次选举超时仅为 %1，以便运行尽快开始</translation>
+    </message>
+    <message>
+        <source>entry %1 is stored on %2. It is from term %3, not the current term %4, but the rule “%5” is off</source>
+        <comment>a majority of both</comment>
+        <translation>条目 %1 已存储在%2上。它属于任期 %3 而非当前任期 %4，但规则“%5”已关闭</translation>
+    </message>
+    <message>
+        <source>entry %1 is stored on %2</source>
+        <comment>a majority of both</comment>
+        <translation>条目 %1 已存储在%2上</translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
@@ -16034,6 +16188,11 @@ Click to restart it.</source>
         <source>%1, in %2, unavailable: %3</source>
         <translation>%1，位于%2，不可用：%3</translation>
     </message>
+    <message>
+        <source>all</source>
+        <comment>nodes, as one end of a link</comment>
+        <translation>全部</translation>
+    </message>
 </context>
 <context>
     <name>ui::PartitionDialog</name>
@@ -16314,10 +16473,6 @@ Click to restart it.</source>
 </context>
 <context>
     <name>ui::RuleSetBox</name>
-    <message>
-        <source>Custom</source>
-        <translation>自定义</translation>
-    </message>
     <message>
         <source>Some rules were changed individually.</source>
         <translation>部分规则已单独更改。</translation>
@@ -19069,6 +19224,16 @@ since %2</source>
         <source>Last change: %1 %2</source>
         <translation>最近的变化：%1 %2</translation>
     </message>
+    <message>
+        <source>drops every packet</source>
+        <comment>a link</comment>
+        <translation>丢弃所有数据包</translation>
+    </message>
+    <message>
+        <source>degraded</source>
+        <comment>a link</comment>
+        <translation>受到干扰</translation>
+    </message>
 </context>
 <context>
     <name>ui::machines</name>
@@ -20230,6 +20395,11 @@ since %2</source>
         <source>Also adds PreVote, CheckQuorum and leader stickiness, as many production systems do.</source>
         <translation>再加上 PreVote、CheckQuorum 和领导者粘性，与许多生产系统一样。</translation>
     </message>
+    <message>
+        <source>%1 (changed)</source>
+        <comment>a rule set</comment>
+        <translation>%1（已修改）</translation>
+    </message>
 </context>
 <context>
     <name>ui::scenarios</name>
@@ -21130,10 +21300,6 @@ since %2</source>
         <translation>跟随者采用领导者的提交索引，但不超过已知与领导者日志匹配的最后一个条目。</translation>
     </message>
     <message>
-        <source>Leader %1 committed it at %2.</source>
-        <translation>领导者 %1 于 %2 提交了它。</translation>
-    </message>
-    <message>
         <source>Entry %1 is committed, but %2 has applied entries only up to index %3.</source>
         <translation>条目 %1 已提交，但 %2 只应用到索引 %3。</translation>
     </message>
@@ -21418,10 +21584,6 @@ since %2</source>
     <message>
         <source>It sends no heartbeats while it is paused, so the other nodes may elect another leader.</source>
         <translation>它暂停期间不发送心跳，其他节点可能选出新的领导者。</translation>
-    </message>
-    <message>
-        <source>%1 may start an election unless a heartbeat arrives in time.</source>
-        <translation>若心跳未及时到达，%1 可能发起选举。</translation>
     </message>
     <message>
         <source>It has not seen a higher term, and its heartbeats keep the other nodes from starting an election.</source>
@@ -22120,10 +22282,6 @@ since %2</source>
     <message>
         <source>Also violated in this run: %1.</source>
         <translation>这次运行还违反了：%1。</translation>
-    </message>
-    <message>
-        <source>A membership change is waiting for %1 to catch up.</source>
-        <translation>一次成员变更正在等待 %1 追上。</translation>
     </message>
     <message>
         <source>%1 was elected in term %2, but %3, the leader of term %4, ignores higher terms.</source>
@@ -24220,6 +24378,220 @@ since %2</source>
     <message>
         <source>Entry %1 is from an earlier term. The leader %2 can commit it only with an entry from its own term, %3, and has none yet. Append one.</source>
         <translation>条目 %1 来自更早的任期。领导者 %2 只能借助自己任期 %3 的条目来提交它，但目前还没有这样的条目。请追加一个。</translation>
+    </message>
+    <message>
+        <source>%1 replied to the client at %2.</source>
+        <translation>%1 于 %2 响应了客户端。</translation>
+    </message>
+    <message>
+        <source>At %1, %2 committed the entry from term %3 there: %4.</source>
+        <translation>在 %1，%2 在该位置提交了任期 %3 的条目：%4。</translation>
+    </message>
+    <message>
+        <source>At %1, %2 deleted it.</source>
+        <translation>在 %1，%2 删除了它。</translation>
+    </message>
+    <message>
+        <source>%1 had counted the replicas of an entry from an earlier term, as in Figure 8 of the paper.</source>
+        <translation>%1 此前统计了先前任期条目的副本数，正如论文的图 8。</translation>
+    </message>
+    <message>
+        <source>Two different entries were committed at index %1.</source>
+        <translation>索引 %1 上提交了两个不同的条目。</translation>
+    </message>
+    <message>
+        <source>A committed entry was deleted at index %1.</source>
+        <translation>索引 %1 上一个已提交的条目被删除了。</translation>
+    </message>
+    <message>
+        <source>No commit for %1</source>
+        <translation>已有 %1 没有提交</translation>
+    </message>
+    <message>
+        <source>a write waits at %1</source>
+        <translation>写请求在 %1 上等待</translation>
+    </message>
+    <message>
+        <source>entry %1 waits at %2</source>
+        <translation>条目 %1 在 %2 上等待</translation>
+    </message>
+    <message>
+        <source>the voters are %1</source>
+        <translation>投票成员是 %1</translation>
+    </message>
+    <message>
+        <source>%1 came back without deposing %2, because PreVote kept it from raising its term.</source>
+        <translation>%1 回来后没有迫使 %2 退位，因为 PreVote 使它没有增加任期。</translation>
+    </message>
+    <message>
+        <source>%1 timed out early, because its clock ran fast.</source>
+        <translation>%1 的时钟偏快，所以它提前超时了。</translation>
+    </message>
+    <message>
+        <source>%1 is a slow leader, but it stays in office, because no follower has timed out.</source>
+        <translation>%1 是个很慢的领导者，但没有跟随者超时，所以它仍然在任。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s clock runs fast and it has timed out early, but PreVote has kept it from deposing %2.</source>
+        <translation>%1 的时钟偏快，已经提前超时，但 PreVote 使它没能迫使 %2 退位。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s clock runs fast, but %2&apos;s heartbeats have always arrived before it timed out.</source>
+        <translation>%1 的时钟偏快，但 %2 的心跳总是在它超时之前到达。</translation>
+    </message>
+    <message>
+        <source>The entry waits because the leader, %1, is slow.</source>
+        <translation>条目在等待，因为领导者 %1 很慢。</translation>
+    </message>
+    <message>
+        <source>The request waits because its entry is from an earlier term.</source>
+        <translation>请求在等待，因为它的条目来自先前的任期。</translation>
+    </message>
+    <message>
+        <source>The entry waits because it is from an earlier term.</source>
+        <translation>条目在等待，因为它来自先前的任期。</translation>
+    </message>
+    <message>
+        <source>Entry %1 was stored on a majority of both the old voters (%2) and the new voters (%3).</source>
+        <translation>条目 %1 已存储在旧投票成员（%2）和新投票成员（%3）各自的多数派上。</translation>
+    </message>
+    <message>
+        <source>%1 learned of the commit at %2, when it committed its log up to index %3 as a later leader.</source>
+        <translation>%1 在 %2 才得知这次提交，当时它作为后来的领导者把日志提交到了索引 %3。</translation>
+    </message>
+    <message>
+        <source>%1 may time out unless a heartbeat arrives in time.</source>
+        <translation>若心跳未及时到达，%1 可能超时。</translation>
+    </message>
+    <message>
+        <source>The membership change waits for %1, which the leader cannot reach.</source>
+        <translation>成员变更在等待 %1，而领导者联系不上。</translation>
+    </message>
+    <message>
+        <source>The membership change waits for %1, which is down.</source>
+        <translation>成员变更在等待已宕机的 %1。</translation>
+    </message>
+    <message>
+        <source>The membership change waits for %1, which are down.</source>
+        <translation>成员变更在等待已宕机的 %1。</translation>
+    </message>
+    <message>
+        <source>The membership change waits for %1, which is paused.</source>
+        <translation>成员变更在等待已暂停的 %1。</translation>
+    </message>
+    <message>
+        <source>The membership change waits for %1, which are not running.</source>
+        <translation>成员变更在等待未在运行的 %1。</translation>
+    </message>
+    <message>
+        <source>No membership change is under way.</source>
+        <translation>当前没有进行中的成员变更。</translation>
+    </message>
+    <message>
+        <source>%1 has been working on it since %2.</source>
+        <translation>%1 从 %2 起就在处理这次变更。</translation>
+    </message>
+    <message>
+        <source>The membership change was given up, because %1 did not catch up in time.</source>
+        <translation>%1 没有及时追上，所以成员变更被放弃了。</translation>
+    </message>
+    <message>
+        <source>%1 waited from %2 to %3.</source>
+        <translation>%1 从 %2 等到了 %3。</translation>
+    </message>
+    <message>
+        <source>The membership change waits for an entry to be committed.</source>
+        <translation>成员变更在等待一个条目被提交。</translation>
+    </message>
+    <message>
+        <source>The membership change waits for %1 to catch up.</source>
+        <translation>成员变更在等待 %1 追上。</translation>
+    </message>
+    <message>
+        <source>It changes the voters only after every new node has caught up.</source>
+        <translation>所有新节点都追上之后，它才会更换投票成员。</translation>
+    </message>
+    <message>
+        <source>The voters are still %1, and they can commit other entries.</source>
+        <translation>投票成员仍是 %1，它们可以提交其他条目。</translation>
+    </message>
+    <message>
+        <source>Why did the membership change fail?</source>
+        <translation>成员变更为什么失败了？</translation>
+    </message>
+    <message>
+        <source>Why is the membership change not finished?</source>
+        <translation>成员变更为什么还没有完成？</translation>
+    </message>
+    <message>
+        <source>The request&apos;s entry is committed, but no reply has reached the client.</source>
+        <translation>请求的条目已提交，但客户端还没有收到响应。</translation>
+    </message>
+    <message>
+        <source>Another entry was committed in place of the request&apos;s, and the client does not know that.</source>
+        <translation>请求的条目所在的位置上提交了另一个条目，而客户端并不知情。</translation>
+    </message>
+    <message>
+        <source>%1 stopped at %2 before it replied, and no other node replies for it.</source>
+        <translation>%1 还没响应就在 %2 停止了，其他节点不会代它响应。</translation>
+    </message>
+    <message>
+        <source>The request waits because the new leader, %1, does not have its entry.</source>
+        <translation>请求在等待，因为新的领导者 %1 没有它的条目。</translation>
+    </message>
+    <message>
+        <source>the membership change is completed</source>
+        <translation>成员变更得以完成</translation>
+    </message>
+    <message>
+        <source>%1 was out of touch with %2 until %3, and its term rose from %4 to %5. %2 saw that term at %6 and stepped down.</source>
+        <translation>%1 与 %2 失去联系直到 %3，任期从 %4 升到了 %5。%2 在 %6 看到这个任期后退位。</translation>
+    </message>
+    <message>
+        <source>%1 was a slow leader: it handled its followers&apos; replies too late, and stepped down.</source>
+        <translation>%1 是个很慢的领导者：它处理跟随者的响应太迟，于是退位了。</translation>
+    </message>
+    <message>
+        <source>%1 came back with a higher term and deposed the healthy leader %2.</source>
+        <translation>%1 带着更高的任期回来，迫使正常的领导者 %2 退位。</translation>
+    </message>
+    <message>
+        <source>%1 came back with a higher term and deposed the healthy leader %2, which PreVote prevents.</source>
+        <translation>%1 带着更高的任期回来，迫使正常的领导者 %2 退位，而 PreVote 可以防止这种情况。</translation>
+    </message>
+    <message>
+        <source>%2 was a slow leader: its heartbeats came so late that %1 started an election.</source>
+        <translation>%2 是个很慢的领导者：它的心跳来得太迟，于是 %1 发起了选举。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s clock ran fast, so it timed out early and deposed the healthy leader %2.</source>
+        <translation>%1 的时钟偏快，所以它提前超时，迫使正常的领导者 %2 退位。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s clock ran fast, so it timed out early and challenged the leader %2.</source>
+        <translation>%1 的时钟偏快，所以它提前超时，向领导者 %2 发起了挑战。</translation>
+    </message>
+    <message>
+        <source>%2&apos;s clock ran slow, so its heartbeats came too rarely and %1 started an election.</source>
+        <translation>%2 的时钟偏慢，心跳间隔太长，于是 %1 发起了选举。</translation>
+    </message>
+    <message>
+        <source>%1 keeps coming back with a higher term</source>
+        <comment>because …</comment>
+        <translation>%1 一再带着更高的任期回来</translation>
+    </message>
+    <message>
+        <source>%1&apos;s clock runs fast, so that it times out early</source>
+        <comment>because …</comment>
+        <translation>%1 的时钟偏快，总是提前超时</translation>
+    </message>
+    <message>
+        <source>The two leaders, %1 and %2, overlapped for %3.</source>
+        <translation>两个领导者 %1 和 %2 同时在任了 %3。</translation>
+    </message>
+    <message>
+        <source>Raft allows one leader per term, and %1 was the leader of the earlier term %2.</source>
+        <translation>Raft 允许每个任期有一个领导者，而 %1 是较早的任期 %2 的领导者。</translation>
     </message>
 </context>
 </TS>
