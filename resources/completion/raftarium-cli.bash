@@ -122,9 +122,9 @@ _raftarium_cli()
         *) paths=default ;;
         esac ;;
     'grade '*)
-        options+=' --exercise --points --roster --regrade --csv --excel --moodle --canvas --gradescope --json --force'
+        options+=' --exercise --points --roster --regrade --csv --excel --moodle --canvas --only --gradescope --json --force'
         case $previous in
-        --exercise|--points|--roster) ;;
+        --exercise|--points|--roster|--only) ;;
         --csv|--excel|--moodle|--canvas|--gradescope) paths=default ;;
         *) paths=default ;;
         esac ;;
