@@ -235,8 +235,8 @@ private Q_SLOTS:
         const int captions = static_cast<int>(theatre.teller.story().captions.size());
         for (int i = 0; i < captions; ++i) {
             QTRY_COMPARE(theatre.teller.position().caption, i);
-            QTRY_VERIFY(!theatre.session.isRunning());
-            QCOMPARE(theatre.shown(), theatre.placeOf(i));
+            // A frame can pass the caption, and end where the Lab waits. The teller goes back after that frame.
+            QTRY_VERIFY(!theatre.session.isRunning() && theatre.shown() == theatre.placeOf(i));
             QCOMPARE(theatre.teller.position().place, StoryPanel::Place::Story);
             theatre.teller.togglePlay();
         }

@@ -12,7 +12,6 @@
 #include "raftcore/trace/observe/witness.h"
 #include "tests/support/testclass.h"
 
-#include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -467,7 +466,9 @@ private Q_SLOTS:
         const auto cluster =
             cluster::LabCluster::create(optionsFor(1), {.rate = 10, .paused = true}, monitors());
         cluster::LabCluster& paced = **cluster;
-        const QSignalSpy failures(&paced, &cluster::Cluster::failed);
+        QStringList failures; // A QSignalSpy would be written on the cluster's thread.
+        const QObject receiver;
+        connect(&paced, &cluster::Cluster::failed, &receiver, [&](const QString& text) { failures << text; });
         paced.submit(command::Step{command::Step::Until::Leader});
         const auto hasLeader = [&] {
             return trace::History(paced.trace()).stateAfter(paced.trace()->size()).leader() != nullptr;
