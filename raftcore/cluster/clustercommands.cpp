@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/cluster/clustercore.h"
+#include "raftcore/cluster/lostdisks.h"
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/cluster/commands/commandtexts.h"
 #include "raftcore/cluster/packets/selectors.h"
@@ -46,6 +47,18 @@ Result<Ok> ClusterCore::carryOut(const Command& command, bool mayWait)
     if (isOfTheClock(command))
         return Ok{}; // its driver's
     const Command named = withExactNames(command, nodeIds());
+    if (const auto* force = std::get_if<command::ForceRecovery>(&named)) {
+        const Result<ServerNode*> survivor = findRunning(force->node.isEmpty() ? nodeWithBestLog() : force->node);
+        std::vector<Command> wipes;
+        if (survivor && survivor.value()->replica)
+            wipes = commandsAfterForcing(*this, survivor.value()->replica->raft());
+        const Result<Ok> forced = carryOutResolved(named, mayWait);
+        if (!forced)
+            return forced;
+        for (const Command& each : wipes) // Each is recorded as a command, so a replay does not derive them again.
+            (void)carryOutResolved(each, mayWait);
+        return forced;
+    }
     // A fault is recorded with its selectors, because it repeats and is healed by them.
     if (std::holds_alternative<command::Inflict>(named) || std::holds_alternative<command::HealSame>(named) || followsLeader(named))
         return carryOutResolved(named, mayWait);

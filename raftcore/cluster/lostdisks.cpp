@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // What the operator of a cluster does about lost disks (docs/recovery.md). The nodes decide everything else.
-#include "raftcore/cluster/clustercore.h"
+#include "raftcore/cluster/lostdisks.h"
 
 #include "raftcore/text/text.h"
 
@@ -111,6 +111,27 @@ Result<Ok> ClusterCore::forceRecovery(const NodeId& wanted)
     record(survivor.id(), trace::AdminGiven{"force-recovery", {}, {}, false, {}});
     survivor.replica->forceRecovery(survivor.localNow(), survivor);
     return Ok{};
+}
+
+// The survivor may use a term again, and Raft would then take the old entries for the new ones. Nobody can see the log
+// of a node that is down, so it loses its disk in any case.
+std::vector<Command> commandsAfterForcing(const ClusterCore& cluster, const Raft& survivor)
+{
+    const Log& forced = survivor.log();
+    const auto isPartOfForced = [&forced](const Log& log) {
+        return log.lastIndex() < forced.baseIndex() ? log.lastTerm() <= forced.baseTerm()
+                                                    : forced.termAt(log.lastIndex()) == log.lastTerm();
+    };
+    std::vector<Command> commands;
+    for (const NodeId& id : cluster.nodeIds()) {
+        const ServerNode& node = *cluster.node(id);
+        if (node.replica ? isPartOfForced(node.replica->raft().log()) : node.incarnation.isZero())
+            continue;
+        commands.emplace_back(command::Inflict{trace::fault::Wipe{id}});
+        if (node.isUp())
+            commands.emplace_back(command::StartNode{id});
+    }
+    return commands;
 }
 
 } // namespace raft::cluster

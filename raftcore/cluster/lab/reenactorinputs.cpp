@@ -61,7 +61,11 @@ void Reenactor::driveCommand(const trace::CommandGiven& given)
         return cannot(command.error());
     const auto wait = lines->root().FindMember("wait");
     const bool mayWait = wait != lines->root().MemberEnd() && wait->value.IsTrue();
-    (void)core().carryOut(*command, mayWait); // what comes of it is compared
+    // What comes of it is compared. The wipes after a forced recovery, if there were any, are the next commands.
+    if (std::holds_alternative<command::ForceRecovery>(*command))
+        (void)core().carryOutResolved(*command, mayWait);
+    else
+        (void)core().carryOut(*command, mayWait);
     if (m_made.empty())
         return differ(m_recorded.front(), nullptr);
     ++m_report.inputs;

@@ -248,6 +248,28 @@ private Q_SLOTS:
         }
     }
 
+    // The forced recovery uses term 1 again, so Raft would take S2's old entry for the new one at that index.
+    void aNodeThatAForcedRecoveryLeftOutLosesItsLog()
+    {
+        for (const bool isDown : {false, true}) {
+            Scene scene(3);
+            QCOMPARE(scene.ask(s1, "set y old"), "ok");
+            scene.give(isDown ? Command(command::KillNode{s2})
+                              : command::Inflict{trace::fault::Cut{{}, {s2}}});
+            for (const NodeId& node : {s1, s3}) {
+                scene.wipe(node);
+                scene.give(command::StartNode{node}, 500ms);
+            }
+            scene.give(command::ForceRecovery{s3}, 1s);
+            QCOMPARE(scene.ask(s3, "set x new"), "ok");
+            scene.give(command::HealAll{}, 2s);
+            scene.give(command::Transfer{s2}, 200ms);
+            QCOMPARE(scene.ask(s2, "get y"), "error: no such key: y");
+            for (const QString& code : scene.verdict().split(' '))
+                QVERIFY2(code.endsWith("(excused)"), qPrintable(code));
+        }
+    }
+
     void aStandstillWithoutEventsIsReportedAtTheEnd()
     {
         Scene scene(1);
