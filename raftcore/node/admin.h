@@ -55,7 +55,9 @@ struct NodeStatus {
     // The state machine or a callback has held the node's thread up for an election timeout, so the rest is as old as
     // that. After NodeOptions::maxStall, the node counts as a follower without a leader.
     bool isStalled = false;
-    std::string identity{}; // of its cluster; empty until the first commit
+    std::string identity{};     // of its cluster; empty until the first commit
+    std::uint64_t epoch = 0;    // counts the cluster's forced recoveries
+    bool isDiskStalled = false; // its disk has finished no write for half of NodeOptions::requestTimeout
 };
 
 // An IPv4 socket cannot reach an IPv6 one. A socket at QHostAddress::Any reaches both.

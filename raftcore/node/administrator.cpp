@@ -47,7 +47,7 @@ void Administrator::applied(Index index, const Entry& entry)
         else if (auto rejection = rejectionOf(entry.data, asked.index))
             asked.rejection = std::move(rejection);
     }
-    if (const auto order = adminOrderOf(entry.data))
+    if (const auto order = adminOrderOf(entry.data); order && !std::holds_alternative<Barrier>(*order))
         enqueue(index, entry, *order);
 }
 
@@ -121,7 +121,10 @@ std::optional<Answer> Administrator::outcome(Time now, const Asked& asked) const
     const bool isCurrent = (!asked.index.isZero() && asked.index <= m_replica.appliedIndex())
         || (std::holds_alternative<client::TransferLeader>(asked.order) && asked.attempts > 0
             && m_replica.raft().currentTerm() > asked.term);
-    if (asked.isCompleted || (isCurrent && isFulfilled(asked.order, asked.firstLeader)))
+    const bool isDone = std::holds_alternative<Barrier>(asked.order)
+        ? asked.index <= m_replica.raft().durableIndex()
+        : isFulfilled(asked.order, asked.firstLeader);
+    if (asked.isCompleted || (isCurrent && isDone))
         return RequestAccepted{{}, m_replica.appliedIndex(), {}};
     if (waitsForRecovery(now, asked))
         return std::nullopt;

@@ -94,6 +94,7 @@ private:
     Duration m_timeout;
     Answered m_answered;
     std::uint64_t m_serial = 0;
+    Term m_ledTerm; // the latest in which this node led
     std::list<Asked> m_asked;
     std::deque<Task> m_tasks;
 };

@@ -3,6 +3,7 @@
 #include "raftcore/node/administrator.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace raft {
 
@@ -74,6 +75,10 @@ void Administrator::observe(const Observation& observation)
 void Administrator::lead(Time now)
 {
     const Raft& raft = m_replica.raft();
+    if (raft.role() == Role::Leader && std::exchange(m_ledTerm, raft.currentTerm()) != raft.currentTerm()) {
+        for (std::string& move : m_peers.unloggedMoves())
+            append(now, std::move(move));
+    }
     while (!m_tasks.empty()) {
         Task& task = m_tasks.front();
         if (raft.role() != Role::Leader || raft.currentTerm() != task.term
@@ -198,6 +203,8 @@ std::optional<Why> Administrator::reasonToTakeBack(Time now, const Task& task) c
     const std::optional<Roster::Kinship> kinship = m_peers.kinshipSince(add->id, task.beganAt);
     if (kinship == Roster::Kinship::OtherCluster)
         return why::BadMembers{newcomer + " has the file of another cluster; start it with a new file"};
+    if (kinship == Roster::Kinship::OtherHistory)
+        return why::BadMembers{newcomer + " has entries that this cluster lacks; start it with a new file"};
     if (kinship == Roster::Kinship::OtherFounders)
         return why::BadMembers{newcomer + " was started as a founder; start it with a new file, to join"};
     // An address that was mistyped must not hold up the other requests.

@@ -21,7 +21,7 @@ std::string adminText(const AdminOrder& order)
         return "remove " + remove->id.toString();
     if (const auto* transfer = std::get_if<client::TransferLeader>(&order))
         return "transfer " + transfer->to.toString();
-    return "cancel";
+    return std::holds_alternative<Barrier>(order) ? "barrier" : "cancel";
 }
 
 std::optional<AdminOrder> adminOrderOf(const std::string& text)
@@ -38,6 +38,8 @@ std::optional<AdminOrder> adminOrderOf(const std::string& text)
         return client::TransferLeader{NodeId(name)};
     if (verb == "cancel" && name.empty())
         return CancelChanges{};
+    if (verb == "barrier" && name.empty())
+        return Barrier{};
     return std::nullopt;
 }
 

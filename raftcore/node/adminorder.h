@@ -8,11 +8,12 @@
 namespace raft {
 
 struct CancelChanges { }; // not in client::AdminRequest, because programs visit that variant
+struct Barrier { }; // changes nothing; accepted when this node's disk holds all that was committed before it
 using AdminOrder =
-    std::variant<client::AddMember, client::RemoveMember, client::TransferLeader, CancelChanges>;
+    std::variant<client::AddMember, client::RemoveMember, client::TransferLeader, CancelChanges, Barrier>;
 
 AdminOrder toAdminOrder(const client::AdminRequest& request);
-// "add S4 127.0.0.1:7004", "add-learner …", "remove S1", "transfer S2" or "cancel"
+// "add S4 127.0.0.1:7004", "add-learner …", "remove S1", "transfer S2", "cancel" or "barrier"
 std::string adminText(const AdminOrder& order);
 std::optional<AdminOrder> adminOrderOf(const std::string& text);
 

@@ -14,6 +14,8 @@ namespace {
 
 // A node that is woken later than this was stopped or suspended. A busy machine is quicker.
 constexpr Duration maxLateness{100'000};
+// A cluster that can elect a leader rarely needs more attempts than this.
+constexpr int electionsBeforeForcing = 4;
 
 DrawElectionTimeout drawFrom(std::uint64_t seed, const NodeId& node, Incarnation incarnation)
 {
@@ -93,7 +95,8 @@ Result<Ok> EmbeddedNode::start(storage::Contents contents)
     // So it recovers, like a node that lost its file.
     Restored& restored = contents.restored;
     const bool isNewJoiner = m_options.joins && restored.log.lastIndex().isZero();
-    restored.hasForgotten = restored.hasForgotten || isNewJoiner || (m_options.lostFile && contents.isNew);
+    restored.hasForgotten = restored.hasForgotten || isNewJoiner || m_options.restoredFile
+        || (m_options.lostFile && contents.isNew);
     if (contents.isNew && contents.notes.empty()) // a disk in memory
         contents.notes = firstNotes();
     auto roster = Roster::open(contents.notes, restored, founders(), m_options.id, contents.diskId);
@@ -118,6 +121,7 @@ Result<Ok> EmbeddedNode::start(storage::Contents contents)
     const std::uint64_t timeoutSeed = m_options.seed != 0 ? m_options.seed : m_randomness.seed;
     m_replica.emplace(std::move(options), restored, drawFrom(timeoutSeed, m_options.id, incarnation),
                       std::move(machine));
+    m_replica->setNoOpData(m_randomness.tag);
     if (roster->identity().empty() && !m_randomness.identity.empty())
         m_replica->setNoOpData(Roster::proposal(m_randomness.identity, !restored.log.lastIndex().isZero()));
     m_peers.emplace(
@@ -127,6 +131,7 @@ Result<Ok> EmbeddedNode::start(storage::Contents contents)
                             [this](std::uint64_t serial, const Answer& outcome) {
                                 answer(m_randomness.client, serial, outcome);
                             });
+    m_health.emplace(m_options, *m_replica, host, *m_peers, m_log);
     m_lostTime = m_io.clock(); // The node's time begins now, however long the file took to open.
     m_replica->start(readClock(), *this);
     if (m_failure) {
@@ -134,8 +139,17 @@ Result<Ok> EmbeddedNode::start(storage::Contents contents)
         return Error{*m_failure};
     }
     m_peers->logChanged(); // the snapshot is restored only now
+    reportOptions(contents.isNew);
     handle([] { });
     return Ok{};
+}
+
+void EmbeddedNode::reportOptions(bool isFileNew)
+{
+    if (m_options.restoredFile)
+        m_log.restoredFileTaken();
+    else if (m_options.lostFile && !isFileNew && !m_replica->raft().hasForgotten())
+        m_log.lostFileIgnored();
 }
 
 void EmbeddedNode::shutDown()
@@ -164,7 +178,8 @@ void EmbeddedNode::handle(const Input& input)
     if (!m_replica || m_isStopped)
         return;
     readClock();
-    m_keepAlive.beginInput(m_now + m_lostTime);
+    m_inputBeganAt = m_now + m_lostTime;
+    m_keepAlive.beginInput(m_inputBeganAt);
     // A lease rests on a clock that never stood still (dissertation §6.4.1).
     if (std::exchange(m_hasLostTime, false) && isAlive())
         m_replica->loseLease(m_now, *this);
@@ -185,9 +200,12 @@ void EmbeddedNode::handle(const Input& input)
 void EmbeddedNode::settle()
 {
     m_administrator->proceed(readClock());
+    if (m_forcing)
+        pursueForcedRecovery();
+    m_health->review(m_now, m_now + m_lostTime - m_inputBeganAt + std::exchange(m_callbackTime, {}));
     m_peers->serve(m_now);
     if (!m_peers->identity().empty())
-        m_replica->setNoOpData({});
+        m_replica->setNoOpData(m_randomness.tag);
     else if (!m_randomness.identity.empty() && !m_replica->raft().commitIndex().isZero())
         m_replica->setNoOpData(
             Roster::proposal(m_randomness.identity, true)); // It has joined an older cluster.
@@ -195,8 +213,10 @@ void EmbeddedNode::settle()
     m_recorder.flush();
     reportChanges();
     arm(m_subscriptions.deliver(m_replica->raft().log(), m_replica->appliedIndex()));
-    if (m_keepAlive.endInput())
+    if (m_keepAlive.endInput()) {
+        m_callbackTime = m_io.clock() - m_lostTime - m_now;
         publishStatus(true);
+    }
 }
 
 void EmbeddedNode::reportChanges()
@@ -251,6 +271,8 @@ void EmbeddedNode::arm(bool atOnce)
         atOnce ? m_now : std::min(m_peers->deadline(), m_administrator->deadline().value_or(Time::max()));
     for (const std::optional<Time>& deadline : m_deadlines)
         next = std::min(next, deadline.value_or(next));
+    if (m_forcing) // No timer runs in a node that recovers.
+        next = std::min(next, m_now + m_options.heartbeatInterval);
     m_armed = next;
     m_io.wakeAt(next + m_lostTime);
 }
@@ -291,13 +313,17 @@ void EmbeddedNode::durable(WriteToken token)
     handle([&] {
         RAFT_ASSERT(token <= m_written.token);
         m_recorder.record(trace::WriteDurable{token});
+        m_health->diskAnswered();
         m_replica->durable(m_now, token, *this);
     });
 }
 
 void EmbeddedNode::notesStored()
 {
-    handle([this] { m_peers->notesStored(); });
+    handle([this] {
+        m_health->diskAnswered();
+        m_peers->notesStored();
+    });
 }
 
 void EmbeddedNode::snapshotStaged(SnapshotPtr snapshot)
@@ -363,14 +389,36 @@ void EmbeddedNode::takeSnapshot()
 void EmbeddedNode::forceRecovery()
 {
     handle([this] {
-        const Raft& raft = m_replica->raft();
-        if (raft.configuration().voters.empty())
+        if (m_replica->raft().configuration().voters.empty())
             return m_log.cannotForce();
-        m_log.forced(raft.log().lastTerm(), raft.log().lastIndex());
-        m_wasRecovering = false; // It has not caught up.
-        m_recorder.record(trace::AdminGiven{"force-recovery", {}, {}, false, {}});
-        m_replica->forceRecovery(m_now, *this);
+        m_forcing = m_forcing.value_or(Forcing{.since = m_now});
     });
+}
+
+// A new epoch shuts out every member with a better log, so it begins only if the cluster cannot do without. That is
+// the case when a majority has been running for some elections, and has found no leader.
+void EmbeddedNode::pursueForcedRecovery()
+{
+    using enum Forcing::State;
+    const Raft& raft = m_replica->raft();
+    const Forcing::State state = m_peers->hasLeader(m_now, m_options.electionTimeoutMax) ? HasLeader
+        : m_peers->canBeElected(m_now)                                                   ? IsNeeded
+                                                                                         : LacksMajority;
+    if (state != m_forcing->state)
+        m_forcing = {state, m_now};
+    if (m_now < m_forcing->since + electionsBeforeForcing * m_options.electionTimeoutMax)
+        return;
+    if (state == LacksMajority)
+        return m_log.forcingWaits(m_now);
+    m_forcing.reset();
+    if (state == HasLeader)
+        return m_log.forcingIgnored();
+    m_log.forced(raft.log().lastTerm(), raft.log().lastIndex());
+    m_wasRecovering = false; // It has not caught up.
+    m_recorder.record(trace::AdminGiven{"force-recovery", {}, {}, false, {}});
+    if (!m_randomness.tag.empty())
+        m_peers->beginEpoch(m_now);
+    m_replica->forceRecovery(m_now, *this);
 }
 
 } // namespace raft

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/node/administrator.h"
+#include "raftcore/node/health.h"
 #include "raftcore/node/subscriptions.h"
 #include "raftcore/storage/disk.h"
 
@@ -19,6 +20,8 @@ public:
         std::string client;   // the name of this node's user in entries
         std::string identity; // what this node proposes if it leads a cluster without one; empty: nothing
         std::uint64_t seed = 0;
+        // The data of this node's no-op entries; see LogHistory. Empty: none, and a forced recovery begins no epoch.
+        std::string tag{};
     };
 
     EmbeddedNode(NodeOptions options, Randomness randomness, NodeIo& io, SharedStatus& status);
@@ -72,6 +75,8 @@ private:
     void handle(const Input& input); // if the node is alive
     void settle();
     void reportChanges();
+    void reportOptions(bool isFileNew);
+    void pursueForcedRecovery();
     void stop(Why why);
 
     Time readClock();
@@ -86,6 +91,12 @@ private:
         Index lastIndex;
     };
 
+    struct Forcing { // a forced recovery that has not begun
+        enum class State : std::uint8_t { HasLeader, LacksMajority, IsNeeded };
+        State state = State::LacksMajority;
+        Time since{};
+    };
+
     NodeOptions m_options;
     Randomness m_randomness;
     NodeIo& m_io;
@@ -97,6 +108,8 @@ private:
     std::optional<Replica> m_replica;
     std::optional<Peers> m_peers;
     std::optional<Administrator> m_administrator;
+    std::optional<Health> m_health;
+    std::optional<Forcing> m_forcing;
     std::optional<std::string> m_failure; // why it must not go on
     bool m_isStopped = false;
     Written m_written;
@@ -112,6 +125,8 @@ private:
     Duration m_lostTime{};
     bool m_hasLostTime = false;
     Time m_now{}, m_receivedAt{};
+    Time m_inputBeganAt{};                          // by the clock
+    Duration m_callbackTime{};                      // that the last input took after its review
     std::optional<Time> m_armed;                    // when it expects to be woken
     std::array<std::optional<Time>, 5> m_deadlines; // by Timer
 };

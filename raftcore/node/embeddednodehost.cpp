@@ -121,6 +121,8 @@ void EmbeddedNode::publishStatus(bool withFollowers)
     m_status.update([&](NodeStatus& status) {
         status.isRunning = true;
         status.isStalled = false;
+        status.isDiskStalled = m_health->isDiskStalled();
+        status.epoch = m_peers->epoch();
         status.isRecovering = raft.hasForgotten();
         status.role = raft.role();
         status.term = raft.currentTerm();

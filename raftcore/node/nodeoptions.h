@@ -23,7 +23,7 @@ struct NodeOptions {
     QByteArray key{};             // for HMAC; needed unless every address is a loopback address
     QString file{};               // the node's database; empty: in memory, and gone with the node
     // The node was a member before, and its file is lost: it may have forgotten votes and entries, so it has no vote until
-    // it has caught up. The new file remembers that over restarts; where a whole file is there, this says nothing. If more than
+    // it has caught up. The new file remembers that over restarts; where a whole file is there, this is ignored. If more than
     // half of the nodes have lost their files, the cluster stops until NodeChannel::forceRecovery(). Members that knew the
     // old file notice the loss without this option, but they may all be down.
     bool lostFile = false;
@@ -52,6 +52,12 @@ struct NodeOptions {
     std::function<void(const std::string& line)> log{};
     // This node has learned of a new leader, which may be itself, or has lost the one it had. On the node's thread.
     std::function<void(std::optional<NodeId> leader, Term term)> leaderChanged{};
+    // The file is an older copy, such as a backup. The node recovers as after `lostFile`, but keeps the file's entries. It
+    // does so at every start with this option, so give it only once.
+    bool restoredFile = false;
+    // The new addresses of members that have moved. They replace those in `members` and in the file, and a leader stores
+    // them in the log. Give the same ones to every member.
+    std::map<NodeId, UdpAddress> movedMembers{};
 
     static constexpr std::size_t maxBatchBytes = (1U << 20U) + 4'096; // 1 MiB, and room for a command around it
 };

@@ -14,6 +14,11 @@ QString nameOf(const NodeId& node)
     return QString::fromStdString(node.toString());
 }
 
+qlonglong millisecondsOf(Duration duration)
+{
+    return std::chrono::duration_cast<std::chrono::milliseconds>(duration).count();
+}
+
 } // namespace
 
 OperatorLog::OperatorLog(const NodeId& self, Sink sink) : m_self(nameOf(self)), m_sink(std::move(sink)) { }
@@ -54,7 +59,20 @@ void OperatorLog::wrongAddress(Time now, const NodeId& sender, const UdpAddress&
 {
     if (isDue(now, "address " + sender.toString()))
         write(tr("Rejected a datagram from %1 at %2, because this node knows %1 at %3.")
-                  .arg(nameOf(sender), from.toString(), expected.toString()));
+                  .arg(nameOf(sender), from.toString(), expected.toString())
+              + u' '
+              + tr("If %1 has moved, restart every member with movedMembers %1=%2.")
+                    .arg(nameOf(sender), from.toString()));
+}
+
+void OperatorLog::ownAddressDiffers(Time now, const UdpAddress& known, const UdpAddress& own)
+{
+    if (isDue(now, "own address"))
+        write(tr("This node hears no leader. It runs at %1, but the members know it at %2.")
+                  .arg(own.toString(), known.toString())
+              + u' '
+              + tr("If %1 has moved, restart every member with movedMembers %1=%2.")
+                    .arg(m_self, own.toString()));
 }
 
 void OperatorLog::noMember(Time now, const NodeId& sender, const UdpAddress& from)
@@ -75,6 +93,15 @@ void OperatorLog::otherFounders(Time now, const NodeId& sender, const UdpAddress
 {
     if (isDue(now, "founders " + sender.toString()))
         write(tr("Rejected %1 at %2, because it was started with other founders than this node.")
+                  .arg(nameOf(sender), from.toString()));
+}
+
+void OperatorLog::otherHistory(Time now, const NodeId& sender, const UdpAddress& from)
+{
+    if (isDue(now, "history " + sender.toString()))
+        write(tr("Rejected %1 at %2, because its log does not fit this node's. One of the two was left out "
+                 "of a "
+                 "forced recovery or a restore.")
                   .arg(nameOf(sender), from.toString()));
 }
 
@@ -117,11 +144,48 @@ void OperatorLog::ownDiskOutdated(const NodeId& witness)
               .arg(nameOf(witness)));
 }
 
-void OperatorLog::recoveryWaits(Time now)
+void OperatorLog::restoredFileTaken()
 {
-    if (isDue(now, "recovery"))
-        write(tr("This node cannot recover, because it hears no leader. If most members have lost their "
-                 "files, only a forced recovery restarts the cluster."));
+    write(
+        tr("This node recovers because of restoredFile, and has no vote until then. Leave that option out at "
+           "the next start."));
+}
+
+void OperatorLog::lostFileIgnored()
+{
+    write(tr("The option lostFile is ignored, because this node has a whole file. If that file is an older "
+             "copy, stop the node now and start it with restoredFile."));
+}
+
+void OperatorLog::recoveryWaits(Time now, const std::vector<NodeId>& absent,
+                                const std::optional<NodeId>& newestLog)
+{
+    QStringList names;
+    for (const NodeId& member : absent)
+        names += nameOf(member);
+    QStringList sentences{tr("This node cannot recover, because it hears no leader.")};
+    if (!names.isEmpty())
+        sentences += tr("First start these members if they still have their files, because they may hold the "
+                        "newest writes: %1.")
+                         .arg(names.join(QLatin1String(", ")));
+    sentences += newestLog
+        ? tr("If most members have lost their files, use forceRecovery at %1, because no running member has "
+             "a newer log.")
+              .arg(nameOf(*newestLog))
+        : tr("If most members have lost their files, use forceRecovery at the member with the newest log.");
+    // Other advice is worth a line at once.
+    const QString line = sentences.join(u' ');
+    if (isDue(now, line.toStdString()))
+        write(line);
+}
+
+void OperatorLog::noDataHeard(Time now)
+{
+    if (isDue(now, "no data"))
+        write(
+            tr("This node cannot recover, because it hears no member that has data. Start the other members, "
+               "including those that were added later, or restore a backup. A forced recovery would begin "
+               "with an empty state."));
 }
 
 void OperatorLog::recovered()
@@ -142,6 +206,18 @@ void OperatorLog::cannotForce()
     write(tr("This node cannot force a recovery, because it has not joined a cluster yet."));
 }
 
+void OperatorLog::forcingWaits(Time now)
+{
+    if (isDue(now, "forcing"))
+        write(tr("The forced recovery waits until a majority of the voters is running. Start those that have "
+                 "lost their files with lostFile."));
+}
+
+void OperatorLog::forcingIgnored()
+{
+    write(tr("forceRecovery is ignored, because the cluster has a leader."));
+}
+
 void OperatorLog::removed()
 {
     write(tr("This node has been removed from the cluster. Stop it."));
@@ -151,7 +227,7 @@ void OperatorLog::stalled(Duration limit)
 {
     write(tr("The state machine or a callback has blocked this node for more than %1 ms. The other members "
              "now treat it as down.")
-              .arg(std::chrono::duration_cast<std::chrono::milliseconds>(limit).count()));
+              .arg(millisecondsOf(limit)));
 }
 
 void OperatorLog::resumed()
@@ -159,31 +235,83 @@ void OperatorLog::resumed()
     write(tr("This node is no longer blocked."));
 }
 
+void OperatorLog::slowStep(Time now, Duration step)
+{
+    if (isDue(now, "step"))
+        write(tr("The state machine or a callback took %1 ms for one step. Requests can time out meanwhile.")
+                  .arg(millisecondsOf(step)));
+}
+
+void OperatorLog::diskStalled(Time now, Duration since, bool isNews)
+{
+    if (isDue(now, "own disk") || isNews)
+        write(tr("This node's disk has finished no write for %1 ms. Until it does, the node cannot vote or "
+                 "acknowledge entries. Check the disk.")
+                  .arg(millisecondsOf(since)));
+}
+
+void OperatorLog::diskResumed()
+{
+    write(tr("This node's disk writes again."));
+}
+
+void OperatorLog::givesWay(Time now, const NodeId& successor, bool isForDisk)
+{
+    const QString line = isForDisk
+        ? tr("This node hands the leadership to %1, because its disk does not answer.")
+        : tr("This node hands the leadership to %1, because its state machine or a callback is too slow.");
+    if (isDue(now, line.toStdString() + successor.toString()))
+        write(line.arg(nameOf(successor)));
+}
+
 void OperatorLog::stopped(const std::string& reason)
 {
     write(tr("This node has stopped. %1").arg(QString::fromStdString(reason)));
 }
 
+// A node cannot know which of two sets of data its operator wants, so it names the way to each.
+std::string OperatorLog::withChoice(const QString& problem, const NodeId& leader)
+{
+    const QStringList sentences{
+        problem, tr("Do not delete this node's files, because they may be the only copy of their data."),
+        tr("To go on with this node's data, stop the other members, move their files to a safe place, start "
+           "them with lostFile, and start this node again with forceRecovery."),
+        tr("To go on with the data of %1, move this node's files to a safe place and start it with lostFile.")
+            .arg(nameOf(leader))};
+    return sentences.join(u' ').toStdString();
+}
+
 std::string OperatorLog::strayFile(const NodeId& leader)
 {
-    return tr("This node's file belongs to another cluster than the one that %1 leads. To make the node a "
-              "member of that cluster, move its files away and start it with lostFile.")
-        .arg(nameOf(leader))
-        .toStdString();
+    return withChoice(
+        tr("This node's file belongs to another cluster than the one that %1 leads.").arg(nameOf(leader)),
+        leader);
+}
+
+std::string OperatorLog::strayHistory(const NodeId& leader, bool wasForced)
+{
+    const QString problem = wasForced
+        ? tr("The cluster that %1 leads was restarted by a forced recovery, without this node's newest "
+             "entries.")
+        : tr("The cluster that %1 leads has gone on without this node's newest entries, as after a forced "
+             "recovery or the restore of an older file.");
+    return withChoice(problem.arg(nameOf(leader)), leader);
 }
 
 std::string OperatorLog::strayEntries(const NodeId& leader, Index first)
 {
-    return tr("The leader %1 has another entry at index %2 than this node has committed, as after a forced "
-              "recovery at a node with an older log. Move this node's files away and start it with lostFile.")
-        .arg(nameOf(leader), QString::number(first.value()))
-        .toStdString();
+    return withChoice(
+        tr("The leader %1 has another entry at index %2 than this node has committed, as after a "
+           "forced recovery at a node with an older log.")
+            .arg(nameOf(leader), QString::number(first.value())),
+        leader);
 }
 
 std::string OperatorLog::strayFounders(const NodeId& leader)
 {
-    return tr("The cluster that %1 leads has other founders than this node's options name. Delete the node's "
-              "files, and start it with the cluster's founders, or to join.")
+    return tr("The cluster that %1 leads has other founders than this node's options name. Move the node's "
+              "files "
+              "to a safe place, and start it with the cluster's founders, or to join.")
         .arg(nameOf(leader))
         .toStdString();
 }

@@ -27,28 +27,41 @@ public:
     void noMember(Time now, const NodeId& sender, const UdpAddress& from);
     void otherCluster(Time now, const NodeId& sender, const UdpAddress& from);
     void otherFounders(Time now, const NodeId& sender, const UdpAddress& from);
+    void otherHistory(Time now, const NodeId& sender, const UdpAddress& from);
+    void ownAddressDiffers(Time now, const UdpAddress& known, const UdpAddress& own);
     void lostDisk(Time now, const NodeId& sender);
     void moved(Time now, const NodeId& member, const UdpAddress& to);
     void silent(const NodeId& member, const UdpAddress& address);
     void answersAgain(const NodeId& member);
     void ownDiskLost(const NodeId& witness);
     void ownDiskOutdated(const NodeId& witness);
-    void recoveryWaits(Time now);
+    void restoredFileTaken();
+    void lostFileIgnored();
+    void recoveryWaits(Time now, const std::vector<NodeId>& absent, const std::optional<NodeId>& newestLog);
+    void noDataHeard(Time now);
     void recovered();
     void forced(Term lastTerm, Index lastIndex);
     void cannotForce();
+    void forcingWaits(Time now);
+    void forcingIgnored();
     void removed();
     void stalled(Duration limit); // from any thread
     void resumed();
+    void slowStep(Time now, Duration step);
+    void diskStalled(Time now, Duration since, bool isNews);
+    void diskResumed();
+    void givesWay(Time now, const NodeId& successor, bool isForDisk);
     void stopped(const std::string& reason);
 
     // Why a node stops that has found the leader of another cluster in the place of one of its members.
     static std::string strayFile(const NodeId& leader);
     static std::string strayFounders(const NodeId& leader);
+    static std::string strayHistory(const NodeId& leader, bool wasForced);
     static std::string strayEntries(const NodeId& leader,
                                     Index first); // which a forced recovery has given up
 
 private:
+    static std::string withChoice(const QString& problem, const NodeId& leader);
     bool isDue(Time now, const std::string& topic);
 
     QString m_self;

@@ -44,6 +44,8 @@ Peers::Peers(const Parts& parts, Roster roster, Incarnation incarnation, std::ui
     , m_seed(seed)
 {
     m_roster.marks().beginStart(incarnation, randomNumber());
+    if (m_node.options.restoredFile)
+        renameOwnDisk();
     if (m_node.recorder.isOn())
         m_packets =
             randomNumber() >> 5U; // tells this start's packets from another's, and leaves room to count
@@ -69,6 +71,8 @@ const Addresses& Peers::addresses()
     ++m_addressesVersion;
     m_addresses = m_node.book.latest(m_node.replica.raft().log(), m_node.replica.appliedIndex());
     m_addresses.insert(m_node.options.members.begin(), m_node.options.members.end());
+    for (const auto& [id, address] : m_node.options.movedMembers)
+        m_addresses[id] = address;
     // A provisional address holds until the log says something new about that node.
     std::erase_if(m_provisional, [this](const auto& each) {
         const auto listed = m_addresses.find(each.first);
@@ -104,7 +108,13 @@ void Peers::send(Time now, const NodeId& to, Message message)
         result->unknown = true;
         putReason(*result, why::BadRequest{"the result is too large for this node's release"});
     }
-    FragmentSender& fragments = linkTo(to, now).sender;
+    Link& link = linkTo(to, now);
+    // A member of an earlier release does not know that it is rejected, and would add these entries to its own.
+    if (link.kinship == Roster::Kinship::OtherHistory && !link.history)
+        return;
+    if (link.history && link.greetedTerm != m_node.replica.raft().log().lastTerm())
+        sendDisks(to, now);
+    FragmentSender& fragments = link.sender;
     if (fragments.holds(message))
         return;
     const bool mustWait = fragments.keepOrder(message);
@@ -146,6 +156,13 @@ void Peers::sendDisks(const NodeId& to, Time now, bool asks)
     // Before this node has checked the member's sighting, a new mark would overwrite the evidence against its file.
     disks.mark = hasReadTheirs ? m_storedMark : std::nullopt;
     disks.seen = m_roster.marks().sightingOf(to);
+    m_roster.history().update(m_node.replica.raft());
+    disks.history = m_roster.history().outline();
+    link.greetedTerm = disks.history->last.term;
+    if (link.history)
+        disks.verdict = {link.history->last, fits(to, link)};
+    disks.declines = m_declines;
+    std::vector<wire::TermStart>& starts = disks.history->starts;
     const std::vector<wire::DiskRecord> records = m_roster.records();
     std::size_t perDatagram = wire::Disks::maxRecords;
     for (auto first = records.begin(); first != records.end() && perDatagram > 0;) {
@@ -153,6 +170,8 @@ void Peers::sendDisks(const NodeId& to, Time now, bool asks)
         disks.records.assign(first, end);
         if (sendLink(to, disks))
             first = end;
+        else if (perDatagram == 1 && !starts.empty())
+            starts.erase(starts.begin());
         else
             perDatagram /= 2; // The names are long, and the datagrams small.
     }
@@ -193,6 +212,7 @@ void Peers::serve(Time now)
     const Raft& raft = m_node.replica.raft();
     if (raft.role() == Role::Leader)
         m_leaderHeardAt = now;
+    reviewHistories(now);
     storeChanges(now);
     if (!m_roster.clusterFounders().empty() && !std::exchange(m_hasFounders, true))
         m_node.replica.takeFounders(now, Configuration::ofVoters(m_roster.clusterFounders()), m_node.host);
@@ -206,9 +226,11 @@ void Peers::serve(Time now)
         tick(now);
     if (m_disksDue <= now) {
         m_disksDue = now + disksInterval;
+        // A member with a new file may not know that this node is a member too, and then greets it only if asked.
+        const bool isLeaderless = !hasLeader(now, disksInterval);
         for (const auto& [id, address] : addresses()) {
             if (id != m_node.options.id && (members.isMember(id) || members.voters.empty()))
-                sendDisks(id, now);
+                sendDisks(id, now, isLeaderless);
         }
     }
     for (auto& link : m_links)
@@ -230,14 +252,58 @@ void Peers::tick(Time now)
     const auto isGone = [&](const auto& each) { return now - linkTo(each.first, now).heardAt > maxSilence; };
     m_areAddressesStale = std::erase_if(m_provisional, isGone) > 0 || m_areAddressesStale;
     const Duration patience = std::max(maxSilence, 10 * m_node.options.electionTimeoutMax);
+    if (now - m_leaderHeardAt.value_or(Time()) > patience)
+        adviseWithoutLeader(now);
+}
+
+void Peers::adviseWithoutLeader(Time now)
+{
+    const Raft& raft = m_node.replica.raft();
+    const NodeId& self = m_node.options.id;
+    const UdpAddress &known = addresses().at(self), &own = m_node.options.members.at(self);
+    if (!known.isSame(own.host, own.port))
+        m_node.log.ownAddressDiffers(now, known, own);
     // While most voters are away, or refuse this node, a forced recovery would be the wrong advice.
-    const auto isThere = [&](const NodeId& id) {
-        return id == m_node.options.id || kinshipSince(id, now - maxSilence) == Roster::Kinship::SameCluster;
+    if (!raft.hasForgotten() || !raft.configuration().isVoter(self) || !hearsMajority(now))
+        return;
+    std::vector<NodeId> absent = raft.configuration().members();
+    std::erase_if(absent, [&](const NodeId& id) { return isPresent(id, now); });
+    std::pair best(m_roster.history().last(), self);
+    bool knowsAllLogs = true;
+    for (const auto& [peer, link] : m_links) {
+        if (isPresent(peer, now) && link.last)
+            best = std::max(best, std::pair(*link.last, peer));
+        else if (isPresent(peer, now))
+            knowsAllLogs = false; // It runs an earlier release.
+    }
+    if (knowsAllLogs && best.first.index.isZero())
+        m_node.log.noDataHeard(now);
+    else
+        m_node.log.recoveryWaits(now, absent, knowsAllLogs ? std::optional(best.second) : std::nullopt);
+}
+
+bool Peers::isPresent(const NodeId& member, Time now) const
+{
+    return member == m_node.options.id
+        || (wasHeardSince(member, now - maxSilence)
+            && m_links.at(member).kinship == Roster::Kinship::SameCluster);
+}
+
+bool Peers::hearsMajority(Time now) const
+{
+    const auto isThere = [&](const NodeId& id) { return isPresent(id, now); };
+    const Configuration& members = m_node.replica.raft().configuration();
+    return !members.voters.empty() && quorumState(members, isThere) == QuorumState::Won;
+}
+
+// No member greets a node that was removed, and one of 0.2.0 greets nobody.
+bool Peers::canBeElected(Time now) const
+{
+    const auto mayAnswer = [&](const NodeId& id) {
+        return isPresent(id, now) || !m_roster.takesFragments(id);
     };
-    if (raft.hasForgotten() && now - m_leaderHeardAt.value_or(Time()) > patience
-        && raft.configuration().isVoter(m_node.options.id)
-        && quorumState(raft.configuration(), isThere) == QuorumState::Won)
-        m_node.log.recoveryWaits(now);
+    const Configuration& members = m_node.replica.raft().configuration();
+    return !members.isMember(m_node.options.id) || quorumState(members, mayAnswer) == QuorumState::Won;
 }
 
 void Peers::watchSilence(const NodeId& member, Time now)
@@ -261,7 +327,35 @@ Time Peers::deadline() const
     return next;
 }
 
+// ---------------------------------------------------------------- for a leader that gives way
+
+void Peers::setDeclining(bool declines)
+{
+    if (std::exchange(m_declines, declines) != declines)
+        m_disksDue = Time();
+}
+
+bool Peers::declines(const NodeId& member) const
+{
+    const auto link = m_links.find(member);
+    return link != m_links.end() && link->second.declines;
+}
+
 // ---------------------------------------------------------------- for the administrator
+
+std::vector<std::string> Peers::unloggedMoves() const
+{
+    std::vector<std::string> entries;
+    if (m_node.options.movedMembers.empty())
+        return entries;
+    const Addresses logged = m_node.book.latest(m_node.replica.raft().log(), m_node.replica.appliedIndex());
+    for (const auto& [id, address] : m_node.options.movedMembers) {
+        const auto old = logged.find(id);
+        if (old != logged.end() && !old->second.isSame(address.host, address.port))
+            entries.push_back(AddressBook::entryFor(id, address));
+    }
+    return entries;
+}
 
 void Peers::greet(const NodeId& peer, Time now)
 {

@@ -10,6 +10,8 @@
 #include "raftcore/node/roster.h"
 #include "raftcore/wire/codec.h"
 
+#include <set>
+
 namespace raft {
 
 wire::CodecOptions codecOptionsOf(const NodeOptions& options);
@@ -18,7 +20,8 @@ wire::CodecOptions codecOptionsOf(const NodeOptions& options);
 //
 // A node takes a member's Raft messages only after it has read that member's wire::Disks, and again after each start
 // of either. This greeting shows whether the two belong to one cluster, and whether this node's file is still the one
-// that the member knows. So a node with a wrong file learns that before it can vote.
+// that the member knows. So a node with a wrong file learns that before it can vote. The greeting also outlines the
+// sender's log, and is repeated for each new term of that log; see LogHistory.
 class Peers {
 public:
     struct Parts {
@@ -54,8 +57,20 @@ public:
         return m_addressesVersion;
     } // rises when addresses() changes them
 
+    // For a forced recovery.
+    bool hasLeader(Time now, Duration within) const;
+    bool canBeElected(Time now) const; // as far as this node can tell, a majority would hear it
+    void beginEpoch(Time now);
+    std::uint64_t epoch() const { return m_roster.history().epoch().number; }
+
+    // For a leader that gives way.
+    void setDeclining(bool declines);
+    bool declines(const NodeId& member) const;
+    bool isStoringNotes() const { return !m_storingMarks.empty(); }
+
     // For the administrator.
-    void greet(const NodeId& peer, Time now); // asks for its Disks, unless it has just done so
+    std::vector<std::string> unloggedMoves() const; // the entries that would store NodeOptions::movedMembers
+    void greet(const NodeId& peer, Time now);       // asks for its Disks, unless it has just done so
     bool wasHeardSince(const NodeId& peer, Time time) const;
     std::optional<Roster::Kinship> kinshipSince(const NodeId& peer, Time time) const;
     Time clock() const { return m_node.io.clock(); }
@@ -84,6 +99,13 @@ private:
         std::optional<Duration> clockLead{};      // of the peer's clock over this node's
         std::optional<Time> greetedAt{};
         bool isReportedSilent = false;
+        Term greetedTerm{};                     // in which this node's log ended at its last greeting
+        std::uint64_t peerClock = 0;            // of the newest Disks of that start, which gave the rest
+        std::optional<wire::History> history{}; // if the peer sends one, and has this node's identity
+        std::optional<wire::Verdict> verdict{}; // on this node
+        std::optional<wire::LogPoint> last{};   // of its log, whatever its identity
+        bool declines = false;
+        bool knewFormerDisk = false; // of this node
     };
     struct Provisional { // an address that only a datagram has given
         UdpAddress address;
@@ -99,12 +121,23 @@ private:
     void storeChanges(Time now);
     void tick(Time now);
     void watchSilence(const NodeId& member, Time now);
+    void adviseWithoutLeader(Time now);
+    bool isPresent(const NodeId& member, Time now) const;
+    bool hearsMajority(Time now) const; // of the voters, recovering or not
+
+    // peershistories.cpp
+    bool fits(const NodeId& peer, const Link& link) const;
+    Roster::Kinship compareHistories(const NodeId& peer, const Link& link) const;
+    Roster::Kinship meetHistory(Time now, Link& link, const NodeId& peer);
+    void enterEpoch(Time now, const wire::Epoch& epoch);
+    void reviewHistories(Time now);
+    static bool isOutlined(const Link& link, const Message& message);
 
     // peersreceiving.cpp
-    bool hasLeader(Time now, Duration within) const;
     bool admits(Time now, const wire::Envelope& envelope, const Message* body, const UdpAddress& from);
     bool showsMove(const wire::Envelope& envelope, const Message& body) const;
-    void turnAway(Time now, const wire::Envelope& envelope, const wire::Disks* disks, const UdpAddress& from);
+    void turnAway(Time now, const wire::Envelope& envelope, const wire::Disks* disks, bool isLeader,
+                  const UdpAddress& from);
     void meetStart(Time now, Link& link, const wire::Envelope& envelope);
     bool isOpen(Time now, Link& link, const wire::Envelope& envelope);
     bool trusts(Time now, const wire::Envelope& envelope);
@@ -113,6 +146,7 @@ private:
     void takeDisks(Time now, Link& link, const wire::Envelope& envelope, const wire::Disks& disks,
                    const UdpAddress& from);
     void checkOwnDisk(Time now, const NodeId& witness, const wire::Disks& disks);
+    void renameOwnDisk();
     void takeFragment(Time now, Link& link, const NodeId& from, wire::Fragment fragment);
     void deliver(Time now, const wire::Datagram& datagram);
 
@@ -131,7 +165,10 @@ private:
 
     std::map<NodeId, Link> m_links;
     std::optional<Time> m_leaderHeardAt;
+    std::set<NodeId> m_formerMembers; // of a cluster that this node has founded with another file
     Time m_tickDue{}, m_disksDue{};
+    std::uint64_t m_reviewedVersion = 0; // of the history
+    bool m_declines = false;
 
     bool m_hasWritten = false;                            // since the last mark
     bool m_hasNewMarks = false;                           // its own or the members', which the notes lack

@@ -47,8 +47,9 @@ void Peers::receive(Time now, std::string_view datagram, const UdpAddress& from)
     auto* piece = whole != nullptr ? nullptr : &std::get<wire::LinkDatagram>(decoded);
     const wire::Envelope& envelope = whole != nullptr ? whole->envelope : piece->envelope;
     const auto* disks = piece != nullptr ? std::get_if<wire::Disks>(&piece->body) : nullptr;
+    const bool isLeader = whole != nullptr && isFromLeader(whole->body);
     if (!admits(now, envelope, whole != nullptr ? &whole->body : nullptr, from))
-        return turnAway(now, envelope, disks, from);
+        return turnAway(now, envelope, disks, isLeader, from);
 
     Link& link = linkTo(envelope.src, now);
     link.heardAt = now;
@@ -58,7 +59,7 @@ void Peers::receive(Time now, std::string_view datagram, const UdpAddress& from)
         return takeDisks(now, link, envelope, *disks, from);
     if (!isOpen(now, link, envelope)) {
         greetAgain(now, link, envelope.src, true);
-        if (whole != nullptr && isFromLeader(whole->body))
+        if (isLeader)
             stopIfStray(now, link, envelope.src);
     } else if (!trusts(now, envelope)) {
         greetAgain(now, link, envelope.src, false);
@@ -81,7 +82,7 @@ bool Peers::hasLeader(Time now, Duration within) const
 
 // A node that missed a membership change must still follow, or vote for, a member that it has never heard of
 // (dissertation §4.1), or knows at an earlier address. So while it hears no leader, it answers such a node at the
-// address of its datagram.
+// address of its datagram. It also answers the greeting of an unknown member, whose forced recovery may wait for it.
 bool Peers::admits(Time now, const wire::Envelope& envelope, const Message* body, const UdpAddress& from)
 {
     constexpr std::size_t maxProvisional = 256; // as many as a cluster can have members
@@ -91,8 +92,11 @@ bool Peers::admits(Time now, const wire::Envelope& envelope, const Message* body
         return true;
     const bool isRequest =
         body != nullptr && (isFromLeader(*body) || std::holds_alternative<RequestVote>(*body));
-    if (!isRequest || hasLeader(now, m_node.options.electionTimeoutMin)
-        || m_roster.isForeign(envelope, m_node.replica.raft()) || m_provisional.size() >= maxProvisional
+    const Raft& raft = m_node.replica.raft();
+    const bool isFirstGreeting =
+        body == nullptr && !isKnown && (raft.log().lastIndex().isZero() || envelope.identity == identity());
+    if (!(isRequest || isFirstGreeting) || hasLeader(now, m_node.options.electionTimeoutMin)
+        || m_roster.isForeign(envelope, raft) || m_provisional.size() >= maxProvisional
         || (isKnown && !showsMove(envelope, *body)))
         return false;
     const auto listed = isKnown ? std::optional(known->second) : std::nullopt;
@@ -119,15 +123,23 @@ bool Peers::showsMove(const wire::Envelope& envelope, const Message& body) const
         > std::pair(raft.log().lastTerm(), raft.log().lastIndex());
 }
 
-void Peers::turnAway(Time now, const wire::Envelope& envelope, const wire::Disks* disks,
+void Peers::turnAway(Time now, const wire::Envelope& envelope, const wire::Disks* disks, bool isLeader,
                      const UdpAddress& from)
 {
     if (m_roster.isForeign(envelope, m_node.replica.raft())) {
         m_node.log.otherCluster(now, envelope.src, from);
-        // A leader that wants to add this node must learn why it cannot. The answer asks for none, so it ends there.
+        // A sole founder that has lost its file leads a new cluster at once. It stops if its old one still works.
+        if (disks != nullptr && m_roster.wasFoundedHere(*disks))
+            m_formerMembers.insert(envelope.src);
+        const bool isAlone = m_node.replica.raft().configuration().members().size() == 1;
+        if (isLeader && isAlone && m_formerMembers.contains(envelope.src))
+            return m_node.host.failed(OperatorLog::strayFile(envelope.src));
+        // A leader that wants to add this node must learn why it cannot. The answer to a greeting asks for none, so it
+        // ends there.
         wire::Disks refusal;
         refusal.refuses = true;
-        if (disks != nullptr && disks->asks
+        refusal.asks = isLeader && isAlone;
+        if ((refusal.asks || (disks != nullptr && disks->asks))
             && m_codec.encodeAny(envelopeTo(envelope.src, 0), refusal, m_datagram))
             m_node.io.send(m_datagram, from);
     } else if (const auto known = addresses().find(envelope.src); known != m_addresses.end()) {
@@ -145,6 +157,9 @@ void Peers::meetStart(Time now, Link& link, const wire::Envelope& envelope)
     link.metAt = now;
     link.kinship.reset();
     link.clockLead.reset();
+    link.peerClock = 0;
+    link.history.reset();
+    link.verdict.reset();
     link.sender.startOver(now);
 }
 
@@ -180,15 +195,18 @@ void Peers::greetAgain(Time now, const Link& link, const NodeId& peer, bool asks
 }
 
 // A leader of another cluster counts this node as a member, and this node's own cluster has had time to elect one.
+// A node that hears a majority of its own never stops.
 void Peers::stopIfStray(Time now, const Link& link, const NodeId& leader)
 {
     const Duration patience = 3 * m_node.options.electionTimeoutMax;
-    if (now < patience || hasLeader(now, patience))
+    if (now < patience || hasLeader(now, patience) || hearsMajority(now))
         return;
     if (link.kinship == Roster::Kinship::OtherCluster)
         m_node.host.failed(OperatorLog::strayFile(leader));
     else if (link.kinship == Roster::Kinship::OtherFounders)
         m_node.host.failed(OperatorLog::strayFounders(leader));
+    else if (link.kinship == Roster::Kinship::OtherHistory && link.history)
+        m_node.host.failed(OperatorLog::strayHistory(leader, link.history->epoch.number > epoch()));
 }
 
 void Peers::takeDisks(Time now, Link& link, const wire::Envelope& envelope, const wire::Disks& disks,
@@ -206,7 +224,20 @@ void Peers::takeDisks(Time now, Link& link, const wire::Envelope& envelope, cons
             each.kinship.reset();
         kinship = SameCluster;
     }
-    const bool isNews = std::exchange(link.kinship, kinship) != kinship;
+    const bool hadHistory = link.history.has_value();
+    if (disks.clock >= link.peerClock) { // Greetings overtake each other.
+        link.peerClock = disks.clock;
+        link.history = envelope.identity == identity() ? disks.history : std::nullopt;
+        link.verdict = disks.verdict;
+        link.last = disks.history ? std::optional(disks.history->last) : std::nullopt;
+        link.declines = disks.declines;
+        link.knewFormerDisk =
+            disks.seen && (disks.seen->disk != m_roster.own().disk || !disks.seen->formerDisks.empty());
+    }
+    if (kinship == SameCluster)
+        kinship = meetHistory(now, link, envelope.src);
+    const bool isNews =
+        std::exchange(link.kinship, kinship) != kinship || hadHistory != link.history.has_value();
     link.judgedAt = now;
     if (disks.clock != 0)
         link.clockLead = Time(static_cast<Time::rep>(disks.clock)) - clock();
@@ -214,14 +245,18 @@ void Peers::takeDisks(Time now, Link& link, const wire::Envelope& envelope, cons
         m_node.log.otherCluster(now, envelope.src, from);
     else if (kinship == OtherFounders)
         m_node.log.otherFounders(now, envelope.src, from);
+    else if (kinship == OtherHistory)
+        m_node.log.otherHistory(now, envelope.src, from);
 
     // Even a member that is not trusted is believed about this node's disk, or two such nodes would ignore each other
     // for ever.
     if (kinship == SameCluster)
         checkOwnDisk(now, envelope.src, disks);
     const bool isTrusted = kinship == SameCluster && trusts(now, envelope);
+    // A late greeting may still list the disks that a forced recovery has left out.
+    const bool isOfEpoch = (disks.history ? disks.history->epoch.number : 0) == epoch();
     for (const wire::DiskRecord& record : disks.records) {
-        if (isTrusted && addresses().contains(record.node))
+        if (isTrusted && isOfEpoch && addresses().contains(record.node))
             m_roster.learn(record);
     }
     if (isTrusted && envelope.identity == identity())
@@ -253,8 +288,12 @@ void Peers::checkOwnDisk(Time now, const NodeId& witness, const wire::Disks& dis
         return;
     m_node.keepAlive.clear();
     m_node.replica.beginRecovery(now, m_node.host);
-    // A new id makes void what the members remember of the old one: its marks, its start count and its requests. The
-    // disk gets this only after the write that begins the recovery.
+    renameOwnDisk(); // The disk gets this only after the write that begins the recovery.
+}
+
+// A new id makes void what the members remember of the old one: its marks, its start count and its requests.
+void Peers::renameOwnDisk()
+{
     m_roster.replaceOwnDisk(randomId(randomNumber()));
     std::ranges::fill(m_storingMarks, std::nullopt);
     m_storedMark.reset();
@@ -278,6 +317,9 @@ void Peers::takeFragment(Time now, Link& link, const NodeId& from, wire::Fragmen
 void Peers::deliver(Time now, const wire::Datagram& datagram)
 {
     const wire::Envelope& envelope = datagram.envelope;
+    const Link& link = linkTo(envelope.src, now);
+    if (!isOutlined(link, datagram.body))
+        return greetAgain(now, link, envelope.src, true);
     if (const std::optional<Index> lost = contradictedCommit(m_node.replica.raft(), datagram.body))
         return m_node.host.failed(OperatorLog::strayEntries(envelope.src, *lost));
     storeChanges(
@@ -294,7 +336,12 @@ void Peers::deliver(Time now, const wire::Datagram& datagram)
         std::get<EntriesAccepted>(limited.emplace(*reply)).matchIndex = reply->prevLogIndex;
     m_node.replica.receive(now, envelope.src, envelope.incarnation, limited ? *limited : datagram.body,
                            m_node.host, envelope.disk);
-    m_areAddressesStale = m_areAddressesStale || std::holds_alternative<InstallSnapshot>(datagram.body);
+    if (!std::holds_alternative<InstallSnapshot>(datagram.body))
+        return;
+    m_areAddressesStale = true;
+    m_roster.history().update(m_node.replica.raft());
+    if (link.history)
+        m_roster.history().learn(*link.history);
 }
 
 } // namespace raft

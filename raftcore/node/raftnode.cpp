@@ -2,8 +2,10 @@
 #include "raftcore/node/raftnode.h"
 
 #include "raftcore/node/udpnode.h"
+#include "raftcore/storage/backup.h"
 
 #include <QCoreApplication>
+#include <QFileInfo>
 #include <QRandomGenerator>
 #include <QThread>
 
@@ -37,7 +39,9 @@ Result<Ok> check(const NodeOptions& options)
     if (options.datagramSize != 0 && (options.datagramSize < wire::smallestDatagramLimit || options.datagramSize > wire::largestUdpPayload))
         return fault(QT_TRANSLATE_NOOP("RaftNode", "The datagram size must be between 1,024 and 65,507 bytes."));
     const UdpAddress& own = options.members.at(options.id);
-    for (const auto& [id, address] : options.members) {
+    Addresses addresses = options.movedMembers;
+    addresses.insert(options.members.begin(), options.members.end());
+    for (const auto& [id, address] : addresses) {
         if (address.host.isNull()) {
             return Error{QCoreApplication::translate("RaftNode", "%1 has no IP address. Use UdpAddress::resolve() for a host name.")
                              .arg(QString::fromStdString(id.toString())).toStdString()};
@@ -48,7 +52,7 @@ Result<Ok> check(const NodeOptions& options)
         }
         if (!address.host.isLoopback() && options.key.isEmpty())
             return fault(QT_TRANSLATE_NOOP("RaftNode", "A key is required unless all addresses are loopback addresses."));
-        for (const auto& [other, otherAddress] : options.members) {
+        for (const auto& [other, otherAddress] : addresses) {
             if (id != other && address.port != 0 && address.isSame(otherAddress.host, otherAddress.port))
                 return fault(QT_TRANSLATE_NOOP("RaftNode", "Two members have the same address."));
         }
@@ -75,6 +79,8 @@ public:
     NodeId id;
     UdpAddress address;
     std::string client;
+    QString file;
+    std::mutex backupMutex; // two backups to one path would share a temporary file
     QThread thread;
     QObject context; // lives on the thread
     std::unique_ptr<UdpNode> node;
@@ -216,6 +222,26 @@ void NodeChannel::takeSnapshot()
     m_impl->onNode([](EmbeddedNode& node) { node.takeSnapshot(); });
 }
 
+Result<Index> NodeChannel::backUp(const QString& path)
+{
+    if (m_impl->file.isEmpty())
+        return fault(QT_TRANSLATE_NOOP("RaftNode", "The node has no file to back up."));
+    if (QThread::currentThread() == &m_impl->thread)
+        return fault(QT_TRANSLATE_NOOP("RaftNode", "A backup cannot be made from a callback, because it waits for the node."));
+    const auto passed = std::make_shared<std::promise<Answer>>();
+    Done done = [passed](const Answer& answer) { passed->set_value(answer); };
+    if (const std::uint64_t serial = m_impl->admit(1, 0, done))
+        m_impl->onNode([serial](EmbeddedNode& node) { node.administer(serial, Barrier{}); });
+    const Answer answer = passed->get_future().get();
+    if (const auto* rejected = std::get_if<RequestRejected>(&answer)) {
+        return Error{QCoreApplication::translate("RaftNode", "No backup was made, because this node cannot confirm that it has the newest "
+                                                             "writes (%1). Try again, or stop the node and copy its files.")
+                         .arg(QString::fromStdString(std::string(codeOf(rejected->reason)))).toStdString()};
+    }
+    const std::lock_guard lock(m_impl->backupMutex);
+    return storage::backUp(m_impl->file, path);
+}
+
 void NodeChannel::forceRecovery()
 {
     m_impl->onNode([](EmbeddedNode& node) { node.forceRecovery(); });
@@ -230,10 +256,15 @@ quint64 NodeChannel::post(Body body)
 
 Result<std::unique_ptr<NodeChannel>> RaftNode::spinUp(NodeOptions options)
 {
+    for (auto& [id, address] : options.members) {
+        if (const auto moved = options.movedMembers.find(id); moved != options.movedMembers.end())
+            address = moved->second;
+    }
     if (const Result<Ok> fair = check(options); !fair)
         return fair.error();
     auto impl = std::make_unique<NodeChannel::Impl>();
     impl->id = options.id;
+    impl->file = options.file.isEmpty() ? QString() : QFileInfo(options.file).absoluteFilePath();
     impl->address = options.members.at(options.id);
     // Every entry carries this name, and a short string needs no allocation.
     const quint64 random = QRandomGenerator::system()->generate64();

@@ -44,9 +44,15 @@ public:
     NodeStatus status() const; // any thread, callbacks included; it does not wait for the node
     void takeSnapshot();       // any thread
 
+    // Any thread but the node's, because it waits. Copies the node's database into the new file `path` while the node runs,
+    // and returns the index of its last entry. The copy has every write that was acknowledged before this call, so it fails
+    // without a leader. A node that is started on the copy recovers, as with NodeOptions::restoredFile.
+    Result<Index> backUp(const QString& path);
+
     // Any thread. Restarts a cluster that stopped because more than half of its nodes lost their files: this node
     // becomes leader and gives the others its log. Acknowledged entries that this log lacks are lost for good, so call
-    // it on one node only, the one with the most up-to-date log, while all nodes run (docs/recovery.md).
+    // it on one node only, the one with the most up-to-date log, while all nodes run (docs/recovery.md). It waits until
+    // a majority of the voters is running, and does nothing if they have a leader. NodeOptions::log says which.
     void forceRecovery();
 
     NodeId node() const;

@@ -52,10 +52,12 @@ bool isBlank(const Raft& raft)
         && !anyEntry(raft.log(), [](const Entry& entry) { return entry.type != EntryType::NoOp; });
 }
 
-// No other node can have given an identity to a cluster in which this one is the only voter.
+// No other node can have given an identity to a cluster in which this one is the only voter. An empty log shows no
+// such thing: the node may be the only founder of a cluster that has grown.
 bool isAlone(const Raft& raft)
 {
-    return raft.configuration().voters == std::vector{raft.id()} && !raft.configuration().isJoint();
+    return raft.configuration().voters == std::vector{raft.id()} && !raft.configuration().isJoint()
+        && !raft.log().lastIndex().isZero();
 }
 
 // A file without notes does not list its founders, but it may contradict those given.
@@ -103,7 +105,8 @@ std::string Roster::notes() const
 {
     return "founders " + wire::toString(m_founders) + "\ndisks " + wire::toString(records())
         + (m_isUpgraded ? "\nupgraded" : "") + (m_identity.empty() ? "" : "\nidentity " + m_identity)
-        + (m_joinedFounders.empty() ? "" : "\njoined " + wire::toString(m_joinedFounders)) + m_marks.notes();
+        + (m_joinedFounders.empty() ? "" : "\njoined " + wire::toString(m_joinedFounders)) + m_marks.notes()
+        + m_history.notes();
 }
 
 void Roster::readNotes(const std::string& notes)
@@ -122,6 +125,7 @@ void Roster::readNotes(const std::string& notes)
         if (kind == "identity")
             m_identity = rest;
         m_marks.readNote(kind, rest);
+        m_history.readNote(kind, rest);
         if (const auto records = kind == "disks" ? wire::diskRecordsFromString(rest) : std::nullopt) {
             for (const wire::DiskRecord& record : *records)
                 learn(record);
@@ -208,6 +212,12 @@ bool Roster::isForeign(const wire::Envelope& envelope, const Raft& raft) const
 {
     const std::string_view theirs = identityOf(envelope);
     return !theirs.empty() && theirs != m_identity && (!m_identity.empty() || isAlone(raft));
+}
+
+bool Roster::wasFoundedHere(const wire::Disks& disks) const
+{
+    return m_founders == std::vector{m_self} && disks.founders == m_founders
+        && std::ranges::any_of(disks.records, [this](const auto& record) { return showsOwnLoss(record); });
 }
 
 // A member of an earlier release drops a proposal with its log, so a cluster can get a second identity while it is
@@ -333,6 +343,17 @@ void Roster::replaceOwnDisk(std::string disk)
     m_hasChanged = true;
 }
 
+// A member of 0.2.0 sends no Disks, so it is never checked, and its record says which release it runs.
+void Roster::enterEpoch(const wire::Epoch& epoch, const std::function<bool(const NodeId&)>& isIncluded)
+{
+    m_history.enter(epoch);
+    m_marks.forgetOthers();
+    std::erase_if(m_disks, [&](const auto& each) {
+        return each.first != m_self && each.second.state != wire::DiskState::Unstated
+            && !isIncluded(each.first);
+    });
+}
+
 bool Roster::takesFragments(const NodeId& member) const
 {
     const auto known = m_disks.find(member);
@@ -341,7 +362,8 @@ bool Roster::takesFragments(const NodeId& member) const
 
 bool Roster::takeChange()
 {
-    return std::exchange(m_hasChanged, false);
+    const bool hasNewHistory = m_history.takeChange();
+    return std::exchange(m_hasChanged, false) || hasNewHistory;
 }
 
 } // namespace raft

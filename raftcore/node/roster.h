@@ -3,6 +3,7 @@
 
 #include "raftcore/consensus/raft.h"
 #include "raftcore/consensus/result.h"
+#include "raftcore/node/loghistory.h"
 #include "raftcore/node/marks.h"
 
 #include <map>
@@ -25,6 +26,7 @@ public:
         Undecided,        // the sender must act first, when it has read this node's Disks
         OtherCluster,
         OtherFounders,
+        OtherHistory, // of this cluster, but see LogHistory
     };
 
     // The notes for a new file. A node that joins has no founders.
@@ -44,6 +46,12 @@ public:
     const wire::DiskRecord& own() const { return m_disks.at(m_self); }
     std::vector<wire::DiskRecord> records() const;
     Marks& marks() { return m_marks; }
+    LogHistory& history() { return m_history; }
+    const LogHistory& history() const { return m_history; }
+
+    // Forgets the members' disks and marks, except for the disks of included members. From then on, a disk that
+    // is known has been accepted in this epoch.
+    void enterEpoch(const wire::Epoch& epoch, const std::function<bool(const NodeId&)>& isIncluded);
 
     const std::string& identity() const { return m_identity; } // empty: not known yet
     // The data of a no-op entry that proposes an identity. `hasPast`: the log had entries before the proposal.
@@ -54,6 +62,8 @@ public:
     bool sharesIdentity(const wire::Envelope& envelope, const Log& log);
     // Whether the sender names an identity that cannot be this node's, as far as an envelope shows.
     bool isForeign(const wire::Envelope& envelope, const Raft& raft) const;
+    // Whether the sender's cluster was founded by this node alone, with another file.
+    bool wasFoundedHere(const wire::Disks& disks) const;
     // Decides whether the sender is of this node's cluster. This node may take the sender's identity.
     Kinship meet(const wire::Envelope& envelope, const wire::Disks& disks, const Raft& raft);
 
@@ -81,6 +91,7 @@ private:
     std::string m_identity;
     std::map<NodeId, wire::DiskRecord> m_disks;
     Marks m_marks;
+    LogHistory m_history;
     bool m_hasChanged = true;
 };
 

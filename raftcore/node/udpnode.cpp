@@ -26,7 +26,8 @@ QEvent::Type requestsEvent()
 Error withAdvice(Error error)
 {
     if (storage::message::advisesEmptyDisk(error))
-        error.message += ' ' + QCoreApplication::translate("RaftNode", "Start it with lostFile then, or acknowledged entries can be lost.").toStdString();
+        error.message += ' ' + QCoreApplication::translate("RaftNode", "Start it with lostFile then, or acknowledged entries can be lost.").toStdString()
+            + ' ' + QCoreApplication::translate("RaftNode", "Keep the old files in a safe place until the node has recovered.").toStdString();
     return error;
 }
 
@@ -35,7 +36,8 @@ Error withAdvice(Error error)
 UdpNode::UdpNode(NodeOptions options, std::string client, SharedStatus& status, TakeRequests takeRequests, Answered answered)
     : m_takeRequests(std::move(takeRequests)), m_answered(std::move(answered)),
       m_node(std::move(options),
-             {std::move(client), randomId(QRandomGenerator::system()->generate64()), QRandomGenerator::system()->generate64()},
+             {std::move(client), randomId(QRandomGenerator::system()->generate64()), QRandomGenerator::system()->generate64(),
+              "leader " + randomId(QRandomGenerator::system()->generate64())},
              *this, status),
       m_port(this), m_timer(this)
 {
@@ -72,6 +74,7 @@ std::unique_ptr<storage::Disk> UdpNode::makeDisk() const
     file.node = options.id;
     file.clusterId = options.cluster;
     file.rejoining = options.lostFile || options.joins;
+    file.isRestored = options.restoredFile;
     file.notes = m_node.firstNotes();
     file.compactsInSlices = file.marksOpen = true;
     return std::make_unique<storage::SqliteDisk>(std::move(file));

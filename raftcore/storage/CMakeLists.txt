@@ -3,6 +3,7 @@
 find_package(SQLite3 REQUIRED)
 raftarium_library(raftcore_storage
   SOURCES
+    backup.cpp backup.h
     checksum.cpp checksum.h
     clusterdirectory.cpp clusterdirectory.h
     databasereader.cpp databasereader.h

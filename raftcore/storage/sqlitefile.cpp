@@ -65,6 +65,7 @@ Result<Contents> SqliteFile::open()
                 return message::movedAlone(m_options.path, m_witness->path());
             found->meta.rejoining = true;
         }
+        found->meta.rejoining = found->meta.rejoining || m_options.isRestored;
         m_state = found->state;
         contents.isNew = found->meta.incarnation == 0;
         if (const auto opened = openForWriting(found->version); !opened)

@@ -24,6 +24,7 @@ struct SqliteFileOptions {
     // The database says whether it was closed, so that it is refused if it was not and has been moved without its
     // other files. With `rejoining`, the node recovers on it instead.
     bool marksOpen = false;
+    bool isRestored = false; // the file is an older copy, so the node recovers on it
 };
 
 // The file of one node: opened with suspicion, written in whole transactions. Belongs to one thread, the one

@@ -44,6 +44,15 @@ std::optional<Rejection> readLinkBody(const Parsed& parsed, LinkMessage& out)
             in.refuse(Cause::BadField, R"("mark" is not three numbers)");
         if (in.has(BodyKey::Seen) && !disks.seen)
             in.refuse(Cause::BadField, R"("seen" is not a disk, its mark and its former disks)");
+        if (in.has(BodyKey::History))
+            disks.history = historyFromString(in.text(BodyKey::History));
+        if (in.has(BodyKey::Verdict))
+            disks.verdict = verdictFromString(in.text(BodyKey::Verdict));
+        if (in.has(BodyKey::History) && !disks.history)
+            in.refuse(Cause::BadField, R"("history" is not eight numbers, and four for each term)");
+        if (in.has(BodyKey::Verdict) && !disks.verdict)
+            in.refuse(Cause::BadField, R"("verdict" is not a term, an index, and "fits" or "differs")");
+        disks.declines = in.flagOrFalse(BodyKey::Declines);
         out = std::move(disks);
     } else {
         in.refuse(Cause::BadField, R"("known" is not a list of nodes, disks and states)");

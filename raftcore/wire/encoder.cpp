@@ -215,6 +215,12 @@ public:
             m_out.append(R"(,"mark":")").append(toString(*m.mark)).append(1, '"');
         if (m.seen)
             m_out.append(R"(,"seen":")").append(toString(*m.seen)).append(1, '"');
+        if (m.history)
+            m_out.append(R"(,"history":")").append(toString(*m.history)).append(1, '"');
+        if (m.verdict)
+            m_out.append(R"(,"verdict":")").append(toString(*m.verdict)).append(1, '"');
+        if (m.declines)
+            flag(R"(,"declines":)", true);
     }
 
     void entry(const Entry& e)

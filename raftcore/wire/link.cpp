@@ -16,6 +16,11 @@ bool readMark(std::istream& in, Mark& mark)
         && std::max({mark.incarnation, mark.start, mark.count}) < Term::limit;
 }
 
+std::string textOf(const LogPoint& point)
+{
+    return std::to_string(point.term.value()) + ' ' + std::to_string(point.index.value());
+}
+
 } // namespace
 
 std::string_view toString(DiskState state)
@@ -109,6 +114,54 @@ std::optional<Sighting> sightingFromString(std::string_view text)
         sighting.formerDisks.push_back(disk);
     }
     return sighting;
+}
+
+std::string toString(const History& history)
+{
+    const Epoch& epoch = history.epoch;
+    std::string text = std::to_string(epoch.number) + ' ' + std::to_string(epoch.name);
+    for (const LogPoint& point : {epoch.forcedLog, history.last, history.committed})
+        text.append(" ").append(textOf(point));
+    for (const TermStart& start : history.starts) {
+        text.append(" ").append(textOf(start.first));
+        text.append(" ").append(std::to_string(start.before.value()));
+        text.append(" ").append(std::to_string(start.tag));
+    }
+    return text;
+}
+
+std::optional<History> historyFromString(std::string_view text)
+{
+    constexpr std::size_t headNumbers = 8, startNumbers = 4;
+    std::vector<std::uint64_t> numbers;
+    std::istringstream in{std::string(text)};
+    while (!in.eof()) {
+        if (!(in >> numbers.emplace_back()) || numbers.back() >= Term::limit)
+            return std::nullopt;
+    }
+    if (numbers.size() < headNumbers || (numbers.size() - headNumbers) % startNumbers != 0)
+        return std::nullopt;
+    const auto pointAt = [&](std::size_t k) { return LogPoint{Term(numbers[k]), Index(numbers[k + 1])}; };
+    History history{{numbers[0], numbers[1], pointAt(2)}, pointAt(4), pointAt(6)};
+    for (std::size_t k = headNumbers; k < numbers.size(); k += startNumbers)
+        history.starts.push_back({pointAt(k), Term(numbers[k + 2]), numbers[k + 3]});
+    return history;
+}
+
+std::string toString(const Verdict& verdict)
+{
+    return textOf(verdict.last) + (verdict.fits ? " fits" : " differs");
+}
+
+std::optional<Verdict> verdictFromString(std::string_view text)
+{
+    std::istringstream in{std::string(text)};
+    std::uint64_t term = 0, index = 0;
+    std::string word;
+    if (!(in >> term >> index >> word) || !in.eof() || std::max(term, index) >= Term::limit
+        || (word != "fits" && word != "differs"))
+        return std::nullopt;
+    return Verdict{{Term(term), Index(index)}, word == "fits"};
 }
 
 } // namespace raft::wire

@@ -52,6 +52,46 @@ struct Sighting {
     friend bool operator==(const Sighting&, const Sighting&) = default;
 };
 
+// An entry of a log. The order is that of §5.4.1: a log with a greater end is more up to date.
+struct LogPoint {
+    Term term;
+    Index index;
+    friend auto operator<=>(const LogPoint&, const LogPoint&) = default;
+};
+
+// The first entry of a term in a log.
+struct TermStart {
+    LogPoint first;
+    Term before;           // of the entry before it
+    std::uint64_t tag = 0; // the CRC-32 of its data, which differs for each start of a leader
+    friend bool operator==(const TermStart&, const TermStart&) = default;
+};
+
+// The time since a cluster's latest forced recovery. All fields are 0 before the first one.
+struct Epoch {
+    std::uint64_t number = 0;
+    std::uint64_t name = 0; // random, because two restores of one backup count the same number
+    LogPoint forcedLog;     // the end of the log that the recovery began with
+    friend bool operator==(const Epoch&, const Epoch&) = default;
+};
+
+// An outline of a log, from which another node can tell whether Raft may join it with its own.
+struct History {
+    static constexpr std::size_t maxStarts = 4; // in a datagram
+    Epoch epoch;
+    LogPoint last;
+    LogPoint committed;              // the newest entry that is known to have been committed in its own term
+    std::vector<TermStart> starts{}; // oldest first; those of compacted entries may be missing
+    friend bool operator==(const History&, const History&) = default;
+};
+
+// Whether the receiver's history, when it ended at `last`, fitted all that the sender knows of its own.
+struct Verdict {
+    LogPoint last;
+    bool fits = false;
+    friend bool operator==(const Verdict&, const Verdict&) = default;
+};
+
 // What the sender knows about the members. Two nodes exchange this before they take each other's Raft messages.
 struct Disks {
     static constexpr std::size_t maxRecords = 8;
@@ -63,6 +103,9 @@ struct Disks {
     std::vector<NodeId> founders{}; // empty if the sender does not know them, or there are too many
     std::optional<Mark> mark{};     // the sender's own
     std::optional<Sighting> seen{}; // of the receiver
+    std::optional<History> history{};
+    std::optional<Verdict> verdict{};
+    bool declines = false; // the sender would be a poor leader now
     friend bool operator==(const Disks&, const Disks&) = default;
 };
 
@@ -87,5 +130,11 @@ std::optional<Mark> markFromString(std::string_view text);
 // "07aa 3 90210 17 d41f": the disk, its mark, and the former disks
 std::string toString(const Sighting& sighting);
 std::optional<Sighting> sightingFromString(std::string_view text);
+// "1 90210 2 7 3 12 3 11 3 8 2 77": the epoch, the last and the committed entry, and four numbers for each start
+std::string toString(const History& history);
+std::optional<History> historyFromString(std::string_view text);
+// "3 12 fits" or "3 12 differs"
+std::string toString(const Verdict& verdict);
+std::optional<Verdict> verdictFromString(std::string_view text);
 
 } // namespace raft::wire

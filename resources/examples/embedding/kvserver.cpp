@@ -8,6 +8,7 @@
 #include <QFile>
 #include <QTcpServer>
 #include <QTcpSocket>
+#include <QThreadPool>
 
 #include <iostream>
 #include <sstream>
@@ -34,6 +35,7 @@ std::string describe(const raft::NodeStatus& status)
 {
     std::ostringstream out;
     out << "role=" << raft::toString(status.role) << (status.isRecovering ? " recovering=yes" : "")
+        << (status.isStalled ? " stalled=yes" : "") << (status.isDiskStalled ? " disk_stalled=yes" : "")
         << " term=" << status.term.value() << " leader=" << status.leader.value_or(raft::NodeId()).view()
         << " commit=" << status.commitIndex.value();
     for (const auto& [id, member] : status.members)
@@ -53,6 +55,8 @@ std::string describeProgress(const raft::NodeStatus& status)
 {
     std::ostringstream out;
     out << "identity=" << status.identity << " applied=" << status.appliedIndex.value();
+    if (status.epoch > 0)
+        out << " epoch=" << status.epoch;
     for (const auto& [id, follower] : status.followers)
         out << ' ' << id.view() << '=' << follower.matchIndex.value()
             << (follower.isAnswering ? "" : ",silent");
@@ -63,7 +67,9 @@ std::string describeProgress(const raft::NodeStatus& status)
 void report(const std::string& message)
 {
     QByteArray line = QByteArray::fromStdString("kvserver: " + message + '\n');
-    std::cerr << line.replace("lostFile", "--lost-file").constData();
+    line.replace("lostFile", "--lost-file").replace("restoredFile", "--restored-file");
+    line.replace("movedMembers", "--moved").replace("forceRecovery", "--force-recovery");
+    std::cerr << line.constData();
 }
 
 // One client. It sends a command per line, and gets one line back for each, in order.
@@ -105,6 +111,23 @@ private:
             say("refused bad-members: " + address.error().message);
     }
 
+    // A backup waits for the node and the disk, so another thread makes it.
+    void backUp(const QString& path)
+    {
+        m_isBusy = true;
+        QThreadPool::globalInstance()->start([self = QPointer(this), &channel = m_node.channel(), path] {
+            const raft::Result<raft::Index> last = channel.backUp(path);
+            const std::string text = last ? "ok" : "refused backup: " + last.error().message;
+            QMetaObject::invokeMethod(
+                qApp,
+                [self, text] {
+                    if (self)
+                        self->finish(text);
+                },
+                Qt::QueuedConnection);
+        });
+    }
+
     void execute(const std::string& line)
     {
         std::string verb, first, second;
@@ -131,12 +154,14 @@ private:
             channel.administer(TransferLeader{id}, waitFor(&Connection::reply));
         else if (verb == "cancel")
             channel.cancelChanges(waitFor(&Connection::reply));
+        else if (verb == "backup" && !first.empty())
+            backUp(QString::fromStdString(line.substr(verb.size())).trimmed());
         else if (verb == "watch" && first.find_first_not_of("0123456789") == std::string::npos)
             m_subscription = channel.subscribe(raft::Index(QByteArray(first.c_str()).toULongLong()),
                                                waitFor(&Connection::list));
         else
             say("commands: set KEY VALUE, get KEY, del KEY, cas KEY OLD NEW, status, log, progress, "
-                "watch INDEX, add ID HOST:PORT, remove ID, transfer [ID], cancel");
+                "watch INDEX, add ID HOST:PORT, remove ID, transfer [ID], cancel, backup FILE");
     }
 
     // The node calls back on its own thread, so the answer is passed on to the main thread.
@@ -157,9 +182,14 @@ private:
     void reply(const Response<std::string>& response)
     {
         if (const auto* accepted = std::get_if<Accepted<std::string>>(&response))
-            say(accepted->result.empty() ? "ok" : accepted->result);
+            finish(accepted->result.empty() ? "ok" : accepted->result);
         else
-            say(describe(std::get<Rejected>(response)));
+            finish(describe(std::get<Rejected>(response)));
+    }
+
+    void finish(const std::string& line)
+    {
+        say(line);
         m_isBusy = false;
         readCommand();
     }
@@ -184,6 +214,25 @@ private:
     quint64 m_subscription = 0;
 };
 
+raft::Result<raft::Ok> readMembers(const QStringList& members, bool hasIpv6,
+                                   std::map<raft::NodeId, raft::UdpAddress>& addresses)
+{
+    for (const QString& member : members) {
+        const auto id = raft::NodeId::parse(member.section('=', 0, 0).toStdString());
+        if (!id || !member.contains('=') || member.contains('/')) // The id also names a file.
+            return raft::Error{"expected a member such as S1=127.0.0.1:7001, but found "
+                               + member.toStdString()};
+        const auto address = raft::UdpAddress::resolve(member.section('=', 1).toStdString(),
+                                                       hasIpv6 ? QAbstractSocket::IPv6Protocol
+                                                               : QAbstractSocket::IPv4Protocol);
+        if (!address)
+            return address.error();
+        if (!addresses.emplace(*id, *address).second)
+            return raft::Error{id->toString() + " is listed twice"};
+    }
+    return raft::Ok{};
+}
+
 raft::Result<raft::NodeOptions> readOptions(QCommandLineParser& parser)
 {
     parser.addHelpOption();
@@ -192,6 +241,8 @@ raft::Result<raft::NodeOptions> readOptions(QCommandLineParser& parser)
     parser.addOptions({{"data", "Keep the database in this directory.", "DIR", "."},
                        {"join", "Wait to be added to a running cluster."},
                        {"lost-file", "This member's database was lost or deleted."},
+                       {"restored-file", "This member's database is an older copy. Use it once."},
+                       {"moved", "This member has a new address. Give it to every member.", "ID=HOST:PORT"},
                        {"force-recovery",
                         "Lead although most members lost their databases. This can lose writes. Use it once, "
                         "on the node with the best log, while all others run."},
@@ -206,19 +257,10 @@ raft::Result<raft::NodeOptions> readOptions(QCommandLineParser& parser)
     raft::NodeOptions options;
     options.id = raft::NodeId(arguments.first().toStdString());
     const bool hasIpv6 = arguments.join(' ').contains("=["); // then names mean their IPv6 addresses
-    for (const QString& member : arguments.mid(1)) {
-        const auto id = raft::NodeId::parse(member.section('=', 0, 0).toStdString());
-        if (!id || !member.contains('=') || member.contains('/')) // The id also names a file.
-            return raft::Error{"expected a member such as S1=127.0.0.1:7001, but found "
-                               + member.toStdString()};
-        const auto address = raft::UdpAddress::resolve(member.section('=', 1).toStdString(),
-                                                       hasIpv6 ? QAbstractSocket::IPv6Protocol
-                                                               : QAbstractSocket::IPv4Protocol);
-        if (!address)
-            return address.error();
-        if (!options.members.emplace(*id, *address).second)
-            return raft::Error{id->toString() + " is listed twice"};
-    }
+    if (const auto read = readMembers(arguments.mid(1), hasIpv6, options.members); !read)
+        return read.error();
+    if (const auto read = readMembers(parser.values("moved"), hasIpv6, options.movedMembers); !read)
+        return read.error();
     if (parser.isSet("datagram-size")) // spinUp() refuses 1, which stands for anything but a number
         options.datagramSize = std::max(parser.value("datagram-size").toUInt(), 1U);
     if (QFile key(parser.value("key")); parser.isSet("key")) {
@@ -234,6 +276,7 @@ raft::Result<raft::NodeOptions> readOptions(QCommandLineParser& parser)
     options.cluster = "kvserver";
     options.joins = parser.isSet("join");
     options.lostFile = parser.isSet("lost-file");
+    options.restoredFile = parser.isSet("restored-file");
     options.recordings = parser.value("record");
     options.log = report;
     options.failed = [](const std::string& reason) {
@@ -268,5 +311,7 @@ int main(int argc, char** argv)
     QObject::connect(&server, &QTcpServer::newConnection,
                      [&] { new Connection(server.nextPendingConnection(), node); });
     std::cout << "Serving clients at 127.0.0.1:" << server.serverPort() << '\n' << std::flush;
-    return QCoreApplication::exec();
+    const int code = QCoreApplication::exec();
+    QThreadPool::globalInstance()->waitForDone(); // a backup uses the node
+    return code;
 }

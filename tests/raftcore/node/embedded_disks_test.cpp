@@ -193,6 +193,50 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(!cluster.nodes.at(s3).status().isRecovering, patienceMs);
     }
 
+    void aBackupNeedsNoStopAndHasEveryAcknowledgedWrite()
+    {
+        Members cluster([](NodeOptions& options) { options.snapshotEntries = 5; });
+        IS(cluster.ask(s1, client::TransferLeader{s1}), "ok");
+        for (int number = 1; number <= 12; ++number)
+            IS(cluster.append(s1, "set x " + std::to_string(number)), "ok");
+        const QString backup = cluster.place.filePath("backup");
+        NodeChannel& channel = cluster.nodes.at(s3).channel();
+        const auto made = channel.backUp(backup);
+        QVERIFY2(made, made ? "" : made.error().message.c_str());
+        for (const QString& path :
+             {backup, cluster.optionsOf(s3).file, cluster.place.filePath("none/backup")})
+            QVERIFY(mentions(channel.backUp(path).error().message, path.toStdString()));
+        IS(cluster.append(s3, "set x later"), "ok");
+
+        for (const NodeId& id : {s1, s2, s3})
+            cluster.deleteFilesOf(id);
+        QVERIFY(QFile::copy(backup, cluster.optionsOf(s3).file));
+        cluster.start(s3);
+        QVERIFY(cluster.nodes.at(s3).status().isRecovering);
+        QVERIFY(cluster.nodes.at(s3).status().lastIndex == *made);
+        QVERIFY(mentions(cluster.nodes.at(s3).channel().backUp(backup + '2').error().message, "no-leader"));
+        cluster.nodes.at(s3).channel().forceRecovery();
+        NodeOptions lost = cluster.optionsOf(s1);
+        lost.lostFile = true;
+        cluster.start(lost);
+        IS(cluster.result(s1, client::Read{"get x"}), "12");
+        QCOMPARE(cluster.nodes.at(s1).status().epoch, 1U);
+    }
+
+    void anOptionThatIsNotNeededIsIgnoredAndLogged()
+    {
+        Members cluster;
+        IS(cluster.append(s1, "set x 1"), "ok");
+        cluster.nodes.erase(s1);
+        NodeOptions options = cluster.optionsOf(s1);
+        options.lostFile = true;
+        cluster.start(options);
+        QVERIFY(cluster.hasLogged("lostFile is ignored"));
+        cluster.nodes.at(s1).channel().forceRecovery();
+        QTRY_VERIFY_WITH_TIMEOUT(cluster.hasLogged("forceRecovery is ignored"), patienceMs);
+        QCOMPARE(cluster.nodes.at(s1).status().epoch, 0U);
+    }
+
     // The notes are cut down to what release 0.3.0 writes, and a snapshot takes the place of the proposal.
     void aClusterWithoutAnIdentityGainsOne()
     {

@@ -220,13 +220,17 @@ private Q_SLOTS:
             a, b, {}, longest, disk, Incarnation(count), random, record.state, 'u' + disk};
         wire::Codec codec({longest, random, QByteArray("key"), wire::smallestDatagramLimit, b, {}});
         const wire::Mark mark{count, random, count};
-        const wire::Disks greeting{{2, record},
+        const wire::LogPoint last{Term(999'999'999), Index(count)};
+        const wire::Disks greeting{{record},
                                    random,
                                    true,
                                    true,
                                    {wire::Disks::maxFounders, a},
                                    mark,
-                                   wire::Sighting{disk, mark, {wire::Sighting::maxFormerDisks, disk}}};
+                                   wire::Sighting{disk, mark, {wire::Sighting::maxFormerDisks, disk}},
+                                   wire::History{{999, random, last}, last, last},
+                                   wire::Verdict{last, false},
+                                   true};
         const std::string data(wire::fragmentBudget(codec.options()), '\xff');
         for (const wire::LinkMessage& message :
              {wire::LinkMessage(greeting), {wire::Fragment{random, count, count, true, data, count}}}) {
@@ -239,6 +243,12 @@ private Q_SLOTS:
             QVERIFY2(!wire::markFromString(text), text);
         for (const char* text : {"", "d41f 1 2", "d41f 1 2 3 a b c d e", "\" 1 2 3"})
             QVERIFY2(!wire::sightingFromString(text), text);
+        for (const char* text : {"", "1 2 3", "0 0 0 0 1 1 1 1 1", "0 0 0 0 1 1 1 x", "0 0 0 0 1 1 1 -1"})
+            QVERIFY2(!wire::historyFromString(text), text);
+        for (const char* text : {"", "1 2", "1 2 yes", "1 2 fits 3", "-1 2 fits"})
+            QVERIFY2(!wire::verdictFromString(text), text);
+        const char* history = "1 90210 2 7 3 12 3 11 3 8 2 77";
+        QCOMPARE(wire::toString(wire::historyFromString(history).value()), history);
     }
 };
 

@@ -9,6 +9,7 @@ import os
 import random
 import re
 import selectors
+import shutil
 import socket
 import subprocess
 import sys
@@ -59,10 +60,10 @@ class Server(unittest.TestCase):
         self.is_over = threading.Event()
         self.addCleanup(self.is_over.set)
 
-    def start(self, name, members, *options, host="127.0.0.1", ports=None):
+    def start(self, name, members, *options, host="127.0.0.1", ports=None, stderr=None):
         addresses = [f"{member}={host}:{(ports or self.ports)[member]}" for member in members]
         process = self.enterContext(subprocess.Popen([BIN / "kvserver", name, *addresses, "--record", "run", *options],
-                                                     cwd=self.place, stdout=subprocess.PIPE))
+                                                     cwd=self.place, stdout=subprocess.PIPE, stderr=stderr))
         self.addCleanup(process.kill)
         self.assertIn(b"Serving", process.stdout.readline())
         return process
@@ -168,6 +169,49 @@ class Server(unittest.TestCase):
         self.start("S4", ["S1", "S2", "S3", "S4"], "--join")
         self.insist("S2", f"add S4 localhost:{self.ports['S4']}")
         self.assertNotIn("recovering", self.answer("S4", "status"))
+
+    def stop(self, *processes):
+        for process in processes:
+            process.kill()
+            process.wait()
+
+    def test_a_member_that_a_restore_left_out_stops(self):
+        processes = [self.start(name, FOUNDERS) for name in FOUNDERS]
+        self.insist("S1", "transfer S1")
+        self.insist("S1", "set kept yes")
+        (self.place / "restored").mkdir()
+        self.insist("S3", "backup restored/S3.db")
+        self.insist("S2", "transfer S2")
+        self.insist("S2", "set x old")
+        self.stop(*processes)
+        self.start("S1", FOUNDERS, "--data", "restored", "--lost-file")
+        self.start("S3", FOUNDERS, "--data", "restored", "--force-recovery")
+        self.insist("S1", "set x new")
+        left_out = self.start("S2", FOUNDERS, stderr=subprocess.PIPE)
+        self.assertEqual(left_out.wait(60), 1)
+        self.assertRegex(left_out.stderr.read().decode(), "forced recovery.*Do not delete.*--lost-file")
+        self.start("S2", FOUNDERS, "--data", "restored", "--lost-file")
+        self.insist("S1", "transfer S2")
+        for name in FOUNDERS:
+            self.assertEqual((self.answer(name, "get kept"), self.answer(name, "get x")), ("yes", "new"))
+
+    def test_a_declared_restore_loses_no_write(self):
+        processes = [self.start(name, FOUNDERS) for name in FOUNDERS]
+        self.insist("S3", "set x 1")
+        self.stop(*processes[1:])
+        (self.place / "copy").mkdir()
+        for file in self.place.glob("S2.*"):
+            shutil.copy(file, self.place / "copy")
+        processes[1] = self.start("S2", FOUNDERS)
+        self.insist("S1", "set x 2")
+        self.stop(*processes)
+        self.stop(self.start("S2", FOUNDERS, "--data", "copy", "--restored-file"))  # The file remembers it.
+        self.start("S2", FOUNDERS, "--data", "copy")
+        self.start("S3", FOUNDERS)
+        with self.connect("S3") as (ask, _):
+            self.assertEqual(ask("get x"), "refused no-leader")
+        self.start("S1", FOUNDERS)
+        self.assertEqual(self.answer("S3", "get x"), "2")
 
     def test_why_does_not_mistake_the_limits_of_a_recording_for_crashes(self):
         def call(*words):

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/node/health.h"
+
+#include <utility>
+
+namespace raft {
+
+Health::Health(const NodeOptions& options, Replica& replica, ReplicaHost& host, Peers& peers,
+               OperatorLog& log)
+    : m_slow(options.requestTimeout / 2)
+    , m_maxStall(options.maxStall)
+    , m_replica(replica)
+    , m_host(host)
+    , m_peers(peers)
+    , m_log(log)
+{ }
+
+void Health::review(Time now, Duration step)
+{
+    const bool areStepsTooSlow = reviewStep(now, step);
+    const bool isDiskTooSlow = reviewDisk(now);
+    const Raft& raft = m_replica.raft();
+    m_peers.setDeclining(!m_slowSteps.empty() || m_isDiskStalled || raft.hasForgotten());
+    if ((areStepsTooSlow || isDiskTooSlow) && raft.role() == Role::Leader && !raft.transferTarget())
+        giveWay(now);
+}
+
+// One slow step may be an accident, which NodeOptions::maxStall is there to bridge.
+bool Health::reviewStep(Time now, Duration step)
+{
+    constexpr Duration memory = std::chrono::minutes(1);
+    while (!m_slowSteps.empty() && now - m_slowSteps.front().first > memory)
+        m_slowSteps.pop_front();
+    if (step <= m_slow)
+        return false;
+    m_log.slowStep(now, step);
+    m_slowSteps.emplace_back(now, step);
+    Duration total{};
+    for (const auto& [end, duration] : m_slowSteps)
+        total += duration;
+    // After a longer step than this, the others have elected a leader already.
+    return total > m_maxStall && step < m_maxStall + m_replica.raft().options().electionTimeoutMax;
+}
+
+bool Health::reviewDisk(Time now)
+{
+    const Raft& raft = m_replica.raft();
+    if (raft.lastDurable() == raft.lastWrite() && !m_peers.isStoringNotes())
+        m_diskAskedAt.reset();
+    else if (!m_diskAskedAt)
+        m_diskAskedAt = now;
+    const bool isStalled = m_diskAskedAt && now - *m_diskAskedAt > m_slow;
+    if (isStalled)
+        m_log.diskStalled(now, now - *m_diskAskedAt, !m_isDiskStalled);
+    else if (m_isDiskStalled)
+        m_log.diskResumed();
+    m_isDiskStalled = isStalled;
+    // A transfer refuses requests while it lasts, so one that fails is not repeated at once.
+    return isStalled && now - m_gaveWayAt > m_slow;
+}
+
+// If all members are slow, another leader would not help.
+void Health::giveWay(Time now)
+{
+    const Raft& raft = m_replica.raft();
+    std::optional<PeerProgress> best;
+    for (const PeerProgress& follower : raft.progress()) {
+        const bool answers = follower.heardAt && now - *follower.heardAt <= raft.options().electionTimeoutMax;
+        if (answers && raft.configuration().isVoter(follower.peer) && !m_peers.declines(follower.peer)
+            && (!best || follower.match > best->match))
+            best = follower;
+    }
+    if (!best)
+        return;
+    m_gaveWayAt = now;
+    m_log.givesWay(now, best->peer, m_isDiskStalled);
+    m_replica.transfer(now, best->peer, m_host);
+}
+
+} // namespace raft

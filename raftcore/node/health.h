@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/node/peers.h"
+
+#include <deque>
+
+namespace raft {
+
+// Watches how long an embedded node's steps and writes take. Heartbeats go on during both, so Raft does not notice
+// that such a leader lets its requests time out. This class reports them, and hands the leadership to a faster member.
+//
+// A step or a write is slow if it takes more than half of the request timeout.
+class Health {
+public:
+    Health(const NodeOptions& options, Replica& replica, ReplicaHost& host, Peers& peers, OperatorLog& log);
+
+    void diskAnswered() { m_diskAskedAt.reset(); }
+    void review(Time now, Duration step); // after each input, which took `step`
+    bool isDiskStalled() const { return m_isDiskStalled; }
+
+private:
+    bool reviewStep(Time now, Duration step); // these two are true if a leader should give way now
+    bool reviewDisk(Time now);
+    void giveWay(Time now);
+
+    const Duration m_slow, m_maxStall;
+    Replica& m_replica;
+    ReplicaHost& m_host;
+    Peers& m_peers;
+    OperatorLog& m_log;
+
+    std::deque<std::pair<Time, Duration>>
+        m_slowSteps;                   // of the last minute: when each ended, and what it took
+    std::optional<Time> m_diskAskedAt; // since when the disk has finished none of its work
+    bool m_isDiskStalled = false;
+    Time m_gaveWayAt{};
+};
+
+} // namespace raft

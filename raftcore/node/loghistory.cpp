@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/node/loghistory.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace raft {
+
+namespace {
+
+// A member that has been away for more terms than this, and whose entries are compacted here, gets a snapshot. That
+// replaces its state, whatever it was.
+constexpr std::size_t maxCommittedStarts = 64;
+
+Index indexOfStart(const wire::TermStart& start)
+{
+    return start.first.index;
+}
+
+void keepNewest(std::vector<wire::TermStart>& starts, std::size_t count)
+{
+    starts.erase(starts.begin(), starts.end() - static_cast<std::ptrdiff_t>(std::min(count, starts.size())));
+}
+
+// Whether the log has gone on to a later term without this entry. Leader Completeness (§5.4) rules that out for an
+// entry that was committed in its own term.
+bool hasPassedOver(const wire::History& log, const wire::LogPoint& entry)
+{
+    const auto skips = [&entry](const wire::TermStart& start) {
+        return start.first.term > entry.term
+            && (start.first.index <= entry.index || start.before < entry.term);
+    };
+    return (log.last.term > entry.term && log.last.index <= entry.index)
+        || std::ranges::any_of(log.starts, skips);
+}
+
+} // namespace
+
+void LogHistory::readNote(std::string_view kind, const std::string& rest)
+{
+    if (const auto history = kind == "history" ? wire::historyFromString(rest) : std::nullopt) {
+        m_own = *history;
+        m_settled = m_own.starts.empty() ? Index() : m_own.starts.back().first.index;
+    }
+}
+
+// Uncommitted starts are left out, because the log may lose them before the notes are written again.
+std::string LogHistory::notes() const
+{
+    wire::History stored = m_own;
+    stored.last = {};
+    std::erase_if(stored.starts, [this](const auto& start) { return start.first.index > m_settled; });
+    keepNewest(stored.starts, maxCommittedStarts);
+    return "\nhistory " + wire::toString(stored);
+}
+
+bool LogHistory::takeChange()
+{
+    return std::exchange(m_hasChanged, false);
+}
+
+void LogHistory::update(const Raft& raft)
+{
+    const Log& log = raft.log();
+    if (log.lastTerm() != m_own.last.term || log.baseIndex() > m_settled)
+        readNewTerms(log);
+    m_own.last = {log.lastTerm(), log.lastIndex()};
+
+    const Index commit = raft.commitIndex();
+    if (commit <= m_settled && commit <= m_own.committed.index)
+        return;
+    const auto unsettled = std::ranges::upper_bound(m_own.starts, m_settled, {}, indexOfStart);
+    if (unsettled != m_own.starts.end() && unsettled->first.index <= commit) {
+        m_hasChanged = true;
+        const auto pending = static_cast<std::size_t>(m_own.starts.end() - unsettled);
+        keepNewest(m_own.starts, maxCommittedStarts + pending);
+    }
+    m_settled = std::max(m_settled, commit);
+    // An entry that a later term has committed proves less: a term in between may lack it, as in Figure 8.
+    if (log.termAt(commit) != raft.currentTerm() || commit <= m_own.committed.index)
+        return;
+    if (m_own.committed.term != raft.currentTerm()) {
+        m_hasChanged = true;
+        ++m_version;
+    }
+    m_own.committed = {raft.currentTerm(), commit};
+}
+
+void LogHistory::readNewTerms(const Log& log)
+{
+    std::vector<wire::TermStart>& starts = m_own.starts;
+    // Only a leader of an earlier release can have replaced committed entries, and this node has followed it then.
+    const auto isGone = [&](const wire::LogPoint& entry) {
+        return entry.index > log.baseIndex() ? log.termAt(entry.index) != entry.term
+                                             : entry.index > m_settled;
+    };
+    std::erase_if(starts, [&](const wire::TermStart& start) { return isGone(start.first); });
+    if (m_own.committed.index > log.baseIndex() && isGone(m_own.committed))
+        m_own.committed = {};
+    const Term known = starts.empty() ? Term() : starts.back().first.term;
+    const auto end = std::ssize(starts);
+    for (Index index = log.lastIndex(); log.contains(index) && log.at(index)->term > known;
+         index = index.previous()) {
+        const Entry& entry = *log.at(index);
+        if (const Term before = *log.termAt(index.previous()); before != entry.term)
+            starts.push_back({{entry.term, index}, before, crc32(entry.data)});
+    }
+    std::reverse(starts.begin() + end, starts.end());
+    ++m_version;
+}
+
+void LogHistory::learn(const wire::History& other)
+{
+    for (const wire::TermStart& start : other.starts) {
+        const Index index = start.first.index;
+        const auto place = std::ranges::lower_bound(m_own.starts, index, {}, indexOfStart);
+        if (index > std::min(m_settled, other.committed.index)
+            || (place != m_own.starts.end() && place->first.index == index))
+            continue;
+        m_own.starts.insert(place, start);
+        m_hasChanged = true;
+    }
+}
+
+void LogHistory::enter(const wire::Epoch& epoch)
+{
+    m_own.epoch = epoch;
+    m_hasChanged = true;
+    ++m_version;
+}
+
+wire::History LogHistory::outline() const
+{
+    wire::History outline = m_own;
+    keepNewest(outline.starts, wire::History::maxStarts);
+    return outline;
+}
+
+bool LogHistory::contradicts(const wire::History& other) const
+{
+    const auto hadTwoLeaders = [this](const wire::TermStart& theirs) {
+        return std::ranges::any_of(m_own.starts, [&theirs](const wire::TermStart& own) {
+            return own.first.term == theirs.first.term && own != theirs;
+        });
+    };
+    return (other.epoch.number == m_own.epoch.number && other.epoch != m_own.epoch)
+        || std::ranges::any_of(other.starts, hadTwoLeaders) || hasPassedOver(other, m_own.committed)
+        || hasPassedOver(m_own, other.committed);
+}
+
+bool LogHistory::isFarBehind(const wire::History& other) const
+{
+    return other.last.term > m_own.last.term && !m_own.committed.index.isZero()
+        && (other.starts.empty() || other.starts.front().before >= m_own.committed.term);
+}
+
+} // namespace raft

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/consensus/raft.h"
+#include "raftcore/wire/link.h"
+
+namespace raft {
+
+// Recognizes a member whose log Raft cannot reconcile with this node's.
+//
+// Raft relies on two facts: a term has one leader, and every later leader holds the committed entries. A forced
+// recovery breaks both, and so does a file that was restored unnoticed. Two logs can then hold different entries with
+// the same index and term, which AppendEntries takes for equal. Or the log that lacks commits can win an election.
+//
+// So each leader puts a random text into its no-op entry, and each node remembers where the latest terms of its log
+// begin, and with which text. It also remembers its newest commit. Two nodes compare these outlines before they take
+// each other's messages. In a run that keeps Raft's assumptions, two outlines never contradict each other, however old
+// they are.
+class LogHistory {
+public:
+    // The notes have one line "history …", with the committed part.
+    void readNote(std::string_view kind, const std::string& rest);
+    std::string notes() const;
+    bool takeChange(); // whether the notes must be stored before the next write
+
+    void update(const Raft& raft); // after the log or the commit index may have changed
+    // Takes from a history that fits what a snapshot has kept this node from seeing.
+    void learn(const wire::History& other);
+    void enter(const wire::Epoch& epoch);
+
+    const wire::Epoch& epoch() const { return m_own.epoch; }
+    const wire::LogPoint& last() const { return m_own.last; }
+    std::uint64_t version() const { return m_version; } // rises with each change that can change a verdict
+    wire::History outline() const;                      // with only the newest starts
+
+    bool contradicts(const wire::History& other) const;
+    // Whether `other` leaves out so many terms that only its sender can tell if it holds this node's commits.
+    bool isFarBehind(const wire::History& other) const;
+
+private:
+    void readNewTerms(const Log& log);
+
+    wire::History m_own;
+    Index m_settled; // the starts up to here are committed
+    std::uint64_t m_version = 0;
+    bool m_hasChanged = false;
+};
+
+} // namespace raft
