@@ -19,12 +19,26 @@ Clients::Clients(World& world, const std::vector<Host*>& members, Fail fail)
     , m_members(members)
     , m_fail(std::move(fail))
 {
-    world.applied = [this](const Host& host, Index index, const Entry& entry) {
+    world.applied = [this](const Host& host, Index index, const Entry& entry, std::uint64_t stateHash) {
         const std::pair applied(entry.term, entry.data);
         if (m_applied.try_emplace({host.cluster, index}, applied).first->second != applied)
-            m_fail(host.id().toString() + " applied another entry at index " + std::to_string(index.value()));
+            noteLoss(host.id().toString() + " applied another entry at index "
+                     + std::to_string(index.value()));
+        // No two of these writes are equal, so only nodes that serve together apply the same one.
+        if (entry.data.starts_with("set k")
+            && m_states.try_emplace({index, entry.data}, stateHash).first->second != stateHash)
+            m_fail(host.id().toString() + " serves with another state at index "
+                   + std::to_string(index.value()));
     };
     keepAsking();
+}
+
+void Clients::noteLoss(const std::string& text)
+{
+    if (!m_expectsLoss)
+        m_fail(text);
+    else if (m_firstLoss.empty())
+        m_firstLoss = text;
 }
 
 void Clients::keepAsking()
@@ -114,12 +128,12 @@ void Clients::judge()
         history.push_back(operation);
     const check::HistoryVerdict verdict = check::judgeHistory(history);
     if (!verdict.undecided.empty())
-        m_fail("the history of " + verdict.undecided.front() + " is too hard to judge");
+        noteLoss("the history of " + verdict.undecided.front() + " is too hard to judge");
     if (verdict.holds())
         return;
     const check::Operation& wrong = history[verdict.offences.front().second];
-    m_fail("not linearizable: at " + std::to_string(wrong.calledAt.count() / 1'000) + " ms, "
-           + wrong.node.toString() + " read " + wrong.key + " as '" + wrong.output.substr(0, 40) + "'");
+    noteLoss("not linearizable: at " + std::to_string(wrong.calledAt.count() / 1'000) + " ms, "
+             + wrong.node.toString() + " read " + wrong.key + " as '" + wrong.output.substr(0, 40) + "'");
 }
 
 void Clients::forget()
@@ -128,7 +142,7 @@ void Clients::forget()
     m_history.clear();
     m_keys.clear();
     m_applied.clear();
-    m_hasAcknowledged = false;
+    m_hasAcknowledged = m_expectsLoss = false;
 }
 
 } // namespace raft::simulation

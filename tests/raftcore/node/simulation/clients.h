@@ -21,21 +21,27 @@ public:
     void readAll(Host& at);
     void judge();
     void forget(); // The operator has given up the data so far.
+    // Until forget(), writes can be lost. Two nodes that apply the same write must still arrive at the same state.
+    void expectLoss() { m_expectsLoss = true; }
+    const std::string& firstLoss() const { return m_firstLoss; } // of those that were expected
     std::uint64_t acknowledged() const { return m_acknowledged; }
 
 private:
     void keepAsking();
+    void noteLoss(const std::string& text);
     std::string anyKey();
     std::shared_ptr<std::string> ask(Host& at, const std::string& command, std::optional<ReadMode> mode);
 
     World& m_world;
     const std::vector<Host*>& m_members;
     Fail m_fail;
-    bool m_isBusy = true, m_hasAcknowledged = false;
+    bool m_isBusy = true, m_hasAcknowledged = false, m_expectsLoss = false;
+    std::string m_firstLoss;
     std::uint64_t m_events = 0, m_writes = 0, m_acknowledged = 0;
     std::vector<std::string> m_keys;
     std::map<std::uint64_t, check::Operation> m_history; // by call; without those that were refused
     std::map<std::pair<int, Index>, std::pair<Term, std::string>> m_applied; // by cluster and index
+    std::map<std::pair<Index, std::string>, std::uint64_t> m_states; // after each write; never forgotten
 };
 
 std::string outcomeOf(const Answer& answer); // "ok", or the rejection's code and any detail

@@ -39,7 +39,7 @@ bool Operator::setUpAgain()
         const std::string& notes = stranger.file->notes;
         return notes.find(' ' + host->id().toString() + ' ', notes.find("disks")) != std::string::npos;
     };
-    if (stranger.release != Release::Current && !std::ranges::all_of(others, isKnown))
+    if (stranger.release < Release::WithoutHistories && !std::ranges::all_of(others, isKnown))
         m_outcome.brokenAssumption = lossIsKnown;
     m_world.start(stranger);
     storm(1500ms);
@@ -47,15 +47,7 @@ bool Operator::setUpAgain()
 
     Hosts strays{&stranger};
     if (!m_clients.hasAcknowledged()) {
-        for (Host* host : m_members)
-            m_world.kill(*host);
-        m_clients.forget();
-        m_world.run(2s);
-        for (Host* host : m_members)
-            host->file.reset();
-        found();
-        for (Host* host : m_members)
-            m_world.start(*host);
+        foundAgain();
         return true;
     }
     Host& leader = awaitLeader();
@@ -70,7 +62,7 @@ bool Operator::setUpAgain()
         else
             requireService({host});
     }
-    if (stranger.release == Release::Current) {
+    if (stranger.release >= Release::WithoutHistories) {
         await([&] { return stranger.failure.has_value(); }, "the node with the old file does not stop");
         require(stranger.failure->find("cluster") != std::string::npos
                     && stranger.failure->find(" leads") != std::string::npos,
@@ -80,7 +72,7 @@ bool Operator::setUpAgain()
     }
     for (Host* host : strays) {
         host->options.members = leader.options.members;
-        host->options.joins = false;
+        host->options.joins = host->wasAdded = false;
         host->cluster = m_cluster;
         giveNewFile(*host);
     }
@@ -131,7 +123,8 @@ bool Operator::loseFile()
     beginStorm();
     m_world.run(m_dice.between(0ms, 1s));
     deleteFile(host);
-    host.options.lostFile = !allAre(Release::WithoutIdentities) || m_dice.oneIn(2);
+    host.options.lostFile =
+        !allAre(Release::WithoutIdentities) || host.options.members.size() == 1 || m_dice.oneIn(2);
     if (allAre(Release::Current) && m_dice.oneIn(4))
         host.options.joins = true; // which is not meant for a member, but must do no harm
     note(host.id().toString() + " loses its file, and starts " + (host.options.lostFile ? "with" : "without")
@@ -173,6 +166,12 @@ bool Operator::forceWrongNode()
 {
     if (m_members.size() != 3 || !allAre(Release::Current))
         return false;
+    // The nodes of 0.4.0 have no epochs, and notice it only when the leader's entries contradict theirs.
+    for (Host* host : m_dice.oneIn(2) ? m_members : Hosts()) {
+        host->release = Release::WithoutHistories;
+        restart(*host);
+        requireService({host});
+    }
     Host& lost = awaitLeader();
     Host& better = *allBut(lost).front();
     Host& behind = *allBut(lost).back();
@@ -246,29 +245,6 @@ bool Operator::restoreBackup()
         requireHealth();
         awaitLine({&host}, "This node recovers");
     }
-    return true;
-}
-
-// A node is restored at once, and then meets only a member that has not heard from it since the backup.
-bool Operator::forgetTooSoon()
-{
-    if (m_members.size() != 3 || !m_dice.oneIn(3))
-        return false;
-    Host& leader = awaitLeader();
-    Host& host = *allBut(leader).front();
-    Host& behind = *allBut(leader).back();
-    behind.side = 1;
-    const File backup = *host.file;
-    requireService({&leader});
-    m_world.run(500ms);
-    m_outcome.brokenAssumption = lossIsKnown;
-    m_outcome.slips.insert("unknown-loss");
-    m_world.kill(host);
-    host.file = backup;
-    host.side = 1;
-    m_world.start(host);
-    m_world.run(2s);
-    host.side = behind.side = 0;
     return true;
 }
 

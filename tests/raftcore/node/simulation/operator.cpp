@@ -15,6 +15,14 @@ std::vector<Operator::Slip> Operator::slips()
             {"wrong-recovery", &Operator::forceWrongNode},
             {"backup", &Operator::restoreBackup},
             {"unknown-loss", &Operator::forgetTooSoon},
+            {"restore", &Operator::restoreCluster},
+            {"restore-without-option", &Operator::restoreWithoutLostFile},
+            {"declared-restore", &Operator::declareRestore},
+            {"anything", &Operator::breakEverything},
+            {"only-founder", &Operator::loseOnlyFounder},
+            {"new-addresses", &Operator::moveAddedMembers},
+            {"slow-leader", &Operator::slowEveryStep},
+            {"hanging-disk", &Operator::hangDisk},
             {"blocked-leader", &Operator::blockLeader},
             {"slow-step", &Operator::slowStep},
             {"wrong-option", &Operator::giveWrongOption},
@@ -25,7 +33,7 @@ std::vector<Operator::Slip> Operator::slips()
             {"mistyped-add", &Operator::mistypeAdd},
             {"late-order", &Operator::delayOrder},
             {"large-entry", &Operator::restartAmidEntry},
-            {"upgrade", &Operator::upgradeOne}};
+            {"upgrade", &Operator::changeRelease}};
 }
 
 std::vector<std::string_view> Operator::slipNames()
@@ -61,6 +69,7 @@ Outcome Operator::run(std::uint64_t seed, std::string_view only)
     for (const Host& host : person.m_world.hosts)
         outcome.story +=
             host.log + (host.failure ? host.id().toString() + " stopped: " + *host.failure + '\n' : "");
+    outcome.loss = person.m_clients.firstLoss();
     outcome.duration = person.m_world.now();
     outcome.acknowledged = person.m_clients.acknowledged();
     outcome.datagrams = person.m_world.datagrams;
@@ -71,7 +80,8 @@ Outcome Operator::run(std::uint64_t seed, std::string_view only)
 void Operator::play(std::string_view only)
 {
     const Release oldest = m_dice.oneIn(3)
-        ? m_dice.pick(std::array{Release::WithoutDisks, Release::WithoutIdentities})
+        ? m_dice.pick(
+              std::array{Release::WithoutDisks, Release::WithoutIdentities, Release::WithoutHistories})
         : Release::Current;
     if (oldest == Release::WithoutDisks)
         m_common.datagramSize = 0; // as docs/upgrading.md demands
@@ -99,6 +109,7 @@ void Operator::play(std::string_view only)
             continue;
         }
         note("Slip: " + std::string(slip.name));
+        skipMessages();
         if (!(this->*slip.make)())
             continue;
         ++made;
@@ -170,18 +181,22 @@ void Operator::requireService(const Hosts& at)
     }
 }
 
+bool Operator::isWell(const Host& host) const
+{
+    const NodeStatus status = host.status();
+    const auto isVoter = [&](const Host* member) {
+        return status.members.contains(member->id()) && status.members.at(member->id()).isVoter;
+    };
+    return status.isRunning && !status.isRecovering && status.members.size() == m_members.size()
+        && std::ranges::all_of(m_members, isVoter);
+}
+
 void Operator::requireHealth()
 {
     requireService(m_members);
-    const auto isWell = [this](const Host* host) {
-        const NodeStatus status = host->status();
-        const auto isVoter = [&](const Host* member) {
-            return status.members.contains(member->id()) && status.members.at(member->id()).isVoter;
-        };
-        return status.isRunning && !status.isRecovering && status.members.size() == m_members.size()
-            && std::ranges::all_of(m_members, isVoter);
-    };
-    await([&] { return std::ranges::all_of(m_members, isWell); }, "a member is not back in service");
+    await(
+        [this] { return std::ranges::all_of(m_members, [this](const Host* host) { return isWell(*host); }); },
+        "a member is not back in service");
     // Late packets die out, and the members learn what they must know of each other for the next slip.
     m_world.run(m_dice.between(1100ms, 2200ms));
 }
@@ -217,9 +232,22 @@ void Operator::found()
         if (member->file)
             continue;
         member->options.members = founders;
-        member->options.joins = member->options.lostFile = false;
+        member->options.joins = member->options.lostFile = member->wasAdded = false;
         member->cluster = m_cluster;
     }
+}
+
+void Operator::foundAgain()
+{
+    for (Host* host : m_members)
+        m_world.kill(*host);
+    m_clients.forget();
+    m_world.run(2s); // for late packets of the old cluster
+    for (Host* host : m_members)
+        host->file.reset();
+    found();
+    for (Host* host : m_members)
+        m_world.start(*host);
 }
 
 void Operator::restart(Host& host)
@@ -329,6 +357,7 @@ void Operator::add(Host& host)
     std::erase_if(connected, [](const Host* member) { return member->side != 0; });
     insist(connected, client::AddMember{host.id(), host.address()});
     m_members.push_back(&host);
+    host.wasAdded = true;
 }
 
 void Operator::remove(Host& host)

@@ -15,7 +15,8 @@ inline constexpr std::string_view lossIsKnown =
 struct Outcome {
     std::string failure; // the first; empty if there was none
     std::string story;   // what the operator did, and the nodes' logs
-    // After this one was broken, the run promised nothing more. What went wrong then is no `failure`.
+    std::string loss;    // the first write that a broken assumption has cost
+    // After a member of 0.3.0 has broken this one, the run promises nothing more. What goes wrong then is no `failure`.
     std::string_view brokenAssumption;
     std::string excused;
     std::set<std::string_view> slips;
@@ -23,8 +24,9 @@ struct Outcome {
     std::uint64_t acknowledged = 0, datagrams = 0, fingerprint = 0;
 };
 
-// Runs a cluster while faults come and go, makes a few slips, and mends each as the manual says. After each slip, the
-// healthy majority must serve, and the operator must have been told. After each repair, every member must serve.
+// Runs a cluster while faults come and go, makes a few slips, and mends each as the manual or the nodes' messages say.
+// After each slip, the healthy majority must serve, and the operator must have been told. After each repair, every
+// member must serve.
 class Operator {
 public:
     // With `only`, every slip of the run is that one.
@@ -50,6 +52,7 @@ private:
     void await(const std::function<bool()>& holds, const std::string& otherwise, Duration limit = 10s);
     void awaitLine(const Hosts& at, std::string_view part);
     void found();
+    void foundAgain(); // with new files
     UdpAddress newAddress();
     Host& newJoiner(NodeId id = {});
     void restart(Host& host);
@@ -72,7 +75,36 @@ private:
     void add(Host& host);
     void remove(Host& host);
     void requireService(const Hosts& at);
+    bool isWell(const Host& host) const;
     void requireHealth();
+
+    // advice.cpp
+    struct Knowledge {            // what the operator knows, and the nodes do not
+        Host* onlyCopy = nullptr; // it alone has the data that the operator wants
+        Host* restored = nullptr; // its file is an older copy
+        Addresses moved{};
+    };
+    void mend(const Knowledge& known);
+    void followAdvice(const Knowledge& known); // of the messages that are unread
+    void skipMessages();
+    void followStop(Host& host, const Knowledge& known);
+    void followLine(Host& host, const std::string& line, const Knowledge& known);
+    void moveFilesAway(Host& host, const Knowledge& known);
+    bool startThoseWithFiles();
+
+    // restoreslips.cpp
+    std::string writeKeepsake();
+    void requireKeepsake(const std::string& key);
+    void elect(const Hosts& among, std::size_t times);
+    void requireStrangersHarmless(const Hosts& healthy, const Hosts& strangers);
+    void growFromOneFounder(std::size_t added);
+    bool restoreCluster();
+    bool restoreWithoutLostFile();
+    bool declareRestore();
+    bool forgetTooSoon();
+    bool breakEverything();
+    bool loseOnlyFounder();
+    bool moveAddedMembers();
 
     // fileslips.cpp
     bool setUpAgain();
@@ -81,11 +113,12 @@ private:
     bool loseMostFiles();
     bool forceWrongNode();
     bool restoreBackup();
-    bool forgetTooSoon();
     // slips.cpp
     bool onlyStorm();
     bool blockLeader();
     bool slowStep();
+    bool slowEveryStep();
+    bool hangDisk();
     bool giveWrongOption();
     bool giveWrongFounders();
     bool reuseId();
@@ -94,7 +127,7 @@ private:
     bool mistypeAdd();
     bool delayOrder();
     bool restartAmidEntry();
-    bool upgradeOne();
+    bool changeRelease();
 
     World m_world;
     Dice& m_dice;

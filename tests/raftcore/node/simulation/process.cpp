@@ -12,13 +12,14 @@ namespace {
 
 class WatchedMachine final : public KeyValueMachine {
 public:
-    using Watch = std::function<void(Index, const Entry&)>;
+    using Watch = std::function<void(Index, const Entry&, std::uint64_t stateHash)>;
     explicit WatchedMachine(Watch watch) : m_watch(std::move(watch)) { }
 
     ApplyResult apply(const Entry& entry) override
     {
-        m_watch(entryIndex(), entry);
-        return KeyValueMachine::apply(entry);
+        ApplyResult result = KeyValueMachine::apply(entry);
+        m_watch(entryIndex(), entry, hash());
+        return result;
     }
 
 private:
@@ -27,6 +28,8 @@ private:
 
 std::string notesOf(Release release, const std::string& notes)
 {
+    if (release == Release::WithoutHistories)
+        return notes.substr(0, notes.find("\nhistory"));
     if (release != Release::WithoutIdentities)
         return release == Release::Current ? notes : "";
     std::istringstream lines(notes);
@@ -45,10 +48,10 @@ Process::Process(World& world, Host& host)
     , m_host(host)
     , m_epoch(world.now())
     , m_client(host.id().toString() + '-' + randomId(world.dice.next()).substr(5))
-    , m_node(
-          optionsOf(host),
-          {m_client, host.release == Release::Current ? randomId(world.dice.next()) : "", world.dice.next()},
-          *this, m_status)
+    , m_node(optionsOf(host),
+             {m_client, host.release >= Release::WithoutHistories ? randomId(world.dice.next()) : "",
+              world.dice.next(), host.release == Release::Current ? randomId(world.dice.next()) : ""},
+             *this, m_status)
 { }
 
 NodeOptions Process::optionsOf(const Host& host)
@@ -56,13 +59,15 @@ NodeOptions Process::optionsOf(const Host& host)
     NodeOptions options = host.options;
     options.log = [this](const std::string& line) {
         m_host.log += std::to_string(ownTime().count() / 1'000) + " ms " + line + '\n';
+        m_host.unread.push_back(line);
     };
     options.failed = [this](const std::string& reason) { m_host.failure = reason; };
     options.stateMachine = [this] {
-        return std::make_unique<WatchedMachine>([this](Index index, const Entry& entry) {
-            m_world.applied(m_host, index, entry);
-            stall(std::exchange(m_host.nextStall, {}));
-        });
+        return std::make_unique<WatchedMachine>(
+            [this](Index index, const Entry& entry, std::uint64_t stateHash) {
+                m_world.applied(m_host, index, entry, stateHash);
+                stall(std::exchange(m_host.nextStall, {}) + m_host.everyStall);
+            });
     };
     return options;
 }
@@ -77,8 +82,11 @@ Result<Ok> Process::start()
         m_host.file->restored.hasForgotten = m_host.options.lostFile || m_host.options.joins;
     }
     File& file = *m_host.file;
+    file.notes = notesOf(m_host.release, file.notes);
     file.restored.incarnation = file.restored.incarnation.next();
-    return m_node.start({file.restored, file.diskId, isNew, {}, file.notes});
+    storage::Contents contents{file.restored, file.diskId, isNew, {}, file.notes};
+    file.restored.hasForgotten = file.restored.hasForgotten || m_host.options.restoredFile;
+    return m_node.start(std::move(contents));
 }
 
 void Process::kill()
@@ -185,7 +193,8 @@ void Process::store(std::function<void(File&)> change, std::function<void(Embedd
 {
     Dice& dice = m_world.dice;
     const bool isSlow = m_world.weather.hasSlowDisks && dice.oneIn(20);
-    m_diskBusyUntil = std::max(m_diskBusyUntil, ownTime() + dice.between(100us, isSlow ? 200ms : 2ms));
+    m_diskBusyUntil = std::max(
+        {m_diskBusyUntil, m_host.diskHangsUntil, ownTime() + dice.between(100us, isSlow ? 200ms : 2ms)});
     at(ownTime(), [this, change = std::move(change)] { m_writes.push_back(change); });
     at(m_diskBusyUntil, [this, then = std::move(then)] {
         m_writes.front()(*m_host.file);

@@ -40,7 +40,7 @@ private Q_SLOTS:
             duration += outcome.duration;
         }
         qInfo().nospace() << failed << " of " << runs << " runs failed, and " << excused
-                          << " broke an assumption; " << acknowledged << " writes in "
+                          << " promised nothing; " << acknowledged << " writes in "
                           << duration.count() / 1'000'000 << " cluster seconds";
         QCOMPARE(failed, 0);
         if (runs < 300 || !only.empty())
@@ -63,8 +63,8 @@ private Q_SLOTS:
     {
         bool isLost = false;
         for (std::uint64_t seed = 1; seed <= 30 && !isLost; ++seed)
-            isLost = Operator::run(seed, "unknown-loss").excused.find("applied another entry")
-                != std::string::npos;
+            isLost =
+                Operator::run(seed, "unknown-loss").loss.find("applied another entry") != std::string::npos;
         QVERIFY(isLost);
     }
 

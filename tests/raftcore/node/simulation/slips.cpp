@@ -12,15 +12,20 @@ bool Operator::onlyStorm()
     return true;
 }
 
-bool Operator::upgradeOne()
+// One member is upgraded, or goes back.
+bool Operator::changeRelease()
 {
     Host& host = *m_dice.pick(m_members);
-    if (host.release == Release::Current)
-        return false;
     beginStorm();
     m_world.run(m_dice.between(0ms, 500ms));
     m_world.kill(host);
-    host.release = m_dice.oneIn(3) ? Release::WithoutIdentities : Release::Current;
+    if (host.release == Release::Current)
+        host.release = Release::WithoutHistories;
+    else if (host.release == Release::WithoutHistories)
+        host.release = Release::Current;
+    else
+        host.release =
+            m_dice.pick(std::array{Release::WithoutIdentities, Release::WithoutHistories, Release::Current});
     m_world.start(host);
     m_world.run(m_dice.between(0ms, 1s));
     endStorm();
@@ -53,10 +58,68 @@ bool Operator::blockLeader()
 bool Operator::slowStep()
 {
     const Term term = awaitLeader().status().term;
+    if (leader()->log.find("for one step") != std::string::npos)
+        return false; // It is not the first.
     for (Host* host : m_dice.oneIn(2) ? m_members : Hosts{m_dice.pick(m_members)})
         host->nextStall = m_dice.between(300ms, m_common.maxStall - 50ms);
     m_world.run(2 * m_common.maxStall + 500ms);
     require(awaitLeader().status().term == term, "a slow step causes an election");
+    return true;
+}
+
+// No step is long enough for an election, but together they let the requests time out.
+bool Operator::slowEveryStep()
+{
+    if (!allAre(Release::Current))
+        return false;
+    for (Host* host : m_members) {
+        host->options.maxStall = NodeOptions().maxStall;
+        restart(*host);
+        host->log.clear();
+    }
+    requireService(m_members);
+    m_clients.setBusy(false);
+    m_world.run(500ms);
+    Host& slow = awaitLeader();
+    const bool areAllSlow = m_dice.oneIn(3);
+    const Duration step = m_dice.between(3100ms, 4800ms);
+    for (Host* host : areAllSlow ? m_members : Hosts{&slow})
+        host->everyStall = step;
+    for (int writes = 0; writes < 2; ++writes) {
+        m_clients.write(*m_dice.pick(m_members));
+        m_world.run(2 * step + 1s);
+    }
+    awaitLine({&slow}, "for one step");
+    require((&awaitLeader() == &slow) == areAllSlow,
+            areAllSlow ? "a slow leader gives way to a slow member" : "a slow leader stays in office");
+    if (!areAllSlow)
+        awaitLine({&slow}, "is too slow");
+    for (Host* host : m_members) {
+        host->everyStall = {};
+        host->options.maxStall = m_common.maxStall;
+        restart(*host);
+    }
+    m_clients.setBusy(true);
+    return true;
+}
+
+bool Operator::hangDisk()
+{
+    if (m_members.size() < 3 || !allAre(Release::Current))
+        return false;
+    for (Host* host : m_members) { // so that none has been slow
+        restart(*host);
+        requireService({host});
+    }
+    Host& host = m_dice.oneIn(2) ? awaitLeader() : *m_dice.pick(m_members);
+    host.log.clear();
+    host.diskHangsUntil = m_world.now() + 5s;
+    await([&] { return host.status().isDiskStalled; }, "the status does not show a hanging disk", 3s);
+    awaitLine({&host}, "has finished no write");
+    await([&] { return leader() != nullptr && leader() != &host; }, "a leader with a hanging disk stays", 2s);
+    requireService(allBut(host));
+    awaitLine({&host}, "writes again");
+    require(!host.status().isDiskStalled, "the status shows a disk as hanging that writes");
     return true;
 }
 

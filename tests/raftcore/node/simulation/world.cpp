@@ -14,7 +14,7 @@ namespace {
 // What is left of a datagram that a node of `release` writes or reads; empty if nothing is.
 std::string asIn(Release release, const std::string& datagram, const NodeOptions& sender)
 {
-    if (release == Release::Current)
+    if (release == Release::WithoutHistories && datagram.find(R"("type":"disks")") == std::string::npos)
         return datagram;
     wire::CodecOptions options = codecOptionsOf(sender);
     options.self.reset();
@@ -22,7 +22,8 @@ std::string asIn(Release release, const std::string& datagram, const NodeOptions
     wire::DecodedAny decoded = codec.decodeAny(datagram);
     std::string bytes;
     const auto encode = [&](auto& whole) {
-        whole.envelope.identity.clear();
+        if (release < Release::WithoutHistories)
+            whole.envelope.identity.clear();
         if (release == Release::WithoutDisks)
             whole.envelope.diskState = wire::DiskState::Unstated;
         return codec.encodeAny(whole.envelope, whole.body, bytes) ? bytes : "";
@@ -30,8 +31,13 @@ std::string asIn(Release release, const std::string& datagram, const NodeOptions
     if (auto* whole = std::get_if<wire::Datagram>(&decoded))
         return encode(*whole);
     auto& link = std::get<wire::LinkDatagram>(decoded);
-    if (auto* disks = std::get_if<wire::Disks>(&link.body))
-        *disks = {disks->records};
+    if (auto* disks = std::get_if<wire::Disks>(&link.body)) {
+        disks->history.reset();
+        disks->verdict.reset();
+        disks->declines = false;
+        if (release < Release::WithoutHistories)
+            *disks = {disks->records};
+    }
     return release == Release::WithoutDisks ? "" : encode(link);
 }
 

@@ -31,7 +31,12 @@ private:
 };
 
 // An earlier release is today's node without what that release lacked, on the wire and in its file.
-enum class Release : std::uint8_t { WithoutDisks /* 0.2.0 */, WithoutIdentities /* 0.3.0 */, Current };
+enum class Release : std::uint8_t {
+    WithoutDisks /* 0.2.0 */,
+    WithoutIdentities /* 0.3.0 */,
+    WithoutHistories /* 0.4.0 */,
+    Current
+};
 
 struct File {
     Restored restored;
@@ -52,6 +57,10 @@ struct Host {
     int side = 0;                         // of a partition
     Duration nextStall{};                 // its state machine takes this long for the next entry
     NodeStatus whileStalled{};            // what status() showed at the end of the last stall
+    Duration everyStall{};                // … and this long for every entry
+    Time diskHangsUntil{};
+    std::deque<std::string> unread{}; // lines of its log
+    bool wasAdded = false;            // so the log has its address
 
     const NodeId& id() const { return options.id; }
     const UdpAddress& address() const { return options.members.at(options.id); }
@@ -90,7 +99,7 @@ public:
     std::deque<Host> hosts;
     // Sees each datagram, and returns how much longer it takes.
     std::function<Duration(const Host& from, const Host& to, std::string_view datagram)> hold;
-    std::function<void(const Host&, Index, const Entry&)> applied;
+    std::function<void(const Host&, Index, const Entry&, std::uint64_t stateHash)> applied;
     std::uint64_t datagrams = 0, fingerprint = 0; // of all that were sent
 
 private:
