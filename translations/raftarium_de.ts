@@ -411,10 +411,6 @@
         <translation>%1 kennt einen späteren Stand dieses Knotens, seine Datei ist also eine ältere Kopie. Dieser Knoten wird wiederhergestellt und hat bis dahin keine Stimme.</translation>
     </message>
     <message>
-        <source>This node cannot recover, because it hears no leader. If most members have lost their files, only a forced recovery restarts the cluster.</source>
-        <translation>Dieser Knoten kann nicht wiederhergestellt werden, weil er keinen Leader hört. Wenn die meisten Mitglieder ihre Dateien verloren haben, hilft nur eine erzwungene Wiederherstellung.</translation>
-    </message>
-    <message>
         <source>This node has caught up and is no longer recovering.</source>
         <translation>Dieser Knoten hat aufgeholt und ist wiederhergestellt.</translation>
     </message>
@@ -429,14 +425,6 @@
     <message>
         <source>This node has stopped. %1</source>
         <translation>Dieser Knoten hat angehalten. %1</translation>
-    </message>
-    <message>
-        <source>This node&apos;s file belongs to another cluster than the one that %1 leads. To make the node a member of that cluster, move its files away and start it with lostFile.</source>
-        <translation>Die Datei dieses Knotens gehört zu einem anderen Cluster als dem, dessen Leader %1 ist. Damit der Knoten dort Mitglied wird, verschieben Sie seine Dateien und starten Sie ihn mit lostFile.</translation>
-    </message>
-    <message>
-        <source>The cluster that %1 leads has other founders than this node&apos;s options name. Delete the node&apos;s files, and start it with the cluster&apos;s founders, or to join.</source>
-        <translation>Der Cluster, dessen Leader %1 ist, hat andere Gründungsmitglieder, als die Optionen dieses Knotens nennen. Löschen Sie die Dateien des Knotens und starten Sie ihn mit den Gründungsmitgliedern des Clusters oder zum Beitritt.</translation>
     </message>
     <message>
         <source>maxStall must not be negative.</source>
@@ -455,8 +443,120 @@
         <translation>Dieser Knoten wurde aus dem Cluster entfernt. Beenden Sie ihn.</translation>
     </message>
     <message>
-        <source>The leader %1 has another entry at index %2 than this node has committed, as after a forced recovery at a node with an older log. Move this node&apos;s files away and start it with lostFile.</source>
-        <translation>Der Leader %1 hat bei Index %2 einen anderen Eintrag, als dieser Knoten committet hat, wie nach einer erzwungenen Wiederherstellung auf einem Knoten mit älterem Log. Verschieben Sie die Dateien dieses Knotens und starten Sie ihn mit lostFile.</translation>
+        <source>If %1 has moved, restart every member with movedMembers %1=%2.</source>
+        <translation>Wenn %1 umgezogen ist, starten Sie alle Mitglieder mit movedMembers %1=%2 neu.</translation>
+    </message>
+    <message>
+        <source>This node hears no leader. It runs at %1, but the members know it at %2.</source>
+        <translation>Dieser Knoten hört keinen Leader. Er läuft unter %1, aber die Mitglieder kennen ihn unter %2.</translation>
+    </message>
+    <message>
+        <source>Rejected %1 at %2, because its log does not fit this node&apos;s. One of the two was left out of a forced recovery or a restore.</source>
+        <translation>%1 unter %2 abgewiesen, denn sein Log passt nicht zu dem dieses Knotens. Einer der beiden fehlte bei einer erzwungenen Wiederherstellung oder beim Einspielen einer Sicherung.</translation>
+    </message>
+    <message>
+        <source>This node recovers because of restoredFile, and has no vote until then. Leave that option out at the next start.</source>
+        <translation>Dieser Knoten wird wegen restoredFile wiederhergestellt und hat bis dahin keine Stimme. Lassen Sie diese Option beim nächsten Start weg.</translation>
+    </message>
+    <message>
+        <source>The option lostFile is ignored, because this node has a whole file. If that file is an older copy, stop the node now and start it with restoredFile.</source>
+        <translation>Die Option lostFile wird ignoriert, weil dieser Knoten eine vollständige Datei hat. Ist diese Datei eine ältere Kopie, beenden Sie den Knoten jetzt und starten Sie ihn mit restoredFile.</translation>
+    </message>
+    <message>
+        <source>This node cannot recover, because it hears no leader.</source>
+        <translation>Dieser Knoten kann nicht wiederhergestellt werden, weil er keinen Leader hört.</translation>
+    </message>
+    <message>
+        <source>First start these members if they still have their files, because they may hold the newest writes: %1.</source>
+        <translation>Starten Sie zuerst diese Mitglieder, falls sie ihre Dateien noch haben, denn sie könnten die neuesten Schreibvorgänge enthalten: %1.</translation>
+    </message>
+    <message>
+        <source>If most members have lost their files, use forceRecovery at %1, because no running member has a newer log.</source>
+        <translation>Wenn die meisten Mitglieder ihre Dateien verloren haben, verwenden Sie forceRecovery auf %1, denn kein laufendes Mitglied hat ein neueres Log.</translation>
+    </message>
+    <message>
+        <source>If most members have lost their files, use forceRecovery at the member with the newest log.</source>
+        <translation>Wenn die meisten Mitglieder ihre Dateien verloren haben, verwenden Sie forceRecovery auf dem Mitglied mit dem neuesten Log.</translation>
+    </message>
+    <message>
+        <source>This node cannot recover, because it hears no member that has data. Start the other members, including those that were added later, or restore a backup. A forced recovery would begin with an empty state.</source>
+        <translation>Dieser Knoten kann nicht wiederhergestellt werden, weil er kein Mitglied mit Daten hört. Starten Sie die anderen Mitglieder, auch die später hinzugefügten, oder spielen Sie eine Sicherung ein. Eine erzwungene Wiederherstellung würde mit leerem Zustand beginnen.</translation>
+    </message>
+    <message>
+        <source>The forced recovery waits until a majority of the voters is running. Start those that have lost their files with lostFile.</source>
+        <translation>Die erzwungene Wiederherstellung wartet, bis eine Mehrheit der stimmberechtigten Mitglieder läuft. Starten Sie diejenigen, die ihre Dateien verloren haben, mit lostFile.</translation>
+    </message>
+    <message>
+        <source>forceRecovery is ignored, because the cluster has a leader.</source>
+        <translation>forceRecovery wird ignoriert, weil der Cluster einen Leader hat.</translation>
+    </message>
+    <message>
+        <source>The state machine or a callback took %1 ms for one step. Requests can time out meanwhile.</source>
+        <translation>Die Zustandsmaschine oder ein Callback brauchte %1 ms für einen Schritt. Anfragen können in dieser Zeit ablaufen.</translation>
+    </message>
+    <message>
+        <source>This node&apos;s disk has finished no write for %1 ms. Until it does, the node cannot vote or acknowledge entries. Check the disk.</source>
+        <translation>Die Festplatte dieses Knotens hat seit %1 ms keinen Schreibvorgang abgeschlossen. Bis dahin kann der Knoten weder abstimmen noch Einträge bestätigen. Prüfen Sie die Festplatte.</translation>
+    </message>
+    <message>
+        <source>This node&apos;s disk writes again.</source>
+        <translation>Die Festplatte dieses Knotens schreibt wieder.</translation>
+    </message>
+    <message>
+        <source>This node hands the leadership to %1, because its disk does not answer.</source>
+        <translation>Dieser Knoten übergibt die Führung an %1, weil seine Festplatte nicht antwortet.</translation>
+    </message>
+    <message>
+        <source>This node hands the leadership to %1, because its state machine or a callback is too slow.</source>
+        <translation>Dieser Knoten übergibt die Führung an %1, weil seine Zustandsmaschine oder ein Callback zu langsam ist.</translation>
+    </message>
+    <message>
+        <source>Do not delete this node&apos;s files, because they may be the only copy of their data.</source>
+        <translation>Löschen Sie die Dateien dieses Knotens nicht, denn sie sind vielleicht die einzige Kopie ihrer Daten.</translation>
+    </message>
+    <message>
+        <source>To go on with this node&apos;s data, stop the other members, move their files to a safe place, start them with lostFile, and start this node again with forceRecovery.</source>
+        <translation>Um mit den Daten dieses Knotens weiterzuarbeiten, beenden Sie die anderen Mitglieder, verschieben Sie deren Dateien an einen sicheren Ort, starten Sie sie mit lostFile und starten Sie diesen Knoten mit forceRecovery neu.</translation>
+    </message>
+    <message>
+        <source>To go on with the data of %1, move this node&apos;s files to a safe place and start it with lostFile.</source>
+        <translation>Um mit den Daten von %1 weiterzuarbeiten, verschieben Sie die Dateien dieses Knotens an einen sicheren Ort und starten Sie ihn mit lostFile.</translation>
+    </message>
+    <message>
+        <source>This node&apos;s file belongs to another cluster than the one that %1 leads.</source>
+        <translation>Die Datei dieses Knotens gehört zu einem anderen Cluster als dem, dessen Leader %1 ist.</translation>
+    </message>
+    <message>
+        <source>The cluster that %1 leads was restarted by a forced recovery, without this node&apos;s newest entries.</source>
+        <translation>Der Cluster, dessen Leader %1 ist, wurde durch eine erzwungene Wiederherstellung neu gestartet, ohne die neuesten Einträge dieses Knotens.</translation>
+    </message>
+    <message>
+        <source>The cluster that %1 leads has gone on without this node&apos;s newest entries, as after a forced recovery or the restore of an older file.</source>
+        <translation>Der Cluster, dessen Leader %1 ist, hat ohne die neuesten Einträge dieses Knotens weitergearbeitet, wie nach einer erzwungenen Wiederherstellung oder dem Einspielen einer älteren Datei.</translation>
+    </message>
+    <message>
+        <source>The leader %1 has another entry at index %2 than this node has committed, as after a forced recovery at a node with an older log.</source>
+        <translation>Der Leader %1 hat bei Index %2 einen anderen Eintrag, als dieser Knoten committet hat, wie nach einer erzwungenen Wiederherstellung auf einem Knoten mit älterem Log.</translation>
+    </message>
+    <message>
+        <source>The cluster that %1 leads has other founders than this node&apos;s options name. Move the node&apos;s files to a safe place, and start it with the cluster&apos;s founders, or to join.</source>
+        <translation>Der Cluster, dessen Leader %1 ist, hat andere Gründungsmitglieder, als die Optionen dieses Knotens nennen. Verschieben Sie die Dateien des Knotens an einen sicheren Ort und starten Sie ihn mit den Gründungsmitgliedern des Clusters oder zum Beitritt.</translation>
+    </message>
+    <message>
+        <source>The node has no file to back up.</source>
+        <translation>Der Knoten hat keine Datei, die gesichert werden könnte.</translation>
+    </message>
+    <message>
+        <source>A backup cannot be made from a callback, because it waits for the node.</source>
+        <translation>Eine Sicherung ist aus einem Callback nicht möglich, weil sie auf den Knoten wartet.</translation>
+    </message>
+    <message>
+        <source>No backup was made, because this node cannot confirm that it has the newest writes (%1). Try again, or stop the node and copy its files.</source>
+        <translation>Es wurde keine Sicherung erstellt, weil dieser Knoten nicht bestätigen kann, dass er die neuesten Schreibvorgänge hat (%1). Versuchen Sie es erneut, oder beenden Sie den Knoten und kopieren Sie seine Dateien.</translation>
+    </message>
+    <message>
+        <source>Keep the old files in a safe place until the node has recovered.</source>
+        <translation>Bewahren Sie die alten Dateien an einem sicheren Ort auf, bis der Knoten wiederhergestellt ist.</translation>
     </message>
 </context>
 <context>
@@ -3923,10 +4023,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Wiederherstellung erzwingen und Datenverlust in Kauf nehmen?</translation>
     </message>
     <message>
-        <source>The running node with the most up-to-date log becomes the leader. Committed entries that are missing from its log are lost permanently.</source>
-        <translation>Der laufende Knoten mit dem aktuellsten Log wird Leader. Committete Einträge, die dort fehlen, gehen endgültig verloren.</translation>
-    </message>
-    <message>
         <source>%1 is already the leader.</source>
         <translation>%1 ist bereits Leader.</translation>
     </message>
@@ -4982,6 +5078,10 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>A link cannot hold your program. Record the run instead.</source>
         <translation>Ein Link kann Ihr Programm nicht enthalten. Zeichnen Sie stattdessen den Lauf auf.</translation>
+    </message>
+    <message>
+        <source>The running node with the most up-to-date log becomes the leader. Committed entries that are missing from its log are lost permanently. Nodes that are down, or that hold such entries, lose their disks.</source>
+        <translation>Der laufende Knoten mit dem aktuellsten Log wird Leader. Committete Einträge, die dort fehlen, gehen endgültig verloren. Knoten, die ausgefallen sind oder solche Einträge haben, verlieren ihre Festplatte.</translation>
     </message>
 </context>
 <context>

@@ -411,10 +411,6 @@
         <translation>%1 见过本节点更晚的状态，因此本节点的文件是旧副本。本节点开始恢复，完成前没有投票权。</translation>
     </message>
     <message>
-        <source>This node cannot recover, because it hears no leader. If most members have lost their files, only a forced recovery restarts the cluster.</source>
-        <translation>本节点收不到领导者的消息，无法恢复。如果多数成员丢失了文件，只有强制恢复才能让集群重新运行。</translation>
-    </message>
-    <message>
         <source>This node has caught up and is no longer recovering.</source>
         <translation>本节点已追上日志，恢复完成。</translation>
     </message>
@@ -429,14 +425,6 @@
     <message>
         <source>This node has stopped. %1</source>
         <translation>本节点已停止。%1</translation>
-    </message>
-    <message>
-        <source>This node&apos;s file belongs to another cluster than the one that %1 leads. To make the node a member of that cluster, move its files away and start it with lostFile.</source>
-        <translation>本节点的文件不属于 %1 所领导的集群。要让本节点成为该集群的成员，请移走它的文件，再用 lostFile 启动它。</translation>
-    </message>
-    <message>
-        <source>The cluster that %1 leads has other founders than this node&apos;s options name. Delete the node&apos;s files, and start it with the cluster&apos;s founders, or to join.</source>
-        <translation>%1 所领导的集群的初始成员与本节点选项中的不同。请删除本节点的文件，再用该集群的初始成员启动它，或以加入方式启动。</translation>
     </message>
     <message>
         <source>maxStall must not be negative.</source>
@@ -455,8 +443,120 @@
         <translation>本节点已被移出集群。请停止它。</translation>
     </message>
     <message>
-        <source>The leader %1 has another entry at index %2 than this node has committed, as after a forced recovery at a node with an older log. Move this node&apos;s files away and start it with lostFile.</source>
-        <translation>领导者 %1 在索引 %2 处的条目与本节点已提交的不同，这通常是因为在日志较旧的节点上执行了强制恢复。请移走本节点的文件，再用 lostFile 启动它。</translation>
+        <source>If %1 has moved, restart every member with movedMembers %1=%2.</source>
+        <translation>如果 %1 已更换地址，请用 movedMembers %1=%2 重启所有成员。</translation>
+    </message>
+    <message>
+        <source>This node hears no leader. It runs at %1, but the members know it at %2.</source>
+        <translation>本节点收不到领导者的消息。它运行在 %1，但其他成员记录的地址是 %2。</translation>
+    </message>
+    <message>
+        <source>Rejected %1 at %2, because its log does not fit this node&apos;s. One of the two was left out of a forced recovery or a restore.</source>
+        <translation>已拒绝位于 %2 的 %1，因为它的日志与本节点的不相容。两者之一没有参与某次强制恢复或备份还原。</translation>
+    </message>
+    <message>
+        <source>This node recovers because of restoredFile, and has no vote until then. Leave that option out at the next start.</source>
+        <translation>由于指定了 restoredFile，本节点开始恢复，完成前没有投票权。下次启动时请去掉该选项。</translation>
+    </message>
+    <message>
+        <source>The option lostFile is ignored, because this node has a whole file. If that file is an older copy, stop the node now and start it with restoredFile.</source>
+        <translation>本节点的文件完整，因此忽略 lostFile 选项。如果该文件是旧副本，请立即停止本节点，再用 restoredFile 启动它。</translation>
+    </message>
+    <message>
+        <source>This node cannot recover, because it hears no leader.</source>
+        <translation>本节点收不到领导者的消息，无法恢复。</translation>
+    </message>
+    <message>
+        <source>First start these members if they still have their files, because they may hold the newest writes: %1.</source>
+        <translation>如果下列成员的文件还在，请先启动它们，因为其中可能有最新的写入：%1。</translation>
+    </message>
+    <message>
+        <source>If most members have lost their files, use forceRecovery at %1, because no running member has a newer log.</source>
+        <translation>如果多数成员丢失了文件，请在 %1 上使用 forceRecovery，因为正在运行的成员中没有比它更新的日志。</translation>
+    </message>
+    <message>
+        <source>If most members have lost their files, use forceRecovery at the member with the newest log.</source>
+        <translation>如果多数成员丢失了文件，请在日志最新的成员上使用 forceRecovery。</translation>
+    </message>
+    <message>
+        <source>This node cannot recover, because it hears no member that has data. Start the other members, including those that were added later, or restore a backup. A forced recovery would begin with an empty state.</source>
+        <translation>本节点联系不到任何有数据的成员，无法恢复。请启动其他成员（包括后来添加的成员），或还原备份。此时强制恢复会从空状态开始。</translation>
+    </message>
+    <message>
+        <source>The forced recovery waits until a majority of the voters is running. Start those that have lost their files with lostFile.</source>
+        <translation>强制恢复要等到多数投票者运行后才会开始。请用 lostFile 启动丢失了文件的投票者。</translation>
+    </message>
+    <message>
+        <source>forceRecovery is ignored, because the cluster has a leader.</source>
+        <translation>集群已有领导者，因此忽略 forceRecovery。</translation>
+    </message>
+    <message>
+        <source>The state machine or a callback took %1 ms for one step. Requests can time out meanwhile.</source>
+        <translation>状态机或回调的一步耗时 %1 ms。在此期间请求可能超时。</translation>
+    </message>
+    <message>
+        <source>This node&apos;s disk has finished no write for %1 ms. Until it does, the node cannot vote or acknowledge entries. Check the disk.</source>
+        <translation>本节点的磁盘已有 %1 ms 未完成任何写入。写入完成前，本节点无法投票，也无法确认条目。请检查磁盘。</translation>
+    </message>
+    <message>
+        <source>This node&apos;s disk writes again.</source>
+        <translation>本节点的磁盘已恢复写入。</translation>
+    </message>
+    <message>
+        <source>This node hands the leadership to %1, because its disk does not answer.</source>
+        <translation>本节点的磁盘没有响应，因此将领导权转移给 %1。</translation>
+    </message>
+    <message>
+        <source>This node hands the leadership to %1, because its state machine or a callback is too slow.</source>
+        <translation>本节点的状态机或回调太慢，因此将领导权转移给 %1。</translation>
+    </message>
+    <message>
+        <source>Do not delete this node&apos;s files, because they may be the only copy of their data.</source>
+        <translation>请勿删除本节点的文件，它们可能是这些数据的唯一副本。</translation>
+    </message>
+    <message>
+        <source>To go on with this node&apos;s data, stop the other members, move their files to a safe place, start them with lostFile, and start this node again with forceRecovery.</source>
+        <translation>若要沿用本节点的数据，请停止其他成员，把它们的文件移到安全的位置，用 lostFile 启动它们，再用 forceRecovery 重新启动本节点。</translation>
+    </message>
+    <message>
+        <source>To go on with the data of %1, move this node&apos;s files to a safe place and start it with lostFile.</source>
+        <translation>若要沿用 %1 的数据，请把本节点的文件移到安全的位置，再用 lostFile 启动它。</translation>
+    </message>
+    <message>
+        <source>This node&apos;s file belongs to another cluster than the one that %1 leads.</source>
+        <translation>本节点的文件不属于 %1 所领导的集群。</translation>
+    </message>
+    <message>
+        <source>The cluster that %1 leads was restarted by a forced recovery, without this node&apos;s newest entries.</source>
+        <translation>%1 所领导的集群已通过强制恢复重新启动，其中没有本节点最新的条目。</translation>
+    </message>
+    <message>
+        <source>The cluster that %1 leads has gone on without this node&apos;s newest entries, as after a forced recovery or the restore of an older file.</source>
+        <translation>%1 所领导的集群在缺少本节点最新条目的情况下继续运行，这通常是因为执行了强制恢复或还原了旧文件。</translation>
+    </message>
+    <message>
+        <source>The leader %1 has another entry at index %2 than this node has committed, as after a forced recovery at a node with an older log.</source>
+        <translation>领导者 %1 在索引 %2 处的条目与本节点已提交的不同，这通常是因为在日志较旧的节点上执行了强制恢复。</translation>
+    </message>
+    <message>
+        <source>The cluster that %1 leads has other founders than this node&apos;s options name. Move the node&apos;s files to a safe place, and start it with the cluster&apos;s founders, or to join.</source>
+        <translation>%1 所领导的集群的初始成员与本节点选项中的不同。请把本节点的文件移到安全的位置，再用该集群的初始成员启动它，或以加入方式启动。</translation>
+    </message>
+    <message>
+        <source>The node has no file to back up.</source>
+        <translation>该节点没有可备份的文件。</translation>
+    </message>
+    <message>
+        <source>A backup cannot be made from a callback, because it waits for the node.</source>
+        <translation>不能在回调中备份，因为备份需要等待节点。</translation>
+    </message>
+    <message>
+        <source>No backup was made, because this node cannot confirm that it has the newest writes (%1). Try again, or stop the node and copy its files.</source>
+        <translation>未生成备份，因为本节点无法确认自己已有最新的写入（%1）。请重试，或停止节点后复制它的文件。</translation>
+    </message>
+    <message>
+        <source>Keep the old files in a safe place until the node has recovered.</source>
+        <translation>在节点恢复完成之前，请把旧文件保存在安全的位置。</translation>
     </message>
 </context>
 <context>
@@ -3915,10 +4015,6 @@ The file may have been moved or changed since the import.</source>
         <translation>要强制恢复并接受数据丢失吗？</translation>
     </message>
     <message>
-        <source>The running node with the most up-to-date log becomes the leader. Committed entries that are missing from its log are lost permanently.</source>
-        <translation>运行中日志最新的节点将成为领导者。其日志中缺少的已提交条目将永久丢失。</translation>
-    </message>
-    <message>
         <source>%1 is already the leader.</source>
         <translation>%1 已是领导者。</translation>
     </message>
@@ -4974,6 +5070,10 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>A link cannot hold your program. Record the run instead.</source>
         <translation>链接无法包含你的程序。请改为记录运行。</translation>
+    </message>
+    <message>
+        <source>The running node with the most up-to-date log becomes the leader. Committed entries that are missing from its log are lost permanently. Nodes that are down, or that hold such entries, lose their disks.</source>
+        <translation>运行中日志最新的节点将成为领导者。其日志中缺少的已提交条目将永久丢失。已宕机或持有这类条目的节点，其磁盘将被清空。</translation>
     </message>
 </context>
 <context>

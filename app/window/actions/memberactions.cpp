@@ -68,7 +68,7 @@ bool confirmsForcedRecovery()
 {
     QMessageBox box(QMessageBox::Warning, Tr::tr("Force recovery"), Tr::tr("Force recovery and accept the loss of data?"), QMessageBox::Cancel,
                     QApplication::activeWindow());
-    box.setInformativeText(Tr::tr("The running node with the most up-to-date log becomes the leader. Committed entries that are missing from its log are lost permanently.")
+    box.setInformativeText(Tr::tr("The running node with the most up-to-date log becomes the leader. Committed entries that are missing from its log are lost permanently. Nodes that are down, or that hold such entries, lose their disks.")
                            + QStringLiteral("\n\n") + Tr::tr("Before you continue, restart and reconnect all nodes, including the wiped ones."));
     const QPushButton* force = box.addButton(Tr::tr("Force recovery"), QMessageBox::DestructiveRole);
     box.setDefaultButton(QMessageBox::Cancel);
