@@ -195,7 +195,7 @@ Usage labUsage()
 {
     const app::OptionGroup cluster =
         clusterGroup({{QStringLiteral("for"), QStringLiteral("TIME"),
-                       Tr::tr("Stop after this much cluster time."), QStringLiteral("60s")},
+                       Tr::tr("Stop after this much cluster time, or sooner if nothing is left to happen."), QStringLiteral("60s")},
                       {QStringLiteral("seed"), QStringLiteral("N"),
                        Tr::tr("The seed for timeouts and the network."), QStringLiteral("1")},
                       {QStringLiteral("chaos"),

@@ -60,6 +60,11 @@ std::optional<bool> switchNamed(const QString& word)
     return std::nullopt;
 }
 
+bool pointsBack(const QString& word)
+{
+    return isOneOf(word, "<- < ←");
+}
+
 bool isWordForNode(const QString& word)
 {
     return isOneOf(word, "node nodes server servers");
@@ -76,7 +81,7 @@ public:
     {
         const bool receives =
             isOneOf(word, "incoming inbound to toward towards into -> > → an nach zu 到 至 向");
-        if (!receives && !isOneOf(word, "outgoing outbound from out von 从 来自"))
+        if (!receives && !pointsBack(word) && !isOneOf(word, "outgoing outbound from out von 从 来自"))
             return false;
         const LinkEnd said = receives ? LinkEnd::Receiver : LinkEnd::Sender;
         LinkEnd& end = isOneOf(word, "incoming inbound outgoing outbound") ? m_adjective : m_preposition;
@@ -153,7 +158,7 @@ QStringList partsOfQuery(const QString& text, QStringList nodes)
     QString pattern;
     for (const QString& node : nodes)
         pattern += QRegularExpression::escape(node.toLower()) + QStringLiteral("(?![a-z0-9])|");
-    pattern += QStringLiteral(R"((?:follower|random)-\d+|(?:(?<= )-)?\d*[.,]?\d+|<->|->|/s\b|[|%×→>]|)");
+    pattern += QStringLiteral(R"((?:follower|random)-\d+|(?:(?<= )-)?\d*[.,]?\d+|<->|->|<-|/s\b|[|%×→>←<]|)");
     return matchesOf(QRegularExpression(pattern + wordPattern), text);
 }
 
@@ -257,7 +262,7 @@ PaletteQuery::Reading PaletteQuery::read(const PaletteCommand& command, unsigned
             choices >>= 1U;
         }
         if (isArgument && token.nodes) {
-            if (!hasSides && isOneOf(separator, "| <-> -> > →")) // Only links and groups have sides.
+            if (!hasSides && isOneOf(separator, "| <-> -> > → <- < ←")) // Only links and groups have sides.
                 reading.words << separator;
             const bool isRepeated =
                 !hasSides && mentions.contains(*token.nodes); // as if it were a link's other end
@@ -288,8 +293,10 @@ PaletteQuery::Reading PaletteQuery::read(const PaletteCommand& command, unsigned
             reading.score += argumentScore;
             reading.words += nextEnd.passOver(token.text);
         } else if (hasDirection && nextEnd.take(token.text)) {
-            continue;
-        } else if (!mentions.isEmpty() && isOneOf(token.text, "| <-> -> > → to from vs")) {
+            if (pointsBack(token.text)
+                && ends == QList{LinkEnd::Unsaid}) // Unlike "from", it tells both ends.
+                ends.first() = LinkEnd::Receiver;
+        } else if (!mentions.isEmpty() && isOneOf(token.text, "| <-> -> > → <- < ← to from vs")) {
             separator = token.text;
         } else {
             reading.words += nextEnd.passOver(token.text);

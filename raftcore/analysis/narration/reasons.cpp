@@ -65,9 +65,12 @@ public:
     }
     Info operator()(const why::ElectionTimeout& w) const
     {
+        // The node records how long its timer ran, by a clock that may drift. The silence may be longer.
         const Text clause = w.leader.isEmpty()
-            ? say(RAFT_TR_NOOP("it has not heard from a leader for %1"), w.waited)
-            : say(RAFT_TR_NOOP("it has not heard from %1 for %2"), w.leader, w.waited);
+            ? say(RAFT_TR_NOOP("its election timer ran for %1 by its own clock without word from a leader"),
+                  w.waited)
+            : say(RAFT_TR_NOOP("its election timer ran for %2 by its own clock without word from %1"),
+                  w.leader, w.waited);
         const auto* change = in<RoleChanged>();
         Line line = Line::RaiseTerm;
         if (change != nullptr)

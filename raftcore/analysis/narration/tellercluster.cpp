@@ -273,9 +273,27 @@ Text Teller::operator()(const Noted& e)
     return tr("note: %1").arg(text::plain(e.text));
 }
 
+namespace {
+
+// Some findings list the node that broke the property, and then those that it dealt with.
+std::vector<NodeId> violatorsOf(const Violated& violated)
+{
+    constexpr std::string_view byFirstNode[] = {"second-vote", "promise-before-durable", "never-asked", "candidate-behind",
+                                                "accepted-before-durable", "match-beyond-log", "match-not-durable"};
+    const bool isOnlyFirst = std::ranges::count(byFirstNode, std::string_view(violated.why.code)) > 0;
+    std::vector<NodeId> nodes;
+    for (const NodeId& node : violated.nodes) {
+        if (nodes.empty() || (!isOnlyFirst && std::ranges::count(nodes, node) == 0))
+            nodes.push_back(node);
+    }
+    return nodes;
+}
+
+} // namespace
+
 Text Teller::operator()(const Violated& e)
 {
-    m_story.subject = e.nodes.empty() ? tr("the cluster") : text::nodes(e.nodes);
+    m_story.subject = e.nodes.empty() ? tr("the cluster") : text::nodes(violatorsOf(e));
     if (e.why.code == "lost-disks")
         return tr("cannot vote after losing a disk, so the cluster has stopped. Force recovery (--force-recovery) restarts it, but may lose committed entries");
     m_story.citation = reasons::citationOf(e.property);

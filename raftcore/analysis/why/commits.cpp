@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/why/commits.h"
 
+#include "raftcore/analysis/narration/rules.h"
+
 #include <algorithm>
 
 namespace ui::why {
@@ -23,6 +25,55 @@ EntryPtr entryBefore(const Evidence& evidence, const trace::Event& event, Index 
     };
     evidence.last(evidence.all<EntryAppended, Loaded>(event.node), {}, isAtIndex, event.n);
     return found;
+}
+
+bool passes(const trace::Event& event, Index index)
+{
+    const auto& commit = std::get<CommitAdvanced>(event.body);
+    return commit.from < index && index <= commit.to;
+}
+
+// The entry that a commit made final at this index. Null if the run does not show it, as when a snapshot brought it.
+EntryPtr committedBy(const Evidence& evidence, const trace::Event& event, Index index)
+{
+    const Why& why = std::get<CommitAdvanced>(event.body).why;
+    const bool isOfLog = std::holds_alternative<raft::why::QuorumReached>(why)
+        || std::holds_alternative<raft::why::LeaderCommit>(why)
+        || std::holds_alternative<raft::why::Unknown>(why);
+    return isOfLog ? entryBefore(evidence, event, index) : nullptr;
+}
+
+// The entry that a node has at an index, or had before it compacted its log. Null if the run does not show it.
+EntryPtr entryOf(const Evidence& evidence, const EntryRef& ref)
+{
+    if (const NodeState& node = *evidence.state.node(ref.node); node.log.contains(ref.index))
+        return node.log.at(ref.index);
+    const auto commit = evidence.event(lastCommitOn(evidence, ref));
+    return commit ? committedBy(evidence, *commit, ref.index) : nullptr;
+}
+
+// After a forced recovery, even an index and a term can name two entries. Another program may reveal only the term.
+bool commitsAnother(const Evidence& evidence, const trace::Event& event, Index index, const EntryPtr& own)
+{
+    const EntryPtr entry = own ? committedBy(evidence, event, index) : nullptr;
+    if (!entry)
+        return false;
+    const bool isObserved =
+        std::holds_alternative<raft::why::Unknown>(std::get<CommitAdvanced>(event.body).why);
+    return isObserved ? entry->term != own->term : *entry != *own;
+}
+
+// Names a search for one entry, so that its result is not remembered for another one at the same index.
+std::string searchKey(const std::string& search, Index index, const EntryPtr& entry)
+{
+    std::string key = search + ' ' + std::to_string(index.value());
+    if (entry) {
+        for (const std::uint64_t part :
+             {std::uint64_t{entry->term.value()}, entry->serial,
+              std::uint64_t{std::hash<std::string>()(entry->client + ' ' + entry->data)}})
+            key += ' ' + std::to_string(part);
+    }
+    return key;
 }
 
 // The event at which the highest commit index of the cluster reached this index, or 0 if it has not.
@@ -63,6 +114,33 @@ Text committedEntryWords(const trace::Event& commit, const Entry& entry)
         .arg(text::clock(commit.t), text::of(commit.node), text::of(entry.term), Narrator::entry(entry));
 }
 
+// The first event at which this node, or any if none is given, committed the entry.
+std::uint64_t firstCommitBy(const Evidence& evidence, const NodeId& node, const EntryRef& ref)
+{
+    const std::uint64_t reached = commitIndexReached(evidence, ref.index);
+    if (reached == 0)
+        return 0;
+    const EntryPtr own = entryOf(evidence, ref);
+    const auto commitsIt = [&](const trace::Event& event) {
+        return passes(event, ref.index) && !commitsAnother(evidence, event, ref.index, own);
+    };
+    return evidence.first(evidence.all<CommitAdvanced>(node), reached, evidence.state.n, commitsIt,
+                          searchKey("first commit " + node.toString(), ref.index, own));
+}
+
+// How many voters a leader had when it committed with less than a majority of them. Otherwise 0.
+std::size_t votersIfOutnumbered(const Evidence& evidence, const trace::Event& event)
+{
+    const auto* commit = std::get_if<CommitAdvanced>(&event.body);
+    const auto* quorum = commit != nullptr ? std::get_if<raft::why::QuorumReached>(&commit->why) : nullptr;
+    const auto taken = evidence.as<ConfigurationTaken>(
+        evidence.last(evidence.all<ConfigurationTaken>(event.node), {}, {}, event.n));
+    if (quorum == nullptr || !taken || evidence.state.rulesEverOff.empty())
+        return 0;
+    const std::size_t voters = taken->configuration.voters.size();
+    return quorum->have < majorityOf(voters) ? voters : 0;
+}
+
 // A violation cites the first commit, and last the event that contradicts it.
 bool tellReplacement(const Evidence& evidence, const Violated& violated, Answer& answer)
 {
@@ -101,31 +179,63 @@ bool tellReplacement(const Evidence& evidence, const Violated& violated, Answer&
 
 std::uint64_t firstCommitOf(const Evidence& evidence, const EntryRef& ref)
 {
+    return firstCommitBy(evidence, {}, ref);
+}
+
+std::uint64_t firstCommitOn(const Evidence& evidence, const EntryRef& ref)
+{
+    return firstCommitBy(evidence, ref.node, ref);
+}
+
+std::uint64_t lastCommitOn(const Evidence& evidence, const EntryRef& ref)
+{
+    return evidence.last(evidence.all<CommitAdvanced>(ref.node),
+                         searchKey("last commit " + ref.node.toString(), ref.index, {}),
+                         [&ref](const trace::Event& event) { return passes(event, ref.index); });
+}
+
+bool lackedMajority(const Evidence& evidence, const trace::Event& commit)
+{
+    return votersIfOutnumbered(evidence, commit) != 0;
+}
+
+Text rivalCommitWords(const Evidence& evidence, const EntryRef& ref)
+{
+    if (evidence.state.violationCount == 0) // This spares a sound run the search.
+        return {};
+    const EntryPtr own = entryOf(evidence, ref);
     const std::uint64_t reached = commitIndexReached(evidence, ref.index);
-    const NodeState& node = *evidence.state.node(ref.node);
-    if (reached == 0 || !node.log.contains(ref.index))
-        return reached;
-    // Where a property is broken, another entry may have been committed at this index first.
-    const Term term = node.log.at(ref.index)->term;
-    const auto commitsIt = [&](const trace::Event& event) {
-        const auto& commit = std::get<CommitAdvanced>(event.body);
-        if (commit.from >= ref.index || commit.to < ref.index)
-            return false;
-        const EntryPtr entry = entryBefore(evidence, event, ref.index);
-        return !entry || entry->term == term;
+    if (!own || reached == 0)
+        return {};
+    const auto isRival = [&](const trace::Event& event) {
+        return passes(event, ref.index) && commitsAnother(evidence, event, ref.index, own);
     };
-    return evidence.first(evidence.all<CommitAdvanced>(), reached, evidence.state.n, commitsIt,
-                          "commit " + std::to_string(ref.index.value()) + ' ' + std::to_string(term.value()));
+    const auto rival =
+        evidence.event(evidence.first(evidence.all<CommitAdvanced>(), reached, evidence.state.n, isRival,
+                                      searchKey("rival commit", ref.index, own)));
+    if (!rival)
+        return {};
+    Text words = Tr::tr("Two different entries were committed at index %1.").arg(text::of(ref.index));
+    addSentence(words, committedEntryWords(*rival, *committedBy(evidence, *rival, ref.index)));
+    return words;
 }
 
 Text commitAndReplyWords(const Evidence& evidence, Index index, std::uint64_t n)
 {
     const auto event = evidence.event(n);
     const auto* commit = event ? std::get_if<CommitAdvanced>(&event->body) : nullptr;
-    if (commit == nullptr || !std::holds_alternative<raft::why::QuorumReached>(commit->why))
+    const auto* quorum = commit != nullptr ? std::get_if<raft::why::QuorumReached>(&commit->why) : nullptr;
+    if (quorum == nullptr)
         return {};
-    Text words = Tr::tr("%1 committed entry %2 at %3, after a majority acknowledged it.")
-                     .arg(text::of(event->node), text::of(index), text::clock(event->t));
+    const Text who = text::of(event->node);
+    const Text when = text::clock(event->t);
+    const std::size_t voters = votersIfOutnumbered(evidence, *event);
+    Text words = voters == 0 ? Tr::tr("%1 committed entry %2 at %3, after a majority acknowledged it.")
+                                   .arg(who, text::of(index), when)
+                             : Tr::tr("%1 committed entry %2 at %3, after only %4 of %5 voters acknowledged "
+                                      "it. That is not a majority, but the rule “%6” was off.")
+                                   .arg(who, text::of(index), when, text::of(quorum->have), text::of(voters),
+                                        rules::title(Rule::StrictMajority));
     if (const EntryPtr entry = entryBefore(evidence, *event, index))
         addSentence(words, replyWords(evidence, *entry, index, n));
     return words;

@@ -324,16 +324,13 @@ void answerNotCommitted(const Evidence& evidence, const EntryRef& ref, Answer& a
     tellShortfall(evidence, *leader, ref.index, answer);
 }
 
-void answerCommitted(const Evidence& evidence, const EntryRef& ref, Answer& answer)
+namespace {
+
+// Who committed the entry first, and how this node came to know it at event n.
+void tellCommit(const Evidence& evidence, const EntryRef& ref, std::uint64_t n, Answer& answer)
 {
     const Text entry = text::of(ref.index), who = text::of(ref.node);
-    const auto commits = [&](const NodeId& id) {
-        return evidence.last(evidence.all<CommitAdvanced>(id), "commit " + id.toString() + ' ' + std::to_string(ref.index.value()), [&](const trace::Event& event) {
-            const auto* commit = std::get_if<CommitAdvanced>(&event.body);
-            return event.node == id && commit && commit->from < ref.index && commit->to >= ref.index;
-        });
-    };
-    const std::uint64_t n = commits(ref.node), first = firstCommitOf(evidence, ref);
+    const std::uint64_t first = firstCommitOf(evidence, ref);
     const auto commit = evidence.as<CommitAdvanced>(n);
     const auto tellQuorum = [&](const raft::why::QuorumReached& quorum, std::uint64_t at) {
         const auto event = evidence.event(at);
@@ -353,7 +350,7 @@ void answerCommitted(const Evidence& evidence, const EntryRef& ref, Answer& answ
         if (quorum.index > ref.index && own && term && *own != *term)
             answer.reasons.push_back({Tr::tr("Entry %1 is from term %2. It was committed along with entry %3, which is from the leader's own term, %4.").arg(entry, text::of(*term), text::of(quorum.index), text::of(*own)), cite::paper("5.4.2"),
                                       at, EntryRef{ref.node, quorum.index}, Rule::CommitOwnTermOnly, Weight::Helps});
-        else if (own)
+        else if (own && !lackedMajority(evidence, *event))
             answer.reasons.push_back({Tr::tr("It is from the leader's own term, %1, so a majority is enough to commit it.").arg(text::of(*own)), cite::paper("5.4.2"), at, EntryRef{ref.node, quorum.index}, Rule::CommitOwnTermOnly, Weight::Helps});
     };
     answer.verdict = commitAndReplyWords(evidence, ref.index, first);
@@ -362,7 +359,6 @@ void answerCommitted(const Evidence& evidence, const EntryRef& ref, Answer& answ
         if (n == first)
             return;
     }
-    // How this node came to know it. After a restart, it learns that once more.
     const Text when = text::clock(evidence.timeOf(n));
     if (!commit) {
         addSentence(answer.verdict, Tr::tr("Entry %1 is committed: %2's commit index is %3.").arg(entry, who, text::of(evidence.state.node(ref.node)->commitIndex)));
@@ -376,6 +372,17 @@ void answerCommitted(const Evidence& evidence, const EntryRef& ref, Answer& answ
         addSentence(answer.verdict, Tr::tr("%1 learned at %2 that entry %3 is committed: %4.").arg(who, when, entry, Narrator::why(commit->why)));
         answer.reasons.push_back({Tr::tr("A follower adopts the leader's commit index, up to the last entry known to match the leader's log."), cite::paper("5.3"), n, NodeRef{ref.node}, Rule::CommitWithinMatch, Weight::Plain});
     }
+}
+
+} // namespace
+
+void answerCommitted(const Evidence& evidence, const EntryRef& ref, Answer& answer)
+{
+    const std::uint64_t first = firstCommitOn(evidence, ref), last = lastCommitOn(evidence, ref);
+    tellCommit(evidence, ref, first != 0 ? first : last, answer);
+    if (first != 0 && first < last)
+        addSentence(answer.verdict, Tr::tr("After a restart, %1 learned of the commit again at %2.").arg(text::of(ref.node), text::clock(evidence.timeOf(last))));
+    addSentence(answer.verdict, rivalCommitWords(evidence, ref));
 }
 
 void answerNotApplied(const Evidence& evidence, const EntryRef& ref, Answer& answer)

@@ -37,6 +37,12 @@ Reason diskWaits(const Evidence& evidence, const NodeState& node, Index index)
     if (const ActiveFault* slow = faultOf<fault::SlowDisk>(evidence.state, node.id))
         return {Tr::tr("%1 has appended entry %2, but each disk write takes %3. Its log is durable up to index %4.").arg(who, entry, text::duration(std::get<fault::SlowDisk>(slow->fault).latency), durable), cite::dissertation("3.8"), slow->event,
                 NodeRef{node.id}, Rule::DurableEntries, Weight::Blocks};
+    if (!isRunning(&node))
+        return notRunning(evidence, node);
+    if (const ActiveFault* slow = faultOf<fault::SlowNode>(evidence.state, node.id))
+        return {Tr::tr("%1 has appended entry %2, but it takes %3 to handle each input, including the end of a disk write. It knows its log to be durable up to index %4.")
+                    .arg(who, entry, text::duration(std::get<fault::SlowNode>(slow->fault).latency), durable),
+                cite::dissertation("3.8"), slow->event, NodeRef{node.id}, Rule::DurableEntries, Weight::Blocks};
     return {Tr::tr("%1 has appended entry %2 and is waiting for its disk. Its log is durable up to index %3.").arg(who, entry, durable), cite::dissertation("3.8"), 0, NodeRef{node.id},
             Rule::DurableEntries, Weight::Blocks};
 }

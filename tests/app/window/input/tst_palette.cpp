@@ -185,6 +185,10 @@ private Q_SLOTS:
             {"to s2 from s1", "S1 → S2"},
             {"from s1 s2 to s4", "S1, S2 → S4"},
             {"s1 -> s2", "S1 → S2"},
+            {"s1 <- s2", "S2 → S1"},
+            {"s1←s2", "S2 → S1"},
+            {"<- s2", "S2 → all"},
+            {"s1 <-> s2", "S1 ↔ S2"},
             {"s1 s2", "S1 ↔ S2"},
             {"to the link between s1 and s2", "S1 ↔ S2"}};
         QStringList misses;

@@ -217,6 +217,27 @@ private Q_SLOTS:
         QVERIFY(QString(Narrator().tell({7, Time(1'000), NodeId("S1"), asks}).sentence).contains(QLatin1String("term 5")));
     }
 
+    void aTimeoutIsToldAsTheNodeMeasuredIt()
+    {
+        QCOMPARE(QString(Narrator::why(why::ElectionTimeout{Duration(184'000), NodeId("S4")})),
+                 QStringLiteral("its election timer ran for 184 ms by its own clock without word from S4"));
+        QCOMPARE(QString(Narrator::why(why::ElectionTimeout{Duration(155'000), {}})),
+                 QStringLiteral("its election timer ran for 155 ms by its own clock without word from a leader"));
+    }
+
+    void aViolationNamesEachViolatorOnce()
+    {
+        const auto subjectOf = [](const char* code) {
+            Violated violated;
+            violated.nodes = {NodeId("S1"), NodeId("S3"), NodeId("S1")};
+            violated.why.code = code;
+            return QString(Narrator().tell({1, Time(), NodeId(), violated}).subject);
+        };
+        QCOMPARE(subjectOf("second-vote"), QStringLiteral("S1"));
+        QCOMPARE(subjectOf("candidate-behind"), QStringLiteral("S1"));
+        QCOMPARE(subjectOf("two-leaders"), QString(ui::text::nodes({NodeId("S1"), NodeId("S3")})));
+    }
+
     void everyFaultAndMessageAndNameHasWords()
     {
         for (const Fault& fault : oneOfEach<Fault>())

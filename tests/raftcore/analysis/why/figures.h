@@ -239,8 +239,7 @@ private:
             settings += u' ' + QString(Narrator::fault(span.fault));
         m_text = m_answer.verdict;
         // The index does not have this figure, which the node itself has measured and recorded.
-        static const QRegularExpression silence(
-            QStringLiteral(R"(has not heard from (?:a leader|S\d) for ([\d.]+ \S*s))"));
+        static const QRegularExpression silence(QStringLiteral(R"(election timer ran for ([\d.]+ \S*s))"));
         m_measured << silence.match(m_text).captured(1);
         check("time", R"(\d+\.\d{3} s)", [&](const Match& m) {
             const raft::Time said(m.captured().remove(u'.').chopped(2).toLongLong() * 1'000);

@@ -33,7 +33,8 @@ inline QStringList argumentsOf(const QString& options)
 }
 
 inline void record(const QString& options, Time until, std::unique_ptr<cluster::Lab>& made,
-                   bool mayBeRefused = false)
+                   bool mayBeRefused = false,
+                   std::vector<std::unique_ptr<cluster::EventObserver>> observers = {})
 {
     app::CommandLine parser(cli::labUsage());
     QVERIFY2(parser.parse(argumentsOf(options)), qPrintable(parser.errorText()));
@@ -45,7 +46,7 @@ inline void record(const QString& options, Time until, std::unique_ptr<cluster::
     cli::readRun(reader, settings);
     reader.read(schedule);
     QCOMPARE(reader.problem().value_or(Error()).message.c_str(), "");
-    made = std::make_unique<cluster::Lab>(settings);
+    made = std::make_unique<cluster::Lab>(settings, std::move(observers));
     cluster::Lab& lab = *made;
     trace::History history(lab.trace());
     for (const cli::Timed& timed : schedule) {

@@ -438,7 +438,7 @@ private Q_SLOTS:
         const Run now(run.trace());
         const Told leads = now.ask(Ask::Leads, NodeRef{next});
         SAYS(leads, "starts an election for term 2: its election timer was triggered manually");
-        SAYS_NOT(leads, "has not heard from");
+        SAYS_NOT(leads, "without word from");
         SAYS(now.ask(Ask::Event, EventRef{began}), "Trigger: S");
         SAYS(now.ask(Ask::Event, EventRef{began}), "has its election timer triggered manually");
     }

@@ -4,6 +4,7 @@
 #include "raftcore/analysis/why/contrast.h"
 #include "raftcore/cluster/lab/changedrun.h"
 #include "raftcore/scenario/library.h"
+#include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/scenario/runner.h"
 #include "tests/raftcore/analysis/why/figures.h"
 #include "tests/raftcore/analysis/why/runs.h"
@@ -77,6 +78,18 @@ struct Ending {
     std::unique_ptr<cluster::Lab> lab;
     trace::ClusterState state;
 };
+
+// The whole answer at the end of a run that the monitors have watched.
+QString watchedAnswer(const QString& options, Time until, const ui::Subject& subject)
+{
+    std::unique_ptr<cluster::Lab> lab;
+    record("--seed 1 --delay 100us " + options, until, lab, false, scenario::monitors());
+    if (QTest::currentTestFailed())
+        return {};
+    trace::History history(lab->trace());
+    return firstAnswer(history.store(), ui::indexOf(history.store()), history.stateAt(until), until, subject)
+        .toText();
+}
 
 } // namespace
 
@@ -189,6 +202,50 @@ private Q_SLOTS:
                     qPrintable(verdict));
             }
         }
+    }
+
+    void aCommitIsToldAsItHappened_data()
+    {
+        QTest::addColumn<QString>("options");
+        QTest::addColumn<QString>("node");
+        QTest::addColumn<int>("index");
+        QTest::addColumn<QString>("pattern");
+        QTest::newRow("a lost entry of the same term")
+            << "--nodes 3 --write x@500ms --wipe S1@1s --wipe S3@1s --restart S1@1.1s --restart S3@1.1s "
+               "--force-recovery S1@2s"
+            << "S1" << 2
+            << R"(\nS1 committed entry 2 at 2\.\d+ s, after a majority acknowledged it\. Two different entries were committed at index 2\. At 0\.500 s, S3 committed)";
+        const QString restart = u"--nodes 3 --write x@500ms --kill all,for=100ms@1s"_qs;
+        QTest::newRow("a restarted leader")
+            << restart << "S3" << 2
+            << R"(\nS3 committed entry 2 at 0\.500 s, .* client at 0\.500 s\. After a restart, S3 learned of the commit again at 1\.\d+ s\.\n)";
+        QTest::newRow("a restarted follower")
+            << restart << "S2" << 2
+            << R"(S2 learned at 0\.5\d+ s that .* After a restart, S2 learned of the commit again at 1\.\d+ s\.\n)";
+        const QString halves =
+            u"--nodes 4 --off strictMajority --partition S1,S2|S3,S4@1s --write x@2s,node=S1 --write y@2s,node=S3"_qs;
+        QTest::newRow("half of the voters")
+            << halves << "S1" << 2
+            << R"(after only 2 of 4 voters acknowledged it\. That is not a majority, but the rule “Strict majority” was off\..* Two different entries were committed at index 2\.)";
+    }
+
+    void aCommitIsToldAsItHappened()
+    {
+        QFETCH(QString, options);
+        QFETCH(QString, node);
+        QFETCH(int, index);
+        QFETCH(QString, pattern);
+        const QString text = watchedAnswer(
+            options, 3s, ui::EntryRef{NodeId(node.toStdString()), Index(static_cast<std::uint64_t>(index))});
+        QVERIFY2(text.contains(QRegularExpression(pattern)), qPrintable(text));
+    }
+
+    void aSlowNodeIsNotWaitingForItsDisk()
+    {
+        const QString text = watchedAnswer(u"--slow-node followers=100ms@1s --append 10/s"_qs, 3s, {});
+        QVERIFY2(text.contains(u"but it takes 100 ms to handle each input")
+                     && !text.contains(u"waiting for its disk"),
+                 qPrintable(text));
     }
 
     void showMeComparesTheVoters()
