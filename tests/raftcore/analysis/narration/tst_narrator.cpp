@@ -235,7 +235,7 @@ private Q_SLOTS:
         };
         QCOMPARE(subjectOf("second-vote"), QStringLiteral("S1"));
         QCOMPARE(subjectOf("candidate-behind"), QStringLiteral("S1"));
-        QCOMPARE(subjectOf("two-leaders"), QString(ui::text::nodes({NodeId("S1"), NodeId("S3")})));
+        QCOMPARE(subjectOf("two-leaders"), QStringLiteral("S1, S3"));
     }
 
     void everyFaultAndMessageAndNameHasWords()
