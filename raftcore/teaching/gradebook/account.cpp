@@ -54,11 +54,16 @@ bool reachesStudents(const Gradebook& book, GradedFile& file, const std::vector<
         const bool isExcused = std::ranges::any_of(
             uploads, [&](const Upload& upload) { return upload.excused.contains({owner, file.exercise}); });
         const bool hasGrade = uploads.empty() ? student.isListed : book.hasGrade(owner, file.exercise);
+        // The reason comes before any other remark about the file.
         if (hasGrade && !hasRow)
-            file.warnings
-                << GradeTr::tr("The platform could not identify %1, whose ID is shared or of another kind "
-                               "than the others'. Use its export as the roster, or enter the grade by hand.")
-                       .arg(student.id);
+            file.warnings.prepend(
+                GradeTr::tr("The platform could not identify %1, whose ID is shared or of another kind "
+                            "than the others'. Use its export as the roster, or enter the grade by hand.")
+                    .arg(student.id));
+        if (isExcused)
+            file.warnings.prepend(
+                GradeTr::tr("The roster has “EX” (excused) for %1, and the upload for Canvas keeps it.")
+                    .arg(student.label()));
         reaches = reaches && hasGrade && hasRow && !isExcused;
     }
     return reaches;

@@ -107,7 +107,7 @@ void findStrays(Gradebook& book)
                           "the title to the download's name, or enter the grade by hand.");
         const QString cause =
             GradeTr::tr("It is for “%1”, but its download is named after another exercise.");
-        file->warnings << cause.arg(file->madeFor) << advice;
+        file->warnings = QStringList{cause.arg(file->madeFor), advice} + file->warnings;
     }
 }
 

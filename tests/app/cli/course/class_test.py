@@ -412,6 +412,14 @@ class Uploads(Case):
         self.assertEqual([row[5] for row in self.table()[2:]], ["EX", "1"])
         self.assertRegex(self.said, r"not a number .* 008 \(B\+\).\n.*keeps “EX” .* 007")
 
+    def test_the_reason_for_missing_points_comes_first(self) -> None:
+        self.write("r.csv", f"{CANVAS},{TITLES[0]} (51)\nZoë,41,007,zoe,A,EX\nBo,42,008,bo,A,")
+        for typed in ("007", "008"):
+            self.write("all.zip", zipped({"zoe_41_900_a.json": work(typed)}))
+            self.run_grade("e01", "all.zip", "--roster", "r.csv", "--canvas", "up.csv")
+            self.assertIn("are not in the upload. The roster has “EX” (excused) for Zoë (007)", self.said)
+        self.assertIn("it has the ID of Bo", self.said)
+
     def test_a_roster_without_its_leading_zeros_is_reported(self) -> None:
         self.write("a.json", work("007"))
         for roster, option, advice in (("ID number,Email\n7,z@u", "--moodle", ["“Email address”"]),
