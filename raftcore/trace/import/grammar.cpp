@@ -2,6 +2,7 @@
 #include "raftcore/trace/import/grammar.h"
 
 #include "raftcore/trace/import/reading.h"
+#include "raftcore/trace/import/shape.h"
 
 namespace raft::trace::logs {
 
@@ -33,7 +34,9 @@ QRegularExpression rule(const char* source)
 
 class SentenceParser {
 public:
-    explicit SentenceParser(const std::string& shape) : m_whole(QString::fromStdString(shape))
+    SentenceParser(const std::string& shape, std::string hints)
+        : m_whole(QString::fromStdString(shape))
+        , m_hints(std::move(hints))
     {
         static const auto clientText =
             rule(" \\K(?:@?(?:client|clerk|clnt)|command|cmd|value|key|put|payload|data|op|"
@@ -58,6 +61,7 @@ public:
             return labeled(); // its term has not begun
         if (!findChange() && !findVote() && !findMessage())
             findStatus();
+        settleSubject();
         m_result.showsLeader = m_result.peer != Sentence::none && m_text.contains(leading);
         if (m_result.node == Sentence::none && m_result.meaning != Meaning::None
             && m_result.evidence >= Evidence::Change)
@@ -81,6 +85,21 @@ private:
     {
         return position < 0 ? Sentence::none
                             : static_cast<int>(QStringView(m_whole).left(position).count(u'#'));
+    }
+    char hintOf(int slot) const
+    {
+        return slot < 0 || slot >= std::ssize(m_hints) ? char{Shape::Plain}
+                                                       : m_hints[static_cast<std::size_t>(slot)];
+    }
+    bool isOtherParty(int slot) const
+    {
+        return hintOf(slot) == Shape::Leader || hintOf(slot) == Shape::Other;
+    }
+    // "to 4 followers", but not "to S4 entries".
+    bool isCount(qsizetype position) const
+    {
+        static const auto label = rule("(?: NODE|(?:^| to| from| for) ROLE) $");
+        return hintOf(slotAt(position)) == Shape::Count && !m_text.left(position).contains(label);
     }
     QString clauseBefore(qsizetype position) const
     {
@@ -110,7 +129,7 @@ private:
         qsizetype at = m_text.indexOf(u'#');
         for (int slot = 0; at >= 0 && slot < 6; ++slot, at = m_text.indexOf(u'#', at + 1)) {
             const QString before = m_text.left(at);
-            if (slot == m_result.group || before.contains(object)
+            if (slot == m_result.group || isCount(at) || before.contains(object)
                 || (before.endsWith(u" hostport ") && !before.contains(beforeOwnAddress)))
                 continue;
             const bool isNamed = before.contains(named);
@@ -125,7 +144,35 @@ private:
         }
         if (const Match found = self.match(m_text); found.hasMatch() && m_nodeAt < 0)
             m_nodeAt = found.capturedStart(1);
+        preferWritersField();
         m_result.node = slotAt(m_nodeAt);
+    }
+
+    // In "leader=1 id=2", the order of the fields says nothing.
+    void preferWritersField()
+    {
+        for (qsizetype at = m_text.indexOf(u'#'); at >= 0 && isOtherParty(slotAt(m_nodeAt));
+             at = m_text.indexOf(u'#', at + 1)) {
+            if (hintOf(slotAt(at)) == Shape::Writer) {
+                m_nodeAt = at;
+                m_result.isNodeNamed = true;
+            }
+        }
+    }
+
+    // Beside the writer's field, another party's is not what changes. But "new leader elected" is about the leader's.
+    void settleSubject()
+    {
+        static const auto ownVictory = rule(" (?:bec[oa]m|w[io]ns? |con?ver|transit)");
+        if (hintOf(m_result.node) != Shape::Writer)
+            return;
+        const std::size_t leader = m_hints.find(Shape::Leader);
+        if (m_result.meaning == Meaning::Leader && !m_text.contains(ownVictory)) {
+            if (leader != std::string::npos)
+                m_result.subject = static_cast<int>(leader);
+        } else if (m_result.evidence >= Evidence::Change && isOtherParty(m_result.subject)) {
+            m_result.subject = Sentence::none;
+        }
     }
 
     // Somebody acts, so a number that is nothing else is probably the node.
@@ -140,6 +187,9 @@ private:
             rule(" (?:election|leader) (?:from|for|by|in|on|at) (?:(?!hostport)NODE )?(#) (?!term $|ms )");
         const bool namesStarter = m_result.meaning == Meaning::Candidate && m_text.contains(starter);
         m_nodeAt = (namesStarter ? starter : loose).match(m_text).capturedStart(1);
+        if (isCount(m_nodeAt))
+            m_nodeAt = -1;
+        preferWritersField();
         m_result.node = slotAt(m_nodeAt);
         m_result.evidence = Evidence::Change;
     }
@@ -266,7 +316,8 @@ private:
 
     bool takePeer(const Match& found, Meaning meaning)
     {
-        if (!found.hasMatch() || found.capturedStart(u"peer") == m_nodeAt)
+        if (!found.hasMatch() || found.capturedStart(u"peer") == m_nodeAt
+            || isCount(found.capturedStart(u"peer")))
             return false;
         m_result.meaning = meaning;
         m_result.peer = slotAt(found.capturedStart(u"peer"));
@@ -303,7 +354,8 @@ private:
                                       "(?:[a-z#,]+ ){0,8}?to PEER");
         static const auto receive = rule(" (?:rec[eiv][a-z]*|rcvd?|g[eo]ts?|handl[a-z]+) (?:[a-z#]+ "
                                          "){0,3}?RPC (?:[a-z]+ ){0,3}?from PEER");
-        if (const Match found = arrow.match(m_text.mid(m_nodeAt)); found.hasMatch()) {
+        if (const Match found = arrow.match(m_text.mid(m_nodeAt));
+            found.hasMatch() && !isCount(m_nodeAt + found.capturedStart(u"peer"))) {
             m_result.meaning = found.capturedView(1) == u"->" ? Meaning::Send : Meaning::Receive;
             m_result.peer = slotAt(m_nodeAt + found.capturedStart(u"peer"));
             return true;
@@ -393,6 +445,7 @@ private:
     }
 
     QString m_whole;
+    std::string m_hints;
     QString m_text; // up to where a client's text may begin
     qsizetype m_nodeAt = -1;
     Sentence m_result;
@@ -400,9 +453,9 @@ private:
 
 } // namespace
 
-Sentence parseSentence(const std::string& shape)
+Sentence parseSentence(const std::string& shape, const std::string& hints)
 {
-    return SentenceParser(shape).parse();
+    return SentenceParser(shape, hints).parse();
 }
 
 } // namespace raft::trace::logs

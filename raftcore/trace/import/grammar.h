@@ -29,6 +29,6 @@ struct Sentence {
     std::vector<int> otherNumbers;
 };
 
-Sentence parseSentence(const std::string& shape);
+Sentence parseSentence(const std::string& shape, const std::string& hints);
 
 } // namespace raft::trace::logs

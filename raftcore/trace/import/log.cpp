@@ -231,12 +231,12 @@ private:
                 files::ErrorText::tr("%1: the log has only test results. Turn on your nodes' debug output.")
                     .arg(path)};
         } else if (!isEnough) {
-            m_log.problem =
-                Error{files::ErrorText::tr(
-                          "%1: too few lines were understood (%2 of %3). A line should name a node and what "
-                          "happened, "
-                          "such as “S1 becomes leader in term 3”. Add a pattern for other wording.")
-                          .arg(path, m_log.understood, m_log.lines)};
+            m_log.problem = Error{
+                files::ErrorText::tr(
+                    "%1: too few lines were understood (%2 of %3). A line should give a node's number and "
+                    "what happened, such as “S1 becomes leader in term 3”. For other wording, or for names "
+                    "such as “node-a”, add a pattern such as “leader: [{node}]*became leader*{term}”.")
+                    .arg(path, m_log.understood, m_log.lines)};
         } else if (m_log.format != "etcd" && m_log.format != "hashicorp"
                    && m_log.understood * 20 < m_log.lines) {
             for (Run& run : m_log.runs) // Those two formats have fixed words for every election.

@@ -28,6 +28,7 @@ struct Occurrence {
 
 struct Form {
     QString shape;
+    std::string hints;
     Sentence sentence{};
     bool printsOldTerm = false; // a candidate that has not incremented its term yet
 };
@@ -55,9 +56,9 @@ public:
     void add(Line& line)
     {
         Shape shape = numberedShapeOf(withTaggedTopic(line.words));
-        const auto [known, isNew] = m_formOf.try_emplace(shape.words, m_forms.size());
+        const auto [known, isNew] = m_formOf.try_emplace(shape.words + shape.hints, m_forms.size());
         if (isNew)
-            m_forms.push_back({QString::fromStdString(shape.words)});
+            m_forms.push_back({QString::fromStdString(shape.words), shape.hints});
         m_lines.push_back(
             {&line, known->second, std::move(shape.numbers), std::hash<std::string>()(shape.quoted)});
     }
@@ -84,7 +85,7 @@ public:
             static const auto labelsFirst =
                 expression("^([^#]* )(?:server|node|peer|id|me) (?:, )?term ([^#]*)# # ");
             form.shape.replace(labelsFirst, QStringLiteral(R"(\1node # term # \2)"));
-            form.sentence = parseSentence(form.shape.toStdString());
+            form.sentence = parseSentence(form.shape.toStdString(), form.hints);
         }
         skipCounters();
         if (m_hosts.empty()) {
@@ -138,8 +139,9 @@ private:
                                             "((?:(?:,|at|[fcl]|follower|candidate|leader) )*)# (?=.*[a-z])");
         std::vector<bool> hasPair;
         hasPair.reserve(m_forms.size());
-        for (const Form& form : m_forms)
-            hasPair.push_back(form.shape.contains(pair));
+        for (const Form& form : m_forms) // "id=2 leader=1" has labels
+            hasPair.push_back(form.shape.contains(pair)
+                              && (form.hints[0] != Shape::Writer || form.hints[1] == Shape::Plain));
         std::vector<const Occurrence*> lines;
         std::size_t equal = 0, large = 0;
         for (const Occurrence& each : m_lines) {
@@ -160,8 +162,10 @@ private:
         if (!labels)
             return;
         m_hasGuessedLabels = true;
-        for (Form& form : m_forms)
-            form.shape.replace(pair, QString::fromLatin1(labels));
+        for (std::size_t i = 0; i < m_forms.size(); ++i) {
+            if (hasPair[i])
+                m_forms[i].shape.replace(pair, QString::fromLatin1(labels));
+        }
     }
 
     // If most lines begin with the same word and a small number, that word means "node".
@@ -194,8 +198,8 @@ private:
         for (std::size_t i = 0; i < m_forms.size(); ++i) {
             Form& form = m_forms[i];
             if (balance[i] > 0 && form.sentence.node == 0 && !form.sentence.isNodeNamed)
-                form.sentence =
-                    parseSentence(form.shape.insert(form.shape.indexOf(u'#'), u"counter ").toStdString());
+                form.sentence = parseSentence(
+                    form.shape.insert(form.shape.indexOf(u'#'), u"counter ").toStdString(), form.hints);
         }
     }
 

@@ -54,6 +54,68 @@ bool isLetter(char c)
     return isUpper(c) || isLower(c);
 }
 
+// `before` ends with the key of a field.
+Shape::Hint hintOfKey(std::string_view before)
+{
+    if (before.ends_with('"') || before.ends_with('\''))
+        before.remove_suffix(1);
+    std::string key;
+    for (; !before.empty()
+         && (isLetter(before.back())
+             || std::string_view("_-.").find(before.back()) != std::string_view::npos);
+         before.remove_suffix(1)) {
+        if (isLetter(before.back()))
+            key.insert(key.begin(), toAsciiLower(before.back()));
+    }
+    const bool isId = key.ends_with("id");
+    key.resize(key.size() - (isId ? 2 : 0));
+    constexpr std::array<std::string_view, 13> writers{"node",    "server", "me",      "rfme", "self",
+                                                       "my",      "local",  "this",    "raft", "raftnode",
+                                                       "replica", "member", "instance"};
+    constexpr std::array<std::string_view, 6> prepositions{" to ", " from ", " for ", " by ", "-> ", "<- "};
+    constexpr std::array<std::string_view, 8> others{"candidate", "follower", "peer", "node",
+                                                     "server",    "from",     "to",   "for"};
+    if ((isId && key.empty()) || std::ranges::count(writers, key) > 0)
+        return std::ranges::any_of(prepositions, [before](auto word) { return before.ends_with(word); })
+            ? Shape::Plain
+            : Shape::Writer;
+    if (key.ends_with("leader"))
+        return Shape::Leader;
+    return isId || std::ranges::any_of(others, [&key](auto word) { return key.ends_with(word); })
+        ? Shape::Other
+        : Shape::Plain;
+}
+
+// Whether the text after a number is what it counts: " followers", " of 3 servers" or " new entries".
+bool isCounted(std::string_view rest)
+{
+    const auto drop = [&rest](std::string_view letters) {
+        rest.remove_prefix(std::min(rest.find_first_not_of(letters), rest.size()));
+    };
+    for (const std::string_view word :
+         {"/", " out ", " of ", " other ", " more ", " remaining ", " new ", " log "}) {
+        if (rest.starts_with(word)) {
+            rest.remove_prefix(word.size());
+            drop("0123456789 ");
+            rest = {rest.data() - 1, rest.size() + 1}; // with the blank
+        }
+    }
+    if (!rest.starts_with(' '))
+        return false;
+    std::string noun;
+    for (drop(" "); !rest.empty() && isLetter(rest.front()); rest.remove_prefix(1))
+        noun += toAsciiLower(rest.front());
+    drop(" ");
+    constexpr std::array<std::string_view, 8> parties{"followers", "peers",   "nodes",  "servers",
+                                                      "replicas",  "members", "voters", "candidates"};
+    if (std::ranges::count(parties, noun) > 0)
+        return !rest.starts_with('=');
+    // These are also labels and verbs: "to 2 entries: []" and "2 votes for 1".
+    return (noun == "entries" || noun == "logs"
+            || (noun == "votes" && !rest.starts_with("for ") && !rest.starts_with("to ")))
+        && rest.find_first_of("=:[{0123456789") != 0;
+}
+
 class Shaper {
 public:
     explicit Shaper(std::string_view text) : m_text(text) { }
@@ -86,6 +148,21 @@ private:
         for (const char c : token)
             m_shape.words += toAsciiLower(c);
         m_shape.words += ' ';
+    }
+
+    // Of the number that begins here. A field's value may be quoted and have a prefix, as in "id": "node-2".
+    Shape::Hint hint(std::size_t size) const
+    {
+        std::size_t back = 1;
+        while (isLetter(behind(back)) || behind(back) == '-' || behind(back) == '_')
+            ++back;
+        const std::size_t sign =
+            back > m_at ? std::string_view::npos : m_text.find_last_not_of(" \"'", m_at - back);
+        const Shape::Hint field =
+            sign != std::string_view::npos && (m_text[sign] == '=' || m_text[sign] == ':')
+            ? hintOfKey(m_text.substr(0, sign))
+            : Shape::Plain;
+        return field == Shape::Plain && isCounted(m_text.substr(m_at + size)) ? Shape::Count : field;
     }
 
     // The length of the host in "localhost:5002", "10.0.0.2:7000", "[::]:7000" or " on :7000".
@@ -132,6 +209,7 @@ private:
         m_shape.addresses.emplace_back(m_shape.numbers.size(),
                                        std::string(isBarePort ? ":" : "").append(m_text.substr(m_at, size)));
         m_shape.numbers.push_back(Shape::unusable);
+        m_shape.hints += hint(size);
         return size;
     }
 
@@ -181,6 +259,7 @@ private:
         }
         add("#");
         m_shape.numbers.push_back(value);
+        m_shape.hints += hint(size);
         return size;
     }
 

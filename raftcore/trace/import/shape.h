@@ -17,7 +17,10 @@ namespace raft::trace::logs {
 struct Shape {
     static constexpr std::int64_t unusable = -1;     // negative, fractional or huge
     static constexpr std::int64_t lowestPort = 1024; // that a program may listen on without privileges
+    // What only the punctuation tells about a number: "id=2", "leader=1", "peer_id=3" and "4 followers".
+    enum Hint : char { Plain = ' ', Writer = 'w', Leader = 'l', Other = 'o', Count = 'c' };
     std::string words;
+    std::string hints; // one for each number
     std::vector<std::int64_t> numbers;
     std::vector<std::pair<std::size_t, std::string>> addresses; // with their places in `numbers`
     std::string quoted;                                         // what was left out between quotation marks

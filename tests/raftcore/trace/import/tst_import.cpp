@@ -325,6 +325,15 @@ private Q_SLOTS:
                                  "S1 received entries from 7 to 9", "entry 7 is of term 1", "logsLen: 10 T1",
                                  "server addr is :127.0.0.1:8001", "2022/08/28 raft 1 is in term 1"})
             row(line, election + line, "S0 S1 / S0 (1)");
+        for (const char* line :
+             {"S0 sends AppendEntries to 4 followers", "S0 sends a heartbeat to 4 other peers: ok",
+              "S0 received a vote from 2 of 3 servers", "S0 sends heartbeats to 2/3 nodes",
+              "S0 -> 4 replicas", "3 servers start an election in term 2", "S1 grants 5 votes",
+              "7 entries in term 1"})
+            row(line, election + line, "S0 S1 / S0 (1)");
+        for (const char* line : {"2 votes for 0 in term 1", "S0 sends AppendEntries to 2 entries: []",
+                                 "S0 sends a heartbeat to S2 entries"})
+            row(line, election + line, "S0 S1 S2 / S0 (1)");
         row("a quiet node", election + "S2 waits", "S0 S1 S2 / S0 (1)");
         row("a quiet bare node", "[0] becomes leader in term 1\n[2] term 1 waits", "S0 S2 / S0 (1)");
         row("the usual label", "S0 becomes leader in T1\np1 waits\np2 waits", "S0 S1 S2 / S0 (1)");
@@ -387,6 +396,36 @@ private Q_SLOTS:
         QVERIFY2(told.count(" ! ") == (warning.isEmpty() ? 0 : 1)
                      && told.contains(QRegularExpression(warning)),
                  qPrintable(told));
+    }
+
+    void theWritersFieldOutranksTheOthers()
+    {
+        for (const char* own : {"id", "node_id", "me", "self", "server"}) {
+            for (const char* other :
+                 {"leader", "leader_id", "candidateId", "peer", "from", "to", "voted_for"}) {
+                for (const char* form : {R"(msg="became follower" %2=1 %1=2 term=3)",
+                                         R"(msg="became follower" %1=2 %2=1 term=3)",
+                                         R"({"%2":"n1","%1":"n2","term":3,"msg":"became follower"})",
+                                         "%1=2 %2=1 became follower term=3"}) {
+                    const QString line = QString::fromLatin1(form).arg(own, other);
+                    const QString told = story("S2 becomes leader in T1\n" + line.toUtf8());
+                    QVERIFY2(told == "S2:leader@1 S2:follower@3", qPrintable(line + ": " + told));
+                }
+            }
+        }
+        QCOMPARE(story(R"(msg="became leader" peer=1 id=2 term=3)"), "S2:leader@3");
+        QCOMPARE(story("msg=\"became leader\" id=2 term=3\nmsg=\"new leader elected\" leader=2 id=1 term=3"),
+                 "S2:leader@3");
+        QCOMPARE(story("peer=1 votes for id=2 in term 3\npeer=2 becomes leader in term 3"),
+                 "S1>S2@3 S2:leader@3");
+    }
+
+    void theAdvisedPatternReadsNamesWithoutNumbers()
+    {
+        const QByteArray text =
+            "INFO [node-a] became leader term=1\nINFO [nodeB] has 2 votes, became leader term=2";
+        const QString pattern = story(text).section(u'“', -1).section(u'”', 0, 0);
+        QCOMPARE(story(text, {{}, {pattern.toStdString()}}), "node-a:leader@1 nodeB:leader@2");
     }
 
     void anIndexIsNotTheNodeWithItsNumber()
