@@ -7438,6 +7438,10 @@ Exit-Code: 0 = jede Datei hat eine Zeile, 2 = ungültige Argumente oder Übung, 
         <source>Empty cells in “%1”: %2. %3 will erase any grade that these students have there. With --only %4, the upload has this column alone, without empty cells. To leave the column out, run: %5</source>
         <translation>Leere Zellen in „%1“: %2. %3 löscht dort jede vorhandene Bewertung dieser Personen. Mit --only %4 enthält die Importdatei nur diese Spalte, ohne leere Zellen. Dieser Befehl lässt die Spalte weg: %5</translation>
     </message>
+    <message>
+        <source>The roster has “EX” (excused) for %1, and the upload for Canvas keeps it.</source>
+        <translation>In der Teilnehmerliste steht für %1 „EX“ (entschuldigt), und die Importdatei für Canvas behält das bei.</translation>
+    </message>
 </context>
 <context>
     <name>cli::lab</name>
@@ -8486,6 +8490,10 @@ Exit-Code: 0 = kein Fehlschlag, 1 = ein Prüffall ist fehlgeschlagen, 2 = ungül
     <message>
         <source>Print one line of JSON per event, or with --runs or --virtual one for all failures.</source>
         <translation>Eine JSON-Zeile pro Ereignis ausgeben, mit --runs oder --virtual eine für alle Fehlschläge.</translation>
+    </message>
+    <message>
+        <source>Stop after this much cluster time, or sooner if nothing is left to happen.</source>
+        <translation>Nach dieser Clusterzeit beenden, oder früher, wenn nichts mehr geschehen kann.</translation>
     </message>
 </context>
 <context>
@@ -10329,10 +10337,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>%1: Das Log enthält nur Testergebnisse. Schalten Sie die Debug-Ausgabe Ihrer Knoten ein.</translation>
     </message>
     <message>
-        <source>%1: too few lines were understood (%2 of %3). A line should name a node and what happened, such as “S1 becomes leader in term 3”. Add a pattern for other wording.</source>
-        <translation>%1: zu wenige Zeilen erkannt (%2 von %3). Eine Zeile sollte Knoten und Ereignis nennen, etwa „S1 becomes leader in term 3“. Ergänzen Sie für anderen Wortlaut ein Muster.</translation>
-    </message>
-    <message>
         <source>No log file was given.</source>
         <translation>Es wurde keine Logdatei angegeben.</translation>
     </message>
@@ -10677,6 +10681,10 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>Few lines were understood (%1 of %2), so elections may be missing. Add a pattern for other wording.</source>
         <translation>Nur wenige Zeilen wurden erkannt (%1 von %2), daher können Wahlen fehlen. Ergänzen Sie für anderen Wortlaut ein Muster.</translation>
+    </message>
+    <message>
+        <source>%1: too few lines were understood (%2 of %3). A line should give a node&apos;s number and what happened, such as “S1 becomes leader in term 3”. For other wording, or for names such as “node-a”, add a pattern such as “leader: [{node}]*became leader*{term}”.</source>
+        <translation>%1: zu wenige Zeilen erkannt (%2 von %3). Eine Zeile sollte die Nummer des Knotens und das Ereignis nennen, etwa „S1 becomes leader in term 3“. Ergänzen Sie für anderen Wortlaut oder für Namen wie „node-a“ ein Muster, etwa „leader: [{node}]*became leader*{term}“.</translation>
     </message>
 </context>
 <context>
@@ -19660,14 +19668,6 @@ ab %2</translation>
         <translation>Anfragen aus früheren Terms werden abgelehnt. Die Antwort nennt dem Absender den aktuellen Term.</translation>
     </message>
     <message>
-        <source>it has not heard from a leader for %1</source>
-        <translation>er hat seit %1 von keinem Leader gehört</translation>
-    </message>
-    <message>
-        <source>it has not heard from %1 for %2</source>
-        <translation>er hat seit %2 nichts von %1 gehört</translation>
-    </message>
-    <message>
         <source>With PreVote, a node keeps its term until a majority says that it would vote for it.</source>
         <translation>Mit PreVote behält ein Knoten seinen Term, bis eine Mehrheit signalisiert, dass sie für ihn stimmen würde.</translation>
     </message>
@@ -20038,6 +20038,14 @@ ab %2</translation>
     <message>
         <source>the message falsely claims to come from %1</source>
         <translation>die Nachricht nennt fälschlich %1 als Absender</translation>
+    </message>
+    <message>
+        <source>its election timer ran for %1 by its own clock without word from a leader</source>
+        <translation>sein Wahl-Timer lief nach seiner eigenen Uhr %1 lang, ohne dass er von einem Leader hörte</translation>
+    </message>
+    <message>
+        <source>its election timer ran for %2 by its own clock without word from %1</source>
+        <translation>sein Wahl-Timer lief nach seiner eigenen Uhr %2 lang, ohne dass er von %1 hörte</translation>
     </message>
 </context>
 <context>
@@ -24747,6 +24755,18 @@ ab %2</translation>
     <message>
         <source>Raft allows one leader per term, and %1 was the leader of the earlier term %2.</source>
         <translation>Raft erlaubt einen Leader pro Term, und %1 war der Leader des früheren Terms %2.</translation>
+    </message>
+    <message>
+        <source>%1 committed entry %2 at %3, after only %4 of %5 voters acknowledged it. That is not a majority, but the rule “%6” was off.</source>
+        <translation>%1 hat Eintrag %2 bei %3 committet, nachdem ihn nur %4 von %5 Votern bestätigt hatten. Das ist keine Mehrheit, aber die Regel „%6“ war ausgeschaltet.</translation>
+    </message>
+    <message>
+        <source>After a restart, %1 learned of the commit again at %2.</source>
+        <translation>Nach einem Neustart erfuhr %1 bei %2 erneut von dem Commit.</translation>
+    </message>
+    <message>
+        <source>%1 has appended entry %2, but it takes %3 to handle each input, including the end of a disk write. It knows its log to be durable up to index %4.</source>
+        <translation>%1 hat Eintrag %2 angehängt, braucht aber %3 pro Eingabe, auch für den Abschluss eines Schreibvorgangs. Soweit er weiß, ist sein Log bis Index %4 persistent.</translation>
     </message>
 </context>
 </TS>

@@ -7430,6 +7430,10 @@ Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, a missin
         <source>Empty cells in “%1”: %2. %3 will erase any grade that these students have there. With --only %4, the upload has this column alone, without empty cells. To leave the column out, run: %5</source>
         <translation>“%1”中以下学生的单元格为空：%2。%3 会清除这些学生在该项的已有成绩。使用 --only %4 时，导入文件只含这一列，且没有空单元格。如需去掉这一列，请运行：%5</translation>
     </message>
+    <message>
+        <source>The roster has “EX” (excused) for %1, and the upload for Canvas keeps it.</source>
+        <translation>名单中 %1 的成绩为“EX”（免交），Canvas 的导入文件将其保留。</translation>
+    </message>
 </context>
 <context>
     <name>cli::lab</name>
@@ -8473,6 +8477,10 @@ Exit code: 0 = nothing failed, 1 = an item failed, 2 = invalid arguments, 3 = no
     <message>
         <source>Print one line of JSON per event, or with --runs or --virtual one for all failures.</source>
         <translation>每个事件输出一行 JSON；使用 --runs 或 --virtual 时，所有失败合为一行。</translation>
+    </message>
+    <message>
+        <source>Stop after this much cluster time, or sooner if nothing is left to happen.</source>
+        <translation>经过这么长的集群时间后停止；如果不会再有任何事件，则提前停止。</translation>
     </message>
 </context>
 <context>
@@ -10309,10 +10317,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>%1：日志中只有测试结果。请开启节点的调试输出。</translation>
     </message>
     <message>
-        <source>%1: too few lines were understood (%2 of %3). A line should name a node and what happened, such as “S1 becomes leader in term 3”. Add a pattern for other wording.</source>
-        <translation>%1：识别出的行过少（%2 / %3）。每行应写明节点和发生的事，如“S1 becomes leader in term 3”。其他写法请添加模式。</translation>
-    </message>
-    <message>
         <source>No log file was given.</source>
         <translation>未指定日志文件。</translation>
     </message>
@@ -10657,6 +10661,10 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>Few lines were understood (%1 of %2), so elections may be missing. Add a pattern for other wording.</source>
         <translation>识别出的行很少（%1 / %2），可能遗漏了选举。其他写法请添加模式。</translation>
+    </message>
+    <message>
+        <source>%1: too few lines were understood (%2 of %3). A line should give a node&apos;s number and what happened, such as “S1 becomes leader in term 3”. For other wording, or for names such as “node-a”, add a pattern such as “leader: [{node}]*became leader*{term}”.</source>
+        <translation>%1：识别出的行过少（%2 / %3）。每行应写明节点编号和发生的事，如“S1 becomes leader in term 3”。其他写法或“node-a”之类的名称请添加模式，如“leader: [{node}]*became leader*{term}”。</translation>
     </message>
 </context>
 <context>
@@ -19615,14 +19623,6 @@ since %2</source>
         <translation>来自先前任期的请求会被拒绝。响应会把当前任期告知发送方。</translation>
     </message>
     <message>
-        <source>it has not heard from a leader for %1</source>
-        <translation>已有 %1 未收到领导者的消息</translation>
-    </message>
-    <message>
-        <source>it has not heard from %1 for %2</source>
-        <translation>已有 %2 未收到 %1 的消息</translation>
-    </message>
-    <message>
         <source>With PreVote, a node keeps its term until a majority says that it would vote for it.</source>
         <translation>启用 PreVote 时，节点在多数派表示愿意投票给它之前不改变任期。</translation>
     </message>
@@ -19993,6 +19993,14 @@ since %2</source>
     <message>
         <source>the pre-vote is for term %1, but the voter is already in term %2</source>
         <translation>预投票针对任期 %1，但投票者已处于任期 %2</translation>
+    </message>
+    <message>
+        <source>its election timer ran for %1 by its own clock without word from a leader</source>
+        <translation>按其自身时钟，选举定时器已运行 %1，期间未收到领导者的消息</translation>
+    </message>
+    <message>
+        <source>its election timer ran for %2 by its own clock without word from %1</source>
+        <translation>按其自身时钟，选举定时器已运行 %2，期间未收到 %1 的消息</translation>
     </message>
 </context>
 <context>
@@ -24692,6 +24700,18 @@ since %2</source>
     <message>
         <source>Raft allows one leader per term, and %1 was the leader of the earlier term %2.</source>
         <translation>Raft 允许每个任期有一个领导者，而 %1 是较早的任期 %2 的领导者。</translation>
+    </message>
+    <message>
+        <source>%1 committed entry %2 at %3, after only %4 of %5 voters acknowledged it. That is not a majority, but the rule “%6” was off.</source>
+        <translation>%5 个投票者中只有 %4 个确认，%1 就于 %3 提交了条目 %2。这不构成多数派，但规则“%6”当时已关闭。</translation>
+    </message>
+    <message>
+        <source>After a restart, %1 learned of the commit again at %2.</source>
+        <translation>重启后，%1 在 %2 再次得知这次提交。</translation>
+    </message>
+    <message>
+        <source>%1 has appended entry %2, but it takes %3 to handle each input, including the end of a disk write. It knows its log to be durable up to index %4.</source>
+        <translation>%1 已追加条目 %2，但它处理每个输入都耗时 %3，写盘完成的通知也不例外。据它所知，其日志已持久化到索引 %4。</translation>
     </message>
 </context>
 </TS>

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
-// Talks to Raftarium's engine, which is the C++ of the desktop program as WebAssembly (raftcore/teaching/page/player.h).
+// Talks to Raftarium's engine, which is the C++ of the desktop program as WebAssembly
+// (raftcore/teaching/page/player.h).
 /* global unpack */
 /* exported Engine */
 "use strict";

@@ -13,7 +13,7 @@ struct TappedLab {
     QString usersFlags; // GOFLAGS, without ours
 };
 
-// Finds the lab around the working directory, and writes the shim (raftcore/outside/golab/shim) and hooked copies of the lab's
+// Finds the lab around the working directory, and writes the shim (shim/) and hooked copies of the lab's
 // files to `scratch`. The lab is only read. Without `hooksTester`, only its network is tapped.
 Result<TappedLab> overlayLab(const Options& options, const QString& scratch, bool hooksTester);
 // Whether this line of output is the compiler's complaint about one of those hooks.

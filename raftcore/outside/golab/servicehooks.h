@@ -5,7 +5,7 @@
 
 namespace raft::outside {
 
-// Makes the key-value services among a lab's packages report to raftcore/outside/golab/shim/keyvalue.go: kvraft up to 2024, and
+// Makes the key-value services among a lab's packages report to shim/keyvalue.go: kvraft up to 2024, and
 // kvraft1 with its rsm since 2025. No edit moves a line.
 void hookServices(const QStringList& packages, const QString& network, Sources& overlay);
 

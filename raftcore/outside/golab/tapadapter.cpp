@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Runs a course lab's command, and serves the shim inside it. raftcore/outside/golab/shim/tap.go describes their protocol.
+// Runs a course lab's command, and serves the shim inside it. shim/tap.go describes their protocol.
 #include "raftcore/outside/golab/gooutput.h"
 #include "raftcore/outside/golab/laboverlay.h"
 #include "raftcore/outside/golab/tapreader.h"

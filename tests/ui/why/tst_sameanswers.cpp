@@ -48,6 +48,8 @@ QStringList linesOf(const QJsonValue& question, const QJsonObject& answer)
 class SameAnswersTest : public QObject {
     Q_OBJECT
 
+    QTranslator m_plurals;
+
 private Q_SLOTS:
     void initTestCase() // The language is the command line's.
     {
@@ -158,9 +160,6 @@ private Q_SLOTS:
         QVERIFY(queue.proofOf(early, store, nullptr, isMoving).causes.empty());
         QTRY_COMPARE_WITH_TIMEOUT(queue.proofOf(claim, store, nullptr, isMoving).causes.size(), 1U, 60'000);
     }
-
-private:
-    QTranslator m_plurals;
 };
 
 RAFTARIUM_TEST(SameAnswersTest, QApplication)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 
-// The overlay makes a key-value lab call the exported functions here (raftcore/outside/golab/servicehooks.cpp). They follow
+// The overlay makes a key-value lab call the exported functions here (../servicehooks.cpp). They follow
 // a request from its clerk through a server's handler and the log, and back. Like those of witness.go, they only watch.
 
 package labrpc
