@@ -201,10 +201,12 @@ std::optional<Why> Administrator::reasonToTakeBack(Time now, const Task& task) c
         return why::Aborted{};
     const std::string newcomer = add->id.toString() + " at " + add->address.toString().toStdString();
     const std::optional<Roster::Kinship> kinship = m_peers.kinshipSince(add->id, task.beganAt);
+    const std::string advice = "; its files may be the only copy of their data, so move them to a safe place "
+                               "and start it with a new file";
     if (kinship == Roster::Kinship::OtherCluster)
-        return why::BadMembers{newcomer + " has the file of another cluster; start it with a new file"};
+        return why::BadMembers{newcomer + " has the file of another cluster" + advice};
     if (kinship == Roster::Kinship::OtherHistory)
-        return why::BadMembers{newcomer + " has entries that this cluster lacks; start it with a new file"};
+        return why::BadMembers{newcomer + " has entries that this cluster lacks" + advice};
     if (kinship == Roster::Kinship::OtherFounders)
         return why::BadMembers{newcomer + " was started as a founder; start it with a new file, to join"};
     // An address that was mistyped must not hold up the other requests.

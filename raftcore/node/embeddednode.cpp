@@ -396,23 +396,30 @@ void EmbeddedNode::forceRecovery()
 }
 
 // A new epoch shuts out every member with a better log, so it begins only if the cluster cannot do without. That is
-// the case when a majority has been running for some elections, and has found no leader.
+// the case when a majority has been running for some elections, has found no leader, and has no newer log.
 void EmbeddedNode::pursueForcedRecovery()
 {
     using enum Forcing::State;
     const Raft& raft = m_replica->raft();
-    const Forcing::State state = m_peers->hasLeader(m_now, m_options.electionTimeoutMax) ? HasLeader
-        : m_peers->canBeElected(m_now)                                                   ? IsNeeded
-                                                                                         : LacksMajority;
-    if (state != m_forcing->state)
-        m_forcing = {state, m_now};
-    if (m_now < m_forcing->since + electionsBeforeForcing * m_options.electionTimeoutMax)
+    const std::optional<NodeId> newer = m_peers->newerMember(m_now);
+    Forcing::State state = m_peers->canBeElected(m_now) ? IsNeeded : LacksMajority;
+    if (m_peers->hasLeader(m_now, m_options.electionTimeoutMax))
+        state = HasLeader;
+    else if (newer)
+        state = HasNewerMember;
+    if (state != m_forcing->state || m_peers->epoch() != m_forcing->epoch)
+        m_forcing = {state, m_now, m_peers->epoch()};
+    // Members with equal logs take turns, in case all of them were told to force.
+    const int elections = electionsBeforeForcing + (state == IsNeeded ? m_peers->equalLogsBefore(m_now) : 0);
+    if (m_now < m_forcing->since + elections * m_options.electionTimeoutMax)
         return;
     if (state == LacksMajority)
-        return m_log.forcingWaits(m_now);
+        return m_log.forcingWaits(m_now, m_peers->unfitMembers(m_now));
     m_forcing.reset();
     if (state == HasLeader)
         return m_log.forcingIgnored();
+    if (newer) // If the request waited, it would strike while the operator restarts that member.
+        return m_log.forcingRefused(*newer);
     m_log.forced(raft.log().lastTerm(), raft.log().lastIndex());
     m_wasRecovering = false; // It has not caught up.
     m_recorder.record(trace::AdminGiven{"force-recovery", {}, {}, false, {}});

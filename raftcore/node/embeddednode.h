@@ -92,9 +92,10 @@ private:
     };
 
     struct Forcing { // a forced recovery that has not begun
-        enum class State : std::uint8_t { HasLeader, LacksMajority, IsNeeded };
+        enum class State : std::uint8_t { HasLeader, HasNewerMember, LacksMajority, IsNeeded };
         State state = State::LacksMajority;
         Time since{};
+        std::uint64_t epoch = 0;
     };
 
     NodeOptions m_options;

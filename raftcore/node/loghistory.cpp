@@ -42,6 +42,8 @@ void LogHistory::readNote(std::string_view kind, const std::string& rest)
         m_own = *history;
         m_settled = m_own.starts.empty() ? Index() : m_own.starts.back().first.index;
     }
+    if (const auto former = kind == "former" ? wire::historyFromString(rest) : std::nullopt)
+        m_former = former->epoch;
 }
 
 // Uncommitted starts are left out, because the log may lose them before the notes are written again.
@@ -51,7 +53,8 @@ std::string LogHistory::notes() const
     stored.last = {};
     std::erase_if(stored.starts, [this](const auto& start) { return start.first.index > m_settled; });
     keepNewest(stored.starts, maxCommittedStarts);
-    return "\nhistory " + wire::toString(stored);
+    return "\nhistory " + wire::toString(stored)
+        + (m_former.number == 0 ? "" : "\nformer " + wire::toString(wire::History{m_former, {}, {}}));
 }
 
 bool LogHistory::takeChange()
@@ -124,6 +127,8 @@ void LogHistory::learn(const wire::History& other)
 
 void LogHistory::enter(const wire::Epoch& epoch)
 {
+    if (!canLeaveEpoch())
+        m_former = m_own.epoch;
     m_own.epoch = epoch;
     m_hasChanged = true;
     ++m_version;
@@ -152,6 +157,23 @@ bool LogHistory::isFarBehind(const wire::History& other) const
 {
     return other.last.term > m_own.last.term && !m_own.committed.index.isZero()
         && (other.starts.empty() || other.starts.front().before >= m_own.committed.term);
+}
+
+bool hasCommittedInEpoch(const wire::History& history)
+{
+    return history.epoch.number == 0 || history.committed > history.epoch.forcedLog;
+}
+
+bool isNewer(const wire::History& history, const wire::History& than)
+{
+    if (history.epoch == than.epoch)
+        return history.last > than.last;
+    // A leader takes no write before its first commit, so until then the entries of an epoch are worth nothing.
+    const auto writesOf = [](const wire::History& log) {
+        return hasCommittedInEpoch(log) ? log.last : std::min(log.last, log.epoch.forcedLog);
+    };
+    return writesOf(history) > writesOf(than)
+        || (hasCommittedInEpoch(history) && history.epoch.number > than.epoch.number);
 }
 
 } // namespace raft

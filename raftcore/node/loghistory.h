@@ -18,7 +18,7 @@ namespace raft {
 // they are.
 class LogHistory {
 public:
-    // The notes have one line "history …", with the committed part.
+    // The notes have a line "history …" with the committed part, and a line "former …" with formerEpoch().
     void readNote(std::string_view kind, const std::string& rest);
     std::string notes() const;
     bool takeChange(); // whether the notes must be stored before the next write
@@ -29,6 +29,9 @@ public:
     void enter(const wire::Epoch& epoch);
 
     const wire::Epoch& epoch() const { return m_own.epoch; }
+    // Whether the log holds no entry of epoch() yet, so that it is still a log of formerEpoch().
+    bool canLeaveEpoch() const { return m_own.epoch != m_former && m_own.last <= m_own.epoch.forcedLog; }
+    const wire::Epoch& formerEpoch() const { return m_former; }
     const wire::LogPoint& last() const { return m_own.last; }
     std::uint64_t version() const { return m_version; } // rises with each change that can change a verdict
     wire::History outline() const;                      // with only the newest starts
@@ -41,9 +44,14 @@ private:
     void readNewTerms(const Log& log);
 
     wire::History m_own;
+    wire::Epoch m_former;
     Index m_settled; // the starts up to here are committed
     std::uint64_t m_version = 0;
     bool m_hasChanged = false;
 };
+
+bool hasCommittedInEpoch(const wire::History& history);
+// Whether a recovery that is forced with the log `than` may give up writes that `history` holds.
+bool isNewer(const wire::History& history, const wire::History& than);
 
 } // namespace raft

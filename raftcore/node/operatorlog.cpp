@@ -14,6 +14,14 @@ QString nameOf(const NodeId& node)
     return QString::fromStdString(node.toString());
 }
 
+QString namesOf(const std::vector<NodeId>& nodes)
+{
+    QStringList names;
+    for (const NodeId& node : nodes)
+        names += nameOf(node);
+    return names.join(QLatin1String(", "));
+}
+
 qlonglong millisecondsOf(Duration duration)
 {
     return std::chrono::duration_cast<std::chrono::milliseconds>(duration).count();
@@ -160,14 +168,11 @@ void OperatorLog::lostFileIgnored()
 void OperatorLog::recoveryWaits(Time now, const std::vector<NodeId>& absent,
                                 const std::optional<NodeId>& newestLog)
 {
-    QStringList names;
-    for (const NodeId& member : absent)
-        names += nameOf(member);
     QStringList sentences{tr("This node cannot recover, because it hears no leader.")};
-    if (!names.isEmpty())
+    if (!absent.empty())
         sentences += tr("First start these members if they still have their files, because they may hold the "
                         "newest writes: %1.")
-                         .arg(names.join(QLatin1String(", ")));
+                         .arg(namesOf(absent));
     sentences += newestLog
         ? tr("If most members have lost their files, use forceRecovery at %1, because no running member has "
              "a newer log.")
@@ -193,29 +198,64 @@ void OperatorLog::recovered()
     write(tr("This node has caught up and is no longer recovering."));
 }
 
+void OperatorLog::endForcing(const QString& line)
+{
+    write(line + u' '
+          + tr("Leave forceRecovery out at the next start, because it could lose writes after a later "
+               "failure."));
+}
+
 void OperatorLog::forced(Term lastTerm, Index lastIndex)
 {
-    write(tr("Forced recovery with this node's log, which ends at index %1 in term %2. If this node is "
-             "elected, entries that only other nodes have are lost.")
-              .arg(lastIndex.value())
-              .arg(lastTerm.value()));
+    if (lastIndex.isZero())
+        return endForcing(tr(
+            "Warning: this node forces a recovery with an empty log, so the cluster begins without any data. "
+            "If you meant to restore a backup, stop all nodes and check the backup's name and place."));
+    endForcing(tr("Forced recovery with this node's log, which ends at index %1 in term %2. If this node is "
+                  "elected, entries that only other nodes have are lost.")
+                   .arg(lastIndex.value())
+                   .arg(lastTerm.value()));
 }
 
 void OperatorLog::cannotForce()
 {
-    write(tr("This node cannot force a recovery, because it has not joined a cluster yet."));
+    endForcing(tr("This node cannot force a recovery, because it has not joined a cluster yet."));
 }
 
-void OperatorLog::forcingWaits(Time now)
+void OperatorLog::forcingWaits(Time now, const std::vector<NodeId>& unfit)
 {
-    if (isDue(now, "forcing"))
-        write(tr("The forced recovery waits until a majority of the voters is running. Start those that have "
-                 "lost their files with lostFile."));
+    QString line =
+        tr("The forced recovery waits until a majority of the voters is running. Start those that have "
+           "lost their files with lostFile.");
+    if (!unfit.empty())
+        line += u' '
+            + tr("These members do not count, because their logs do not fit this node's: %1. To go on "
+                 "without their data, move their files to a safe place and start them with lostFile.")
+                  .arg(namesOf(unfit));
+    if (isDue(now, line.toStdString()))
+        write(line);
 }
 
 void OperatorLog::forcingIgnored()
 {
-    write(tr("forceRecovery is ignored, because the cluster has a leader."));
+    endForcing(tr("forceRecovery is ignored, because the cluster has a leader."));
+}
+
+void OperatorLog::forcingRefused(const NodeId& newer)
+{
+    endForcing(
+        tr("forceRecovery is refused, because %1 is running and has a newer log. If the cluster finds no "
+           "leader, use forceRecovery at %1, which keeps that log. To go on with this node's data instead, "
+           "move the files of %1 to a safe place, start it with lostFile, and force the recovery here again.")
+            .arg(nameOf(newer)));
+}
+
+void OperatorLog::forcingSuperseded(Time now, const NodeId& member)
+{
+    if (isDue(now, "superseded " + member.toString()))
+        write(tr("This node gives up a forced recovery that has not finished, because %1 has a newer log or "
+                 "takes part in another one.")
+                  .arg(nameOf(member)));
 }
 
 void OperatorLog::removed()
@@ -305,6 +345,14 @@ std::string OperatorLog::strayEntries(const NodeId& leader, Index first)
            "forced recovery at a node with an older log.")
             .arg(nameOf(leader), QString::number(first.value())),
         leader);
+}
+
+std::string OperatorLog::strayWithoutData(const NodeId& leader)
+{
+    return tr("This node's file does not fit the cluster that %1 leads, and holds no data. Move the node's "
+              "files away and start it with lostFile.")
+        .arg(nameOf(leader))
+        .toStdString();
 }
 
 std::string OperatorLog::strayFounders(const NodeId& leader)

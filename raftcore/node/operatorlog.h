@@ -42,7 +42,9 @@ public:
     void recovered();
     void forced(Term lastTerm, Index lastIndex);
     void cannotForce();
-    void forcingWaits(Time now);
+    void forcingWaits(Time now, const std::vector<NodeId>& unfit);
+    void forcingRefused(const NodeId& newer);
+    void forcingSuperseded(Time now, const NodeId& member);
     void forcingIgnored();
     void removed();
     void stalled(Duration limit); // from any thread
@@ -55,12 +57,14 @@ public:
 
     // Why a node stops that has found the leader of another cluster in the place of one of its members.
     static std::string strayFile(const NodeId& leader);
+    static std::string strayWithoutData(const NodeId& leader);
     static std::string strayFounders(const NodeId& leader);
     static std::string strayHistory(const NodeId& leader, bool wasForced);
     static std::string strayEntries(const NodeId& leader,
                                     Index first); // which a forced recovery has given up
 
 private:
+    void endForcing(const QString& line);
     static std::string withChoice(const QString& problem, const NodeId& leader);
     bool isDue(Time now, const std::string& topic);
 

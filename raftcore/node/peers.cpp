@@ -263,23 +263,29 @@ void Peers::adviseWithoutLeader(Time now)
     const UdpAddress &known = addresses().at(self), &own = m_node.options.members.at(self);
     if (!known.isSame(own.host, own.port))
         m_node.log.ownAddressDiffers(now, known, own);
-    // While most voters are away, or refuse this node, a forced recovery would be the wrong advice.
-    if (!raft.hasForgotten() || !raft.configuration().isVoter(self) || !hearsMajority(now))
+    // While most voters are away, or are of another cluster, a forced recovery would be the wrong advice.
+    const Configuration& members = raft.configuration();
+    const auto runs = [&](const NodeId& id) { return isRunning(id, now); };
+    if (!members.isVoter(self) || quorumState(members, runs) != QuorumState::Won
+        || (!raft.hasForgotten() && hearsMajority(now)))
         return;
-    std::vector<NodeId> absent = raft.configuration().members();
-    std::erase_if(absent, [&](const NodeId& id) { return isPresent(id, now); });
-    std::pair best(m_roster.history().last(), self);
-    bool knowsAllLogs = true;
-    for (const auto& [peer, link] : m_links) {
-        if (isPresent(peer, now) && link.last)
-            best = std::max(best, std::pair(*link.last, peer));
-        else if (isPresent(peer, now))
-            knowsAllLogs = false; // It runs an earlier release.
-    }
-    if (knowsAllLogs && best.first.index.isZero())
+    std::vector<NodeId> absent = members.members();
+    std::erase_if(absent, runs);
+    const std::map<NodeId, wire::History> logs = runningLogs(now);
+    const auto hidesLog = [&](const auto& each) { return runs(each.first) && !logs.contains(each.first); };
+    const std::optional<NodeId> newest =
+        std::ranges::any_of(m_links, hidesLog) ? std::nullopt : newestMember(now);
+    if (newest && logs.at(*newest).last.index.isZero())
         m_node.log.noDataHeard(now);
     else
-        m_node.log.recoveryWaits(now, absent, knowsAllLogs ? std::optional(best.second) : std::nullopt);
+        m_node.log.recoveryWaits(now, absent, newest);
+}
+
+bool Peers::isRunning(const NodeId& member, Time now) const
+{
+    return isPresent(member, now)
+        || (wasHeardSince(member, now - maxSilence)
+            && (m_links.at(member).history || m_links.at(member).kinship == Roster::Kinship::OtherHistory));
 }
 
 bool Peers::isPresent(const NodeId& member, Time now) const
@@ -299,8 +305,9 @@ bool Peers::hearsMajority(Time now) const
 // No member greets a node that was removed, and one of 0.2.0 greets nobody.
 bool Peers::canBeElected(Time now) const
 {
+    const std::vector<NodeId> unfit = unfitMembers(now);
     const auto mayAnswer = [&](const NodeId& id) {
-        return isPresent(id, now) || !m_roster.takesFragments(id);
+        return (isRunning(id, now) && std::ranges::count(unfit, id) == 0) || !m_roster.takesFragments(id);
     };
     const Configuration& members = m_node.replica.raft().configuration();
     return !members.isMember(m_node.options.id) || quorumState(members, mayAnswer) == QuorumState::Won;

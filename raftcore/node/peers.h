@@ -60,6 +60,10 @@ public:
     // For a forced recovery.
     bool hasLeader(Time now, Duration within) const;
     bool canBeElected(Time now) const; // as far as this node can tell, a majority would hear it
+    std::optional<NodeId> newerMember(
+        Time now) const; // a running one, whose writes a recovery here would give up
+    std::vector<NodeId> unfitMembers(Time now) const; // they run, but could not enter an epoch of this node
+    int equalLogsBefore(Time now) const;              // of running members with a smaller id
     void beginEpoch(Time now);
     std::uint64_t epoch() const { return m_roster.history().epoch().number; }
 
@@ -123,7 +127,8 @@ private:
     void watchSilence(const NodeId& member, Time now);
     void adviseWithoutLeader(Time now);
     bool isPresent(const NodeId& member, Time now) const;
-    bool hearsMajority(Time now) const; // of the voters, recovering or not
+    bool isRunning(const NodeId& member, Time now) const; // present, or rejected for its history
+    bool hearsMajority(Time now) const;                   // of the voters, recovering or not
 
     // peershistories.cpp
     bool fits(const NodeId& peer, const Link& link) const;
@@ -131,6 +136,10 @@ private:
     Roster::Kinship meetHistory(Time now, Link& link, const NodeId& peer);
     void enterEpoch(Time now, const wire::Epoch& epoch);
     void reviewHistories(Time now);
+    std::map<NodeId, wire::History> runningLogs(
+        Time now) const;                                // with this node's, and none of an earlier release
+    std::optional<NodeId> newestMember(Time now) const; // none if each running log has a newer one
+    std::optional<NodeId> superseder(const wire::Epoch& epoch, Time now) const;
     static bool isOutlined(const Link& link, const Message& message);
 
     // peersreceiving.cpp
@@ -169,6 +178,7 @@ private:
     Time m_tickDue{}, m_disksDue{};
     std::uint64_t m_reviewedVersion = 0; // of the history
     bool m_declines = false;
+    bool m_isForced = false; // the replica may still count recovering nodes as votes
 
     bool m_hasWritten = false;                            // since the last mark
     bool m_hasNewMarks = false;                           // its own or the members', which the notes lack

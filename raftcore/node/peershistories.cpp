@@ -3,6 +3,10 @@
 //
 // A forced recovery begins a new epoch. A member enters it when a node of that epoch has found that the member's log
 // is no more up to date than the forced one, which is Raft's own condition for a vote. Any other member stays outside.
+//
+// An epoch is final only with its first commit. Until then, a newer log supersedes it, and the members that hold none
+// of its entries return to their former epoch. A commit needs a majority that holds one, so those that return cannot
+// form a second majority beside it.
 #include "raftcore/node/peers.h"
 
 #include <algorithm>
@@ -55,8 +59,11 @@ Roster::Kinship Peers::meetHistory(Time now, Link& link, const NodeId& peer)
     const Roster::Kinship kinship = compareHistories(peer, link);
     if (kinship != Roster::Kinship::SameCluster || !link.history)
         return kinship;
-    if (link.history->epoch != own.epoch())
+    if (link.history->epoch != own.epoch()) {
+        if (superseder(link.history->epoch, now))
+            return Roster::Kinship::Undecided;
         enterEpoch(now, link.history->epoch);
+    }
     own.learn(*link.history);
     return kinship;
 }
@@ -65,22 +72,35 @@ void Peers::beginEpoch(Time now)
 {
     LogHistory& own = m_roster.history();
     own.update(m_node.replica.raft());
-    enterEpoch(now, {own.epoch().number + 1, randomNumber(), own.last()});
+    std::uint64_t latest = 0;
+    for (const auto& [member, log] : runningLogs(now))
+        latest = std::max(latest, log.epoch.number);
+    m_isForced = false;
+    enterEpoch(now, {latest + 1, randomNumber(), own.last()});
+    m_isForced = true;
     storeChanges(now);
 }
 
 void Peers::enterEpoch(Time now, const wire::Epoch& epoch)
 {
+    const bool isReturn = epoch.number < this->epoch();
+    const bool isEmpty = m_roster.history().last().index.isZero();
+    // A forced replica could win an election with an older log, and a recovery ends that. A new disk id would hide
+    // that an empty file has replaced another.
+    if (std::exchange(m_isForced, false) || (isReturn && isEmpty))
+        m_node.replica.beginRecovery(now, m_node.host);
     // A member of an earlier release cannot ask to enter, so it is included if it is there.
     m_roster.enterEpoch(epoch,
                         [&](const NodeId& id) { return isPresent(id, now) && !m_links.at(id).history; });
     // What the members remember of this file belongs to the former epoch. An empty log is on a new disk anyway.
-    if (!m_roster.history().last().index.isZero())
+    if (!isEmpty || isReturn)
         renameOwnDisk();
     m_node.keepAlive.clear();
     for (auto& [peer, link] : m_links) {
         if (link.history || !isPresent(peer, now))
             link.kinship.reset();
+        if (isReturn)
+            link.verdict.reset();
     }
     m_disksDue = now;
 }
@@ -90,6 +110,13 @@ void Peers::reviewHistories(Time now)
 {
     LogHistory& own = m_roster.history();
     own.update(m_node.replica.raft());
+    m_isForced = m_isForced && !hasCommittedInEpoch(own.outline());
+    if (own.canLeaveEpoch() && !hasLeader(now, m_node.options.electionTimeoutMax)) {
+        if (const std::optional<NodeId> member = superseder(own.epoch(), now)) {
+            m_node.log.forcingSuperseded(now, *member);
+            enterEpoch(now, wire::Epoch(own.formerEpoch()));
+        }
+    }
     if (std::exchange(m_reviewedVersion, own.version()) == own.version())
         return;
     for (auto& [peer, link] : m_links) {
@@ -98,6 +125,80 @@ void Peers::reviewHistories(Time now)
             sendDisks(peer, now);
         }
     }
+}
+
+std::map<NodeId, wire::History> Peers::runningLogs(Time now) const
+{
+    std::map<NodeId, wire::History> logs{{m_node.options.id, m_roster.history().outline()}};
+    for (const auto& [peer, link] : m_links) {
+        if (link.last && isRunning(peer, now))
+            logs.emplace(peer, link.history.value_or(wire::History{{}, *link.last, {}}));
+    }
+    return logs;
+}
+
+std::optional<NodeId> Peers::newestMember(Time now) const
+{
+    const std::map<NodeId, wire::History> logs = runningLogs(now);
+    std::optional<NodeId> newest;
+    for (const auto& candidate : logs) {
+        if (std::ranges::none_of(logs,
+                                 [&](const auto& each) { return isNewer(each.second, candidate.second); }))
+            newest = candidate.first;
+    }
+    return newest;
+}
+
+std::optional<NodeId> Peers::newerMember(Time now) const
+{
+    const std::map<NodeId, wire::History> logs = runningLogs(now);
+    std::optional<NodeId> newer;
+    for (const auto& [member, log] : logs) {
+        if (isNewer(log, logs.at(m_node.options.id)) && (!newer || isNewer(log, logs.at(*newer))))
+            newer = member;
+    }
+    return newer;
+}
+
+std::vector<NodeId> Peers::unfitMembers(Time now) const
+{
+    const LogHistory& own = m_roster.history();
+    std::vector<NodeId> unfit;
+    for (const auto& [peer, link] : m_links) {
+        if (!isRunning(peer, now) || isPresent(peer, now))
+            continue;
+        wire::History log = link.history.value_or(wire::History());
+        log.epoch = own.epoch(); // A new epoch replaces both.
+        if (!link.history || log.last > own.last() || own.contradicts(log))
+            unfit.push_back(peer);
+    }
+    return unfit;
+}
+
+int Peers::equalLogsBefore(Time now) const
+{
+    return static_cast<int>(std::ranges::count_if(runningLogs(now), [this](const auto& each) {
+        return each.first < m_node.options.id && each.second.last == m_roster.history().last();
+    }));
+}
+
+// The running member for which the epoch must be given up. Of two epochs with one number, all nodes keep the same.
+std::optional<NodeId> Peers::superseder(const wire::Epoch& epoch, Time now) const
+{
+    const auto rankOf = [](const wire::Epoch& each) { return std::pair(each.forcedLog, each.name); };
+    std::optional<NodeId> found;
+    for (const auto& [member, log] : runningLogs(now)) {
+        if (log.epoch == epoch && hasCommittedInEpoch(log))
+            return std::nullopt;
+        // A member without an identity shows no epoch.
+        if (log.epoch == epoch || member == m_node.options.id || !m_links.at(member).history)
+            continue;
+        const bool isBetterRival = log.epoch.number == epoch.number
+            && (hasCommittedInEpoch(log) || rankOf(log.epoch) > rankOf(epoch));
+        if (isBetterRival || isNewer(log, {epoch, epoch.forcedLog, {}}))
+            found = member;
+    }
+    return found;
 }
 
 // Whether the peer's greeting has shown the last term of the log that this request speaks for.

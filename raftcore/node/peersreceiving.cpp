@@ -36,6 +36,14 @@ std::optional<Index> contradictedCommit(const Raft& raft, const Message& message
     return std::nullopt;
 }
 
+bool holdsData(const Log& log)
+{
+    bool holds = !log.baseIndex().isZero();
+    for (Index index = log.firstIndex(); !holds && log.contains(index); index = index.next())
+        holds = log.at(index)->type != EntryType::NoOp;
+    return holds;
+}
+
 } // namespace
 
 void Peers::receive(Time now, std::string_view datagram, const UdpAddress& from)
@@ -201,7 +209,11 @@ void Peers::stopIfStray(Time now, const Link& link, const NodeId& leader)
     const Duration patience = 3 * m_node.options.electionTimeoutMax;
     if (now < patience || hasLeader(now, patience) || hearsMajority(now))
         return;
-    if (link.kinship == Roster::Kinship::OtherCluster)
+    const bool isStray = link.kinship == Roster::Kinship::OtherCluster
+        || (link.kinship == Roster::Kinship::OtherHistory && link.history);
+    if (isStray && !holdsData(m_node.replica.raft().log()))
+        m_node.host.failed(OperatorLog::strayWithoutData(leader));
+    else if (link.kinship == Roster::Kinship::OtherCluster)
         m_node.host.failed(OperatorLog::strayFile(leader));
     else if (link.kinship == Roster::Kinship::OtherFounders)
         m_node.host.failed(OperatorLog::strayFounders(leader));

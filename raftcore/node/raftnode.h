@@ -52,7 +52,8 @@ public:
     // Any thread. Restarts a cluster that stopped because more than half of its nodes lost their files: this node
     // becomes leader and gives the others its log. Acknowledged entries that this log lacks are lost for good, so call
     // it on one node only, the one with the most up-to-date log, while all nodes run (docs/recovery.md). It waits until
-    // a majority of the voters is running, and does nothing if they have a leader. NodeOptions::log says which.
+    // a majority of the voters is running, and does nothing if they have a leader or a running member has a newer log.
+    // NodeOptions::log says which. Do not call it at every start.
     void forceRecovery();
 
     NodeId node() const;

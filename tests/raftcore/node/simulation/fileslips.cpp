@@ -103,7 +103,7 @@ bool Operator::addLoneNode()
     const bool isVoter = !m_dice.oneIn(3);
     const std::string result =
         outcome(*m_dice.pick(m_members), client::AddMember{lone.id(), lone.address(), isVoter});
-    require(result.find("start it with a new file") != std::string::npos,
+    require(result.find("safe place and start it with a new file") != std::string::npos,
             "adding a lone node ends with '" + result + "'");
     requireHealth();
     m_world.kill(lone);

@@ -100,6 +100,9 @@ private:
     void growFromOneFounder(std::size_t added);
     bool restoreCluster();
     bool restoreWithoutLostFile();
+    bool forceCarelessly();
+    bool interruptForce();
+    bool forceEmptyLog();
     bool declareRestore();
     bool forgetTooSoon();
     bool breakEverything();
