@@ -243,11 +243,11 @@ void OperatorLog::forcingIgnored()
 
 void OperatorLog::forcingRefused(const NodeId& newer)
 {
-    endForcing(
-        tr("forceRecovery is refused, because %1 is running and has a newer log. If the cluster finds no "
-           "leader, use forceRecovery at %1, which keeps that log. To go on with this node's data instead, "
-           "move the files of %1 to a safe place, start it with lostFile, and force the recovery here again.")
-            .arg(nameOf(newer)));
+    endForcing(tr("forceRecovery is refused, because %1 is running and has a newer log. Start all members "
+                  "that still have their files. If the cluster then finds no leader, use forceRecovery at "
+                  "%1, which keeps that log. To go on with this node's data instead, move the files of %1 to "
+                  "a safe place, start it with lostFile, and force the recovery here again.")
+                   .arg(nameOf(newer)));
 }
 
 void OperatorLog::forcingSuperseded(Time now, const NodeId& member)

@@ -76,7 +76,12 @@ void Operator::followLine(Host& host, const std::string& line, const Knowledge& 
         note("The operator has read: " + line);
         return skipMessages();
     }
+    const std::size_t unfit = line.find("These members do not count");
     for (Host* member : m_members) {
+        const std::string id = ' ' + member->id().toString();
+        if (unfit != std::string::npos
+            && (says(line.substr(unfit), id + ',') || says(line.substr(unfit), id + '.')))
+            moveFilesAway(*member, known);
         if (says(line, "use forceRecovery at " + member->id().toString() + ',')) {
             note("The operator reads: " + line);
             m_world.forceRecovery(*member);

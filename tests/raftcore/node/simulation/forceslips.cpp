@@ -32,19 +32,31 @@ bool Operator::forceCarelessly()
             m_world.start(*host);
         }
     }
+    // Nodes that are parted just then still count each other as running, so each of them begins an epoch.
+    const bool areParted = isEverywhere && m_dice.oneIn(2);
+    m_world.run(areParted ? 300ms : 0ms);
+    int side = 0;
+    for (Host* host : areParted ? m_members : Hosts())
+        host->side = ++side;
     for (Host* host : isEverywhere ? m_members : Hosts{&other}) {
         m_world.forceRecovery(*host);
-        m_world.run(m_dice.oneIn(4) ? 300ms : 0ms);
+        m_world.run(!areParted && m_dice.oneIn(4) ? 300ms : 0ms);
     }
     awaitLine({&other}, "Leave forceRecovery out");
-    if (!isEverywhere)
+    m_world.run(areParted ? 1s : 0s);
+    for (Host* host : areParted ? m_members : Hosts()) {
+        host->side = 0;
+        if (m_dice.oneIn(3))
+            restart(*host);
+    }
+    if (!isEverywhere || areParted)
         mend({.onlyCopy = &best});
     requireKeepsake(keepsake);
     m_clients.setBusy(true);
     return true;
 }
 
-// A node with an older log begins an epoch, and is cut off before it is elected. Then the newer logs return.
+// A node with an older log begins an epoch, and is cut off before its first commit. Then the newer logs return.
 bool Operator::interruptForce()
 {
     if (m_members.size() < 3 || !allAre(Release::Current))
@@ -52,6 +64,7 @@ bool Operator::interruptForce()
     Host& behind = *m_dice.pick(m_members);
     m_world.kill(behind);
     requireService(allBut(behind));
+    m_clients.setBusy(false);
     const std::string keepsake = writeKeepsake();
     for (Host* host : m_members)
         m_world.kill(*host);
@@ -65,8 +78,28 @@ bool Operator::interruptForce()
     }
     m_world.start(behind);
     const std::uint64_t epoch = behind.status().epoch;
+    const Index lastIndex = behind.file->restored.log.lastIndex();
     m_world.forceRecovery(behind);
     await([&] { return behind.status().epoch > epoch; }, "a forced recovery does not begin");
+    const auto isElected = [&] { return behind.status().lastIndex > lastIndex; };
+    if (m_dice.oneIn(3)) { // It is elected unseen, so it cannot return to the former epoch.
+        await(isElected, "the forced node is not elected");
+        behind.side = 1;
+        for (Host* host : kept)
+            m_world.start(*host);
+        m_world.forceRecovery(*kept.front());
+        // A member that has got its first entry cannot return either, and the messages say what to do with it.
+        skipMessages();
+        for (int round = 0; round < 40; ++round, m_world.run(100ms))
+            followAdvice({.onlyCopy = kept.front()});
+        requireService(allBut(behind));
+        behind.side = 0;
+        skipMessages();
+        mend({.onlyCopy = kept.front()});
+        requireKeepsake(keepsake);
+        m_clients.setBusy(true);
+        return true;
+    }
     for (Host* host : lost)
         host->side = 1;
     m_world.run(200ms);
@@ -79,10 +112,11 @@ bool Operator::interruptForce()
     for (Host* host : lost)
         host->side = 0;
     skipMessages();
-    // The intact majority needs no help, unless the forced node is still running, and therefore recovers.
-    if (!isRestarted || m_members.size() % 2 == 0)
+    // The intact majority needs no help, unless the forced node still runs, and so recovers, or has just been elected.
+    if (!isRestarted || isElected() || m_members.size() % 2 == 0)
         mend({.onlyCopy = kept.front()});
     requireKeepsake(keepsake);
+    m_clients.setBusy(true);
     return true;
 }
 
