@@ -32,6 +32,8 @@ bool Operator::forceCarelessly()
             m_world.start(*host);
         }
     }
+    m_world.run(20ms);
+    const bool isOlder = other.status().lastIndex < best.status().lastIndex;
     // Nodes that are parted just then still count each other as running, so each of them begins an epoch.
     const bool areParted = isEverywhere && m_dice.oneIn(2);
     m_world.run(areParted ? 300ms : 0ms);
@@ -43,13 +45,16 @@ bool Operator::forceCarelessly()
         m_world.run(!areParted && m_dice.oneIn(4) ? 300ms : 0ms);
     }
     awaitLine({&other}, "Leave forceRecovery out");
+    if (isOlder)
+        awaitLine({&other}, "forceRecovery is refused");
     m_world.run(areParted ? 1s : 0s);
+    const bool hasRestarts = areParted && m_dice.oneIn(2);
     for (Host* host : areParted ? m_members : Hosts()) {
         host->side = 0;
-        if (m_dice.oneIn(3))
+        if (hasRestarts && m_dice.oneIn(2))
             restart(*host);
     }
-    if (!isEverywhere || areParted)
+    if (!isEverywhere || hasRestarts)
         mend({.onlyCopy = &best});
     requireKeepsake(keepsake);
     m_clients.setBusy(true);
