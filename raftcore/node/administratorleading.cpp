@@ -208,7 +208,7 @@ std::optional<Why> Administrator::reasonToTakeBack(Time now, const Task& task) c
     if (kinship == Roster::Kinship::OtherHistory)
         return why::BadMembers{newcomer + " has entries that this cluster lacks" + advice};
     if (kinship == Roster::Kinship::OtherFounders)
-        return why::BadMembers{newcomer + " was started as a founder; start it with a new file, to join"};
+        return why::BadMembers{newcomer + " was started as a founder" + advice + ", to join"};
     // An address that was mistyped must not hold up the other requests.
     const bool isSilent =
         now - task.beganAt >= m_timeout / 2 && !m_peers.wasHeardSince(add->id, task.beganAt);
