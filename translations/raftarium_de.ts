@@ -558,6 +558,30 @@
         <source>Keep the old files in a safe place until the node has recovered.</source>
         <translation>Bewahren Sie die alten Dateien an einem sicheren Ort auf, bis der Knoten wiederhergestellt ist.</translation>
     </message>
+    <message>
+        <source>Leave forceRecovery out at the next start, because it could lose writes after a later failure.</source>
+        <translation>Lassen Sie forceRecovery beim nächsten Start weg, denn nach einem späteren Ausfall könnten dadurch Schreibvorgänge verloren gehen.</translation>
+    </message>
+    <message>
+        <source>Warning: this node forces a recovery with an empty log, so the cluster begins without any data. If you meant to restore a backup, stop all nodes and check the backup&apos;s name and place.</source>
+        <translation>Warnung: Dieser Knoten erzwingt eine Wiederherstellung mit leerem Log, der Cluster beginnt also ohne Daten. Wenn Sie eine Sicherung einspielen wollten, stoppen Sie alle Knoten und prüfen Sie Namen und Ort der Sicherung.</translation>
+    </message>
+    <message>
+        <source>These members do not count, because their logs do not fit this node&apos;s: %1. To go on without their data, move their files to a safe place and start them with lostFile.</source>
+        <translation>Diese Mitglieder zählen nicht, weil ihre Logs nicht zu dem dieses Knotens passen: %1. Um ohne ihre Daten weiterzuarbeiten, verschieben Sie ihre Dateien an einen sicheren Ort und starten Sie sie mit lostFile.</translation>
+    </message>
+    <message>
+        <source>forceRecovery is refused, because %1 is running and has a newer log. Start all members that still have their files. If the cluster then finds no leader, use forceRecovery at %1, which keeps that log. To go on with this node&apos;s data instead, move the files of %1 to a safe place, start it with lostFile, and force the recovery here again.</source>
+        <translation>forceRecovery wird abgelehnt, weil %1 läuft und ein neueres Log hat. Starten Sie alle Mitglieder, die ihre Dateien noch haben. Wenn der Cluster dann keinen Leader findet, verwenden Sie forceRecovery auf %1; so bleibt dieses Log erhalten. Um stattdessen mit den Daten dieses Knotens weiterzuarbeiten, verschieben Sie die Dateien von %1 an einen sicheren Ort, starten Sie ihn mit lostFile und erzwingen Sie die Wiederherstellung hier erneut.</translation>
+    </message>
+    <message>
+        <source>This node gives up a forced recovery that has not finished, because %1 has a newer log or takes part in another one.</source>
+        <translation>Dieser Knoten gibt eine nicht abgeschlossene erzwungene Wiederherstellung auf, weil %1 ein neueres Log hat oder an einer anderen teilnimmt.</translation>
+    </message>
+    <message>
+        <source>This node&apos;s file does not fit the cluster that %1 leads, and holds no data. Move the node&apos;s files away and start it with lostFile.</source>
+        <translation>Die Datei dieses Knotens passt nicht zu dem Cluster, den %1 führt, und enthält keine Daten. Verschieben Sie die Dateien des Knotens und starten Sie ihn mit lostFile.</translation>
+    </message>
 </context>
 <context>
     <name>Scenario</name>

@@ -558,6 +558,30 @@
         <source>Keep the old files in a safe place until the node has recovered.</source>
         <translation>在节点恢复完成之前，请把旧文件保存在安全的位置。</translation>
     </message>
+    <message>
+        <source>Leave forceRecovery out at the next start, because it could lose writes after a later failure.</source>
+        <translation>下次启动时请去掉 forceRecovery，否则以后发生故障时可能丢失写入。</translation>
+    </message>
+    <message>
+        <source>Warning: this node forces a recovery with an empty log, so the cluster begins without any data. If you meant to restore a backup, stop all nodes and check the backup&apos;s name and place.</source>
+        <translation>警告：本节点正在用空日志强制恢复，集群将不含任何数据。如果本意是还原备份，请停止所有节点，并检查备份的名称和位置。</translation>
+    </message>
+    <message>
+        <source>These members do not count, because their logs do not fit this node&apos;s: %1. To go on without their data, move their files to a safe place and start them with lostFile.</source>
+        <translation>以下成员的日志与本节点的不相符，因此不计入：%1。若不再使用它们的数据，请把它们的文件移到安全的位置，再用 lostFile 启动它们。</translation>
+    </message>
+    <message>
+        <source>forceRecovery is refused, because %1 is running and has a newer log. Start all members that still have their files. If the cluster then finds no leader, use forceRecovery at %1, which keeps that log. To go on with this node&apos;s data instead, move the files of %1 to a safe place, start it with lostFile, and force the recovery here again.</source>
+        <translation>%1 正在运行且日志更新，因此拒绝 forceRecovery。请先启动所有仍有文件的成员。如果集群仍选不出领导者，请在 %1 上使用 forceRecovery，以保留该日志。若要改用本节点的数据，请把 %1 的文件移到安全的位置，用 lostFile 启动它，再在本节点重新强制恢复。</translation>
+    </message>
+    <message>
+        <source>This node gives up a forced recovery that has not finished, because %1 has a newer log or takes part in another one.</source>
+        <translation>%1 的日志更新，或正在参与另一次强制恢复，因此本节点放弃尚未完成的强制恢复。</translation>
+    </message>
+    <message>
+        <source>This node&apos;s file does not fit the cluster that %1 leads, and holds no data. Move the node&apos;s files away and start it with lostFile.</source>
+        <translation>本节点的文件与 %1 领导的集群不相符，且不含数据。请移走本节点的文件，再用 lostFile 启动它。</translation>
+    </message>
 </context>
 <context>
     <name>Scenario</name>
