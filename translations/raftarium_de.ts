@@ -582,6 +582,10 @@
         <source>This node&apos;s file does not fit the cluster that %1 leads, and holds no data. Move the node&apos;s files away and start it with lostFile.</source>
         <translation>Die Datei dieses Knotens passt nicht zu dem Cluster, den %1 führt, und enthält keine Daten. Verschieben Sie die Dateien des Knotens und starten Sie ihn mit lostFile.</translation>
     </message>
+    <message>
+        <source>There is no leader, and these running members belong to another cluster: %1. If starting the remaining members does not help, choose whose data to keep. Move the files of the other side to a safe place, start its nodes with lostFile, and force a recovery at a node that has the wanted data.</source>
+        <translation>Es gibt keinen Leader, und diese laufenden Mitglieder gehören zu einem anderen Cluster: %1. Wenn es nicht hilft, die übrigen Mitglieder zu starten, entscheiden Sie, wessen Daten bleiben sollen. Verschieben Sie die Dateien der anderen Seite an einen sicheren Ort, starten Sie deren Knoten mit lostFile, und erzwingen Sie die Wiederherstellung auf einem Knoten mit den gewünschten Daten.</translation>
+    </message>
 </context>
 <context>
     <name>Scenario</name>

@@ -582,6 +582,10 @@
         <source>This node&apos;s file does not fit the cluster that %1 leads, and holds no data. Move the node&apos;s files away and start it with lostFile.</source>
         <translation>本节点的文件与 %1 领导的集群不相符，且不含数据。请移走本节点的文件，再用 lostFile 启动它。</translation>
     </message>
+    <message>
+        <source>There is no leader, and these running members belong to another cluster: %1. If starting the remaining members does not help, choose whose data to keep. Move the files of the other side to a safe place, start its nodes with lostFile, and force a recovery at a node that has the wanted data.</source>
+        <translation>当前没有领导者，且以下运行中的成员属于另一个集群：%1。如果启动其余成员仍无济于事，请决定保留哪一方的数据。将另一方的文件移到安全的位置，用 lostFile 启动其节点，然后在持有所需数据的节点上强制恢复。</translation>
+    </message>
 </context>
 <context>
     <name>Scenario</name>

@@ -184,6 +184,16 @@ void OperatorLog::recoveryWaits(Time now, const std::vector<NodeId>& absent,
         write(line);
 }
 
+void OperatorLog::strangersRun(Time now, const std::vector<NodeId>& strangers)
+{
+    if (isDue(now, "strangers"))
+        write(tr("There is no leader, and these running members belong to another cluster: %1. If starting "
+                 "the remaining members does not help, choose whose data to keep. Move the files of the "
+                 "other side to a safe place, start its nodes with lostFile, and force a recovery at a node "
+                 "that has the wanted data.")
+                  .arg(namesOf(strangers)));
+}
+
 void OperatorLog::noDataHeard(Time now)
 {
     if (isDue(now, "no data"))

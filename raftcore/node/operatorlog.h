@@ -38,6 +38,7 @@ public:
     void restoredFileTaken();
     void lostFileIgnored();
     void recoveryWaits(Time now, const std::vector<NodeId>& absent, const std::optional<NodeId>& newestLog);
+    void strangersRun(Time now, const std::vector<NodeId>& strangers); // members of another cluster
     void noDataHeard(Time now);
     void recovered();
     void forced(Term lastTerm, Index lastIndex);

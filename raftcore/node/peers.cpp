@@ -263,18 +263,26 @@ void Peers::adviseWithoutLeader(Time now)
     const UdpAddress &known = addresses().at(self), &own = m_node.options.members.at(self);
     if (!known.isSame(own.host, own.port))
         m_node.log.ownAddressDiffers(now, known, own);
-    // While most voters are away, or are of another cluster, a forced recovery would be the wrong advice.
     const Configuration& members = raft.configuration();
+    const auto isStranger = [&](const NodeId& id) {
+        return kinshipSince(id, now - maxSilence) == Roster::Kinship::OtherCluster;
+    };
+    std::vector<NodeId> strangers = members.members();
+    std::erase_if(strangers, std::not_fn(isStranger));
+    if (!strangers.empty())
+        m_node.log.strangersRun(now, strangers);
+    // While most voters are away, or are of another cluster, a forced recovery would be the wrong advice.
     const auto runs = [&](const NodeId& id) { return isRunning(id, now); };
     if (!members.isVoter(self) || quorumState(members, runs) != QuorumState::Won
         || (!raft.hasForgotten() && hearsMajority(now)))
         return;
     std::vector<NodeId> absent = members.members();
-    std::erase_if(absent, runs);
+    std::erase_if(absent, [&](const NodeId& id) { return runs(id) || isStranger(id); });
     const std::map<NodeId, wire::History> logs = runningLogs(now);
     const auto hidesLog = [&](const auto& each) { return runs(each.first) && !logs.contains(each.first); };
+    // The logs of two clusters cannot be compared.
     const std::optional<NodeId> newest =
-        std::ranges::any_of(m_links, hidesLog) ? std::nullopt : newestMember(now);
+        !strangers.empty() || std::ranges::any_of(m_links, hidesLog) ? std::nullopt : newestMember(now);
     if (newest && logs.at(*newest).last.index.isZero())
         m_node.log.noDataHeard(now);
     else

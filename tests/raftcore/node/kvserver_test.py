@@ -195,6 +195,18 @@ class Server(unittest.TestCase):
         for name in FOUNDERS:
             self.assertEqual((self.answer(name, "get kept"), self.answer(name, "get x")), ("yes", "new"))
 
+    def test_members_of_two_clusters_without_a_leader_name_each_other(self):
+        for data in "one", "other":
+            (self.place / data).mkdir()
+            processes = [self.start(name, FOUNDERS, "--data", data) for name in FOUNDERS[:2]]
+            for name in FOUNDERS[:2]:
+                self.insist(name, f"set x {data}")
+            self.stop(*processes)
+        self.start("S2", FOUNDERS, "--data", "other")
+        first = self.start("S1", FOUNDERS, "--data", "one", stderr=subprocess.PIPE)
+        advice = next(line for line in first.stderr if b"There is no leader" in line)
+        self.assertRegex(advice.decode(), "belong to another cluster: S2. .*safe place.*--lost-file")
+
     def test_a_declared_restore_loses_no_write(self):
         processes = [self.start(name, FOUNDERS) for name in FOUNDERS]
         self.insist("S3", "set x 1")
