@@ -46,7 +46,10 @@ bool Operator::setUpAgain()
     m_world.runUntil([this] { return m_clients.hasAcknowledged(); }, 3s);
 
     Hosts strays{&stranger};
-    if (!m_clients.hasAcknowledged()) {
+    // A node of 0.3.0 can convince a member that has not yet heard of the first commit. The docs say to keep it off.
+    const bool isConvinced = stranger.release < Release::WithoutHistories
+        && !m_world.runUntil([this] { return leader() != nullptr; }, 3s);
+    if (!m_clients.hasAcknowledged() || isConvinced) {
         foundAgain();
         return true;
     }
@@ -146,8 +149,16 @@ bool Operator::loseMostFiles()
     m_world.run(1s);
     for (Host* host : restoresCluster ? m_members : Hosts())
         m_world.kill(*host);
-    for (Host* host : allBut(survivor))
+    // With a new file, a node of an earlier release does not greet a member that was added, whose forced recovery then
+    // waits for it. So the operator upgrades these nodes, as docs/upgrading.md says.
+    const bool mustUpgrade = survivor.release == Release::Current && survivor.options.joins;
+    for (Host* host : allBut(survivor)) {
+        if (mustUpgrade) {
+            m_world.kill(*host);
+            host->release = Release::Current;
+        }
         giveNewFile(*host);
+    }
     if (restoresCluster)
         survivor.file = backup;
     restart(survivor);

@@ -243,6 +243,7 @@ bool Operator::removeWrongMember()
 {
     if (m_members.size() != 3 || !allAre(Release::Current))
         return false;
+    m_world.run(2s); // A late reply from a storm would show the leader that the member answers.
     Host& down = *m_dice.pick(allBut(awaitLeader()));
     m_world.kill(down);
     m_world.run(m_dice.between(2ms, 600ms));
