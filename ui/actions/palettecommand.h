@@ -15,8 +15,8 @@ class ActionRegistry;
 
 // What a query says besides the name of a command.
 struct PaletteArguments {
-    QList<QStringList>
-        sides;              // "s1 s2 | s3" has two sides; in "to s2", the first is empty and means all nodes
+    // "s1 s2 | s3" has two sides. In "to s2", the first is empty and means all nodes.
+    QList<QStringList> sides;
     bool oneWay = false;    // from the first side to the second: "s1 -> s2", "to s2 from s1"
     QString emptySelector;  // "leader" while there is no leader
     QStringList values;     // with units: "200ms", "5%"
