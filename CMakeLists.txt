@@ -20,7 +20,9 @@ set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_AUTOMOC OFF) # see make_own_mocs
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 0)
 # The static libraries may end up in a shared one, but nothing replaces their functions at run time.
-if(NOT RAFTARIUM_WEBASSEMBLY)
+if(WIN32)
+  include(resources/cmake/windows.cmake)
+elseif(NOT RAFTARIUM_WEBASSEMBLY)
   add_compile_options(-fPIC $<$<CXX_COMPILER_ID:GNU>:-fno-semantic-interposition>)
 endif()
 
@@ -43,7 +45,7 @@ if(PROJECT_IS_TOP_LEVEL)
   endif()
   include(CheckLinkerFlag)
   check_linker_flag(CXX -fuse-ld=gold RAFTARIUM_HAS_GOLD) # takes half the time
-  if(RAFTARIUM_HAS_GOLD AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU") # With Clang's sanitizers, it warns at every link.
+  if(RAFTARIUM_HAS_GOLD AND NOT WIN32 AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU") # With Clang's sanitizers, it warns at every link.
     add_link_options(-fuse-ld=gold)
   endif()
 endif()
@@ -197,6 +199,10 @@ endfunction()
 # header and compile an empty file, which takes seconds for each target.
 function(make_own_mocs name)
   get_target_property(sources ${name} SOURCES)
+  set(moc_options "")
+  if(WIN32)
+    set(moc_options -D_WIN32) # Some test functions are only for one system.
+  endif()
   foreach(source ${sources})
     cmake_path(ABSOLUTE_PATH source)
     if(NOT source MATCHES "\\.cpp$" OR NOT EXISTS ${source})
@@ -209,7 +215,7 @@ function(make_own_mocs name)
       if(moc MATCHES "^moc_(.+)\\.cpp")
         cmake_path(REPLACE_FILENAME input ${CMAKE_MATCH_1}.h)
       endif()
-      add_custom_command(OUTPUT ${moc} COMMAND Qt6::moc -o ${moc} ${input} DEPENDS Qt6::moc ${input} VERBATIM)
+      add_custom_command(OUTPUT ${moc} COMMAND Qt6::moc ${moc_options} -o ${moc} ${input} DEPENDS Qt6::moc ${input} VERBATIM)
       list(APPEND own_mocs ${moc})
     endforeach()
   endforeach()
@@ -241,6 +247,11 @@ if(RAFTARIUM_PROGRAMS)
   add_subdirectory(app) # its large units start first, so the small ones of ui keep all cores busy to the end
   add_subdirectory(ui)
   add_subdirectory(translations)
+  if(WIN32)
+    describe_windows_program(raftarium "Raftarium")
+    describe_windows_program(raftarium-cli "Raftarium on the command line")
+    set_target_properties(raftarium PROPERTIES WIN32_EXECUTABLE ON) # no console
+  endif()
 endif()
 if(RAFTARIUM_WEBASSEMBLY)
   add_subdirectory(app/page/engine)

@@ -4,7 +4,10 @@
 # macOS has bash 3.2, which lacks associative arrays, and in which an empty array counts as unset.
 
 package_lists=("$top/resources/debian-packages.txt")
-homebrew_packages=(cmake ninja ccache qt giflib libb2 libzip protozero rapidjson)
+homebrew_packages=(cmake ninja ccache qtbase qtsvg qtcharts qttools qttranslations giflib libb2 libzip protozero rapidjson)
+# Each name follows the prefix of the shell's environment, such as mingw-w64-ucrt-x86_64. "cc" is its compiler.
+msys2_packages=(cc cmake ninja ccache qt6-base qt6-svg qt6-charts qt6-tools qt6-translations
+    giflib libb2 libzip rapidjson sqlite3 zlib)
 
 say() { printf '%s\n' "$@" >&2; } # one argument a line
 fail() { say "$@"; exit 1; }
@@ -45,6 +48,21 @@ listed_packages() {
 }
 
 is_macos() { [[ $OSTYPE == darwin* || $(uname 2>/dev/null) == Darwin ]]; }
+is_msys2() { [[ -n ${MSYSTEM:-} && $(uname 2>/dev/null) == *_NT-* ]]; } # Git Bash is a kind of MSYS2 too.
+
+install_msys2_packages() {
+    local missing
+    command -v pacman >/dev/null ||
+        fail "This shell cannot install packages. Install MSYS2 (https://www.msys2.org), and use its UCRT64 shell."
+    [[ -n ${MINGW_PACKAGE_PREFIX:-} ]] ||
+        fail "The $MSYSTEM shell does not build Windows programs. Open \"MSYS2 UCRT64\" from the Start menu, and try there."
+    missing=($(pacman -T "${msys2_packages[@]/#/$MINGW_PACKAGE_PREFIX-}" || true))
+    (( ${#missing[@]} )) || return 0
+    say "Installing, with what they need (some minutes): ${missing[*]}"
+    # MSYS2 supports only complete upgrades, which can close this terminal, so the user decides about them.
+    quietly "$top/build/pacman.log" pacman -S --needed --noconfirm "${missing[@]}" ||
+        fail "If a package was not found, update MSYS2 with pacman -Suy, and try again."
+}
 
 # A name that ends with "?" is needed only where apt knows it.
 missing_packages() {
@@ -62,6 +80,10 @@ missing_packages() {
 # Installs what is missing from the package list: as root, or with sudo; else it prints the command and stops.
 install_missing() {
     local missing as_root=()
+    if is_msys2; then
+        install_msys2_packages
+        return
+    fi
     if is_macos; then
         [[ -e $top/build/build.ninja ]] ||
             say "On macOS, install Apple's compiler and the libraries first:" "" "    xcode-select --install" \
@@ -114,7 +136,8 @@ compile_jobs() {
         memory=$(sysctl -n hw.memsize 2>/dev/null | awk '{ print int($1 / 2684354560) + 1 }' || true)
     else
         cores=$(nproc)
-        memory=$(awk '/^MemAvailable/ { print int($2 / 2621440) + 1 }' /proc/meminfo 2>/dev/null || true)
+        # MemAvailable follows MemFree where it exists.
+        memory=$(awk '/^Mem(Free|Available)/ { jobs = int($2 / 2621440) + 1 } END { print jobs }' /proc/meminfo 2>/dev/null || true)
     fi
     (( ${memory:-$cores} < cores )) && cores=$memory
     printf '%s\n' "$cores"

@@ -25,6 +25,7 @@ CLANG_FORMAT = "clang-format-22"
 FOLDERS = (".ci", "app", "raftcore", "resources", "tests", "translations", "ui")
 LANGUAGES = {".cpp": "c++", ".h": "c++", ".py": "python", ".sh": "shell", ".bash": "shell", ".js": "js", ".go": "go"}
 INCLUDE = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
+FOR_WINDOWS = ["--target=x86_64-w64-mingw32", "-DEDQUOT=1295"]  # as in resources/cmake/windows.cmake
 PRECOMPILING = threading.Lock()
 
 
@@ -84,7 +85,7 @@ def passes(command: list[str]) -> bool:
 
 def precompiled(read: list[Path], flags: list[str], build: Path, made: set[Path]) -> list[str]:
     """The flags that spare a source from reading the trace's headers again, and Qt's if it uses them."""
-    if Path("raftcore/trace/event.h") not in read:
+    if Path("raftcore/trace/event.h") not in read or Path("raftcore/platform/windows/win32.h") in read:
         return []
     header = Path("ui/precompiled.h" if "-DQT_WIDGETS_LIB" in flags
                   else "raftcore/precompiled.h" if "-DQT_CORE_LIB" in flags else "raftcore/trace/clusterstate.h")
@@ -115,6 +116,8 @@ def tidy_passes(files: list[Path], build: Path, states: int) -> bool:
     def check(sources: list[Path]) -> bool:
         file = sources[0]
         nearest = file if file in compiled else max(compiled, key=lambda other: len(os.path.commonpath([file, other])))
+        if file == Path("tests/windows/live_test.cpp"):  # It needs Qt's headers.
+            nearest = Path("raftcore/network/udpport.cpp")
         if len(sources) > 1:  # The analyzer looks into included sources only if the unit has this name.
             file = build / "lint" / f"UnifiedSource-{'-'.join(file.parts)}"
             file.write_text("".join(f'#include "{each.resolve()}"\n' for each in sources), encoding="utf-8")
@@ -124,7 +127,7 @@ def tidy_passes(files: list[Path], build: Path, states: int) -> bool:
                    f"--line-filter={only}", str(file),
                    "--", "-xc++", "-w", "-Wno-everything",
                    "-Xclang", "-analyzer-config", "-Xclang", f"mode=shallow,max-nodes={states}",
-                   *compiled[nearest].flags]
+                   *compiled[nearest].flags, *(FOR_WINDOWS if "windows" in file.parts else [])]
         digest = hashlib.sha256(repr(command).encode())
         for each in [Path(".clang-tidy"), *read]:
             digest.update(each.read_bytes())

@@ -33,6 +33,8 @@ install(PROGRAMS examples/maelstrom_node.py DESTINATION ${data}/doc/raftarium/ex
 install(DIRECTORY examples/gradescope DESTINATION ${data}/doc/raftarium/examples USE_SOURCE_PERMISSIONS)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs/ DESTINATION ${data}/doc/raftarium)
 
-if(PROJECT_IS_TOP_LEVEL)
+if(PROJECT_IS_TOP_LEVEL AND LINUX)
   include(packaging/debian.cmake)
+  add_library(portableenvironment SHARED packaging/portableenvironment.cpp) # for packaging/portable.sh
+  target_link_libraries(portableenvironment PRIVATE raftarium_warnings ${CMAKE_DL_LIBS})
 endif()

@@ -7,19 +7,7 @@ permissions:
   contents: read
 jobs:
   build:
-    runs-on: ubuntu-24.04
-    container: debian:12
-    timeout-minutes: 60
-    steps:
-      - uses: actions/checkout@v4
-      - run: ./run --packages --portable
-      - uses: actions/upload-artifact@v4
-        with:
-          name: packages
-          path: |
-            build/packages/*.deb
-            build/packages/*.tar.gz
-          if-no-files-found: error
+    uses: ./.github/workflows/packages.yml
   draft:
     needs: build
     runs-on: ubuntu-24.04
@@ -27,10 +15,10 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/download-artifact@v4
+      - uses: actions/checkout@v7
+      - uses: actions/download-artifact@v8
         with:
-          name: packages
+          merge-multiple: true
           path: build/packages
       - run: .ci/release "$GITHUB_REF_NAME" build/packages
         env:

@@ -17,5 +17,5 @@ jobs:
       options: --init --shm-size=1g # The tests kill processes, which someone must reap, and they run Chromium.
     timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: .ci/run

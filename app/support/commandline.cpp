@@ -4,7 +4,9 @@
 #include "app/support/console.h"
 #include "app/support/tr.h"
 #include "raftcore/cluster/commands/nearestname.h"
+#include "raftcore/platform/paths.h"
 
+#include <QDir>
 #include <QHash>
 #include <QRegularExpression>
 
@@ -57,6 +59,28 @@ raft::Result<raft::Ok> checkValues(const std::vector<Option>& options, const QSt
     return raft::Ok{};
 }
 
+// As in a POSIX shell, a pattern that matches nothing stays as it is. Windows has no file with * or ? in its name.
+QStringList expandWildcards(const QString& word)
+{
+    const qsizetype wildcard = word.indexOf(QRegularExpression(QStringLiteral("[*?]")));
+    if (wildcard < 0)
+        return {word};
+    const QString folder = word.left(word.lastIndexOf(u'/', wildcard) + 1);
+    const QString pattern = word.mid(folder.size()).section(u'/', 0, 0);
+    const QString rest = word.mid(folder.size() + pattern.size());
+    const QString filter =
+        QString(pattern).replace(u'[', QStringLiteral("[[]")); // Brackets are no wildcards here.
+    QStringList paths;
+    for (const QString& name :
+         QDir(folder).entryList({filter}, QDir::AllEntries | QDir::NoDotAndDotDot, QDir::Name)) {
+        for (const QString& path : expandWildcards(folder + name + rest)) {
+            if (QFileInfo::exists(path) && (!name.startsWith(u'.') || pattern.startsWith(u'.')))
+                paths << path;
+        }
+    }
+    return paths.isEmpty() ? QStringList{word} : paths;
+}
+
 } // namespace
 
 CommandLine::CommandLine(Usage usage) : m_usage(std::move(usage))
@@ -101,7 +125,13 @@ raft::Result<raft::Ok> CommandLine::read(const QStringList& arguments)
 
 QStringList CommandLine::words() const
 {
-    return positionalArguments().mid(m_usage.name.count(u' ') > 1 ? 1 : 0);
+    QStringList given = positionalArguments().mid(m_usage.name.count(u' ') > 1 ? 1 : 0);
+    if (raft::platform::shellExpandsWildcards())
+        return given;
+    QStringList expanded;
+    for (const QString& word : std::as_const(given))
+        expanded << expandWildcards(QDir::fromNativeSeparators(word));
+    return expanded;
 }
 
 raft::Result<QString> CommandLine::choice(const QString& name) const

@@ -19,21 +19,37 @@ std::FILE* destination = stdout;
 int firstError = 0;
 std::mutex screen;
 bool showsStatus = false;
+bool flushesLines = false; // Windows has no line buffering.
+std::function<void(const QString&)> elsewhere;
+
+int descriptor()
+{
+    return destination == stdout ? platform::standardOutput : platform::standardError;
+}
+
+void noteError(int error)
+{
+    if (firstError == 0)
+        firstError = error;
+}
 
 void eraseStatus()
 {
     if (showsStatus)
-        std::fputs("\r\x1b[K", stderr);
+        platform::printTo(stderr, "\r\x1b[K");
     showsStatus = false;
 }
 
 void put(std::string_view bytes)
 {
+    if (elsewhere)
+        return elsewhere(QString::fromUtf8(bytes.data(), std::ssize(bytes)));
     const std::lock_guard lock(screen);
     if (showsStatus && isTerminal())
         eraseStatus();
-    if (std::fwrite(bytes.data(), 1, bytes.size(), destination) < bytes.size() && firstError == 0)
-        firstError = errno;
+    noteError(platform::printTo(destination, bytes));
+    if (flushesLines && bytes.find('\n') != std::string_view::npos)
+        noteError(platform::flushPrinted(destination));
 }
 
 } // namespace
@@ -57,16 +73,18 @@ void printJson(std::string_view json)
 
 void printError(const QString& text)
 {
+    if (elsewhere)
+        return print(text);
     const std::lock_guard lock(screen);
     eraseStatus();
-    std::fputs(raft::files::printable(text.toStdString()).c_str(), stderr);
+    platform::printTo(stderr, raft::files::printable(text.toStdString()));
 }
 
 bool hasStatusLine()
 {
     // The reader of a pipe, such as less or grep, may write to the same terminal.
-    return platform::isTerminal(platform::standardError) && !platform::isPipe(platform::standardOutput)
-        && qgetenv("TERM") != "dumb";
+    return platform::understandsEscapes(platform::standardError)
+        && !platform::isPipe(platform::standardOutput);
 }
 
 void showStatus(const QString& text)
@@ -76,7 +94,7 @@ void showStatus(const QString& text)
     if (text.isEmpty() || !platform::isInForeground(platform::standardError))
         return;
     const int columns = platform::terminalColumns(platform::standardError);
-    std::fputs(raft::files::printable(oneLine(text).left(columns - 1).toStdString()).c_str(), stderr);
+    platform::printTo(stderr, raft::files::printable(oneLine(text).left(columns - 1).toStdString()));
     showsStatus = true;
 }
 
@@ -90,15 +108,30 @@ void leaveStandardOutput()
     destination = stderr;
 }
 
+void showElsewhere(std::function<void(const QString&)> show)
+{
+    elsewhere = std::move(show);
+}
+
+void flushEachLine()
+{
+    const std::lock_guard lock(screen);
+    flushesLines = true;
+}
+
 bool isTerminal()
 {
-    return platform::isTerminal(destination == stdout ? platform::standardOutput : platform::standardError);
+    return platform::isTerminal(descriptor());
+}
+
+bool showsColors()
+{
+    return platform::understandsEscapes(descriptor());
 }
 
 int outputError()
 {
-    if (std::fflush(destination) != 0 && firstError == 0)
-        firstError = errno;
+    noteError(platform::flushPrinted(destination));
     return firstError == EPIPE ? 0 : firstError; // a reader such as head has all that it wants
 }
 

@@ -3,6 +3,7 @@
 
 #include <QString>
 
+#include <functional>
 #include <string_view>
 
 // Everything that the programs print goes through here, so no text from a file or an argument can control
@@ -23,7 +24,11 @@ QString oneLine(QString text);
 
 // Prints to standard error from now on, because standard output carries a file.
 void leaveStandardOutput();
-bool isTerminal(); // whether print() goes to a terminal
-int outputError(); // the errno with which printing failed, or 0
+// Until it is called with an empty function, all that is printed goes to `show`, because there is no console.
+void showElsewhere(std::function<void(const QString&)> show);
+void flushEachLine();
+bool isTerminal();  // whether print() goes to a terminal
+bool showsColors(); // and to one that has colors
+int outputError();  // the errno with which printing failed, or 0
 
 } // namespace app::console

@@ -4,10 +4,12 @@
 #include "app/support/tr.h"
 #include "raftcore/files/errortext.h"
 #include "raftcore/files/input.h"
+#include "raftcore/platform/descriptors.h"
 
 #include <algorithm>
 #include <cerrno>
-#include <fstream>
+#include <cstdio>
+#include <memory>
 
 namespace app {
 
@@ -35,10 +37,12 @@ Result<QByteArray> readKeyFile(const QString& path)
 {
     const std::string name = path.toStdString();
     std::string bytes(raft::files::limit::keyBytes, '\0');
-    std::ifstream file(name == "-" ? "/dev/stdin" : name.c_str(), std::ios::binary);
-    if (!file || file.read(bytes.data(), std::ssize(bytes)).bad())
+    const std::unique_ptr<std::FILE, int (*)(std::FILE*)> opened(name == "-" ? nullptr : raft::platform::openStreamForReading(name), std::fclose);
+    std::FILE* file = name == "-" ? stdin : opened.get();
+    if (file != nullptr)
+        bytes.resize(std::fread(bytes.data(), 1, bytes.size(), file));
+    if (file == nullptr || std::ferror(file) != 0)
         return raft::files::cannotRead(name, raft::files::systemReason(errno));
-    bytes.resize(static_cast<std::size_t>(file.gcount()));
     QByteArray key = QByteArray::fromStdString(keyIn(name, bytes)).trimmed();
     if (key.size() < leastKeyBytes)
         return Error{Tr::tr("the key in %3 has %1 bytes; it needs at least %2").arg(key.size()).arg(leastKeyBytes).arg(path).toStdString()};

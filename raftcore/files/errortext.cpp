@@ -45,6 +45,10 @@ std::string systemReason(int errorNumber)
         return ErrorText::tr("Out of memory");
     case EBUSY:
         return ErrorText::tr("Device or resource busy");
+    case ETXTBSY:
+        return ErrorText::tr("Another program is using the file");
+    case EILSEQ:
+        return ErrorText::tr("The name has a character that this system does not allow");
     case EPIPE:
         return ErrorText::tr("Broken pipe");
     case 0:

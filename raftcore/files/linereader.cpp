@@ -25,6 +25,7 @@ Result<std::unique_ptr<LineReader>> LineReader::open(const std::string& path, st
         return cannotRead(path, systemReason(ENOMEM));
     }
     gzbuffer(reader->m_file, 32 * limit::KiB);
+    reader->m_descriptor = descriptor;
     reader->m_fileBytes = platform::regularFileSize(descriptor);
     reader->m_maxLineBytes = maxLineBytes;
     reader->fill();
@@ -41,10 +42,8 @@ LineReader::~LineReader()
 
 double LineReader::progress() const
 {
-    const auto at = gzoffset(m_file);
-    return m_fileBytes == 0 || at < 0
-        ? 0.0
-        : std::min(1.0, static_cast<double>(at) / static_cast<double>(m_fileBytes));
+    const std::uint64_t at = platform::positionIn(m_descriptor); // gzoffset() has only 32 bits on Windows.
+    return m_fileBytes == 0 ? 0.0 : std::min(1.0, static_cast<double>(at) / static_cast<double>(m_fileBytes));
 }
 
 std::uint64_t LineReader::knownBytes() const

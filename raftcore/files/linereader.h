@@ -43,6 +43,7 @@ private:
     void fill();
 
     gzFile_s* m_file = nullptr;
+    int m_descriptor = -1; // It belongs to m_file.
     std::size_t m_maxLineBytes = 0;
     std::uint64_t m_fileBytes = 0; // 0 for a pipe
     std::uint64_t m_decodedBytes = 0;

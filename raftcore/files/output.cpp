@@ -5,6 +5,7 @@
 #include "raftcore/files/limits.h"
 #include "raftcore/files/terminaltext.h"
 #include "raftcore/platform/descriptors.h"
+#include "raftcore/platform/paths.h"
 #include "raftcore/platform/process.h"
 
 #include <cerrno>
@@ -135,8 +136,9 @@ Result<Ok> writeFile(const std::string& path, std::string_view bytes)
 Result<Ok> makeFolder(const std::string& path)
 {
     std::error_code error;
-    std::filesystem::create_directories(path, error);
-    return error ? Result<Ok>(cannotWrite(path, systemReason(error.value()))) : Result<Ok>(Ok{});
+    std::filesystem::create_directories(platform::toPath(path), error);
+    return error ? Result<Ok>(cannotWrite(path, systemReason(error.default_error_condition().value())))
+                 : Result<Ok>(Ok{});
 }
 
 Result<Ok> checkWritable(const std::string& path)

@@ -3,7 +3,9 @@
 
 #include "raftcore/files/errortext.h"
 #include "raftcore/platform/location.h"
+#include "raftcore/platform/paths.h"
 
+#include <algorithm>
 #include <filesystem>
 #include <mutex>
 #include <vector>
@@ -25,16 +27,22 @@ struct Reservation::Entry {
             return true;
         if (!isReserved)
             return false;
-        const auto isOutputFile = [&](const fs::path& file) {
-            return isReserved(file.filename().native())
-                && output.isSameFile(Location::ofInput(path / file.filename()));
+        const auto isOutputFile = [&](const std::string& name) {
+            return isReserved(name) && output.isSameFile(Location::ofInput(path + '/' + name));
         };
         std::error_code error;
-        for (fs::directory_iterator each(path, error), end; !error && each != end; each.increment(error)) {
-            if (isOutputFile(each->path()))
+        for (fs::directory_iterator each(platform::toPath(path), error), end; !error && each != end;
+             each.increment(error)) {
+            if (isOutputFile(platform::toName(each->path().filename())))
                 return true;
         }
-        return isOutputFile(output.path);
+        // Where letter case does not count, a new "S9.DB" would be the disk of S9.
+        const std::string name = output.path.substr(output.path.rfind('/') + 1);
+        std::string lowered = name;
+        std::ranges::transform(name, lowered.begin(), [](char c) {
+            return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+        });
+        return isOutputFile(name) || isOutputFile(lowered);
     }
 
     std::string reason() const

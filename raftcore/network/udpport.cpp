@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/network/udpport.h"
 
-#include "raftcore/platform/descriptors.h"
+#include "raftcore/platform/sockets.h"
+#include "raftcore/platform/timers.h"
 
 #include <QCoreApplication>
 #include <QNetworkProxy>
@@ -18,6 +19,17 @@ constexpr std::size_t maxBacklogBytes = 16U << 20U;
 
 // The kernel rounds a datagram's memory up to a power of two, and adds a header.
 std::size_t bufferCost(std::size_t datagramBytes) { return 2 * datagramBytes + 1'024; }
+
+// A report that an earlier datagram of ours found no receiver fails one read, but datagrams may wait behind it.
+// Returns -1 if none is there. The limit is for an error that stays.
+qint64 readPastErrors(QUdpSocket& socket, std::vector<char>& buffer, UdpAddress& from)
+{
+    constexpr int maxErrors = 1'024;
+    qint64 size = -1;
+    for (int errors = 0; size < 0 && errors < maxErrors && (errors == 0 || socket.hasPendingDatagrams()); ++errors)
+        size = socket.readDatagram(buffer.data(), std::ssize(buffer), &from.host, &from.port);
+    return size;
+}
 
 } // namespace
 
@@ -39,7 +51,12 @@ std::optional<UdpAddress> UdpAddress::parse(std::string_view text)
 
 UdpPort::UdpPort(QObject* parent) : QObject(parent), m_socket(this), m_buffer(largest)
 {
-    connect(&m_socket, &QUdpSocket::readyRead, this, &UdpPort::readSome);
+    // On Windows, Qt serves sockets before posted events, and precise timers are such events. So a flood would starve
+    // them if we did not wait for our turn. The socket is silent until then.
+    connect(&m_socket, &QUdpSocket::readyRead, this, [this] {
+        if (!m_isReadQueued)
+            readSome();
+    });
 }
 
 Result<UdpAddress> UdpPort::bind(const QHostAddress& host, quint16 port)
@@ -51,6 +68,8 @@ Result<UdpAddress> UdpPort::bind(const QHostAddress& host, quint16 port)
                          .arg(asked.toString(), m_socket.errorString())
                          .toStdString()};
     }
+    static const platform::FineTimers fineTimers; // Every node that runs in real time has a port.
+    platform::ignoreUndelivered(static_cast<int>(descriptor())); // If it fails, readPastErrors() does the same.
     // The kernel silently grants no more than net.core.rmem_max. The variable imitates such a limit.
     const int limit = qEnvironmentVariableIntValue("RAFTARIUM_SOCKET_BUFFER");
     constexpr auto receiveBuffer = QAbstractSocket::ReceiveBufferSizeSocketOption;
@@ -77,7 +96,7 @@ void UdpPort::makeRoomFor(std::size_t bytes)
     std::vector<char> buffer(largest); // A handler further up the stack may still be reading m_buffer.
     while (m_backlogBytes < maxBacklogBytes) {
         UdpAddress from;
-        const qint64 size = m_socket.readDatagram(buffer.data(), static_cast<qint64>(buffer.size()), &from.host, &from.port);
+        const qint64 size = readPastErrors(m_socket, buffer, from);
         if (size < 0) {
             m_expectedBytes = bufferCost(bytes);
             break;
@@ -117,17 +136,14 @@ bool UdpPort::readOne()
             m_received(first.datagram, first.from.host, first.from.port);
         return true;
     }
-    QHostAddress host;
-    quint16 port = 0;
-    const qint64 size = m_socket.readDatagram(m_buffer.data(), static_cast<qint64>(m_buffer.size()), &host, &port);
+    UdpAddress from;
+    const qint64 size = readPastErrors(m_socket, m_buffer, from);
     if (size < 0) {
-        if (m_socket.hasPendingDatagrams()) // behind an ICMP error that was waiting
-            return true;
         m_expectedBytes = 0;
         return false;
     }
     if (m_received)
-        m_received(std::string_view(m_buffer.data(), static_cast<std::size_t>(size)), host, port);
+        m_received(std::string_view(m_buffer.data(), static_cast<std::size_t>(size)), from.host, from.port);
     return true;
 }
 
@@ -142,9 +158,15 @@ void UdpPort::drain()
 // A flood must not keep timers from running out: the rest waits behind what the event loop has to do.
 void UdpPort::readSome()
 {
+    const bool hadBacklog = !m_backlog.empty(); // then the socket itself must still be read; see readOne()
     int taken = 0;
-    while (taken < atOnce && readOne())
-        ++taken;
+    while (taken < atOnce && readOne()) {
+        // Most datagrams come alone, and asking for another costs less than a read that fails.
+        if (++taken == 1 && !hadBacklog && m_backlog.empty() && !m_socket.hasPendingDatagrams()) {
+            m_expectedBytes = 0;
+            break;
+        }
+    }
     if (taken > 1) // A single datagram does not fill a buffer, and the check costs a system call.
         reportOverflow();
     if (taken == atOnce)

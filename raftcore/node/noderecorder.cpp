@@ -67,10 +67,9 @@ Result<Ok> NodeRecorder::start(const NodeOptions& options, const RaftOptions& ra
     m_epoch = std::chrono::steady_clock::now();
     header.started = wallClockText();
 
-    if (auto made = files::makeFolder(QFile::encodeName(options.recordings).toStdString()); !made)
+    if (auto made = files::makeFolder(options.recordings.toStdString()); !made)
         return made;
-    auto file =
-        trace::FileWriter::create(QFile::encodeName(unusedRecordingPath(options)).toStdString(), header);
+    auto file = trace::FileWriter::create(unusedRecordingPath(options).toStdString(), header);
     if (!file)
         return file.error();
     m_file = std::move(*file);

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/node/udpnode.h"
 
-#include "raftcore/platform/descriptors.h"
+#include "raftcore/platform/sockets.h"
 #include "raftcore/storage/memorydisk.h"
 #include "raftcore/storage/messages.h"
 #include "raftcore/storage/sqlitedisk.h"
 
 #include <QCoreApplication>
 #include <QEvent>
+#include <QNetworkInterface>
 #include <QRandomGenerator>
 
 #include <algorithm>
@@ -86,7 +87,7 @@ void UdpNode::begin(std::function<void(Result<Ok>)> ready)
     if (const auto bound = m_port.bind(own.host, own.port); !bound)
         return ready(bound.error());
     // Peers accept datagrams only from the node's own address, so the thread needs the same socket.
-    m_keepAliveThread = std::thread(&UdpNode::keepAlive, this, platform::duplicate(static_cast<int>(m_port.descriptor())));
+    m_keepAliveThread = std::thread(&UdpNode::keepAlive, this, platform::duplicateSocket(static_cast<int>(m_port.descriptor())));
     m_disk = makeDisk();
     m_disk->setHandlers({[this](WriteToken token) { m_node.durable(token); },
                          [this](WriteToken, const std::string& error) { m_node.diskFailed(error); }});
@@ -97,14 +98,14 @@ void UdpNode::begin(std::function<void(Result<Ok>)> ready)
 
 void UdpNode::keepAlive(int descriptor)
 {
-    QUdpSocket socket; // this thread has no event loop, so it never reads
-    socket.setSocketDescriptor(descriptor, QAbstractSocket::BoundState, QIODevice::WriteOnly);
-    const KeepAlive::Send send = [&socket](std::string_view datagram, const UdpAddress& to) {
-        socket.writeDatagram(datagram.data(), std::ssize(datagram), to.host, to.port);
+    const KeepAlive::Send send = [descriptor](std::string_view datagram, const UdpAddress& to) {
+        const int scope = QNetworkInterface::interfaceIndexFromName(to.host.scopeId());
+        platform::sendDatagram(descriptor, datagram, {std::to_array(to.host.toIPv6Address().c), static_cast<std::uint32_t>(scope), to.port});
     };
     std::unique_lock lock(m_mutex);
     while (!m_ending.wait_for(lock, m_node.keepAlive().interval(), [this] { return m_isEnding; }))
         m_node.keepAlive().watch(clock(), send);
+    platform::closeSocket(descriptor);
 }
 
 void UdpNode::announceRequests()

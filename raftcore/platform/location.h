@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include <array>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <sys/stat.h>
@@ -22,6 +24,8 @@ struct Location {
     int descriptor = -1;               // for "-", /dev/stdout, /dev/fd/3 and the like
     std::optional<struct stat> status; // if the file exists
     int error = 0;                     // otherwise errno
+    // The volume and the file's number on it. It is set only on Windows, where `status` has nothing but the type.
+    std::array<std::uint64_t, 2> identity{};
 };
 
 } // namespace raft::platform

@@ -12,6 +12,10 @@
 namespace raft::platform {
 
 constexpr int cannotExecute = 126, afterSignal = 128; // exit codes, as in a shell
+constexpr int afterKill = afterSignal + 9;
+
+// False on Windows, which has no process groups to pause or kill. There, every program fails to start.
+bool canSupervise();
 
 // A program that starts supervisors calls this first in main(). In a supervisor, it does not return.
 void superviseIfAsked(int count, char** arguments);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/storage/clusterdirectory.h"
 
+#include "raftcore/platform/paths.h"
 #include "raftcore/storage/databasereader.h"
 #include "raftcore/storage/durablefiles.h"
 #include "raftcore/storage/manifest.h"
@@ -34,9 +35,9 @@ Error whyNoDirectory(const QString& path, int cause)
 Result<Ok> makeDirectory(const QString& path)
 {
     std::error_code error;
-    std::filesystem::create_directories(path.toStdString(), error);
+    std::filesystem::create_directories(platform::toPath(path.toStdString()), error);
     if (error)
-        return whyNoDirectory(path, error.value());
+        return whyNoDirectory(path, error.default_error_condition().value());
     if (!QFileInfo(path).isWritable())
         return message::readOnlyDirectory(path);
     return Ok{};

@@ -2,6 +2,7 @@
 #include "raftcore/storage/durablefiles.h"
 
 #include "raftcore/platform/descriptors.h"
+#include "raftcore/platform/paths.h"
 #include "raftcore/storage/messages.h"
 
 #include <QFile>
@@ -9,13 +10,12 @@
 #include <QRandomGenerator>
 
 #include <cerrno>
-#include <cstdio>
 
 namespace raft::storage {
 
 Result<Ok> syncPath(const QString& path)
 {
-    if (!platform::flushToDisk(QFile::encodeName(path).toStdString()))
+    if (!platform::flushToDisk(path.toStdString()))
         return message::cannotWrite(path, message::systemReason(errno));
     return Ok{};
 }
@@ -24,7 +24,7 @@ Result<Ok> moveDurably(const QString& from, const QString& to)
 {
     if (const auto synced = syncPath(from); !synced)
         return synced.error();
-    if (std::rename(QFile::encodeName(from).constData(), QFile::encodeName(to).constData()) != 0)
+    if (!platform::moveFile(from.toStdString(), to.toStdString()))
         return message::cannotWrite(to, message::systemReason(errno));
     return syncPath(QFileInfo(to).path());
 }

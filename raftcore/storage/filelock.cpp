@@ -5,7 +5,6 @@
 #include "raftcore/storage/messages.h"
 
 #include <QCoreApplication>
-#include <QFile>
 #include <QLockFile>
 #include <QSysInfo>
 
@@ -13,7 +12,7 @@
 
 namespace raft::storage {
 
-FileLock::FileLock(const QString& path) : m_file(QFile::encodeName(path).toStdString()) { }
+FileLock::FileLock(const QString& path) : m_file(path.toStdString()) { }
 
 Result<std::unique_ptr<FileLock>> FileLock::acquire(const QString& path, const QString& subject)
 {

@@ -7,11 +7,13 @@
 
 #include <QCoreApplication>
 #include <QDir>
+#include <QFile>
 #include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
-#include <QSaveFile>
 #include <QSet>
+
+#include <cerrno>
 
 namespace raft::storage {
 namespace {
@@ -95,13 +97,25 @@ Result<Ok> writeManifest(const QString& directory, const Manifest& manifest)
                              {QStringLiteral("nodes"), namesOf(manifest.nodes)},
                              {QStringLiteral("disks"), namesOf(manifest.disks)},
                              {QStringLiteral("settings"), manifest.settings}};
-    QSaveFile file(path);
-    if (!file.open(QIODevice::WriteOnly))
+    // QSaveFile would give up at once if a virus scanner had the old or the new file open.
+    const QFileInfo old(path);
+    if (old.exists() && !old.isWritable())
+        return message::cannotWrite(path, message::systemReason(EACCES));
+    const QString target = old.exists() ? old.canonicalFilePath() : path;
+    const QByteArray bytes = QJsonDocument(object).toJson();
+    QFile file(target + QStringLiteral(".new"));
+    file.remove(); // left by a crash
+    if (!file.open(QIODevice::WriteOnly | QIODevice::NewOnly | QIODevice::Unbuffered))
         return message::cannotWrite(path, message::systemReason(file));
-    file.write(QJsonDocument(object).toJson());
-    if (!file.commit()) // syncs the file before it takes the name
-        return message::cannotWrite(path, message::systemReason(file));
-    return syncPath(directory);
+    if (old.exists())
+        file.setPermissions(old.permissions());
+    auto written = file.write(bytes) == bytes.size() ? Result<Ok>(Ok{}) : message::cannotWrite(path, message::systemReason(file));
+    file.close();
+    if (written)
+        written = moveDurably(file.fileName(), target);
+    if (!written)
+        file.remove();
+    return written;
 }
 
 } // namespace raft::storage

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/storage/sqlitefile.h"
 
+#include "raftcore/platform/paths.h"
 #include "raftcore/storage/durablefiles.h"
 #include "raftcore/storage/messages.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
 
+#include <cerrno>
 #include <initializer_list>
 
 namespace raft::storage {
@@ -24,9 +26,8 @@ Result<Ok> removeFiles(std::initializer_list<QString> paths)
 {
     auto removed = Result<Ok>(Ok{});
     for (const QString& path : paths) {
-        QFile file(path);
-        if (file.exists() && !file.remove() && removed)
-            removed = message::cannotWrite(path, message::systemReason(file));
+        if (!platform::removeFile(path.toStdString()) && errno != ENOENT && removed)
+            removed = message::cannotWrite(path, message::systemReason(errno));
     }
     return removed;
 }
@@ -441,7 +442,7 @@ Result<Ok> SqliteFile::eraseForRejoining()
     if (made)
         made = make(true); // takes the old one's place
     if (made)
-        QFile::remove(Witness(m_options.path).path());
+        platform::removeFile(Witness(m_options.path).path().toStdString());
     m_lock.reset();
     return made;
 }

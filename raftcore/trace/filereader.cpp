@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/files/errortext.h"
 #include "raftcore/files/linereader.h"
+#include "raftcore/platform/paths.h"
 #include "raftcore/trace/blake2b.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/jsonreader.h"
@@ -58,6 +59,7 @@ private:
     Time m_t{};
     bool m_ended = false;
     bool m_torn = false;
+    bool m_isSavedRun = false; // Its other branches follow the end line.
     std::uint64_t m_statedHash = 0;
     std::uint64_t m_unknown = 0;
 };
@@ -87,11 +89,14 @@ Result<Ok> Reading::open(Header& header)
     if (!read)
         return at(read.error().message);
     header = std::move(*read);
+    m_isSavedRun = line.starts_with(R"({"raftlog":1,"savedRun":)");
     return Ok{};
 }
 
 Result<const Event*> Reading::next()
 {
+    if (m_ended && m_isSavedRun)
+        return noEvent;
     std::string_view line;
     switch (m_lines->next(line)) {
     case LineReader::Next::Line:
@@ -173,6 +178,8 @@ std::string Reading::remark() const
         add(files::ErrorText::tr("The file has no end line, so it may be incomplete. Its last event is %1.").arg(m_n));
     if (m_ended && m_statedHash != m_hash.value())
         add(files::ErrorText::tr("The file was changed after it was recorded: the hash in its last line does not match its events."));
+    if (m_isSavedRun)
+        add(files::ErrorText::tr("This is a saved run. Only the branch that was shown when it was saved is read."));
     if (m_unknown > 0)
         add(files::ErrorText::tr("Events skipped because they are unknown to this version: %1.").arg(m_unknown));
     return text;
@@ -181,7 +188,7 @@ std::string Reading::remark() const
 // The time of the last event that can be read without reading the rest; none for a compressed file.
 std::optional<Time> timeAtEndOf(const std::string& path)
 {
-    std::ifstream file(path, std::ios::binary);
+    std::ifstream file(platform::toPath(path), std::ios::binary);
     file.seekg(-4096, std::ios::end);
     std::optional<Time> last;
     for (std::string line; std::getline(file, line);) {

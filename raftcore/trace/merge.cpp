@@ -5,8 +5,9 @@
 #include "raftcore/trace/file.h"
 
 #include <algorithm>
+#include <array>
+#include <charconv>
 #include <cstdlib>
-#include <ctime>
 #include <deque>
 #include <map>
 #include <set>
@@ -36,11 +37,21 @@ struct MemberPart {
 // "2026-01-31T12:00:00.123456Z"
 std::optional<Time> sinceEpoch(const std::string& text)
 {
-    std::tm fields{};
-    const char* rest = strptime(text.c_str(), "%Y-%m-%dT%H:%M:%S.", &fields);
-    if (rest == nullptr)
+    namespace chrono = std::chrono;
+    const char* rest = text.c_str();
+    std::array<int, 6> fields{};
+    for (std::size_t i = 0; i < fields.size(); ++i) {
+        const auto [end, error] = std::from_chars(rest, text.c_str() + text.size(), fields[i]);
+        if (error != std::errc() || fields[i] < 0 || fields[i] > (i == 0 ? 9'999 : 61) || *end != "--T::."[i])
+            return std::nullopt;
+        rest = end + 1;
+    }
+    const auto [year, month, day, hour, minute, second] = fields;
+    const chrono::year_month_day date = chrono::year(year) / month / day;
+    if (!date.ok())
         return std::nullopt;
-    return std::chrono::seconds(timegm(&fields)) + Time(std::strtoll(rest, nullptr, 10) % 1'000'000);
+    return chrono::sys_days(date).time_since_epoch() + chrono::hours(hour) + chrono::minutes(minute)
+        + chrono::seconds(second) + Time(std::strtoll(rest, nullptr, 10) % 1'000'000);
 }
 
 Result<MemberPart> readPart(const std::string& path)

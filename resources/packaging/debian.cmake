@@ -1,6 +1,10 @@
 # SPDX-License-Identifier: MIT
 # The Debian packages, which `./run --packages` builds.
-set(CPACK_PACKAGE_CONTACT "The Raftarium authors <raftarium@example.org>" CACHE STRING "The packages' maintainer")
+if(CPACK_PACKAGE_CONTACT MATCHES "^The Raftarium authors ") # A build folder of 0.4.0 still holds this placeholder.
+  unset(CPACK_PACKAGE_CONTACT CACHE)
+endif()
+set(CPACK_PACKAGE_CONTACT "" CACHE STRING "The packages' maintainer, if not the person who packs them")
+set(CPACK_PROJECT_CONFIG_FILE ${CMAKE_CURRENT_LIST_DIR}/maintainer.cmake)
 set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGE_DIRECTORY ${CMAKE_BINARY_DIR}/packages)
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "watch, break and understand a real Raft cluster")

@@ -1,82 +1,144 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: MIT
-# Packs a built raftarium-cli with its libraries, their loader and their licenses, and prints the archive's path.
+# Packs two archives for any Linux, and prints their paths: one of raftarium-cli alone, and one of both programs.
+# Each has its libraries, their loader and their licenses.
 # usage: portable.sh BUILD_DIRECTORY OUTPUT_DIRECTORY
 set -euo pipefail
-umask 022
-export LC_ALL=C
 build=${1:?name the build directory}
 output=${2:?name the output directory}
 here=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
-stage=$(mktemp -d)
-trap 'rm -rf "$stage"' EXIT
+# shellcheck source=resources/packaging/common.sh
+source "$here/common.sh"
 top=$stage/raftarium-cli
-licenses=$top/share/licenses
+packages=()
 
-fail() { printf '%s\n' "$*" >&2; exit 1; }
+plugins=(
+    platforms/libqxcb.so platforms/libqoffscreen.so iconengines/libqsvgicon.so imageformats/libqsvg.so
+    platforms/libqwayland-generic.so wayland-shell-integration/libxdg-shell.so
+    platforminputcontexts/lib{compose,ibus,fcitx5}platforminputcontextplugin.so
+)
+fonts=(
+    opentype/inter/Inter-{Regular,Italic,SemiBold,Bold}.otf truetype/jetbrains-mono/JetBrainsMono-{Regular,Bold}.ttf
+    truetype/dejavu/DejaVuSans{,Mono}.ttf opentype/noto/NotoSansCJK-Regular.ttc
+)
 
-# Where /lib is a link to /usr/lib, dpkg knows a file by only one of its two paths.
-package_of() {
-    local file path found
-    file=$(readlink -f "$1")
-    for path in "$file" "${file#/usr}"; do
-        if found=$(dpkg-query --search "$path" 2>/dev/null); then
-            sed -n '/^diversion /!s/: .*//p' <<<"$found"
-            return
-        fi
+# credit FILE…: remembers the packages of these files. Where /lib is a link to /usr/lib, dpkg knows a file by only one
+# of its two paths. It takes a tenth of a second to start, so it is asked once for all files.
+credit() {
+    local files file found
+    mapfile -t files < <(readlink -f -- "$@")
+    found=$(dpkg-query --search "${files[@]}" "${files[@]#/usr}" 2>/dev/null | sed '/^diversion /d' || true)
+    for file in "${files[@]}"; do
+        [[ $found$'\n' == *": $file"$'\n'* || $found$'\n' == *": ${file#/usr}"$'\n'* ]] ||
+            fail "$file is not from a package, so its license is unknown. Build with the system's libraries."
     done
-    fail "$1 is not from a package, so its license is unknown. Build with the system's libraries."
+    mapfile -t -O "${#packages[@]}" packages < <(awk -F ': ' '{ print $1 }' <<<"$found" | sort -u)
 }
 
-cmake --install "$build" --component raftarium-cli --strip --prefix "$top" >/dev/null
-mkdir -p "$top/lib" "$top/libexec" "$licenses"
-mv "$top/bin/raftarium-cli" "$top/libexec"
-install -m 755 "$here/portable-launcher.sh" "$top/bin/raftarium-cli"
+# add_program NAME
+add_program() {
+    install_component "$build" "$1" "$top"
+    mkdir -p "$top/lib" "$top/libexec"
+    mv "$top/bin/$1" "$top/libexec"
+    install -m 755 "$here/portable-launcher.sh" "$top/bin/$1"
+}
 
-# ldd prints "libz.so.1 => /lib/libz.so.1 (0x7f00)" for a library, and "/lib64/ld-linux-x86-64.so.2 (0x7f00)" for the loader.
-linked=$(ldd "$top/libexec/raftarium-cli")
-packages=()
-while read -r name arrow file _; do
-    if [[ $name == /*/ld-* ]]; then
-        file=$name name=ld.so
-    elif [[ $arrow != '=>' ]]; then
-        continue # The kernel provides this one.
-    fi
-    [[ -f $file ]] || fail "The library $name is missing."
-    package=$(package_of "$file")
-    packages+=("$package")
-    install -m 755 "$file" "$top/lib/$name"
-done <<<"$linked"
+# add_libraries FILE…: copies all that these files link. ldd prints "libz.so.1 => /lib/libz.so.1 (0x7f00)" for a
+# library, and "/lib64/ld-linux-x86-64.so.2 (0x7f00)" for the loader.
+add_libraries() {
+    local linked name arrow file files=()
+    linked=$(ldd "$@" | sed 's/ (0x.*//' | sort -u)
+    while read -r name arrow file; do
+        if [[ $name == /*/ld-* ]]; then
+            file=$name name=ld.so
+        elif [[ $arrow != '=>' ]]; then
+            continue # The kernel provides this one, or the line is a heading.
+        fi
+        [[ -f $file ]] || fail "The library $name is missing."
+        files+=("$file")
+        install -m 755 "$file" "$top/lib/$name"
+    done <<<"$linked"
+    credit "${files[@]}"
+}
 
+add_plugins() {
+    local folder plugin cursors
+    folder=$(qt_folder QT_INSTALL_PLUGINS)
+    for plugin in "${plugins[@]}"; do
+        [[ -f $folder/$plugin ]] || fail "Qt's plugin $plugin is missing. ./run --portable installs it."
+        install -D -m 755 "$folder/$plugin" "$top/lib/plugins/$plugin"
+    done
+    # Qt loads this library by name, for the mouse pointers of the desktop's theme.
+    cursors=${folder%/qt6/*}/libXcursor.so.1
+    install -m 755 "$cursors" "$top/lib"
+    credit "${plugins[@]/#/$folder/}" "$cursors"
+    add_libraries "$top/libexec/raftarium" "${plugins[@]/#/$folder/}" "$cursors"
+    # Qt takes the loader for the program, so it reads qt.conf beside the loader.
+    printf '%s\n' '[Paths]' Prefix=.. Plugins=lib/plugins Translations=share/raftarium/translations >"$top/lib/qt.conf"
+}
+
+qt_folder() { /usr/lib/qt6/bin/qtpaths --query "$1"; }
+
+# The desktop's own copies of these files may be missing, in another place, or too new for our libraries.
+# portableenvironment.cpp tells the libraries where ours are.
+add_desktop_data() {
+    local translations
+    mkdir -p "$top/share/raftarium/fonts" "$top/share/fontconfig" "$top/share/X11"
+    install -m 644 "${fonts[@]/#//usr/share/fonts/}" "$top/share/raftarium/fonts"
+    cp "$here/portable-fonts.conf" "$top/share/fontconfig/fonts.conf"
+    cp -RL /usr/share/X11/{xkb,locale} "$top/share/X11"
+    sed -i 's|^include "/usr/share/X11/locale/|include "%S/|' "$top"/share/X11/locale/*/Compose # %S is that folder
+    translations=$(qt_folder QT_INSTALL_TRANSLATIONS)
+    add_qt_translations "$translations" "$top"
+    credit "${fonts[@]/#//usr/share/fonts/}" /usr/share/X11/{xkb/rules/evdev,locale/compose.dir} "$translations/qtbase_de.qm"
+    install -m 755 "$build/resources/libportableenvironment.so" "$top/lib"
+    patchelf --add-needed libportableenvironment.so "$top/libexec/raftarium"
+}
+
+# pack: completes the licenses and the NOTICE, and makes the archive of $top.
+pack() {
+    local package archive name=${top##*/}
+    archive=$stage/$name-$version-linux-$(uname -m).tar.gz
+    mkdir -p "$top/share/licenses"
+    cp "$sources/LICENSE" "$top/LICENSE"
+    cp -RL /usr/share/common-licenses "$top/share/licenses" # The packages' notices refer to these texts.
+    for package in "${packages[@]}"; do
+        cp "/usr/share/doc/${package%:*}/copyright" "$top/share/licenses/${package%:*}.copyright"
+    done
+    dpkg-query --show -f 'apt-get source ${source:Package}=${source:Version}\n' "${packages[@]}" | sort -u >>"$top/NOTICE"
+    tar --create --gzip --file "$archive" --directory "$stage" --sort=name --owner=0 --group=0 "$name"
+    deliver "$archive" "$output"
+}
+
+system=$(sed -n 's/^PRETTY_NAME=//p' /etc/os-release)
+
+add_program raftarium-cli
+add_libraries "$top/libexec/raftarium-cli"
 # The engine for web pages has these libraries compiled in.
 if [[ -e $top/share/raftarium/engine.wasm ]]; then
     while read -r status package; do
         [[ $status != ii ]] || packages+=("$package")
     done < <(dpkg-query --show -f '${db:Status-Abbrev} ${Package}\n' wasi-libc 'lib*-dev-wasm32')
 fi
-
-cp "$here/../../LICENSE" "$top/LICENSE"
-cp -RL /usr/share/common-licenses "$licenses" # The packages' notices refer to these texts.
-for package in "${packages[@]}"; do
-    cp "/usr/share/doc/${package%:*}/copyright" "$licenses/${package%:*}.copyright"
-done
-{
-    cat <<END
+cat >"$top/NOTICE" <<END
 Raftarium is under the MIT license (LICENSE). It uses Qt under the LGPL-3 and the GNU C Library under the LGPL-2.1.
 share/licenses has the notice of each library, and share/licenses/common-licenses the texts that these refer to.
 share/doc/raftarium-cli has the notices of RapidJSON and protozero, which are compiled in.
 
-You may replace the libraries in lib. They are unchanged files of $(sed -n 's/^PRETTY_NAME=//p' /etc/os-release).
+You may replace the libraries in lib. They are unchanged files of $system.
 Whoever distributes this archive must also offer the sources of those under the LGPL or GPL.
 On that system, these commands download the sources:
 
 END
-    dpkg-query --show -f 'apt-get source ${source:Package}=${source:Version}\n' "${packages[@]}" | sort -u
-} >"$top/NOTICE"
+pack
 
-version=$("$top/bin/raftarium-cli" --version)
-archive=$output/raftarium-cli-${version##* }-linux-$(uname -m).tar.gz
-tar --create --gzip --file "$stage/archive" --directory "$stage" --sort=name --owner=0 --group=0 raftarium-cli
-mkdir -p "$output"
-mv "$stage/archive" "$archive"
-printf '%s\n' "$archive"
+mv "$top" "$stage/raftarium"
+top=$stage/raftarium
+add_program raftarium
+add_plugins
+add_desktop_data
+{
+    offer_source "$top" share/licenses/common-licenses/GPL-3
+    printf '%s\n' "The libraries and fonts are from $system. There, these commands download the sources:" ""
+} >"$top/NOTICE"
+pack

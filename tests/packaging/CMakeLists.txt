@@ -10,6 +10,9 @@ set_tests_properties(packaging-subproject-long PROPERTIES LABELS long ENVIRONMEN
 add_test(NAME packaging-portable COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/portable_test.py ${CMAKE_BINARY_DIR})
 # The exam runs on real timers, which a machine that is busy with other tests would not serve.
 set_tests_properties(packaging-portable PROPERTIES LABELS packaging RUN_SERIAL ON TIMEOUT 600)
+add_test(NAME packaging-windows-and-macos COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/othersystems_test.py)
+set_tests_properties(packaging-windows-and-macos PROPERTIES LABELS packaging TIMEOUT 180)
+test_needs(packaging-windows-and-macos)
 foreach(name library debian portable)
-  test_needs(packaging-${name} raftarium raftarium-cli)
+  test_needs(packaging-${name} raftarium raftarium-cli portableenvironment)
 endforeach()

@@ -62,11 +62,26 @@ class Library(Case):
 
 
 class Debian(Case):
+    def test_the_maintainer_is_whoever_packs(self):
+        def maintainer(*variables, contact=""):
+            (self.place / "ask.cmake").write_text(f"""set(CPACK_PACKAGE_CONTACT "{contact}")
+                include("{SOURCE}/resources/packaging/maintainer.cmake")
+                file(WRITE answer "${{CPACK_PACKAGE_CONTACT}}")""")
+            self.call("env", "-i", f"PATH={os.environ['PATH']}", *variables, "cmake", "-P", "ask.cmake")
+            return (self.place / "answer").read_text()
+
+        self.assertEqual(maintainer("DEBEMAIL=A <a@example.org>", contact="B <b@example.org>"), "B <b@example.org>")
+        self.assertEqual(maintainer("DEBEMAIL=A <a@example.org>"), "A <a@example.org>")
+        self.assertRegex(maintainer("GIT_CONFIG_NOSYSTEM=1"), r"^(\S+) <\1@\S+>$")
+
     def test_packages(self):
-        self.call("cpack", "--config", BUILD / "CPackConfig.cmake", "-B", self.place)
+        self.call("env", "DEBFULLNAME=The tests", "DEBEMAIL=tests@example.org",
+                  "cpack", "--config", BUILD / "CPackConfig.cmake", "-B", self.place, "-D", "CPACK_PACKAGE_CONTACT=")
         packages = {file.name.split("_")[0]: file for file in self.place.glob("*.deb")}
         self.assertEqual(set(packages), {"raftarium", "raftarium-cli", "libraftarium-dev"})
         self.call("lintian", "--fail-on", "error", *packages.values())  # an unstripped program is an error
+        self.assertEqual(self.call("dpkg-deb", "--field", packages["raftarium"], "Maintainer").strip(),
+                         "The tests <tests@example.org>")
         self.assertNotRegex(self.call("dpkg-deb", "--field", packages["raftarium-cli"], "Depends"), "gui|widgets|libgl")
         for package in packages.values():
             self.call("dpkg-deb", "--extract", package, ".")

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""Packs the portable archive, and uses it as students and Gradescope do.
+"""Packs the portable archives, and uses them as students and Gradescope do.
 
 usage: portable_test.py BUILD_DIRECTORY [TEST ...]
 """
@@ -7,11 +7,14 @@ import json
 import os
 import re
 import shutil
+import socket
 import subprocess
 import sys
 import tempfile
 import unittest
 from pathlib import Path
+
+from baredesktop import BareDesktop, wait_for
 
 SOURCE = Path(__file__).resolve().parents[2]
 BUILD = Path(sys.argv.pop(1)).resolve()
@@ -30,9 +33,17 @@ def call(*command, cwd=None, **variables):
     return done.stdout
 
 
-def archive():
-    [file] = Path(PACKED.name).glob("*.tar.gz")
+def archive(name="raftarium-cli"):
+    [file] = Path(PACKED.name).glob(f"{name}-[0-9]*-linux-*.tar.gz")
     return file
+
+
+def without_license(files, licenses):
+    names = {file.name for file in files}
+    # A line looks like "zlib1g:amd64: /lib/x86_64-linux-gnu/libz.so.1".
+    found = call("dpkg-query", "--search", *(f"*/{name}" for name in names))
+    owned = re.findall(r"^([a-z0-9.+-]+):.*/(.*)", found, re.M)
+    return names - {name for owner, name in owned if (licenses / f"{owner}.copyright").is_file()}
 
 
 def setUpModule():
@@ -99,9 +110,8 @@ class Archive(Case):
 
     def test_every_library_has_its_license_and_source(self):
         licenses, notice = TOP / "share/licenses", (TOP / "NOTICE").read_text()
-        for library in set(TOP.glob("lib/*")) - {TOP / "lib/ld.so"}:
-            owners = re.findall(r"^[a-z0-9.+-]+(?=:)", call("dpkg-query", "--search", f"*/{library.name}"), re.M)
-            self.assertTrue(any((licenses / f"{owner}.copyright").is_file() for owner in owners), library.name)
+        self.assertEqual(without_license(set(TOP.glob("lib/*")) - {TOP / "lib/ld.so"}, licenses), set())
+        self.assertEqual([*TOP.rglob("*Qt6Gui*"), *TOP.rglob("*Charts*")], [])
         for name in ("LGPL-2.1", "LGPL-3", "GPL-3", "Apache-2.0"):
             self.assertIn("Version", (licenses / "common-licenses" / name).read_text())
         for source in ("glibc", "qt6-base", "libzip"):
@@ -109,6 +119,87 @@ class Archive(Case):
         self.assertEqual((licenses / "wasi-libc.copyright").exists(), (BUILD / "share/raftarium/engine.wasm").exists())
         self.assertEqual({file.name for file in TOP.rglob("LICENSE*")},
                          {"LICENSE", "LICENSE.protozero", "LICENSE.rapidjson"})
+
+
+class Window(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.desktop = cls.enterClassContext(BareDesktop())
+        cls.home = cls.desktop.home
+        cls.top = cls.home / "odd: Zoë's 日/raftarium"
+        cls.top.parent.mkdir()
+        cls.desktop.unpack(archive("raftarium"), cls.top.parent)
+        (cls.home / "link").symlink_to(cls.top / "bin/raftarium")
+
+    def start(self, *arguments, **options):
+        return self.enterContext(self.desktop.start(self.home / "link", *arguments, **options))
+
+    def test_a_live_election_and_its_film(self):
+        desktop = self.desktop
+        window = self.start("--nodes", "3", "--rate", "1", "--paused", "--size", "1024x700")
+        with desktop.dialog("ctrl+r"):
+            # Dead keys need the input method and the compose tables.
+            desktop.do("key", "ctrl+a", "Z", "o", "dead_acute", "e", "Return")
+        recording = wait_for("the recording", lambda: list(self.home.glob("Zo*")))[0]
+        self.assertEqual(recording.name, "Zoé.raftlog")
+        desktop.do("key", "space")
+        wait_for("a leader", lambda: b'"to":"leader"' in recording.read_bytes())
+        desktop.do("key", "space")
+        self.assertEqual(json.loads(recording.read_bytes().splitlines()[0])["mode"], "live")
+
+        with desktop.dialog("ctrl+k", *"Export", "space", *"video", "Return"):
+            with desktop.dialog("Return"):
+                desktop.do("key", "ctrl+a", *"film", "Return")
+        wait_for("the film", (self.home / "film.gif").exists)
+        film = (self.home / "film.gif").read_bytes()
+        self.assertEqual((film[:6], film[-1:]), (b"GIF89a", b";"))
+        self.assertGreater(film.count(b"\x21\xf9\x04"), 1)  # Each frame begins so.
+        self.assertEqual(window.errors(), "")
+
+    def test_a_lesson_in_chinese(self):
+        # If the window preferred Wayland to XWayland, Qt would complain that nobody listens on this socket.
+        self.enterContext(socket.socket(socket.AF_UNIX)).bind(str(self.home / "wayland-0"))
+        window = self.start("--scenario", "figure-8", "--language", "zh_CN", WAYLAND_DISPLAY="wayland-0")
+        wait_for("a Chinese title", lambda: re.search("[一-鿿]", self.desktop.title()))
+        # Qt maps a font when it first draws with it. The bare root has no fonts but the archive's.
+        fonts = {"NotoSansCJK-Regular.ttc", "Inter-Regular.otf"}
+        wait_for("the fonts", lambda: fonts <= {file.name for file in window.mapped_files()})
+        self.assertIn(self.top / "share/raftarium/translations/qtbase_zh_CN.qm", window.mapped_files())
+        self.assertEqual([file for file in window.mapped_files("r-xp") if self.top not in file.parents], [])
+        self.assertEqual(window.errors(), "")
+
+    def test_a_tapped_lab_gets_the_variables_of_the_user_and_no_others(self):
+        lab = self.home / "src/raft"
+        shutil.copytree(LAB, lab.parent)
+        self.desktop.give_to_user(lab.parent)
+        # The window must not load this folder's plugin, as it would one of the desktop's Qt.
+        theirs = self.home / "theirs"
+        shutil.copytree(self.top / "lib/plugins/platforms", theirs / "platforms")
+        variables = {"QT_PLUGIN_PATH": str(theirs), "LD_LIBRARY_PATH": "/theirs", "XLOCALEDIR": "/theirs"}
+        script = "env >environment; go test -run Commands >output 2>&1; echo $? >status"
+        window = self.start("--tap", "--", "sh", "-c", script, cwd=lab, **variables)
+        status = wait_for("the lab's test", lambda: (lab / "status").exists() and (lab / "status").read_text())
+        self.assertEqual(status, "0\n", (lab / "output").read_text())
+        environment = (lab / "environment").read_text()
+        inherited = re.findall("^((?:QT_|LD_|XKB_|XLOCALE|FONTCONFIG_).*?)=(.*)", environment, re.M)
+        self.assertEqual(dict(inherited), variables)
+        self.assertNotIn(self.top.parent.name, environment)
+        self.assertEqual([file for file in window.mapped_files() if theirs in file.parents], [])
+
+    def test_it_has_the_command_line_the_licenses_and_the_source(self):
+        export = ("scenario", "export", "e01", "-o")
+        call(BUILD / "bin/raftarium-cli", *export, "built.html", cwd=self.home)
+        call(self.top / "bin/raftarium-cli", *export, "unpacked.html", cwd=self.home)
+        self.assertEqual((self.home / "built.html").read_bytes(), (self.home / "unpacked.html").read_bytes())
+
+        files = {*self.top.glob("lib/**/lib*.so*"), *self.top.glob("share/raftarium/*/*")}
+        files.remove(self.top / "lib/libportableenvironment.so")
+        self.assertEqual(without_license(files, self.top / "share/licenses"), set())
+        self.assertIn("\napt-get source qt6-charts=", (self.top / "NOTICE").read_text())
+        [source] = self.top.glob("share/source/*.tar.gz")
+        place = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        call("tar", "-xzf", source, cwd=place)
+        call("cmake", "--preset", "release", "-DRAFTARIUM_TESTS=OFF", cwd=place)  # fails if a listed source is missing
 
 
 class Gradescope(Case):

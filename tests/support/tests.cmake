@@ -1,9 +1,14 @@
 # SPDX-License-Identifier: MIT
 # Declares tests. Each lists the files that it needs as its REQUIRED_FILES, from which ./test learns what to build.
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
+if(NOT WIN32)
+  find_package(Python3 REQUIRED COMPONENTS Interpreter)
+endif()
 
 # Tests exercise optimized libraries; optimizing the tests themselves would only take time.
 set(RAFTARIUM_TEST_OPTIONS -O0 $<$<CONFIG:RelWithDebInfo>:-g0>)
+if(WIN32) # Without inlining, the names of a unit's sections exceed the 10 MB that MinGW's assembler can hold.
+  set(RAFTARIUM_TEST_OPTIONS -Og)
+endif()
 if(RAFTARIUM_UNITY)
   precompiled_headers(test_headers_core raftcore/precompiled.h Qt6::Core)
   precompiled_headers(test_headers_gui ui/precompiled.h Qt6::Widgets)
@@ -11,6 +16,7 @@ if(RAFTARIUM_UNITY)
   target_precompile_headers(test_headers_gui PRIVATE <QtWidgets>)
   target_compile_options(test_headers_core PRIVATE ${RAFTARIUM_TEST_OPTIONS})
   target_compile_options(test_headers_gui PRIVATE ${RAFTARIUM_TEST_OPTIONS})
+  set_target_properties(test_headers_gui PROPERTIES EXCLUDE_FROM_ALL ON) # Windows has no test that uses it.
 endif()
 
 # test_needs(test [program …]): the test runs only these of our programs. Without this call, it needs the whole build.
@@ -81,4 +87,7 @@ function(raftarium_test name)
     math(EXPR arg_TIMEOUT "${arg_TIMEOUT} * 5")
   endif()
   set_tests_properties(${name} PROPERTIES TIMEOUT ${arg_TIMEOUT} ENVIRONMENT "QT_QPA_PLATFORM=offscreen" LABELS "${arg_LABELS}")
+  if(WIN32) # Without a console, Qt Test would print only to a debugger.
+    set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT QT_FORCE_STDERR_LOGGING=1)
+  endif()
 endfunction()

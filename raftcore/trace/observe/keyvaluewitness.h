@@ -11,6 +11,8 @@ constexpr std::string_view clerkGet = "get", clerkPut = "put", clerkAppend = "ap
                            clerkReturn = "returns";
 // A server's handler returns, and does not send the clerk elsewhere.
 constexpr std::string_view answer = "answers";
+// The last reply of a server that did send the clerk elsewhere. It is reported only when a clerk has waited for long.
+constexpr std::string_view turnsAway = "turns-away";
 
 constexpr bool isOfClerk(std::string_view what)
 {

@@ -9,9 +9,11 @@
 #include "tests/raftcore/files/filefixture.h"
 #include "tests/support/testclass.h"
 
+#ifndef _WIN32
 #include <csignal>
 #include <sys/resource.h>
 #include <unistd.h>
+#endif
 
 namespace tst_filelibrary {
 
@@ -64,7 +66,9 @@ private Q_SLOTS:
     void limitsHoldForEndlessAndCompressedInput()
     {
         const Scratch scratch;
+#ifndef _WIN32
         QCOMPARE(problem(readText("/dev/zero", limit::MiB)), "/dev/zero: line 1 is longer than 1 MiB");
+#endif
         put("blanks", gzipped(QByteArray("       \n").repeated(200'000)));
         QCOMPARE(problem(readText("blanks", limit::MiB)), "blanks: the file is longer than 1 MiB");
         put("exact", QByteArray(1024, 'x'));
@@ -81,6 +85,7 @@ private Q_SLOTS:
             QCOMPARE(*cleanJson(same), same);
     }
 
+#ifndef _WIN32 // tests/windows has their counterparts.
     void replacingKeepsPermissionsAndLinks()
     {
         const Scratch scratch;
@@ -150,6 +155,7 @@ private Q_SLOTS:
         QCOMPARE(contents("in"), "input");
         QVERIFY(writeFile("in", "no longer reserved"));
     }
+#endif
 
     void errorsAreTranslatedWithTheirReason()
     {

@@ -16,7 +16,9 @@ private Q_SLOTS:
     void aFloodLeavesTimersTheirTurn();
     void whoCannotWaitTakesAllAtOnce();
     void whoWasReadByOthersHearsTheNextOneToo();
+#ifndef _WIN32 // Windows does not count dropped datagrams.
     void aCappedBufferThatOverflowsIsReportedOnce();
+#endif
     void cleanup() { qunsetenv("RAFTARIUM_SOCKET_BUFFER"); }
 
 private:
@@ -74,6 +76,7 @@ void UdpPortTest::whoWasReadByOthersHearsTheNextOneToo()
     QTRY_COMPARE(arrivedAtOther, flood + 1);
 }
 
+#ifndef _WIN32
 void UdpPortTest::aCappedBufferThatOverflowsIsReportedOnce()
 {
     qputenv("RAFTARIUM_SOCKET_BUFFER", "16384");
@@ -89,6 +92,7 @@ void UdpPortTest::aCappedBufferThatOverflowsIsReportedOnce()
     }
     QVERIFY2(messages[0].contains("16 KiB") && messages[0].contains("rmem_max=4194304"), qPrintable(messages[0]));
 }
+#endif
 
 RAFTARIUM_TEST(UdpPortTest, QCoreApplication)
 

@@ -205,7 +205,8 @@ private Q_SLOTS:
         QVERIFY2(made, made ? "" : made.error().message.c_str());
         for (const QString& path :
              {backup, cluster.optionsOf(s3).file, cluster.place.filePath("none/backup")})
-            QVERIFY(mentions(channel.backUp(path).error().message, path.toStdString()));
+            QVERIFY(
+                mentions(channel.backUp(path).error().message, QDir::toNativeSeparators(path).toStdString()));
         IS(cluster.append(s3, "set x later"), "ok");
 
         for (const NodeId& id : {s1, s2, s3})

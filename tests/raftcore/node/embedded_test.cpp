@@ -56,10 +56,11 @@ class EmbeddedTest : public QObject {
 private Q_SLOTS:
     void theExamplesAreTheDocumentedOnes_data()
     {
+        QTest::addColumn<QString>("page");
         QTest::addColumn<QByteArray>("output");
-        QTest::newRow("first") << QByteArray("green\n");
-        QTest::newRow("counter") << QByteArray("2\n42\n42\n");
-        QTest::newRow("lab") << QByteArray("S3 leads term 1\nS5 leads term 2\nS4 leads term 3\n");
+        QTest::newRow("first") << "guide-embed.md" << QByteArray("green\n");
+        QTest::newRow("counter") << "embedding.md" << QByteArray("2\n42\n42\n");
+        QTest::newRow("lab") << "lab.md" << QByteArray("S3 leads term 1\nS5 leads term 2\nS4 leads term 3\n");
     }
     void theExamplesAreTheDocumentedOnes()
     {
@@ -67,15 +68,14 @@ private Q_SLOTS:
         const QString name = QTest::currentDataTag();
         const QByteArray source =
             contentOf(RAFTARIUM_SOURCE_DIR "/resources/examples/embedding/" + name + ".cpp");
-        QVERIFY(contentOf(name == u"lab" ? RAFTARIUM_SOURCE_DIR "/docs/lab.md"
-                                         : RAFTARIUM_SOURCE_DIR "/docs/embedding.md")
-                    .contains(source.mid(source.indexOf('#'))));
+        QFETCH(const QString, page);
+        QVERIFY(contentOf(RAFTARIUM_SOURCE_DIR "/docs/" + page).contains(source.mid(source.indexOf('#'))));
         const QTemporaryDir place;
         QProcess program;
         program.setWorkingDirectory(place.path());
         program.start(RAFTARIUM_BINARY_DIR "/bin/" + name, QStringList());
         QVERIFY(program.waitForFinished());
-        QCOMPARE(program.readAll(), output);
+        QCOMPARE(program.readAll().replace("\r\n", "\n"), output);
     }
 
     void anyNodeTransfersLeadership()

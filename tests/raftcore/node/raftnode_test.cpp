@@ -362,7 +362,7 @@ void RaftNodeTest::aProgramOfTheFirstReleaseStillRuns()
             continue; // the second port was taken
         // What is asked again may be answered by the first of both entries, before the second has its index.
         const auto withoutReadIndex = [](const QByteArray& lines) { return lines.left(lines.lastIndexOf(' ')); };
-        QCOMPARE(withoutReadIndex(program.readAllStandardOutput()), withoutReadIndex(printed));
+        QCOMPARE(withoutReadIndex(program.readAllStandardOutput().replace("\r\n", "\n")), withoutReadIndex(printed));
         return;
     }
     QFAIL("no two free ports next to each other");

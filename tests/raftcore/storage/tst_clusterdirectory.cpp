@@ -427,7 +427,7 @@ void TestClusterDirectory::aCancelledSaveLeavesNothing()
         [&reached] { return reached >= 1000; });
     QVERIFY(!result);
     QVERIFY(QString::fromStdString(result.error().message).contains(QStringLiteral("canceled")));
-    QVERIFY(QString::fromStdString(result.error().message).contains(file("copy") + QStringLiteral("”")));
+    QVERIFY(QString::fromStdString(result.error().message).contains(QDir::toNativeSeparators(file("copy")) + QStringLiteral("”")));
     QVERIFY(reached >= 1000 && reached < 3000);
     QCOMPARE(QDir(m_directory->path()).entryList(QDir::AllEntries | QDir::NoDotAndDotDot),
              QStringList{QStringLiteral("c")});

@@ -8,8 +8,6 @@
 #include <QDir>
 #include <QProcess>
 #include <QRandomGenerator>
-#include <QSqlDatabase>
-#include <QSqlQuery>
 #include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTest>
@@ -40,6 +38,13 @@ bool put(const QString& path, const QByteArray& bytes)
     return file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size();
 }
 
+bool changeFromOutside(const QString& path, const QString& sql)
+{
+    SqliteConnection connection(path);
+    return connection.open(SqliteConnection::Access::ReadWrite) && connection.execute(sql);
+}
+
+#ifndef _WIN32
 // Permissions mean nothing to root; while this lives, the test is nobody.
 class AsNobody {
 public:
@@ -59,6 +64,9 @@ private:
     uid_t m_was;
     bool m_changed = false;
 };
+#else
+struct AsNobody { }; // A read-only file is so for everybody.
+#endif
 
 } // namespace
 
@@ -82,8 +90,10 @@ private Q_SLOTS:
     void anotherClustersDiskIsRefused();
     void aVanishedDatabaseIsRefused();
     void aReadOnlyFileIsRefused();
+#ifndef _WIN32 // They need POSIX permissions and mount.
     void aReadOnlyDirectoryIsRefused();
     void aFullFileSystemIsNamed();
+#endif
     void aFileThatIsOnlyHalfMadeIsMadeAnew();
 
 private:
@@ -107,7 +117,7 @@ private:
         QVERIFY(!result);
         const QString message = QString::fromStdString(result.error().message);
         QVERIFY2(message.contains(QLatin1String(words)), qPrintable(message));
-        QVERIFY2(message.contains(m_directory->path()), qPrintable(message));
+        QVERIFY2(message.contains(QDir::toNativeSeparators(m_directory->path())), qPrintable(message));
     }
 
     std::unique_ptr<QTemporaryDir> m_directory;
@@ -196,7 +206,7 @@ void TestDiskDamage::damageIsFoundOrHarmless()
             continue;
         }
         ++refused;
-        QVERIFY2(QString::fromStdString(contents.error().message).contains(file("S1.db")),
+        QVERIFY2(QString::fromStdString(contents.error().message).contains(QDir::toNativeSeparators(file("S1.db"))),
                  contents.error().message.c_str());
         QVERIFY2(contentsOf(file("S1.db")) == (inWal ? m_database : damaged), context.constData());
         QVERIFY2(contentsOf(file("S1.db-wal")) == (inWal ? damaged : m_wal), context.constData());
@@ -265,14 +275,7 @@ void TestDiskDamage::aStrangersFileIsRefused()
 
 void TestDiskDamage::anotherProgramsDatabaseIsRefused()
 {
-    {
-        QSqlDatabase other = QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), QStringLiteral("other"));
-        other.setDatabaseName(file("S1.db"));
-        QVERIFY(other.open());
-        QSqlQuery query(other);
-        QVERIFY(query.exec(QStringLiteral("CREATE TABLE log (idx INTEGER)")));
-    }
-    QSqlDatabase::removeDatabase(QStringLiteral("other"));
+    QVERIFY(changeFromOutside(file("S1.db"), QStringLiteral("CREATE TABLE log (idx INTEGER)")));
     const QByteArray before = contentsOf(file("S1.db"));
     expectRefusal(open(), "another program");
     QCOMPARE(contentsOf(file("S1.db")), before);
@@ -281,14 +284,7 @@ void TestDiskDamage::anotherProgramsDatabaseIsRefused()
 void TestDiskDamage::aNewerFormatIsRefused()
 {
     QVERIFY(open());
-    {
-        QSqlDatabase newer = QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), QStringLiteral("newer"));
-        newer.setDatabaseName(file("S1.db"));
-        QVERIFY(newer.open());
-        QSqlQuery query(newer);
-        QVERIFY(query.exec(QStringLiteral("PRAGMA user_version = %1").arg(schema::formatVersion + 1)));
-    }
-    QSqlDatabase::removeDatabase(QStringLiteral("newer"));
+    QVERIFY(changeFromOutside(file("S1.db"), QStringLiteral("PRAGMA user_version = %1").arg(schema::formatVersion + 1)));
     expectRefusal(open(), "newer version");
 }
 
@@ -326,12 +322,13 @@ void TestDiskDamage::aReadOnlyFileIsRefused()
     QVERIFY(QFile::setPermissions(m_directory->path(), QFile::Permissions(0x7777)));
     QVERIFY(QFile::setPermissions(file("S1.db"), QFile::Permissions(0x4444)));
     {
-        const AsNobody nobody;
+        [[maybe_unused]] const AsNobody nobody{};
         expectRefusal(open(), "is read-only");
     }
     QCOMPARE(contentsOf(file("S1.db-wal")), m_wal);
 }
 
+#ifndef _WIN32
 void TestDiskDamage::aReadOnlyDirectoryIsRefused()
 {
     unpack();
@@ -382,6 +379,7 @@ void TestDiskDamage::aFullFileSystemIsNamed()
         QVERIFY2(QString::fromStdString(contents.error().message).contains(QStringLiteral("no room")),
                  contents.error().message.c_str());
 }
+#endif
 
 void TestDiskDamage::aFileThatIsOnlyHalfMadeIsMadeAnew()
 {

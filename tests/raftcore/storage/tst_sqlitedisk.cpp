@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "diskfixture.h"
+#include "raftcore/storage/sqliteconnection.h"
 #include "raftcore/storage/sqlitedisk.h"
 #include "raftcore/storage/sqlitefile.h"
 #include "tests/support/testclass.h"
 
 #include <QDateTime>
 #include <QProcess>
-#include <QSqlDatabase>
-#include <QSqlQuery>
 #include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTest>
@@ -50,7 +49,9 @@ private Q_SLOTS:
     void whatWasReportedIsFoundAfterARestart();
     void aConflictingSuffixIsReplacedInOneTransaction();
     void anyBytesSurvive();
+#ifndef _WIN32 // It needs the program sqlite3.
     void theLogIsReadableWithSqlite3();
+#endif
     void waitingWritesShareOneTransactionAndOneEvent();
     void abandonedWritesAreDroppedButOneInFlightIsReported();
     void aLateReportComesBeforeTheNextIncarnationOpens();
@@ -160,6 +161,7 @@ void TestSqliteDisk::anyBytesSurvive()
     QVERIFY(same(contents->restored, model.state));
 }
 
+#ifndef _WIN32
 void TestSqliteDisk::theLogIsReadableWithSqlite3()
 {
     const QString program = QStandardPaths::findExecutable(QStringLiteral("sqlite3"));
@@ -177,6 +179,7 @@ void TestSqliteDisk::theLogIsReadableWithSqlite3()
              QStringLiteral("1|3|command|c3|100|0|set x 3\n2|3|command|c3|101|0|grüße\n"));
     QCOMPARE(shell.readAllStandardError(), QByteArray());
 }
+#endif
 
 void TestSqliteDisk::waitingWritesShareOneTransactionAndOneEvent()
 {
@@ -413,22 +416,16 @@ void TestSqliteDisk::anOutsideReaderDisturbsNothing()
     rig.disk->write(model.write(Term(1), {"a"}));
     QTRY_COMPARE(rig.lastFinished(), WriteToken(1));
     {
-        QSqlDatabase reader = QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), QStringLiteral("reader"));
-        reader.setDatabaseName(path());
-        QVERIFY(reader.open());
-        QVERIFY(reader.transaction());
-        QSqlQuery query(reader);
-        QVERIFY(query.exec(QStringLiteral("SELECT count(*) FROM log")));
-        QVERIFY(query.next());
+        SqliteConnection reader(path());
+        QVERIFY(reader.open(SqliteConnection::Access::ReadWrite) && reader.execute(QStringLiteral("BEGIN")));
+        const QString count = QStringLiteral("SELECT count(*) FROM log");
+        QVERIFY(reader.value(count));
         for (int i = 0; i < 300; ++i) // past a checkpoint, which cannot finish while somebody reads
             rig.disk->write(model.write(Term(1), {std::string(4000, 'b')}));
         QTRY_COMPARE(rig.lastFinished(), WriteToken(301));
         QVERIFY(rig.failed.empty());
-        QVERIFY(query.exec(QStringLiteral("SELECT count(*) FROM log")));
-        QVERIFY(query.next());
-        QCOMPARE(query.value(0).toInt(), 1);
+        QCOMPARE(reader.value(count)->toInt(), 1);
     }
-    QSqlDatabase::removeDatabase(QStringLiteral("reader"));
     rig.disk->abandon();
     const auto contents = rig.disk->open();
     QVERIFY(contents);

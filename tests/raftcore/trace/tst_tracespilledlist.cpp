@@ -20,12 +20,14 @@ struct Value {
     std::uint32_t rest[8]{}; // 40 bytes: a block holds no whole number of them
 };
 
+#ifndef _WIN32
 std::uint64_t residentBytes()
 {
     std::uint64_t size = 0, resident = 0;
     std::ifstream("/proc/self/statm") >> size >> resident;
     return resident * static_cast<std::uint64_t>(sysconf(_SC_PAGESIZE));
 }
+#endif
 
 SpilledList<Value> filled(std::uint64_t count)
 {
@@ -69,6 +71,7 @@ private Q_SLOTS:
         QCOMPARE(list.size(), std::size_t{3'000'000});
     }
 
+#ifndef _WIN32 // They need /proc and TMPDIR.
     void theOldDoesNotWeighOnMemory()
     {
 #ifdef __SANITIZE_THREAD__
@@ -87,6 +90,7 @@ private Q_SLOTS:
         qunsetenv("TMPDIR");
         QVERIFY(list[99'999].number == 299'997 && list[30'000].number == 90'000);
     }
+#endif
 };
 
 RAFTARIUM_TEST(SpilledListTest, QCoreApplication)

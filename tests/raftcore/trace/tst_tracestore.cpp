@@ -91,7 +91,9 @@ private Q_SLOTS:
         TraceStore store(Header(), {1U << 20U, directory.path().toStdString()});
         fill(store, 150'000);
         QVERIFY2(store.memoryBytes() < (3U << 19U), std::to_string(store.memoryBytes()).c_str());
+#ifndef _WIN32 // Windows shows the file, and deletes it when it is closed.
         QVERIFY(std::filesystem::is_empty(directory.path().toStdString()));
+#endif
         std::uint64_t good = 0;
         QCOMPARE(store.forEach(1, store.size(),
                                [&](const Event& e) {

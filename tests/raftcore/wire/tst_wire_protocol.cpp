@@ -55,6 +55,7 @@ QByteArray outcome(const Decoded& decoded)
     return rejection == nullptr ? "datagram" : shown(rejection->detail);
 }
 
+#ifndef _WIN32
 // What the stranger's codec answers to these datagrams, and then says by itself.
 QByteArrayList askPeer(const std::vector<std::string>& datagrams, const QByteArray& key)
 {
@@ -69,6 +70,7 @@ QByteArrayList askPeer(const std::vector<std::string>& datagrams, const QByteArr
         return {"python3 failed: " + peer.errorString().toUtf8() + peer.readAllStandardError()};
     return peer.readAllStandardOutput().trimmed().split('\n');
 }
+#endif
 
 } // namespace
 
@@ -136,6 +138,7 @@ private Q_SLOTS:
         QVERIFY(appendBudget(longest) >= 550 && appendBudget(longest) < 750);
     }
 
+#ifndef _WIN32 // It needs Python.
     void aCodecInAnotherLanguageAgrees_data()
     {
         QTest::addColumn<bool>("keyed");
@@ -181,6 +184,7 @@ private Q_SLOTS:
         for (std::size_t i = 0; i < own.size(); ++i)
             expectSame(answers[static_cast<qsizetype>(texts.size() + i)], own[i]);
     }
+#endif
 };
 
 RAFTARIUM_TEST(WireProtocolTest, QCoreApplication)

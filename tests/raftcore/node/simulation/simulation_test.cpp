@@ -8,6 +8,23 @@
 
 using namespace raft::simulation;
 
+namespace {
+
+void foundThree(World& world)
+{
+    raft::NodeOptions options;
+    for (quint16 i = 1; i <= 3; ++i)
+        options.members[raft::NodeId::numbered(i)] = {QHostAddress::LocalHost,
+                                                      static_cast<quint16>(7'000 + i)};
+    for (const auto& [id, address] : options.members) {
+        raft::NodeOptions own = options;
+        own.id = id;
+        world.addHost(std::move(own), Release::Current, 0);
+    }
+}
+
+} // namespace
+
 class SimulationTest : public QObject {
     Q_OBJECT
 
@@ -66,6 +83,56 @@ private Q_SLOTS:
             isLost =
                 Operator::run(seed, "unknown-loss").loss.find("applied another entry") != std::string::npos;
         QVERIFY(isLost);
+    }
+
+    void aMemberStopsIfARecoveryGaveUpItsEntries_data()
+    {
+        QTest::addColumn<bool>("isLeaderOld");
+        QTest::addColumn<bool>("missesFirstEntry");
+        QTest::newRow("leader of 0.4.0") << true << false;
+        QTest::newRow("follower of 0.4.0") << false << false;
+        // The leader then sends only heartbeats, and the replies name an index beyond its log.
+        QTest::newRow("follower of 0.4.0 that misses the leader's first entry") << false << true;
+    }
+
+    // Release 0.4.0 shows no history, so neither the epoch nor the outline of its log can keep such a member out.
+    void aMemberStopsIfARecoveryGaveUpItsEntries()
+    {
+        QFETCH(bool, isLeaderOld);
+        QFETCH(bool, missesFirstEntry);
+        World world(1);
+        world.applied = [](const Host&, raft::Index, const raft::Entry&, std::uint64_t) { };
+        foundThree(world);
+        Host &forced = world.hosts[0], &emptied = world.hosts[1], &ahead = world.hosts[2];
+        ahead.options.electionTimeoutMin = 60s; // Its own election would save its entries.
+        ahead.options.electionTimeoutMax = 120s;
+        for (Host& host : world.hosts) {
+            host.release = (&host != &ahead) == isLeaderOld ? Release::WithoutHistories : Release::Current;
+            world.start(host);
+        }
+        world.run(2s);
+        const File backup = *forced.file;
+        for (int i = 0; i < 10; ++i, world.run(100ms))
+            world.submit(forced, raft::AppendRequest{{"set x 1"}, {}, {}}, [](const raft::Answer&) { });
+        world.kill(forced);
+        world.kill(emptied);
+        world.run(100ms);
+        const raft::Index restoredEnd = backup.restored.log.lastIndex();
+        QVERIFY(ahead.status().commitIndex > restoredEnd + 5);
+
+        forced.file = backup;
+        forced.options.restoredFile = emptied.options.lostFile = true;
+        emptied.file.reset();
+        world.start(forced);
+        world.start(emptied);
+        world.forceRecovery(forced);
+        QVERIFY(world.runUntil([&] { return forced.status().epoch > 0 || isLeaderOld; }, 10s));
+        ahead.side = missesFirstEntry ? 1 : 0;
+        QVERIFY(world.runUntil([&] { return forced.status().commitIndex > restoredEnd; }, 10s));
+        ahead.side = 0;
+        QVERIFY(world.runUntil([&] { return ahead.failure.has_value(); }, 10s));
+        QVERIFY2(ahead.failure->find("has another entry at index") != std::string::npos,
+                 ahead.failure->c_str());
     }
 
     void theManualStatesTheAssumptions()

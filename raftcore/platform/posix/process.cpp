@@ -3,8 +3,10 @@
 
 #include "raftcore/platform/descriptors.h"
 
+#include <atomic>
 #include <cerrno>
 #include <csignal>
+#include <cstdlib>
 #include <fcntl.h>
 #include <sys/ioctl.h>
 #include <unistd.h>
@@ -33,6 +35,21 @@ void noteSignal(int number)
     errno = reason;
 }
 
+std::atomic<void (*)()> interruptHandler = nullptr;
+
+void noteInterrupt(int /*number*/)
+{
+    interruptHandler.load()();
+}
+
+void handleSignals(std::initializer_list<int> signalNumbers, void (*handler)(int))
+{
+    for (const int number : signalNumbers) {
+        if (std::signal(number, handler) == SIG_IGN && number == SIGHUP)
+            std::signal(number, SIG_IGN); // started by nohup
+    }
+}
+
 } // namespace
 
 void openStandardStreams()
@@ -43,9 +60,32 @@ void openStandardStreams()
     }
 }
 
+int printTo(std::FILE* stream, std::string_view text)
+{
+    return std::fwrite(text.data(), 1, text.size(), stream) == text.size() ? 0 : errno;
+}
+
+int flushPrinted(std::FILE* stream)
+{
+    return std::fflush(stream) == 0 ? 0 : errno;
+}
+
+bool borrowConsole()
+{
+    return true;
+}
+
+void returnConsole() { }
+
 bool isTerminal(int descriptor)
 {
     return ::isatty(descriptor) == 1;
+}
+
+bool understandsEscapes(int descriptor)
+{
+    const char* kind = std::getenv("TERM");
+    return isTerminal(descriptor) && (kind == nullptr || kind != std::string_view("dumb"));
 }
 
 bool isPipe(int descriptor)
@@ -65,17 +105,25 @@ int terminalColumns(int descriptor)
     return ::ioctl(descriptor, TIOCGWINSZ, &size) == 0 && size.ws_col > 0 ? size.ws_col : 80;
 }
 
+void onInterrupt(void (*handler)())
+{
+    interruptHandler = handler;
+    handleSignals({SIGINT, SIGTERM, SIGPIPE, SIGHUP}, noteInterrupt);
+}
+
 int watchSignals(std::initializer_list<int> signalNumbers)
 {
     const auto ends = makePipe();
     if (!ends)
         return -1;
     signalPipe = ends->back();
-    for (const int number : signalNumbers) {
-        if (std::signal(number, noteSignal) == SIG_IGN && number == SIGHUP)
-            std::signal(number, SIG_IGN);
-    }
+    handleSignals(signalNumbers, noteSignal);
     return ends->front();
+}
+
+int watchEndSignals()
+{
+    return watchSignals({SIGTERM, SIGINT, SIGHUP});
 }
 
 const char* signalName(int number)

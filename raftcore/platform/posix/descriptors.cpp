@@ -3,19 +3,20 @@
 
 #include <cerrno>
 #include <fcntl.h>
-#include <sys/socket.h>
 #include <sys/stat.h>
 #include <unistd.h>
-
-#ifdef __linux__
-#include <linux/sock_diag.h>
-#endif
 
 namespace raft::platform {
 
 int openForReading(const std::string& path)
 {
     return ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+}
+
+std::FILE* openStreamForReading(const std::string& path)
+{
+    const int descriptor = openForReading(path);
+    return descriptor < 0 ? nullptr : ::fdopen(descriptor, "rb");
 }
 
 int duplicate(int descriptor)
@@ -50,6 +51,12 @@ std::uint64_t regularFileSize(int descriptor)
     struct stat status = {};
     const bool isRegular = ::fstat(descriptor, &status) == 0 && S_ISREG(status.st_mode);
     return isRegular ? static_cast<std::uint64_t>(status.st_size) : 0;
+}
+
+std::uint64_t positionIn(int descriptor)
+{
+    const off_t position = ::lseek(descriptor, 0, SEEK_CUR);
+    return position < 0 ? 0 : static_cast<std::uint64_t>(position);
 }
 
 bool writeAll(int descriptor, std::string_view bytes)
@@ -101,27 +108,6 @@ bool flushToDisk(const std::string& path)
     ::close(descriptor);
     errno = reason;
     return isFlushed;
-}
-
-std::size_t grantedBufferBytes(std::size_t reported)
-{
-#ifdef __linux__
-    return reported / 2; // Linux doubles the size to allow for its own bookkeeping.
-#else
-    return reported;
-#endif
-}
-
-bool hasDroppedDatagrams([[maybe_unused]] int socket)
-{
-#ifdef __linux__
-    std::array<std::uint32_t, SK_MEMINFO_VARS> counters{};
-    socklen_t size = sizeof counters;
-    return ::getsockopt(socket, SOL_SOCKET, SO_MEMINFO, counters.data(), &size) == 0
-        && counters[SK_MEMINFO_DROPS] > 0;
-#else
-    return false;
-#endif
 }
 
 } // namespace raft::platform

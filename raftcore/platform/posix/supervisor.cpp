@@ -104,6 +104,11 @@ void awaitEnd(pid_t program, int orders, int received)
 
 } // namespace
 
+bool canSupervise()
+{
+    return true;
+}
+
 void superviseIfAsked(int count, char** arguments)
 {
     if (count > 4 && arguments[1] == guardOption)

@@ -1,0 +1,74 @@
+# SPDX-License-Identifier: MIT
+name: Packages
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_call:
+permissions:
+  contents: read
+concurrency:
+  group: packages-${{ github.ref }}
+  cancel-in-progress: true
+jobs:
+  linux:
+    runs-on: ubuntu-24.04
+    container: debian:12
+    timeout-minutes: 60
+    env:
+      # Unless the repository's variables name a maintainer, it is the account that started the workflow.
+      DEBFULLNAME: ${{ vars.DEBFULLNAME || github.actor }}
+      DEBEMAIL: ${{ vars.DEBEMAIL || format('{0}+{1}@users.noreply.github.com', github.actor_id, github.actor) }}
+    steps:
+      - uses: actions/checkout@v7
+      - run: ./run --packages --portable
+      - uses: actions/upload-artifact@v7
+        with:
+          name: linux
+          path: |
+            build/packages/*.deb
+            build/packages/*.tar.gz
+          if-no-files-found: error
+  windows:
+    needs: linux # for the fonts and the engine
+    runs-on: windows-2025
+    timeout-minutes: 120
+    defaults:
+      run:
+        shell: msys2 {0}
+    steps:
+      - uses: actions/checkout@v7
+      - uses: msys2/setup-msys2@v2
+        with:
+          msystem: UCRT64
+          update: true
+      - run: .ci/msys2
+      - uses: actions/download-artifact@v8
+        with:
+          name: linux
+          path: build/linux
+      - run: ./resources/packaging/windows.sh build build/linux/raftarium-[0-9]*.tar.gz build/packages
+      - uses: actions/upload-artifact@v7
+        with:
+          name: windows
+          path: build/packages/*.zip
+          if-no-files-found: error
+  macos:
+    needs: linux # for the fonts and the engine
+    runs-on: macos-15
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+      - run: .ci/homebrew librsvg
+      - run: ./run --build-only
+      - run: .ci/smoke build/bin
+      - uses: actions/download-artifact@v8
+        with:
+          name: linux
+          path: build/linux
+      - run: ./resources/packaging/macos.sh build build/linux/raftarium-[0-9]*.tar.gz build/packages
+      - uses: actions/upload-artifact@v7
+        with:
+          name: macos
+          path: build/packages/*.zip
+          if-no-files-found: error

@@ -1,0 +1,70 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: MIT
+# Packs both programs of a build with Homebrew's libraries into Raftarium.app, and prints the path of its zip.
+# The fonts and the engine come from the window's archive for Linux. The icon needs Homebrew's librsvg.
+# usage: macos.sh BUILD_DIRECTORY LINUX_ARCHIVE OUTPUT_DIRECTORY
+set -euo pipefail
+build=${1:?name the build directory}
+linux_archive=${2:?name the archive of the window for Linux}
+output=${3:?name the output directory}
+here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+# shellcheck source=resources/packaging/common.sh
+source "$here/common.sh"
+application=$stage/Raftarium/Raftarium.app
+top=$application/Contents
+homebrew=$(brew --prefix)
+linked_formulas=(qtbase qtsvg qtcharts giflib libb2 libzip)
+
+take_shared_files "$linux_archive" "$top"
+install_component "$build" raftarium "$top"
+install_component "$build" raftarium-cli "$top"
+mv "$top/bin" "$top/MacOS"
+rm -rf "$top"/share/{applications,icons,metainfo,mime} # These are for Linux desktops.
+add_qt_translations "$homebrew/share/qt/translations" "$top"
+
+mkdir -p "$top/Resources" "$stage/raftarium.iconset"
+# macdeployqt keeps a qt.conf that is already there.
+printf '%s\n' '[Paths]' Plugins=PlugIns Translations=share/raftarium/translations >"$top/Resources/qt.conf"
+# Homebrew builds its libraries for the system that installs them.
+oldest_system=$(sw_vers -productVersion)
+sed -e "s/@VERSION@/$version/" -e "s/@OLDEST_SYSTEM@/${oldest_system%%.*}.0/" "$here/Info.plist" >"$top/Info.plist"
+for size in 16 32 128 256 512; do
+    rsvg-convert -w "$size" -h "$size" -o "$stage/raftarium.iconset/icon_${size}x$size.png" \
+        "$sources/resources/icons/raftarium.svg"
+done
+iconutil -c icns -o "$top/Resources/raftarium.icns" "$stage/raftarium.iconset"
+
+macdeployqt "$application" "-executable=$top/MacOS/raftarium-cli" "-libpath=$homebrew/lib" >&2
+# macdeployqt succeeds even if it leaves a library behind, and such an application works only beside Homebrew.
+[[ -f $top/PlugIns/platforms/libqcocoa.dylib ]] || fail "macdeployqt did not copy Qt's plugin for macOS."
+while read -r file; do
+    # otool prints a library's own name too, which does no harm.
+    outside=$(otool -L "$file" | grep -F "$homebrew/" | grep -vF "/${file##*/} (" || true)
+    [[ -z $outside ]] || fail "${file#"$top"/} still needs Homebrew: $outside"
+done < <(find "$top" -type f \( -path '*/MacOS/*' -o -name '*.dylib' -o -path '*.framework/Versions/A/Qt*' \))
+
+formulas=$(brew deps --union "${linked_formulas[@]}")
+formulas=$(printf '%s\n' "$formulas" "${linked_formulas[@]}" | sort -u)
+for formula in $formulas; do
+    for file in "$homebrew/opt/$formula"/{LICEN[CS]E,COPYING,COPYRIGHT}*; do
+        [[ -e $file ]] || continue
+        mkdir -p "$top/share/licenses/$formula"
+        cp -RL "$file" "$top/share/licenses/$formula"
+    done
+done
+cp "$sources/LICENSE" "$stage/Raftarium"
+{
+    offer_source "$top" share/licenses/debian/common-licenses/GPL-3
+    printf '%s\n' "The folder share is in Raftarium.app/Contents. The libraries are among these formulas of Homebrew." \
+        "https://formulae.brew.sh links the source of each." ""
+    xargs brew list --versions <<<"$formulas"
+} >"$top/Resources/NOTICE"
+cp "$top/Resources/NOTICE" "$stage/Raftarium"
+
+# Apple's processors run only signed code, and macdeployqt has changed the libraries. This signature names nobody.
+codesign --force --deep --sign - "$application"
+"$top/MacOS/raftarium-cli" --version >&2
+"$top/MacOS/raftarium" --version >&2
+archive=$stage/raftarium-$version-macos-$(uname -m).zip
+ditto -c -k --keepParent "$stage/Raftarium" "$archive"
+deliver "$archive" "$output"
