@@ -9,6 +9,7 @@
 #include "app/support/progress.h"
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/cluster/live/livecluster.h"
+#include "raftcore/platform/paths.h"
 #include "raftcore/teaching/course/authoring.h"
 #include "raftcore/teaching/course/course.h"
 #include "raftcore/teaching/course/review.h"
@@ -291,9 +292,9 @@ void addScenarioInput(CommandFiles& files, const Scenario& scenario)
     if (scenario.path.starts_with(':'))
         return; // It is built in.
     files.addInput(scenario.path);
-    const std::filesystem::path path(scenario.path);
+    const std::filesystem::path path = raft::platform::toPath(scenario.path);
     for (const std::string& language : raft::scenario::languagesBeside(scenario))
-        files.addInput(path.parent_path() / language / path.filename());
+        files.addInput(raft::platform::toName(path.parent_path() / language / path.filename()));
 }
 
 Usage scenarioListUsage()

@@ -8,8 +8,6 @@
 #include <QByteArray>
 #include <QCoreApplication>
 
-#include <cstdio>
-
 namespace cli {
 
 using namespace raft::trace;
@@ -33,12 +31,12 @@ int outputError() { return console::outputError(); }
 Terminal::Terminal(Style style, bool verbose, const raft::trace::TraceStore* run)
     : m_style(style), m_verbose(verbose), m_narrator(run)
 {
-    std::setvbuf(stdout, nullptr, _IOLBF, 1U << 16U);
+    console::flushEachLine();
 }
 
 bool Terminal::wantsColours()
 {
-    return console::isTerminal() && qEnvironmentVariableIsEmpty("NO_COLOR") && qgetenv("TERM") != "dumb";
+    return console::showsColors() && qEnvironmentVariableIsEmpty("NO_COLOR");
 }
 
 void Terminal::problem(const QString& text)

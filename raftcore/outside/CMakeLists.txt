@@ -2,8 +2,8 @@
 # Other people's Raft. The host and the adapters are one library, because the host makes the adapter that is asked for.
 raftarium_library(raftcore_outside COLD
   SOURCES
-    host/abilities.cpp host/child.cpp host/dialect.cpp host/messagefields.cpp host/observedworld.cpp host/program.cpp
-    host/run.cpp host/supervisor.cpp maelstrom/execadapter.cpp
+    host/abilities.cpp host/child.cpp host/dialect.cpp host/lexicon.cpp host/messagefields.cpp host/observedworld.cpp
+    host/program.cpp host/run.cpp host/supervisor.cpp maelstrom/execadapter.cpp
   LINK raftcore_cluster raftcore_observe Qt6::Core Qt6::Network)
 add_subdirectory(golab)
 file(GLOB_RECURSE shim CONFIGURE_DEPENDS golab/shim/*.go)

@@ -106,9 +106,9 @@ _raftarium_cli()
         *) paths=default ;;
         esac ;;
     'scenario export '*)
-        options+=' --out --language --exercises --force --format'
+        options+=' --out --language --exercises --manual --force --format'
         case $previous in
-        --language) ;;
+        --language|--manual) ;;
         --out|--output|-o) paths=default ;;
         --exercises) words=(auto practice homework) ;;
         --format) words=(html) ;;

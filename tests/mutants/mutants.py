@@ -274,6 +274,7 @@ def judges(path):
     """Cheap ones first, and before them the one that is named after the file: (name, target, arguments, seconds)."""
     stem = os.path.splitext(os.path.basename(path))[0]
     if path.startswith(N) and stem != "sessiontable":
+        yield "simulation_test", "simulation_test", ["aMemberStopsIfARecoveryGaveUpItsEntries"], 60
         yield "simulation_test", "simulation_test", ["noSlipLosesAWriteOrStopsTheMajority"], 600
         return
     if path.startswith(C):

@@ -8,6 +8,7 @@
 #include "app/support/console.h"
 #include "app/support/progress.h"
 #include "raftcore/files/output.h"
+#include "raftcore/platform/paths.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/texts.h"
 #include "raftcore/teaching/course/authoring.h"
@@ -18,6 +19,7 @@
 #include <QFileInfo>
 #include <QLocale>
 #include <QTranslator>
+#include <QUrl>
 
 #include <filesystem>
 
@@ -83,12 +85,13 @@ bool holdsEarlierSolution(const std::string& path, const raft::course::Submissio
     return earlier->student.empty() || raft::course::toJson(*earlier) == raft::course::toJson(solution);
 }
 
-void addStudentsCopy(CommandFiles& files, const std::filesystem::path& path,
-                     const raft::scenario::Scenario& exercise)
+void addStudentsCopy(CommandFiles& files, const std::string& name, const raft::scenario::Scenario& exercise)
 {
-    files.addOutput(path.string(), FileKind::Scenario);
+    files.addOutput(name, FileKind::Scenario);
+    const std::filesystem::path path = raft::platform::toPath(name);
     for (const std::string& language : raft::scenario::languagesBeside(exercise)) {
-        const std::string translation = path.parent_path() / language / path.filename();
+        const std::string translation =
+            raft::platform::toName(path.parent_path() / language / path.filename());
         if (QFileInfo::exists(QString::fromStdString(translation)))
             files.addOutput(translation, FileKind::Translation);
     }
@@ -117,6 +120,8 @@ Usage scenarioExportUsage()
                               "course and its exercises are practice, and your own are homework."),
                 QStringLiteral("auto"),
                 {QStringLiteral("auto"), QStringLiteral("practice"), QStringLiteral("homework")}},
+               {QStringLiteral("manual"), QStringLiteral("URL"),
+                PublishTr::tr("Link to Raftarium's manual at this web address.")},
                forceOption()},
               {{QStringLiteral("format"),
                 QStringLiteral("FORMAT"),
@@ -144,6 +149,14 @@ int runScenarioExport(const QStringList& arguments)
     options.languages = {locale.toStdString(), locale.section(QLatin1Char('_'), 0, 0).toStdString()};
     if (const QString kind = line.value(QStringLiteral("exercises")).toLower(); kind != QLatin1String("auto"))
         options.isPractice = kind == QLatin1String("practice");
+    if (line.isSet(QStringLiteral("manual"))) {
+        const QUrl address(line.value(QStringLiteral("manual")));
+        if ((address.scheme() != u"https" && address.scheme() != u"http") || address.host().isEmpty())
+            return cannotPublish(
+                {PublishTr::tr("--manual needs a web address that begins with https:// or http://")
+                     .toStdString()});
+        options.manual = address.toEncoded().toStdString();
+    }
     const auto course = courseNamed(*name, options.languages);
     if (!course)
         return cannotPublish(course.error());

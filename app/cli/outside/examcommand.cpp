@@ -13,6 +13,7 @@
 #include "raftcore/files/output.h"
 #include "raftcore/outside/exam/exam.h"
 #include "raftcore/outside/exam/labattempt.h"
+#include "raftcore/outside/host/child.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/history.h"
 #include "raftcore/trace/observe/witness.h"
@@ -200,11 +201,16 @@ public:
         }
         if (!problem.isEmpty() || !isStaged)
             Terminal::problem(problem.isEmpty() ? Tr::tr("No item could be staged.") : problem);
+        const QString noGrade = whyNoGrade(m_rows);
+        if (!noGrade.isEmpty() && problem.isEmpty())
+            Terminal::problem(noGrade);
         if (m_arguments.isJson)
             app::console::printJson(examJson(m_rows, seed));
         const bool isWritten =
             save(m_arguments.junit, examJUnit) && save(m_arguments.gradescope, examForGradescope);
-        return count(Grade::Failed) > 0 && isWritten ? 1 : isStaged && isWritten && problem.isEmpty() ? 0 : 3;
+        if (count(Grade::Failed) > 0 && isWritten)
+            return 1;
+        return isStaged && isWritten && problem.isEmpty() && noGrade.isEmpty() ? 0 : 3;
     }
 
 private:
@@ -342,7 +348,8 @@ app::Usage examUsage()
             "Maelstrom's protocol.\nThe code runs with your rights and without a sandbox. Passing proves "
             "nothing "
             "beyond these items.\nExit code: 0 = nothing failed, 1 = an item failed, 2 = invalid arguments, "
-            "3 = nothing could be staged, or the program could not run."),
+            "3 = nothing could be staged, the program could not run, or Raftarium could not "
+            "examine an item."),
         {items, program, output},
         {QStringLiteral("raftarium-cli exam"),
          QStringLiteral("raftarium-cli exam --only figure-8-overwritten,late-duplicate"),
@@ -355,6 +362,11 @@ int runExam(const QStringList& arguments)
     if (!parsed) {
         Terminal::problem(QString::fromStdString(parsed.error().message));
         return 2;
+    }
+    if (const auto possible = raft::outside::checkCanRunPrograms();
+        !possible && !parsed->ours && !parsed->onlyLists) {
+        Terminal::problem(QString::fromStdString(possible.error().message));
+        return 3;
     }
     CommandFiles files(parsed->force);
     files.addProgram(parsed->program.command);

@@ -6,6 +6,7 @@
 
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QRegularExpression>
 #include <QXmlStreamWriter>
 
 #include <algorithm>
@@ -47,6 +48,18 @@ int pointsOf(const ExamRow& row, const std::vector<ExamRow>& rows)
         : 0;
 }
 
+// An item without an ending was never tried. That is the student's doing only if the compiler refuses their code, as
+// in "./raft.go:12:3: undefined: king".
+bool wasExamined(const ExamRow& row)
+{
+    static const QRegularExpression complaint(QStringLiteral(R"(\.go:\d+:\d+: )"));
+    static const QRegularExpression aboutUs(
+        QStringLiteral(R"(raftarium_\w+\.go:|\.go:\d+:\d+: .*(?i:raftarium))"));
+    const QString& reason = row.result.reason;
+    return row.result.ending ? isExamined(*row.result.ending)
+                             : reason.contains(complaint) && !reason.contains(aboutUs);
+}
+
 QString causeCodeOf(const ExamRow& row)
 {
     return row.result.ending ? QString::fromUtf8(causeOf(*row.result.ending)) : QString();
@@ -58,6 +71,15 @@ bool isMostlyStaged(const std::vector<ExamRow>& rows)
 {
     const auto possible = std::ranges::count(rows, 1, maxPointsOf);
     return 2 * (countOf(rows, Grade::Passed) + countOf(rows, Grade::Failed)) >= possible;
+}
+
+QString whyNoGrade(const std::vector<ExamRow>& rows)
+{
+    const auto count = std::ssize(rows) - std::ranges::count_if(rows, wasExamined);
+    return count == 0 ? QString()
+                      : Tr::tr("There is no grade, because Raftarium could not examine %1 of %2 items.")
+                            .arg(count)
+                            .arg(rows.size());
 }
 
 std::string examJson(const std::vector<ExamRow>& rows, std::optional<std::uint64_t> seed)
@@ -80,6 +102,7 @@ std::string examJson(const std::vector<ExamRow>& rows, std::optional<std::uint64
             {QStringLiteral("findings"), findingsJson(row.diagnosis.findings)},
             {QStringLiteral("recording"), row.recording.isEmpty() ? QJsonValue() : row.recording}});
     const QJsonObject all{
+        {QStringLiteral("graded"), whyNoGrade(rows).isEmpty()},
         {QStringLiteral("passed"), countOf(rows, Grade::Passed)},
         {QStringLiteral("failed"), countOf(rows, Grade::Failed)},
         {QStringLiteral("notStaged"), countOf(rows, Grade::NotStaged)},
@@ -129,18 +152,29 @@ std::string examJUnit(const std::vector<ExamRow>& rows)
 
 std::string examForGradescope(const std::vector<ExamRow>& rows)
 {
+    const QString noGrade = whyNoGrade(rows);
     QJsonArray tests;
     for (const ExamRow& row : rows) {
         const QString output = row.result.grade == Grade::NotStaged
             ? Tr::tr("Not staged: %1").arg(detailsOf(row))
             : detailsOf(row);
-        tests.append(QJsonObject{{QStringLiteral("name"), row.title},
-                                 {QStringLiteral("score"), pointsOf(row, rows)},
-                                 {QStringLiteral("max_score"), maxPointsOf(row)},
-                                 {QStringLiteral("output"), output},
-                                 {QStringLiteral("output_format"), QStringLiteral("text")}});
+        QJsonObject test{{QStringLiteral("name"), row.title},
+                         {QStringLiteral("max_score"), maxPointsOf(row)},
+                         {QStringLiteral("output"), output},
+                         {QStringLiteral("output_format"), QStringLiteral("text")}};
+        // Gradescope adds up whatever scores there are, and a partial sum would look like a grade.
+        if (noGrade.isEmpty())
+            test.insert(u"score", pointsOf(row, rows));
+        else if (row.result.grade != Grade::NotStaged)
+            test.insert(u"status", QString(ui::Text(toString(row.result.grade))));
+        tests.append(test);
     }
-    return QJsonDocument(QJsonObject{{QStringLiteral("tests"), tests}}).toJson().toStdString();
+    QJsonObject results{
+        {QStringLiteral("tests"), tests},
+        {QStringLiteral("extra_data"), QJsonObject{{QStringLiteral("graded"), noGrade.isEmpty()}}}};
+    if (!noGrade.isEmpty())
+        results.insert(u"output", noGrade);
+    return QJsonDocument(results).toJson().toStdString();
 }
 
 } // namespace cli

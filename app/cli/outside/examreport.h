@@ -16,6 +16,8 @@ struct ExamRow {
 };
 
 bool isMostlyStaged(const std::vector<ExamRow>& rows);
+// Says why these results are no grade, or is empty. They are none if Raftarium could not examine some item.
+QString whyNoGrade(const std::vector<ExamRow>& rows);
 // The seed is that of an exam in virtual time.
 std::string examJson(const std::vector<ExamRow>& rows, std::optional<std::uint64_t> seed);
 std::string examJUnit(const std::vector<ExamRow>& rows);

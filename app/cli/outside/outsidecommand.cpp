@@ -6,6 +6,7 @@
 #include "app/cli/tr.h"
 #include "app/support/outsideoptions.h"
 #include "raftcore/cluster/clustercore.h"
+#include "raftcore/outside/host/child.h"
 #include "raftcore/outside/host/program.h"
 
 #include <thread>
@@ -158,6 +159,10 @@ int runOutside(OutsideKind kind, const app::Usage& usage, const QStringList& arg
     if (!parsed) {
         Terminal::problem(QString::fromStdString(parsed.error().message));
         return 2;
+    }
+    if (const auto possible = raft::outside::checkCanRunPrograms(); !possible) {
+        Terminal::problem(QString::fromStdString(possible.error().message));
+        return 3;
     }
     CommandFiles files(parsed->show.force);
     files.addProgram(parsed->program.command);

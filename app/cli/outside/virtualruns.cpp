@@ -39,7 +39,7 @@ public:
         printSummary();
         if (!m_failedSeeds.empty())
             return 1;
-        return isSaved && m_finished > 0 ? 0 : 3;
+        return isSaved && m_finished > 0 && !m_hasOwnError ? 0 : 3;
     }
 
 private:
@@ -59,6 +59,11 @@ private:
 
     bool report(const TestRun& run, const Diagnosis& diagnosis)
     {
+        if (!run.ownError.isEmpty()) {
+            Terminal::problem(run.ownError);
+            m_hasOwnError = true;
+            return false;
+        }
         m_progress->set(++m_finished, m_total);
         m_duration += run.duration;
         m_excused += run.result == TestRun::Result::Excused ? 1 : 0;
@@ -175,6 +180,7 @@ private:
     std::set<std::uint64_t> m_failedSeeds;
     std::uint64_t m_testsPerSeed = 1, m_total = 0, m_finished = 0, m_failedTests = 0, m_excused = 0;
     raft::Duration m_duration{};
+    bool m_hasOwnError = false;
 };
 
 int cannotRun(const raft::Error& error)

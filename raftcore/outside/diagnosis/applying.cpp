@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // Why a lab does not send a committed entry on applyCh, or not in its turn.
-#include "raftcore/outside/diagnosis/cause.h"
 #include "raftcore/outside/diagnosis/claimkinds.h"
 #include "raftcore/outside/diagnosis/progress.h"
+#include "raftcore/outside/diagnosis/suspicion.h"
 
 #include <algorithm>
 
@@ -10,18 +10,7 @@ namespace ui::why::observed {
 
 namespace {
 
-enum class Unapplied : std::uint8_t {
-    Invalid,
-    StartIndex,
-    ApplyIndex,
-    AfterRestart,
-    Everywhere,
-    OnFollower,
-    OnLeader
-};
-
-Classified<Unapplied> examineApplier(const Inquiry& inquiry, const NodeId& node, const Sighting& start,
-                                     Index index)
+Suspected examineApplier(const Inquiry& inquiry, const NodeId& node, const Sighting& start, Index index)
 {
     const Mark started = inquiry.startOf(node, inquiry.end);
     const auto told = std::ranges::find_if(inquiry.ledger.rpcs, [&](const Rpc& rpc) {
@@ -38,18 +27,23 @@ Classified<Unapplied> examineApplier(const Inquiry& inquiry, const NodeId& node,
         return isCommand(seen) && seen.index == start.index;
     });
     const Sighting* other = inquiry.latest(witness::apply, node, [&](const Sighting& seen) {
+        // The tester repeats a command, so a neighbor that a Start() of its own has put there is another entry.
+        const auto isItsStart = [&](const Sighting& each) {
+            return each.index == seen.index && each.text == seen.text;
+        };
         return isCommand(seen) && seen.at.t >= start.at.t && seen.index.value() + 1 >= start.index.value()
-            && seen.index <= start.index.next();
+            && seen.index <= start.index.next()
+            && (start.index != index || inquiry.latest(witness::start, {}, isItsStart) == nullptr);
     });
     if (right != nullptr && right->detail == witness::invalid)
-        return {{Unapplied::Invalid, {node, {says::appliedInvalid({right->at.n}, node, right->index)}}}};
+        return {{"command-not-valid", {node, {says::appliedInvalid({right->at.n}, node, right->index)}}}};
     if (right != nullptr)
         return std::nullopt;
     if (other != nullptr)
-        return {{start.index == index ? Unapplied::ApplyIndex : Unapplied::StartIndex,
+        return {{start.index == index ? Code("apply-index-off") : Code("start-index-off"),
                  {start.index == index ? node : start.node, {toldStart(start), toldApply(*other)}}}};
     if (const Sighting* beyond = inquiry.latest(witness::apply, node, covers))
-        return {{Unapplied::ApplyIndex, {node, {toldStart(start), toldApply(*beyond)}}}};
+        return {{"apply-index-off", {node, {toldStart(start), toldApply(*beyond)}}}};
 
     Index highest;
     for (const Sighting* applied : inquiry.all(witness::apply))
@@ -65,15 +59,15 @@ Classified<Unapplied> examineApplier(const Inquiry& inquiry, const NodeId& node,
     if (read != nullptr && snapshotSizeOf(*read) > 0 && highest.isZero()) {
         detection.evidence.insert(detection.evidence.begin(),
                                   says::readSnapshot({read->at.n}, node, {snapshotSizeOf(*read)}));
-        return {{Unapplied::AfterRestart, detection}};
+        return {{"lastapplied-not-restored", detection}};
     }
-    return {{inquiry.latest(witness::apply, {}, covers) == nullptr ? Unapplied::Everywhere
-                 : node == start.node                              ? Unapplied::OnLeader
-                                                                   : Unapplied::OnFollower,
+    return {{inquiry.latest(witness::apply, {}, covers) == nullptr ? Code("applier-stuck")
+                 : node == start.node                              ? Code("leader-does-not-apply")
+                                                                   : Code("follower-does-not-apply"),
              detection}};
 }
 
-Classified<Unapplied> examineAppliers(const Inquiry& inquiry)
+Suspected examineAppliers(const Inquiry& inquiry)
 {
     const Sighting* start = inquiry.command;
     const std::optional<LogPosition> entry = awaitedEntry(inquiry);
@@ -93,16 +87,6 @@ Detected detectWrongStartIndex(const Inquiry& inquiry)
     return start == nullptr ? Detected() : Detection{start->node, {toldStart(*start)}};
 }
 
-enum class Disorder : std::uint8_t {
-    OldSnapshot,
-    Overtaken,
-    SnapshotSkipped,
-    OffByOne,
-    WrongIndex,
-    NotRestored,
-    Concurrent
-};
-
 // What a node has sent on applyCh since its latest start.
 struct Applier {
     const Sighting* before = nullptr;
@@ -110,7 +94,7 @@ struct Applier {
     Index highest{};
 };
 
-Classified<Disorder> classifyDisorder(const Inquiry& inquiry, const Applier& applier, const Sighting& applied)
+Suspected classifyDisorder(const Inquiry& inquiry, const Applier& applier, const Sighting& applied)
 {
     const Mark started = inquiry.startOf(applied.node, applied.at);
     const Sighting* before = applier.before;
@@ -119,12 +103,13 @@ Classified<Disorder> classifyDisorder(const Inquiry& inquiry, const Applier& app
         evidence = {toldSnapshot(*applier.snapshot), says::restarted({started.n}, applied.node)};
     evidence.push_back(before != nullptr ? toldApply(*before)
                                          : says::appliedAtMost({applied.at.n}, applied.node, Index()));
-    const auto tell = [&](Disorder kind) {
+    const auto tell = [&](Code kind) {
         evidence.push_back(toldApply(applied));
-        return Classified<Disorder>({kind, {applied.node, evidence}});
+        return Suspected({kind, {applied.node, evidence}});
     };
     if (before != nullptr && before->what == witness::applySnapshot)
-        return tell(before->index < applier.highest ? Disorder::OldSnapshot : Disorder::Overtaken);
+        return tell(before->index < applier.highest ? Code("old-snapshot-applied")
+                                                    : Code("snapshot-overtakes-entries"));
     const Rpc* installed = inquiry.lastRpc([&](const Rpc& rpc) {
         return rpc.kind == Rpc::Kind::Snapshot && rpc.to == applied.node && rpc.delivered > started
             && rpc.delivered < applied.at && rpc.last.index.next() == applied.index;
@@ -132,20 +117,21 @@ Classified<Disorder> classifyDisorder(const Inquiry& inquiry, const Applier& app
     if (installed != nullptr) {
         evidence.push_back(
             says::sentSnapshot({installed->sent.n}, installed->from, installed->to, installed->last.index));
-        return tell(applied.index > applier.highest ? Disorder::SnapshotSkipped : Disorder::OldSnapshot);
+        return tell(applied.index > applier.highest ? Code("snapshot-not-applied")
+                                                    : Code("old-snapshot-applied"));
     }
     if (before == nullptr && applier.snapshot == nullptr)
-        return tell(Disorder::WrongIndex);
+        return tell(Code("apply-index-off"));
     if (before == nullptr)
         return tell(applied.index == applier.highest || applied.index == applier.highest + 2
-                        ? Disorder::OffByOne
-                        : Disorder::NotRestored);
+                        ? Code("snapshot-off-by-one")
+                        : Code("lastapplied-not-restored"));
     // The order was right up to the node's first snapshot, and is one off from then on.
     if (const Sighting* snapshot = inquiry.snapshotOf(applied.node, applied.at); snapshot != nullptr
         && inquiry.snapshotOf(applied.node, before->at) == nullptr
         && (applied.index == before->index || applied.index == before->index + 2)) {
         evidence.push_back(toldSnapshot(*snapshot));
-        return tell(Disorder::OffByOne);
+        return tell(Code("snapshot-off-by-one"));
     }
     const auto wasSentFor = [&](Index index) {
         return std::ranges::any_of(inquiry.ledger.entries, [&](const auto& entry) {
@@ -153,11 +139,11 @@ Classified<Disorder> classifyDisorder(const Inquiry& inquiry, const Applier& app
         });
     };
     // The tester may submit one command several times in a row.
-    return tell(wasSentFor(before->index.next()) && !wasSentFor(applied.index) ? Disorder::WrongIndex
-                                                                               : Disorder::Concurrent);
+    return tell(wasSentFor(before->index.next()) && !wasSentFor(applied.index) ? Code("apply-index-off")
+                                                                               : Code("several-appliers"));
 }
 
-Classified<Disorder> examineOrder(const Inquiry& inquiry)
+Suspected examineOrder(const Inquiry& inquiry)
 {
     const Violation* violation = inquiry.firstViolation("applied-out-of-order");
     const Complaint& complaint = inquiry.complaint;
@@ -183,36 +169,13 @@ Classified<Disorder> examineOrder(const Inquiry& inquiry)
                 && started == inquiry.startOf(seen.node, inquiry.end);
         if (!isSnapshot && seen.index != expected && isNamed) {
             auto found = classifyDisorder(inquiry, applier, seen);
-            found->second.explains = violation != nullptr ? violation->at.n : 0;
+            found->detection.explains = violation != nullptr ? violation->at.n : 0;
             return found;
         }
         applier.before = &seen;
         applier.highest = isSnapshot ? applier.highest : std::max(applier.highest, seen.index);
     }
     return std::nullopt;
-}
-
-// The tester of 2025 checks what a killed Raft sends against the server that has replaced it. The recording has nothing
-// from a killed Raft, but shows that its successor has not sent that index.
-Detected detectApplyAfterKill(const Inquiry& inquiry)
-{
-    const NodeId& node = inquiry.complaint.node;
-    if (node.isEmpty() || !isRunning(inquiry.evidence.state.node(node)))
-        return std::nullopt;
-    const Mark started = inquiry.startOf(node, inquiry.end);
-    const Sighting* before = nullptr;
-    Index highest;
-    for (const Sighting* applied : inquiry.all(witness::apply)) {
-        if (applied->node == node && applied->at < started)
-            before = applied;
-        else if (applied->node == node)
-            highest = std::max(highest, applied->index);
-    }
-    if (before == nullptr || std::max(before->index, highest.next()) > inquiry.complaint.index)
-        return std::nullopt;
-    return {{node,
-             {toldApply(*before), says::restarted({started.n}, node),
-              says::appliedAtMost({inquiry.end.n}, node, highest)}}};
 }
 
 // The tester of 2025 and later objects to the snapshot itself.
@@ -228,126 +191,13 @@ Detected detectOldSnapshot(const Inquiry& inquiry)
 
 } // namespace
 
-Causes applyingCauses()
+Examiners applyingExaminers()
 {
-    using raft::Rule;
-    using raft::cite::paper;
-    const auto unapplied = [](Unapplied kind) { return when(kind, examineAppliers); };
-    const auto disorder = [](Disorder kind) { return when(kind, examineOrder); };
     return {
-        {"command-not-valid",
-         Step::Apply,
-         noProgress,
-         unapplied(Unapplied::Invalid),
-         RAFT_TRANSLATE_NOOP("ui::why", "CommandValid is not set in the ApplyMsg."),
-         {},
-         {},
-         "03-replicate-commit-apply"},
-        {"start-index-off",
-         Step::Apply,
-         noProgress,
-         unapplied(Unapplied::StartIndex),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "Start() returns a wrong index. The tester expects the first command at index "
-                             "1, and no entries but its own."),
-         {},
-         {},
-         "03-replicate-commit-apply"},
-        {"start-index-off", Step::Apply, {Complaint::WrongIndex}, detectWrongStartIndex},
-        {"apply-index-off",
-         Step::Apply,
-         noProgress,
-         unapplied(Unapplied::ApplyIndex),
-         RAFT_TRANSLATE_NOOP(
-             "ui::why",
-             "the applier takes a wrong entry, or reports a wrong CommandIndex (Figure 2, All Servers)."),
-         paper("5.3"),
-         {},
-         "03-replicate-commit-apply"},
-        {"lastapplied-not-restored",
-         Step::Apply,
-         noProgress,
-         unapplied(Unapplied::AfterRestart),
-         RAFT_TRANSLATE_NOOP(
-             "ui::why", "lastApplied or commitIndex does not begin at the snapshot's index after a restart."),
-         paper("7"),
-         {},
-         "26-snapshots"},
-        {"applier-stuck",
-         Step::Apply,
-         noProgress,
-         unapplied(Unapplied::Everywhere),
-         RAFT_TRANSLATE_NOOP(
-             "ui::why",
-             "nothing applies committed entries, or the applier is not woken (Figure 2, All Servers)."),
-         paper("5.3"),
-         {},
-         "03-replicate-commit-apply"},
-        {"follower-does-not-apply", Step::Apply, noProgress, unapplied(Unapplied::OnFollower),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "the follower ignores leaderCommit, or does not wake its applier (Figure 2, "
-                             "AppendEntries rule 5)."),
-         paper("5.3"), Rule::CommitWithinMatch, "03-replicate-commit-apply"},
-        {"leader-does-not-apply",
-         Step::Apply,
-         noProgress,
-         unapplied(Unapplied::OnLeader),
-         RAFT_TRANSLATE_NOOP(
-             "ui::why",
-             "the leader does not wake its applier when it advances commitIndex (Figure 2, All Servers)."),
-         paper("5.3"),
-         {},
-         "03-replicate-commit-apply"},
-        {"old-snapshot-applied",
-         Step::Apply,
-         anyVerdict,
-         disorder(Disorder::OldSnapshot),
-         RAFT_TRANSLATE_NOOP(
-             "ui::why", "a snapshot is installed although it is older than the applied entries (Figure 13)."),
-         paper("7"),
-         {},
-         "26-snapshots"},
-        {"old-snapshot-applied", Step::Apply, {Complaint::BadSnapshot}, detectOldSnapshot},
-        {"snapshot-overtakes-entries",
-         Step::Apply,
-         anyVerdict,
-         disorder(Disorder::Overtaken),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "a snapshot and entries reach applyCh out of order, or lastApplied is not set "
-                             "to the snapshot's index."),
-         paper("7"),
-         {},
-         "26-snapshots"},
-        {"snapshot-not-applied",
-         Step::Apply,
-         anyVerdict,
-         disorder(Disorder::SnapshotSkipped),
-         RAFT_TRANSLATE_NOOP(
-             "ui::why",
-             "an installed snapshot is not sent on applyCh before the entries after it (Figure 13)."),
-         paper("7"),
-         {},
-         "26-snapshots"},
-        {"applies-after-kill",
-         Step::Apply,
-         {Complaint::OutOfOrder},
-         detectApplyAfterKill,
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "the killed Raft goes on sending on applyCh, and the tester takes that for the "
-                             "new one's. Check killed() before each send.")},
-        {"snapshot-off-by-one", Step::Apply, anyVerdict, disorder(Disorder::OffByOne)},
-        {"apply-index-off", Step::Apply, anyVerdict, disorder(Disorder::WrongIndex)},
-        {"lastapplied-not-restored", Step::Apply, anyVerdict, disorder(Disorder::NotRestored)},
-        {"several-appliers",
-         Step::Apply,
-         anyVerdict,
-         disorder(Disorder::Concurrent),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "several goroutines send on applyCh, or lastApplied is updated wrongly (Figure "
-                             "2, All Servers)."),
-         paper("5.3"),
-         {},
-         "03-replicate-commit-apply"},
+        {noProgress, examineAppliers},
+        {{Complaint::WrongIndex}, as("start-index-off", detectWrongStartIndex)},
+        {anyVerdict, examineOrder},
+        {{Complaint::BadSnapshot}, as("old-snapshot-applied", detectOldSnapshot)},
     };
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Nodes that stop answering, and what their stacks show.
-#include "raftcore/outside/diagnosis/cause.h"
 #include "raftcore/outside/diagnosis/claimkinds.h"
+#include "raftcore/outside/diagnosis/suspicion.h"
 #include "raftcore/trace/observe/keyvaluewitness.h"
 
 #include <algorithm>
@@ -90,7 +90,7 @@ Detection Stacks::detection(std::vector<Claim> evidence, const Sighting* at) con
         evidence.push_back(says::waitsForLock({waiter->at.n}, node, waiter->text));
     if (silence)
         evidence.push_back(*silence);
-    return {node, std::move(evidence), false, at != nullptr ? parsePlace(at->text) : std::nullopt};
+    return {node, std::move(evidence), Bearing::Direct, at != nullptr ? parsePlace(at->text) : std::nullopt};
 }
 
 // A cycle of locks takes two goroutines, at different places, that each hold one and want another.
@@ -162,7 +162,7 @@ Detected detectLockedWait(const Stacks& stacks, const Sighting* holder)
         return std::nullopt;
     Detection detection =
         stacks.detection({says::holdsAndWaits({holder->at.n}, stacks.node, holder->text)}, holder);
-    detection.isOver = !stacks.isStuck; // one sample does not show that the wait is long
+    detection.bearing = weakIf(!stacks.isStuck); // one sample does not show that the wait is long
     return detection;
 }
 
@@ -217,7 +217,7 @@ Detected detectBlockedMake(const Inquiry& inquiry)
         return std::nullopt;
     return {{making->node,
              {says::isInMake({making->at.n}, making->node, making->text)},
-             false,
+             Bearing::Direct,
              parsePlace(making->text)}};
 }
 
@@ -240,64 +240,28 @@ Detected detectSilentTester(const Inquiry& inquiry)
         || !inquiry.evidence.run.knows(raft::trace::Known::Applies) || !inquiry.all(witness::answer).empty()
         || !inquiry.all(witness::clerkReturn).empty())
         return std::nullopt;
-    return {{{}, {says::leftDown({last.n, inquiry.end.n}, down, inquiry.since(last))}}};
+    return {{.node = {},
+             .evidence = {says::leftDown({last.n, inquiry.end.n}, down, inquiry.since(last))},
+             .text = Tr::tr("Make or Kill() does not return. Neither may send on applyCh, or wait for a "
+                            "goroutine that does.")}};
 }
 
 } // namespace
 
-Causes blockingCauses()
+Examiners blockingExaminers()
 {
     return {
-        {"restart-blocked", Step::Running, standstill, detectBlockedMake,
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "Make does not return. Nobody reads applyCh until it has, so send and wait only "
-                             "in goroutines.")},
-        {"restart-blocked",
-         Step::Running,
-         {Complaint::TimedOut},
-         detectSilentTester,
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "Make or Kill() does not return. Neither may send on applyCh, or wait for a "
-                             "goroutine that does.")},
-        {"lock-taken-twice", Step::Running, standstill, holding("relock", says::relocks),
-         RAFT_TRANSLATE_NOOP(
-             "ui::why",
-             "a function that locks is called with the lock held. Go's mutexes are not reentrant.")},
-        {"lock-held-during-apply",
-         Step::Running,
-         standstill,
-         inStacks(detectLockedApply),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "the lock is held while sending on applyCh, and the receiver calls back into "
-                             "Raft. Unlock before you send."),
-         {},
-         {},
-         "03-replicate-commit-apply"},
-        {"lock-held-during-rpc",
-         Step::Running,
-         standstill,
-         holding("rpc", says::holdsAndCalls),
-         RAFT_TRANSLATE_NOOP(
-             "ui::why", "the lock is held during an RPC, which can take seconds. Unlock before you call."),
-         {},
-         {},
-         "27-slow-and-fast"},
-        {"lock-held-while-waiting", Step::Running, standstill, inStacks(detectLockedWait),
-         RAFT_TRANSLATE_NOOP(
-             "ui::why",
-             "the lock is held while waiting for a goroutine that may need it. Unlock before you wait.")},
-        {"lock-order", Step::Running, standstill, holding("lock", says::holdsAndLocks),
-         RAFT_TRANSLATE_NOOP("ui::why", "two locks are taken in different orders.")},
-        {"endless-loop", Step::Running, standstill, holding("running", says::holdsAndRuns),
-         RAFT_TRANSLATE_NOOP("ui::why", "a loop does not end while it holds the lock.")},
-        {"lock-never-released", Step::Running, standstill, inStacks(detectLeakedLock),
-         RAFT_TRANSLATE_NOOP("ui::why", "a path leaves a function or a loop without unlocking.")},
-        {"handler-blocked", Step::Running, standstill, inStacks(detectBlockedHandler),
-         RAFT_TRANSLATE_NOOP("ui::why", "a handler waits for a goroutine that has ended or is busy.")},
-        {"stopped-answering", Step::Running, standstill, inStacks(detectSilentNode),
-         RAFT_TRANSLATE_NOOP(
-             "ui::why",
-             "a deadlock. Look for a lock that is held during an RPC or while sending on applyCh.")},
+        {standstill, as("restart-blocked", detectBlockedMake)},
+        {{Complaint::TimedOut}, as("restart-blocked", detectSilentTester)},
+        {standstill, as("lock-taken-twice", holding("relock", says::relocks))},
+        {standstill, as("lock-held-during-apply", inStacks(detectLockedApply))},
+        {standstill, as("lock-held-during-rpc", holding("rpc", says::holdsAndCalls))},
+        {standstill, as("lock-held-while-waiting", inStacks(detectLockedWait))},
+        {standstill, as("lock-order", holding("lock", says::holdsAndLocks))},
+        {standstill, as("endless-loop", holding("running", says::holdsAndRuns))},
+        {standstill, as("lock-never-released", inStacks(detectLeakedLock))},
+        {standstill, as("handler-blocked", inStacks(detectBlockedHandler))},
+        {standstill, as("stopped-answering", inStacks(detectSilentNode))},
     };
 }
 

@@ -11,288 +11,196 @@ namespace ui::why::observed::says {
 // ------------------------------------------------------------ blocking
 
 inline constexpr ClaimKind<NodeId, NodeId, Duration> unanswered{
-    "unanswered",
     RAFT_TRANSLATE_NOOP("ui::why", "%1 has left a request from %2 unanswered for %3.")}; // request, to
 inline constexpr ClaimKind<NodeId, std::string> relocks{
-    "relocks", RAFT_TRANSLATE_NOOP("ui::why", "%1 waits at %2 for a lock that the same goroutine holds.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 waits at %2 for a lock that the same goroutine holds."), true};
 inline constexpr ClaimKind<NodeId, std::string> holdsAndSends{
-    "holds-and-sends",
-    RAFT_TRANSLATE_NOOP("ui::why", "%1 holds its lock at %2 while it sends on a channel.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 holds its lock at %2 while it sends on a channel."), true};
 inline constexpr ClaimKind<NodeId, std::string> holdsAndCalls{
-    "holds-and-calls", RAFT_TRANSLATE_NOOP("ui::why", "%1 holds its lock at %2 while it waits for a reply.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 holds its lock at %2 while it waits for a reply."), true};
 inline constexpr ClaimKind<NodeId, std::string> holdsAndWaits{
-    "holds-and-waits",
-    RAFT_TRANSLATE_NOOP("ui::why", "%1 holds its lock at %2 while it waits for a channel or a timer.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 holds its lock at %2 while it waits for a channel or a timer."), true};
 inline constexpr ClaimKind<NodeId, std::string> holdsAndLocks{
-    "holds-and-locks", RAFT_TRANSLATE_NOOP("ui::why", "%1 holds one lock at %2 while it waits for another.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 holds one lock at %2 while it waits for another."), true};
 inline constexpr ClaimKind<NodeId, std::string> holdsAndRuns{
-    "holds-and-runs",
-    RAFT_TRANSLATE_NOOP("ui::why", "%1 holds its lock at %2, and is not waiting for anything.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 holds its lock at %2, and is not waiting for anything."), true};
 inline constexpr ClaimKind<NodeId, std::string> waitsForLock{
-    "waits-for-lock", RAFT_TRANSLATE_NOOP("ui::why", "A goroutine of %1 waits for a lock at %2.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "A goroutine of %1 waits for a lock at %2."), true};
 inline constexpr ClaimKind<NodeId, std::string> waitsToSend{
-    "waits-to-send", RAFT_TRANSLATE_NOOP("ui::why", "A goroutine of %1 waits to send on a channel at %2.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "A goroutine of %1 waits to send on a channel at %2."), true};
 inline constexpr ClaimKind<NodeId, std::string> isInMake{
-    "is-in-make", RAFT_TRANSLATE_NOOP("ui::why", "%1 is still in Make, at %2.")};
-inline constexpr ClaimKind<Nodes, Duration> leftDown{
-    "left-down",
-    RAFT_TRANSLATE_NOOP(
-        "ui::why",
-        "For the last %2, the tester asked no node anything, and did not restart %1.")}; // from, to
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 is still in Make, at %2."), true};
+inline constexpr ClaimKind<Nodes, Duration> leftDown{RAFT_TRANSLATE_NOOP(
+    "ui::why", "For the last %2, the tester asked no node anything, and did not restart %1.")}; // from, to
 inline constexpr ClaimKind<std::string> mayKeepLock{
-    "may-keep-lock",
-    RAFT_TRANSLATE_NOOP("ui::why", "A function or a loop can be left without unlocking at %1.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "A function or a loop can be left without unlocking at %1."), true};
 
 // ------------------------------------------------------------ the step that was missing
 
-inline constexpr ClaimKind<Nodes, Duration> noLeader{
-    "no-leader",
-    RAFT_TRANSLATE_NOOP("ui::why",
-                        "%1 could reach each other, but heard from no leader for %2.")}; // from, to
+inline constexpr ClaimKind<Nodes, Duration> noLeader{RAFT_TRANSLATE_NOOP(
+    "ui::why", "%1 could reach each other, but heard from no leader for %2.")}; // from, to
 inline constexpr ClaimKind<Count, Duration> leadersElected{
-    "leaders-elected",
     RAFT_TRANSLATE_NOOP("ui::why", "Leaders were elected %1 times in the last %2.")}; // from, to
 inline constexpr ClaimKind<Nodes, Index, Duration> neverAcknowledged{
-    "never-acknowledged",
     RAFT_TRANSLATE_NOOP("ui::why", "%1 did not acknowledge entry %2 in the last %3.")}; // from, to
 inline constexpr ClaimKind<NodeId, Index, Term> neverAnnounced{
-    "never-announced",
     RAFT_TRANSLATE_NOOP("ui::why", "The leader %1 never announced the commit of entry %2 in term %3.")};
 inline constexpr ClaimKind<Nodes, Command, Index> neverApplied{
-    "never-applied", RAFT_TRANSLATE_NOOP("ui::why", "The tester never got %2 at index %3 from %1.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "The tester never got %2 at index %3 from %1.")};
 inline constexpr ClaimKind<Nodes, Duration> connected{
-    "connected",
     RAFT_TRANSLATE_NOOP("ui::why", "For the last %2, these nodes could reach each other: %1.")}; // from, to
 
 // ------------------------------------------------------------ elections
 
 inline constexpr ClaimKind<Nodes, Duration> noElection{
-    "no-election", RAFT_TRANSLATE_NOOP("ui::why", "%1 started no election for %2.")}; // from, to
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 started no election for %2.")}; // from, to
 inline constexpr ClaimKind<NodeId, Term> askedForVotes{
-    "asked-for-votes", RAFT_TRANSLATE_NOOP("ui::why", "%1 started an election for term %2.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 started an election for term %2.")};
 inline constexpr ClaimKind<NodeId, Term> neverAskedForVotes{
-    "never-asked-for-votes", RAFT_TRANSLATE_NOOP("ui::why", "%1 had not asked for votes in term %2.")}; // to
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 had not asked for votes in term %2.")}; // to
 inline constexpr ClaimKind<NodeId, Index, Term> statedLog{
-    "stated-log",
     RAFT_TRANSLATE_NOOP("ui::why", "The RequestVote of %1 says that its log ends at index %2 (term %3).")};
 // A recording has index 0 and term 0 for any position whose term is 0 or less, whatever numbers were sent.
 inline constexpr ClaimKind<NodeId> statedNoLog{
-    "stated-no-log",
     RAFT_TRANSLATE_NOOP("ui::why", "The RequestVote of %1 names no last entry, as if its log were empty.")};
-inline constexpr ClaimKind<NodeId, Term> hadNoEntryOf{
-    "had-no-entry-of",
-    RAFT_TRANSLATE_NOOP("ui::why", "%1 had neither led term %2 nor been sent an entry of it.")}; // to
-inline constexpr ClaimKind<NodeId, NodeId, Term, Duration> askedLate{
-    "asked-late",
-    RAFT_TRANSLATE_NOOP("ui::why",
-                        "In term %3, %1 did not ask %2 for its vote within %4.")}; // first request, to
+inline constexpr ClaimKind<NodeId, NodeId, Term, Duration> askedLate{RAFT_TRANSLATE_NOOP(
+    "ui::why", "In term %3, %1 did not ask %2 for its vote within %4.")}; // first request, to
 inline constexpr ClaimKind<Count, Duration> elections{
-    "elections",
     RAFT_TRANSLATE_NOOP("ui::why", "%1 elections began within %2.")}; // the first request of each
-inline constexpr ClaimKind<Count, Duration> ties{
-    "ties",
-    RAFT_TRANSLATE_NOOP(
-        "ui::why",
-        "In %1 terms, two candidates started within %2 of each other.")}; // the first request of each
+inline constexpr ClaimKind<Count, Duration> ties{RAFT_TRANSLATE_NOOP(
+    "ui::why", "In %1 terms, two candidates started within %2 of each other.")}; // the first request of each
 inline constexpr ClaimKind<NodeId, NodeId, Term> deniedVote{
-    "denied-vote", RAFT_TRANSLATE_NOOP("ui::why", "%1 denied %2 its vote in term %3.")}; // reply, request
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 denied %2 its vote in term %3.")}; // reply, request
 inline constexpr ClaimKind<NodeId, Count> deniedVotes{
-    "denied-votes",
     RAFT_TRANSLATE_NOOP("ui::why", "In that time, %1 denied its vote %2 times.")}; // each reply
 inline constexpr ClaimKind<NodeId, Term> hadNotVoted{
-    "had-not-voted", RAFT_TRANSLATE_NOOP("ui::why", "%1 had not voted in term %2.")}; // to
-inline constexpr ClaimKind<NodeId> hadNeverVoted{"had-never-voted",
-                                                 RAFT_TRANSLATE_NOOP("ui::why", "%1 had never voted.")}; // to
-inline constexpr ClaimKind<NodeId, Index, Term> hadNoNewerLog{
-    "had-no-newer-log",
-    RAFT_TRANSLATE_NOOP(
-        "ui::why", "The log of %1 was no more up to date than one that ends at index %2 (term %3).")}; // to
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 had not voted in term %2.")};                                     // to
+inline constexpr ClaimKind<NodeId> hadNeverVoted{RAFT_TRANSLATE_NOOP("ui::why", "%1 had never voted.")}; // to
+inline constexpr ClaimKind<NodeId, Index, Term> hadNoNewerLog{RAFT_TRANSLATE_NOOP(
+    "ui::why", "The log of %1 was no more up to date than one that ends at index %2 (term %3).")}; // to
 inline constexpr ClaimKind<NodeId, Term> gotVote{
-    "got-vote", RAFT_TRANSLATE_NOOP("ui::why", "%1 had got a vote in term %2.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 had got a vote in term %2.")};
 inline constexpr ClaimKind<NodeId, Term, Count> gotVotes{
-    "got-votes", RAFT_TRANSLATE_NOOP("ui::why", "The votes for %1 in term %2, with its own, came to %3.")};
-inline constexpr ClaimKind<NodeId, Term, Duration> wonInSilence{
-    "won-in-silence",
-    RAFT_TRANSLATE_NOOP(
-        "ui::why",
-        "%1 had a majority of the votes in term %2, and sent no AppendEntries for %3.")}; // from, to
+    RAFT_TRANSLATE_NOOP("ui::why", "The votes for %1 in term %2, with its own, came to %3.")};
+inline constexpr ClaimKind<NodeId, Term, Duration> wonInSilence{RAFT_TRANSLATE_NOOP(
+    "ui::why", "%1 had a majority of the votes in term %2, and sent no AppendEntries for %3.")}; // from, to
 inline constexpr ClaimKind<NodeId, NodeId> awaitedReply{
-    "awaited-reply",
     RAFT_TRANSLATE_NOOP("ui::why", "%1 was still without a reply to a request to %2.")}; // request, to
 inline constexpr ClaimKind<NodeId, Term> heardOfTerm{
-    "heard-of-term", RAFT_TRANSLATE_NOOP("ui::why", "%1 had heard of term %2.")}; // the delivery
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 had heard of term %2.")}; // the delivery
 
 // ------------------------------------------------------------ leaders
 
 inline constexpr ClaimKind<NodeId, Term> led{
-    "led", RAFT_TRANSLATE_NOOP("ui::why", "%1 sent a request as the leader of term %2.")};
-inline constexpr ClaimKind<NodeId, Term, Duration> stillLed{
-    "still-led",
-    RAFT_TRANSLATE_NOOP(
-        "ui::why", "%3 later, %1 still acted as the leader of term %2.")}; // its request or Start(), from
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 sent a request as the leader of term %2.")};
 inline constexpr ClaimKind<NodeId, NodeId, Duration> sentNothing{
-    "sent-nothing", RAFT_TRANSLATE_NOOP("ui::why", "The leader %1 sent %2 nothing for %3.")}; // from, to
+    RAFT_TRANSLATE_NOOP("ui::why", "The leader %1 sent %2 nothing for %3.")}; // from, to
 inline constexpr ClaimKind<NodeId, Duration, NodeId> timedOutEarly{
-    "timed-out-early",
     RAFT_TRANSLATE_NOOP("ui::why",
                         "%1 started an election only %2 after a request of the leader %3 had "
                         "reached it.")}; // its request, the delivery
 inline constexpr ClaimKind<NodeId, Term> claimedToLead{
-    "claimed-to-lead", RAFT_TRANSLATE_NOOP("ui::why", "%1 told the tester that it leads term %2.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 told the tester that it leads term %2.")};
 inline constexpr ClaimKind<NodeId> claimedToFollow{
-    "claimed-to-follow", RAFT_TRANSLATE_NOOP("ui::why", "%1 told the tester that it does not lead.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 told the tester that it does not lead.")};
 inline constexpr ClaimKind<NodeId, Term> reportedTerm{
-    "reported-term", RAFT_TRANSLATE_NOOP("ui::why", "%1 told the tester that its term is %2.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 told the tester that its term is %2.")};
 
 // ------------------------------------------------------------ replication
 
 inline constexpr ClaimKind<NodeId, Index, Term> sentPrevious{
-    "sent-previous",
     RAFT_TRANSLATE_NOOP("ui::why", "The leader %1 sent prevLogIndex %2 with prevLogTerm %3.")};
-inline constexpr ClaimKind<NodeId> sentNoPrevious{
-    "sent-no-previous",
-    RAFT_TRANSLATE_NOOP("ui::why",
-                        "The leader %1 sent a request whose prevLogIndex and prevLogTerm name no entry.")};
+inline constexpr ClaimKind<NodeId> sentNoPrevious{RAFT_TRANSLATE_NOOP(
+    "ui::why", "The leader %1 sent a request whose prevLogIndex and prevLogTerm name no entry.")};
 inline constexpr ClaimKind<Index, Term> noSuchEntry{
-    "no-such-entry",
     RAFT_TRANSLATE_NOOP("ui::why", "No node ever started or sent an entry with index %1 and term %2.")};
 inline constexpr ClaimKind<NodeId, Command, Index> sentCommand{
-    "sent-command", RAFT_TRANSLATE_NOOP("ui::why", "The leader %1 sent %2 for index %3.")};
-inline constexpr ClaimKind<NodeId, Term> sentDisordered{
-    "sent-disordered",
-    RAFT_TRANSLATE_NOOP("ui::why",
-                        "%1 sent a request of term %2 with entries whose terms fall, or exceed that term.")};
-inline constexpr ClaimKind<NodeId, std::string> sentUnreadable{"sent-unreadable",
-                                                               RAFT_TRANSLATE_NOOP("ui::why", "%1 sent %2")};
+    RAFT_TRANSLATE_NOOP("ui::why", "The leader %1 sent %2 for index %3.")};
+inline constexpr ClaimKind<NodeId, Term> sentDisordered{RAFT_TRANSLATE_NOOP(
+    "ui::why", "%1 sent a request of term %2 with entries whose terms fall, or exceed that term.")};
+inline constexpr ClaimKind<NodeId, std::string> sentUnreadable{RAFT_TRANSLATE_NOOP("ui::why", "%1 sent %2")};
 inline constexpr ClaimKind<std::string> lacksField{
-    "lacks-field", RAFT_TRANSLATE_NOOP("ui::why", "That message has no field %1.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "That message has no field %1.")};
 inline constexpr ClaimKind<NodeId, Index> rejected{
-    "rejected", RAFT_TRANSLATE_NOOP("ui::why", "%1 rejected prevLogIndex %2.")}; // reply
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 rejected prevLogIndex %2.")}; // reply
 inline constexpr ClaimKind<NodeId, Index, Term> acknowledged{
-    "acknowledged", RAFT_TRANSLATE_NOOP("ui::why", "%1 had acknowledged entry %2 (term %3).")}; // reply
-inline constexpr ClaimKind<NodeId, Index, Index> acceptedUpTo{
-    "accepted-up-to",
-    RAFT_TRANSLATE_NOOP("ui::why",
-                        "%1 accepted a request with leaderCommit %2 that ended at index %3.")}; // reply
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 had acknowledged entry %2 (term %3).")}; // reply
+inline constexpr ClaimKind<NodeId, Index, Index> acceptedUpTo{RAFT_TRANSLATE_NOOP(
+    "ui::why", "%1 accepted a request with leaderCommit %2 that ended at index %3.")}; // reply
 inline constexpr ClaimKind<NodeId, Count> retriedInVain{
-    "retried-in-vain",
     RAFT_TRANSLATE_NOOP("ui::why",
                         "After a rejection by %1, leaders sent it %2 more requests with a prevLogIndex that "
                         "was no lower, and never a lower one in that term.")}; // each request
-inline constexpr ClaimKind<NodeId, Count, Duration, Index, Index> loweredSlowly{
-    "lowered-slowly",
-    RAFT_TRANSLATE_NOOP(
-        "ui::why", "%1 rejected %2 requests in %3, and prevLogIndex fell only from %4 to %5.")}; // each reply
+inline constexpr ClaimKind<NodeId, Count, Duration, Index, Index> loweredSlowly{RAFT_TRANSLATE_NOOP(
+    "ui::why", "%1 rejected %2 requests in %3, and prevLogIndex fell only from %4 to %5.")}; // each reply
 inline constexpr ClaimKind<NodeId, NodeId, Index, Duration> neverSentEntry{
-    "never-sent-entry",
     RAFT_TRANSLATE_NOOP("ui::why", "The leader %1 did not send %2 entry %3 in the last %4.")}; // from, to
-inline constexpr ClaimKind<Count> resent{
-    "resent",
-    RAFT_TRANSLATE_NOOP(
-        "ui::why", "%1 requests repeated entries that their receiver had acknowledged.")}; // each request
+inline constexpr ClaimKind<Count> resent{RAFT_TRANSLATE_NOOP(
+    "ui::why", "%1 requests repeated entries that their receiver had acknowledged.")}; // each request
 inline constexpr ClaimKind<NodeId, NodeId, Index, Count> sentRepeatedly{
-    "sent-repeatedly", RAFT_TRANSLATE_NOOP("ui::why", "%1 sent %2 entry %3 in %4 requests.")}; // each request
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 sent %2 entry %3 in %4 requests.")}; // each request
 inline constexpr ClaimKind<Count, Duration> requests{
-    "requests", RAFT_TRANSLATE_NOOP("ui::why", "The nodes sent %1 requests in the last %2.")}; // from, to
-inline constexpr ClaimKind<NodeId, Index, Duration> waitedToSend{
-    "waited-to-send",
-    RAFT_TRANSLATE_NOOP("ui::why",
-                        "After Start(), %1 waited %3 before it sent entry %2.")}; // Start(), request
+    RAFT_TRANSLATE_NOOP("ui::why", "The nodes sent %1 requests in the last %2.")}; // from, to
+inline constexpr ClaimKind<NodeId, Index, Duration> waitedToSend{RAFT_TRANSLATE_NOOP(
+    "ui::why", "After Start(), %1 waited %3 before it sent entry %2.")}; // Start(), request
 inline constexpr ClaimKind<NodeId, Index> handling{
-    "handling",
     RAFT_TRANSLATE_NOOP("ui::why", "%1 was handling a request with prevLogIndex %2.")}; // the delivery
 inline constexpr ClaimKind<NodeId, Index> handlingBallot{
-    "handling-ballot",
     RAFT_TRANSLATE_NOOP("ui::why", "%1 was handling a request with lastLogIndex %2.")}; // the delivery
-inline constexpr ClaimKind<NodeId, Index> handlingSnapshot{
-    "handling-snapshot",
-    RAFT_TRANSLATE_NOOP(
-        "ui::why", "When the program ended, %1 was handling a snapshot up to index %2.")}; // the delivery
+inline constexpr ClaimKind<NodeId, Index> handlingSnapshot{RAFT_TRANSLATE_NOOP(
+    "ui::why", "When the program ended, %1 was handling a snapshot up to index %2.")}; // the delivery
 inline constexpr ClaimKind<NodeId, Index> logEndedBy{
-    "log-ended-by", RAFT_TRANSLATE_NOOP("ui::why", "The log of %1 ended at index %2 or before.")}; // to
+    RAFT_TRANSLATE_NOOP("ui::why", "The log of %1 ended at index %2 or before.")}; // to
 
 // ------------------------------------------------------------ committing and applying
 
-inline constexpr ClaimKind<Index, Nodes> heldBy{
-    "held-by",
-    RAFT_TRANSLATE_NOOP(
-        "ui::why",
-        "With the leader, these nodes had acknowledged entry %1: %2.")}; // a request of the leader, to
+inline constexpr ClaimKind<Index, Nodes> heldBy{RAFT_TRANSLATE_NOOP(
+    "ui::why", "With the leader, these nodes had acknowledged entry %1: %2.")}; // a request of the leader, to
 inline constexpr ClaimKind<NodeId, Index> announcedCommit{
-    "announced-commit", RAFT_TRANSLATE_NOOP("ui::why", "%1 sent leaderCommit %2.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 sent leaderCommit %2.")};
 inline constexpr ClaimKind<NodeId, Index, Duration> stillAnnounced{
-    "still-announced",
     RAFT_TRANSLATE_NOOP("ui::why", "%3 later, %1 still sent leaderCommit %2.")}; // request, from
-inline constexpr ClaimKind<NodeId, Index> gotCommit{
-    "got-commit", RAFT_TRANSLATE_NOOP("ui::why", "%1 got a request with leaderCommit %2.")}; // the delivery
-inline constexpr ClaimKind<NodeId, Index> highestCommit{
-    "highest-commit",
-    RAFT_TRANSLATE_NOOP("ui::why", "The highest leaderCommit that had reached %1 was %2.")}; // to
 inline constexpr ClaimKind<NodeId, Command, Index> started{
-    "started", RAFT_TRANSLATE_NOOP("ui::why", "%1 took %2 in Start(), and returned index %3.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 took %2 in Start(), and returned index %3.")};
 inline constexpr ClaimKind<NodeId, Command, Index> applied{
-    "applied", RAFT_TRANSLATE_NOOP("ui::why", "%1 applied %2 at index %3.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 applied %2 at index %3.")};
 inline constexpr ClaimKind<NodeId, Index> appliedInvalid{
-    "applied-invalid",
     RAFT_TRANSLATE_NOOP("ui::why", "%1 sent entry %2 on applyCh with CommandValid false.")};
 inline constexpr ClaimKind<NodeId, Index> appliedAtMost{
-    "applied-at-most",
     RAFT_TRANSLATE_NOOP("ui::why", "Since its start, %1 had applied no entry after index %2.")}; // to
 
 // ------------------------------------------------------------ restarts and snapshots
 
-inline constexpr ClaimKind<NodeId> restarted{"restarted", RAFT_TRANSLATE_NOOP("ui::why", "%1 restarted.")};
-inline constexpr ClaimKind<NodeId> readNothing{
-    "read-nothing",
-    RAFT_TRANSLATE_NOOP("ui::why", "After the restart, %1 did not read its persister.")}; // from, to
-inline constexpr ClaimKind<NodeId> readEmpty{
-    "read-empty", RAFT_TRANSLATE_NOOP("ui::why", "The persister of %1 was empty at the restart.")};
-inline constexpr ClaimKind<NodeId, Count> readLog{
-    "read-log", RAFT_TRANSLATE_NOOP("ui::why", "The longest list that %1 read back had length %2.")};
-inline constexpr ClaimKind<NodeId, std::string> readNumbers{
-    "read-numbers",
-    RAFT_TRANSLATE_NOOP("ui::why",
-                        "%1 read back these values, with the length of each list in brackets: %2.")};
-inline constexpr ClaimKind<NodeId, Index> lacksNumber{
-    "lacks-number",
-    RAFT_TRANSLATE_NOOP("ui::why", "The number %2 is not among the values that %1 read back.")};
+inline constexpr ClaimKind<NodeId> restarted{RAFT_TRANSLATE_NOOP("ui::why", "%1 restarted.")};
 inline constexpr ClaimKind<NodeId, Bytes> readSnapshot{
-    "read-snapshot", RAFT_TRANSLATE_NOOP("ui::why", "%1 restarted with a snapshot of %2.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 restarted with a snapshot of %2.")};
 inline constexpr ClaimKind<NodeId, Count> savedLog{
-    "saved-log", RAFT_TRANSLATE_NOOP("ui::why", "The longest list that %1 saved had length %2.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "The longest list that %1 saved had length %2.")};
 inline constexpr ClaimKind<NodeId, Bytes> savedState{
-    "saved-state", RAFT_TRANSLATE_NOOP("ui::why", "%1 saved a Raft state of %2.")};
-inline constexpr ClaimKind<NodeId, Bytes> savedSnapshot{
-    "saved-snapshot", RAFT_TRANSLATE_NOOP("ui::why", "%1 saved its state with a snapshot of %2.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 saved a Raft state of %2.")};
 inline constexpr ClaimKind<NodeId> savedNoSnapshot{
-    "saved-no-snapshot", RAFT_TRANSLATE_NOOP("ui::why", "%1 saved its state without a snapshot.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 saved its state without a snapshot.")};
 inline constexpr ClaimKind<NodeId, Bytes, Index> tookSnapshot{
-    "took-snapshot", RAFT_TRANSLATE_NOOP("ui::why", "Snapshot() gave %1 a snapshot of %2 up to index %3.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "Snapshot() gave %1 a snapshot of %2 up to index %3.")};
 inline constexpr ClaimKind<NodeId, Bytes, Index> appliedSnapshot{
-    "applied-snapshot", RAFT_TRANSLATE_NOOP("ui::why", "%1 sent a snapshot of %2 with index %3 on applyCh.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 sent a snapshot of %2 with index %3 on applyCh.")};
 inline constexpr ClaimKind<NodeId, NodeId, Index> sentSnapshot{
-    "sent-snapshot", RAFT_TRANSLATE_NOOP("ui::why", "The leader %1 sent %2 a snapshot up to index %3.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "The leader %1 sent %2 a snapshot up to index %3.")};
 inline constexpr ClaimKind<NodeId, NodeId, Index, Count> resentSnapshot{
-    "resent-snapshot",
     RAFT_TRANSLATE_NOOP("ui::why",
                         "The leader %1 sent %2 the snapshot up to index %3 in %4 requests, which were all "
                         "accepted.")}; // each request
 inline constexpr ClaimKind<NodeId, Duration> sentNoSnapshot{
-    "sent-no-snapshot",
     RAFT_TRANSLATE_NOOP("ui::why", "No leader sent %1 a snapshot in the last %2.")}; // from, to
 inline constexpr ClaimKind<NodeId, Count> rejectedAfterSnapshot{
-    "rejected-after-snapshot",
     RAFT_TRANSLATE_NOOP("ui::why",
                         "%2 times, %1 accepted a snapshot and then rejected the request that begins at its "
                         "last index.")}; // each rejection
 
 // ------------------------------------------------------------ time
 
-inline constexpr ClaimKind<Duration> stalled{
-    "stalled",
-    RAFT_TRANSLATE_NOOP("ui::why",
-                        "Shortly before its end, the test did not get to run for %1.")}; // each stall
-inline constexpr ClaimKind<Duration> ranFor{"ran-for",
-                                            RAFT_TRANSLATE_NOOP("ui::why", "This test had run for %1.")};
+inline constexpr ClaimKind<Duration> stalled{RAFT_TRANSLATE_NOOP(
+    "ui::why", "Shortly before its end, the test did not get to run for %1.")}; // each stall
+inline constexpr ClaimKind<Duration> ranFor{RAFT_TRANSLATE_NOOP("ui::why", "This test had run for %1.")};
 
 } // namespace ui::why::observed::says

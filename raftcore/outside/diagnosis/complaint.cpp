@@ -99,7 +99,6 @@ Complaint parseComplaint(std::string message)
         const bool isOfCheck = message.find("\nreceived:\n") != std::string::npos;
         complaint.wanted = textBetween(message, isOfCheck ? "expected:\n" : "wanted:\n", "\n");
         complaint.got = textBetween(message, isOfCheck ? "\nreceived:\n" : "\n, got\n", "\n");
-        complaint.repeated = textBetween(message, "duplicate element ", " in Append result");
     }
     complaint.message = std::move(message);
     return complaint;

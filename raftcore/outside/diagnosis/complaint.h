@@ -32,7 +32,7 @@ struct Complaint {
         TooManyBytes,
         WrongResult, // of a key-value service
         // The test ended without a message of its own.
-        Panic,
+        Crash, // a panic or an exit
         Race,
         Violation,
         Unknown // a message that is not one of the course's
@@ -43,8 +43,8 @@ struct Complaint {
     std::string command{}; // that the tester waited for; a long one is cut off
     NodeId node{};         // that the message names
     Index index{};         // that the node applied
-    // Of a key-value test: the two values that it compared, or the part that it found twice in one.
-    std::string wanted{}, got{}, repeated{};
+    // Of a key-value test: the two values that it compared.
+    std::string wanted{}, got{};
 };
 
 Complaint parseComplaint(std::string message);
@@ -79,7 +79,7 @@ constexpr Complaints wrongCommand{Complaint::CommitWithoutMajority, Complaint::D
 constexpr Complaints anyFailure = standstill | wrongCommand
     | Complaints{Complaint::WrongLeader,  Complaint::OutOfOrder,  Complaint::WrongIndex,
                  Complaint::BadSnapshot,  Complaint::LogTooLarge, Complaint::TooManyRpcs,
-                 Complaint::TooManyBytes, Complaint::Panic};
+                 Complaint::TooManyBytes, Complaint::Crash};
 // For the cause of a violation, which is told wherever that violation is.
 constexpr Complaints anyVerdict = anyFailure | Complaints{Complaint::Passed, Complaint::Race};
 

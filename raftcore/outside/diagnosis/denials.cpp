@@ -1,6 +1,4 @@
 // SPDX-License-Identifier: MIT
-#include "raftcore/outside/diagnosis/denials.h"
-
 #include "raftcore/outside/diagnosis/claimkinds.h"
 #include "raftcore/outside/diagnosis/leaderless.h"
 #include "raftcore/outside/diagnosis/progress.h"
@@ -51,9 +49,7 @@ bool hasSavedNobody(const Inquiry& inquiry, const Rpc& request)
     return negativesBefore(request.answered) > negativesBefore(request.delivered);
 }
 
-enum class Denial : std::uint8_t { OfEveryone, ForLog, ForOldVote };
-
-Classified<Denial> examineDenials(const Inquiry& inquiry)
+Suspected examineDenials(const Inquiry& inquiry)
 {
     const std::optional<Period> period = leaderlessPeriod(inquiry);
     Rpcs denials;
@@ -65,13 +61,13 @@ Classified<Denial> examineDenials(const Inquiry& inquiry)
     }
     if (denials.size() < 2) // a single one may be a voter that still trusts its leader
         return std::nullopt;
-    const auto tell = [&](Denial kind, const Rpc& rpc) {
-        return Classified<Denial>(
+    const auto tell = [&](Code kind, const Rpc& rpc) {
+        return Suspected(
             {kind,
              {rpc.to,
               {says::deniedVote({rpc.answered.n, rpc.sent.n}, rpc.to, rpc.from, rpc.term),
-               kind == Denial::OfEveryone ? says::hadNeverVoted({rpc.answered.n}, rpc.to)
-                                          : says::hadNotVoted({rpc.answered.n}, rpc.to, rpc.term),
+               kind == Code("denies-every-vote") ? says::hadNeverVoted({rpc.answered.n}, rpc.to)
+                                                 : says::hadNotVoted({rpc.answered.n}, rpc.to, rpc.term),
                toldBallot(rpc),
                says::hadNoNewerLog({rpc.answered.n}, rpc.to, rpc.last.index, rpc.last.term)}}});
     };
@@ -79,14 +75,14 @@ Classified<Denial> examineDenials(const Inquiry& inquiry)
     const Rpc* first = inquiry.ledger.rpcs.front().isBallot() ? &inquiry.ledger.rpcs.front() : nullptr;
     if (first != nullptr && inquiry.lastRpc([](const Rpc& rpc) { return rpc.isAccepted; }) == nullptr
         && first->isRejected() && isGroundless(inquiry, *first))
-        return tell(Denial::OfEveryone, *first);
+        return tell("denies-every-vote", *first);
     const Rpc& last = *denials.back();
     const bool wereAllShorter = std::ranges::all_of(denials, [&](const Rpc* rpc) {
         return rpc->last.index < inquiry.logEndOf(rpc->to, rpc->answered).index;
     });
     const bool blamesLog = !last.last.index.isZero()
         && (wereAllShorter || hasChangedVote(inquiry) || hasSavedNobody(inquiry, last));
-    return tell(blamesLog ? Denial::ForLog : Denial::ForOldVote, last);
+    return tell(blamesLog ? Code("denies-up-to-date-log") : Code("vote-not-cleared"), last);
 }
 
 // Whether some node has started an election so soon after a denial that this cannot have reset its timer.
@@ -141,48 +137,6 @@ Detected detectIdleFavorite(const Inquiry& inquiry, const Leaderless& period)
     return std::nullopt;
 }
 
-// A node that was told of a term must go beyond it in its next election.
-Detected findLowTerm(const Inquiry& inquiry, const Leaderless& period, bool byDenial)
-{
-    // The widest gap between the two terms shows it best.
-    Detected found;
-    std::uint64_t widest = 0;
-    for (const Rpcs& asked : period.candidacies) {
-        const Rpc& own = *asked.front();
-        for (const Rpc* rpc : own.kind == Rpc::Kind::Vote ? inquiry.recent : Rpcs()) {
-            const bool isRequest = rpc->to == own.from && rpc->kind != Rpc::Kind::PreVote && rpc->answered;
-            const bool isDenial = isRequest && rpc->isBallot() && rpc->isRejected();
-            const Mark told = isRequest                      ? rpc->delivered
-                : rpc->from == own.from && rpc->isRejected() ? rpc->returned
-                                                             : Mark();
-            const Term term = isRequest ? rpc->term : rpc->replyTerm;
-            if (isDenial != byDenial || !told || term < own.term
-                || own.sent.t - told.t < threshold::scheduling
-                || (isRequest && own.sent.t - rpc->answered.t < threshold::scheduling)
-                || inquiry.wasStalled(told.t, own.sent.t))
-                continue;
-            if (found && term.value() - own.term.value() <= widest)
-                continue;
-            widest = term.value() - own.term.value();
-            found = {own.from,
-                     {isDenial ? says::deniedVote({rpc->answered.n, rpc->sent.n}, own.from, rpc->from, term)
-                               : says::heardOfTerm({told.n}, own.from, term),
-                      says::askedForVotes({own.sent.n}, own.from, own.term)}};
-        }
-    }
-    return found;
-}
-
-Detected detectTermKeptByDenial(const Inquiry& inquiry, const Leaderless& period)
-{
-    return findLowTerm(inquiry, period, true);
-}
-
-Detected detectTermKept(const Inquiry& inquiry, const Leaderless& period)
-{
-    return findLowTerm(inquiry, period, false);
-}
-
 // A node keeps denying its vote and starts no election, although it hears from no leader. Its timer must fire whether
 // or not it could win, so this needs no connected majority, which an exam's item may leave out on purpose.
 Detected detectIdleDenier(const Inquiry& inquiry)
@@ -217,39 +171,12 @@ Detected detectIdleDenier(const Inquiry& inquiry)
 
 } // namespace
 
-Causes denialCauses()
+Examiners denialExaminers()
 {
-    using raft::Rule;
-    using raft::cite::paper;
     return {
-        {"denies-every-vote", Step::Election, standstill, when(Denial::OfEveryone, examineDenials),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "a candidate with an equal log is refused, votedFor does not begin as “nobody”, "
-                             "or the grant is not set in the reply (Figure 2, RequestVote)."),
-         paper("5.4.1"), Rule::ElectionRestriction, "01-clean-election"},
-        {"denies-up-to-date-log", Step::Election, standstill, when(Denial::ForLog, examineDenials),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "logs are compared wrongly. The last term decides first, and an equal log is up "
-                             "to date (Figure 2, RequestVote)."),
-         paper("5.4.1"), Rule::ElectionRestriction, "11-election-restriction"},
-        {"vote-not-cleared", Step::Election, standstill, when(Denial::ForOldVote, examineDenials),
-         RAFT_TRANSLATE_NOOP("ui::why", "votedFor is not cleared in a new term (Figure 2, State)."),
-         paper("5.2"), Rule::OneVoteATerm, "01-clean-election"},
-        {"denial-keeps-term", Step::Election, standstill, withoutLeader(detectTermKeptByDenial),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "a voter that denies its vote does not adopt the candidate's higher term. "
-                             "Compare the terms first (Figure 2, All Servers)."),
-         paper("5.1"), Rule::StepDownOnHigherTerm, "05-stale-leader"},
-        {"term-not-adopted", Step::Election, standstill, withoutLeader(detectTermKept),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "a higher term in a request or reply is not adopted (Figure 2, All Servers)."),
-         paper("5.1"), Rule::StepDownOnHigherTerm, "05-stale-leader"},
-        {"timer-reset-by-denied-request", Step::Election, standstill, withoutLeader(detectIdleFavorite),
-         RAFT_TRANSLATE_NOOP(
-             "ui::why",
-             "a denied request resets the election timer. Only a granted vote may (Figure 2, Followers)."),
-         paper("5.2"), Rule::TimerOnlyForGoodReason, "02-timer-resets"},
-        {"timer-reset-by-denied-request", Step::Election, {Complaint::Expectation}, detectIdleDenier},
+        {standstill, examineDenials},
+        {standstill, as("timer-reset-by-denied-request", withoutLeader(detectIdleFavorite))},
+        {{Complaint::Expectation}, as("timer-reset-by-denied-request", detectIdleDenier)},
     };
 }
 

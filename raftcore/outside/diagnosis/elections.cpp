@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: MIT
 // Why another program elects no leader.
-#include "raftcore/outside/diagnosis/cause.h"
 #include "raftcore/outside/diagnosis/claimkinds.h"
-#include "raftcore/outside/diagnosis/denials.h"
 #include "raftcore/outside/diagnosis/leaderless.h"
 #include "raftcore/outside/diagnosis/progress.h"
+#include "raftcore/outside/diagnosis/suspicion.h"
 
 #include <algorithm>
 #include <set>
@@ -43,9 +42,7 @@ Mark endOfCandidacy(const Inquiry& inquiry, const NodeId& node, Term term)
     return until;
 }
 
-enum class Winner : std::uint8_t { Silent, Waiting };
-
-Classified<Winner> examineWinners(const Inquiry& inquiry)
+Suspected examineWinners(const Inquiry& inquiry)
 {
     // A program may announce its victory with its next regular heartbeat.
     constexpr Duration longestSilence = std::chrono::milliseconds(200);
@@ -76,8 +73,8 @@ Classified<Winner> examineWinners(const Inquiry& inquiry)
     }
     if (!found)
         return std::nullopt;
-    found->isOver = 2 * silent < winners;
-    return {{wereAllWaiting ? Winner::Waiting : Winner::Silent, *found}};
+    found->bearing = weakIf(2 * silent < winners || !leaderlessPeriod(inquiry));
+    return {{wereAllWaiting ? Code("waits-for-all-votes") : Code("silent-winner"), *found}};
 }
 
 // A candidate's last entry must reach what it has acknowledged.
@@ -99,73 +96,6 @@ Detected detectUnderstatedLog(const Inquiry& inquiry, const Leaderless& period)
                       toldBallot(ballot)}}};
     }
     return std::nullopt;
-}
-
-// That the node took or was sent a snapshot with this index since its start. After a restart, the index may be lost.
-std::optional<Claim> findSnapshot(const Inquiry& inquiry, const NodeId& node, Index index, Mark before)
-{
-    const Mark started = inquiry.startOf(node, before);
-    if (const Sighting* own = inquiry.snapshotOf(node, before);
-        own != nullptr && own->index == index && own->at > started)
-        return toldSnapshot(*own);
-    const Rpc* sent = inquiry.lastRpc([&](const Rpc& rpc) {
-        return rpc.kind == Rpc::Kind::Snapshot && rpc.to == node && rpc.last.index == index && rpc.isAccepted
-            && rpc.delivered > started && rpc.answered < before;
-    });
-    return sent != nullptr ? std::optional(says::sentSnapshot({sent->sent.n}, sent->from, node, index))
-                           : std::nullopt;
-}
-
-// The candidate's lastLogIndex falls short of its log by just the length of its snapshot.
-Detected detectTrimmedBallot(const Inquiry& inquiry)
-{
-    Detected found;
-    for (const Rpcs& asked : candidaciesIn(inquiry.rpcsWhere(&Rpc::isBallot))) {
-        const Rpc& ballot = *asked.front();
-        const LogPosition end = inquiry.logEndOf(ballot.from, ballot.sent);
-        if (ballot.last.term != end.term || ballot.last.index >= end.index)
-            continue;
-        const Index missing(distance(ballot.last.index, end.index));
-        const std::optional<Claim> snapshot = findSnapshot(inquiry, ballot.from, missing, ballot.sent);
-        const Rpc* stored = inquiry.lastRpc([&](const Rpc& rpc) {
-            return rpc.to == ballot.from && rpc.hasEntries() && rpc.isAccepted && rpc.last == end
-                && rpc.answered < ballot.sent;
-        });
-        // A log that ends with its snapshot may really have lost the later entries.
-        if (snapshot && stored != nullptr && ballot.last.index != missing)
-            found = {ballot.from,
-                     {*snapshot, says::acknowledged({stored->answered.n}, ballot.from, end.index, end.term),
-                      toldBallot(ballot)},
-                     !wrongCommand.has(inquiry.complaint.kind) && ballot.sent < inquiry.wait};
-    }
-    return found;
-}
-
-// A candidate can have entries only of terms that it led, or whose entries it was sent.
-Detected detectOverstatedLog(const Inquiry& inquiry)
-{
-    if (inquiry.ledger.firstUnreadable)
-        return std::nullopt;
-    std::map<NodeId, Term> newest;
-    const Rpc* overstated = nullptr;
-    for (const Rpc& rpc : inquiry.ledger.rpcs) {
-        if (!rpc.isBallot()) {
-            newest[rpc.from] = std::max(newest[rpc.from], rpc.term);
-            newest[rpc.to] = std::max({newest[rpc.to], rpc.last.term, rpc.previous.term});
-        } else if (rpc.last.term
-                   > std::max(newest[rpc.from], Term(1))) { // a placeholder entry may have term 1
-            if (rpc.last.term >= rpc.term || inquiry.votesOf(rpc.from, rpc.last.term) < inquiry.majority)
-                overstated = &rpc;
-            else
-                newest[rpc.from] = rpc.last.term;
-        }
-    }
-    if (overstated == nullptr)
-        return std::nullopt;
-    return {{overstated->from,
-             {toldBallot(*overstated),
-              says::hadNoEntryOf({overstated->sent.n}, overstated->from, overstated->last.term)},
-             !wrongCommand.has(inquiry.complaint.kind) && overstated->sent < inquiry.wait}};
 }
 
 Detected detectSerialBallots(const Inquiry& inquiry, const Leaderless& period)
@@ -259,10 +189,8 @@ Detected detectLongTimeout(const Inquiry& inquiry, const Leaderless& period)
         {ballots.front()->from, {says::noElection({idle.from.n, idle.to.n}, inquiry.group, idle.length())}}};
 }
 
-enum class Usurper : std::uint8_t { FormerLeader, StaleVotes, RaisedTerm };
-
 // A node has acted as the leader of a term that it did not win.
-Classified<Usurper> examineUsurper(const Inquiry& inquiry)
+Suspected examineUsurper(const Inquiry& inquiry)
 {
     const Violation* violation = inquiry.firstViolation("led-without-majority");
     if (violation == nullptr)
@@ -298,107 +226,31 @@ Classified<Usurper> examineUsurper(const Inquiry& inquiry)
         detection.evidence.push_back(says::neverAskedForVotes({violation->at.n}, node, term));
     detection.explains = violation->at.n;
     if (!isOfGrant)
-        return {{Usurper::FormerLeader, detection}};
-    return {{hasAsked || wasTold ? Usurper::StaleVotes : Usurper::RaisedTerm, detection}};
+        return {{"former-leader-sends", detection}};
+    return {{hasAsked || wasTold ? Code("stale-votes") : Code("term-raised-on-winning"), detection}};
 }
 
 } // namespace
 
-Causes electionCauses()
+Examiners electionExaminers()
 {
-    using raft::Rule;
-    using raft::cite::paper;
-    constexpr Complaints tooBusy = standstill | Complaints{Complaint::TooManyRpcs};
-    Causes rows{
-        {"stale-votes", Step::Election, anyVerdict, when(Usurper::StaleVotes, examineUsurper),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "votes of an earlier term are counted. Check the term and the role again after "
-                             "each reply (Figure 2, Candidates)."),
-         paper("5.2"), Rule::IgnoreStaleReplies, "15-late-vote"},
-        {"term-raised-on-winning",
-         Step::Election,
-         anyVerdict,
-         when(Usurper::RaisedTerm, examineUsurper),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "the winner increments its term again. A node does that only when it starts an "
-                             "election (Figure 2, Candidates)."),
-         paper("5.2"),
-         {},
-         "01-clean-election"},
-        {"former-leader-sends", Step::Election, anyVerdict, when(Usurper::FormerLeader, examineUsurper),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "a former leader builds a request from its new term. Check the role and read "
-                             "the term under the same lock."),
-         paper("5.2"), Rule::StepDownOnHigherTerm, "05-stale-leader"},
-        {"trimmed-lastlogindex", Step::Service, anyFailure, detectTrimmedBallot},
-        {"wrong-last-log", Step::Service, anyFailure, detectOverstatedLog,
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "lastLogIndex or lastLogTerm is not that of the candidate's last entry (Figure "
-                             "2, RequestVote)."),
-         paper("5.4.1"), Rule::ElectionRestriction, "11-election-restriction"},
-        {"waits-for-all-votes", Step::Election, standstill, when(Winner::Waiting, examineWinners),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "the candidate waits for more replies than a majority (Figure 2, Candidates)."),
-         paper("5.2"), Rule::StrictMajority, "04-leader-crash-and-return"},
-        {"silent-winner",
-         Step::Election,
-         standstill,
-         when(Winner::Silent, examineWinners),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "the winner does not become leader, or does not send heartbeats at once (Figure "
-                             "2, Candidates and Leaders)."),
-         paper("5.2"),
-         {},
-         "01-clean-election"},
-        {"wrong-last-log", Step::Election, standstill, withoutLeader(detectUnderstatedLog)},
+    return {
+        {anyVerdict, examineUsurper},
+        {standstill, examineWinners},
+        {standstill, as("wrong-last-log", withoutLeader(detectUnderstatedLog))},
     };
-    const Causes timing{
-        {"votes-requested-in-turn",
-         Step::Election,
-         standstill,
-         withoutLeader(detectSerialBallots),
-         RAFT_TRANSLATE_NOOP(
-             "ui::why", "votes are requested one after the other, so an unreachable node delays the rest."),
-         paper("5.2"),
-         {},
-         "01-clean-election"},
-        {"election-timeout-too-short",
-         Step::Election,
-         tooBusy,
-         detectShortTimeout,
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "the election timeout is too short, or the timer is not reset when an election "
-                             "starts (Figure 2, Candidates)."),
-         paper("5.6"),
-         {},
-         "28-timing"},
-        {"timeouts-not-random", Step::Election, standstill, withoutLeader(detectEqualTimeouts),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "election timeouts are not drawn anew, or their range is too narrow."),
-         paper("5.2"), Rule::RandomTimeouts, "02-split-vote"},
-        {"no-election",
-         Step::Election,
-         standstill,
-         withoutLeader(detectNoElection),
-         RAFT_TRANSLATE_NOOP(
-             "ui::why",
-             "the election timer never fires, or is not restarted (Figure 2, Followers and Candidates)."),
-         paper("5.2"),
-         {},
-         "01-clean-election"},
-        {"election-timeout-too-long",
-         Step::Election,
-         standstill,
-         withoutLeader(detectLongTimeout),
-         RAFT_TRANSLATE_NOOP("ui::why", "the election timeout is too long for the test."),
-         paper("5.6"),
-         {},
-         "28-timing"},
+}
+
+Examiners timerExaminers()
+{
+    return {
+        {standstill, as("votes-requested-in-turn", withoutLeader(detectSerialBallots))},
+        {standstill | Complaints{Complaint::TooManyRpcs},
+         as("election-timeout-too-short", detectShortTimeout)},
+        {standstill, as("timeouts-not-random", withoutLeader(detectEqualTimeouts))},
+        {standstill, as("no-election", withoutLeader(detectNoElection))},
+        {standstill, as("election-timeout-too-long", withoutLeader(detectLongTimeout))},
     };
-    // Causes of one step rank in the order of the table.
-    for (const Causes& more : {denialCauses(), timing})
-        rows.insert(rows.end(), more.begin(), more.end());
-    return rows;
 }
 
 } // namespace ui::why::observed

@@ -3,7 +3,7 @@
 #include "raftcore/outside/diagnosis/failure.h"
 
 #include "raftcore/analysis/why/questions.h"
-#include "raftcore/outside/diagnosis/cause.h"
+#include "raftcore/outside/diagnosis/findings.h"
 #include "raftcore/outside/diagnosis/keyvalue.h"
 #include "raftcore/outside/diagnosis/progress.h"
 #include "raftcore/outside/diagnosis/stateplace.h"
@@ -19,17 +19,23 @@ namespace {
 // A claim about a time ends with the event that closes it, so its first event shows more.
 Reason reasonFor(const observed::Claim& claim)
 {
-    return {claim.text, {}, claim.events.empty() ? 0 : claim.events.front(), {}, {}};
+    return {.sentence = claim.text,
+            .citation = {},
+            .event = claim.events.empty() ? 0 : claim.events.front(),
+            .subject = {},
+            .rule = {},
+            .hasPlace = claim.hasPlace};
 }
 
-void tellFinding(const Evidence& evidence, const Finding& finding, std::span<const Finding> told,
-                 Answer& answer)
+// Only the first finding is told with all its evidence and its lesson. Any other has one claim and its place at most.
+void tellFinding(const Evidence& evidence, const Finding& finding, bool isFirst, Answer& answer)
 {
     constexpr std::size_t maxProofs = 4;
-    // A violation has no claims but those about its place. The narrator tells the messages that prove it.
-    const bool isViolation =
-        std::ranges::all_of(finding.claims, observed::isAboutPlace) && !finding.node.isEmpty();
-    const std::size_t proofs = isViolation ? std::min(finding.events.size(), maxProofs) : 0;
+    // A violation has no claims but that about its place. The narrator tells the messages that prove it.
+    const bool isViolation = finding.isProven
+        && std::ranges::all_of(finding.claims, &observed::Claim::hasPlace) && !finding.node.isEmpty();
+    const std::size_t proofs =
+        isViolation && isFirst && answer.reasons.empty() ? std::min(finding.events.size(), maxProofs) : 0;
     for (const std::uint64_t n : std::span(finding.events).last(proofs)) {
         if (const auto event = evidence.event(n)) {
             const Story story = evidence.narrator().tell(*event);
@@ -38,23 +44,35 @@ void tellFinding(const Evidence& evidence, const Finding& finding, std::span<con
         }
     }
     for (const observed::Claim& claim : finding.claims) {
-        // A violation and its cause often have the same place.
-        const bool isTold = std::ranges::any_of(
-            told, [&](const Finding& earlier) { return std::ranges::count(earlier.claims, claim) > 0; });
-        if (!isTold || !observed::isAboutPlace(claim))
+        const bool isTold = std::ranges::count(answer.reasons, reasonFor(claim)) > 0;
+        if (!isTold
+            && (isFirst || (finding.isAlsoFound && (claim.hasPlace || &claim == finding.claims.data()))))
             answer.reasons.push_back(reasonFor(claim));
     }
     const Text label = finding.isAlsoFound
         ? (finding.isProven ? Tr::tr("Also found: %1") : Tr::tr("Also found, but not proven: %1"))
         : (finding.isProven ? Tr::tr("Proven: %1") : Tr::tr("Likely cause: %1"));
+    // The sentence of a crash or a race names its line.
+    const bool hasPlace = finding.place && finding.claims.empty();
     answer.reasons.push_back({label.arg(finding.text),
-                              finding.citation,
+                              isFirst ? finding.citation : raft::Citation(),
                               finding.events.empty() ? 0 : finding.events.back(),
                               {},
-                              finding.rule,
+                              isFirst ? finding.rule : std::nullopt,
                               Reason::Weight::Blocks,
                               {},
-                              finding.lesson});
+                              isFirst ? finding.lesson : std::string(),
+                              hasPlace});
+}
+
+// The last steps of a path, without those that have been told.
+void tellPath(std::vector<observed::Claim> path, std::uint64_t after, std::size_t maxSteps, Answer& answer)
+{
+    std::erase_if(path, [&](const observed::Claim& step) {
+        return step.events.front() <= after || std::ranges::count(answer.reasons, reasonFor(step)) > 0;
+    });
+    std::ranges::transform(std::span(path).last(std::min(path.size(), maxSteps)),
+                           std::back_inserter(answer.reasons), reasonFor);
 }
 
 Text verdictOf(const observed::Inquiry& inquiry, const std::vector<Finding>& findings)
@@ -72,6 +90,15 @@ Text verdictOf(const observed::Inquiry& inquiry, const std::vector<Finding>& fin
         return (findings.empty() ? Tr::tr("%1 passed.", "a test")
                                  : Tr::tr("%1 passed, but broke a rule.", "a test"))
             .arg(test);
+    const raft::trace::TraceStore& store = inquiry.evidence.store;
+    const bool failsLater = hasFailedBy(store.size(), store)
+        || inquiry.evidence.run.timeline().violations().size() > inquiry.evidence.state.violationCount;
+    if (findings.empty() && failsLater)
+        return Tr::tr("This run fails later. Go to its end for the diagnosis.");
+    for (const raft::trace::NodeState& node : inquiry.evidence.state.nodes) {
+        if (findings.empty() && node.failure())
+            return Tr::tr("%1 failed.", "a test").arg(text::of(node.id));
+    }
     if (findings.empty())
         return Tr::tr("The messages show nothing wrong.");
     return std::ranges::any_of(findings, &Finding::isProven) ? Tr::tr("A rule was broken.")
@@ -126,25 +153,47 @@ void answerFailure(const Evidence& evidence, Answer& answer)
     Memory own;
     Memory& memory = evidence.memory != nullptr ? *evidence.memory : own;
     const observed::Inquiry inquiry(evidence, readAhead(memory, evidence.store, evidence.state.n));
-    answer.findings = observed::findingsOf(inquiry);
+    if (inquiry.latest("own-error") != nullptr) { // see raftcore/outside/golab/ownerror.h
+        answer.verdict = Tr::tr("An error in Raftarium's own code ended this run, so it has no diagnosis.");
+        return;
+    }
+    observed::Diagnosis diagnosis = observed::diagnose(inquiry);
+    answer.findings = std::move(diagnosis.findings);
     answer.verdict = verdictOf(inquiry, answer.findings);
 
     const bool hasPassed = inquiry.complaint.kind == observed::Complaint::Passed;
+    const bool isExam = inquiry.complaint.kind == observed::Complaint::Expectation;
     const bool isExplained = !answer.findings.empty() && !answer.findings.front().isAlsoFound;
     for (const observed::Claim& step :
          inquiry.hasFailed() || isExplained ? observed::missingStep(inquiry) : std::vector<observed::Claim>())
         answer.verdict += "\n" + step.text;
-    if (!isExplained && !hasPassed && inquiry.isReadable)
-        std::ranges::transform(observed::lastSteps(inquiry), std::back_inserter(answer.reasons), reasonFor);
-    // An exam's item says itself what went wrong.
-    if (!isExplained && inquiry.complaint.kind == observed::Complaint::Expectation)
-        answer.verdict += answer.reasons.empty() ? Text() : "\n" + Tr::tr("This is what did happen:");
-    else if (!isExplained && inquiry.hasFailed())
-        answer.verdict += "\n"
-            + (answer.reasons.empty() ? Tr::tr("No known cause fits.")
-                                      : Tr::tr("No known cause fits. This is what did happen:"));
-    for (std::size_t k = 0; k < answer.findings.size(); ++k)
-        tellFinding(evidence, answer.findings[k], std::span(answer.findings).first(k), answer);
+
+    // Without a wrong step, the path is the answer. With one, a few steps show how it led to the failure.
+    constexpr std::size_t wholePath = 8, fewSteps = 3;
+    const bool isDispute = isExplained && answer.findings.front().code == "applied-different-commands";
+    const bool endsPath = isDispute
+        || (isExplained && answer.findings.front().isProven && answer.findings.front().node.isEmpty());
+    if (endsPath) {
+        tellPath(diagnosis.path, 0, isDispute ? wholePath : fewSteps, answer);
+    } else if (!isExplained && !hasPassed) {
+        std::ranges::transform(observed::waitingClerks(inquiry), std::back_inserter(answer.reasons),
+                               reasonFor);
+        if (answer.reasons.empty() && inquiry.isReadable)
+            tellPath(isExam || diagnosis.path.empty() ? observed::lastSteps(inquiry) : diagnosis.path, 0,
+                     wholePath, answer);
+        // An exam's item says itself what went wrong.
+        if (inquiry.hasFailed() && !isExam)
+            answer.verdict += "\n" + Tr::tr("Raftarium found no wrong step on the way to this failure.");
+        if (inquiry.hasFailed() && !answer.reasons.empty())
+            answer.verdict += (isExam ? "\n" : " ") + Tr::tr("This is what did happen:");
+    }
+    for (const Finding& finding : answer.findings) {
+        const bool isFirst = isExplained && &finding == answer.findings.data();
+        tellFinding(evidence, finding, isFirst, answer);
+        if (isFirst && observed::wrongCommand.has(inquiry.complaint.kind) && !endsPath
+            && !finding.events.empty())
+            tellPath(diagnosis.path, finding.events.back(), fewSteps, answer);
+    }
     if (const observed::Sighting* lost = inquiry.latest(raft::trace::witness::lost))
         answer.reasons.push_back({Tr::tr("The run was lost by this moment: every fork from here failed too."),
                                   {},
@@ -153,7 +202,8 @@ void answerFailure(const Evidence& evidence, Answer& answer)
                                   {}});
     if (!hasPassed && !(isExplained && answer.findings.front().isProven))
         answer.limit = limitOf(inquiry);
-    if (const Text read = hasPassed ? Text() : observed::probedVariables(inquiry); !read.isEmpty())
+    const bool isOpen = !hasPassed && (!isExplained || answer.findings.front().isProven);
+    if (const Text read = isOpen ? observed::missingVariables(inquiry) : Text(); !read.isEmpty())
         answer.limit = answer.limit.isEmpty() ? read : answer.limit + "\n" + read;
 }
 

@@ -38,11 +38,14 @@ void Inquiry::readVerdict()
         all(witness::item).empty() ? parseComplaint(message) : Complaint{Complaint::Expectation, message};
     const bool isVague = complaint.kind == Complaint::Unknown || complaint.kind == Complaint::Expectation;
     if (isVague && panic != nullptr)
-        complaint.kind = Complaint::Panic;
+        complaint.kind = Complaint::Crash;
     else if (message.empty() && latest(witness::race) != nullptr)
         complaint.kind = Complaint::Race;
     else if (message.empty() && !ledger.violations.empty())
         complaint.kind = Complaint::Violation;
+    else if (message.empty()
+             && complaint.kind == Complaint::Unknown) // Older recordings do not have an exit's message.
+        complaint.kind = Complaint::Crash;
 }
 
 // Before it reports a failure, the shim dumps each node's stacks. The nodes stand still meanwhile, which takes seconds
@@ -193,6 +196,11 @@ const Violation* Inquiry::firstViolation(std::string_view code) const
     const auto found =
         std::ranges::find_if(ledger.violations, [&](const Violation& each) { return each.why.code == code; });
     return found == ledger.violations.end() ? nullptr : &*found;
+}
+
+bool Inquiry::knowsLeaderCommit() const
+{
+    return all(witness::unknownCommit).empty();
 }
 
 Duration Inquiry::patience(Duration afterFailure) const

@@ -32,6 +32,7 @@ public:
     {
         return complaint.kind != Complaint::NoVerdict && complaint.kind != Complaint::Passed;
     }
+    bool knowsLeaderCommit() const; // otherwise every request seems to have 0
     bool isAwaited(const NodeId& node) const { return isAmong(awaited, node); }
     bool isInGroup(const NodeId& node) const { return isAmong(group, node); }
     Duration since(Mark mark) const { return end.t - mark.t; }

@@ -226,6 +226,24 @@ const Sighting* ClerkHistory::answerTo(const ClerkCall& call) const
     return found;
 }
 
+Sightings ClerkHistory::lastRepliesTo(const ClerkCall& call) const
+{
+    Sightings replies;
+    std::set<std::string_view> known;
+    for (const std::string_view what : {witness::answer, witness::turnsAway}) {
+        const Sightings& all = m_inquiry.all(what);
+        for (auto each = all.rbegin(); each != all.rend() && (*each)->at > call.called; ++each) {
+            const std::string_view request = requestOf(**each);
+            if (hasLeaf(request, call.key) && hasLeaf(request, call.value) && !known.contains(replyOf(**each))
+                && (call.kind != ClerkCall::Kind::Get || writeAnsweredBy(**each) == nullptr)) {
+                known.insert(replyOf(**each));
+                replies.push_back(*each);
+            }
+        }
+    }
+    return replies;
+}
+
 const ClerkCall* ClerkHistory::writeAnsweredBy(const Sighting& answer) const
 {
     const std::string_view request = requestOf(answer);

@@ -47,6 +47,8 @@ public:
     Sightings copiesOf(const ClerkCall& write) const;
     // The servers' answer that a call most likely returned with; null if none was recorded.
     const Sighting* answerTo(const ClerkCall& call) const;
+    // The last of each different reply to a call that has not returned. Those that accept the request come first.
+    Sightings lastRepliesTo(const ClerkCall& call) const;
     const ClerkCall* writeAnsweredBy(const Sighting& answer) const;
 
 private:

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // Why a follower of another program does not catch up with its leader.
-#include "raftcore/outside/diagnosis/cause.h"
 #include "raftcore/outside/diagnosis/claimkinds.h"
 #include "raftcore/outside/diagnosis/progress.h"
+#include "raftcore/outside/diagnosis/suspicion.h"
 
 #include <algorithm>
 #include <set>
@@ -60,24 +60,8 @@ Claim toldRejection(const Rpc& rpc)
     return says::rejected({rpc.answered.n}, rpc.to, rpc.previous.index);
 }
 
-enum class Lag : std::uint8_t {
-    SnapshotRepeated,
-    WrongPreviousTerm,
-    WrongSnapshotTerm,
-    RejectsBeforeSnapshot,
-    RejectsMatch,
-    SnapshotNotSent,
-    NotLowered,
-    Stuck,
-    LoweredByOne,
-    LoweredSlowly,
-    NotAdvanced,
-    NeverSent,
-    FewEntries
-};
-
 // A follower that accepts each new snapshot may well have acknowledged the awaited entry, and still never catch up.
-Detected detectUninstalledSnapshot(const Inquiry& inquiry)
+Suspected examineSnapshotRejections(const Inquiry& inquiry)
 {
     constexpr std::size_t minRounds = 3; // a program may install a snapshot a moment after its reply
     for (const NodeId& follower : inquiry.isReadable ? inquiry.group : Nodes()) {
@@ -96,16 +80,20 @@ Detected detectUninstalledSnapshot(const Inquiry& inquiry)
         }
         if (refused.size() < minRounds || !inquiry.lasts(refused.back()->sent))
             continue;
-        const Rpc& offer = *accepted[refused.back()->previous];
-        return {{follower,
-                 {says::sentSnapshot({offer.sent.n}, offer.from, follower, offer.last.index),
-                  toldRejection(*refused.back()),
-                  says::rejectedAfterSnapshot(repliesOf(refused), follower, refused.size())}}};
+        const Rpc &last = *refused.back(), &offer = *accepted[last.previous];
+        if (const Sighting* own = inquiry.snapshotOf(follower, last.sent);
+            own != nullptr && own->index > last.previous.index)
+            return {{"rejects-before-snapshot", {follower, {toldSnapshot(*own), toldRejection(last)}}}};
+        return {{"snapshot-not-installed",
+                 {follower,
+                  {says::sentSnapshot({offer.sent.n}, offer.from, follower, offer.last.index),
+                   toldRejection(last),
+                   says::rejectedAfterSnapshot(repliesOf(refused), follower, refused.size())}}}};
     }
     return std::nullopt;
 }
 
-Classified<Lag> examineSnapshots(const Inquiry&, const Repair& repair)
+Suspected examineSnapshots(const Inquiry&, const Repair& repair)
 {
     Rpcs offers = where(repair.sent, [](const Rpc& rpc) {
         return rpc.kind == Rpc::Kind::Snapshot && rpc.isAccepted && rpc.returned;
@@ -122,13 +110,13 @@ Classified<Lag> examineSnapshots(const Inquiry&, const Repair& repair)
         || last->sent.t - offers.front()->returned.t < threshold::fewHeartbeats)
         return std::nullopt;
     return {
-        {Lag::SnapshotRepeated,
+        {"nextindex-stuck-after-snapshot",
          {last->from,
           {says::resentSnapshot(sendsOf(offers), last->from, last->to, last->last.index, offers.size())}}}};
 }
 
 // No entry with the rejected index and term ever existed, although one with that index did.
-Classified<Lag> examinePreviousTerm(const Inquiry& inquiry, const Repair& repair)
+Suspected examinePreviousTerm(const Inquiry& inquiry, const Repair& repair)
 {
     constexpr std::size_t minRejections = 3; // an entry that a leader adds by itself may never have been sent
     const auto& entries = inquiry.ledger.entries;
@@ -156,9 +144,9 @@ Classified<Lag> examinePreviousTerm(const Inquiry& inquiry, const Repair& repair
     const Violation* lacking = inquiry.firstViolation("led-without-committed-entry");
     if (lacking != nullptr && std::ranges::count(misnamed, lacking->at, &Rpc::sent) > 0) {
         detection.explains = lacking->at.n;
-        detection.replaces = true;
+        detection.bearing = Bearing::Instead;
     }
-    return {{snapshot != nullptr ? Lag::WrongSnapshotTerm : Lag::WrongPreviousTerm, detection}};
+    return {{snapshot != nullptr ? Code("snapshot-off-by-one") : Code("wrong-prevlogterm"), detection}};
 }
 
 // The requests that do not go below the lowest prevLogIndex of their term, although its rejection had come back.
@@ -222,7 +210,7 @@ std::optional<Detection> findUnsentSnapshot(const Inquiry& inquiry, const Repair
                                    inquiry.since(inquiry.wait))}}};
 }
 
-Classified<Lag> examineRetries(const Inquiry& inquiry, const Repair& repair)
+Suspected examineRetries(const Inquiry& inquiry, const Repair& repair)
 {
     const Rpcs futile = futileRetries(inquiry, repair);
     const Rpcs answered = where(futile, &Rpc::isMismatch);
@@ -233,7 +221,7 @@ Classified<Lag> examineRetries(const Inquiry& inquiry, const Repair& repair)
     const Index index = last.previous.index;
     const Claim retried = says::retriedInVain(sendsOf(futile), last.to, futile.size());
     if (const Sighting* own = inquiry.snapshotOf(last.to, last.sent); own != nullptr && index <= own->index)
-        return {{Lag::RejectsBeforeSnapshot, {last.to, {toldSnapshot(*own), toldRejection(last), retried}}}};
+        return {{"rejects-before-snapshot", {last.to, {toldSnapshot(*own), toldRejection(last), retried}}}};
     // By Log Matching, a follower that has an entry of a term has all that the same leader made before it.
     const Rpc* stored = inquiry.lastRpc([&](const Rpc& rpc) {
         return rpc.to == last.to && rpc.hasEntries() && rpc.isAccepted && rpc.answered < last.sent;
@@ -246,17 +234,17 @@ Classified<Lag> examineRetries(const Inquiry& inquiry, const Repair& repair)
             detection.evidence.insert(
                 detection.evidence.begin(),
                 says::acknowledged({stored->answered.n}, last.to, stored->last.index, stored->last.term));
-        return {{Lag::RejectsMatch, detection}};
+        return {{"rejects-matching-request", detection}};
     }
     const Sighting* snapshot = inquiry.snapshotOf(last.from, last.sent);
     if (const auto unsent = findUnsentSnapshot(inquiry, repair, last);
         unsent && index <= snapshot->index.next())
-        return {{Lag::SnapshotNotSent, *unsent}};
-    return {{hasEverLowered(inquiry) ? Lag::Stuck : Lag::NotLowered,
+        return {{"snapshot-not-sent", *unsent}};
+    return {{hasEverLowered(inquiry) ? Code("nextindex-stuck") : Code("nextindex-not-lowered"),
              {last.from, {toldRejection(last), retried}}}};
 }
 
-Classified<Lag> examineBacktracking(const Inquiry& inquiry, const Repair& repair)
+Suspected examineBacktracking(const Inquiry& inquiry, const Repair& repair)
 {
     // The term in which the leader tried the most indexes shows its pace best.
     std::map<Term, std::set<Index>> tried;
@@ -281,13 +269,14 @@ Classified<Lag> examineBacktracking(const Inquiry& inquiry, const Repair& repair
     const Duration needed =
         took / static_cast<std::int64_t>(distance(to, from)) * static_cast<std::int64_t>(from.value());
     const bool wasInterrupted = tried.size() > 1 && needed < inquiry.since(inquiry.wait);
-    return {{2 * byOne > steps && !wasInterrupted ? Lag::LoweredByOne : Lag::LoweredSlowly,
+    return {{"backtracking-too-slow",
              {first->from,
-              {says::loweredSlowly(repliesOf(rejected), repair.follower, rejected.size(), took, from, to)}}}};
+              {says::loweredSlowly(repliesOf(rejected), repair.follower, rejected.size(), took, from, to)},
+              weakIf(2 * byOne <= steps || wasInterrupted)}}};
 }
 
 // The follower accepts what it gets, but that is not the awaited entry.
-Classified<Lag> examineAcceptances(const Inquiry& inquiry, const Repair& repair)
+Suspected examineAcceptances(const Inquiry& inquiry, const Repair& repair)
 {
     const Rpc* leadership = inquiry.leadership;
     const Rpcs answered = where(repair.sent, [&](const Rpc& rpc) {
@@ -308,21 +297,25 @@ Classified<Lag> examineAcceptances(const Inquiry& inquiry, const Repair& repair)
                         {says::acceptedUpTo({last.answered.n}, last.to, last.commit, last.last.index),
                          says::neverSentEntry({unsent.from.n, unsent.to.n}, last.from, last.to,
                                               repair.awaited.index, unsent.length())}};
+    if (!inquiry.knowsLeaderCommit())
+        detection.evidence.erase(detection.evidence.begin());
     const Rpcs same =
         where(answered, [&](const Rpc& rpc) { return rpc.isAccepted && rpc.last == last.last; });
-    if (last.sent.t - same.front()->returned.t < inquiry.patience(threshold::fewHeartbeats))
-        return inquiry.hasFailed() && last.hasEntries() ? Classified<Lag>({Lag::FewEntries, detection})
+    if (last.sent.t - same.front()->returned.t < inquiry.patience(threshold::fewHeartbeats)) {
+        detection.bearing = Bearing::Weak;
+        return inquiry.hasFailed() && last.hasEntries() ? Suspected({"replication-too-slow", detection})
                                                         : std::nullopt;
+    }
     if (const auto snapshot = findUnsentSnapshot(inquiry, repair, last))
-        return {{Lag::SnapshotNotSent, *snapshot}};
-    return {{last.hasEntries() ? Lag::NotAdvanced : Lag::NeverSent, detection}};
+        return {{"snapshot-not-sent", *snapshot}};
+    return {{last.hasEntries() ? Code("nextindex-not-advanced") : Code("entry-never-sent"), detection}};
 }
 
 // The signs come in the order of their strength, so that the follower with the clearest one decides.
-Classified<Lag> examineLag(const Inquiry& inquiry)
+Suspected examineLag(const Inquiry& inquiry)
 {
-    if (detectUninstalledSnapshot(inquiry))
-        return std::nullopt;
+    if (Suspected found = examineSnapshotRejections(inquiry))
+        return found;
     const std::optional<LogPosition> awaited = awaitedEntry(inquiry);
     std::vector<Repair> repairs;
     for (const NodeId& follower : awaited ? followersWithout(inquiry, *awaited) : Nodes())
@@ -330,7 +323,7 @@ Classified<Lag> examineLag(const Inquiry& inquiry)
     for (const auto examine :
          {examineSnapshots, examinePreviousTerm, examineRetries, examineBacktracking, examineAcceptances}) {
         for (const Repair& repair : repairs) {
-            if (Classified<Lag> found = examine(inquiry, repair))
+            if (Suspected found = examine(inquiry, repair))
                 return found;
         }
     }
@@ -342,106 +335,20 @@ Detected detectMalformedRequest(const Inquiry& inquiry)
     const Rpc* request = inquiry.ledger.firstMalformed;
     if (request == nullptr)
         return std::nullopt;
-    return {{request->from,
-             {says::sentDisordered({request->sent.n}, request->from, request->term)},
-             !request->isAccepted}};
+    const bool explains = request->isAccepted && wrongCommand.has(inquiry.complaint.kind);
+    return {{.node = request->from,
+             .evidence = {says::sentDisordered({request->sent.n}, request->from, request->term)},
+             .bearing = !inquiry.hasFailed() || explains ? Bearing::Instead : Bearing::Aside,
+             .isProven = true}};
 }
 
 } // namespace
 
-Causes lagCauses()
+Examiners lagExaminers()
 {
-    using raft::Rule;
-    using raft::cite::paper;
-    const auto lag = [](Lag kind) { return when(kind, examineLag); };
     return {
-        {"entries-do-not-fit", Step::Proven, wrongCommand, detectMalformedRequest,
-         RAFT_TRANSLATE_NOOP(
-             "ui::why",
-             "the entries of a request do not fit its prevLogIndex or its term. Take them from nextIndex on, "
-             "and copy them while you hold the lock (Figure 2, AppendEntries)."),
-         paper("5.3"), Rule::LogMatchingCheck, "07-figure-7"},
-        {"snapshot-not-installed",
-         Step::Replication,
-         noProgress,
-         detectUninstalledSnapshot,
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "the follower does not adopt the snapshot's last index and term (Figure 13)."),
-         paper("7"),
-         {},
-         "26-snapshots"},
-        {"nextindex-stuck-after-snapshot",
-         Step::Replication,
-         noProgress,
-         lag(Lag::SnapshotRepeated),
-         RAFT_TRANSLATE_NOOP("ui::why", "nextIndex is not moved past the snapshot after InstallSnapshot."),
-         paper("7"),
-         {},
-         "26-snapshots"},
-        {"wrong-prevlogterm", Step::Replication, noProgress, lag(Lag::WrongPreviousTerm),
-         RAFT_TRANSLATE_NOOP(
-             "ui::why",
-             "prevLogTerm is not the term of the entry at prevLogIndex (Figure 2, AppendEntries)."),
-         paper("5.3"), Rule::LogMatchingCheck, "07-figure-7"},
-        {"snapshot-off-by-one", Step::Replication, noProgress, lag(Lag::WrongSnapshotTerm)},
-        {"rejects-before-snapshot",
-         Step::Replication,
-         noProgress,
-         lag(Lag::RejectsBeforeSnapshot),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "the follower rejects requests that begin inside its snapshot, and does not "
-                             "lead the leader past it."),
-         paper("7"),
-         {},
-         "26-snapshots"},
-        {"rejects-matching-request", Step::Replication, noProgress, lag(Lag::RejectsMatch),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "the consistency check is wrong, the follower did not store what it "
-                             "acknowledged, or it does not set success (Figure 2, AppendEntries)."),
-         paper("5.3"), Rule::LogMatchingCheck, "07-figure-7"},
-        {"snapshot-not-sent",
-         Step::Replication,
-         noProgress,
-         lag(Lag::SnapshotNotSent),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "the leader does not send InstallSnapshot when it has discarded the entries "
-                             "that a follower needs."),
-         paper("7"),
-         {},
-         "26-snapshots"},
-        {"nextindex-not-lowered", Step::Replication, noProgress, lag(Lag::NotLowered),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "nextIndex is not decremented after a rejection (Figure 2, Leaders)."),
-         paper("5.3"), Rule::LogMatchingCheck, "07-figure-7"},
-        {"nextindex-stuck", Step::Replication, noProgress, lag(Lag::Stuck),
-         RAFT_TRANSLATE_NOOP(
-             "ui::why",
-             "the follower's conflict hint, or the leader's use of it, leads back to an index that was "
-             "rejected. After a rejection, nextIndex must be no higher than the rejected prevLogIndex."),
-         paper("5.3"), Rule::FastBacktracking, "08-faster-backtracking"},
-        {"backtracking-too-slow", Step::Replication, noProgress, lag(Lag::LoweredByOne),
-         RAFT_TRANSLATE_NOOP(
-             "ui::why",
-             "nextIndex falls too slowly. Skip a whole term with each rejection, and retry at once."),
-         paper("5.3"), Rule::FastBacktracking, "08-faster-backtracking"},
-        {"backtracking-too-slow", Step::Speed, noProgress, lag(Lag::LoweredSlowly)},
-        {"nextindex-not-advanced", Step::Replication, noProgress, lag(Lag::NotAdvanced),
-         RAFT_TRANSLATE_NOOP("ui::why", "nextIndex is not advanced after a success (Figure 2, Leaders)."),
-         paper("5.3"), Rule::AnswerWhatWasAsked, "03-replicate-commit-apply"},
-        {"entry-never-sent",
-         Step::Replication,
-         noProgress,
-         lag(Lag::NeverSent),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "the leader does not send the entries from nextIndex on, or nextIndex is too "
-                             "high (Figure 2, Leaders)."),
-         paper("5.3"),
-         {},
-         "03-replicate-commit-apply"},
-        {"replication-too-slow", Step::Speed, noProgress, lag(Lag::FewEntries),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "the leader sends too few entries at a time, or only with its heartbeats."),
-         paper("5.3"), Rule::Pipelining, "27-slow-and-fast"},
+        {anyVerdict | noProgress, as("entries-do-not-fit", detectMalformedRequest)},
+        {noProgress, examineLag},
     };
 }
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/outside/diagnosis/cause.h"
 #include "raftcore/outside/diagnosis/progress.h"
+#include "raftcore/outside/diagnosis/suspicion.h"
 
 namespace ui::why::observed {
 

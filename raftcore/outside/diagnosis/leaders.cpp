@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // Why another program does not keep its leader, or tells the tester something else than its peers.
-#include "raftcore/outside/diagnosis/cause.h"
 #include "raftcore/outside/diagnosis/claimkinds.h"
 #include "raftcore/outside/diagnosis/progress.h"
+#include "raftcore/outside/diagnosis/suspicion.h"
 
 #include <algorithm>
 #include <set>
@@ -80,10 +80,8 @@ const Rpc* awaitedRequest(const Inquiry& inquiry, const Rpc& last, Mark until)
     return own != open.end() ? *own : open.empty() ? nullptr : open.back();
 }
 
-enum class LostLeader : std::uint8_t { Ignored, TimerNotReset, Waiting, Silent, Slow, Rare };
-
-Classified<LostLeader> tellSilence(const Inquiry& inquiry, const Rpc& last, const NodeId& follower,
-                                   Period silence, bool isUnusual)
+Suspected tellSilence(const Inquiry& inquiry, const Rpc& last, const NodeId& follower, Period silence,
+                      bool isUnusual)
 {
     Detection detection{
         last.from,
@@ -91,14 +89,14 @@ Classified<LostLeader> tellSilence(const Inquiry& inquiry, const Rpc& last, cons
     const Rpc* open = awaitedRequest(inquiry, last, silence.to);
     if (open != nullptr && isUnusual)
         detection.evidence.push_back(says::awaitedReply({open->sent.n, silence.to.n}, last.from, open->to));
-    return {{!isUnusual            ? LostLeader::Slow
-                 : open != nullptr ? LostLeader::Waiting
-                                   : LostLeader::Silent,
+    return {{!isUnusual            ? Code("slow-heartbeats")
+                 : open != nullptr ? Code("leader-waits-for-reply")
+                                   : Code("leader-fell-silent"),
              detection}};
 }
 
 // The present leader has stopped sending to a follower.
-Classified<LostLeader> examineSilentLeader(const Inquiry& inquiry)
+Suspected examineSilentLeader(const Inquiry& inquiry)
 {
     const Rpc* leadership = inquiry.leadership;
     for (const NodeId& follower : leadership != nullptr ? inquiry.group : Nodes()) {
@@ -116,7 +114,7 @@ Classified<LostLeader> examineSilentLeader(const Inquiry& inquiry)
 }
 
 // An old leader still claims to lead, because nothing reached it while it was connected to the new one.
-Classified<LostLeader> examineUninformedLeader(const Inquiry& inquiry)
+Suspected examineUninformedLeader(const Inquiry& inquiry)
 {
     // The tester gives a node that it has reconnected at least this long to hear from the leader.
     constexpr Duration allowed = std::chrono::milliseconds(450);
@@ -134,14 +132,16 @@ Classified<LostLeader> examineUninformedLeader(const Inquiry& inquiry)
             continue;
         const bool isUsual = silence.length() <= 2 * heartbeatIntervalOf(inquiry);
         auto told = tellSilence(inquiry, last, claim->node, silence, !isUsual);
-        told->first = isUsual ? LostLeader::Rare : told->first;
-        told->second.evidence.push_back(says::claimedToLead({claim->at.n}, claim->node, claim->term));
+        if (isUsual)
+            told->detection.text = Tr::tr("heartbeats are too far apart for the test, so an old leader does "
+                                          "not hear of the new term in time. Send about ten a second.");
+        told->detection.evidence.push_back(says::claimedToLead({claim->at.n}, claim->node, claim->term));
         return told;
     }
     return std::nullopt;
 }
 
-Classified<LostLeader> classifyNeedless(const Inquiry& inquiry, const std::vector<NeedlessElection>& found)
+Suspected classifyNeedless(const Inquiry& inquiry, const std::vector<NeedlessElection>& found)
 {
     const NeedlessElection& typical = found[(found.size() - 1) / 2];
     const Rpc &ballot = *typical.ballot, &heard = *typical.heard;
@@ -154,7 +154,7 @@ Classified<LostLeader> classifyNeedless(const Inquiry& inquiry, const std::vecto
         const bool isUnusual = interval > Duration() ? silence.length() > 2 * interval
                                                      : awaitedRequest(inquiry, heard, silence.to) != nullptr;
         auto told = tellSilence(inquiry, heard, heard.to, silence, isUnusual);
-        told->second.evidence.push_back(says::askedForVotes({ballot.sent.n}, ballot.from, ballot.term));
+        told->detection.evidence.push_back(says::askedForVotes({ballot.sent.n}, ballot.from, ballot.term));
         return told;
     }
     const auto rivalOf = [&](const NeedlessElection& election) {
@@ -169,14 +169,14 @@ Classified<LostLeader> classifyNeedless(const Inquiry& inquiry, const std::vecto
     if (std::ranges::all_of(found, rivalOf)) {
         detection.evidence.insert(detection.evidence.begin(),
                                   says::askedForVotes({rivalOf(typical)->sent.n}, ballot.from, heard.term));
-        return {{LostLeader::Ignored, detection}};
+        return {{"candidate-ignores-leader", detection}};
     }
     if (std::ranges::all_of(found, [](const NeedlessElection& each) { return each.heard->isMismatch(); }))
         detection.evidence.push_back(says::rejected({heard.answered.n}, heard.to, heard.previous.index));
-    return {{LostLeader::TimerNotReset, detection}};
+    return {{"heartbeat-does-not-reset-timer", detection}};
 }
 
-Classified<LostLeader> examineLostLeaders(const Inquiry& inquiry)
+Suspected examineLostLeaders(const Inquiry& inquiry)
 {
     constexpr std::size_t habit =
         3; // fewer needless elections may be the fault of the machine or of lost messages
@@ -201,7 +201,7 @@ Classified<LostLeader> examineLostLeaders(const Inquiry& inquiry)
     if (found.size() < habit || !inquiry.hasFailed())
         return std::nullopt;
     auto earlier = classifyNeedless(inquiry, found);
-    earlier->second.isOver = true;
+    earlier->detection.bearing = Bearing::Weak;
     return earlier;
 }
 
@@ -223,38 +223,8 @@ Detected detectRestlessLeader(const Inquiry& inquiry)
     return std::nullopt;
 }
 
-Detected detectDeafLeader(const Inquiry& inquiry)
-{
-    for (const NodeId& node : inquiry.isReadable ? inquiry.group : Nodes()) {
-        Rpcs told = where(inquiry.recent, [&](const Rpc& rpc) {
-            return rpc.from == node && !rpc.isBallot() && rpc.returned && rpc.replyTerm > rpc.term;
-        });
-        if (told.empty())
-            continue;
-        const Term term = told.back()->term;
-        // A node that has named a later term did step down, and only repeats its old requests.
-        if (inquiry.lastRpc([&](const Rpc& rpc) {
-                return (rpc.from == node && rpc.term > term) || (rpc.to == node && rpc.replyTerm > term);
-            })
-            != nullptr)
-            continue;
-        told = where(told, [&](const Rpc& rpc) { return rpc.term == term; });
-        const Rpc& first = **std::ranges::min_element(told, {}, &Rpc::returned);
-        const Sighting* start =
-            inquiry.latest(witness::start, node, [&](const Sighting& seen) { return seen.term == term; });
-        const Period deaf{first.returned, std::max(start != nullptr ? start->at : Mark(), told.back()->sent)};
-        if (deaf.length() >= inquiry.patience(threshold::electionRound))
-            return {{node,
-                     {says::heardOfTerm({first.returned.n}, node, first.replyTerm),
-                      says::stillLed({deaf.to.n, deaf.from.n}, node, term, deaf.length())}}};
-    }
-    return std::nullopt;
-}
-
-enum class FalseClaim : std::uint8_t { WrongTerm, UnwonTerm };
-
 // What GetState() and Start() told the tester, against the votes.
-Classified<FalseClaim> examineLeaderClaims(const Inquiry& inquiry)
+Suspected examineLeaderClaims(const Inquiry& inquiry)
 {
     if (inquiry.ledger.firstUnreadable || !inquiry.hasFailed())
         return std::nullopt;
@@ -266,8 +236,9 @@ Classified<FalseClaim> examineLeaderClaims(const Inquiry& inquiry)
         const Count votes = inquiry.votesOf(seen->node, seen->term);
         if (votes >= inquiry.majority || !inquiry.requestsOf(seen->node, seen->term).empty())
             continue;
-        Detection detection{
-            seen->node, {says::claimedToLead({seen->at.n}, seen->node, seen->term)}, seen->at < inquiry.wait};
+        Detection detection{seen->node,
+                            {says::claimedToLead({seen->at.n}, seen->node, seen->term)},
+                            weakIf(seen->at < inquiry.wait)};
         // Its messages say which term it is really in.
         const auto next = std::ranges::find_if(inquiry.ledger.rpcs, [&](const Rpc& rpc) {
             return rpc.from == seen->node && rpc.sent > seen->at;
@@ -279,8 +250,8 @@ Classified<FalseClaim> examineLeaderClaims(const Inquiry& inquiry)
         real = ledLaterTerm ? before : real;
         const bool leadsOther = ledLaterTerm || (real != nullptr && !real->isBallot() && real->isAccepted);
         // While it waits for an agreement, the tester does not read the term that Start() returns.
-        detection.isUnrelated =
-            leadsOther && seen->what == witness::start && inquiry.complaint.kind == Complaint::NoAgreement;
+        if (leadsOther && seen->what == witness::start && inquiry.complaint.kind == Complaint::NoAgreement)
+            detection.bearing = Bearing::Aside;
         const bool hasAsked = inquiry.lastRpc([&](const Rpc& rpc) {
             return rpc.kind == Rpc::Kind::Vote && rpc.from == seen->node && rpc.term == seen->term;
         }) != nullptr;
@@ -288,7 +259,7 @@ Classified<FalseClaim> examineLeaderClaims(const Inquiry& inquiry)
                                          : hasAsked
                                          ? says::gotVotes({seen->at.n}, seen->node, seen->term, votes)
                                          : says::neverAskedForVotes({seen->at.n}, seen->node, seen->term));
-        return {{leadsOther ? FalseClaim::WrongTerm : FalseClaim::UnwonTerm, detection}};
+        return {{leadsOther ? Code("wrong-term-reported") : Code("claims-unwon-term"), detection}};
     }
     return std::nullopt;
 }
@@ -332,99 +303,22 @@ Detected detectOldTermReported(const Inquiry& inquiry)
 
 } // namespace
 
-Causes leaderCauses()
+Examiners leaderExaminers()
 {
-    using raft::Rule;
-    using raft::cite::paper;
     constexpr Complaints misreported = standstill | Complaints{Complaint::WrongLeader};
+    return {
+        {misreported, examineLeaderClaims},
+        {standstill, as("denies-leadership", detectDeniedLeadership)},
+        {misreported, as("term-not-adopted", detectOldTermReported)},
+    };
+}
+
+Examiners heartbeatExaminers()
+{
     constexpr Complaints unsteady = standstill | Complaints{Complaint::WrongIndex, Complaint::TooManyRpcs};
     return {
-        {"wrong-term-reported",
-         Step::Service,
-         misreported,
-         when(FalseClaim::WrongTerm, examineLeaderClaims),
-         RAFT_TRANSLATE_NOOP("ui::why", "Start() or GetState() does not return currentTerm."),
-         {},
-         {},
-         "01-clean-election"},
-        {"claims-unwon-term", Step::Election, misreported, when(FalseClaim::UnwonTerm, examineLeaderClaims),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "a node adopts a term and stays leader, or miscounts its votes (Figure 2, All "
-                             "Servers and Candidates)."),
-         paper("5.2"), Rule::IgnoreStaleReplies, "15-late-vote"},
-        {"denies-leadership",
-         Step::Election,
-         standstill,
-         detectDeniedLeadership,
-         RAFT_TRANSLATE_NOOP(
-             "ui::why", "GetState() or Start() reads the role wrongly, or a former leader keeps sending."),
-         paper("5.2"),
-         {},
-         "01-clean-election"},
-        {"leader-ignores-higher-term", Step::Election, misreported, detectDeafLeader,
-         RAFT_TRANSLATE_NOOP(
-             "ui::why",
-             "the leader does not step down when a reply has a higher term (Figure 2, All Servers)."),
-         paper("5.1"), Rule::StepDownOnHigherTerm, "05-stale-leader"},
-        {"term-not-adopted", Step::Election, misreported, detectOldTermReported},
-        {"leader-starts-election",
-         Step::Heartbeat,
-         unsteady,
-         detectRestlessLeader,
-         RAFT_TRANSLATE_NOOP("ui::why", "the election timer also fires on the leader."),
-         paper("5.2"),
-         {},
-         "01-clean-election"},
-        {"candidate-ignores-leader",
-         Step::Heartbeat,
-         unsteady,
-         when(LostLeader::Ignored, examineLostLeaders),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "a candidate does not become a follower when the leader of its term sends "
-                             "AppendEntries (Figure 2, Candidates)."),
-         paper("5.2"),
-         {},
-         "02-split-vote"},
-        {"heartbeat-does-not-reset-timer", Step::Heartbeat, unsteady,
-         when(LostLeader::TimerNotReset, examineLostLeaders),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "AppendEntries from the leader does not reset the election timer. It must do so "
-                             "even if the logs do not match (Figure 2, Followers)."),
-         paper("5.2"), Rule::TimerOnlyForGoodReason, "02-timer-resets"},
-        {"leader-waits-for-reply",
-         Step::Heartbeat,
-         unsteady | misreported,
-         when(LostLeader::Waiting, examineLostLeaders),
-         RAFT_TRANSLATE_NOOP(
-             "ui::why",
-             "the leader waits for a reply before it sends again, and a lost request takes seconds to fail."),
-         paper("5.2"),
-         {},
-         "27-slow-and-fast"},
-        {"leader-fell-silent",
-         Step::Heartbeat,
-         unsteady | misreported,
-         when(LostLeader::Silent, examineLostLeaders),
-         RAFT_TRANSLATE_NOOP("ui::why", "the leader's heartbeat loop ends or blocks (Figure 2, Leaders)."),
-         paper("5.2"),
-         {},
-         "28-timing"},
-        {"slow-heartbeats",
-         Step::Heartbeat,
-         unsteady,
-         when(LostLeader::Slow, examineLostLeaders),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "heartbeats are further apart than the election timeout (Figure 2, Leaders)."),
-         paper("5.6"),
-         {},
-         "28-timing"},
-        {"slow-heartbeats",
-         Step::Heartbeat,
-         {Complaint::WrongLeader},
-         when(LostLeader::Rare, examineLostLeaders),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "heartbeats are too far apart for the test, so an old leader does not hear of "
-                             "the new term in time. Send about ten a second.")},
+        {unsteady, as("leader-starts-election", detectRestlessLeader)},
+        {unsteady | Complaints{Complaint::WrongLeader}, examineLostLeaders},
     };
 }
 

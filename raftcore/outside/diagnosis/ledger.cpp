@@ -31,6 +31,12 @@ void Ledger::readUpTo(const raft::trace::TraceStore& store, std::uint64_t last)
     });
 }
 
+bool Ledger::understandsLogs() const
+{
+    return m_monitor && !firstUnreadable
+        && std::ranges::count(m_monitor->judged(), raft::trace::Property::CommitRule) > 0;
+}
+
 void Ledger::read(const raft::trace::Event& event)
 {
     namespace trace = raft::trace;

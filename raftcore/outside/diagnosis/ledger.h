@@ -66,6 +66,9 @@ class Ledger {
 public:
     void readUpTo(const raft::trace::TraceStore& store, std::uint64_t last);
 
+    // Whether the entries and commit indexes in the messages were understood.
+    bool understandsLogs() const;
+
     struct SentEntry {
         raft::EntryPtr entry;
         const Rpc* request = nullptr; // the first that carried it

@@ -147,6 +147,26 @@ Replicas replicasOf(const Inquiry& inquiry, const Rpc& leadership, Index index, 
     return replicas;
 }
 
+const Ledger::SentEntry* sentEntryOf(const Inquiry& inquiry, const Sighting& applied)
+{
+    for (const auto& [term, leaders] : inquiry.ledger.leaderships) {
+        const auto found = inquiry.ledger.entries.find({term, applied.index});
+        if (found != inquiry.ledger.entries.end() && found->second.entry->data == applied.text)
+            return &found->second;
+    }
+    return nullptr;
+}
+
+NodeId lastActor(const Inquiry& inquiry)
+{
+    for (std::uint64_t n = inquiry.end.n; n > 0; --n) {
+        const auto event = inquiry.evidence.event(n);
+        if (event && !event->node.isEmpty() && !std::holds_alternative<raft::trace::PacketLost>(event->body))
+            return event->node;
+    }
+    return {};
+}
+
 namespace {
 
 // The group is that of the last event. A change of links just before a failure may be recorded after it.
@@ -171,7 +191,8 @@ std::optional<Claim> missingStepOf(const Inquiry& inquiry, LogPosition entry)
     if (leadership == nullptr)
         return std::nullopt;
     const Rpcs& sent = inquiry.requestsOf(leadership->from, leadership->term);
-    if (std::ranges::none_of(sent, [&](const Rpc* rpc) { return rpc->commit >= entry.index; }))
+    if (inquiry.knowsLeaderCommit()
+        && std::ranges::none_of(sent, [&](const Rpc* rpc) { return rpc->commit >= entry.index; }))
         return says::neverAnnounced({sent.back()->sent.n}, leadership->from, entry.index, leadership->term);
     const Sighting* start = inquiry.command;
     if (start == nullptr || start->node != leadership->from)
@@ -196,11 +217,9 @@ std::optional<Claim> missingStepOf(const Inquiry& inquiry, LogPosition entry)
 
 std::vector<Claim> missingStep(const Inquiry& inquiry)
 {
-
     const Complaint::Kind kind = inquiry.complaint.kind;
-    if (!standstill.has(kind) || kind == Complaint::Unknown || !inquiry.isReadable)
-        return {};
-    if (inquiry.group.size() < inquiry.majority)
+    if (!standstill.has(kind) || kind == Complaint::Unknown || !inquiry.isReadable
+        || inquiry.group.size() < inquiry.majority)
         return {};
     if (const auto period = leaderlessPeriod(inquiry); period && wasGroupConnected(inquiry))
         return {says::noLeader({period->from.n, period->to.n}, inquiry.group, period->length())};
@@ -228,7 +247,7 @@ std::vector<Claim> lastSteps(const Inquiry& inquiry)
         claims.push_back(says::led({leadership->sent.n}, leadership->from, leadership->term));
         const Rpc& highest = **std::ranges::max_element(
             inquiry.requestsOf(leadership->from, leadership->term), {}, &Rpc::commit);
-        if (highest.kind == Rpc::Kind::Append)
+        if (highest.kind == Rpc::Kind::Append && inquiry.knowsLeaderCommit())
             claims.push_back(says::announcedCommit({highest.sent.n}, highest.from, highest.commit));
     }
     if (const Sighting* start = inquiry.latest(witness::start))

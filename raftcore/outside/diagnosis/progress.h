@@ -27,6 +27,11 @@ struct Replicas {
 // The nodes whose acknowledgment of an entry had reached the leader of a term before an event.
 Replicas replicasOf(const Inquiry& inquiry, const Rpc& leadership, Index index, Mark before);
 
+// The entry that was sent with an applied command's index and text; null if none was.
+const Ledger::SentEntry* sentEntryOf(const Inquiry& inquiry, const Sighting& applied);
+// The node that did the last thing that was recorded. Go does not say which node has crashed.
+NodeId lastActor(const Inquiry& inquiry);
+
 // The first step that did not happen. It is empty if the tester did not wait.
 std::vector<Claim> missingStep(const Inquiry& inquiry);
 // What did happen, for a failure that nothing explains.

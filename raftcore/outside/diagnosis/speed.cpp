@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: MIT
 // Why another program sends too much, or takes too long although it makes progress.
-#include "raftcore/outside/diagnosis/cause.h"
 #include "raftcore/outside/diagnosis/claimkinds.h"
+#include "raftcore/outside/diagnosis/keyvalue.h"
 #include "raftcore/outside/diagnosis/progress.h"
+#include "raftcore/outside/diagnosis/suspicion.h"
 
 #include <algorithm>
 
 namespace ui::why::observed {
 
 namespace {
+
+constexpr Complaints late = standstill | Complaints{Complaint::WrongIndex};
 
 Detected detectResentEntries(const Inquiry& inquiry)
 {
@@ -65,7 +68,7 @@ Detected detectDoubledEntries(const Inquiry& inquiry)
 bool wasProgressing(const Inquiry& inquiry)
 {
     const Sighting* applied = inquiry.latest(witness::apply);
-    return applied != nullptr && inquiry.lasts(applied->at);
+    return applied != nullptr && inquiry.lasts(applied->at) && waitingClerks(inquiry).empty();
 }
 
 Detected detectLateSending(const Inquiry& inquiry)
@@ -118,57 +121,28 @@ Detected detectSlowMachine(const Inquiry& inquiry)
 {
     Detected found = findStalls(inquiry, threshold::fewHeartbeats);
     if (found)
-        found->isGuess = true;
+        found->bearing = Bearing::Weak;
     return found;
 }
 
 } // namespace
 
-Causes speedCauses()
+Examiners speedExaminers()
 {
-    using raft::Rule;
-    using raft::cite::paper;
     constexpr Complaints tooMuch{Complaint::TooManyRpcs, Complaint::TooManyBytes};
-    constexpr Complaints late = standstill | Complaints{Complaint::WrongIndex};
     return {
-        {"nextindex-not-advanced", Step::Replication, tooMuch, detectResentEntries},
-        {"too-many-heartbeats",
-         Step::Heartbeat,
-         tooMuch,
-         detectBusyLeader,
-         RAFT_TRANSLATE_NOOP("ui::why", "heartbeats are sent too often, or a loop has no pause."),
-         paper("5.6"),
-         {},
-         "28-timing"},
-        {"entries-sent-twice",
-         Step::Speed,
-         {Complaint::TooManyBytes},
-         detectDoubledEntries,
-         RAFT_TRANSLATE_NOOP("ui::why", "entries are sent again while their first request is under way."),
-         paper("5.3"),
-         Rule::Pipelining,
-         "03-replicate-commit-apply"},
-        {"replication-too-slow", Step::Speed, {Complaint::TooSlow, Complaint::TimedOut}, detectLateSending},
-        {"time-limit",
-         Step::Speed,
-         {Complaint::TimedOut},
-         detectTimeLimit,
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "the limit of go test -timeout is too short. It counts all tests together."),
-         {},
-         {},
-         "28-timing"},
-        {"slow-machine", Step::Running, late, detectStoppedMachine},
-        {"slow-machine",
-         Step::Speed,
-         late,
-         detectSlowMachine,
-         RAFT_TRANSLATE_NOOP(
-             "ui::why", "the machine was too busy for the test's deadlines. Run fewer programs at once."),
-         paper("5.6"),
-         {},
-         "28-timing"},
+        {tooMuch, as("nextindex-not-advanced", detectResentEntries)},
+        {tooMuch, as("too-many-heartbeats", detectBusyLeader)},
+        {{Complaint::TooManyBytes}, as("entries-sent-twice", detectDoubledEntries)},
+        {{Complaint::TooSlow, Complaint::TimedOut}, as("replication-too-slow", detectLateSending)},
+        {{Complaint::TimedOut}, as("time-limit", detectTimeLimit)},
+        {late, as("slow-machine", detectSlowMachine)},
     };
+}
+
+Examiners machineExaminers()
+{
+    return {{late, as("slow-machine", detectStoppedMachine)}};
 }
 
 } // namespace ui::why::observed

@@ -4,7 +4,7 @@
 #include "raftcore/outside/diagnosis/stateplace.h"
 
 // Checks of a lab's variables against Figures 2 and 13. Each lists every breach in the run, whether or not it made the
-// test fail, and none for a correct program. statecauses.cpp picks the one that may explain the failure.
+// test fail, and none for a correct program. The trail decides which of them explains the failure.
 namespace ui::why::observed {
 
 struct StateBreach {
@@ -13,6 +13,8 @@ struct StateBreach {
     std::vector<Claim> evidence;
     Whereabouts where;
     const Handling* handling = nullptr; // if it is about one
+    Index from{}, to{Index::limit};     // the entries that it concerns; none if `from` is higher
+    Term term{};                        // of the election that it concerns
 };
 using StateBreaches = std::vector<StateBreach>;
 using StateCheck = StateBreaches (*)(const Inquiry& inquiry, const StateHistory& history);
@@ -38,12 +40,40 @@ StateBreaches judgeHandlers(const StateHistory& history, std::optional<Variable>
         const Whereabouts writer = variable ? writerOf(each.after, *variable) : Whereabouts();
         if (writer.report != nullptr && writer.report->count == each.handled->count)
             where = writer;
-        found.push_back({each.rpc->to, each.handled->at, {std::move(*claim)}, where, &each});
+        // A handler can spoil what was not yet committed, and a commit only what it has added.
+        const Index from = each.before->commit.value_or(Index()).next();
+        const Index to = variable == Variable::Commit
+            ? each.after->commit.value_or(Index())
+            : std::max({each.before->lastIndex(), each.after->lastIndex(), each.rpc->last.index});
+        found.push_back(
+            {each.rpc->to, each.handled->at, {std::move(*claim)}, where, &each, from, to, each.rpc->term});
+    }
+    return found;
+}
+
+// Collects what `judge` says about each write of a variable.
+template <class Judge>
+StateBreaches judgeChanges(const StateHistory& history, Variable variable, Judge judge)
+{
+    StateBreaches found;
+    for (const auto& [node, list] : history.states) {
+        for (const ProbedState& state : list) {
+            if (state.before == nullptr || !state.changes.contains(variable))
+                continue;
+            if (std::optional<Claim> claim = judge(*state.before, state))
+                found.push_back({.node = node,
+                                 .at = state.seen->at,
+                                 .evidence = {std::move(*claim)},
+                                 .where = {state.seen, variable},
+                                 .from = state.base().next(),
+                                 .term = state.before->term.value_or(Term())});
+        }
     }
     return found;
 }
 
 // stateelections.cpp
+StateBreaches checkTermRises(const Inquiry& inquiry, const StateHistory& history);
 StateBreaches checkTermIsAdopted(const Inquiry& inquiry, const StateHistory& history);
 StateBreaches checkReplyTermIsAdopted(const Inquiry& inquiry, const StateHistory& history);
 StateBreaches checkCandidateStepsDown(const Inquiry& inquiry, const StateHistory& history);
@@ -54,7 +84,15 @@ StateBreaches checkDenials(const Inquiry& inquiry, const StateHistory& history);
 StateBreaches checkGrants(const Inquiry& inquiry, const StateHistory& history);
 StateBreaches checkCandidatesLog(const Inquiry& inquiry, const StateHistory& history);
 
+// statecommits.cpp
+StateBreaches checkAppliedRises(const Inquiry& inquiry, const StateHistory& history);
+StateBreaches checkCommitHasMajority(const Inquiry& inquiry, const StateHistory& history);
+StateBreaches checkCommitIsOfOwnTerm(const Inquiry& inquiry, const StateHistory& history);
+StateBreaches checkCommitStaysBehindLeader(const Inquiry& inquiry, const StateHistory& history);
+StateBreaches checkCommitFollowsLeader(const Inquiry& inquiry, const StateHistory& history);
+
 // statelogs.cpp
+StateBreaches checkOnlyLeadersAppend(const Inquiry& inquiry, const StateHistory& history);
 StateBreaches checkPreviousEntry(const Inquiry& inquiry, const StateHistory& history);
 StateBreaches checkConflictsAreDeleted(const Inquiry& inquiry, const StateHistory& history);
 StateBreaches checkEntriesAreStored(const Inquiry& inquiry, const StateHistory& history);
@@ -64,6 +102,8 @@ StateBreaches checkMatchIsTrue(const Inquiry& inquiry, const StateHistory& histo
 StateBreaches checkMatchIsRaised(const Inquiry& inquiry, const StateHistory& history);
 
 // statestorage.cpp
+StateBreaches checkOldLogIsDiscarded(const Inquiry& inquiry, const StateHistory& history);
+StateBreaches checkCompactionKeepsIndexes(const Inquiry& inquiry, const StateHistory& history);
 StateBreaches checkChangesArePersisted(const Inquiry& inquiry, const StateHistory& history);
 StateBreaches checkStateIsRestored(const Inquiry& inquiry, const StateHistory& history);
 StateBreaches checkSnapshotIsInstalled(const Inquiry& inquiry, const StateHistory& history);
@@ -71,8 +111,5 @@ StateBreaches checkSnapshotAdvances(const Inquiry& inquiry, const StateHistory& 
 StateBreaches checkSentBytes(const Inquiry& inquiry, const StateHistory& history);
 StateBreaches checkSavedBytes(const Inquiry& inquiry, const StateHistory& history);
 StateBreaches checkAppliedBytes(const Inquiry& inquiry, const StateHistory& history);
-
-// The codes of all checks that find something.
-std::vector<std::string_view> breachedCodes(const Inquiry& inquiry);
 
 } // namespace ui::why::observed

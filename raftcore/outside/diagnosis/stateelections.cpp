@@ -56,6 +56,16 @@ std::optional<LogPosition> lastEntryOf(const StateHistory& history, const Probed
     return LogPosition{state.last->term, state.last->index};
 }
 
+// Whether the request compares otherwise with the voter's log than the candidate's true log does.
+bool misleadsVoter(const StateHistory& history, const Rpc& ballot, LogPosition voters)
+{
+    const ProbedState* candidate = history.at(ballot.from, ballot.sent.n);
+    const std::optional<LogPosition> own = candidate != nullptr && candidate->term == ballot.term
+        ? lastEntryOf(history, *candidate)
+        : std::nullopt;
+    return own && (*own >= voters) != (ballot.last >= voters);
+}
+
 bool isDenialInNewestTerm(const StateHistory& history, const Handling& each)
 {
     const Rpc& rpc = *each.rpc;
@@ -63,7 +73,7 @@ bool isDenialInNewestTerm(const StateHistory& history, const Handling& each)
         || each.after->term != rpc.term)
         return false;
     const std::optional<LogPosition> own = lastEntryOf(history, *each.before);
-    return own && rpc.last >= *own;
+    return own && rpc.last >= *own && !misleadsVoter(history, rpc, *own);
 }
 
 // All that a voter can tell about the candidate's log and its own.
@@ -92,6 +102,18 @@ StateBreaches withBothLogs(StateBreaches votes)
 }
 
 } // namespace
+
+StateBreaches checkTermRises(const Inquiry& /*inquiry*/, const StateHistory& history)
+{
+    return judgeChanges(history, Variable::Term,
+                        [&](const ProbedState& before, const ProbedState& after) -> std::optional<Claim> {
+                            if (!history.trusts(Variable::Term) || !after.term || after.term >= before.term)
+                                return std::nullopt;
+                            return reads::lowered({after.seen->at.n, before.seen->at.n}, after.seen->node,
+                                                  history.nameOf(Variable::Term), before.term->value(),
+                                                  after.term->value());
+                        });
+}
 
 StateBreaches checkTermIsAdopted(const Inquiry& /*inquiry*/, const StateHistory& history)
 {
@@ -180,13 +202,16 @@ StateBreaches checkVoteIsKept(const Inquiry& /*inquiry*/, const StateHistory& hi
         const ProbedState* voted =
             cleared != nullptr ? StateHistory::lastChange(cleared->before, Variable::Vote) : nullptr;
         // With several locks, the term may rise a moment before the old vote is cleared.
-        if (voted == nullptr || voted->term != rpc.term || voted->vote == rpc.from)
+        if (voted == nullptr || voted->term != rpc.term || cleared->term != rpc.term
+            || voted->vote == rpc.from)
             continue;
         const Events events{cleared->seen->at.n, voted->seen->at.n};
-        found.push_back({rpc.to,
-                         each.handled->at,
-                         {reads::droppedVote(events, rpc.to, voted->vote.value_or(NodeId()), rpc.term)},
-                         {cleared->seen, Variable::Vote}});
+        found.push_back(
+            {.node = rpc.to,
+             .at = cleared->seen->at,
+             .evidence = {reads::droppedVote(events, rpc.to, voted->vote.value_or(NodeId()), rpc.term)},
+             .where = {cleared->seen, Variable::Vote},
+             .term = rpc.term});
     }
     return found;
 }
@@ -219,7 +244,7 @@ StateBreaches checkDenials(const Inquiry& /*inquiry*/, const StateHistory& histo
             return std::nullopt;
         return reads::deniedFreeVote(eventsOf(each), rpc.to, rpc.from);
     };
-    return withBothLogs(judgeHandlers(history, Variable::Vote, judge));
+    return withBothLogs(judgeHandlers(history, std::nullopt, judge));
 }
 
 StateBreaches checkGrants(const Inquiry& /*inquiry*/, const StateHistory& history)
@@ -231,27 +256,32 @@ StateBreaches checkGrants(const Inquiry& /*inquiry*/, const StateHistory& histor
         if (rpc.kind != Rpc::Kind::Vote || !rpc.isAccepted || !each.isAlone || isRepeat)
             return std::nullopt;
         const std::optional<LogPosition> own = lastEntryOf(history, before);
-        if (!own || rpc.last >= *own)
+        if (!own || rpc.last >= *own || misleadsVoter(history, rpc, *own))
             return std::nullopt;
         return reads::granted(eventsOf(each), rpc.to, rpc.from);
     };
-    return withBothLogs(judgeHandlers(history, Variable::Vote, judge));
+    return withBothLogs(judgeHandlers(history, std::nullopt, judge));
 }
 
-StateBreaches checkCandidatesLog(const Inquiry& inquiry, const StateHistory& history)
+// A lab may count otherwise in its candidates and its voters alike, so a wrong position counts only if it decides a vote.
+StateBreaches checkCandidatesLog(const Inquiry& /*inquiry*/, const StateHistory& history)
 {
     StateBreaches found;
-    for (const Rpc& rpc : inquiry.ledger.rpcs) {
-        const ProbedState* state = rpc.kind == Rpc::Kind::Vote ? history.at(rpc.from, rpc.sent.n) : nullptr;
+    for (const Handling& each : history.handlings) {
+        const Rpc& rpc = *each.rpc;
+        const std::optional<LogPosition> voters = lastEntryOf(history, *each.before);
+        if (rpc.kind != Rpc::Kind::Vote || !voters || !misleadsVoter(history, rpc, *voters)
+            || rpc.isAccepted != (rpc.last >= *voters) || each.after->term != rpc.term
+            || (!rpc.isAccepted && !each.after->vote.value_or(NodeId()).isEmpty()))
+            continue;
+        const ProbedState* state = history.at(rpc.from, rpc.sent.n);
         const ProbedState* began = StateHistory::lastChange(state, Variable::Term);
-        if (state == nullptr || began == nullptr || state->term != rpc.term
-            || state->last != began->before->last)
-            continue;
-        const std::optional<LogPosition> own = lastEntryOf(history, *state);
-        if (!own || own->index.isZero() || *own == rpc.last)
-            continue;
-        found.push_back(
-            {rpc.from, rpc.sent, {toldBallot(rpc), toldLogEnd(*state)}, {began->seen, Variable::Term}});
+        if (began != nullptr && state->last == began->before->last)
+            found.push_back({.node = rpc.from,
+                             .at = rpc.sent,
+                             .evidence = {toldBallot(rpc), toldLogEnd(*state)},
+                             .where = {began->seen, Variable::Term},
+                             .term = rpc.term});
     }
     return found;
 }

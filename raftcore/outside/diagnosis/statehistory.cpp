@@ -89,6 +89,8 @@ void StateHistory::readState(const Inquiry& inquiry, const Sighting& seen)
         before->after = &state;
         state.termEnds = before->termEnds;
     }
+    if (state.role == raft::Role::Leader && state.term && state.changes.contains(Variable::Role))
+        leaders[*state.term].insert(seen.node);
     if (!state.logFrom.isZero())
         state.termEnds = std::make_shared<TermEnds>(editedLog(state));
 }
@@ -209,7 +211,12 @@ void StateHistory::compareWithMessages(const Inquiry& inquiry)
         m_tallies[Variable::Role].add(sender->role == raft::Role::Leader);
         if (rpc.kind == Rpc::Kind::Snapshot)
             continue;
-        m_tallies[Variable::Commit].add(sender->commit == rpc.commit);
+        // A request is built some time before it is sent, and a busy leader commits more meanwhile.
+        const ProbedState* builder = sender;
+        while (builder->commit > rpc.commit && builder->before != nullptr
+               && rpc.sent.t - builder->seen->at.t < threshold::scheduling)
+            builder = builder->before;
+        m_tallies[Variable::Commit].add(builder->commit == rpc.commit);
         // A request's last entry is in its sender's log. Where it is the log's last, too, the two count alike.
         Tally& log = m_tallies[sender->base().isZero() ? Variable::Log : Variable::Snapshot];
         if (!rpc.last.index.isZero()

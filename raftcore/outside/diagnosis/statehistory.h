@@ -57,7 +57,8 @@ public:
     bool trustsLog(const ProbedState& state) const;
 
     std::map<NodeId, std::deque<ProbedState>> states;
-    std::vector<Handling> handlings; // in the order of their replies
+    std::map<Term, std::set<NodeId>> leaders; // also those that never sent a request
+    std::vector<Handling> handlings;          // in the order of their replies
     const Sighting* fields = nullptr;
 
 private:

@@ -47,6 +47,19 @@ bool raisesCommit(const StateHistory& history, const Handling& each)
         && each.after->commit > each.before->commit;
 }
 
+// A log stays wrong until it is written again from the first entry that a handler got wrong.
+StateBreaches fromFirstWrongEntry(const Inquiry& inquiry, const StateHistory& history, StateBreaches breaches)
+{
+    for (StateBreach& breach : breaches) {
+        const Handling& each = *breach.handling;
+        const Index kept = each.after->lastIndex() < each.before->lastIndex() ? each.after->lastIndex()
+                                                                              : each.rpc->last.index;
+        const std::optional<LogPosition> unstored = firstUnstored(inquiry, history, each);
+        breach.from = unstored ? unstored->index : kept.next();
+    }
+    return breaches;
+}
+
 Index matchFor(const ProbedState& leader, const NodeId& follower)
 {
     for (std::size_t k = 0; k < leader.match.size(); ++k) {
@@ -57,6 +70,27 @@ Index matchFor(const ProbedState& leader, const NodeId& follower)
 }
 
 } // namespace
+
+StateBreaches checkOnlyLeadersAppend(const Inquiry& inquiry, const StateHistory& history)
+{
+    StateBreaches found;
+    for (const Sighting* refusal : inquiry.all(witness::refusal)) {
+        const ProbedState* state = history.at(refusal->node, refusal->at.n);
+        if (state == nullptr || state->before == nullptr || state->lastIndex() <= state->before->lastIndex()
+            || state->role.value_or(raft::Role::Leader) == raft::Role::Leader
+            || state->before->role == raft::Role::Leader || !state->seen->detail.starts_with("Start ")
+            || refusal->at.t - state->seen->at.t > threshold::crossing)
+            continue;
+        const Events events{state->seen->at.n, state->before->seen->at.n};
+        found.push_back({refusal->node,
+                         state->seen->at,
+                         {reads::grewAsFollower(events, refusal->node, state->lastIndex())},
+                         {state->seen, Variable::Log},
+                         nullptr,
+                         state->lastIndex()});
+    }
+    return found;
+}
 
 // Some labs accept every heartbeat, which does no harm as long as it commits nothing.
 StateBreaches checkPreviousEntry(const Inquiry& /*inquiry*/, const StateHistory& history)
@@ -76,49 +110,48 @@ StateBreaches checkPreviousEntry(const Inquiry& /*inquiry*/, const StateHistory&
 
 StateBreaches checkConflictsAreDeleted(const Inquiry& inquiry, const StateHistory& history)
 {
-    return judgeHandlers(history, Variable::Log,
-                         [&](const Handling& each, const Rpc& rpc, const ProbedState&,
-                             const ProbedState& after) -> std::optional<Claim> {
-                             const std::optional<LogPosition> entry = firstUnstored(inquiry, history, each);
-                             if (!entry || !keepsOldEntry(each, entry->index))
-                                 return std::nullopt;
-                             return reads::keptConflict(eventsOf(each), rpc.to, entry->index, entry->term,
-                                                        after.termAt(entry->index));
-                         });
+    const auto judge = [&](const Handling& each, const Rpc& rpc, const ProbedState&,
+                           const ProbedState& after) -> std::optional<Claim> {
+        const std::optional<LogPosition> entry = firstUnstored(inquiry, history, each);
+        if (!entry || !keepsOldEntry(each, entry->index))
+            return std::nullopt;
+        return reads::keptConflict(eventsOf(each), rpc.to, entry->index, entry->term,
+                                   after.termAt(entry->index));
+    };
+    return fromFirstWrongEntry(inquiry, history, judgeHandlers(history, Variable::Log, judge));
 }
 
 StateBreaches checkEntriesAreStored(const Inquiry& inquiry, const StateHistory& history)
 {
-    return judgeHandlers(history, Variable::Log,
-                         [&](const Handling& each, const Rpc& rpc, const ProbedState& before,
-                             const ProbedState& after) -> std::optional<Claim> {
-                             if (rpc.hasEntries() && isJudgeable(history, each)
-                                 && after.lastIndex() > std::max(before.lastIndex(), rpc.last.index))
-                                 return reads::grewTooFar(eventsOf(each), rpc.to, rpc.last.index,
-                                                          before.lastIndex(), after.lastIndex());
-                             const std::optional<LogPosition> entry = firstUnstored(inquiry, history, each);
-                             if (!entry || keepsOldEntry(each, entry->index))
-                                 return std::nullopt;
-                             return reads::didNotStore(eventsOf(each), rpc.to, entry->index, entry->term);
-                         });
+    const auto judge = [&](const Handling& each, const Rpc& rpc, const ProbedState& before,
+                           const ProbedState& after) -> std::optional<Claim> {
+        if (rpc.hasEntries() && isJudgeable(history, each)
+            && after.lastIndex() > std::max(before.lastIndex(), rpc.last.index))
+            return reads::grewTooFar(eventsOf(each), rpc.to, rpc.last.index, before.lastIndex(),
+                                     after.lastIndex());
+        const std::optional<LogPosition> entry = firstUnstored(inquiry, history, each);
+        if (!entry || keepsOldEntry(each, entry->index))
+            return std::nullopt;
+        return reads::didNotStore(eventsOf(each), rpc.to, entry->index, entry->term);
+    };
+    return fromFirstWrongEntry(inquiry, history, judgeHandlers(history, Variable::Log, judge));
 }
 
 // Deleting entries of an earlier term may be safe. Those of the present leader may have been counted for a commit.
-StateBreaches checkTruncations(const Inquiry& /*inquiry*/, const StateHistory& history)
+StateBreaches checkTruncations(const Inquiry& inquiry, const StateHistory& history)
 {
-    return judgeHandlers(
-        history, Variable::Log,
-        [&](const Handling& each, const Rpc& rpc, const ProbedState& before,
-            const ProbedState& after) -> std::optional<Claim> {
-            // If the log loses its beginning and the snapshot's index stays, the lab keeps its offset in another field.
-            const bool isMisread = rpc.kind == Rpc::Kind::Snapshot && after.base() < rpc.last.index;
-            if (rpc.isBallot() || isMisread || !isJudgeable(history, each)
-                || after.lastIndex() >= before.lastIndex() || before.termAt(before.lastIndex()) != rpc.term
-                || !before.hasOrCovers(rpc.last))
-                return std::nullopt;
-            return reads::shortenedLog(eventsOf(each), rpc.to, rpc.last.index, before.lastIndex(),
-                                       after.lastIndex());
-        });
+    const auto judge = [&](const Handling& each, const Rpc& rpc, const ProbedState& before,
+                           const ProbedState& after) -> std::optional<Claim> {
+        // If the log loses its beginning and the snapshot's index stays, the lab keeps its offset in another field.
+        const bool isMisread = rpc.kind == Rpc::Kind::Snapshot && after.base() < rpc.last.index;
+        if (rpc.isBallot() || isMisread || !isJudgeable(history, each)
+            || after.lastIndex() >= before.lastIndex() || before.termAt(before.lastIndex()) != rpc.term
+            || !before.hasOrCovers(rpc.last))
+            return std::nullopt;
+        return reads::shortenedLog(eventsOf(each), rpc.to, rpc.last.index, before.lastIndex(),
+                                   after.lastIndex());
+    };
+    return fromFirstWrongEntry(inquiry, history, judgeHandlers(history, Variable::Log, judge));
 }
 
 // Committing beyond the request's last entry is harmless where the two logs agree, so only a wrong entry counts.
@@ -173,7 +206,10 @@ StateBreaches checkMatchIsTrue(const Inquiry& inquiry, const StateHistory& histo
                         {node,
                          leader.seen->at,
                          {reads::matchedTooFar({leader.seen->at.n, follower->seen->at.n}, node, peer, match)},
-                         {leader.seen, Variable::Match}});
+                         {leader.seen, Variable::Match},
+                         nullptr,
+                         matchFor(*leader.before, peer).next(),
+                         match});
             }
         }
     }
@@ -201,7 +237,10 @@ StateBreaches checkMatchIsRaised(const Inquiry& inquiry, const StateHistory& his
             return {{rpc->from,
                      inquiry.end,
                      {reads::keptMatch(events, rpc->to, rpc->last.index, rpc->from, match)},
-                     {path, Variable::Match}}};
+                     {path, Variable::Match},
+                     nullptr,
+                     Index(1),
+                     Index()}};
         }
     }
     return {};

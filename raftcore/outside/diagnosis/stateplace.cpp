@@ -3,6 +3,7 @@
 
 #include "raftcore/analysis/narration/probetext.h"
 #include "raftcore/outside/diagnosis/stateclaims.h"
+#include "raftcore/trace/observe/virtualtime.h"
 
 #include <algorithm>
 
@@ -10,95 +11,15 @@ namespace ui::why::observed {
 
 namespace {
 
-// Where the mistake behind a code is made.
-enum class Origin : std::uint8_t {
-    Message,  // in the handler that answered the cited request, or where its sender dealt with the reply
-    Reply,    // only in the latter
-    Majority, // only where it dealt with the cited reply that completed a majority
-    Hint,     // as Reply, and also in the handler that rejected the request
-    Writer,   // where the variable last changed
-    Lowering, // where a nextIndex last fell, which may be far from the call that got the reply
-    Restart,  // in Make, unless the variable has changed since
-    Nowhere
-};
-
-struct Lead {
-    Origin origin;
-    std::optional<Variable> variable;
-    std::vector<std::string_view> codes;
-};
-
-// A code that is not listed comes from a message, and has no variable.
-const Lead& leadFor(std::string_view code)
-{
-    using enum Origin;
-    static const std::vector<Lead> leads{
-        {Message, {}, {}},
-        {Message, Variable::Term, {"replied-with-lower-term", "denial-keeps-term", "term-not-adopted"}},
-        {Message, Variable::Role, {"candidate-ignores-leader"}},
-        {Message, Variable::Log, {"conflict-not-deleted", "entries-misplaced"}},
-        {Message, Variable::Commit, {"follower-does-not-apply"}},
-        {Message, Variable::Snapshot, {"snapshot-not-installed"}},
-        {Reply, Variable::Term, {"led-despite-higher-term", "leader-ignores-higher-term"}},
-        {Reply, Variable::Role, {"silent-winner", "waits-for-all-votes"}},
-        {Majority, Variable::Commit, {"commit-not-advanced", "commit-needs-too-many"}},
-        {Reply,
-         Variable::Next,
-         {"nextindex-not-lowered", "nextindex-not-advanced", "nextindex-stuck-after-snapshot",
-          "entries-sent-twice", "snapshot-not-sent"}},
-        {Hint, Variable::Next, {"nextindex-stuck"}},
-        {Lowering, Variable::Next, {"backtracking-too-slow"}},
-        {Restart, Variable::Term, {"no-election"}},
-        {Writer, Variable::Next, {"nextindex-below-one", "prevlogindex-beyond-log"}},
-        {Writer,
-         Variable::Term,
-         {"timeouts-not-random", "election-timeout-too-short", "election-timeout-too-long", "wrong-last-log",
-          "term-raised-on-winning", "leader-starts-election", "lastlogindex-beyond-log",
-          "votes-requested-in-turn", "trimmed-lastlogindex"}},
-        {Writer,
-         Variable::Role,
-         {"two-leaders", "former-leader-sends", "wrong-term-reported", "led-without-majority", "stale-votes",
-          "claims-unwon-term", "led-without-committed-entry", "denies-leadership", "leader-fell-silent"}},
-        {Writer,
-         Variable::Commit,
-         {"committed-without-majority", "committed-beyond-leadercommit", "committed-earlier-term",
-          "applied-different-commands", "applier-stuck", "leader-does-not-apply", "applies-without-majority",
-          "commit-beyond-log", "commits-earlier-term", "commits-before-check", "commits-beyond-match"}},
-        {Writer,
-         Variable::Applied,
-         {"applied-out-of-order", "several-appliers", "apply-index-off", "applies-before-commit",
-          "command-not-valid", "snapshot-overtakes-entries", "old-snapshot-applied"}},
-        {Writer,
-         Variable::Log,
-         {"two-commands", "snapshot-does-not-trim", "entry-without-term", "start-index-off",
-          "truncated-on-stale-request"}},
-        {Writer,
-         Variable::Snapshot,
-         {"snapshot-off-by-one", "old-snapshot-saved", "snapshot-not-applied", "index-inside-snapshot",
-          "wrong-snapshot"}},
-        {Restart,
-         {},
-         {"forgot-term", "snapshot-index-not-restored", "state-not-persisted", "forgot-vote",
-          "forgot-entries", "state-not-restored", "lastapplied-not-restored", "snapshot-not-restored"}},
-        {Nowhere,
-         {},
-         {"slow-machine", "time-limit", "panic", "data-race", "stopped-answering", "restart-blocked",
-          "lock-never-released", "snapshot-dropped", "snapshot-index-off", "field-not-sent"}},
-    };
-    const auto found = std::ranges::find_if(
-        leads, [&](const Lead& lead) { return std::ranges::count(lead.codes, code) > 0; });
-    return found != leads.end() ? *found : leads.front();
-}
-
 // The requests to or from the finding's node that it cites, the newest first.
-Rpcs citedRequests(const Inquiry& inquiry, const Finding& finding, bool isOfHandler)
+Rpcs citedRequests(const Inquiry& inquiry, Code code, const Finding& finding, bool isOfHandler)
 {
     // A leader that retries without a pause sends thousands that are all alike, and each search for a path is slow.
     constexpr std::size_t maxRequests = 50;
     const auto isCited = [&](Mark mark) {
         return mark && std::ranges::binary_search(finding.events, mark.n);
     };
-    const bool needsReply = leadFor(finding.code).origin == Origin::Majority;
+    const bool needsReply = code->origin == Origin::Majority;
     Rpcs cited = inquiry.rpcsWhere([&](const Rpc& rpc) {
         return (isOfHandler ? rpc.to : rpc.from) == finding.node
             && (isCited(rpc.returned)
@@ -139,48 +60,30 @@ const Sighting* lastChangeOfNext(const Inquiry& inquiry, const ProbedState* stat
 }
 
 // If the event that a finding is about has no path, it gets no place. Any other would point at innocent code.
-Whereabouts locateFinding(const Inquiry& inquiry, const Finding& finding)
+Whereabouts locateFinding(const Inquiry& inquiry, Code code, const Finding& finding)
 {
-    const Lead& lead = leadFor(finding.code);
     const std::uint64_t last = finding.events.empty() ? inquiry.end.n : finding.events.back();
-    if (lead.origin == Origin::Nowhere)
+    if (code->origin == Origin::Nowhere)
         return {};
     const StateHistory& history = StateHistory::of(inquiry);
     const ProbedState* state = history.at(finding.node, last);
-    if (lead.origin == Origin::Restart && lead.variable
-        && StateHistory::lastChange(state, *lead.variable) != nullptr)
-        return writerOf(state, *lead.variable);
-    if (lead.origin == Origin::Restart)
+    if (code->origin == Origin::Restart && code->variable
+        && StateHistory::lastChange(state, *code->variable) != nullptr)
+        return writerOf(state, *code->variable);
+    if (code->origin == Origin::Restart)
         return {inquiry.latest(witness::made, finding.node,
                                [&](const Sighting& seen) { return seen.at.n <= last; })};
-    if (lead.origin == Origin::Writer && lead.variable && lead.variable != Variable::Next)
-        return writerOf(state, *lead.variable);
-    const Rpcs sent = citedRequests(inquiry, finding, false);
+    if (code->origin == Origin::Writer && code->variable && code->variable != Variable::Next)
+        return writerOf(state, *code->variable);
+    const Rpcs sent = citedRequests(inquiry, code, finding, false);
     const Sighting* path = nullptr;
-    if (lead.origin == Origin::Message)
-        path = firstPath(history, citedRequests(inquiry, finding, true), true);
-    else if ((lead.origin == Origin::Writer || lead.origin == Origin::Lowering) && !sent.empty())
-        path = lastChangeOfNext(inquiry, state, sent.front()->to, lead.origin == Origin::Lowering);
-    if (path == nullptr && lead.origin != Origin::Writer)
+    if (code->origin == Origin::Message)
+        path = firstPath(history, citedRequests(inquiry, code, finding, true), true);
+    else if ((code->origin == Origin::Writer || code->origin == Origin::Lowering) && !sent.empty())
+        path = lastChangeOfNext(inquiry, state, sent.front()->to, code->origin == Origin::Lowering);
+    if (path == nullptr && code->origin != Origin::Writer)
         path = firstPath(history, sent, false);
-    return {path, lead.variable};
-}
-
-// The last branches are those nearest to the outcome.
-std::string branchesOn(const probed::Path& path)
-{
-    constexpr std::size_t maxBranches = 6;
-    std::vector<probed::Line> lines;
-    for (const probed::Path::Span& span : path.spans) {
-        if (span.branch != 0)
-            lines.push_back({span.file, span.branch});
-    }
-    std::string text, file;
-    for (const probed::Line& line : std::span(lines).last(std::min(lines.size(), maxBranches))) {
-        text += text.empty() ? "" : ", ";
-        text += std::exchange(file, line.file) == line.file ? std::to_string(line.number) : line.toString();
-    }
-    return text;
+    return {path, code->variable};
 }
 
 CodePlace codePlaceOf(const probed::Path& path)
@@ -235,36 +138,35 @@ std::optional<CodePlace> tellPlace(const StateHistory& history, Whereabouts wher
     if (!path)
         return std::nullopt;
     claims.push_back(claimFor(history, where, *path));
-    if (const std::string branches = branchesOn(*path); !branches.empty())
-        claims.push_back(reads::branches({where.report->at.n}, branches));
     return codePlaceOf(*path);
 }
 
-void addPlaces(const Inquiry& inquiry, std::vector<Finding>& findings)
+void addPlace(const Inquiry& inquiry, Code code, Finding& finding)
 {
-    if (inquiry.all(witness::fields).empty())
-        return;
     const StateHistory& history = StateHistory::of(inquiry);
-    for (Finding& finding : findings) {
-        if (finding.place || finding.node.isEmpty())
-            continue;
-        if (leadFor(finding.code).origin == Origin::Hint) {
-            const Rpcs rejected = where(citedRequests(inquiry, finding, false), &Rpc::isMismatch);
-            tellPlace(history, {firstPath(history, rejected, true)}, finding.claims);
-        }
-        finding.place = tellPlace(history, locateFinding(inquiry, finding), finding.claims);
+    if (history.fields == nullptr || finding.place || finding.node.isEmpty())
+        return;
+    finding.place = tellPlace(history, locateFinding(inquiry, code, finding), finding.claims);
+    if (code->origin == Origin::Hint) {
+        const Rpcs rejected = where(citedRequests(inquiry, code, finding, false), &Rpc::isMismatch);
+        tellPlace(history, {firstPath(history, rejected, true)}, finding.claims);
     }
 }
 
-bool isAboutPlace(const Claim& claim)
+Text missingVariables(const Inquiry& inquiry)
 {
-    return claim.kind.starts_with("place-");
-}
-
-Text probedVariables(const Inquiry& inquiry)
-{
-    const Sighting* fields = StateHistory::of(inquiry).fields;
-    return fields != nullptr ? probetext::recognized(fields->text) : Text();
+    const StateHistory& history = StateHistory::of(inquiry);
+    if (history.fields == nullptr && inquiry.all(witness::seed).empty() && inquiry.hasFailed()
+        && inquiry.evidence.run.knows(raft::trace::Known::Applies))
+        return Tr::tr("This run does not show your variables. With tap --virtual, Raftarium checks each of "
+                      "their changes.");
+    const bool hasSnapshots = !inquiry.all(witness::snapshot).empty();
+    const auto isMissing = [&](Variable variable) {
+        return history.nameOf(variable).empty() && (variable != Variable::Snapshot || hasSnapshots);
+    };
+    return history.fields != nullptr && std::ranges::any_of(probed::variables, isMissing)
+        ? probetext::recognized(history.fields->text)
+        : Text();
 }
 
 } // namespace ui::why::observed

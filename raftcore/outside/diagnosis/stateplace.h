@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/analysis/why/answer.h"
+#include "raftcore/outside/diagnosis/causes.h"
 #include "raftcore/outside/diagnosis/statehistory.h"
 
 // Points from a finding into the student's code. Most bugs are missing writes, which have no line. So a place says
@@ -14,15 +14,13 @@ struct Whereabouts {
 };
 
 Whereabouts writerOf(const ProbedState* state, Variable variable);
-// Adds the sentences, and returns nothing if the report has no path.
+// Adds the sentence, and returns nothing if the report has no path.
 std::optional<CodePlace> tellPlace(const StateHistory& history, Whereabouts where,
                                    std::vector<Claim>& claims);
 
-// Gives a place to each finding that was made from messages alone.
-void addPlaces(const Inquiry& inquiry, std::vector<Finding>& findings);
-bool isAboutPlace(const Claim& claim);
-
-// Which variables were read; empty without probes.
-Text probedVariables(const Inquiry& inquiry);
+// Gives a place to a finding that was made from messages alone.
+void addPlace(const Inquiry& inquiry, Code code, Finding& finding);
+// What the checks lack in this run: a variable, or the probes. It is empty if they lack nothing.
+Text missingVariables(const Inquiry& inquiry);
 
 } // namespace ui::why::observed

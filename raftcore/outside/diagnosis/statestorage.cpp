@@ -89,8 +89,15 @@ StateBreaches findLosses(const Inquiry& inquiry, const StateHistory& history, bo
                 now.before == nullptr ? lossIn(inquiry, history, old, now) : std::nullopt;
             if (!loss || wasNeverPersisted(inquiry, old, now, loss->variable) != wantsUnpersisted)
                 continue;
-            StateBreach& breach = found.emplace_back(
-                StateBreach{node, now.seen->at, {loss->claim}, writerOf(&old, loss->variable)});
+            StateBreach& breach = found.emplace_back(StateBreach{
+                node,
+                now.seen->at,
+                {loss->claim},
+                writerOf(&old, loss->variable),
+                nullptr,
+                std::min(now.base() < old.base() ? now.base() : old.lastIndex(), now.lastIndex()).next(),
+                now.base() < old.base() ? Index(Index::limit) : old.lastIndex(),
+                old.term.value_or(Term())});
             if (wantsUnpersisted) {
                 breach.evidence.push_back(reads::neverPersisted({breach.where.report->at.n, now.seen->at.n},
                                                                 node, history.nameOf(loss->variable)));
@@ -128,9 +135,24 @@ public:
         };
         const Stop* same =
             last([&](const Stop& other) { return isGiven(other) && other.checksum == stop.checksum; });
-        return same != nullptr
-            ? nullptr
-            : last([&](const Stop& other) { return isGiven(other) && other.seen->at < stop.seen->at; });
+        return same != nullptr ? nullptr : firstBefore(stop, isGiven);
+    }
+
+    // The same bytes as Snapshot() got them, if it was never called with this index.
+    const Stop* shifted(const Stop& stop) const
+    {
+        const auto isGiven = [&](const Stop& other) {
+            return other.stage == BytesStage::Give && other.seen->index == stop.seen->index;
+        };
+        return last(isGiven) != nullptr ? nullptr : firstBefore(stop, [&](const Stop& other) {
+            return other.stage == BytesStage::Give && other.checksum == stop.checksum;
+        });
+    }
+
+    const Stop* firstBefore(const Stop& end, const std::function<bool(const Stop&)>& fits) const
+    {
+        const auto found = std::ranges::find_if(stops, fits);
+        return found != stops.end() && found->seen->at < end.seen->at ? &*found : nullptr;
     }
 
     const Stop* last(const std::function<bool(const Stop&)>& fits) const
@@ -149,8 +171,11 @@ StateBreaches findWrongApplies(const Inquiry& inquiry, const StateHistory& histo
     StateBreaches found;
     for (const BytesTrail::Stop& applied : trail.stops) {
         const Sighting& seen = *applied.seen;
+        if (applied.stage != BytesStage::Apply)
+            continue;
+        const BytesTrail::Stop* shifted = trail.shifted(applied);
         const BytesTrail::Stop* given =
-            applied.stage == BytesStage::Apply ? trail.contradicting(applied, seen.index) : nullptr;
+            shifted != nullptr ? shifted : trail.contradicting(applied, seen.index);
         if (given == nullptr)
             continue;
         const BytesTrail::Stop* sent = trail.last([&](const BytesTrail::Stop& other) {
@@ -158,20 +183,48 @@ StateBreaches findWrongApplies(const Inquiry& inquiry, const StateHistory& histo
                 && other.seen->index == seen.index && given->seen->at < other.seen->at
                 && other.seen->at < seen.at;
         });
-        const Bytes right{given->seen->count};
-        if (sent != nullptr && wantsSender) {
-            const Sighting& send = *sent->seen;
-            found.push_back({send.node,
-                             send.at,
-                             {reads::sentOtherBytes({send.at.n, given->seen->at.n}, send.node,
-                                                    Bytes{send.count}, send.index, right)},
-                             {&send}});
-        } else if (sent == nullptr && !wantsSender) {
-            found.push_back({seen.node,
-                             seen.at,
-                             {reads::appliedOtherBytes({seen.at.n, given->seen->at.n}, seen.node,
-                                                       Bytes{seen.count}, seen.index, right)},
-                             writerOf(history.at(seen.node, seen.at.n), Variable::Snapshot)});
+        if ((sent != nullptr) != wantsSender)
+            continue;
+        const Sighting& wrong = wantsSender ? *sent->seen : seen;
+        const Events events{wrong.at.n, given->seen->at.n};
+        const auto& other = wantsSender ? reads::sentOtherBytes : reads::appliedOtherBytes;
+        found.push_back({wrong.node,
+                         wrong.at,
+                         {shifted != nullptr
+                              ? reads::shiftedBytes(events, wrong.node, wrong.index, given->seen->index)
+                              : other(events, wrong.node, {wrong.count}, wrong.index, {given->seen->count})},
+                         wantsSender ? Whereabouts{&wrong}
+                                     : writerOf(history.at(seen.node, seen.at.n), Variable::Snapshot)});
+    }
+    return found;
+}
+
+// A snapshot only removes entries. It never moves the end of the log, except to its own last index.
+StateBreaches findMovedLogs(const StateHistory& history, bool wantsInstalled)
+{
+    StateBreaches found;
+    for (const auto& [node, list] : history.states) {
+        for (const ProbedState& state : list) {
+            const ProbedState* before = state.before;
+            if (before == nullptr || state.base() <= before->base() || !history.trustsLog(state)
+                || !before->last || state.seen->detail.starts_with("Snapshot ") == wantsInstalled)
+                continue;
+            const Index end = state.lastIndex(), expected = std::max(before->lastIndex(), state.base());
+            // A handler may go on to append or replace entries, but one that installs a snapshot has been sent none.
+            const auto installs = [&](const Handling& each) {
+                return each.handled->count == state.seen->count && each.rpc->kind == Rpc::Kind::Snapshot
+                    && each.rpc->last.index == state.base();
+            };
+            if (wantsInstalled ? end <= expected || std::ranges::none_of(history.handlings, installs)
+                               : end == expected)
+                continue;
+            const Events events{state.seen->at.n, before->seen->at.n};
+            found.push_back({node,
+                             state.seen->at,
+                             {reads::logMoved(events, node, state.base(), before->lastIndex(), end)},
+                             {state.seen, Variable::Snapshot},
+                             nullptr,
+                             state.base().next()});
         }
     }
     return found;
@@ -224,21 +277,24 @@ StateBreaches checkSnapshotIsInstalled(const Inquiry& inquiry, const StateHistor
 
 StateBreaches checkSnapshotAdvances(const Inquiry& /*inquiry*/, const StateHistory& history)
 {
-    StateBreaches found;
-    for (const auto& [node, list] : history.states) {
-        for (const ProbedState& state : list) {
-            if (state.before == nullptr || !state.snapshot || state.base().isZero()
-                || state.base() >= state.before->base() || !history.trusts(Variable::Snapshot))
-                continue;
-            const Events events{state.seen->at.n, state.before->seen->at.n};
-            found.push_back({node,
-                             state.seen->at,
-                             {reads::snapshotWentBack(events, node, state.before->base(), state.base())},
-                             {state.seen, Variable::Snapshot}});
-        }
-    }
-    std::ranges::stable_sort(found, {}, &StateBreach::at);
-    return found;
+    return judgeChanges(history, Variable::Snapshot,
+                        [&](const ProbedState& before, const ProbedState& after) -> std::optional<Claim> {
+                            if (after.base().isZero() || after.base() >= before.base()
+                                || !history.trusts(Variable::Snapshot))
+                                return std::nullopt;
+                            return reads::snapshotWentBack({after.seen->at.n, before.seen->at.n},
+                                                           after.seen->node, before.base(), after.base());
+                        });
+}
+
+StateBreaches checkOldLogIsDiscarded(const Inquiry& /*inquiry*/, const StateHistory& history)
+{
+    return findMovedLogs(history, true);
+}
+
+StateBreaches checkCompactionKeepsIndexes(const Inquiry& /*inquiry*/, const StateHistory& history)
+{
+    return findMovedLogs(history, false);
 }
 
 StateBreaches checkSentBytes(const Inquiry& inquiry, const StateHistory& history)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Messages that could not be read because of a mistake of their sender.
-#include "raftcore/outside/diagnosis/cause.h"
 #include "raftcore/outside/diagnosis/claimkinds.h"
+#include "raftcore/outside/diagnosis/suspicion.h"
 #include "raftcore/text/ascii.h"
 
 #include <algorithm>
@@ -11,11 +11,9 @@ namespace ui::why::observed {
 
 namespace {
 
-enum class Misfit : std::uint8_t { NoTerm, Entries };
-
 // If earlier entries could be read, it is not the names of a request's fields that are strange, but their values.
 // The recording has the method and the JSON of such a request: AppendEntries {"Entries":[{"Command":7,"Term":0}],…
-Classified<Misfit> examineUnreadable(const Inquiry& inquiry)
+Suspected examineUnreadable(const Inquiry& inquiry)
 {
     const auto& unreadable = inquiry.ledger.firstUnreadable;
     const std::size_t open = unreadable ? unreadable->message.find("[{") : std::string::npos;
@@ -26,13 +24,13 @@ Classified<Misfit> examineUnreadable(const Inquiry& inquiry)
                         {says::sentUnreadable({unreadable->at.n}, unreadable->from, unreadable->message)}};
     if (entries.find(R"("Term":0})") != std::string::npos
         || entries.find(R"("Term":0,)") != std::string::npos)
-        return {{Misfit::NoTerm, detection}};
+        return {{"entry-without-term", detection}};
     if (inquiry.lastRpc(
             [&](const Rpc& rpc) { return rpc.hasEntries() && rpc.isAccepted && rpc.sent < unreadable->at; })
         == nullptr)
         return std::nullopt;
-    detection.isUnrelated = !inquiry.ledger.hasDeliveredUnreadable;
-    return {{Misfit::Entries, detection}};
+    detection.bearing = asideIf(!inquiry.ledger.hasDeliveredUnreadable);
+    return {{"entries-do-not-fit", detection}};
 }
 
 // The names of a JSON object's own fields, in lower case. It is empty if the recording has cut the object off.
@@ -94,7 +92,8 @@ Detected detectUnsentField(const Inquiry& inquiry)
         Detection detection{unreadable->from,
                             {says::sentUnreadable(events, unreadable->from, unreadable->message),
                              says::lacksField(events, std::string(missing.front()))}};
-        detection.isUnrelated = isOfElection && missing.front() != "Term" && missing.front() != "VoteGranted";
+        detection.bearing =
+            asideIf(isOfElection && missing.front() != "Term" && missing.front() != "VoteGranted");
         return detection;
     }
     return std::nullopt;
@@ -102,25 +101,9 @@ Detected detectUnsentField(const Inquiry& inquiry)
 
 } // namespace
 
-Causes unreadableCauses()
+Examiners unreadableExaminers()
 {
-    using raft::cite::paper;
-    return {
-        {"field-not-sent", Step::Service, anyFailure, detectUnsentField,
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "a field that the paper requires is not sent. Go's RPC sends only the fields "
-                             "whose names begin with a capital letter.")},
-        {"entries-do-not-fit", Step::Service, anyFailure, when(Misfit::Entries, examineUnreadable)},
-        {"entry-without-term",
-         Step::Service,
-         anyFailure,
-         when(Misfit::NoTerm, examineUnreadable),
-         RAFT_TRANSLATE_NOOP("ui::why",
-                             "Start() does not give the new entry currentTerm (Figure 2, Leaders)."),
-         paper("5.3"),
-         {},
-         "03-replicate-commit-apply"},
-    };
+    return {{anyFailure, as("field-not-sent", detectUnsentField)}, {anyFailure, examineUnreadable}};
 }
 
 } // namespace ui::why::observed

@@ -6,6 +6,7 @@
 #include "raftcore/outside/exam/labattempt.h"
 #include "raftcore/outside/exam/tr.h"
 #include "raftcore/outside/golab/lockstep/lockstep.h"
+#include "raftcore/outside/golab/lockstep/rehearsal.h"
 #include "raftcore/outside/golab/virtual/labbuild.h"
 #include "raftcore/scenario/monitorobserver.h"
 
@@ -57,7 +58,9 @@ void Exam::buildForVirtualTime()
     m_program.isVirtual = true;
     idleWorker().start([this, options = m_program](const Job::Context&) {
         const auto built = outside::buildVirtual(options, [this] { return m_isCanceled.load(); });
-        return [this, built] {
+        const auto lexicon =
+            built && (*built)->misfit.isEmpty() ? outside::rehearse(**built, options) : nullptr;
+        return [this, built, lexicon] {
             if (!built)
                 return abort(QString::fromStdString(built.error().message));
             if (const QString misfit = (*built)->misfit; !misfit.isEmpty()) {
@@ -65,6 +68,7 @@ void Exam::buildForVirtualTime()
                 return buildForRealTime();
             }
             m_build = *built;
+            m_program.lexicon = lexicon;
             // These attempts never wait, so more of them than cores would only take more memory.
             m_jobs = std::min(m_jobs, static_cast<std::size_t>(QThread::idealThreadCount()));
             launchMore();

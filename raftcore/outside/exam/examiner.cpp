@@ -4,6 +4,7 @@
 #include "raftcore/cluster/undisturbed.h"
 #include "raftcore/outside/exam/endedcluster.h"
 #include "raftcore/outside/exam/tr.h"
+#include "raftcore/outside/golab/ownerror.h"
 #include "raftcore/trace/observe/messages.h"
 #include "raftcore/trace/observe/witness.h"
 
@@ -132,6 +133,8 @@ void Examiner::note(const trace::Event& event)
         if (m_isRealTime && flight != before.inFlight.end() && flight->second.where == PacketPlace::Link)
             m_lateness = std::max(m_lateness, event.t - flight->second.due.value_or(event.t));
     } else if (const auto* seen = std::get_if<trace::Witnessed>(&event.body)) {
+        if (seen->what == outside::ownErrorWitness)
+            m_ownError = seen->text;
         m_hasBrokenDown = m_hasBrokenDown || seen->what == witness::failed || seen->what == witness::panic;
         m_hasShownSnapshot = m_hasShownSnapshot || (seen->what == witness::persist && seen->detail != "0");
     } else if (const auto* role = std::get_if<RoleChanged>(&event.body)) {
@@ -317,6 +320,10 @@ void Examiner::end(Ending ending, Controls& controls)
 void Examiner::judge(Time now, const trace::TraceStore& run, Controls& controls)
 {
     scenario::Director& director = acting();
+    if (m_ownError) {
+        m_reason = *m_ownError;
+        return end(Ending::OwnError, controls);
+    }
     if (const auto& violations = director.state().violations; !violations.empty() || m_hasBrokenDown) {
         m_reason = violations.empty()
             ? std::string()

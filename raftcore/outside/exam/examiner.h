@@ -61,6 +61,7 @@ private:
     std::optional<Ending> m_ending;
     std::string m_reason;
     std::optional<std::string> m_unreadable; // the first such message
+    std::optional<std::string> m_ownError;
     bool m_hasShownSnapshot = false;
     bool m_hasBrokenDown = false; // the program has panicked, or its service has refused what it applied
     std::uint64_t m_lastWrite = 0, m_lastElection = 0, m_lastFault = 0, m_lastSuccess = 0; // events

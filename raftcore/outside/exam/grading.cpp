@@ -48,6 +48,8 @@ std::string_view causeOf(Ending ending)
         return "unreadable";
     case Ending::Late:
         return "late";
+    case Ending::OwnError:
+        return "own-error";
     case Ending::Unsupported:
         return "unsupported";
     case Ending::Passed:
@@ -56,6 +58,11 @@ std::string_view causeOf(Ending ending)
         break;
     }
     return {};
+}
+
+bool isExamined(Ending ending)
+{
+    return ending != Ending::Unreadable && ending != Ending::Late && ending != Ending::OwnError;
 }
 
 bool addAttempt(ItemResult& result, const AttemptReport& attempt, bool isRealTime)

@@ -17,6 +17,7 @@ enum class Ending : std::uint8_t {
     NoSnapshots, // likewise, and the item needs snapshots, of which the program showed none
     Unreadable,  // the item depends on messages that Raftarium cannot read
     Late,        // it would be Missed or Stuck, but Raftarium had held up the messages
+    OwnError,    // Raftarium's code inside the program has failed
     Unsupported, // no attempt: no program of this kind can take the item
     NoDisks,     // no attempt: the item restarts nodes, which keep no state
 };
@@ -42,6 +43,8 @@ struct ItemResult {
 
 QString reasonOf(const ItemResult& result); // begins with the cause if that decides about the point
 std::string_view causeOf(Ending ending);    // for scripts, such as "bad-luck"; empty if the grade says it all
+// Whether the ending says something about the program. An exam with any other gives no grade.
+bool isExamined(Ending ending);
 
 // Adds an attempt to the result, and returns true if the item needs no further one.
 bool addAttempt(ItemResult& result, const AttemptReport& attempt, bool isRealTime);

@@ -3,6 +3,7 @@
 
 #include "raftcore/cluster/commands/nearestname.h"
 #include "raftcore/outside/exam/tr.h"
+#include "raftcore/outside/host/lexicon.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/runner.h"
 #include "raftcore/trace/observe/witness.h"
@@ -138,6 +139,14 @@ std::optional<AttemptReport> whyNotFor(const Item& item, const outside::Options&
     if (isExec
         && asksAbout(scenario, [](const scenario::Condition& part) { return part.applied.has_value(); }))
         return unsupported(ExamText::tr("Maelstrom's protocol does not show what a follower applies."));
+    const auto needsCommit = [](const scenario::Condition& part) {
+        return part.commit || part.kind == scenario::Condition::Kind::Committed || part.event == "commit";
+    };
+    if (program.lexicon && program.lexicon->lacksCommit
+        && (asksAbout(scenario, needsCommit)
+            || toJson(scenario).find("\"leader_commit\"") != std::string::npos))
+        return AttemptReport{Ending::Unreadable,
+                             ExamText::tr("It needs leaderCommit, which Raftarium cannot find.")};
     outside::Options withDisks = program;
     withDisks.hasDisks = true;
     for (const scenario::Step& step : scenario.steps) {

@@ -31,7 +31,8 @@ std::string studentPlace(const QString& function, const QString& position)
 GoOutput::Line GoOutput::read(const QString& line)
 {
     constexpr qsizetype maxMessage = 200;
-    static const QRegularExpression stack(QStringLiteral(R"(^goroutine \d+ .*\]:$)"));
+    // As in "goroutine 7 [running]:". Since Go 1.27, the goroutine's labels can stand before the colon.
+    static const QRegularExpression stack(QStringLiteral(R"(^goroutine \d+ .*\[.*[\]}]:$)"));
     static const QRegularExpression ending(
         QStringLiteral(R"(^(exit status |FAIL|ok |PASS|--- |=== |Test|Fatal|make))"));
     static const QRegularExpression recovered(QStringLiteral(R"( \[recovered(, repanicked)?\]$)"));

@@ -2,6 +2,7 @@
 #include "raftcore/outside/golab/laboverlay.h"
 
 #include "raftcore/files/errortext.h"
+#include "raftcore/outside/golab/govet.h"
 #include "raftcore/outside/golab/labsources.h"
 #include "raftcore/outside/golab/servicehooks.h"
 #include "raftcore/outside/host/tr.h"
@@ -151,6 +152,23 @@ Result<Ok> addPlayTest(const QDir& directory, const QString& network, Sources& o
             .toStdString()};
 }
 
+// Every test program that contains a Raft can then rehearse it (lockstep/rehearsal.h), also that of a key-value lab.
+// Go runs the init functions in the order of their files, and ours must come last.
+void addRehearsal(const QString& directory, const QString& network, Sources& overlay)
+{
+    const Sources sources = sourcesIn(directory);
+    const QString make = constructorIn(sources), labrpc = labrpcImportIn(sources, network);
+    for (const auto& [path, source] : sources) {
+        if (make.isEmpty() || labrpc.isEmpty() || path.endsWith(u"_test.go")
+            || !source.contains(QStringLiteral("\nfunc %1(").arg(make)))
+            continue;
+        overlay[directory + QStringLiteral("/zz_raftarium_rehearsal.go")] =
+            QStringLiteral("%1\nimport raftariumTap %2\nfunc init() { raftariumTap.TapRehearse(%3) }\n")
+                .arg(linePattern(QStringLiteral(R"(^\x{FEFF}?\Kpackage \w+)")).match(source).captured(),
+                     labrpc, make);
+    }
+}
+
 Result<Ok> writeOverlay(const Sources& overlay, const QString& path)
 {
     QJsonObject replacements;
@@ -253,6 +271,8 @@ Result<TappedLab> overlayLab(const Options& options, const QString& scratch, boo
     for (const QString& package : packages) {
         constructors << constructorIn(sourcesIn(package));
         hookTests(package, overlay);
+        if (options.isVirtual && (hooksTester || options.play))
+            addRehearsal(package, labrpc.dirName(), overlay);
         if (hooksTester) {
             hookTester(package, labrpc.dirName(), overlay);
             lab.seesPersister = hookPersister(package, labrpc.dirName(), overlay) || lab.seesPersister;
@@ -290,11 +310,14 @@ Result<TappedLab> overlayLab(const Options& options, const QString& scratch, boo
         return written.error();
     QFile::setPermissions(copier, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
     lab.outputCopy = copier + QStringLiteral(".log");
-    // GOFLAGS also reaches Go through make or a script. Cached tests would not run, and vet cannot read overlays.
+    // GOFLAGS also reaches Go through make or a script. Cached tests would not run.
     const QString flags = QStringLiteral("GOFLAGS");
     lab.usersFlags = goSetting(setup, flags);
+    const Result<QString> vet = prepareVet(scratch, setup.command + QStringList{lab.usersFlags});
+    if (!vet)
+        return vet.error();
     setup.environment.insert(
-        flags, QStringLiteral("-count=1 -exec=%1 %2 -overlay=%3 -vet=off").arg(copier, lab.usersFlags, file));
+        flags, QStringLiteral("-count=1 -exec=%1 %2 -overlay=%3 %4").arg(copier, lab.usersFlags, file, *vet));
     setup.environment.insert(QStringLiteral("RAFTARIUM_LAB"), source.path());
     QStringList fields;
     for (const auto& [theirs, standard] : options.fields)

@@ -38,7 +38,8 @@ void hookCalls(QString& source, const Sources& package)
     const QString integer =
         QStringLiteral(R"((?:\w+ )?int|\w+)"); // "int", "term int", or "index" of "index, term int"
     const QString start =
-        QStringLiteral(R"(\w+ (?:interface\{\}|any)\) \((?:%1), (?:\w+ )?int, (?:\w+ )?bool\))").arg(integer);
+        QStringLiteral(R"(\w+ (?:interface ?\{\}|[\w.]+)\) \((?:%1), (?:\w+ )?int, (?:\w+ )?bool\))")
+            .arg(integer);
     const std::map<QString, QString> signatures{
         {QStringLiteral("Start"), start},
         {QStringLiteral("PutCommand"), start},
@@ -65,7 +66,9 @@ void hookMake(QString& source, const QString& file, const QString& make)
     if (!source.contains(loop) || !source.contains(call))
         return;
     const QString wrapper = QStringLiteral("raftariumMake_") + file;
-    source.replace(loop, QStringLiteral(R"(for \1 := range \2 { raftariumTap.TapApply(\2, \1);)"))
+    source
+        .replace(loop,
+                 QStringLiteral(R"(for \1 := range \2 { if !raftariumTap.TapApply(\2, \1) { continue };)"))
         .replace(call, wrapper + u'(');
     source += QStringLiteral("\nvar %1 = %2\nfunc init() { raftariumTap.TapMake(&%1) }\n").arg(wrapper, make);
 }
@@ -153,7 +156,7 @@ bool hookPersister(const QString& directory, const QString& network, Sources& ov
 {
     // A method up to its "defer ps.mu.Unlock()". What is deferred after that runs with the lock held.
     const QString method = QStringLiteral(
-        R"(^(func \((\w+) \*Persister\) %1\([^\n]*\{\s*\2\.\w+\.R?Lock\(\)\s*defer \2\.\w+\.R?Unlock\(\)))");
+        R"(^(func \((\w+) \*Persister\) %1[^\n]*\{\s*\2\.\w+\.R?Lock\(\)\s*defer \2\.\w+\.R?Unlock\(\)))");
     static const QRegularExpression fields = linePattern(QStringLiteral(
         R"(^type Persister struct \{[^}]*?\b(\w*(?i:state))\b[^}]*?\b(\w*(?i:snapshot))\s+\[\]byte)"));
     const Sources sources = sourcesIn(directory);
@@ -161,11 +164,15 @@ bool hookPersister(const QString& directory, const QString& network, Sources& ov
                   labrpc = labrpcImportIn(sources, network);
     QString source = sources.contains(path) ? sources.at(path) : QString();
     const QRegularExpressionMatch names = fields.match(source);
+    const auto headOf = [&](const char* name) { return linePattern(method.arg(QLatin1String(name))); };
+    if (labrpc.isEmpty() || !names.hasMatch() || !source.contains(headOf(R"(Save\w*\()"))
+        || !source.contains(headOf(R"(ReadRaftState\()")))
+        return false;
+    // Until 2022, SaveRaftState takes only the state, and keeps the snapshot.
     for (const auto& [name, what] :
-         {std::pair(R"(Save\w*)", "persist"), std::pair("ReadRaftState", "restore")}) {
-        const QRegularExpression head = linePattern(method.arg(QLatin1String(name)));
-        if (labrpc.isEmpty() || !names.hasMatch() || !source.contains(head))
-            return false;
+         {std::pair(R"(Save\w*\([^,)]*,)", "persist"), std::pair(R"(Save\w*\([^,)]*\))", "persist-state"),
+          std::pair(R"(ReadRaftState\()", "restore")}) {
+        const QRegularExpression head = headOf(name);
         source.replace(
             head,
             QStringLiteral(R"(\1; defer func() { raftariumTap.TapPersister("%1", \2, \2.%2, \2.%3) }())")

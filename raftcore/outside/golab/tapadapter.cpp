@@ -2,6 +2,7 @@
 // Runs a course lab's command, and serves the shim inside it. shim/tap.go describes their protocol.
 #include "raftcore/outside/golab/gooutput.h"
 #include "raftcore/outside/golab/laboverlay.h"
+#include "raftcore/outside/golab/ownerror.h"
 #include "raftcore/outside/golab/tapreader.h"
 #include "raftcore/outside/host/tr.h"
 
@@ -117,7 +118,10 @@ private:
 
     void readFact(const QString& line)
     {
+        m_ownError.read(line);
         if (std::optional<trace::Witnessed> fact = m_output.read(line).fact) {
+            if (!m_ownError.error().isEmpty())
+                fact = {.what = std::string(ownErrorWitness), .text = m_ownError.error().toStdString()};
             m_host.setTime(Time::max());
             m_host.witness(NodeId(), std::move(*fact));
         }
@@ -149,6 +153,8 @@ private:
         m_host.setTime(Time::max());
         endCluster(code == 0 && !m_lastWords.isActive() ? State::Passed : State::Failed);
         using Outcome = Program::Outcome;
+        if (!m_ownError.error().isEmpty())
+            return m_host.finish(Outcome::CouldNotRun, m_ownError.error());
         if (!m_reader && m_hasMisfit && m_hooksTester) {
             m_host.notice(
                 OutsideText::tr("Raftarium's hooks do not fit this tester. It tries again without them."));
@@ -229,6 +235,8 @@ private:
     void endCluster(State state)
     {
         readCopy();
+        if (!m_ownError.error().isEmpty())
+            state = State::Ended;
         if (m_reader)
             m_reader->tellResult(state);
         m_lastWords.stop();
@@ -282,6 +290,7 @@ private:
     std::optional<TapReader> m_reader; // of the latest cluster
     std::uint64_t m_attempts = 0;
     GoOutput m_output;
+    OwnErrorWatch m_ownError;
     QFile m_copy;
     QByteArray m_unread; // the incomplete last line of that file
     bool m_hooksTester = false, m_hasMisfit = false, m_seesPersister = false, m_isStopping = false;

@@ -5,6 +5,7 @@
 #include "raftcore/outside/host/tr.h"
 #include "raftcore/trace/observe/messages.h"
 #include "raftcore/trace/observe/probed.h"
+#include "raftcore/trace/observe/virtualtime.h"
 
 #include <QJsonArray>
 
@@ -14,7 +15,8 @@ TapReader::TapReader(ClusterHost& host, const Options& options, const QJsonObjec
     : m_host(host)
     , m_options(options)
     , m_order(std::move(order))
-    , m_dialect(options.fields, [&host](const QString& text) { host.notice(text); })
+    , m_dialect(
+          options.fields, [&host](const QString& text) { host.notice(text); }, options.lexicon)
     , m_seesMake(hello[u"what"].toString() == u"made")
     , m_readsProgress(readsProgress(hello[u"detail"].toString()))
 {
@@ -141,8 +143,11 @@ void TapReader::showLinks()
 
 void TapReader::readCall(qint64 id, Call call, const QJsonObject& line)
 {
-    if (!std::exchange(m_hasTraffic, true))
+    if (!std::exchange(m_hasTraffic, true)) {
         changeLinks();
+        if (m_options.lexicon && m_options.lexicon->lacksCommit)
+            m_host.witness(NodeId(), {std::string(trace::witness::unknownCommit)});
+    }
     const QJsonObject body = line[u"body"].toObject();
     Message message = m_dialect.read(call.from, call.method, body, static_cast<std::uint64_t>(id));
     const Term led = trace::unrecognizedText(message) ? m_dialect.ledTerm(call.method, body) : Term();

@@ -8,12 +8,22 @@
 #include <QDir>
 #include <QStandardPaths>
 
-#include <csignal>
-
 namespace raft::outside {
+
+Result<Ok> checkCanRunPrograms()
+{
+    if (platform::canSupervise())
+        return Ok{};
+    return Error{
+        OutsideText::tr("On Windows, Raftarium cannot start other programs, so run this command in WSL "
+                        "(the Windows Subsystem for Linux).")
+            .toStdString()};
+}
 
 Result<QString> locateProgram(const QString& name, const QString& directory)
 {
+    if (const Result<Ok> possible = checkCanRunPrograms(); !possible)
+        return possible.error();
     const QFileInfo local(QDir(directory).absoluteFilePath(name));
     QString problem;
     if (!name.contains(u'/')) {
@@ -79,7 +89,7 @@ public:
     {
         using platform::afterSignal;
         if (process.exitStatus() == QProcess::CrashExit)
-            code = afterSignal + SIGKILL;
+            code = platform::afterKill;
         read(true);
         if (isKilled || !setup.onEnd)
             return;

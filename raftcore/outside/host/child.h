@@ -10,6 +10,8 @@
 
 namespace raft::outside {
 
+Result<Ok> checkCanRunPrograms(); // On Windows, the error says to use WSL.
+
 // The path of a program, as a shell in that directory would find it. The error is for the user.
 Result<QString> locateProgram(const QString& name, const QString& directory);
 

@@ -88,7 +88,9 @@ QString Dialect::keyValueCommand(const QJsonValue& value) const
     return type == u"read" ? QStringLiteral("get ") + key : QString();
 }
 
-Dialect::Dialect(const Names& names, Notice notice) : m_notice(std::move(notice))
+Dialect::Dialect(const Names& names, Notice notice, std::shared_ptr<const Lexicon> lexicon)
+    : m_notice(std::move(notice))
+    , m_lexicon(lexicon ? std::move(lexicon) : std::make_shared<const Lexicon>())
 {
     for (const auto& [theirs, standard] : names)
         m_names.insert(lettersOf(theirs), lettersOf(standard));
@@ -132,6 +134,33 @@ MessageFields Dialect::fieldsOf(const QJsonObject& object)
     return fields;
 }
 
+const Lexicon::Method* Dialect::learned(const QString& type) const
+{
+    const auto found = m_lexicon->methods.find(type);
+    return found != m_lexicon->methods.end() ? &found->second : nullptr;
+}
+
+// An index is added as the program counts its entries, because that is undone for all indexes alike.
+void Dialect::addNumbers(Fields& fields, const Lexicon::Meanings& meanings, const QJsonObject& body)
+{
+    for (const Synonyms& names : {termNames, lastIndexNames, lastTermNames, previousIndexNames,
+                                  previousTermNames, commitNames, snapshotIndexNames, snapshotTermNames}) {
+        const auto found = meanings.numbers.find(*names.begin());
+        if (found == meanings.numbers.end() || (fields.has(names) && !meanings.overridesNames))
+            continue;
+        const auto& [path, offset] = found->second;
+        const QString name = plain(QLatin1String(*names.begin()));
+        if (!m_names.key(name).isEmpty() || plain(path.first()) == u"ignore") // The user knows better.
+            continue;
+        const qint64 start = name.endsWith(u"term")   ? 0
+            : names.begin() == lastIndexNames.begin() ? m_voteBase.value_or(0)
+                                                      : base();
+        if (path.size() == 1)
+            fields.ignore(path.first());
+        fields.add({{}, name, valueAt(body, path).toInteger() - offset + start}, true);
+    }
+}
+
 Dialect::Request Dialect::summary(const Message& request)
 {
     if (const auto* append = std::get_if<AppendEntries>(&request))
@@ -169,15 +198,21 @@ Message Dialect::checked(Message message, const Fields& fields, const QString& t
 Message Dialect::read(const NodeId& from, const QString& type, const QJsonObject& body, std::uint64_t round)
 {
     Fields fields = fieldsOf(body);
-    const QString name = plain(type);
+    QString name = plain(type);
+    const auto isKnown = [&name] {
+        return mentions(name, {"vote", "snapshot", "append", "heartbeat", "entr", "replicat"});
+    };
+    if (const Lexicon::Method* method = learned(type)) {
+        addNumbers(fields, method->request, body);
+        if (!isKnown() && !method->standardName.isEmpty())
+            name = lettersOf(method->standardName);
+    }
     const bool isVote = mentions(name, {"vote"});
     const bool isSnapshot = mentions(name, {"snapshot"});
     const bool isReply = fields.find(grantedNames).isBool() || fields.find(successNames).isBool()
         || fields.has({"inreplyto"}) || mentions(name, {"reply", "resp", "result"}) || name.endsWith(u"res")
         || name.endsWith(u"ok") || name.endsWith(u"ack");
-    fields.require(isVote || isSnapshot || mentions(name, {"append", "heartbeat", "entr", "replicat"})
-                       || fields.has(previousIndexNames),
-                   {""});
+    fields.require(isKnown() || fields.has(previousIndexNames), {""});
     if (isReply)
         inferReply(fields, isVote ? grantedNames : successNames);
     else
@@ -207,7 +242,10 @@ Message Dialect::read(const NodeId& from, const QString& type, const QJsonObject
         snapshot.leaderId = from;
         snapshot.lastIncludedIndex = atLeastZero<Index>(fields.number(snapshotIndexNames) - base());
         snapshot.lastIncludedTerm = atLeastZero<Term>(fields.number(snapshotTermNames));
-        snapshot.done = true;
+        // Some programs send the entries after the snapshot along with it. MessageCheck must know that there is more.
+        snapshot.done = !fields.any([](const QString& key, const QJsonValue& value) {
+            return key != u"ignore" && value[0].isObject();
+        });
         snapshot.round = round;
         message = std::move(snapshot);
     } else {
@@ -293,7 +331,7 @@ Entries Dialect::readEntries(const QJsonArray& list, Fields& fields, qint64& pre
             return;
         }
         // An entry that knows its own index must be where prevLogIndex puts it.
-        if (read.ownIndex > 0) {
+        if (read.ownIndex > 0 && !m_lexicon->hasClientIndexes) {
             const qint64 offset = read.ownIndex - previous - std::ssize(entries);
             fields.require(std::exchange(m_entryOffset, offset).value_or(offset) == offset,
                            previousIndexNames);
@@ -322,8 +360,10 @@ Message Dialect::readAppend(const NodeId& from, const QString& name, Fields& fie
     append.round = round;
     const QJsonValue list = fields.find(entriesNames);
     const auto isPayload = [](const QString& key, const QJsonValue& value) {
-        return key != u"ignore" && (value.isObject() || !value.toArray().isEmpty());
+        return key != u"ignore"
+            && (value.isObject() || !value.toArray().isEmpty() || value.toString().endsWith(u" bytes"));
     };
+    fields.require(!m_lexicon->lacksEntries, entriesNames);
     fields.require(list.isArray() || list.isNull() || (list.isUndefined() && !fields.any(isPayload)),
                    entriesNames);
     fields.require(!fields.any([](const QString& key, const QJsonValue& value) {
@@ -336,7 +376,7 @@ Message Dialect::readAppend(const NodeId& from, const QString& name, Fields& fie
         qint64 previous = fields.number(previousIndexNames);
         qint64 previousTerm = fields.number(previousTermNames);
         // There is nothing before an entry that calls itself the first, whatever the program writes for that.
-        if (previous <= 0 && m_appendBase.value_or(0) == 0
+        if (previous <= 0 && m_appendBase.value_or(0) == 0 && !m_lexicon->hasClientIndexes
             && fieldsOf(list[0].toObject()).find({"index", "logindex"}) == 1)
             m_voteBase = previous = previousTerm = 0;
         const qint64 stated = previous;
@@ -357,7 +397,11 @@ Message Dialect::readAppend(const NodeId& from, const QString& name, Fields& fie
                                                                                            : 0);
         append.prevLogTerm = atLeastZero<Term>(append.prevLogIndex.isZero() ? 0 : previousTerm);
     }
-    if (!isBare || fields.has(commitNames)) {
+    if (m_lexicon->lacksCommit) {
+        if (!std::exchange(m_hasNoticedCommit, true))
+            m_notice(OutsideText::tr("No field of your AppendEntries follows the leader's commit index, so "
+                                     "Raftarium skips the checks that need leaderCommit."));
+    } else if (!isBare || fields.has(commitNames)) {
         const qint64 commit = fields.number(commitNames);
         m_commitBase = std::min(m_commitBase.value_or(m_beganEmpty ? commit : 0), commit);
         // Where the first entry has index 0, a commit index that starts at 0 may be a count, and a 0 in a heartbeat may be unset.
@@ -375,8 +419,26 @@ Message Dialect::readReply(const Request& request, const QString& type, const QJ
         return trace::unrecognizedMessage((type + u' ' + jsonText(body)).left(longestText).toStdString());
     Fields fields = fieldsOf(body);
     const bool isVote = request.kind == MessageKind::RequestVote || request.kind == MessageKind::PreVote;
+    const Synonyms answerNames = isVote ? grantedNames : successNames;
+    if (const Lexicon::Method* method = learned(type)) {
+        addNumbers(fields, method->reply, body);
+        if (const auto& answer = method->reply.answer; answer && !fields.find(answerNames).isBool()) {
+            const QJsonValue value = valueAt(body, answer->path);
+            const bool isYes = std::ranges::count(answer->yes, value) > 0;
+            // A value that the rehearsal has not shown might mean success too, so it is only a doubtful rejection.
+            const bool isDoubtful = !isVote && !isYes && std::ranges::count(answer->no, value) == 0;
+            if (answer->path.size() == 1)
+                fields.ignore(answer->path.first());
+            fields.add({{}, lettersOf(QLatin1String(*answerNames.begin())), isYes || isDoubtful}, true);
+            fields.add({{}, QStringLiteral("mismatch"), isDoubtful}, true);
+        }
+    }
+    // Under the paper's name, 0 and 1 need no rehearsal, which may have seen no denial.
+    if (const qint64 granted = fields.find(answerNames).toInteger(-1);
+        isVote && (granted == 0 || granted == 1))
+        fields.add({{}, lettersOf(QLatin1String(*answerNames.begin())), granted == 1}, true);
     if (request.kind != MessageKind::InstallSnapshot)
-        inferReply(fields, isVote ? grantedNames : successNames);
+        inferReply(fields, answerNames);
     if (!isVote && request.kind != MessageKind::InstallSnapshot && !fields.has(successNames))
         inferStatus(request, fields);
     Message message = readAnswer(request, fields);
@@ -419,7 +481,7 @@ bool Dialect::reportsMismatch(const Request& request, const Fields& fields)
                            : value.toBool() || !mentions(key, {"match", "consistent", "append"})))
             return false;
         // Nothing can mismatch at the start of a log, so a flag that objects there means something else.
-        if (request.previous.isZero() && request.round != 0 && !m_goodStatus)
+        if (request.previous.isZero() && request.round != 0 && !m_goodStatus && key != u"mismatch")
             m_harmlessFlags.insert(key);
         return !m_harmlessFlags.contains(key);
     });

@@ -6,6 +6,7 @@
 #include <QSet>
 
 #include "raftcore/consensus/message.h"
+#include "raftcore/outside/host/lexicon.h"
 #include "raftcore/outside/host/messagefields.h"
 
 #include <map>
@@ -14,12 +15,13 @@ namespace raft::outside {
 
 // Translates the messages of one cluster of another program into ours (raftcore/trace/observe/messages.h). Programs
 // name their fields and count their indexes in many ways. A message that is in any doubt becomes an unrecognized one.
+// A field gets its meaning from the user, from the paper's names, from the lexicon, or else by a guess.
 class Dialect {
 public:
     using Names = std::map<QString, QString>; // as in Options::fields
     using Notice = std::function<void(const QString&)>;
 
-    Dialect(const Names& names, Notice notice);
+    Dialect(const Names& names, Notice notice, std::shared_ptr<const Lexicon> lexicon = {});
     static QStringList standardNames();
 
     struct Request { // what is needed to read its reply
@@ -60,6 +62,8 @@ private:
     Entries readEntries(const QJsonArray& list, Fields& fields, qint64& previous, qint64 previousTerm);
     Message readAnswer(const Request& request, Fields& fields);
     Fields fieldsOf(const QJsonObject& object);
+    const Lexicon::Method* learned(const QString& type) const;
+    void addNumbers(Fields& fields, const Lexicon::Meanings& meanings, const QJsonObject& body);
     void inferReply(Fields& fields, Synonyms answer);
     void inferStatus(const Request& request, Fields& fields);
     bool reportsMismatch(const Request& request, const Fields& fields);
@@ -71,12 +75,13 @@ private:
     QHash<int, QString> m_keyNames;
     std::vector<ReadEntry> m_numbered;
     Notice m_notice;
+    std::shared_ptr<const Lexicon> m_lexicon; // never null
     QSet<QString> m_noticed, m_harmlessFlags;
     std::optional<QJsonValue> m_goodStatus;
     std::map<std::string_view, bool> m_beganTrue;                 // by the standard name of an answer
     std::optional<qint64> m_voteBase, m_appendBase, m_commitBase; // what these indexes are for an empty log
     std::optional<qint64> m_entryOffset;                          // of an entry's own index from its position
-    bool m_beganEmpty = true, m_flagsPreVotes = false;
+    bool m_beganEmpty = true, m_flagsPreVotes = false, m_hasNoticedCommit = false;
     bool m_hasTermAtStart = false; // the very first entry was sent with a prevLogTerm
 };
 

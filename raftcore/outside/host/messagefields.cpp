@@ -29,6 +29,16 @@ bool isNumber(const QString& /*name*/, const QJsonValue& value)
     return value.isDouble();
 }
 
+void addLeaves(const QJsonObject& object, const QString& prefix, std::vector<MessageFields::Field>& leaves)
+{
+    for (auto part = object.begin(); part != object.end(); ++part) {
+        if (part.value().isObject())
+            addLeaves(part.value().toObject(), prefix + part.key().toLower(), leaves);
+        else
+            leaves.push_back({part.key(), prefix + part.key().toLower(), part.value()});
+    }
+}
+
 } // namespace
 
 bool mentions(const QString& name, Synonyms words)
@@ -41,6 +51,11 @@ void MessageFields::add(Field field, bool isNamed)
     field.isTaken = field.plain == u"ignore" || field.plain == u"type" || field.plain == u"msgid"
         || field.plain == u"inreplyto";
     m_fields.insert(isNamed ? m_fields.begin() : m_fields.end(), std::move(field));
+}
+
+void MessageFields::ignore(const QString& name)
+{
+    std::erase_if(m_fields, [&](const Field& field) { return field.name == name; });
 }
 
 std::ptrdiff_t MessageFields::placeOf(Synonyms names) const
@@ -178,8 +193,7 @@ void MessageFields::inferRequest(Request kind, qint64 sender)
         if (kind != Request::Snapshot
             && !std::ranges::all_of(parts, [](const QJsonValue& part) { return part.isDouble(); }))
             continue;
-        for (auto part = parts.begin(); part != parts.end(); ++part)
-            inner.push_back({part.key(), outer->plain + part.key().toLower(), part.value()});
+        addLeaves(parts, outer->plain, inner);
         *outer = {outer->name, QStringLiteral("ignore"), {}, true};
     }
     m_fields.insert(m_fields.end(), inner.begin(), inner.end());

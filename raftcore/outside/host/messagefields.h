@@ -52,6 +52,7 @@ public:
     };
     // A field that the user has named with --field is `isNamed`, and hides others of that name.
     void add(Field field, bool isNamed);
+    void ignore(const QString& name); // as the program wrote it
 
     // These give standard names to fields that have none, by their types, their values and parts of their names.
     enum class Request : std::uint8_t { Vote, Append, Snapshot };

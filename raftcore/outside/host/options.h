@@ -7,8 +7,11 @@
 #include "raftcore/consensus/types.h"
 
 #include <map>
+#include <memory>
 
 namespace raft::outside {
+
+struct Lexicon;
 
 enum class Kind : std::uint8_t { Tap, Exec, Etcd };
 
@@ -20,6 +23,8 @@ struct Options {
     Duration delay{}, jitter{}; // added to every link
     std::uint64_t seed = 0;     // of the network's faults; 0 = random
     std::map<QString, QString> fields; // the program's name for a field or message → its name in Figure 2
+    std::shared_ptr<const Lexicon>
+        lexicon; // Tap: what a rehearsal has learned; null before one, and in real time
 
     bool isVirtual = false;     // Tap: in virtual time, from `seed`, where Go and the lab allow it
     bool play = false;          // Tap: keep one cluster running instead of running tests

@@ -2,6 +2,7 @@
 #include "raftcore/outside/host/program.h"
 
 #include "raftcore/cluster/live/walldriver.h"
+#include "raftcore/outside/host/child.h"
 #include "raftcore/outside/host/run.h"
 #include "raftcore/outside/host/supervisor.h"
 #include "raftcore/outside/host/tr.h"
@@ -117,12 +118,16 @@ public:
                        .arg(m_scratch.directory().errorString()));
             return;
         }
+#ifdef _WIN32 // The adapter for etcd is not even built here.
+        finish(Program::Outcome::CouldNotRun, QString::fromStdString(checkCanRunPrograms().error().message));
+#else
         m_adapter = m_options.isVirtual && !m_options.play ? makeVirtualAdapter(*this, m_observers)
             : m_options.kind == Kind::Tap                  ? makeTapAdapter(*this)
             : m_options.kind == Kind::Exec                 ? makeExecAdapter(*this)
                                                            : makeEtcdAdapter(*this);
         if (const Result<Ok> launched = m_adapter->launch(); !launched)
             finish(Program::Outcome::CouldNotRun, QString::fromStdString(launched.error().message));
+#endif
     }
     ~Engine() override { end(OutsideCluster::State::Ended); }
 

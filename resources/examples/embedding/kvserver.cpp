@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// A replicated key-value server, one process per node. docs/embedding.md shows how to run it.
+// A replicated key-value server, one process per node. docs/guide-embed.md shows how to run it.
 #include "raftcore/node/client.h"
 
 #include <QCommandLineParser>

@@ -17,6 +17,7 @@ outside_test(exec maelstrom.nodes)
 outside_test(virtual golab.virtual)
 outside_test(lockstep golab.lockstep)
 outside_test(probes golab.probes)
+outside_test(dialects golab.dialects)
 outside_test(reports diagnosis.reports)
 outside_test(exam exam.exam)
 outside_test(exam_long exam.exam)
@@ -28,4 +29,4 @@ add_test(NAME outside_go_cache COMMAND raftarium-cli tap --virtual --seed 1 -- g
 set_tests_properties(outside_go_cache PROPERTIES TIMEOUT 900 LABELS outside COST 100 FIXTURES_SETUP go_cache)
 test_needs(outside_go_cache raftarium-cli)
 set_tests_properties(outside_tap outside_virtual outside_lockstep outside_probes outside_reports outside_exam
-  PROPERTIES FIXTURES_REQUIRED go_cache)
+  outside_dialects PROPERTIES FIXTURES_REQUIRED go_cache)

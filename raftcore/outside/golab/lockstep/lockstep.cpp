@@ -2,6 +2,7 @@
 #include "raftcore/outside/golab/lockstep/lockstep.h"
 
 #include "raftcore/outside/golab/lockstep/lockstepworld.h"
+#include "raftcore/outside/golab/lockstep/rehearsal.h"
 #include "raftcore/outside/golab/virtual/labbuild.h"
 #include "raftcore/trace/observe/probed.h"
 
@@ -91,6 +92,8 @@ cluster::LabOptions lockstepOptions(std::shared_ptr<const LabBuild> build, Optio
     constexpr int seeds = 10'000; // A short one is easy to type again.
     options.kind = Kind::Tap;
     options.play = options.isVirtual = true;
+    if (!options.lexicon)
+        options.lexicon = rehearse(*build, options);
     cluster::LabOptions lab;
     lab.nodes = options.nodes;
     lab.seed = options.seed != 0 ? options.seed

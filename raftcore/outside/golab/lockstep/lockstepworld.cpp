@@ -85,6 +85,12 @@ void LockstepWorld::end(const PilotLink::Report& report)
         if (line[u"type"].toString() == u"saw")
             m_reader.read(line);
     }
+    if (!m_link.ownError().isEmpty()) {
+        m_failure = m_link.ownError().toStdString();
+        witness({}, {.what = std::string(ownErrorWitness), .text = m_failure});
+        m_hasEnded = true;
+        return;
+    }
     const bool hasFailed = !m_failure.empty();
     for (trace::Witnessed& fact : m_link.takeFacts()) {
         if (fact.what == trace::witness::panic)

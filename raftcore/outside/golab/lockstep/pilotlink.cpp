@@ -14,7 +14,8 @@ namespace {
 // The watchdog counts waits of this length, so a suspended computer does not look like a program that hangs.
 constexpr std::chrono::milliseconds pilotWait{100};
 
-std::vector<std::string> pilotEnvironment(const LabBuild& build, const Options& options)
+std::vector<std::string> pilotEnvironment(const LabBuild& build, const Options& options,
+                                          PilotLink::Purpose purpose)
 {
     QProcessEnvironment environment = build.programs.front().environment;
     environment.insert(QStringLiteral("RAFTARIUM_SEED"), QString::number(options.seed));
@@ -26,15 +27,21 @@ std::vector<std::string> pilotEnvironment(const LabBuild& build, const Options& 
     environment.insert(QStringLiteral("RAFTARIUM_SNAPSHOTS"), QString::number(options.snapshotEntries));
     if (options.isExam) // Its items are written for what messages reveal.
         environment.insert(QStringLiteral("RAFTARIUM_PROBES"), QStringLiteral("0"));
+    if (purpose == PilotLink::Purpose::Rehearsal) {
+        environment.insert(QStringLiteral("RAFTARIUM_REHEARSAL"), QStringLiteral("1"));
+        environment.insert(QStringLiteral("RAFTARIUM_PROBES"), QStringLiteral("1"));
+    }
     std::vector<std::string> variables;
     for (const QString& variable : environment.toStringList())
         variables.push_back(variable.toLocal8Bit().toStdString());
     return variables;
 }
 
-std::vector<std::string> pilotCommand(const TestProgram& program)
+std::vector<std::string> pilotCommand(const TestProgram& program, PilotLink::Purpose purpose)
 {
     std::vector<std::string> words{program.path.toStdString()};
+    if (purpose == PilotLink::Purpose::Rehearsal) // A program without a Raft then ends at once.
+        return {words.front(), "-test.run=^$"};
     for (const QString& argument : program.arguments)
         words.push_back(argument.toStdString());
     return words;
@@ -52,9 +59,9 @@ void takeWholeLines(std::string& text, Visit visit)
 
 } // namespace
 
-PilotLink::PilotLink(const LabBuild& build, const Options& options, Print print)
-    : m_process(pilotCommand(build.programs.front()), build.programs.front().directory.toStdString(),
-                pilotEnvironment(build, options))
+PilotLink::PilotLink(const LabBuild& build, const Options& options, Print print, Purpose purpose)
+    : m_process(pilotCommand(build.programs.front(), purpose), build.programs.front().directory.toStdString(),
+                pilotEnvironment(build, options, purpose))
     , m_print(std::move(print))
     , m_patience(options.startTimeout)
 { }
@@ -114,6 +121,7 @@ void PilotLink::readPrints()
         m_prints += m_prints.ends_with('\n') ? "" : "\n";
     takeWholeLines(m_prints, [this](const QByteArray& bytes) {
         const QString line = QString::fromUtf8(bytes);
+        m_ownError.read(line);
         GoOutput::Line read = m_goOutput.read(line);
         if (read.fact)
             m_facts.push_back(std::move(*read.fact));

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/outside/golab/gooutput.h"
+#include "raftcore/outside/golab/ownerror.h"
 #include "raftcore/outside/host/options.h"
 #include "raftcore/platform/pipedprocess.h"
 
@@ -18,7 +19,11 @@ struct LabBuild;
 class PilotLink {
 public:
     using Print = std::function<void(const QString& line)>;
-    PilotLink(const LabBuild& build, const Options& options, Print print);
+    enum class Purpose : std::uint8_t {
+        Play,
+        Rehearsal
+    }; // A rehearsal also works with a build of the tests.
+    PilotLink(const LabBuild& build, const Options& options, Print print, Purpose purpose = Purpose::Play);
 
     struct Order {
         std::string_view type;
@@ -36,6 +41,7 @@ public:
     Report run(Time until);
     [[nodiscard]] Time now() const { return m_now; }
 
+    [[nodiscard]] const QString& ownError() const { return m_ownError.error(); }
     std::vector<trace::Witnessed> takeFacts() { return std::exchange(m_facts, {}); } // that it has printed
     [[nodiscard]] std::string output() const; // the end of what it has printed; any thread
 
@@ -50,6 +56,7 @@ private:
     std::string m_orders, m_lines, m_prints; // not written or read yet
     Time m_now{};
     GoOutput m_goOutput;
+    OwnErrorWatch m_ownError;
     std::vector<trace::Witnessed> m_facts;
     mutable std::mutex m_mutex; // for m_tail
     std::string m_tail;

@@ -17,6 +17,7 @@ type tapGob struct {
 	in, out []byte
 	types   map[int64]tapGobType
 	entries *tapEntries // nil to write all lists out
+	beyond  int         // the number of bytes after the message whose length was read last
 }
 
 type tapGobType struct {
@@ -64,6 +65,11 @@ func tapGobOutline(data []byte) (outline string, entries int) {
 		outline = tapShort(strings.Join(parts, ", "))
 	}()
 	g := tapGob{in: data, types: map[int64]tapGobType{}}
+	addLength := func() {
+		peek := g
+		length := int(peek.unsigned())
+		parts, entries = append(parts, fmt.Sprintf("[%d]", length)), entries+length
+	}
 	var add func(id int64)
 	add = func(id int64) {
 		t := g.types[id]
@@ -80,9 +86,7 @@ func tapGobOutline(data []byte) (outline string, entries int) {
 			return
 		}
 		if t.kind == tapSlice || t.kind == tapMap {
-			peek := g
-			length := int(peek.unsigned())
-			parts, entries = append(parts, fmt.Sprintf("[%d]", length)), entries+length
+			addLength()
 		}
 		if id != tapInt && id != tapUint {
 			g.skip(id)
@@ -93,14 +97,36 @@ func tapGobOutline(data []byte) (outline string, entries int) {
 		parts = append(parts, string(g.out))
 	}
 	for len(g.in) > 0 {
-		g.unsigned() // the length
+		g.messageLength()
 		id := g.typeID()
 		if g.types[id].kind != tapStruct {
 			g.unsigned()
 		}
-		add(id)
+		if rest := g.in[len(g.in)-g.beyond:]; g.types[id].kind == tapSlice && tapBeginsValue(rest) {
+			addLength()
+			g.in = rest // Walking through a long log would cost an eighth of the test's time.
+		} else {
+			add(id)
+		}
 	}
 	return outline, entries
+}
+
+// tapBeginsValue is false if these messages might continue the value before them. Gob splits a value where it defines
+// the type of an interface's content, and goes on with the id of a type that is not predefined.
+func tapBeginsValue(messages []byte) bool {
+	if len(messages) == 0 {
+		return true
+	}
+	g := tapGob{in: messages}
+	g.unsigned() // the length
+	id := g.signed()
+	return 0 < id && id < tapInterface
+}
+
+func (g *tapGob) messageLength() {
+	length := int(g.unsigned())
+	g.beyond = len(g.in) - length
 }
 
 func (g *tapGob) take(size uint64) []byte {
@@ -151,7 +177,7 @@ func (g *tapGob) typeID() int64 {
 	id := g.signed()
 	for ; id < 0; id = g.signed() {
 		g.eachField(func(kind int) { g.types[-id] = g.definition(kind) })
-		g.unsigned() // the length of what follows
+		g.messageLength()
 	}
 	return id
 }
@@ -311,6 +337,30 @@ func (g *tapGob) list(t tapGobType) {
 	g.write("]")
 }
 
+// bytes looks inside a field that holds nothing but an encoded list, because some labs send their entries that way.
+func (g *tapGob) bytes() {
+	data := g.take(g.unsigned())
+	if list := tapEncodedList(data); list != nil {
+		g.out = append(g.out, list...)
+	} else {
+		g.quote(fmt.Sprint(len(data), " bytes"))
+	}
+}
+
+func tapEncodedList(data []byte) (text []byte) {
+	defer func() { _ = recover() }()
+	g := tapGob{in: data, types: map[int64]tapGobType{}}
+	g.unsigned() // the length
+	id := g.typeID()
+	if list := g.types[id]; list.kind != tapSlice || g.types[list.elem].kind != tapStruct {
+		return nil
+	}
+	if g.topValue(id); len(g.in) > 0 {
+		return nil
+	}
+	return g.out
+}
+
 func (g *tapGob) object(t tapGobType) {
 	g.write("{")
 	next := int(g.unsigned()) - 1
@@ -320,6 +370,9 @@ func (g *tapGob) object(t tapGobType) {
 		}
 		g.out = append(append(g.out, t.names[field]...), ':')
 		switch {
+		case field == next && id == tapBytes && g.entries != nil:
+			g.bytes()
+			next += int(g.unsigned())
 		case field == next:
 			g.value(id)
 			next += int(g.unsigned())

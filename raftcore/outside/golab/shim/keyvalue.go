@@ -13,6 +13,7 @@ import (
 	"runtime"
 	"sort"
 	"strings"
+	"time"
 )
 
 const (
@@ -145,9 +146,10 @@ func TapClerk(what string, key string, arguments ...interface{}) func(results ..
 	}
 	if c != tapReadIn {
 		tapReadIn, tapLastRead, tapClerkCalls = c, map[string]string{}, 0
+		tapOpenCalls, tapTurnedAway = map[int]time.Time{}, map[string]tapReply{}
 	}
 	tapClerkCalls++
-	line.Count = tapClerkCalls
+	line.Count, tapOpenCalls[tapClerkCalls] = tapClerkCalls, time.Now()
 	c.tell(line)
 	return func(results ...interface{}) {
 		end := tapLine{Type: "saw", From: -1, What: "returns", Count: line.Count}
@@ -157,6 +159,7 @@ func TapClerk(what string, key string, arguments ...interface{}) func(results ..
 		if c != tapReadIn { // a clerk of an earlier test
 			return
 		}
+		delete(tapOpenCalls, line.Count)
 		if what == "get" {
 			// Appends make values long, so only what differs from the key's previous value is reported.
 			value, previous := text(0), tapLastRead[line.Detail]
@@ -198,6 +201,9 @@ func TapHandler(raft, request interface{}) func(reply ...interface{}) {
 		if text := strings.TrimSpace(strings.Join(parts, " ")); !inHand.isRefused && !tapRefusal.MatchString(text) {
 			line.Index, line.Term, line.Detail = inHand.index, inHand.term, line.Detail+"\n"+text
 			tapSaw(raft, "", line)
+		} else {
+			line.Detail += "\n" + text
+			tapKeepRefusal(raft, line)
 		}
 	}
 }
@@ -207,7 +213,7 @@ type TapService struct{ Raft interface{} }
 
 func (s TapService) Start(command interface{}) (index int, term int, isLeader bool) {
 	text := tapOutlineOf(command)
-	index, term, isLeader = s.Raft.(tapStarter).Start(command)
+	index, term, isLeader = tapSubmitter(s.Raft, "Start")(command)
 	if isLeader {
 		tapSaw(s.Raft, "", tapLine{What: "start", Index: index, Term: term, Text: text, Detail: tapCallerPlace()})
 	}

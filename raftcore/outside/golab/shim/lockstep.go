@@ -41,7 +41,10 @@ type tapLockstep struct {
 	lives   []tapLife
 }
 
-func init() { tapPlayInLockstep = tapPilot }
+func init() {
+	tapPlayInLockstep = tapPilot
+	tapRandomSeed = func() int64 { return int64(runtime.SimRandom()) }
+}
 
 func tapPilot(p *tapPlayer, c *tapCluster) {
 	l := &tapLockstep{p, c, make([]tapLife, len(p.rafts))}

@@ -4,10 +4,12 @@ package labrpc
 
 import (
 	"fmt"
+	"math/rand"
 	"os"
 	"reflect"
 	"strconv"
 	"sync"
+	"time"
 )
 
 // A tapPlayer runs a lab's Raft without its tester. It uses reflection, because the persister and the apply message
@@ -23,15 +25,12 @@ type tapPlayer struct {
 	waiting    map[int]tapLine // appends, by index
 }
 
-type tapStarter interface {
-	Start(command interface{}) (index int, term int, isLeader bool)
-}
-
 // In real time, a node's goroutines are like all others. Lockstep (lockstep.go) must know whose they are.
 var (
 	tapPlayInLockstep func(*tapPlayer, *tapCluster)
 	tapWithin         = func(node int, f func()) { f() }
 	tapDetach         = func() {} // This goroutine goes on even if the node that started it is paused or killed.
+	tapRandomSeed     = func() int64 { return time.Now().UnixNano() }
 )
 
 func tapSetting(name string) int {
@@ -41,6 +40,8 @@ func tapSetting(name string) int {
 
 // TapPlay runs a cluster and follows Raftarium's orders ("start", "kill" and "append") until Raftarium ends.
 func TapPlay(makeRaft interface{}) {
+	// Labs rely on the tester for this. Before Go 1.20, they would otherwise draw the same timeouts in every run.
+	rand.Seed(tapRandomSeed())
 	wrapped := reflect.New(reflect.TypeOf(makeRaft))
 	wrapped.Elem().Set(reflect.ValueOf(makeRaft))
 	TapMake(wrapped.Interface())
@@ -81,6 +82,14 @@ func TapPlay(makeRaft interface{}) {
 	}
 }
 
+// TapRehearse plays in place of the program's tests, if Raftarium wants to learn how this Raft speaks.
+func TapRehearse(makeRaft interface{}) {
+	if t := reflect.TypeOf(makeRaft); tapSetting("REHEARSAL") != 0 && t.NumIn() >= 4 && t.In(3).Kind() == reflect.Chan {
+		go TapPlay(makeRaft) // During init, this goroutine is tied to its thread.
+		select {}
+	}
+}
+
 func (p *tapPlayer) tell(line tapLine) {
 	tapLock(p.network).tell(line)
 	tapMutex.Unlock()
@@ -97,7 +106,7 @@ func (p *tapPlayer) start(node int) {
 	applied := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, p.makeRaft.Type().In(3).Elem()), 0)
 	service := &tapService{number: node, channel: applied, made: make(chan struct{})}
 	if read := p.persisters[node].MethodByName("ReadSnapshot"); read.IsValid() {
-		service.last, _ = strconv.Atoi(string(read.Call(nil)[0].Bytes()))
+		service.restore(read.Call(nil)[0].Bytes())
 	}
 	go p.apply(service)
 	arguments := []reflect.Value{reflect.ValueOf(peers), reflect.ValueOf(node), p.persisters[node], applied}
@@ -139,7 +148,7 @@ func (p *tapPlayer) offer(order tapLine) {
 		node, index, isLeader := (order.To+k)%len(p.rafts), 0, false
 		if raft := p.rafts[node]; raft != nil && !p.isPaused[node] {
 			start := func(command interface{}) (int, int, bool) {
-				index, term, isLeader := raft.(tapStarter).Start(command)
+				index, term, isLeader := tapSubmitter(raft, "Start")(command)
 				if isLeader && node != order.To {
 					p.tell(tapLine{Type: "taken", ID: order.ID, From: node})
 				}

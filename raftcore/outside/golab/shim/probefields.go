@@ -40,7 +40,7 @@ var probeVariables = [probeFieldCount]struct{ key, standard, names string }{
 		`(log)?(base(index)?|index0|offset|(first|start)(log)?index) (last)?snap(shot)?(last|end|log)*index`},
 	{"snapshotTerm", "lastincludedterm",
 		`(last)?(snap(shot)?)?(last)?included?(log)?term (log)?baseterm (last)?snap(shot)?(last|end|log)*term`},
-	{"log", "log", `(raft)?logs?|(log)?entr(ies|ys?)(list)? .*(log|entr).*`},
+	{"log", "log", `(raft)?logs?|(log)?entr(ies|ys?)(list)?|ents? .*(log|entr).*`},
 	{"next", "nextindex", `(peers?|follower)?next(log)?(index(e?s)?|indices|ids?) next`},
 	{"match", "matchindex", `(peers?|follower)?match(ed)?(log)?(index(e?s)?|indices|ids?) match(ed)?`},
 }
@@ -50,6 +50,8 @@ var (
 	probeMessageType = regexp.MustCompile(`(?i)(msg|message|args|reply|request|response|persister)$`)
 	// The "term" of a vote or of a snapshot is not the current one.
 	probeOtherOwner = regexp.MustCompile(`snap|vote|log|entr|pending`)
+	// A field with such a name may hold the snapshot's last index, or the one after it.
+	probeFirstIndex = regexp.MustCompile(`(?i)(offset|first|start)[^.]*$`)
 
 	probePatterns [probeFieldCount][]*regexp.Regexp
 	probeNamed    = map[string]string{} // by --field
@@ -224,6 +226,12 @@ func probeIsMessage(t reflect.Type) bool {
 	probeHide(false)
 	defer probeHide(true)
 	return probeMessageType.MatchString(t.Name())
+}
+
+func probeNamesFirstIndex(name string) bool {
+	probeHide(false)
+	defer probeHide(true)
+	return probeFirstIndex.MatchString(name)
 }
 
 // probeRoleIn returns the role that a text, or the name of a type or constant, stands for, or nothing.

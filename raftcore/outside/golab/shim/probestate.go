@@ -61,6 +61,7 @@ var probeCounting struct {
 	empty         [probeLog]int
 	dummies       int  // the length of an empty log
 	shift         int  // 1 if the lab calls its first entry 0
+	past          int  // 1 if commitIndex and lastApplied name the entry after the one that is meant
 	snapshotShift int  // the same for the snapshot's index
 	hasSnapshots  bool // until then, an entry's position is its index
 	keptEntries   int  // 1 if the snapshot's last entry stays in the log
@@ -177,6 +178,9 @@ func (w *probeWatch) learnCounting() {
 	} else if w.has(probeCommit) && c.empty[probeCommit] == -1 {
 		c.shift = 1
 	}
+	if log := w.value(probeLog); c.empty[probeCommit] == 1 && c.empty[probeApplied] == 1 && log.IsValid() && log.Len() <= 1 {
+		c.past = 1
+	}
 	role := probeInside(w.value(probeRole))
 	for _, mustBeTyped := range []bool{true, false} {
 		for k, constant := range w.lab.Roles {
@@ -283,8 +287,8 @@ func (w *probeWatch) read() {
 		n[probeVote] = -1
 	}
 	n[probeRole] = w.role(&now)
-	n[probeCommit] = probeNumber(w.value(probeCommit)) + probeCounting.shift
-	n[probeApplied] = probeNumber(w.value(probeApplied)) + probeCounting.shift
+	n[probeCommit] = probeNumber(w.value(probeCommit)) + probeCounting.shift - probeCounting.past
+	n[probeApplied] = probeNumber(w.value(probeApplied)) + probeCounting.shift - probeCounting.past
 	if n[probeRole] == probeLeader || n[probeRole] == 0 {
 		now.next, now.match = w.progress(probeNext, probeNextBuffer[:0]), w.progress(probeMatch, probeMatchBuffer[:0])
 		w.next = append(w.next[:0], now.next...)
@@ -386,6 +390,8 @@ func (w *probeWatch) readLog(now *probeState) int {
 	if index := probeNumber(w.value(probeSnapshot)); w.has(probeSnapshot) && index > c.empty[probeSnapshot] {
 		if !c.hasSnapshots && index-c.empty[probeSnapshot] == w.given {
 			c.snapshotShift = -c.empty[probeSnapshot]
+		} else if !c.hasSnapshots && index == w.given+1 && probeNamesFirstIndex(w.fields[probeSnapshot].name) {
+			c.snapshotShift = -1
 		}
 		c.hasSnapshots = true
 		n[probeSnapshot] = index + c.snapshotShift

@@ -11,6 +11,7 @@ import (
 // course's tester asks. Its whole state is the last index that it has applied, and that number is its snapshot.
 type tapService struct {
 	number, last int
+	isLost       bool // it was restarted from a snapshot that it cannot read, so last is unknown
 	channel      reflect.Value
 	raft         interface{}
 	made         chan struct{} // closed when raft is set
@@ -31,6 +32,11 @@ func (s *tapService) fail(format string, arguments ...interface{}) {
 	}
 }
 
+func (s *tapService) restore(snapshot []byte) {
+	last, err := strconv.Atoi(string(snapshot))
+	s.last, s.isLost = last, len(snapshot) > 0 && err != nil
+}
+
 func (s *tapService) take(line tapLine, message reflect.Value) {
 	if line.What == "apply-snapshot" {
 		s.install(line.Index, message)
@@ -42,14 +48,17 @@ func (s *tapService) take(line tapLine, message reflect.Value) {
 	}
 	if line.Index != s.last+1 {
 		<-s.made
-		if _, skips := s.raft.(tapInstaller); !skips || line.Index > s.last {
-			s.fail("apply out of order, expected index %d, got %d", s.last+1, line.Index)
+		_, isOf2021 := s.raft.(tapInstaller)
+		// That year's tester never reads the persister's snapshot, so a Raft may save it inside a struct of its own.
+		if resumes := isOf2021 && s.isLost && interval > 0 && (line.Index-1)%interval == 0; !resumes {
+			if !isOf2021 || line.Index > s.last {
+				s.fail("apply out of order, expected index %d, got %d", s.last+1, line.Index)
+			}
+			return
 		}
-		return
 	}
-	if s.last++; interval > 0 && s.last%interval == 0 {
-		<-s.made
-		if _, can := s.raft.(tapSnapshotter); can {
+	if s.last, s.isLost = line.Index, false; interval > 0 && s.last%interval == 0 {
+		if <-s.made; tapSnapshotMethod(s.raft).IsValid() {
 			TapRaft(s.raft).Snapshot(s.last, []byte(strconv.Itoa(s.last)))
 		}
 	}
@@ -63,6 +72,9 @@ func (s *tapService) install(index int, message reflect.Value) {
 	}
 	<-s.made
 	installer, asks := s.raft.(tapInstaller)
+	if !asks && reflect.ValueOf(s.raft).MethodByName("CondInstallSnapshot").IsValid() {
+		panic("it can call CondInstallSnapshot only with the course's parameters") // This is reported as our error.
+	}
 	isTaken := true
 	if asks {
 		tapInside(s.raft, func() { isTaken = installer.CondInstallSnapshot(term, index, data) })
@@ -74,6 +86,6 @@ func (s *tapService) install(index int, message reflect.Value) {
 	case index < s.last:
 		s.fail("went backward from index %d to a snapshot of index %d", s.last, index)
 	default:
-		s.last = index
+		s.last, s.isLost = index, false
 	}
 }

@@ -74,6 +74,7 @@ func tapWatch(nodes func() map[int]*tapNode, stalled func(time.Duration)) {
 			stalled(late)
 		}
 		isOpen = nodes() != nil
+		tapReportWaitingClerks()
 		deadlocked := -1
 		for _, node := range tapWatched(nodes()) {
 			// The pause between two dumps of a node doubles, so that a long deadlock does not fill the recording.

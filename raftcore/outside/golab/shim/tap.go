@@ -261,7 +261,7 @@ func (c *tapCluster) isFresh(name interface{}) bool {
 
 func (c *tapCluster) stop(number int) {
 	if c.nodes[number] != nil {
-		c.nodes[number].forget()
+		c.nodes[number].kill()
 		delete(c.nodes, number)
 		c.tell(tapLine{Type: "down", From: number})
 	}

@@ -62,7 +62,13 @@ func (c *tapCluster) connect(hello tapLine) {
 	c.link.send(hello)
 }
 
+// Of some forks, Raftarium needs only the tester's verdict, which is the exit code.
+var tapIsMute = tapSetting("MUTE") != 0
+
 func (link *tapLink) send(line tapLine) {
+	if tapIsMute {
+		return
+	}
 	runtime.SimWrite(line.encode(&link.entries))
 	runtime.SimStop() // In lockstep, Raftarium may want to react.
 }

@@ -34,6 +34,7 @@ var (
 	tapLives  int
 	tapBorn   = map[string]*tapNode{}      // nodes without a server, by the goroutine that starts them
 	tapOwners = map[interface{}]*tapNode{} // by Raft, persister and applyCh
+	tapKilled = map[interface{}]bool{}     // the addresses of the persisters and applyChs of killed nodes
 )
 
 // tapSawSnapshot is replaced where the probes run. owner is a persister or an applyCh.
@@ -59,6 +60,16 @@ func tapAdopt() *tapNode {
 	delete(tapBorn, tapGoroutine())
 	pprof.SetGoroutineLabels(context.Background())
 	return node
+}
+
+// kill is called when the tester has removed the node from the network.
+func (node *tapNode) kill() {
+	for key, owner := range tapOwners {
+		if _, isAddress := key.(uintptr); isAddress && owner == node {
+			tapKilled[key] = true
+		}
+	}
+	node.forget()
 }
 
 func (node *tapNode) forget() {
@@ -144,6 +155,7 @@ func TapMake(pointer interface{}) {
 		for _, argument := range arguments {
 			if kind := argument.Kind(); kind == reflect.Ptr || kind == reflect.Chan {
 				tapOwners[argument.Pointer()] = node
+				delete(tapKilled, argument.Pointer())
 			}
 		}
 		tapMutex.Unlock()
@@ -177,8 +189,16 @@ func tapField(value reflect.Value, names ...string) interface{} {
 	return nil
 }
 
-// TapApply reports a message that the tester has received from applyCh.
-func TapApply(channel, message interface{}) {
+// TapApply reports a message that the tester has received from applyCh. It returns false if its sender has been
+// killed, and the tester then skips the message. The tester of 2025 would book it to the restarted node, and complain
+// that this one applies out of order. No Raft can prevent that, because Kill may come just before it sends.
+func TapApply(channel, message interface{}) (counts bool) {
+	tapMutex.Lock()
+	isKilled := tapKilled[reflect.ValueOf(channel).Pointer()]
+	tapMutex.Unlock()
+	if isKilled {
+		return false
+	}
 	value := reflect.Indirect(reflect.ValueOf(message))
 	if value.Kind() == reflect.Struct {
 		line := tapApplied(value)
@@ -187,6 +207,7 @@ func TapApply(channel, message interface{}) {
 		}
 		tapSaw(reflect.ValueOf(channel).Pointer(), "", line)
 	}
+	return true
 }
 
 func tapApplied(value reflect.Value) tapLine {
@@ -205,11 +226,16 @@ func tapApplied(value reflect.Value) tapLine {
 	return line
 }
 
-// TapPersister reports that a persister has been written ("persist") or read ("restore").
+// TapPersister reports that a persister has been written ("persist"), written without touching its snapshot
+// ("persist-state"), or read ("restore").
 func TapPersister(what string, persister interface{}, state, snapshot []byte) {
 	outline, entries := tapGobOutline(state)
 	tapChargeEncoding(entries)
-	line := tapLine{What: what, Count: len(state), Text: outline, Detail: strconv.Itoa(len(snapshot))}
+	keepsSnapshot := 0
+	if what == "persist-state" {
+		what, keepsSnapshot = "persist", 1
+	}
+	line := tapLine{What: what, Index: keepsSnapshot, Count: len(state), Text: outline, Detail: strconv.Itoa(len(snapshot))}
 	tapSaw(reflect.ValueOf(persister).Pointer(), what, line)
 	tapSawSnapshot(what, reflect.ValueOf(persister).Pointer(), 0, snapshot)
 }
@@ -221,14 +247,28 @@ type TapCaller struct{ raft interface{} }
 func TapRaft(raft interface{}) TapCaller { return TapCaller{raft} }
 
 func (c TapCaller) Start(command interface{}) (index int, term int, isLeader bool) {
-	return c.submit(command, c.raft.(tapStarter).Start)
+	return c.submit(command, tapSubmitter(c.raft, "Start"))
 }
 
 // PutCommand is CMU's name for Start.
 func (c TapCaller) PutCommand(command interface{}) (index int, term int, isLeader bool) {
-	return c.submit(command, c.raft.(interface {
-		PutCommand(interface{}) (int, int, bool)
-	}).PutCommand)
+	return c.submit(command, tapSubmitter(c.raft, "PutCommand"))
+}
+
+// tapSubmitter returns a method such as Start. It uses reflection, because a lab may give its own names to the types.
+func tapSubmitter(raft interface{}, name string) func(interface{}) (int, int, bool) {
+	method := reflect.ValueOf(raft).MethodByName(name)
+	return func(command interface{}) (int, int, bool) {
+		wanted, argument := method.Type().In(0), reflect.ValueOf(command)
+		if command == nil {
+			argument = reflect.Zero(wanted)
+		} else if argument.Kind() == wanted.Kind() {
+			argument = argument.Convert(wanted)
+		}
+		results := method.Call([]reflect.Value{argument})
+		integer := reflect.TypeOf(0)
+		return int(results[0].Convert(integer).Int()), int(results[1].Convert(integer).Int()), results[2].Bool()
+	}
 }
 
 func (c TapCaller) submit(command interface{}, start func(interface{}) (int, int, bool)) (index int, term int, isLeader bool) {
@@ -254,9 +294,22 @@ func (c TapCaller) GetState() (term int, isLeader bool) {
 
 type tapSnapshotter interface{ Snapshot(index int, data []byte) }
 
+// tapSnapshotMethod returns an invalid value if this Raft has no Snapshot with the course's parameters. It may have
+// results, which the course's tester ignores too.
+func tapSnapshotMethod(raft interface{}) reflect.Value {
+	if method := reflect.ValueOf(raft).MethodByName("Snapshot"); method.IsValid() {
+		if t := method.Type(); t.NumIn() == 2 && t.In(0) == reflect.TypeOf(0) && t.In(1) == reflect.TypeOf([]byte{}) {
+			return method
+		}
+	}
+	return reflect.Value{}
+}
+
 func (c TapCaller) Snapshot(index int, data []byte) {
 	tapSaw(c.raft, "", tapLine{What: "snapshot", Index: index, Count: len(data)})
-	tapInside(c.raft, func() { c.raft.(tapSnapshotter).Snapshot(index, data) })
+	tapInside(c.raft, func() {
+		tapSnapshotMethod(c.raft).Call([]reflect.Value{reflect.ValueOf(index), reflect.ValueOf(data)})
+	})
 }
 
 // TapFail ends the recording before the tester reports a failure, which may end the process. It returns the message.

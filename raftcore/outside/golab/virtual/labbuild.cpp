@@ -1,23 +1,62 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/outside/golab/virtual/labbuild.h"
 
+#include "raftcore/outside/golab/govet.h"
 #include "raftcore/outside/golab/laboverlay.h"
 #include "raftcore/outside/golab/labsources.h"
 #include "raftcore/outside/host/tr.h"
 
+#include <QCryptographicHash>
 #include <QDir>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QSaveFile>
+#include <QStandardPaths>
 
 namespace raft::outside {
 
 namespace {
 
+// docs/your-raft.md names these too.
+constexpr QStringView oldestGo = u"1.18", newestGo = u"1.27", newestTriedGo = u"1.26";
+
 QByteArray contentOf(const QString& path)
 {
     QFile file(path);
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
+// Go's compiler spends a third of its time on collecting garbage. With this, it needs about 250 MB.
+QProcessEnvironment withRareCollections(QProcessEnvironment environment)
+{
+    if (const QString name = QStringLiteral("GOGC"); !environment.contains(name))
+        environment.insert(name, QStringLiteral("400"));
+    return environment;
+}
+
+// Go would link the tool again for each run, so it is kept. Returns nothing if the user has no folder for caches.
+QString cachedToolPath(const Sources& files, const QString& goVersion)
+{
+    QCryptographicHash hash(QCryptographicHash::Sha256);
+    hash.addData(goVersion.toUtf8());
+    for (const auto& [path, text] : files)
+        hash.addData(text.toUtf8());
+    const QString caches = QStandardPaths::writableLocation(QStandardPaths::GenericCacheLocation);
+    return caches.isEmpty()
+        ? QString()
+        : caches + QStringLiteral("/raftarium/go-") + QLatin1String(hash.result().toHex());
+}
+
+// A failure only costs the next run some time. Other runs see the whole file or none.
+void keepTool(const QString& tool, const QString& cached)
+{
+    QSaveFile file(cached);
+    if (cached.isEmpty() || !QDir().mkpath(QFileInfo(cached).path()) || !file.open(QIODevice::WriteOnly))
+        return;
+    file.setPermissions(QFile::permissions(tool));
+    file.write(contentOf(tool));
+    file.commit();
 }
 
 // One attempt, in a folder of its own. raftcore/outside/golab/shim/virtual/tool/main.go describes that folder.
@@ -39,9 +78,13 @@ public:
         const Result<QString> go = locateProgram(isGo ? first : QStringLiteral("go"), lab->setup.directory);
         if (!go)
             return go.error();
-        if (const Result<Ok> built = buildTool(*go, lab->setup.environment); !built)
-            return built;
-        BlockingRun command{lab->setup.command, lab->setup.directory, environmentFor(*lab, *go)};
+        if (const Result<Ok> provided = provideTool(*go, lab->setup.environment); !provided)
+            return provided;
+        const Result<QString> vet =
+            prepareVet(m_folder.path(), lab->setup.command + QStringList{lab->usersFlags});
+        if (!vet)
+            return vet.error();
+        BlockingRun command{lab->setup.command, lab->setup.directory, environmentFor(*lab, *go, *vet)};
         if (isGo)
             command.command.first() = m_tool;
         if (const Result<bool> ran = run(std::move(command)); !ran)
@@ -86,43 +129,54 @@ private:
         return Error{(QStringList{text} + m_output).join(QStringLiteral("\n    ")).toStdString()};
     }
 
-    Result<Ok> buildTool(const QString& go, QProcessEnvironment environment)
+    Result<Ok> provideTool(const QString& go, QProcessEnvironment environment)
     {
+        if (auto written = writeScratchFile(m_folder.filePath(QStringLiteral("runtime.go")),
+                                            contentOf(QStringLiteral(":/tap/virtual/runtime.go")));
+            !written)
+            return written;
         const QDir tool(m_folder.filePath(QStringLiteral("tool")));
+        m_tool = tool.filePath(QStringLiteral("bin/go"));
+        // Without flags, Go takes its library as it was installed, or as the student's own builds have cached it.
+        environment.insert(QStringLiteral("GOFLAGS"), QStringLiteral("-trimpath=false"));
+        environment.insert(QStringLiteral("GO111MODULE"), QStringLiteral("on"));
+        environment.insert(QStringLiteral("GOWORK"), QStringLiteral("off"));
+        environment.insert(QStringLiteral("PWD"), tool.path());
+        QString version;
+        BlockingRun query{{go, QStringLiteral("version")}, tool.path(), environment};
+        query.onLine = [&](QByteArrayView line) { version += QString::fromUtf8(line); };
+        if (const Result<BlockingRun::End> end = query.run(m_isCanceled); !end)
+            return end.error();
         Sources files = sourcesIn(QStringLiteral(":/tap/virtual/tool"));
+        const QString cached = cachedToolPath(files, version);
+        if (QFileInfo(cached).isExecutable() && QFile::link(cached, m_tool))
+            return Ok{};
         files[QStringLiteral("go.mod")] = QStringLiteral("module raftariumtool\n\ngo 1.13\n");
         for (const auto& [path, text] : files) {
             if (auto written = writeScratchFile(tool.filePath(QFileInfo(path).fileName()), text.toUtf8());
                 !written)
                 return written;
         }
-        if (auto written = writeScratchFile(m_folder.filePath(QStringLiteral("runtime.go")),
-                                            contentOf(QStringLiteral(":/tap/virtual/runtime.go")));
-            !written)
-            return written;
-        environment.insert(QStringLiteral("GOFLAGS"),
-                           QStringLiteral("-trimpath")); // lets Go's cache serve it
-        environment.insert(QStringLiteral("GO111MODULE"), QStringLiteral("on"));
-        environment.insert(QStringLiteral("GOWORK"), QStringLiteral("off"));
-        environment.insert(QStringLiteral("PWD"), tool.path());
-        m_tool = tool.filePath(QStringLiteral("bin/go"));
         const Result<bool> built = run(
             {{go, QStringLiteral("build"), QStringLiteral("-ldflags=-s -w"), QStringLiteral("-o"), m_tool},
              tool.path(),
-             environment});
+             withRareCollections(environment)});
         if (!built)
             return built.error();
-        return *built ? Result<Ok>(Ok{}) : failure(OutsideText::tr("Go cannot build a program."));
+        if (!*built)
+            return failure(OutsideText::tr("Go cannot build a program."));
+        keepTool(m_tool, cached);
+        return Ok{};
     }
 
     // Whatever else the command builds, such as a daemon in the lab's folder, must get no overlay.
-    QProcessEnvironment environmentFor(const TappedLab& lab, const QString& go) const
+    QProcessEnvironment environmentFor(const TappedLab& lab, const QString& go, const QString& vet) const
     {
-        QProcessEnvironment environment = lab.setup.environment;
+        QProcessEnvironment environment = withRareCollections(lab.setup.environment);
         const QString path = QStringLiteral("PATH");
         environment.insert(path, QFileInfo(m_tool).path() + QDir::listSeparator() + environment.value(path));
         environment.insert(QStringLiteral("GOFLAGS"),
-                           QStringLiteral("-count=1 %1 -vet=off -exec=%2").arg(lab.usersFlags, m_tool));
+                           QStringLiteral("-count=1 %1 %2 -exec=%3").arg(lab.usersFlags, vet, m_tool));
         environment.insert(QStringLiteral("RAFTARIUM_GOFLAGS"), lab.usersFlags);
         environment.insert(QStringLiteral("RAFTARIUM_GO"), go);
         environment.insert(QStringLiteral("RAFTARIUM_BUILD"), m_folder.path());
@@ -135,8 +189,8 @@ private:
         const QString reason = text.section(u' ', 0, 0), detail = text.section(u' ', 1);
         const QString version = QString::fromUtf8(contentOf(m_folder.filePath(QStringLiteral("failed"))));
         // Go's own packages are named without a module, as in "# runtime".
-        static const QRegularExpression standard(
-            QStringLiteral(R"(^# (runtime|time|os|os/exec|net|syscall|\w+/rand)$)"));
+        static const QRegularExpression standard(QStringLiteral(
+            R"(^# (runtime|internal/runtime/\w+|time|os|os/exec|net|syscall|encoding/gob|\w+/rand)$)"));
         if (reason == u"flag")
             return OutsideText::tr("Virtual time does not work with %1, so this runs in real time.")
                 .arg(detail);
@@ -147,8 +201,10 @@ private:
             return OutsideText::tr("Virtual time needs an installed Go, not one that Go has downloaded, so "
                                    "this runs in real time.");
         if (reason == u"version" || m_output.indexOf(standard) >= 0)
-            return OutsideText::tr("Virtual time does not fit this Go (%1), so this runs in real time.")
-                .arg(reason == u"version" ? detail : version);
+            return OutsideText::tr("Virtual time does not fit this Go (%1), so this runs in real time. "
+                                   "It has been run with Go %2 to %3. Its support for %4 was written from "
+                                   "Go's sources, and has not been run.")
+                .arg(reason == u"version" ? detail : version, oldestGo, newestTriedGo, newestGo);
         if (const auto line = std::ranges::find_if(m_output, blamesHook); line != m_output.end())
             return OutsideText::tr("Virtual time does not fit this lab (%1), so this runs in real time.")
                 .arg(*line);

@@ -25,7 +25,7 @@ struct LabBuild {
     bool seesPersister = false;
 };
 
-// Runs the options' command once, with each "go test" turned into a build. It blocks for seconds, and for up to a
+// Runs the options' command once, with each "go test" turned into a build. It blocks for a second, and for up to a
 // minute the first time, when Go compiles its own library. The error says why the lab cannot run at all.
 Result<std::shared_ptr<const LabBuild>> buildVirtual(const Options& options,
                                                      const IsCanceled& isCanceled = {});

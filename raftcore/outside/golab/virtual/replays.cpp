@@ -15,7 +15,8 @@ constexpr std::uint64_t forksPerMoment = 4;
 // These narrow the moment to 0.4 % of the run, which is less than an election timeout in the longest tests.
 constexpr int bisections = 8;
 
-bool failsInEveryFork(const TestRunner& runner, const Trial& trial, Time at, std::size_t jobs)
+bool failsInEveryFork(const TestRunner& runner, const Trial& trial, Time at, bool needsMessages,
+                      std::size_t jobs)
 {
     std::uint64_t failures = 0;
     runner.runAll(
@@ -23,7 +24,7 @@ bool failsInEveryFork(const TestRunner& runner, const Trial& trial, Time at, std
         [&](std::uint64_t number) {
             Trial fork = trial;
             fork.hasProbes = false;
-            fork.fork = {at, number + 1};
+            fork.fork = {at, number + 1, needsMessages};
             return fork;
         },
         jobs,
@@ -36,13 +37,13 @@ bool failsInEveryFork(const TestRunner& runner, const Trial& trial, Time at, std
     return failures == forksPerMoment;
 }
 
-// A test goes on after a violation.
-Time timeOfFailure(const trace::TraceStore& run)
+std::optional<Time> timeOfViolation(const trace::TraceStore& run)
 {
-    Time time{};
+    std::optional<Time> time;
     run.forEach(1, run.size(), [&](const trace::Event& event) {
-        time = event.t;
-        return !std::holds_alternative<trace::Violated>(event.body);
+        if (std::holds_alternative<trace::Violated>(event.body))
+            time = event.t;
+        return !time;
     });
     return time;
 }
@@ -87,12 +88,15 @@ bool markLostMoment(const TestRunner& runner, TestRun& failed, std::size_t jobs)
     if (!failed.repeats || !failed.store)
         return false;
     Trial trial = failed.trial;
-    Time open = failed.began, lost = open + timeOfFailure(*failed.store);
-    if (failsInEveryFork(runner, trial, open, jobs))
+    const std::optional<Time> violated = timeOfViolation(*failed.store); // A test goes on after that.
+    // Under heavy delays, only the recording tells whether the tester's complaint counts.
+    const bool needsMessages = violated || hasHeavyDelays(trial.seed);
+    Time open = failed.began, lost = open + violated.value_or(failed.store->lastTime());
+    if (failsInEveryFork(runner, trial, open, needsMessages, jobs))
         return true;
     for (int step = 0; step < bisections; ++step) {
         const Time middle = open + (lost - open) / 2;
-        (failsInEveryFork(runner, trial, middle, jobs) ? lost : open) = middle;
+        (failsInEveryFork(runner, trial, middle, needsMessages, jobs) ? lost : open) = middle;
     }
     trial.lostAt = lost;
     trial.isReplay = true;

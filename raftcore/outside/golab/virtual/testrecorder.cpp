@@ -90,12 +90,19 @@ void TestRecorder::conclude(BlockingRun::End end)
     const bool hasExitedBadly = end != BlockingRun::End::Succeeded;
     if (hasExitedBadly) {
         GoOutput output;
+        bool isExplained = m_state.has_value() || end != BlockingRun::End::Failed;
         const auto readFact = [&](const QString& line) {
-            if (std::optional<trace::Witnessed> fact = output.read(line).fact)
+            std::optional<trace::Witnessed> fact = output.read(line).fact;
+            isExplained = isExplained || fact || line.contains(u"--- FAIL");
+            if (fact)
                 witness(NodeId(), std::move(*fact));
         };
-        m_result.forEachPrintedLine(readFact);
+        QString last;
+        m_result.forEachPrintedLine([&](const QString& line) { readFact(last = line); });
         readFact(QStringLiteral("FAIL")); // ends a panic's stack
+        if (!isExplained)                 // os.Exit, or a logger of the lab's own
+            witness(NodeId(),
+                    {.what = std::string(trace::witness::panic), .count = 1, .detail = last.toStdString()});
         m_state = State::Failed;
     }
     endCluster();

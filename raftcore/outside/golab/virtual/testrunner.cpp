@@ -2,6 +2,8 @@
 #include "raftcore/outside/golab/virtual/testrunner.h"
 
 #include "raftcore/jobs/parallel.h"
+#include "raftcore/outside/golab/lockstep/rehearsal.h"
+#include "raftcore/outside/golab/ownerror.h"
 #include "raftcore/outside/golab/virtual/testrecorder.h"
 #include "raftcore/outside/host/tr.h"
 
@@ -49,6 +51,7 @@ BlockingRun commandFor(const Trial& trial)
     if (trial.fork) {
         set("RAFTARIUM_FORK_AT", trial.fork->at.count());
         set("RAFTARIUM_FORK_SEED", trial.fork->seed);
+        set("RAFTARIUM_MUTE", trial.fork->needsMessages ? 0 : 1);
     }
     if (!command.environment.contains(QStringLiteral("RAFTARIUM_PROBES")))
         set("RAFTARIUM_PROBES", trial.hasProbes || trial.isReplay ? 1 : 0);
@@ -87,8 +90,9 @@ void TestRun::forEachPrintedLine(const std::function<void(const QString&)>& visi
     QFile file(output ? output->fileName() : QString());
     if (!output || !file.open(QIODevice::ReadOnly | QIODevice::Text))
         return;
-    while (!file.atEnd())
-        visit(QString::fromUtf8(file.readLine(maxLine)).remove(u'\n'));
+    QByteArray line(maxLine, Qt::Uninitialized); // Qt would allocate this much for each line.
+    for (qint64 size = 0; (size = file.readLine(line.data(), maxLine)) > 0;)
+        visit(QString::fromUtf8(line.constData(), size).remove(u'\n'));
 }
 
 TestRunner::TestRunner(std::shared_ptr<const LabBuild> build, Options options, Program::Observers observers,
@@ -97,7 +101,9 @@ TestRunner::TestRunner(std::shared_ptr<const LabBuild> build, Options options, P
     , m_options(std::move(options))
     , m_observers(std::move(observers))
     , m_isCanceled(std::move(isCanceled))
-{ }
+{
+    m_options.lexicon = rehearse(*m_build, m_options);
+}
 
 Result<std::vector<Trial>> TestRunner::selectedTests(bool hasProbes) const
 {
@@ -145,6 +151,9 @@ TestRun TestRunner::confirmed(TestRun run) const
     Trial trial = run.trial;
     trial.isReplay = true;
     TestRun replay = this->run(trial);
+    // The messages alone seemed to break a rule, but the probes show that we have misread them.
+    if (run.hasPassedTester && replay.result == TestRun::Result::Passed && replay.duration == run.duration)
+        return replay;
     run.repeats = replay.hash == run.hash;
     if (run.repeats)
         run.store = std::move(replay.store);
@@ -163,8 +172,24 @@ TestRun TestRunner::run(const Trial& trial, const IsCanceled& isCanceled) const
     run.output->moveToThread(nullptr);
     if (trial.isReplay || trial.fork) // A failing tester leaves a web page there.
         command.environment.insert(QStringLiteral("TMPDIR"), scratch.path());
-    command.onLine = [&](QByteArrayView line) { recorder.read(line); };
+    // Of a fork, only the result counts. If the tester fails it and no delay can excuse that, its lines need no reading.
+    constexpr qsizetype maxHeldBytes = 32 << 20;
+    const bool mayStayUnread = trial.fork && !hasHeavyDelays(trial.seed);
+    QByteArrayList held;
+    qsizetype heldBytes = 0;
+    const auto readHeld = [&] {
+        for (const QByteArray& line : std::exchange(held, {}))
+            recorder.read(line);
+    };
+    command.onLine = [&](QByteArrayView line) {
+        if (mayStayUnread && (heldBytes += line.size()) <= maxHeldBytes)
+            return held.append(line.toByteArray());
+        readHeld();
+        recorder.read(line);
+    };
     const Result<BlockingRun::End> end = command.run(isCanceled);
+    if (end && *end == BlockingRun::End::Succeeded)
+        readHeld();
     if (!end)
         run.notices << QString::fromStdString(end.error().message);
     else if (*end == BlockingRun::End::Silent)
@@ -174,6 +199,15 @@ TestRun TestRunner::run(const Trial& trial, const IsCanceled& isCanceled) const
                            .arg(trial.test)
                            .arg(command.maxSilence.count());
     recorder.conclude(end ? *end : BlockingRun::End::Failed);
+    run.hasPassedTester = end && *end == BlockingRun::End::Succeeded;
+    OwnErrorWatch watch;
+    if (run.result == TestRun::Result::Failed)
+        run.forEachPrintedLine([&](const QString& line) { watch.read(line); });
+    if (run.ownError = watch.error(); !run.ownError.isEmpty()) {
+        run.result = TestRun::Result::Excused;
+        run.store.reset();
+        run.notices << run.ownError;
+    }
     return run;
 }
 

@@ -17,8 +17,9 @@ struct Trial {
     struct Fork {
         Time at{}; // since the program began
         std::uint64_t seed = 0;
+        bool needsMessages = true; // Otherwise only the tester judges it, which saves a third of the time.
     };
-    std::optional<Fork> fork{};   // from then on, another seed decides
+    std::optional<Fork> fork{};   // from then on, another seed decides; such a run has only a result
     std::optional<Time> lostAt{}; // is marked in the recording
     // Neither of these may change the run. A replay collects garbage at other times, and has probes.
     bool isReplay = false;
@@ -49,6 +50,8 @@ struct TestRun {
     Duration duration{};  // of all its clusters
     std::size_t hash = 0; // of the times and contents of its messages, and of its result
     bool repeats = false; // a failure, in a replay
+    bool hasPassedTester = false;
+    QString ownError{}; // of Raftarium's code in the test, which is then Excused; it is also a notice
     QStringList notices{};
     std::shared_ptr<QTemporaryFile> output{};
 

@@ -3,6 +3,8 @@
 #include "raftcore/outside/golab/virtual/replays.h"
 #include "raftcore/outside/host/adapter.h"
 #include "raftcore/outside/host/tr.h"
+#include "raftcore/trace/observe/virtualtime.h"
+#include "raftcore/trace/observe/witness.h"
 
 #include <QThread>
 
@@ -11,6 +13,20 @@
 namespace raft::outside {
 
 namespace {
+
+// A sentence that follows another, or nothing if the forks have marked no moment.
+QString lostMomentOf(const trace::TraceStore& run)
+{
+    QString sentence;
+    run.forEach(1, run.size(), [&](const trace::Event& event) {
+        if (trace::witness::of(event, trace::witness::lost) != nullptr)
+            sentence = u' '
+                + OutsideText::tr("Every fork from %1 s on failed too.")
+                      .arg(std::chrono::duration<double>(event.t).count(), 0, 'f', 3);
+        return sentence.isEmpty();
+    });
+    return sentence;
+}
 
 class VirtualAdapter final : public Adapter {
 public:
@@ -100,17 +116,25 @@ private:
             if (lines << line; lines.size() > maxLines)
                 lines.removeFirst();
         });
+        run = runner.confirmed(std::move(run));
+        QString lost;
         if (run.hasFailed()) {
-            run = runner.confirmed(run);
+            // The forks take some dozen runs, so the diagnosis does not wait for them.
+            if (run.store)
+                post([this, store = run.store] { m_host.publish(store, OutsideCluster::State::Failed); });
+            const auto published = run.store;
             const bool failsAlways = m_failure.isEmpty() && markLostMoment(runner, run, m_jobs);
+            if (run.store != published)
+                lost = lostMomentOf(*run.store);
             lines << replayLines(m_options, run, failsAlways);
             if (m_failure.isEmpty())
                 m_failure =
-                    OutsideText::tr("%1 failed under seed %2.").arg(run.trial.test).arg(run.trial.seed);
+                    OutsideText::tr("%1 failed under seed %2.").arg(run.trial.test).arg(run.trial.seed)
+                    + lost;
         }
         using enum OutsideCluster::State;
         const auto state = run.hasFailed() ? Failed : run.result == TestRun::Result::Passed ? Passed : Ended;
-        const bool isShown = run.store && (run.hasFailed() || !m_options.untilFailure);
+        const bool isShown = run.store && !run.hasFailed() && !m_options.untilFailure;
         post([this, lines, state, notices = run.notices, store = isShown ? run.store : nullptr] {
             for (const QString& line : lines)
                 m_host.print(line);

@@ -90,11 +90,6 @@ void addClerkVerifiers(Verifiers& v)
                          return w.what == "append" && w.detail == key.text && w.text == part.text;
                      });
           });
-    v.add(says::testerGotRepeat, [](const Recording& run, const Events& e, const Command& part) {
-        const std::string& message = bodyAt(run, e[0]).text;
-        return message.starts_with("duplicate element " + part.text)
-            || partsIn(message.substr(message.find("got") + 1), part.text) > 1;
-    });
     v.add(says::readMisses,
           [](const Recording& run, const Events& e, const Command& key, const Command& value) {
               const Witnessed& write = bodyAt(run, e[1]);
@@ -178,7 +173,8 @@ void addServerVerifiers(Verifiers& v)
     v.add(says::answeredClerk,
           [](const Recording& run, const Events& e, const NodeId& node, const std::string& request,
              const std::string& reply) {
-              return run.seen(e[0], "answers", node) != nullptr
+              return (run.seen(e[0], "answers", node) != nullptr
+                      || run.seen(e[0], "turns-away", node) != nullptr)
                   && bodyAt(run, e[0]).detail == request + '\n' + (reply == "{}" ? "" : reply);
           });
     v.add(
@@ -193,11 +189,22 @@ void addServerVerifiers(Verifiers& v)
     v.add(says::lackedWrite, [](const Recording& run, const Events& e, const NodeId& node, Index index) {
         return isApply(run, e[0], {}, index) && hadNotReceived(run, e[1], node, index);
     });
-    v.add(says::raftWasCorrect, [](const Recording& run, const Events&) {
-        return std::ranges::none_of(run.events, [](const trace::Event& event) {
-            return std::holds_alternative<trace::Violated>(event.body);
-        });
-    });
+    v.add(says::clerkWaits,
+          [](const Recording& run, const Events& e, const std::string& kind, const Command& key,
+             Duration time) {
+              const trace::Witnessed* call =
+                  run.seen(e[0], QString::fromStdString(kind).toLower().toStdString(), {});
+              return call != nullptr && call->detail == key.text && run.between(e[0], e[1]) == time
+                  && run.noneSeen(e[0], e[1], "returns", {},
+                                  [&](const trace::Witnessed& end) { return end.count == call->count; });
+          });
+    v.add(says::goroutinesWait,
+          [](const Recording& run, const Events& e, Count count, const std::string& place,
+             const std::string& how) {
+              const trace::Witnessed* stack = run.seen(e[0], "waits", {});
+              return stack != nullptr && stack->count == count && stack->text == place
+                  && stack->detail == how;
+          });
 }
 
 } // namespace

@@ -204,12 +204,6 @@ void addElectionVerifiers(Verifiers& v)
         const Packet& p = run.packet(e[0]);
         return p.from == node && p.as<RequestVote>() != nullptr && p.last().first.isZero();
     });
-    v.add(says::hadNoEntryOf, [](const Recording& run, const Events& e, const NodeId& node, Term term) {
-        return run.at(e[0]).node == node && run.none(0, e[0], [&](const Packet& p) {
-            return p.isOfLeader()
-                && (p.from == node ? p.term() >= term : p.to == node && p.last().first >= term);
-        });
-    });
     v.add(says::askedLate,
           [](const Recording& run, const Events& e, const NodeId& node, const NodeId& peer, Term term,
              Duration time) {
@@ -299,14 +293,6 @@ void addLeaderVerifiers(Verifiers& v)
         return run.packet(e[0]).isOfLeader() && run.packet(e[0]).from == node
             && run.packet(e[0]).term() == term;
     });
-    v.add(says::stillLed,
-          [](const Recording& run, const Events& e, const NodeId& node, Term term, Duration time) {
-              const trace::Witnessed* start = run.seen(e[0], "start", node);
-              const Packet& p = run.packet(e[0]);
-              return run.between(e[1], e[0]) == time
-                  && (start != nullptr ? start->term == term
-                                       : p.isOfLeader() && p.from == node && p.term() == term);
-          });
     v.add(says::sentNothing,
           [](const Recording& run, const Events& e, const NodeId& leader, const NodeId& follower,
              Duration time) {
@@ -495,19 +481,6 @@ void addCommitVerifiers(Verifiers& v)
               return request != nullptr && run.at(e[0]).node == node && request->leaderCommit == index
                   && run.between(e[1], e[0]) == time;
           });
-    v.add(says::gotCommit, [](const Recording& run, const Events& e, const NodeId& node, Index index) {
-        const Packet& p = run.packet(e[0]);
-        return p.as<AppendEntries>() != nullptr && p.to == node && p.delivered == e[0]
-            && p.as<AppendEntries>()->leaderCommit == index;
-    });
-    v.add(says::highestCommit, [](const Recording& run, const Events& e, const NodeId& node, Index index) {
-        Index highest;
-        for (const Packet& p : run.packets) {
-            if (p.to == node && p.as<AppendEntries>() != nullptr && p.delivered != 0 && p.delivered < e[0])
-                highest = std::max(highest, p.as<AppendEntries>()->leaderCommit);
-        }
-        return run.at(e[0]).node == node && highest == index;
-    });
     v.add(
         says::sentSnapshot,
         [](const Recording& run, const Events& e, const NodeId& leader, const NodeId& follower, Index index) {

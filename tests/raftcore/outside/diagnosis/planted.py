@@ -88,21 +88,18 @@ PINS = [
     known("accepted-despite-mismatch", "prev-term-not-compared", "TestConflict"),
     known("committed-without-majority", "commit-with-half"),
     known("committed-earlier-term", "old-term-committed", "TestOldEntry"),
-    known("led-without-committed-entry+wrong-last-log", "last-log-term-is-current", "TestConflict"),
-    known("forgot-term+state-not-persisted", "term-not-persisted"),
-    known("forgot-term+state-not-restored", "term-not-restored"),
-    Pin("forgot-term+state-not-persisted", "never-saves", "TestRestart", [
-        ("rf.persister.Save(buffer.Bytes(), rf.snapshot)", "")]),
-    Pin("forgot-term+state-not-restored", "never-reads", "TestRestart", [
-        ("rf.readPersist(persister.ReadRaftState())\n\trf.snapshot = persister.ReadSnapshot()", "")]),
-    known("forgot-vote+state-not-persisted", "vote-not-persisted", "TestVoterRestarts"),
-    known("forgot-entries+state-not-persisted", "log-not-persisted"),
-    known("forgot-entries+state-not-restored", "log-not-restored"),
+    known("led-without-committed-entry", "last-log-term-is-current", "TestConflict"),
+    known("forgot-term", "term-not-persisted"),
+    Pin("state-not-persisted", "probed-never-saves", "TestRestart", [
+        ("rf.persister.Save(buffer.Bytes(), rf.snapshot)", "")], probes=True),
+    Pin("state-lost-in-restart", "probed-never-reads", "TestRestart", [
+        ("rf.readPersist(persister.ReadRaftState())\n\trf.snapshot = persister.ReadSnapshot()", "")], probes=True),
+    known("forgot-vote", "vote-not-persisted", "TestVoterRestarts"),
+    known("forgot-entries", "log-not-persisted"),
+    known("forgot-entries", "log-not-restored"),
     known("truncated-on-stale-request", "follower-always-truncates"),
     Pin("two-commands", "start-overwrites", "TestConflict", [before(
         START, "if rf.lastIndex() > rf.commitIndex {\n\t\trf.log = rf.log[:len(rf.log)-1]\n\t}\n\t")]),
-    Pin("committed-beyond-leadercommit", "commits-all", "TestFollowerFails", [
-        (FOLLOWER_COMMIT, "prev + len(entries)")]),
     Pin("entries-do-not-fit", "entries-shared", "TestConflict", [
         ("go rf.sendEntries(peer, &", "go rf.repeat(peer, &"), (COPY, "rf.log[prev+1-rf.base:]"),
         ("log: []LogEntry{{}}", "log: make([]LogEntry, 1, 100)"), before("// Elections\n", """\
@@ -183,19 +180,15 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
         flags=("-timeout", "1500ms")),
     Pin("election-timeout-too-long", "five-seconds", "TestElection", [
         ("= 300 * time", "= 4920 * time"), ("= 600 * time", "= 5000 * time")]),
-    Pin("denial-keeps-term", "term-only-with-grant", "TestLongAway", [
-        ("rf.observeTerm(args.Term)\n\treply.Term = rf.currentTerm\n",
-         "if !rf.isUpToDate(args.LastLogIndex, args.LastLogTerm) {\n\t\treturn\n\t}\n\trf.observeTerm(args.Term)\n"),
-        ("\trf.observeTerm(reply.Term)\n", "")]),
     Pin("term-not-adopted", "term-cached", "TestElection", [
         ("return rf.currentTerm, rf.role == leader",
          "if rf.role != leader {\n\t\treturn 0, false\n\t}\n\treturn rf.currentTerm, true")]),
 
     # Leaders
-    Pin("leader-ignores-higher-term", "deaf-leader", "TestLeaderFails", DEAF_LEADER + [
+    Pin("term-not-adopted", "probed-deaf-leader", "TestLeaderFails", DEAF_LEADER + [
         before("rf.nextHeartbeat = time.Now().Add(heartbeatInterval)", "defer rf.pause()\n\t"),
         before("// Elections\n", "func (rf *Raft) pause() {\n\tif rf.currentTerm == 1 {\n"
-                                 "\t\trf.nextHeartbeat = time.Now().Add(time.Second)\n\t}\n}\n\n")]),
+                                 "\t\trf.nextHeartbeat = time.Now().Add(time.Second)\n\t}\n}\n\n")], probes=True),
     Pin("wrong-term-reported", "term-plus-one", "TestElection", [
         ("return rf.currentTerm, rf.role == leader",
          "if rf.role == leader {\n\t\treturn rf.currentTerm + 1, true\n\t}\n\treturn rf.currentTerm, false")]),
@@ -279,35 +272,36 @@ func (rf *Raft) repeat(peer int, args *AppendEntriesArgs) {
     known("applied-out-of-order+several-appliers", "several-appliers"),
     Pin("applied-out-of-order+several-appliers", "same-command-twice", "TestSameCommand", [
         ("rf.applyCh <- message", "go func(message ApplyMsg) { rf.applyCh <- message }(message)")]),
-    Pin("applies-after-kill", "tester-hears-killed", "TestRestartWhileApplying",
-        [("if cfg.rafts[i] != rf {", "if false {")], file="config.go"),
-    Pin("applies-before-commit", "start-commits", "TestNoMajority", [
+    Pin("applies-without-majority", "start-commits", "TestNoMajority", [
         before("return rf.lastIndex(), rf.currentTerm, true",
                "if rf.lastIndex() > 1 {\n\t\trf.commitIndex = rf.lastIndex()\n"
                "\t\trf.nextHeartbeat = time.Now().Add(time.Second)\n"
                "\t\trf.applyCond.Signal()\n\t}\n\t")]),
     Pin("applies-without-majority", "own-index-kept-apart", "TestAgreement", bug("commit-with-half") + [
         ("rf.commitIndex, entries}", "min(rf.commitIndex, 3), entries}")]),
-    Pin("applied-different-commands+conflict-not-deleted", "last-entry-kept", "TestLastConflict", [
-        (CONFLICT, "(index > rf.base && index < rf.lastIndex() && rf.entry(index).Term != entry.Term)")]),
+    Pin("conflict-not-deleted", "probed-last-entry-kept", "TestLastConflict", [
+        (CONFLICT, "(index > rf.base && index < rf.lastIndex() && rf.entry(index).Term != entry.Term)")],
+        probes=True),
     Pin("applied-different-commands+entries-misplaced", "appends-again", "TestBasic", [
         ("for k, entry := range entries {",
          "rf.log = append(rf.log, entries...)\n\tfor k, entry := range entries[:0] {")]),
-    Pin("applied-different-commands+commits-before-check", "commit-first", "TestConflict", [before(
+    Pin("commits-beyond-match", "probed-commit-first", "TestConflict", [before(
         "if prev > rf.lastIndex() {",
-        "rf.commitIndex = max(rf.commitIndex, min(args.LeaderCommit, rf.lastIndex()))\n\trf.applyCond.Signal()\n\t")]),
-    Pin("applied-different-commands+prevlogterm-not-compared", "heartbeat-skips-check", "TestStaleTail",
-        bug("heartbeat-skips-check") + [("rf.commitIndex, entries}", "min(rf.commitIndex, 2), entries}")]),
+        "rf.commitIndex = max(rf.commitIndex, min(args.LeaderCommit, rf.lastIndex()))\n\trf.applyCond.Signal()\n\t")],
+        probes=True),
+    Pin("prevlogterm-not-compared", "probed-heartbeat-skips-check", "TestStaleTail",
+        bug("heartbeat-skips-check") + [("rf.commitIndex, entries}", "min(rf.commitIndex, 2), entries}")],
+        probes=True),
     Pin("applied-different-commands+commits-earlier-term", "never-announced", "TestFigure8",
         bug("old-term-committed") + [("rf.commitIndex, entries}", "min(rf.commitIndex, 1), entries}")]),
-    known("applied-different-commands+commits-beyond-match", "commit-beyond-new-entries"),
+    known("applied-different-commands", "commit-beyond-new-entries"),
 
     # Panics
     known("panic+prevlogindex-beyond-log", "index-out-of-range", "TestLag"),
     Pin("panic+lastlogindex-beyond-log", "voter-reads-index", "TestLag", [
         ("ownTerm := rf.entry(rf.lastIndex()).Term", "ownTerm := rf.entry(index).Term")]),
-    Pin("panic+commit-beyond-log", "commit-not-limited", "TestLag", ONE_ENTRY + [
-        (FOLLOWER_COMMIT, "args.LeaderCommit")]),
+    Pin("commit-beyond-log+panic", "probed-commit-not-limited", "TestLag", ONE_ENTRY + [
+        (FOLLOWER_COMMIT, "args.LeaderCommit")], probes=True),
     Pin("panic+nextindex-below-one", "failed-call-lowers", "TestFollowerFails", [
         before("if !ok || !rf.stillLeads", "if !ok && rf.role == leader {\n\t\trf.nextIndex[peer]--\n\t}\n\t"),
         ("if prev < rf.base {", "if rf.base > 0 && prev < rf.base {"), (COPY, "rf.log[max(prev+1, 1):]"),
@@ -324,7 +318,7 @@ func (rf *Raft) call(peer int, args *AppendEntriesArgs, reply *AppendEntriesRepl
 }
 
 """)]),
-    Pin("panic+commit-beyond-log", "only-first-stored", "TestLag", ONLY_FIRST_PANICS),
+    Pin("panic", "only-first-stored", "TestLag", ONLY_FIRST_PANICS),
     Pin("entries-misplaced+panic", "probed-only-first", "TestLag", ONLY_FIRST_PANICS, probes=True),
     Pin("nextindex-below-one", "probed-late-reply", "TestLeaderFails", [
         before("if !ok || !rf.stillLeads",
@@ -365,38 +359,28 @@ func (rf *Raft) call(peer int, args *AppendEntriesArgs, reply *AppendEntriesRepl
         ("rf.nextIndex[peer] = rf.lastIndex() + 1", "rf.nextIndex[peer] = rf.base + 1"),
         ("if index > rf.base {", "if index > rf.base && rf.role != leader {")]),
     known("snapshot-does-not-trim", "snapshot-does-not-trim"),
-    known("snapshot-off-by-one", "snapshot-off-by-one", "TestInstall"),
+    Pin("wrong-snapshot-sent", "probed-index-lowered", "TestInstall", bug("snapshot-off-by-one"), probes=True),
     Pin("applied-out-of-order+snapshot-off-by-one", "skips-after-snapshot", "TestFirstSnapshot", [
         ("CommandIndex: rf.lastApplied}", "CommandIndex: rf.lastApplied + min(rf.base, 1)}")]),
-    Pin("forgot-entries+state-not-restored", "no-placeholder-saved", "TestRestart", [
+    Pin("state-lost-in-restart", "probed-no-placeholder-saved", "TestRestart", [
         ("rf.base, rf.log = state.Base, state.Log", "rf.base = state.Base"),
-        ("Log: rf.log}", "Log: rf.log[1:]}")]),
+        ("Log: rf.log}", "Log: rf.log[1:]}")], probes=True),
     known("snapshot-dropped", "persist-drops-snapshot", "TestInstall"),
     Pin("snapshot-not-restored", "probed-not-kept", "TestSnapshotRestart", [
         ("rf.snapshot = persister.ReadSnapshot()", "persister.ReadSnapshot()"),
         ("if index > rf.base {", "if index > rf.base && index < 20 {")] + ONE_ENTRY, probes=True),
-    Pin("snapshot-index-off", "index-plus-one", "TestInstall", [
-        ("SnapshotIndex: rf.base}", "SnapshotIndex: rf.base + 1}")]),
-    Pin("snapshot-index-not-restored", "base-not-saved", "TestInstall", [("Base: rf.base, ", "")]),
-    Pin("snapshot-index-not-restored", "keeps-rejecting", "TestRestartAfterInstall", [("Base: rf.base, ", "")]),
-    Pin("trimmed-lastlogindex", "base-not-added", "TestSnapshotRestart", [TRIMMED_INDEX]),
-    Pin("trimmed-lastlogindex", "without-restart", "TestElectionAfterSnapshot", [TRIMMED_INDEX]),
-    Pin("trimmed-lastlogindex", "base-not-read", "TestSnapshotRestart", [
-        ("rf.base, rf.log = state.Base, state.Log", "rf.log = state.Log")]),
-    Pin("trimmed-lastlogindex", "probed-base-not-added", "TestSnapshotRestart", [TRIMMED_INDEX], probes=True),
-    Pin("old-snapshot-saved", "bytes-not-replaced", "TestInstall", [
-        (INSTALL, "old := rf.snapshot\n\t\trf.compact(args.LastIncludedIndex, args.LastIncludedTerm, old)\n"
-                  "\t\trf.received = args.Data"),
-        after("\tsnapshot              ", ", received "), ("Snapshot: rf.snapshot,", "Snapshot: rf.received,")]),
-    Pin("wrong-snapshot-sent", "raft-state-sent", "TestInstall", [
-        ("rf.log[0].Term, rf.snapshot})", "rf.log[0].Term, rf.persister.ReadRaftState()})")]),
-    Pin("wrong-snapshot", "bytes-not-applied", "TestInstall", [("Snapshot: rf.snapshot, ", "")]),
+    Pin("wrong-snapshot-applied", "probed-index-plus-one", "TestInstall", [
+        ("SnapshotIndex: rf.base}", "SnapshotIndex: rf.base + 1}")], probes=True),
+    Pin("state-lost-in-restart", "probed-keeps-rejecting", "TestRestartAfterInstall", [("Base: rf.base, ", "")],
+        probes=True),
+    Pin("wrong-last-log", "probed-without-restart", "TestElectionAfterSnapshot", [TRIMMED_INDEX], probes=True),
+    Pin("state-lost-in-restart", "probed-base-not-read", "TestSnapshotRestart", [
+        ("rf.base, rf.log = state.Base, state.Log", "rf.log = state.Log")], probes=True),
+    Pin("wrong-snapshot-applied", "probed-bytes-not-applied", "TestInstall", [("Snapshot: rf.snapshot, ", "")],
+        probes=True),
 
     # Key-value services
     service("request-applied-twice", "no-filter", "TestUnreliable", NO_FILTER),
-    service("request-applied-twice", "clerks-unseen", "TestUnreliable", NO_FILTER,
-            ("rf       *raft.Raft", "rf       *consensus"),
-            before("type KVServer struct", "type consensus = raft.Raft\n\n")),
     service("duplicates-not-in-snapshot", "values-only", "TestResendAfterRestart",
             ("Encode(kv.state)", "Encode(state{Values: kv.state.Values})")),
     service("entry-applied-twice", "snapshot-index-low", "TestSnapshotRestart", NO_FILTER,
@@ -438,6 +422,36 @@ func (rf *Raft) call(peer int, args *AppendEntriesArgs, reply *AppendEntriesRepl
         ('self.store[key] = body["to" if body["type"] == "cas" else "value"]',
          'self.store.setdefault(key, body["to" if body["type"] == "cas" else "value"])')], "--for", "4s", "--requests",
          "15"),
+
+    # The trail of a failure
+    Pin("wrong-last-log", "probed-last-term-is-current", "TestConflict", bug("last-log-term-is-current"), probes=True),
+    Pin("several-appliers", "probed-snapshot-lowers", "TestFirstSnapshot", [
+        after("if index > rf.base {", "\n\t\trf.lastApplied = index - 1")], probes=True),
+    Pin("term-not-adopted", "probed-term-falls", "TestLeaderFails", [
+        ("if term <= rf.currentTerm {", "if term == rf.currentTerm {")], probes=True),
+    Pin("two-commands+panic", "probed-own-check-exits", "TestBasic", [
+        ('"math/rand"', '"log"\n\t"math/rand"'),
+        before("rf.mu.Unlock()\n\t\treturn -1", START + "\n\t\t"),
+        after("func (rf *Raft) becomeLeader() {\n", "\tif rf.lastIndex() > 0 && rf.entry(1).Term == 0 {\n"
+              '\t\tlog.Fatalf("an entry without a term")\n\t}\n')], probes=True),
+    Pin("lastapplied-not-restored+panic", "probed-no-position", "TestSnapshotRestart", [
+        ("rf.commitIndex, rf.lastApplied = rf.base, rf.base", "rf.commitIndex = rf.base"),
+        before("return rf.log[index-rf.base]", 'if index < rf.base {\n\t\tpanic("gone")\n\t}\n\t')], probes=True),
+    Pin("nextindex-below-one+panic", "probed-exit-after-reply", "TestLag", [
+        ('"math/rand"', '"os"\n\t"math/rand"'),
+        ("max(reply.ConflictIndex, rf.matchIndex[peer]+1)", "0"),
+        ("rf.acknowledge(peer, args.PrevLogIndex+len(args.Entries))", "rf.acknowledge(peer, args.PrevLogIndex+len("
+         "args.Entries))\n\t\trf.nextIndex[peer] = rf.lastIndex() + 1"),
+        after("prev := rf.nextIndex[peer] - 1\n", '\tif prev < 0 {\n\t\tprintln("bad")\n\t\tos.Exit(1)\n\t}\n')],
+        probes=True),
+    Pin("snapshot-not-installed", "probed-old-log-kept", "TestInstall", [
+        (INSTALL, "old := rf.log[1:]\n\t\t" + INSTALL + "\n\t\trf.log = append(rf.log[:1], old...)")], probes=True),
+    Pin("follower-does-not-apply", "probed-heartbeat-does-not-commit", "TestBasic", [
+        ("commit > rf.commitIndex {", "commit > rf.commitIndex && len(entries) > 0 {")], probes=True),
+    Pin("commits-earlier-term", "probed-old-term", "TestOldEntry", bug("old-term-committed"), probes=True),
+    Pin("none", "hung-kv-clerk", "TestWriteInMinority", [
+        ("return Reply{OK, applied.value}", 'return Reply{Err: "ErrTimeout"}')],
+        ("-timeout", "35s"), package="kv", file="server.go", tries=1),
 
     # Correct styles
     *(Pin(codes, "probed-" + name, test, patches, probes=True) for codes, name, test, patches in STATE_BUGS),

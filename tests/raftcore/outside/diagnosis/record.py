@@ -63,7 +63,8 @@ def record(cli: str, pin: Pin, scratch: Path) -> bool:
         if not recording.exists():
             break
         why = subprocess.run([cli, "why", "--json", recording], env=environment, capture_output=True, check=True)
-        if fits(pin, json.loads(why.stdout)["findings"]) and (pin.codes != "none" or run.returncode == 0):
+        ends_right = pin.codes != "none" or (run.returncode != 0) == ("hung-" in pin.variant)
+        if fits(pin, json.loads(why.stdout)["findings"]) and ends_right:
             shutil.copy(recording, HERE / "recordings" / pin.name)
             print(f"{pin.name}: seed {seed}, {recording.stat().st_size} bytes", flush=True)
             return True

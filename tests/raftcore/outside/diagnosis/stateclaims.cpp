@@ -191,11 +191,6 @@ void addPlaceVerifiers(Verifiers& v)
     v.add(reads::passedBytes, [](Run run, E e, Words function, Words start) {
         return beginsAt(run.seen(e.at(0), "snapshot-bytes", {}), function, start);
     });
-    v.add(reads::branches, [](Run run, E e, Words list) {
-        return std::ranges::all_of(QString::fromStdString(list).split(", "), [&](const QString& branch) {
-            return !captured(report(run, e)->detail, "[ :](" + branch.section(u':', -1) + ")\\?").isEmpty();
-        });
-    });
 }
 
 void addHandlerVerifiers(Verifiers& v)
@@ -250,6 +245,11 @@ void addHandlerVerifiers(Verifiers& v)
         return h.fits && h.request.last().second == last && h.before.last() == from && h.after.last() == to
             && from < to;
     });
+    v.add(reads::commitAfter, [](Run run, E e, NodeId node, Index told, Index last, Index commit) {
+        const Handler h(run, e, node);
+        return h.fits && h.request.as<AppendEntries>()->leaderCommit == told
+            && h.request.last().second == last && h.after.commit() == commit;
+    });
     v.add(reads::shortenedLog, [](Run run, E e, NodeId node, Index last, Index from, Index to) {
         const Handler h(run, e, node);
         return h.fits && h.request.last().second == last
@@ -285,6 +285,34 @@ void addRequestVerifiers(Verifiers& v)
     v.add(reads::matchWas, [](Run run, E e, NodeId node, Words field, Words numbers) {
         return keyOf(run, field) == "match"
             && Variables(run, e.at(0), node).word("match").replace(u',', u' ').toStdString() == numbers;
+    });
+    v.add(reads::committedWithFew,
+          [](Run run, E e, NodeId node, Index index, Term term, const Nodes& holders) {
+              const Variables leader(run, e.at(0), node);
+              return leader.commit() == index && leader.termAt(index) == term
+                  && std::ranges::all_of(run.nodes, [&](const NodeId& each) {
+                         std::uint64_t n = e[0];
+                         while (n > 0 && run.seen(n, "state", each) == nullptr)
+                             --n;
+                         const Variables state(run, n, each);
+                         return (state.termAt(index) == term || state.snapshot() >= index)
+                             == (std::ranges::count(holders, each) > 0);
+                     });
+          });
+    v.add(reads::committedOldEntry, [](Run run, E e, NodeId node, Term own, Index index, Term term) {
+        const Variables leader(run, e.at(0), node);
+        return leader.word("role") == "leader" && leader.term() == own && leader.commit() == index
+            && leader.termAt(index) == term;
+    });
+    v.add(reads::grewAsFollower, [](Run run, E e, NodeId node, Index last) {
+        const Variables now(run, e.at(0), node), old(run, e.at(1), node);
+        return now.word("role") != "leader" && now.last() == last && old.last() < last
+            && run.seen(e[0], "state", node)->detail.starts_with("Start ");
+    });
+    v.add(reads::logMoved, [](Run run, E e, NodeId node, Index snapshot, Index from, Index to) {
+        const Variables now(run, e.at(0), node), old(run, e.at(1), node);
+        return now.snapshot() == snapshot && old.snapshot() < snapshot && old.last() == from
+            && now.last() == to;
     });
     v.add(reads::logEndedAt, [](Run run, E e, NodeId node, Index index, Term term) {
         return Variables(run, e.at(0), node).endsAt(index, term);
@@ -347,6 +375,17 @@ void addStorageVerifiers(Verifiers& v)
     v.add(reads::snapshotWentBack, [](Run run, E e, NodeId node, Index from, Index to) {
         return Variables(run, e.at(1), node).snapshot() == from && Variables(run, e[0], node).snapshot() == to
             && to < from;
+    });
+    v.add(reads::lowered, [](Run run, E e, NodeId node, Words field, Count from, Count to) {
+        const Variables now(run, e.at(0), node), old(run, e.at(1), node);
+        return now.exists() && old.number(keyOf(run, field)) == from && now.number(keyOf(run, field)) == to
+            && to < from;
+    });
+    v.add(reads::shiftedBytes, [](Run run, E e, NodeId node, Index index, Index given) {
+        const trace::Witnessed *wrong = run.seen(e.at(0), "snapshot-bytes", node),
+                               *right = run.seen(e.at(1), "snapshot-bytes", {});
+        return wrong != nullptr && right != nullptr && wrong->index == index && right->index == given
+            && right->text == "give " + captured(wrong->text, " (.*)").toStdString();
     });
     v.add(reads::lostTerm, [](Run run, E e, NodeId node, Term old, Term now) {
         return hasRestarted(run, e, node) && Variables(run, e[1], node).term() == old

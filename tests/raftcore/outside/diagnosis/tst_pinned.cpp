@@ -2,11 +2,11 @@
 // Replays the recordings that record.py made. A name begins with the findings that its diagnosis must have.
 // RAFTARIUM_RECORDINGS can name a folder of further recordings, whose claims are then verified too.
 #include "raftcore/analysis/why/ending.h"
-#include "raftcore/outside/diagnosis/cause.h"
 #include "raftcore/outside/diagnosis/failure.h"
+#include "raftcore/outside/diagnosis/findings.h"
 #include "raftcore/outside/diagnosis/keyvalue.h"
 #include "raftcore/outside/diagnosis/progress.h"
-#include "raftcore/outside/diagnosis/statechecks.h"
+#include "raftcore/outside/diagnosis/trail.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/history.h"
 #include "tests/raftcore/outside/diagnosis/verifiers.h"
@@ -17,6 +17,8 @@
 #include <QTest>
 
 #include <set>
+
+#include <ranges>
 
 namespace pinned {
 
@@ -83,21 +85,31 @@ class PinnedTest : public QObject {
              {observed::missingStep(inquiry), observed::lastSteps(inquiry)})
             run.claims.insert(run.claims.end(), claims.begin(), claims.end());
         // A detection that is outranked here may be told for another recording.
-        for (const observed::Cause& cause : observed::causes()) {
-            const bool isAsked =
-                cause.step == observed::Step::Proven || cause.answers.has(inquiry.complaint.kind);
-            if (const observed::Detected found = isAsked ? cause.detect(inquiry) : std::nullopt)
-                run.claims.insert(run.claims.end(), found->evidence.begin(), found->evidence.end());
+        const auto keep = [&](const std::vector<Claim>& claims) {
+            run.claims.insert(run.claims.end(), claims.begin(), claims.end());
+        };
+        for (const observed::Suspicion& suspicion : observed::suspicionsOf(inquiry))
+            keep(suspicion.detection.evidence);
+        const observed::WrongSteps wrong = observed::wrongStepsOf(inquiry);
+        std::map<std::string_view, std::size_t>
+            kept; // Verifying is slow, and a mistake may be made thousands of times.
+        for (const observed::WrongStep& step : wrong) {
+            if (++kept[step.code->code] <= 3)
+                keep(step.evidence);
         }
+        keep(observed::Trail(inquiry, wrong).steps());
+        keep(observed::waitingClerks(inquiry));
         for (const ui::why::Finding& finding : run.answer.findings)
-            std::ranges::copy_if(finding.claims, std::back_inserter(run.claims), observed::isAboutPlace);
+            keep(finding.claims);
+        for (const observed::Violation& violation : inquiry.ledger.violations)
+            QVERIFY2(observed::Code::find(violation.why.code), qPrintable(run.name));
         if (inquiry.complaint.kind == observed::Complaint::Passed && run.answer.findings.empty())
-            run.breaches = observed::breachedCodes(inquiry);
+            std::ranges::copy(kept | std::views::keys, std::back_inserter(run.breaches));
         // A correct service is not blamed, even if its test should fail. The same request in the log twice is legal.
         if (run.name.startsWith("none.kv-")) {
             observed::Inquiry failed = inquiry;
             failed.complaint.kind = observed::Complaint::WrongResult;
-            QVERIFY2(observed::findingsOf(failed).empty(), qPrintable(run.name));
+            QVERIFY2(observed::diagnose(failed).findings.empty(), qPrintable(run.name));
         }
         m_replays.push_back(std::move(run));
     }
@@ -162,7 +174,7 @@ private Q_SLOTS:
         QStringList shown, missing;
         for (const Replay& run : m_replays)
             shown << (run.isPinned ? codesOf(run) : QStringList());
-        for (const observed::Cause& cause : observed::causes()) {
+        for (const observed::Cause& cause : observed::table::causes) {
             const QString code = QString::fromUtf8(cause.code);
             if (!shown.contains(code) && !shown.contains("also-" + code))
                 missing << code;
@@ -212,6 +224,55 @@ private Q_SLOTS:
         QVERIFY2(weak.isEmpty(), qPrintable(weak.join(u' ')));
     }
 
+    void theWrongStepComesFirstAndLittleElseIsTold()
+    {
+        for (const Replay& run : m_replays) {
+            const std::vector<ui::why::Finding>& found = run.answer.findings;
+            QVERIFY2(run.answer.reasons.size() <= 16
+                         && std::ranges::is_partitioned(found, std::not_fn(&ui::why::Finding::isAlsoFound)),
+                     qPrintable(run.name));
+            for (std::size_t k = 1; k < found.size(); ++k)
+                QVERIFY2(found[k].isProven || found[k].isAlsoFound, qPrintable(run.name));
+            for (const ui::why::Reason& reason : run.answer.reasons)
+                QVERIFY2(!reason.hasPlace || QString(reason.sentence).contains(".go:"), qPrintable(run.name));
+        }
+    }
+
+    void anExitIsACrashWithItsMessageAndPlace()
+    {
+        QVERIFY(textOf("two-commands+panic.")
+                    .contains(QRegularExpression(
+                        R"(exited at raft\.go:\d+, becomeLeader ← .*: an entry without a term)")));
+    }
+
+    void aHungServiceShowsItsClerks()
+    {
+        const QString text = textOf("none.hung-");
+        QVERIFY2(text.contains("A clerk has waited in its ") && text.contains("ErrTimeout")
+                     && text.contains("client.go:"),
+                 qPrintable(text));
+    }
+
+    void aRunThatFailsLaterIsNotCalledHealthy()
+    {
+        const auto loaded = trace::loadFile(
+            RAFTARIUM_SOURCE_DIR
+            "/tests/raftcore/outside/diagnosis/recordings/matchindex-not-raised.probed-missing.raftlog.gz");
+        QVERIFY(loaded);
+        const trace::TraceStore& store = *loaded->store;
+        trace::History history(loaded->store);
+        const trace::ClusterState& state = history.stateAt(Time(1'000'000));
+        const index::RunIndex index = ui::indexOf(store);
+        const ui::why::Evidence evidence(state, state.t, store, index);
+        QVERIFY(QString(ui::why::answerOrDiagnose(ui::why::aboutFailure(state, store), evidence).verdict)
+                    .contains("fails later"));
+        for (const trace::NodeState& node : state.nodes) {
+            const ui::why::Question question{ui::why::Ask::Term, ui::NodeRef{node.id}, {}, {}};
+            QVERIFY(QString(ui::why::answerOrDiagnose(question, evidence).verdict)
+                        .contains("started an election"));
+        }
+    }
+
     void aBlockedNodeHasItsPlaceInTheCode()
     {
         const auto run = std::ranges::find_if(
@@ -259,22 +320,28 @@ private Q_SLOTS:
         QVERIFY(textOf("write-dropped.kv-filter-").contains(" is in the log at index "));
         QVERIFY(!textOf("write-dropped.kv-filter-").contains("snapshot"));
         QVERIFY(textOf("write-dropped.kv-values-").contains("not restored from it"));
-        QVERIFY(textOf("state-lost-in-restart.probed-term").contains("not read back as it was saved"));
         QVERIFY(textOf("field-not-sent.lower-case-commit").contains("has no field LeaderCommit."));
     }
 
-    void aSavedSnapshotIndexIsNotSaidToBeLost()
+    void aVariableThatFallsIsShownWhereItFell()
     {
-        QVERIFY(textOf("trimmed-lastlogindex.probed-").contains("Add the snapshot's last index"));
-        for (const char* name : {"trimmed-lastlogindex.base-not-added", "trimmed-lastlogindex.base-not-read"})
-            QVERIFY2(textOf(name).contains("either not added there or not restored"), name);
+        QVERIFY(textOf("several-appliers.probed-")
+                    .contains(QRegularExpression(R"(Snapshot \(raft\.go:\d+\) changed lastApplied)")));
+        QVERIFY(textOf("term-not-adopted.probed-term-falls").contains(" lowered currentTerm from "));
+    }
+
+    void aRunWithoutProbesHasItsPath()
+    {
+        const QString text = textOf("applied-different-commands.");
+        QVERIFY2(text.contains("accepted a request with leaderCommit") && text.contains("Proven: "),
+                 qPrintable(text));
     }
 
     void aBadIndexIsFollowedToItsWrite()
     {
         QVERIFY(textOf("nextindex-below-one.probed-late-reply").contains("sendEntries (raft.go:"));
         QVERIFY(textOf("nextindex-beyond-log.").contains(" changed nextIndex of "));
-        QVERIFY(textOf("entries-misplaced+panic.").contains("had commitIndex at "));
+        QVERIFY(textOf("entries-misplaced+panic.").contains("did not have it at that index"));
     }
 
     // A test that passes gets no likely cause, so this asks the checks themselves.

@@ -81,7 +81,7 @@ public:
     template <class... Values, class Holds>
     void add(const ClaimKind<Values...>& kind, Holds holds)
     {
-        byKind[kind.name] = [holds = std::move(holds)](const Recording& run, const Claim& claim) -> bool {
+        byKind[kind.sentence] = [holds = std::move(holds)](const Recording& run, const Claim& claim) -> bool {
             return call<Values...>(holds, run, claim, std::index_sequence_for<Values...>());
         };
     }

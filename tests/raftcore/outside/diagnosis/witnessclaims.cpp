@@ -124,27 +124,6 @@ void addPersisterVerifiers(Verifiers& v)
     v.add(says::restarted, [](const Recording& run, const Events& e, const NodeId& node) {
         return run.startBefore(node, e[0]) == e[0] && run.startBefore(node, e[0] - 1) != 0;
     });
-    v.add(says::readNothing, [](const Recording& run, const Events& e, const NodeId& node) {
-        return run.startBefore(node, e[1]) == e[0]
-            && run.noneSeen(e[0], e[1], "restore", node, [](const trace::Witnessed&) { return true; });
-    });
-    v.add(says::readEmpty, [](const Recording& run, const Events& e, const NodeId& node) {
-        return saw(run, e[0], "restore", node, [&](const trace::Witnessed& w) { return w.count == 0; });
-    });
-    v.add(says::readLog, [](const Recording& run, const Events& e, const NodeId& node, Count length) {
-        return saw(run, e[0], "restore", node,
-                   [&](const trace::Witnessed& w) { return longestListIn(w.text) == length; });
-    });
-    v.add(says::readNumbers,
-          [](const Recording& run, const Events& e, const NodeId& node, const std::string& outline) {
-              return saw(run, e[0], "restore", node,
-                         [&](const trace::Witnessed& w) { return w.text == outline; });
-          });
-    v.add(says::lacksNumber, [](const Recording& run, const Events& e, const NodeId& node, Index index) {
-        return saw(run, e[0], "restore", node, [&](const trace::Witnessed& w) {
-            return !QString::fromStdString(w.text).split(", ").contains(QString::number(index.value()));
-        });
-    });
     v.add(says::readSnapshot, [](const Recording& run, const Events& e, const NodeId& node, Bytes size) {
         return saw(run, e[0], "restore", node,
                    [&](const trace::Witnessed& w) { return w.detail == std::to_string(size.count); });
@@ -156,10 +135,6 @@ void addPersisterVerifiers(Verifiers& v)
     v.add(says::savedState, [](const Recording& run, const Events& e, const NodeId& node, Bytes size) {
         return saw(run, e[0], "persist", node,
                    [&](const trace::Witnessed& w) { return w.count == size.count; });
-    });
-    v.add(says::savedSnapshot, [](const Recording& run, const Events& e, const NodeId& node, Bytes size) {
-        return saw(run, e[0], "persist", node,
-                   [&](const trace::Witnessed& w) { return w.detail == std::to_string(size.count); });
     });
     v.add(says::savedNoSnapshot, [](const Recording& run, const Events& e, const NodeId& node) {
         return saw(run, e[0], "persist", node, [&](const trace::Witnessed& w) { return w.detail == "0"; });

@@ -406,7 +406,7 @@ class MaelstromNodes(ExamCase):
         refusal = 'self.reply(message, type="error", code=13, text="disk on fire")'
         output = self.cli(1, "exam", *write, *self.node([(client, refusal)])).stdout
         self.assertRegex(output, r"expected that it succeeds, but n\d answered “error 13: disk on fire”")
-        self.assertNotIn("No known cause", output)
+        self.assertNotIn("found no wrong step", output)
 
     def test_what_cannot_be_staged_is_no_failure_and_earns_nothing(self):
         report = self.results("--only", "restart-all,old-snapshot", "--", sys.executable, EXAMPLE)

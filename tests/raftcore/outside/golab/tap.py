@@ -148,6 +148,16 @@ class Tap(Case):
         self.assertTrue((self.root / "src/labrpc/raftarium_tap.go").exists())
         subprocess.run(["go", "vet", "./..."], cwd=self.root / "src", check=True)
 
+    def test_vet_refuses_what_go_test_refuses(self):
+        (self.cwd / "util.go").write_text(
+            'package raft\nimport "log"\nfunc DPrintf(format string, a ...interface{}) { log.Printf(format, a...) }\n'
+            'func report() { DPrintf("%d %d", 1) }\n')
+        for flags in [], ["-cover"]:
+            done = self.cli(3, "tap", "--", "go", "test", *flags, "-run", "Commands")
+            self.assertRegex(done.stdout + done.stderr, r"util\.go:4.*DPrintf format %d reads arg #2")
+        self.env["GOFLAGS"] = "-vet=off"
+        self.assertIn("term 1, leader S0", self.tap(0, "Commands").stdout)
+
     def test_play(self):
         self.survives_faults("tap", "--play")
 

@@ -6,9 +6,11 @@ import os
 import re
 import shlex
 import shutil
+import subprocess
+import tarfile
 import unittest
 
-from case import HERE, TRIES_EVERY_SEED, Case, events_of
+from case import CLI, HERE, TRIES_EVERY_SEED, Case, events_of
 from variants import GO_BUGS, GO_STYLES, GO_STYLES_WITHOUT_SNAPSHOTS, patched
 
 TICKER = "func (rf *Raft) ticker() {"
@@ -26,6 +28,14 @@ class VirtualCase(Case):
 
     def tap(self, code, tests, *options, flags=()):
         return self.cli(code, "tap", "--virtual", *options, "--", "go", "test", *flags, "-run", tests)
+
+    def unknown_go(self):
+        """Returns a Go that seems to have no sources, so that no patch fits."""
+        go = self.root / "bin/go"
+        go.parent.mkdir()
+        go.write_text(f'#!/bin/sh\n[ "$*" = "env GOROOT" ] && echo {self.root} || exec {shutil.which("go")} "$@"\n')
+        go.chmod(0o755)
+        return go
 
     def recorded(self, code, tests, *options):
         output = self.tap(code, tests, "--trace", "run.raftlog", "--force", *options).stdout
@@ -71,6 +81,20 @@ class Seeds(VirtualCase):
         [panic] = [event["t"] for event in events if event.get("what") == "panic"]
         self.assertRegex(output, rf"lost by this moment.* at {lost // 10**6}\.\d+ s")
         self.assertTrue(0 < lost <= panic, (lost, panic))
+
+    def test_forks_count_a_violation_that_the_tester_misses(self):
+        self.plant(GO_BUGS["commit-with-half"][1])
+        (self.cwd / "blind_test.go").write_text("""package raft
+            import ("testing"; "time")
+            func TestBlind(t *testing.T) {
+                cfg := makeConfig(t, 5, options{})
+                defer cfg.cleanup()
+                leader := cfg.checkOneLeader()
+                cfg.disconnect(cfg.others(leader)[:3]...)
+                cfg.rafts[leader].Start(104)
+                time.Sleep(time.Second)
+            }""")
+        self.assertIn("also failed in all 4 other schedules", self.tap(1, "TestBlind").stdout)
 
     def test_a_failure_that_does_not_repeat_gets_no_command(self):
         self.plant([(GET_STATE, GET_STATE + 'if os.Mkdir("once", 0700) == nil { panic("once") };'),
@@ -122,6 +146,28 @@ class LongLogs(VirtualCase):
             for index, entry in enumerate(request["entries"], request["prev_log_index"] + 1):
                 self.assertEqual(entry["data"], started[index, entry["term"]])
 
+    def test_what_follows_a_persisted_log_is_read(self):
+        # The second log defines the type of its command in the middle, where gob begins a new message.
+        (self.cwd / "outline_test.go").write_text("""package raft
+            import ("bytes"; "encoding/gob"; "testing")
+            type note struct{ Word string }
+            func TestOutline(t *testing.T) {
+                gob.Register(note{})
+                cfg := makeConfig(t, 3, options{})
+                defer cfg.cleanup()
+                for k, command := range []interface{}{7, note{"a"}} {
+                    var state bytes.Buffer
+                    encoder := gob.NewEncoder(&state)
+                    log := []LogEntry{{1, nil}, {1, command}, {2, 9}}
+                    for _, value := range []interface{}{40 + k, log, -5, log[:2]} {
+                        encoder.Encode(value)
+                    }
+                    cfg.rafts[0].persister.Save(state.Bytes(), nil)
+                }
+            }""")
+        saved = [event["text"] for event in self.recorded(0, "TestOutline")[1] if event.get("what") == "persist"]
+        self.assertEqual(saved, ["40, [3], -5, [2]", "41, [3], -5, [2]"])
+
     def test_persisting_a_long_log_takes_time(self):
         (self.cwd / "long_test.go").write_text("""package raft
             import ("bytes"; "encoding/gob"; "fmt"; "testing"; "time")
@@ -135,6 +181,85 @@ class LongLogs(VirtualCase):
                 }
             }""")
         self.assertIn("10 entries: 0s\n5000 entries: 5ms\n", self.tap(0, "TestLong").stdout)
+
+
+class Gob(VirtualCase):
+    def test_shortcuts_change_no_byte_and_no_value(self):
+        (self.cwd / "gob_test.go").write_text("""package raft
+            import ("bytes"; "encoding/gob"; "fmt"; "testing")
+            type named int
+            type pair struct{ A, B interface{} }
+            func TestGob(t *testing.T) {
+                gob.Register(named(0)); gob.Register(pair{})
+                values := []interface{}{nil, named(7), int64(7), "7", pair{1, pair{-300, nil}}, 0}
+                for shift := uint(0); shift < 64; shift++ {
+                    values = append(values, 1<<shift, 1<<shift-1, -1<<shift, -1<<shift-1)
+                }
+                for _, list := range [][]interface{}{values, values[:5], values[:5], values} {
+                    var data bytes.Buffer
+                    var back []interface{}
+                    err := gob.NewEncoder(&data).Encode(list)
+                    fmt.Printf("gob %v %x ", err, data.Bytes())
+                    fmt.Printf("%v %#v ", gob.NewDecoder(bytes.NewReader(data.Bytes())).Decode(&back), back)
+                    fmt.Println(gob.NewDecoder(bytes.NewReader(data.Bytes()[:20])).Decode(&back))
+                }
+            }""")
+        real = subprocess.check_output(["go", "test", "-run", "TestGob"], cwd=self.cwd, text=True)
+        expected = re.findall("(?m)^gob <nil> .*", real)
+        self.assertEqual(len(expected), 4)
+        self.assertEqual(re.findall("(?m)^gob .*", self.tap(0, "TestGob").stdout), expected)
+
+
+class Vet(VirtualCase):
+    def setUp(self):
+        super().setUp()
+        (self.cwd / "util.go").write_text(
+            'package raft\nimport "log"\n'
+            'func DPrintf(format string, a ...interface{}) { log.Printf(format, a...) }\n')
+
+    def plant_print(self, call):
+        """Returns its place. Probes and points are inserted before it on the same line."""
+        code = f"{GET_STATE} rf.mu.Lock(); rf.mu.Unlock(); {call};"
+        self.plant([(GET_STATE, code)])
+        return f"raft.go:{self.source.read_text().split(code)[0].count(chr(10)) + 1}:"
+
+    def test_refusal_is_that_of_go_test(self):
+        place = self.plant_print('DPrintf("%d %d", rf.me)')
+        real = subprocess.run(["go", "test", "-run", "None"], cwd=self.cwd, capture_output=True, text=True)
+        [complaint] = [line for line in real.stderr.splitlines() if place in line]
+        self.assertIn(f"    {complaint}\n", self.tap(3, "TestIdle").stderr)
+        self.assertIn(complaint, self.cli(3, "exam", "--only", "1").stderr)
+
+    def test_flags(self):
+        self.plant_print('DPrintf("%d %d", rf.me)')
+        for flag in "-vet=off", "-vet=atomic", "-toolexec=env":
+            self.tap(0, "TestIdle", flags=[flag])
+        self.env["GOFLAGS"] = "-vet=off"
+        self.tap(0, "TestIdle")
+
+    def test_only_the_usual_checks_run(self):
+        self.plant_print('DPrintf("%d", rf.me); rf.me = rf.me')
+        self.tap(0, "TestIdle")
+
+
+class Gradescope(VirtualCase):
+    def test_setup_stops_without_virtual_time(self):
+        source = self.root / "source"
+        shutil.copytree(self.root / "src", source / "src")
+        self.cwd.rename(source / "src/raft1")
+        with tarfile.open(source / "raftarium-cli-0.tar.gz", "w:gz") as archive:
+            link = tarfile.TarInfo("raftarium-cli/bin/raftarium-cli")
+            link.type, link.linkname = tarfile.SYMTYPE, CLI
+            archive.addfile(link)
+
+        def set_up(path):
+            return subprocess.run(["bash", HERE.parents[2] / "resources/examples/gradescope/exam/setup.sh"], text=True,
+                                  env={**self.env, "AUTOGRADER": str(self.root), "PATH": path}, capture_output=True)
+        done = set_up(self.env["PATH"])
+        self.assertEqual(done.returncode, 0, done.stderr)
+        done = set_up(f"{self.unknown_go().parent}:{self.env['PATH']}")
+        self.assertEqual(done.returncode, 1)
+        self.assertRegex(done.stderr, "(?s)does not fit this Go.*The exam does not run in virtual time")
 
 
 class Hangs(VirtualCase):
@@ -176,13 +301,14 @@ class Commands(VirtualCase):
 
     def test_unknown_go_runs_in_real_time(self):
         self.cwd = self.root / "src/raft"
-        go = self.root / "bin/go"
-        go.parent.mkdir()
-        go.write_text(f'#!/bin/sh\n[ "$*" = "env GOROOT" ] && echo {self.root} || exec {shutil.which("go")} "$@"\n')
-        go.chmod(0o755)
-        done = self.cli(0, "tap", "--virtual", "--", go, "test", "-run", "Commands")
-        self.assertEqual(len(re.findall(r"does not fit this Go \(go1.*real time", done.stderr)), 1)
+        done = self.cli(0, "tap", "--virtual", "--", self.unknown_go(), "test", "-run", "Commands")
+        self.assertEqual(len(re.findall(r"does not fit this Go \(go1.*real time.* Go 1.18 to", done.stderr)), 1)
         self.assertIn("term 1, leader S0", done.stdout)
+
+    def test_no_folder_for_caches_is_needed(self):
+        self.env["GOCACHE"] = subprocess.check_output(["go", "env", "GOCACHE"], text=True).strip()
+        self.env["XDG_CACHE_HOME"] = str(self.source)  # a file
+        self.assertIn("of virtual time", self.tap(0, "TestIdle").stdout)
 
     def test_refusals(self):
         self.assertIn("selects no test", self.tap(3, "Nothing").stderr)

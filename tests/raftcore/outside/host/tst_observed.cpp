@@ -38,6 +38,7 @@ struct Wire {
     struct Call {
         NodeId from, to;
         Dialect::Request request;
+        QString method;
     };
 
     void record(const NodeId& id, EventBody body)
@@ -58,11 +59,11 @@ struct Wire {
     {
         const Message message = dialect.read(from, type, body, state.n);
         deliver(from, to, message);
-        return {from, to, Dialect::summary(message)};
+        return {from, to, Dialect::summary(message), type};
     }
     void reply(const Call& to, const QJsonObject& body = {{"Term", 0}, {"Success", true}})
     {
-        deliver(to.to, to.from, dialect.readReply(to.request, "reply", body));
+        deliver(to.to, to.from, dialect.readReply(to.request, to.method, body));
     }
     Call vote(const NodeId& from, const NodeId& to, int term, int index = 0, int lastTerm = 0,
               QJsonObject body = {})
@@ -135,9 +136,48 @@ private Q_SLOTS:
         w.reply(w.append(s0, s1, 1, {1, 0}, {1})); // no term after a snapshot
         QCOMPARE(w.state.node(s1)->log.lastIndex(), Index(2));
         QCOMPARE(w.checker.verdict().judged.size(), 9U);
-        w.append(s0, s1, 1, {0, 1}, {1}, 3); // index 0 now seems to be an entry
-        QCOMPARE(w.checker.verdict().judged.size(), 1U);
+        w.append(s0, s1, 1, {0, 1}, {1}, 3);             // index 0 now seems to be an entry
+        QCOMPARE(w.checker.verdict().judged.size(), 3U); // the votes are still clear
         QCOMPARE(w.found(), "");
+    }
+
+    void aReadingThatTheProbesContradictProvesNothing()
+    {
+        const auto probed = [](const char* text) { return Witnessed{.what = "state", .text = text}; };
+        for (const bool hasProbes : {false, true}) {
+            Wire hidden; // The entry travels in a field that we take for none.
+            hidden.reply(hidden.vote(s0, s1, 1));
+            const auto call = hidden.append(s0, s1, 1, {0, 0}, {});
+            if (hasProbes)
+                hidden.record(s1, probed("term=1 role=follower snapshot=0:0 last=1:1 log=1:1x1@"));
+            hidden.reply(call);
+            hidden.append(s0, s1, 1, {1, 1}, {}, 1);
+            QCOMPARE(hidden.found(), hasProbes ? "" : "committed-without-majority");
+
+            Wire ahead; // The field is not the commit index.
+            ahead.reply(ahead.vote(s0, s1, 1));
+            ahead.append(s0, s1, 1, {0, 0}, {});
+            if (hasProbes)
+                ahead.record(s0, probed("term=1 role=leader commit=0"));
+            ahead.append(s0, s1, 1, {0, 0}, {1}, 1);
+            QCOMPARE(ahead.found(), hasProbes ? "" : "committed-without-majority");
+        }
+    }
+
+    void aFieldIsLearnedOnlyIfItAloneGoesWithTheState()
+    {
+        std::vector<outside::Evidence> evidence;
+        for (const int commit : {0, 1, 5})
+            evidence.push_back({{{"Id", 1}, {"Log", QJsonObject{{"Next", commit + 1}}}}, commit});
+        const auto learned = outside::learnIndex(evidence);
+        QVERIFY(learned);
+        QCOMPARE(learned->path, QStringList({"Log", "Next"}));
+        QCOMPARE(learned->offset, 1);
+        QVERIFY(!outside::learnTerm(evidence));
+        QVERIFY(!outside::learnIndex({evidence[0], evidence[0]}));
+        for (outside::Evidence& each : evidence)
+            each.body["Twin"] = each.truth;
+        QVERIFY(!outside::learnIndex(evidence));
     }
 
     void handlersMayFinishInAnyOrder()
@@ -301,7 +341,7 @@ private Q_SLOTS:
             w.reply(w.vote(s0, s1, 1), {{"Aye", false}, {"Busy", true}});
             w.append(s0, s1, 1, {0, 0}, {});
             QCOMPARE(w.found(), isMapped ? "led-without-majority" : "");
-            QCOMPARE(w.checker.verdict().judged.size(), isMapped ? 9U : 1U);
+            QCOMPARE(w.checker.verdict().judged.size(), isMapped ? 9U : 5U);
             QCOMPARE(w.notices.join(' ').contains("--field Aye=voteGranted"), !isMapped);
         }
     }

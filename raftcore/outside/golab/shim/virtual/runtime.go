@@ -127,13 +127,6 @@ func simTempName() uint64 {
 	return simNext(&simNames)
 }
 
-// simHashKeys makes maps use the portable hash function, with fixed keys.
-func simHashKeys() {
-	for i := range hashkey {
-		hashkey[i] = uintptr(simMix(uint64(i+1))) | 1
-	}
-}
-
 func simSetting(name string, otherwise int64) (value int64) {
 	text := gogetenv("RAFTARIUM_" + name)
 	if text == "" {
@@ -155,8 +148,7 @@ func simStart() {
 	sim.maxDelay = simSetting("DELAY", 0) * 1000
 	sim.forkAt, sim.forkSeed = simEpoch+simSetting("FORK_AT", simNever/1000)*1000, simSetting("FORK_SEED", 0)
 	sim.flushAt = simEpoch + simSecond
-	// Growing and shrinking a stack for each RPC would cost a tenth of the time.
-	startingStackSize, debug.adaptivestackstart, debug.gcshrinkstackoff = 16<<10, 0, 1
+	debug.gcshrinkstackoff = 1 // It would soon grow again.
 	sim.isOn = true
 }
 

@@ -18,7 +18,8 @@ var (
 	quotedName = regexp.MustCompile(`"([\w./-]+)"`)
 )
 
-func addDaemons(files overlay, lab string) {
+// addDaemons tells whether any test can start one.
+func addDaemons(files overlay, lab string) (hasAdded bool) {
 	module := regexp.MustCompile(`(?m)^module (\S+)`).FindStringSubmatch(files.read(filepath.Join(lab, "go.mod")))
 	daemons := map[string]string{} // sources, by the program's name
 	names := map[string][]string{} // by directory
@@ -39,7 +40,7 @@ func addDaemons(files overlay, lab string) {
 		}
 	}
 	if module == nil || len(daemons) == 0 {
-		return
+		return false
 	}
 	// Only the programs that a test's packages name are added, because a later lab may not compile yet.
 	for directory, name := range tests {
@@ -48,12 +49,24 @@ func addDaemons(files overlay, lab string) {
 			for _, word := range names[queue[0]] {
 				if text, isDaemon := daemons[word]; isDaemon {
 					files[filepath.Join(directory, "raftarium_"+word+"_test.go")] = asTestFile(text, word, name, module[1])
+					hasAdded = true
 				}
 				imported := filepath.Join(lab, strings.TrimPrefix(word, module[1]))
 				if strings.HasPrefix(word, module[1]+"/") && !seen[imported] {
 					seen[imported], queue = true, append(queue, imported)
 				}
 			}
+		}
+	}
+	return hasAdded
+}
+
+// removeDaemonHost leaves only what the rest of the shim needs of shim/daemons.go. Go then need not compile package
+// net, nor start a C compiler for it.
+func removeDaemonHost(files overlay) {
+	for path, text := range files {
+		if filepath.Base(path) == "raftarium_daemons.go" {
+			files[path] = packageClause.FindString(text) + "\nvar tapDaemonNodes map[int]*tapNode\n"
 		}
 	}
 }

@@ -121,12 +121,17 @@ func build(arguments []string) {
 	if missing := patchGo(files, filepath.Join(root, "src")); missing != "" {
 		misfit("version", goSetting("GOVERSION")+": "+missing)
 	}
+	speedUpGob(files, filepath.Join(root, "src"))
 	lab := os.Getenv("RAFTARIUM_LAB")
-	addDaemons(files, lab)
+	if !addDaemons(files, lab) {
+		removeDaemonHost(files)
+	}
 	addProbes(files, lab, filepath.Join(root, "src"))
 	instrumentLab(files, lab)
 	overlay := files.write(filepath.Join(folder, fmt.Sprint("virtual-", os.Getpid())))
 	check(os.Setenv(isVirtual, "1"))
+	// No debugger reads this program. The user's own -gcflags come later, and so they win.
+	check(os.Setenv("GOFLAGS", "-gcflags=all=-dwarf=false "+os.Getenv("GOFLAGS")))
 	var output bytes.Buffer // Its "ok" would end up in the log of a script, although no test has run.
 	if !runGo(&output, append([]string{"test", "-overlay=" + overlay}, withVirtualTag(arguments)...)...) {
 		fmt.Print(output.String())

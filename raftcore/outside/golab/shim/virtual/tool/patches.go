@@ -5,6 +5,7 @@ package main
 import (
 	"path/filepath"
 	"regexp"
+	"strings"
 )
 
 // A patch changes one place in Go's own sources. None adds a line, so that stack traces stay true.
@@ -40,7 +41,6 @@ var patches = []patch{
 	{"runtime/mgc.go", `go bgscavenge\(c\)`, "c <- 1"},
 
 	{"runtime/select.go", `\b(fast|cheap)randn\(`, "simSelect("},
-	first("runtime/alg.go", "alginit", "if simHashKeys(); true { return }"),
 
 	// Standard output is the tap's, and what the lab prints goes to standard error.
 	{"syscall/time_fake.go", `^const faketime = true`, "const faketime = false; func init() { Stdout = Stderr }"},
@@ -66,9 +66,22 @@ var randomSince122 = []patch{
 
 var randomBefore122 = []patch{
 	first("runtime/stubs.go", "fastrand", "if true { return uint32(simNoise()) }"),
-	first("runtime/stubs.go", "fastrand64", "if true { return simNoise() }"),
 	{"runtime/stubs.go", `^(func os_fastrand\(\) uint32 \{ return ).*`, "${1}uint32(simTempName()) }"},
 }
+
+// This makes maps use the portable hash function, with keys that are fixed and odd.
+const fixHashKeys = "for i, key := range [...]uint64{" +
+	"0x5692161d100b05e5, 0xdbd238973a2b148b, 0x1e535eede31428f1, 0xb7a4712c74562915" +
+	"} { hashkey[i] = uintptr(key) }; if true { return }"
+
+var (
+	hashSince127  = first("internal/runtime/maps/runtime_alg.go", "AlgInit", fixHashKeys)
+	hashBefore127 = first("runtime/alg.go", "alginit", fixHashKeys)
+)
+
+// Growing a stack for each RPC would cost a tenth of the time.
+var largeStacksSince119 = patch{
+	"runtime/proc.go", `\bsimStart\(\)`, "$0; startingStackSize, debug.adaptivestackstart = 16<<10, 0"}
 
 var additions = map[string]string{
 	"os/raftarium.go":      "package os\nvar SimKill func(*Process) bool",
@@ -93,20 +106,37 @@ func (simReader) Read(b []byte) (int, error) {
 func init() { Reader = simReader{} }`,
 }
 
+// patchesFor tells the versions of Go apart by their sources, and so also fits one that is being developed.
+func patchesFor(files overlay, source string) []patch {
+	has := func(file, text string) bool { return strings.Contains(files.read(filepath.Join(source, file)), text) }
+	all := append([]patch{}, patches...)
+	if has("runtime/stack.go", "var startingStackSize") {
+		all = append(all, largeStacksSince119)
+	}
+	if has(hashSince127.file, "func AlgInit(") {
+		all = append(all, hashSince127)
+	} else {
+		all = append(all, hashBefore127)
+	}
+	if has("runtime/rand.go", "func rand(") {
+		return append(all, randomSince122...)
+	}
+	if has("runtime/stubs.go", "func fastrand64(") { // Go 1.19 to 1.21
+		all = append(all, first("runtime/stubs.go", "fastrand64", "if true { return simNoise() }"))
+	}
+	if has("runtime/stubs.go", "func rand_fastrand64(") { // Go 1.20 and 1.21
+		all = append(all, patch{"runtime/stubs.go", `^(func rand_fastrand64\(\) uint64 \{ return ).*`, "${1}SimRandom() }"})
+	}
+	return append(all, randomBefore122...)
+}
+
 // patchGo returns the name of a file that a patch does not fit, or nothing.
 func patchGo(files overlay, source string) string {
 	files[filepath.Join(source, "runtime/time_fake.go")] = files.read(filepath.Join(folder, "runtime.go"))
 	for file, text := range additions {
 		files[filepath.Join(source, file)] = text + "\n"
 	}
-	random := randomSince122
-	if files.read(filepath.Join(source, "runtime/rand.go")) == "" {
-		random = randomBefore122
-		// Only Go 1.20 and 1.21 have this function.
-		files.replace(filepath.Join(source, "runtime/stubs.go"),
-			`^(func rand_fastrand64\(\) uint64 \{ return ).*`, "${1}SimRandom() }")
-	}
-	for _, each := range append(patches, random...) {
+	for _, each := range patchesFor(files, source) {
 		if !files.replace(filepath.Join(source, each.file), each.pattern, each.replacement) {
 			return each.file
 		}
