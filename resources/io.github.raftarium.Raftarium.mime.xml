@@ -17,5 +17,6 @@
     <comment xml:lang="zh_CN">Raft 集群的运行记录（已压缩）</comment>
     <sub-class-of type="application/gzip"/>
     <glob pattern="*.raftlog.gz"/>
+    <glob pattern="*.raftrun"/>
   </mime-type>
 </mime-info>

@@ -1567,6 +1567,10 @@
         <source>Your Raft has its own rules and timers. Change its code, and run it again.</source>
         <translation>Ihr Raft hat eigene Regeln und Timer. Ändern Sie den Code und führen Sie ihn erneut aus.</translation>
     </message>
+    <message>
+        <source>Both sides repeat your commands in the Lab, where other nodes may win the elections.</source>
+        <translation>Beide Seiten wiederholen Ihre Befehle im Labor; dort können andere Knoten die Wahlen gewinnen.</translation>
+    </message>
 </context>
 <context>
     <name>app::ClusterKeeper</name>
@@ -1666,6 +1670,14 @@
         <source>Commands that acted differently</source>
         <translation>Befehle, die unterschiedlich wirkten</translation>
     </message>
+    <message>
+        <source>Outcomes</source>
+        <translation>Ergebnisse</translation>
+    </message>
+    <message>
+        <source>Compares the figures of both runs up to the playhead.</source>
+        <translation>Vergleicht die Kennzahlen beider Läufe bis zur Abspielposition.</translation>
+    </message>
 </context>
 <context>
     <name>app::DockTabs</name>
@@ -1676,6 +1688,23 @@
     <message>
         <source>Close %1</source>
         <translation>%1 schließen</translation>
+    </message>
+</context>
+<context>
+    <name>app::ExerciseCommands</name>
+    <message>
+        <source>More</source>
+        <translation>Mehr</translation>
+    </message>
+    <message>
+        <source>From %1</source>
+        <comment>a node</comment>
+        <translation>Von %1</translation>
+    </message>
+    <message>
+        <source>Send “%1” to %2</source>
+        <comment>a read, a node</comment>
+        <translation>„%1“ an %2 senden</translation>
     </message>
 </context>
 <context>
@@ -1726,18 +1755,6 @@
     <message>
         <source>The goal holds, but this run does not count: %1</source>
         <translation>Das Ziel ist erreicht, aber dieser Lauf zählt nicht: %1</translation>
-    </message>
-    <message>
-        <source>The run is too long for this exercise. Undo a move, or start over.</source>
-        <translation>Der Lauf ist zu lang für diese Übung. Nehmen Sie einen Zug zurück oder beginnen Sie neu.</translation>
-    </message>
-    <message>
-        <source>A part that must hold the whole time has failed. Undo a move, or start over.</source>
-        <translation>Ein Teilziel, das durchgehend gelten muss, ist verletzt. Nehmen Sie einen Zug zurück oder beginnen Sie neu.</translation>
-    </message>
-    <message>
-        <source>Space runs and pauses the cluster. Allowed: %1</source>
-        <translation>Die Leertaste startet den Cluster und hält ihn an. Erlaubt: %1</translation>
     </message>
     <message>
         <source>%1 · %2</source>
@@ -1807,6 +1824,10 @@
     <message>
         <source>This is the solution. Space plays and pauses it.</source>
         <translation>Dies ist die Lösung. Die Leertaste spielt sie ab und hält sie an.</translation>
+    </message>
+    <message>
+        <source>Space runs and pauses the cluster. The toolbar has the commands that you may use.</source>
+        <translation>Die Leertaste startet den Cluster und hält ihn an. Die erlaubten Befehle stehen in der Werkzeugleiste.</translation>
     </message>
 </context>
 <context>
@@ -2112,10 +2133,6 @@
         <translation>Öffnen</translation>
     </message>
     <message>
-        <source>All files (*);;Recordings (*.raftlog *.raftlog.gz);;Logs (*.log *.txt *.out);;Lessons, exercises and submissions (*.json)</source>
-        <translation>Alle Dateien (*);;Aufzeichnungen (*.raftlog *.raftlog.gz);;Logs (*.log *.txt *.out);;Lektionen, Übungen und Abgaben (*.json)</translation>
-    </message>
-    <message>
         <source>%1 does not exist.</source>
         <translation>%1 existiert nicht.</translation>
     </message>
@@ -2134,6 +2151,10 @@
     <message>
         <source>Merging the members&apos; recordings…</source>
         <translation>Aufzeichnungen der Mitglieder werden zusammengeführt…</translation>
+    </message>
+    <message>
+        <source>All files (*);;Saved runs (*.raftrun);;Recordings (*.raftlog *.raftlog.gz);;Logs (*.log *.txt *.out);;Lessons, exercises and submissions (*.json)</source>
+        <translation>Alle Dateien (*);;Gespeicherte Läufe (*.raftrun);;Aufzeichnungen (*.raftlog *.raftlog.gz);;Logs (*.log *.txt *.out);;Lektionen, Übungen und Abgaben (*.json)</translation>
     </message>
 </context>
 <context>
@@ -2288,16 +2309,21 @@
         <translation>Nächste Variante</translation>
     </message>
     <message>
-        <source>This is your last attempt. To discard it, click Start over.</source>
-        <translation>Das ist der letzte Versuch. „Neu beginnen“ verwirft ihn.</translation>
-    </message>
-    <message>
         <source>Saved %1. The page only plays; for commands and exercises, build Raftarium with ./run --web.</source>
         <translation>%1 gespeichert. Die Seite spielt nur ab; für Befehle und Übungen bauen Sie Raftarium mit ./run --web.</translation>
     </message>
     <message>
         <source>See it on our nodes</source>
         <translation>Auf unseren Knoten ansehen</translation>
+    </message>
+    <message>
+        <source>Standard</source>
+        <comment>the default variant of a lesson</comment>
+        <translation>Standard</translation>
+    </message>
+    <message>
+        <source>You continue where you stopped. To begin again, click Start over.</source>
+        <translation>Sie machen dort weiter, wo Sie aufgehört haben. Um neu zu beginnen, klicken Sie auf „Neu beginnen“.</translation>
     </message>
 </context>
 <context>
@@ -2383,10 +2409,6 @@
         <translation>Neue Lektion</translation>
     </message>
     <message>
-        <source>A lesson needs a run that started in the Lab. Choose Lessons › Edit lesson to return to yours.</source>
-        <translation>Eine Lektion braucht einen im Labor begonnenen Lauf. Mit Lektionen › Lektion bearbeiten kehren Sie zu Ihrem zurück.</translation>
-    </message>
-    <message>
         <source>Captions must come before the student starts. Move the playhead back, or add a hint under Goal.</source>
         <translation>Erläuterungen müssen vor dem Übungsbeginn stehen. Spulen Sie zurück oder ergänzen Sie unter „Ziel“ einen Tipp.</translation>
     </message>
@@ -2443,6 +2465,10 @@
 %2</source>
         <translation>%1 ist gespeichert, aber die Übung hat Probleme:
 %2</translation>
+    </message>
+    <message>
+        <source>A lesson needs a run that started in the Lab. Choose File › Lessons › Edit lesson to return to yours.</source>
+        <translation>Eine Lektion braucht einen im Labor begonnenen Lauf. Mit Datei › Lektionen › Lektion bearbeiten kehren Sie zu Ihrem zurück.</translation>
     </message>
 </context>
 <context>
@@ -2824,10 +2850,6 @@
         <translation>Plattenlatenz %1</translation>
     </message>
     <message>
-        <source>Rules off: %1</source>
-        <translation>Regeln aus: %1</translation>
-    </message>
-    <message>
         <source>The cluster is being saved. Close the window when that has finished.</source>
         <translation>Der Cluster wird gerade gespeichert. Schließen Sie das Fenster danach.</translation>
     </message>
@@ -2855,6 +2877,10 @@
     <message>
         <source>Another program&apos;s rules are unknown and cannot be changed here.</source>
         <translation>Die Regeln eines fremden Programms sind unbekannt und hier nicht änderbar.</translation>
+    </message>
+    <message>
+        <source>election %1 to %2 · heartbeat %3</source>
+        <translation>Wahl %1 bis %2 · Heartbeat %3</translation>
     </message>
 </context>
 <context>
@@ -2979,6 +3005,14 @@
         <source>Back to your nodes…</source>
         <translation>Zurück zu Ihren Knoten…</translation>
     </message>
+    <message>
+        <source>The tests run in virtual time.</source>
+        <translation>Die Tests laufen in virtueller Zeit.</translation>
+    </message>
+    <message>
+        <source>A test has failed. Its forks and the other tests go on in the background.</source>
+        <translation>Ein Test ist fehlgeschlagen. Seine Abzweigungen und die anderen Tests laufen im Hintergrund weiter.</translation>
+    </message>
 </context>
 <context>
     <name>app::PacketHand</name>
@@ -3101,22 +3135,6 @@ Esc  Beenden</translation>
         <translation>Logs in %1 werden gelesen…</translation>
     </message>
     <message>
-        <source>Unsaved cluster</source>
-        <translation>Cluster nicht gespeichert</translation>
-    </message>
-    <message>
-        <source>This cluster has temporary disks, so its entries will be lost. Save it first?</source>
-        <translation>Dieser Cluster hat temporäre Festplatten; seine Einträge gehen verloren. Vorher speichern?</translation>
-    </message>
-    <message>
-        <source>Save…</source>
-        <translation>Speichern…</translation>
-    </message>
-    <message>
-        <source>Do not save</source>
-        <translation>Nicht speichern</translation>
-    </message>
-    <message>
         <source>The cluster is already being saved.</source>
         <translation>Der Cluster wird bereits gespeichert.</translation>
     </message>
@@ -3159,6 +3177,128 @@ Esc  Beenden</translation>
     <message>
         <source>There is no link to this run: %1.</source>
         <translation>Zu diesem Lauf gibt es keinen Link: %1.</translation>
+    </message>
+</context>
+<context>
+    <name>app::RunFile</name>
+    <message>
+        <source>The run was not saved.</source>
+        <translation>Der Lauf wurde nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>Unsaved run</source>
+        <translation>Nicht gespeicherter Lauf</translation>
+    </message>
+    <message>
+        <source>Save run</source>
+        <translation>Lauf speichern</translation>
+    </message>
+    <message>
+        <source>“%1” was changed outside this window. Replace it?</source>
+        <translation>„%1“ wurde außerhalb dieses Fensters geändert. Ersetzen?</translation>
+    </message>
+    <message>
+        <source>Saved runs (*.raftrun)</source>
+        <translation>Gespeicherte Läufe (*.raftrun)</translation>
+    </message>
+    <message>
+        <source>Saved the run to %1.</source>
+        <translation>Der Lauf wurde in %1 gespeichert.</translation>
+    </message>
+    <message>
+        <source>Writing %1…</source>
+        <translation>%1 wird geschrieben…</translation>
+    </message>
+    <message>
+        <source>Save this run?</source>
+        <translation>Diesen Lauf speichern?</translation>
+    </message>
+    <message>
+        <source>Save the changes to “%1”?</source>
+        <translation>Änderungen an „%1“ speichern?</translation>
+    </message>
+    <message>
+        <source>Otherwise, your unsaved commands, branches and bookmarks will be lost.</source>
+        <translation>Andernfalls gehen Ihre nicht gespeicherten Befehle, Zweige und Lesezeichen verloren.</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>Verwerfen</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>Öffnen</translation>
+    </message>
+    <message>
+        <source>Replaying the run…</source>
+        <translation>Lauf wird nachgespielt…</translation>
+    </message>
+    <message>
+        <source>This run was live, and continues in the Lab. Press Space to go on.</source>
+        <translation>Dieser Lauf war live und wird im Labor fortgesetzt. Weiter mit der Leertaste.</translation>
+    </message>
+    <message>
+        <source>The run is paused where you left it. Press Space to go on.</source>
+        <translation>Der Lauf ist dort angehalten, wo Sie ihn verlassen haben. Weiter mit der Leertaste.</translation>
+    </message>
+    <message>
+        <source>A crash would lose this run, because its recovery copy cannot be written: %1</source>
+        <translation>Bei einem Absturz ginge dieser Lauf verloren, da seine Sicherungskopie nicht geschrieben werden kann: %1</translation>
+    </message>
+    <message>
+        <source>Raftarium ended before your last run was saved. Reopen it?</source>
+        <translation>Raftarium wurde beendet, bevor Ihr letzter Lauf gespeichert war. Wieder öffnen?</translation>
+    </message>
+    <message>
+        <source>It is from %1.</source>
+        <comment>a date and time</comment>
+        <translation>Stand: %1.</translation>
+    </message>
+    <message>
+        <source>Reopen</source>
+        <translation>Wieder öffnen</translation>
+    </message>
+    <message>
+        <source>Later</source>
+        <translation>Später</translation>
+    </message>
+</context>
+<context>
+    <name>app::RunStatus</name>
+    <message>
+        <source>TERM</source>
+        <translation>TERM</translation>
+    </message>
+    <message>
+        <source>COMMITTED</source>
+        <translation>COMMIT</translation>
+    </message>
+    <message>
+        <source>SAFETY</source>
+        <translation>SAFETY</translation>
+    </message>
+    <message>
+        <source>%1 is the leader of term %2.</source>
+        <translation>%1 ist Leader von Term %2.</translation>
+    </message>
+    <message>
+        <source>Click to ask why.</source>
+        <translation>Klicken Sie, um nach dem Grund zu fragen.</translation>
+    </message>
+</context>
+<context>
+    <name>app::SavedRun</name>
+    <message>
+        <source>“%1” cannot be continued, so it opens as a recording: %2</source>
+        <translation>„%1“ lässt sich nicht fortsetzen und wird daher als Aufzeichnung geöffnet: %2</translation>
+    </message>
+    <message>
+        <source>the saved run is damaged or incomplete</source>
+        <translation>der gespeicherte Lauf ist beschädigt oder unvollständig</translation>
+    </message>
+    <message>
+        <source>this run was saved by a newer release of Raftarium</source>
+        <translation>dieser Lauf wurde mit einer neueren Version von Raftarium gespeichert</translation>
     </message>
 </context>
 <context>
@@ -3213,18 +3353,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Entry to append</source>
         <translation>Anzuhängender Eintrag</translation>
-    </message>
-    <message>
-        <source>TERM</source>
-        <translation>TERM</translation>
-    </message>
-    <message>
-        <source>COMMITTED</source>
-        <translation>COMMIT</translation>
-    </message>
-    <message>
-        <source>SAFETY</source>
-        <translation>SAFETY</translation>
     </message>
     <message>
         <source>to any node</source>
@@ -3319,14 +3447,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Ein Live-Cluster nutzt echte UDP-Sockets, echte Festplatten und die Systemuhr.</translation>
     </message>
     <message>
-        <source>SAFETY, LEFT</source>
-        <translation>SAFETY, LINKS</translation>
-    </message>
-    <message>
-        <source>SAFETY, RIGHT</source>
-        <translation>SAFETY, RECHTS</translation>
-    </message>
-    <message>
         <source>Imported log</source>
         <translation>Importiertes Log</translation>
     </message>
@@ -3357,14 +3477,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>partly checked</source>
         <translation>teils geprüft</translation>
-    </message>
-    <message>
-        <source>%1 is the leader of term %2.</source>
-        <translation>%1 ist Leader von Term %2.</translation>
-    </message>
-    <message>
-        <source>Click to ask why.</source>
-        <translation>Klicken Sie, um nach dem Grund zu fragen.</translation>
     </message>
     <message>
         <source>Your Raft runs in the Lab, in virtual time from seed %1. Only what it reveals is shown.</source>
@@ -3542,6 +3654,10 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Leave presenter mode first.</source>
         <translation>Verlassen Sie zuerst den Präsentationsmodus.</translation>
+    </message>
+    <message>
+        <source>Close the comparison first.</source>
+        <translation>Schließen Sie zuerst den Vergleich.</translation>
     </message>
 </context>
 <context>
@@ -3771,10 +3887,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Wiederholen</translation>
     </message>
     <message>
-        <source>&amp;Time</source>
-        <translation>&amp;Zeit</translation>
-    </message>
-    <message>
         <source>Fork here</source>
         <translation>Hier abzweigen</translation>
     </message>
@@ -3937,10 +4049,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Copies the disks of all nodes to a directory that you can open later.</source>
         <translation>Kopiert die Festplatten aller Knoten in einen Ordner, den Sie später öffnen können.</translation>
-    </message>
-    <message>
-        <source>The Lab&apos;s disks are simulated and cannot be saved. Record the run instead.</source>
-        <translation>Die simulierten Festplatten des Labors lassen sich nicht speichern. Zeichnen Sie stattdessen den Lauf auf.</translation>
     </message>
     <message>
         <source>Record to file…</source>
@@ -4885,10 +4993,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Analysieren</translation>
     </message>
     <message>
-        <source>Shows the events, the inspector, charts and the space-time diagram.</source>
-        <translation>Zeigt Ereignisse, Inspektor, Diagramme und das Raumzeit-Diagramm.</translation>
-    </message>
-    <message>
         <source>Before you continue, restart and reconnect all nodes, including the wiped ones.</source>
         <translation>Zuvor alle Knoten neu starten und verbinden, auch die mit gelöschter Platte.</translation>
     </message>
@@ -4910,10 +5014,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Öffnen…</translation>
     </message>
     <message>
-        <source>Opens recordings, other programs&apos; logs, a lesson, an exercise or a submission.</source>
-        <translation>Öffnet Aufzeichnungen, Logs fremder Programme, eine Lektion, eine Übung oder eine Abgabe.</translation>
-    </message>
-    <message>
         <source>Choose another run…</source>
         <translation>Anderen Lauf wählen…</translation>
     </message>
@@ -4924,10 +5024,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>No imported log is open.</source>
         <translation>Es ist kein importiertes Log geöffnet.</translation>
-    </message>
-    <message>
-        <source>Another program&apos;s disks cannot be saved. Record the run instead.</source>
-        <translation>Die Platten eines fremden Programms lassen sich nicht speichern. Zeichnen Sie stattdessen den Lauf auf.</translation>
     </message>
     <message>
         <source>Wait until the recording has been read.</source>
@@ -5111,6 +5207,114 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>The running node with the most up-to-date log becomes the leader. Committed entries that are missing from its log are lost permanently. Nodes that are down, or that hold such entries, lose their disks.</source>
         <translation>Der laufende Knoten mit dem aktuellsten Log wird Leader. Committete Einträge, die dort fehlen, gehen endgültig verloren. Knoten, die ausgefallen sind oder solche Einträge haben, verlieren ihre Festplatte.</translation>
     </message>
+    <message>
+        <source>Opens a saved run, recordings, other programs&apos; logs, a lesson, an exercise or a submission.</source>
+        <translation>Öffnet einen gespeicherten Lauf, Aufzeichnungen, Logs fremder Programme, eine Lektion, eine Übung oder eine Abgabe.</translation>
+    </message>
+    <message>
+        <source>The Lab&apos;s disks are simulated and cannot be saved. Save the run instead.</source>
+        <translation>Die simulierten Festplatten des Labors lassen sich nicht speichern. Speichern Sie stattdessen den Lauf.</translation>
+    </message>
+    <message>
+        <source>Another program&apos;s disks cannot be saved. Save the run instead.</source>
+        <translation>Die Platten eines fremden Programms lassen sich nicht speichern. Speichern Sie stattdessen den Lauf.</translation>
+    </message>
+    <message>
+        <source>Speed</source>
+        <translation>Tempo</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>Mitglieder</translation>
+    </message>
+    <message>
+        <source>&amp;File</source>
+        <translation>&amp;Datei</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
+    </message>
+    <message>
+        <source>Saves the run with its branches and bookmarks, so that you can continue it.</source>
+        <translation>Speichert den Lauf mit seinen Zweigen und Lesezeichen, damit Sie ihn fortsetzen können.</translation>
+    </message>
+    <message>
+        <source>Save as…</source>
+        <translation>Speichern unter…</translation>
+    </message>
+    <message>
+        <source>Saves the run under a new name.</source>
+        <translation>Speichert den Lauf unter einem neuen Namen.</translation>
+    </message>
+    <message>
+        <source>Open recent</source>
+        <translation>Zuletzt geöffnet</translation>
+    </message>
+    <message>
+        <source>Clear recent files</source>
+        <translation>Liste der letzten Dateien leeren</translation>
+    </message>
+    <message>
+        <source>Read through the log</source>
+        <translation>Über das Log lesen</translation>
+    </message>
+    <message>
+        <source>Reads the last key written. The read is committed like an entry.</source>
+        <translation>Liest den zuletzt geschriebenen Schlüssel. Die Leseanfrage wird wie ein Eintrag committet.</translation>
+    </message>
+    <message>
+        <source>ReadIndex read</source>
+        <translation>Mit ReadIndex lesen</translation>
+    </message>
+    <message>
+        <source>Reads the last key written, after a majority has confirmed the leader.</source>
+        <translation>Liest den zuletzt geschriebenen Schlüssel, nachdem eine Mehrheit den Leader bestätigt hat.</translation>
+    </message>
+    <message>
+        <source>Lease read</source>
+        <translation>Mit Lease lesen</translation>
+    </message>
+    <message>
+        <source>Reads the last key written. A leader with a lease replies at once.</source>
+        <translation>Liest den zuletzt geschriebenen Schlüssel. Ein Leader mit Lease antwortet sofort.</translation>
+    </message>
+    <message>
+        <source>Local read</source>
+        <translation>Lokal lesen</translation>
+    </message>
+    <message>
+        <source>Reads the last key written from one node, so the value may be stale.</source>
+        <translation>Liest den zuletzt geschriebenen Schlüssel von einem einzelnen Knoten. Der Wert kann daher veraltet sein.</translation>
+    </message>
+    <message>
+        <source>Read</source>
+        <translation>Lesen</translation>
+    </message>
+    <message>
+        <source>Reads this key. The reply appears in the Clients panel.</source>
+        <translation>Liest diesen Schlüssel. Die Antwort erscheint im Bereich „Clients“.</translation>
+    </message>
+    <message>
+        <source>Branches</source>
+        <translation>Zweige</translation>
+    </message>
+    <message>
+        <source>Bookmarks</source>
+        <translation>Lesezeichen</translation>
+    </message>
+    <message>
+        <source>Shows the space-time diagram, charts and the clients&apos; history.</source>
+        <translation>Zeigt das Raumzeit-Diagramm, Diagramme und die Historie der Clients.</translation>
+    </message>
+    <message>
+        <source>Manual</source>
+        <translation>Handbuch</translation>
+    </message>
+    <message>
+        <source>Opens the guides and the reference, which are in English.</source>
+        <translation>Öffnet die Anleitungen und die Referenz. Sie sind auf Englisch.</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -5201,6 +5405,22 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Choose a recording, a log, a lesson, an exercise or a submission.</source>
         <translation>Wählen Sie eine Aufzeichnung, ein Log, eine Lektion, eine Übung oder eine Abgabe.</translation>
+    </message>
+    <message>
+        <source>The run was not saved.</source>
+        <translation>Der Lauf wurde nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>It is still open. Use File › Save as… to choose another place.</source>
+        <translation>Er ist noch geöffnet. Wählen Sie mit Datei › Speichern unter… einen anderen Ort.</translation>
+    </message>
+    <message>
+        <source>This saved run cannot be opened.</source>
+        <translation>Dieser gespeicherte Lauf lässt sich nicht öffnen.</translation>
+    </message>
+    <message>
+        <source>Choose another file.</source>
+        <translation>Wählen Sie eine andere Datei.</translation>
     </message>
 </context>
 <context>
@@ -5808,14 +6028,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Gelöst bei %1.</translation>
     </message>
     <message>
-        <source>The run is too long for this exercise. Undo a move, or start over.</source>
-        <translation>Der Lauf ist zu lang für diese Übung. Nehmen Sie einen Zug zurück oder beginnen Sie neu.</translation>
-    </message>
-    <message>
-        <source>A part that must hold the whole time has failed. Undo a move, or start over.</source>
-        <translation>Ein Teilziel, das durchgehend gelten muss, ist verletzt. Nehmen Sie einen Zug zurück oder beginnen Sie neu.</translation>
-    </message>
-    <message>
         <source>a link holds at most %1 characters, %2 events and one hour of cluster time</source>
         <translation>ein Link fasst höchstens %1 Zeichen, %2 Ereignisse und eine Stunde Cluster-Zeit</translation>
     </message>
@@ -6006,6 +6218,22 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>More below</source>
         <translation>Unten geht es weiter</translation>
+    </message>
+    <message>
+        <source>Also try:</source>
+        <translation>Auch sehenswert:</translation>
+    </message>
+    <message>
+        <source>Answer the lesson&apos;s question first, so that Why does not give it away.</source>
+        <translation>Beantworten Sie zuerst die Frage der Lektion, damit „Warum“ die Lösung nicht verrät.</translation>
+    </message>
+    <message>
+        <source>This command applies to no node right now.</source>
+        <translation>Dieser Befehl passt gerade zu keinem Knoten.</translation>
+    </message>
+    <message>
+        <source>Manual</source>
+        <translation>Handbuch</translation>
     </message>
 </context>
 <context>
@@ -8431,14 +8659,6 @@ Exit-Code: 0 = beantwortet, 2 = ungültige Argumente, 3 = die Aufzeichnung ist n
         <translation>Die gefährlichen Grenzfälle von Raft auf Ihren eigenen Knoten nachstellen.</translation>
     </message>
     <message>
-        <source>Without a program, it examines the MIT 6.5840 (6.824) lab in this directory. A program must speak Maelstrom&apos;s protocol.
-The code runs with your rights and without a sandbox. Passing proves nothing beyond these items.
-Exit code: 0 = nothing failed, 1 = an item failed, 2 = invalid arguments, 3 = nothing could be staged, or the program could not run.</source>
-        <translation>Ohne Programm wird das Lab aus MIT 6.5840 (6.824) in diesem Verzeichnis geprüft. Ein Programm muss das Protokoll von Maelstrom sprechen.
-Der Code läuft mit Ihren Rechten und ohne Sandbox. Das Bestehen beweist nichts über diese Prüffälle hinaus.
-Exit-Code: 0 = kein Fehlschlag, 1 = ein Prüffall ist fehlgeschlagen, 2 = ungültige Argumente, 3 = nichts ließ sich nachstellen, oder das Programm ließ sich nicht ausführen.</translation>
-    </message>
-    <message>
         <source>Not staged: %1</source>
         <translation>Nicht nachgestellt: %1</translation>
     </message>
@@ -8522,6 +8742,18 @@ Exit-Code: 0 = kein Fehlschlag, 1 = ein Prüffall ist fehlgeschlagen, 2 = ungül
     <message>
         <source>Stop after this much cluster time, or sooner if nothing is left to happen.</source>
         <translation>Nach dieser Clusterzeit beenden, oder früher, wenn nichts mehr geschehen kann.</translation>
+    </message>
+    <message>
+        <source>There is no grade, because Raftarium could not examine %1 of %2 items.</source>
+        <translation>Es gibt keine Bewertung, weil Raftarium %1 von %2 Prüffällen nicht prüfen konnte.</translation>
+    </message>
+    <message>
+        <source>Without a program, it examines the MIT 6.5840 (6.824) lab in this directory. A program must speak Maelstrom&apos;s protocol.
+The code runs with your rights and without a sandbox. Passing proves nothing beyond these items.
+Exit code: 0 = nothing failed, 1 = an item failed, 2 = invalid arguments, 3 = nothing could be staged, the program could not run, or Raftarium could not examine an item.</source>
+        <translation>Ohne Programm wird das Lab aus MIT 6.5840 (6.824) in diesem Verzeichnis geprüft. Ein Programm muss das Protokoll von Maelstrom sprechen.
+Der Code läuft mit Ihren Rechten und ohne Sandbox. Das Bestehen beweist nichts über diese Prüffälle hinaus.
+Exit-Code: 0 = nichts ist fehlgeschlagen, 1 = ein Prüffall ist fehlgeschlagen, 2 = ungültige Argumente, 3 = nichts ließ sich nachstellen, das Programm lief nicht, oder Raftarium konnte einen Prüffall nicht prüfen.</translation>
     </message>
 </context>
 <context>
@@ -8728,6 +8960,14 @@ Exit-Code: 0 = geschrieben, 2 = ungültige Argumente oder Dateien, 3 = Seite nic
     <message>
         <source>practice tells students whether an answer is right, and homework does not. With auto, the built-in course and its exercises are practice, and your own are homework.</source>
         <translation>Mit practice erfahren Studierende, ob eine Antwort richtig ist, mit homework nicht. Bei auto gilt practice für den mitgelieferten Kurs und seine Übungen und homework für Ihre eigenen.</translation>
+    </message>
+    <message>
+        <source>Link to Raftarium&apos;s manual at this web address.</source>
+        <translation>Auf das Handbuch von Raftarium unter dieser Webadresse verlinken.</translation>
+    </message>
+    <message>
+        <source>--manual needs a web address that begins with https:// or http://</source>
+        <translation>--manual braucht eine Webadresse, die mit https:// oder http:// beginnt</translation>
     </message>
 </context>
 <context>
@@ -9174,6 +9414,38 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     </message>
 </context>
 <context>
+    <name>raft::course</name>
+    <message>
+        <source>“%1” has failed for good.</source>
+        <comment>a part of a goal</comment>
+        <translation>„%1“ ist endgültig verfehlt.</translation>
+    </message>
+    <message>
+        <source>The goal needs an entry from term %1, and no node has one any more.</source>
+        <translation>Das Ziel braucht einen Eintrag aus Term %1, doch kein Knoten hat noch einen.</translation>
+    </message>
+    <message>
+        <source>The goal needs %1, and this exercise does not let you start it.</source>
+        <translation>Das Ziel braucht %1, doch diese Übung erlaubt keinen Neustart.</translation>
+    </message>
+    <message>
+        <source>No moves are left, and waiting will not reach the goal.</source>
+        <translation>Es sind keine Züge mehr übrig, und Warten führt nicht zum Ziel.</translation>
+    </message>
+    <message>
+        <source>The run is too long for this exercise.</source>
+        <translation>Der Lauf ist zu lang für diese Übung.</translation>
+    </message>
+    <message>
+        <source>This attempt can no longer succeed. %1 Undo a move, or start over.</source>
+        <translation>Dieser Versuch kann nicht mehr gelingen. %1 Nehmen Sie einen Zug zurück oder beginnen Sie neu.</translation>
+    </message>
+    <message>
+        <source>This attempt can no longer succeed. %1 Rewind, or start over.</source>
+        <translation>Dieser Versuch kann nicht mehr gelingen. %1 Spulen Sie zurück oder beginnen Sie neu.</translation>
+    </message>
+</context>
+<context>
     <name>raft::exam::ExamText</name>
     <message>
         <source>%1 has no scenario files</source>
@@ -9297,6 +9569,10 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>A message has unknown fields or impossible values: %1</source>
         <translation>Eine Nachricht hat unbekannte Felder oder unmögliche Werte: %1</translation>
+    </message>
+    <message>
+        <source>It needs leaderCommit, which Raftarium cannot find.</source>
+        <translation>Der Prüffall braucht leaderCommit, und Raftarium findet dieses Feld nicht.</translation>
     </message>
 </context>
 <context>
@@ -10714,6 +10990,18 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <source>%1: too few lines were understood (%2 of %3). A line should give a node&apos;s number and what happened, such as “S1 becomes leader in term 3”. For other wording, or for names such as “node-a”, add a pattern such as “leader: [{node}]*became leader*{term}”.</source>
         <translation>%1: zu wenige Zeilen erkannt (%2 von %3). Eine Zeile sollte die Nummer des Knotens und das Ereignis nennen, etwa „S1 becomes leader in term 3“. Ergänzen Sie für anderen Wortlaut oder für Namen wie „node-a“ ein Muster, etwa „leader: [{node}]*became leader*{term}“.</translation>
     </message>
+    <message>
+        <source>This is a saved run. Only the branch that was shown when it was saved is read.</source>
+        <translation>Dies ist ein gespeicherter Lauf. Gelesen wird nur der Zweig, der beim Speichern angezeigt wurde.</translation>
+    </message>
+    <message>
+        <source>Another program is using the file</source>
+        <translation>Ein anderes Programm verwendet die Datei</translation>
+    </message>
+    <message>
+        <source>The name has a character that this system does not allow</source>
+        <translation>Der Name enthält ein Zeichen, das dieses System nicht erlaubt</translation>
+    </message>
 </context>
 <context>
     <name>raft::outside::OutsideText</name>
@@ -10966,10 +11254,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>Virtuelle Zeit braucht ein installiertes Go, keines, das Go selbst heruntergeladen hat. Deshalb läuft dies in Echtzeit.</translation>
     </message>
     <message>
-        <source>Virtual time does not fit this Go (%1), so this runs in real time.</source>
-        <translation>Virtuelle Zeit passt nicht zu diesem Go (%1), deshalb läuft dies in Echtzeit.</translation>
-    </message>
-    <message>
         <source>Virtual time does not fit this lab (%1), so this runs in real time.</source>
         <translation>Virtuelle Zeit passt nicht zu diesem Lab (%1), deshalb läuft dies in Echtzeit.</translation>
     </message>
@@ -11012,6 +11296,26 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>The tests know no option %1. If it is Raftarium&apos;s, put it before the --.</source>
         <translation>Die Tests kennen keine Option %1. Eine Option von Raftarium gehört vor das --.</translation>
+    </message>
+    <message>
+        <source>Raftarium&apos;s own code failed at %1: %2. This says nothing about your Raft. Please report it.</source>
+        <translation>In Raftariums eigenem Code ist bei %1 ein Fehler aufgetreten: %2. Das sagt nichts über Ihr Raft aus. Bitte melden Sie den Fehler.</translation>
+    </message>
+    <message>
+        <source>On Windows, Raftarium cannot start other programs, so run this command in WSL (the Windows Subsystem for Linux).</source>
+        <translation>Unter Windows kann Raftarium keine anderen Programme starten; verwenden Sie für diesen Befehl WSL (das Windows-Subsystem für Linux).</translation>
+    </message>
+    <message>
+        <source>No field of your AppendEntries follows the leader&apos;s commit index, so Raftarium skips the checks that need leaderCommit.</source>
+        <translation>Kein Feld Ihres AppendEntries folgt dem Commit-Index des Leaders, daher überspringt Raftarium die Prüfungen, die leaderCommit brauchen.</translation>
+    </message>
+    <message>
+        <source>Virtual time does not fit this Go (%1), so this runs in real time. It has been run with Go %2 to %3. Its support for %4 was written from Go&apos;s sources, and has not been run.</source>
+        <translation>Die virtuelle Zeit passt nicht zu diesem Go (%1), daher läuft dies in Echtzeit. Erprobt ist sie mit Go %2 bis %3. Die Unterstützung für %4 ist nach den Quellen von Go geschrieben und nicht erprobt.</translation>
+    </message>
+    <message>
+        <source>Every fork from %1 s on failed too.</source>
+        <translation>Auch jede Abzweigung ab %1 s schlug fehl.</translation>
     </message>
 </context>
 <context>
@@ -11356,6 +11660,58 @@ Raft stammt von Diego Ongaro und John Ousterhout: „In Search of an Understanda
     <message>
         <source>“%1” is already assigned to “%2”.</source>
         <translation>„%1“ ist bereits „%2“ zugewiesen.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ActiveFaults</name>
+    <message>
+        <source>There is no cluster yet. Press Ctrl+N to start one.</source>
+        <translation>Noch kein Cluster. Strg+N startet einen.</translation>
+    </message>
+    <message>
+        <source>Unknown. This run does not record its faults.</source>
+        <translation>Unbekannt. Dieser Lauf zeichnet keine Störungen auf.</translation>
+    </message>
+    <message>
+        <source>None. Cut a link above, or press L to kill the leader.</source>
+        <translation>Keine. Oben lässt sich eine Verbindung trennen, und L lässt den Leader abstürzen.</translation>
+    </message>
+    <message>
+        <source>There are no active faults.</source>
+        <translation>Es gibt keine aktiven Störungen.</translation>
+    </message>
+    <message>
+        <source>None. To inject faults into a recording, fork it with Ctrl+B.</source>
+        <translation>Keine. Zweigen Sie mit Strg+B von der Aufzeichnung ab, um Störungen auszulösen.</translation>
+    </message>
+    <message>
+        <source>ACTIVE FAULTS</source>
+        <translation>AKTIVE STÖRUNGEN</translation>
+    </message>
+    <message>
+        <source>%1
+Click to restart it.</source>
+        <translation>%1
+Zum Neustarten klicken.</translation>
+    </message>
+    <message>
+        <source>Restart: %1</source>
+        <translation>Neu starten: %1</translation>
+    </message>
+    <message>
+        <source>%1 (until %2)</source>
+        <comment>a fault, the time at which it ends</comment>
+        <translation>%1 (bis %2)</translation>
+    </message>
+    <message>
+        <source>%1
+Click to heal it.</source>
+        <translation>%1
+Ein Klick behebt es.</translation>
+    </message>
+    <message>
+        <source>Heal: %1</source>
+        <translation>Beheben: %1</translation>
     </message>
 </context>
 <context>
@@ -11854,14 +12210,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     <message>
         <source>Send</source>
         <translation>Senden</translation>
-    </message>
-    <message>
-        <source>History</source>
-        <translation>Historie</translation>
-    </message>
-    <message>
-        <source>Show the requests of all clients on a time axis, and whether they are linearizable</source>
-        <translation>Zeigt die Anfragen aller Clients auf einer Zeitachse und ob sie linearisierbar sind</translation>
     </message>
     <message>
         <source>Retry</source>
@@ -12827,26 +13175,12 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <translation>Duplikate</translation>
     </message>
     <message>
-        <source>%1
-Click to heal it.</source>
-        <translation>%1
-Ein Klick behebt es.</translation>
-    </message>
-    <message>
-        <source>Heal: %1</source>
-        <translation>Beheben: %1</translation>
-    </message>
-    <message>
         <source>NETWORK</source>
         <translation>NETZ</translation>
     </message>
     <message>
         <source>LINKS  from ↓ to →</source>
         <translation>VERBINDUNGEN  von ↓ nach →</translation>
-    </message>
-    <message>
-        <source>TRY THIS</source>
-        <translation>AUSPROBIEREN</translation>
     </message>
     <message>
         <source>unknown</source>
@@ -12861,63 +13195,8 @@ Ein Klick behebt es.</translation>
         <translation>Pakete: %1 gesendet + %2 dupliziert = %3 zugestellt + %4 verloren + %5 unterwegs</translation>
     </message>
     <message>
-        <source>None. To inject faults into a recording, fork it with Ctrl+B.</source>
-        <translation>Keine. Zweigen Sie mit Strg+B von der Aufzeichnung ab, um Störungen auszulösen.</translation>
-    </message>
-    <message>
-        <source>There is no cluster yet. Press Ctrl+N to start one.</source>
-        <translation>Noch kein Cluster. Strg+N startet einen.</translation>
-    </message>
-    <message>
-        <source>%1 (until %2)</source>
-        <comment>a fault, the time at which it ends</comment>
-        <translation>%1 (bis %2)</translation>
-    </message>
-    <message>
-        <source>%1
-Click to restart it.</source>
-        <translation>%1
-Zum Neustarten klicken.</translation>
-    </message>
-    <message>
-        <source>Restart: %1</source>
-        <translation>Neu starten: %1</translation>
-    </message>
-    <message>
-        <source>Press Ctrl+E to open a lesson.</source>
-        <translation>Strg+E öffnet eine Lektion.</translation>
-    </message>
-    <message>
-        <source>ACTIVE FAULTS</source>
-        <translation>AKTIVE STÖRUNGEN</translation>
-    </message>
-    <message>
         <source>INJECT A FAULT</source>
         <translation>STÖRUNG AUSLÖSEN</translation>
-    </message>
-    <message>
-        <source>Open a lesson</source>
-        <translation>Lektion öffnen</translation>
-    </message>
-    <message>
-        <source>Open a lesson (%1)</source>
-        <translation>Lektion öffnen (%1)</translation>
-    </message>
-    <message>
-        <source>Unknown. This run does not record its faults.</source>
-        <translation>Unbekannt. Dieser Lauf zeichnet keine Störungen auf.</translation>
-    </message>
-    <message>
-        <source>There are no active faults.</source>
-        <translation>Es gibt keine aktiven Störungen.</translation>
-    </message>
-    <message>
-        <source>Not every command is available in this run. Press Ctrl+K to see which are.</source>
-        <translation>In diesem Lauf sind nicht alle Befehle verfügbar. Strg+K zeigt die verfügbaren.</translation>
-    </message>
-    <message>
-        <source>None. Cut a link above, or press L to kill the leader.</source>
-        <translation>Keine. Oben lässt sich eine Verbindung trennen, und L lässt den Leader abstürzen.</translation>
     </message>
 </context>
 <context>
@@ -15748,6 +16027,15 @@ Zum Neustarten klicken.</translation>
         <comment>a majority of both</comment>
         <translation>Eintrag %1 liegt auf %2</translation>
     </message>
+    <message>
+        <source>remains: %1</source>
+        <comment>a fault …; what it is</comment>
+        <translation>bleibt bestehen: %1</translation>
+    </message>
+    <message>
+        <source>the program exits: %1</source>
+        <translation>das Programm beendet sich: %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
@@ -16682,10 +16970,6 @@ Ohne sie: %2</translation>
         <translation>Nur Regeln zeigen, die vom Regelsatz abweichen</translation>
     </message>
     <message>
-        <source>Reset</source>
-        <translation>Zurücksetzen</translation>
-    </message>
-    <message>
         <source>Reset all rules to the rule set</source>
         <translation>Alle Regeln auf den Regelsatz zurücksetzen</translation>
     </message>
@@ -16700,6 +16984,10 @@ Ohne sie: %2</translation>
     <message>
         <source>Play the lesson</source>
         <translation>Lektion abspielen</translation>
+    </message>
+    <message>
+        <source>Reset all rules</source>
+        <translation>Alle Regeln zurücksetzen</translation>
     </message>
 </context>
 <context>
@@ -16832,6 +17120,10 @@ Ohne sie: %2
     <message>
         <source>Completed</source>
         <translation>Abgeschlossen</translation>
+    </message>
+    <message>
+        <source>Chapters</source>
+        <translation>Kapitel</translation>
     </message>
 </context>
 <context>
@@ -17572,14 +17864,6 @@ ab %2</translation>
 <context>
     <name>ui::TransportBar</name>
     <message>
-        <source>election %1–%2 ms · heartbeat %3</source>
-        <translation>Wahl %1–%2 ms · Heartbeat %3</translation>
-    </message>
-    <message>
-        <source>election %1 to %2 · heartbeat %3</source>
-        <translation>Wahl %1 bis %2 · Heartbeat %3</translation>
-    </message>
-    <message>
         <source>%1 of %2 s</source>
         <comment>cluster time in a recording</comment>
         <translation>%1 von %2 s</translation>
@@ -17591,11 +17875,6 @@ ab %2</translation>
     <message>
         <source>%1 s, %2 s behind</source>
         <translation>%1 s, %2 s zurück</translation>
-    </message>
-    <message>
-        <source>%1 · %2</source>
-        <comment>timings, instant</comment>
-        <translation>%1 · %2</translation>
     </message>
     <message>
         <source>event</source>
@@ -17899,11 +18178,6 @@ ab %2</translation>
         <translation>Regel: %1</translation>
     </message>
     <message>
-        <source>%1 · Rule: %2</source>
-        <comment>section of the paper, a link</comment>
-        <translation>%1 · Regel: %2</translation>
-    </message>
-    <message>
         <source>Back</source>
         <translation>Zurück</translation>
     </message>
@@ -17935,6 +18209,10 @@ ab %2</translation>
     <message>
         <source>Play the lesson</source>
         <translation>Lektion abspielen</translation>
+    </message>
+    <message>
+        <source>Answer the lesson&apos;s question first, so that Why does not give it away.</source>
+        <translation>Beantworten Sie zuerst die Frage der Lektion, damit „Warum“ die Lösung nicht verrät.</translation>
     </message>
 </context>
 <context>
@@ -18768,49 +19046,6 @@ ab %2</translation>
     </message>
 </context>
 <context>
-    <name>ui::hints</name>
-    <message>
-        <source>Press L to kill the leader %1, and watch who takes over.</source>
-        <translation>L lässt den Leader %1 abstürzen: Wer übernimmt?</translation>
-    </message>
-    <message>
-        <source>This is a recording. Drag the playhead, or step with the comma and period keys.</source>
-        <translation>Das ist eine Aufzeichnung. Ziehen Sie die Abspielposition oder gehen Sie mit Komma und Punkt schrittweise.</translation>
-    </message>
-    <message>
-        <source>A fault or command broke one of Raft&apos;s assumptions, so this is not a bug. The Events panel shows which.</source>
-        <translation>Kein Bug: Eine Störung oder ein Befehl hat eine Annahme von Raft verletzt. Näheres unter „Ereignisse“.</translation>
-    </message>
-    <message>
-        <source>A property was violated. The red events in the Events panel led to it.</source>
-        <translation>Eine Eigenschaft wurde verletzt. Die roten Zeilen unter „Ereignisse“ zeigen, wie es dazu kam.</translation>
-    </message>
-    <message>
-        <source>Only %1 of %2 nodes are up, and an election needs a majority. Press H to restart the others.</source>
-        <translation>Laufende Knoten: nur %1 von %2. Eine Wahl braucht eine Mehrheit. H startet die anderen neu.</translation>
-    </message>
-    <message>
-        <source>Right-click a node on each side and append an entry. Only a majority can commit. Then press H to heal, and watch the logs.</source>
-        <translation>Hängen Sie per Rechtsklick auf jeder Seite einen Eintrag an. Nur eine Mehrheit kann committen. Heben Sie dann mit H die Partition auf und beobachten Sie die Logs.</translation>
-    </message>
-    <message>
-        <source>There is no leader. The first node whose ring runs out starts an election. Press T to make the selected node time out now.</source>
-        <translation>Es gibt keinen Leader. Wessen Ring zuerst abläuft, der startet eine Wahl. T löst den Timeout des ausgewählten Knotens sofort aus.</translation>
-    </message>
-    <message>
-        <source>Press A to append an entry. It has a dashed outline until the node knows that it is committed.</source>
-        <translation>A hängt einen Eintrag an. Er ist gestrichelt umrandet, bis der Knoten vom Commit weiß.</translation>
-    </message>
-    <message>
-        <source>Drag a line across the picture to partition the cluster.</source>
-        <translation>Ziehen Sie eine Linie durch das Bild, um den Cluster zu partitionieren.</translation>
-    </message>
-    <message>
-        <source>Press H to restart the node. It returns with whatever is on its disk.</source>
-        <translation>H startet den Knoten neu. Er kehrt mit dem zurück, was auf seiner Festplatte steht.</translation>
-    </message>
-</context>
-<context>
     <name>ui::inspector</name>
     <message>
         <source>%1 · term %2</source>
@@ -19413,6 +19648,10 @@ ab %2</translation>
         <comment>a link</comment>
         <translation>gestört</translation>
     </message>
+    <message>
+        <source>It ran the code under the if, else or case at these lines: %1.</source>
+        <translation>Ausgeführt wurde der Code unter dem if, else oder case in diesen Zeilen: %1.</translation>
+    </message>
 </context>
 <context>
     <name>ui::machines</name>
@@ -19449,6 +19688,53 @@ ab %2</translation>
         <source>%1 have applied up to index %2, and their states are equal.</source>
         <comment>nodes, index</comment>
         <translation>%1 haben das Log bis Index %2 angewendet, ihre Zustände sind gleich.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::manual::ManualWindow</name>
+    <message>
+        <source>Cannot open %1. Copy the address into your browser.</source>
+        <translation>%1 lässt sich nicht öffnen. Kopieren Sie die Adresse in Ihren Browser.</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Zurück</translation>
+    </message>
+    <message>
+        <source>Forward</source>
+        <translation>Vorwärts</translation>
+    </message>
+    <message>
+        <source>Contents</source>
+        <translation>Inhalt</translation>
+    </message>
+    <message>
+        <source>Previous match</source>
+        <translation>Vorheriger Treffer</translation>
+    </message>
+    <message>
+        <source>Next match</source>
+        <translation>Nächster Treffer</translation>
+    </message>
+    <message>
+        <source>Find in page</source>
+        <translation>Auf der Seite suchen</translation>
+    </message>
+    <message>
+        <source>Sections of this page</source>
+        <translation>Abschnitte dieser Seite</translation>
+    </message>
+    <message>
+        <source>Manual</source>
+        <translation>Handbuch</translation>
+    </message>
+    <message>
+        <source>The manual is available only in English.</source>
+        <translation>Das Handbuch gibt es nur auf Englisch.</translation>
+    </message>
+    <message>
+        <source>No matches</source>
+        <translation>Keine Treffer</translation>
     </message>
 </context>
 <context>
@@ -20544,10 +20830,6 @@ ab %2</translation>
         <translation>eigene Timer</translation>
     </message>
     <message>
-        <source>Rules: %1</source>
-        <translation>Regeln: %1</translation>
-    </message>
-    <message>
         <source>own rules or timers</source>
         <translation>eigene Regeln oder Timer</translation>
     </message>
@@ -20780,6 +21062,10 @@ ab %2</translation>
     <message>
         <source>End the lesson</source>
         <translation>Lektion beenden</translation>
+    </message>
+    <message>
+        <source>Also try:</source>
+        <translation>Auch sehenswert:</translation>
     </message>
 </context>
 <context>
@@ -21059,10 +21345,6 @@ ab %2</translation>
     <message>
         <source>It stopped at %1.</source>
         <translation>Er fiel bei %1 aus.</translation>
-    </message>
-    <message>
-        <source>%1 is in term %2.</source>
-        <translation>%1 ist in Term %2.</translation>
     </message>
     <message>
         <source>Why is there no leader?</source>
@@ -22510,10 +22792,6 @@ ab %2</translation>
         <translation>%1 sendete Eintrag %2 mit CommandValid false auf applyCh.</translation>
     </message>
     <message>
-        <source>The persister of %1 was empty at the restart.</source>
-        <translation>Der Persister von %1 war beim Neustart leer.</translation>
-    </message>
-    <message>
         <source>%1 sent a snapshot of %2 with index %3 on applyCh.</source>
         <translation>%1 sendete einen Snapshot (%2) mit Index %3 auf applyCh.</translation>
     </message>
@@ -22617,10 +22895,6 @@ ab %2</translation>
     <message>
         <source>A rule was broken.</source>
         <translation>Eine Regel wurde verletzt.</translation>
-    </message>
-    <message>
-        <source>No known cause fits. This is what did happen:</source>
-        <translation>Keine bekannte Ursache passt. Folgendes ist geschehen:</translation>
     </message>
     <message>
         <source>a function that locks is called with the lock held. Go&apos;s mutexes are not reentrant.</source>
@@ -22847,20 +23121,12 @@ ab %2</translation>
         <translation>Mehrere Goroutinen senden auf applyCh, oder lastApplied wird falsch aktualisiert (Abbildung 2, Alle Server).</translation>
     </message>
     <message>
-        <source>Start() applies or commits the entry at once. It must wait for a majority (Figure 2, Leaders).</source>
-        <translation>Start() wendet den Eintrag sofort an oder committet ihn sofort. Zuvor muss ihn eine Mehrheit haben (Abbildung 2, Leader).</translation>
-    </message>
-    <message>
         <source>commitIndex passes the end of the log: it is not limited to the last new entry, or accepted entries were not stored (Figure 2, AppendEntries).</source>
         <translation>commitIndex läuft über das Ende des Logs hinaus: Er wird nicht auf den letzten neuen Eintrag begrenzt, oder angenommene Einträge wurden nicht gespeichert (Abbildung 2, AppendEntries).</translation>
     </message>
     <message>
         <source>the leader miscounts replicas, or sets matchIndex beyond what a reply confirmed (Figure 2, Leaders).</source>
         <translation>Der Leader zählt die Replikate falsch oder setzt matchIndex höher, als eine Antwort bestätigt hat (Abbildung 2, Leader).</translation>
-    </message>
-    <message>
-        <source>the follower uses leaderCommit before it has checked and updated its log (Figure 2, AppendEntries).</source>
-        <translation>Der Follower verwendet leaderCommit, bevor er sein Log geprüft und aktualisiert hat (Abbildung 2, AppendEntries).</translation>
     </message>
     <message>
         <source>the follower commits beyond the last new entry of the request (Figure 2, AppendEntries rule 5).</source>
@@ -22887,10 +23153,6 @@ ab %2</translation>
         <translation>Der Leader sendet kein InstallSnapshot, wenn er die Einträge verworfen hat, die ein Follower braucht.</translation>
     </message>
     <message>
-        <source>the follower does not adopt the snapshot&apos;s last index and term (Figure 13).</source>
-        <translation>Der Follower übernimmt den letzten Index und Term des Snapshots nicht (Abbildung 13).</translation>
-    </message>
-    <message>
         <source>nextIndex is not moved past the snapshot after InstallSnapshot.</source>
         <translation>nextIndex wird nach InstallSnapshot nicht hinter den Snapshot gesetzt.</translation>
     </message>
@@ -22911,20 +23173,8 @@ ab %2</translation>
         <translation>Es wird ein Eintrag gelesen, der für einen Snapshot verworfen wurde. Vergleichen Sie jeden Index zuerst mit dem des Snapshots.</translation>
     </message>
     <message>
-        <source>persist() saves no snapshot, which deletes the saved one.</source>
-        <translation>persist() speichert keinen Snapshot und löscht damit den gespeicherten.</translation>
-    </message>
-    <message>
-        <source>the bytes of a snapshot are missing, or do not belong to its index (Figure 13).</source>
-        <translation>Die Bytes eines Snapshots fehlen oder gehören nicht zu seinem Index (Abbildung 13).</translation>
-    </message>
-    <message>
         <source>lastApplied or commitIndex does not begin at the snapshot&apos;s index after a restart.</source>
         <translation>lastApplied oder commitIndex beginnt nach einem Neustart nicht beim Index des Snapshots.</translation>
-    </message>
-    <message>
-        <source>No known cause fits.</source>
-        <translation>Keine bekannte Ursache passt.</translation>
     </message>
     <message>
         <source>Start() does not give the new entry currentTerm (Figure 2, Leaders).</source>
@@ -23863,10 +24113,6 @@ ab %2</translation>
         <translation>Laut seinem RequestVote endet das Log von %1 bei Index %2 (Term %3).</translation>
     </message>
     <message>
-        <source>%1 had neither led term %2 nor been sent an entry of it.</source>
-        <translation>%1 war weder Leader von Term %2 gewesen, noch war ihm ein Eintrag daraus gesendet worden.</translation>
-    </message>
-    <message>
         <source>In term %3, %1 did not ask %2 for its vote within %4.</source>
         <translation>In Term %3 bat %1 nicht innerhalb von %4 um die Stimme von %2.</translation>
     </message>
@@ -23917,10 +24163,6 @@ ab %2</translation>
     <message>
         <source>%1 sent a request as the leader of term %2.</source>
         <translation>%1 sendete als Leader von Term %2 eine Anfrage.</translation>
-    </message>
-    <message>
-        <source>%3 later, %1 still acted as the leader of term %2.</source>
-        <translation>%3 später handelte %1 noch als Leader von Term %2.</translation>
     </message>
     <message>
         <source>%1 started an election only %2 after a request of the leader %3 had reached it.</source>
@@ -24015,14 +24257,6 @@ ab %2</translation>
         <translation>%3 später sendete %1 noch immer leaderCommit %2.</translation>
     </message>
     <message>
-        <source>%1 got a request with leaderCommit %2.</source>
-        <translation>%1 bekam eine Anfrage mit leaderCommit %2.</translation>
-    </message>
-    <message>
-        <source>The highest leaderCommit that had reached %1 was %2.</source>
-        <translation>Der höchste leaderCommit, der %1 erreicht hatte, war %2.</translation>
-    </message>
-    <message>
         <source>%1 took %2 in Start(), and returned index %3.</source>
         <translation>%1 nahm %2 in Start() an und gab Index %3 zurück.</translation>
     </message>
@@ -24039,22 +24273,6 @@ ab %2</translation>
         <translation>%1 startete neu.</translation>
     </message>
     <message>
-        <source>After the restart, %1 did not read its persister.</source>
-        <translation>Nach dem Neustart las %1 seinen Persister nicht.</translation>
-    </message>
-    <message>
-        <source>The longest list that %1 read back had length %2.</source>
-        <translation>Die längste Liste, die %1 zurücklas, hatte die Länge %2.</translation>
-    </message>
-    <message>
-        <source>%1 read back these values, with the length of each list in brackets: %2.</source>
-        <translation>%1 las diese Werte zurück, mit der Länge jeder Liste in Klammern: %2.</translation>
-    </message>
-    <message>
-        <source>The number %2 is not among the values that %1 read back.</source>
-        <translation>Die Zahl %2 ist nicht unter den Werten, die %1 zurücklas.</translation>
-    </message>
-    <message>
         <source>%1 restarted with a snapshot of %2.</source>
         <translation>%1 startete mit einem Snapshot von %2 neu.</translation>
     </message>
@@ -24065,10 +24283,6 @@ ab %2</translation>
     <message>
         <source>%1 saved a Raft state of %2.</source>
         <translation>%1 speicherte einen Raft-Zustand von %2.</translation>
-    </message>
-    <message>
-        <source>%1 saved its state with a snapshot of %2.</source>
-        <translation>%1 speicherte seinen Zustand mit einem Snapshot von %2.</translation>
     </message>
     <message>
         <source>%1 saved its state without a snapshot.</source>
@@ -24099,16 +24313,8 @@ ab %2</translation>
         <translation>Kurz vor seinem Ende kam der Test %1 lang nicht zum Laufen.</translation>
     </message>
     <message>
-        <source>%1 committed entry %2 as a follower, beyond leaderCommit. Figure 2, AppendEntries rule 5: commitIndex becomes the smaller of leaderCommit and the index of the last new entry.</source>
-        <translation>%1 hat Eintrag %2 als Follower über leaderCommit hinaus committet. Abbildung 2, AppendEntries-Regel 5: commitIndex wird das Minimum aus leaderCommit und dem Index des letzten neuen Eintrags.</translation>
-    </message>
-    <message>
         <source>the follower keeps an entry that conflicts with a new one. Check the last entry of its log too (Figure 2, AppendEntries rule 3).</source>
         <translation>Der Follower behält einen Eintrag, der einem neuen widerspricht. Auch der letzte Eintrag seines Logs muss geprüft werden (Abbildung 2, AppendEntries-Regel 3).</translation>
-    </message>
-    <message>
-        <source>a voter that denies its vote does not adopt the candidate&apos;s higher term. Compare the terms first (Figure 2, All Servers).</source>
-        <translation>Ein Knoten, der seine Stimme verweigert, übernimmt den höheren Term des Kandidaten nicht. Die Terms müssen zuerst verglichen werden (Abbildung 2, Alle Server).</translation>
     </message>
     <message>
         <source>Also found: %1</source>
@@ -24153,10 +24359,6 @@ ab %2</translation>
     <message>
         <source>A Get of key %1 returned %2 more often than it was appended.</source>
         <translation>Ein Get des Schlüssels %1 lieferte %2 öfter, als es angehängt wurde.</translation>
-    </message>
-    <message>
-        <source>The tester found %1 more than once in one value.</source>
-        <translation>Der Tester fand %1 mehrmals in einem Wert.</translation>
     </message>
     <message>
         <source>A Get of key %1 does not show the write of %2, which had returned before the Get began.</source>
@@ -24207,16 +24409,8 @@ ab %2</translation>
         <translation>Dieser Schreibzugriff steht bei Index %2, den %1 seit seinem Start nicht auf applyCh erhalten hatte.</translation>
     </message>
     <message>
-        <source>Raft itself behaved correctly, as far as this run shows: it violated no safety property.</source>
-        <translation>Raft selbst verhielt sich korrekt, soweit dieser Lauf es zeigt: Es verletzte keine Sicherheitseigenschaft.</translation>
-    </message>
-    <message>
         <source>the entries of a request do not fit its prevLogIndex or its term. Take them from nextIndex on, and copy them while you hold the lock (Figure 2, AppendEntries).</source>
         <translation>Die Einträge einer Anfrage passen nicht zu ihrem prevLogIndex oder ihrem Term. Sie müssen bei nextIndex beginnen und unter der Sperre kopiert werden (Abbildung 2, AppendEntries).</translation>
-    </message>
-    <message>
-        <source>AppendEntries from the leader does not reset the election timer. It must do so even if the logs do not match (Figure 2, Followers).</source>
-        <translation>AppendEntries vom Leader setzt den Wahl-Timer nicht zurück. Das muss auch geschehen, wenn die Logs nicht übereinstimmen (Abbildung 2, Follower).</translation>
     </message>
     <message>
         <source>persist() does not save this variable, or Make does not restore it (Figure 2, State).</source>
@@ -24391,28 +24585,12 @@ ab %2</translation>
         <translation>%1 stürzte mit einem Snapshot von %2 im Persister ab. Sein Log begann nach Index %3, für den Snapshot() andere Daten erhalten hatte (%4).</translation>
     </message>
     <message>
-        <source>the snapshot&apos;s last index is lost in a restart, so the saved entries get wrong indexes. Persist and restore it with the log.</source>
-        <translation>Der letzte Index des Snapshots geht beim Neustart verloren, sodass die gespeicherten Einträge falsche Indizes bekommen. Er muss mit dem Log persistiert und wiederhergestellt werden.</translation>
-    </message>
-    <message>
-        <source>the state is saved with the previous snapshot instead of the new one (Figure 13).</source>
-        <translation>Der Zustand wird mit dem vorigen statt mit dem neuen Snapshot gespeichert (Abbildung 13).</translation>
-    </message>
-    <message>
         <source>the program does not fail in this way</source>
         <translation>scheitert das Programm nicht auf diese Weise</translation>
     </message>
     <message>
         <source>the follower does not compare prevLogTerm with the term of its entry at prevLogIndex (Figure 2, AppendEntries rule 2).</source>
         <translation>Der Follower vergleicht prevLogTerm nicht mit dem Term seines Eintrags bei prevLogIndex (Abbildung 2, AppendEntries-Regel 2).</translation>
-    </message>
-    <message>
-        <source>RequestVote uses a position in the trimmed log as lastLogIndex. Add the snapshot&apos;s last index, in the candidate and in the voter.</source>
-        <translation>RequestVote verwendet eine Position im gekürzten Log als lastLogIndex. Addieren Sie den letzten Index des Snapshots, beim Kandidaten und beim Wähler.</translation>
-    </message>
-    <message>
-        <source>RequestVote uses a position in the trimmed log as lastLogIndex. The snapshot&apos;s last index was saved, so it is either not added there or not restored.</source>
-        <translation>RequestVote verwendet eine Position im gekürzten Log als lastLogIndex. Der letzte Index des Snapshots wurde gespeichert; er wird also dort nicht addiert oder nicht wiederhergestellt.</translation>
     </message>
     <message>
         <source>Make does not return. Nobody reads applyCh until it has, so send and wait only in goroutines.</source>
@@ -24491,10 +24669,6 @@ ab %2</translation>
         <translation>Bei %1 stand %2 auf %3, aber sein Snapshot endete bei Index %4.</translation>
     </message>
     <message>
-        <source>the killed Raft goes on sending on applyCh, and the tester takes that for the new one&apos;s. Check killed() before each send.</source>
-        <translation>Die beendete Raft-Instanz sendet weiter auf applyCh, und der Tester hält das für die neue. Prüfen Sie killed() vor jedem Senden.</translation>
-    </message>
-    <message>
         <source>A function or a loop can be left without unlocking at %1.</source>
         <translation>Bei %1 kann eine Funktion oder Schleife verlassen werden, ohne die Sperre freizugeben.</translation>
     </message>
@@ -24527,24 +24701,12 @@ ab %2</translation>
         <translation>Dieser Snapshot kam aus %1 (%2).</translation>
     </message>
     <message>
-        <source>On the way, it ran the code under the if, else or case at these lines: %1.</source>
-        <translation>Unterwegs lief der Code unter dem if, else oder case in diesen Zeilen: %1.</translation>
-    </message>
-    <message>
         <source>At that time, %2 of %1 was [%3] (by node, counting entries from 1).</source>
         <translation>Zu dieser Zeit war %2 von %1 [%3] (nach Knoten, Einträge ab 1 gezählt).</translation>
     </message>
     <message>
-        <source>the persisted state is not read back as it was saved. Decode every field, in the order of encoding, and do not overwrite it afterward (Figure 2, State).</source>
-        <translation>Der persistierte Zustand wird nicht so zurückgelesen, wie er gespeichert wurde. Jedes Feld muss in der Reihenfolge des Kodierens dekodiert und darf danach nicht überschrieben werden (Abbildung 2, Zustand).</translation>
-    </message>
-    <message>
         <source>the snapshot is not restored at the restart, so the next persist() saves none and deletes it. Keep what ReadSnapshot() returns in Make.</source>
         <translation>Der Snapshot wird beim Neustart nicht wiederhergestellt, daher speichert das nächste persist() keinen und löscht ihn. Make muss behalten, was ReadSnapshot() liefert.</translation>
-    </message>
-    <message>
-        <source>SnapshotIndex in the ApplyMsg is not the index of the last entry that the snapshot contains.</source>
-        <translation>SnapshotIndex in der ApplyMsg ist nicht der Index des letzten Eintrags, den der Snapshot enthält.</translation>
     </message>
     <message>
         <source>a field that the paper requires is not sent. Go&apos;s RPC sends only the fields whose names begin with a capital letter.</source>
@@ -24795,6 +24957,114 @@ ab %2</translation>
     <message>
         <source>%1 has appended entry %2, but it takes %3 to handle each input, including the end of a disk write. It knows its log to be durable up to index %4.</source>
         <translation>%1 hat Eintrag %2 angehängt, braucht aber %3 pro Eingabe, auch für den Abschluss eines Schreibvorgangs. Soweit er weiß, ist sein Log bis Index %4 persistent.</translation>
+    </message>
+    <message>
+        <source>Every node begins in term 0, and no election has reached %1 yet.</source>
+        <translation>Jeder Knoten beginnt in Term 0, und noch hat keine Wahl %1 erreicht.</translation>
+    </message>
+    <message>
+        <source>This run does not show the election that began term %1.</source>
+        <translation>Dieser Lauf zeigt die Wahl nicht, mit der Term %1 begann.</translation>
+    </message>
+    <message>
+        <source>%1 started an election for term %2 at %3.</source>
+        <translation>%1 begann bei %3 eine Wahl für Term %2.</translation>
+    </message>
+    <message>
+        <source>%1 started an election for term %2 at %3, and %4 has entered that term too.</source>
+        <translation>%1 begann bei %3 eine Wahl für Term %2, und auch %4 ist in diesen Term gewechselt.</translation>
+    </message>
+    <message>
+        <source>persist() saves the state without the snapshot that belongs to it.</source>
+        <translation>persist() speichert den Zustand ohne den zugehörigen Snapshot.</translation>
+    </message>
+    <message>
+        <source>the follower does not install the snapshot correctly. It must adopt its last index and term, and keep later entries only if it had that entry (Figure 13, rules 6 and 7).</source>
+        <translation>Der Follower installiert den Snapshot nicht richtig. Er muss dessen letzten Index und Term übernehmen und darf spätere Einträge nur behalten, wenn er diesen Eintrag hatte (Abbildung 13, Regeln 6 und 7).</translation>
+    </message>
+    <message>
+        <source>a request from the leader does not reset the election timer. It must do so even if the logs do not match, and for a snapshot (Figure 2, Followers).</source>
+        <translation>Eine Anfrage des Leaders setzt den Wahl-Timer nicht zurück. Das muss auch geschehen, wenn die Logs nicht übereinstimmen, und ebenso bei einem Snapshot (Abbildung 2, Follower).</translation>
+    </message>
+    <message>
+        <source>the follower commits beyond leaderCommit. Take the smaller of leaderCommit and the index of the last new entry (Figure 2, AppendEntries rule 5).</source>
+        <translation>Der Follower committet über leaderCommit hinaus. Nehmen Sie das Minimum aus leaderCommit und dem Index des letzten neuen Eintrags (Abbildung 2, AppendEntries-Regel 5).</translation>
+    </message>
+    <message>
+        <source>This run fails later. Go to its end for the diagnosis.</source>
+        <translation>Dieser Lauf schlägt später fehl. Die Diagnose steht an seinem Ende.</translation>
+    </message>
+    <message>
+        <source>An error in Raftarium&apos;s own code ended this run, so it has no diagnosis.</source>
+        <translation>Ein Fehler in Raftariums eigenem Code hat diesen Lauf beendet, daher gibt es keine Diagnose.</translation>
+    </message>
+    <message>
+        <source>Raftarium found no wrong step on the way to this failure.</source>
+        <translation>Raftarium hat auf dem Weg zu diesem Fehlschlag keinen falschen Schritt gefunden.</translation>
+    </message>
+    <message>
+        <source>The program exited before the test ended. Its last line was: %1</source>
+        <translation>Das Programm beendete sich vor dem Ende des Tests. Seine letzte Zeile war: %1</translation>
+    </message>
+    <message>
+        <source>The program exited at %1: %2.</source>
+        <translation>Das Programm beendete sich bei %1: %2.</translation>
+    </message>
+    <message>
+        <source>A clerk has waited in its %1 of key %2 for %3.</source>
+        <translation>Ein Clerk wartet seit %3 in seinem %1 für den Schlüssel %2.</translation>
+    </message>
+    <message>
+        <source>Goroutines that wait at %2 (%3): %1.</source>
+        <translation>Goroutinen, die bei %2 warten (%3): %1.</translation>
+    </message>
+    <message>
+        <source>%1 handled a request with leaderCommit %2 that ended at index %3. Its commitIndex was %4 afterward.</source>
+        <translation>%1 bearbeitete eine Anfrage mit leaderCommit %2, die bei Index %3 endete. Danach war sein commitIndex %4.</translation>
+    </message>
+    <message>
+        <source>The leader %1 committed entry %2 of term %3, which only these nodes had: %4.</source>
+        <translation>Der Leader %1 committete Eintrag %2 aus Term %3, den nur diese Knoten hatten: %4.</translation>
+    </message>
+    <message>
+        <source>%1, the leader of term %2, committed up to entry %3, which is of term %4.</source>
+        <translation>%1, der Leader von Term %2, committete bis zu Eintrag %3, der aus Term %4 stammt.</translation>
+    </message>
+    <message>
+        <source>%1 lowered %2 from %3 to %4.</source>
+        <translation>%1 senkte %2 von %3 auf %4.</translation>
+    </message>
+    <message>
+        <source>%1 did not lead, but its log grew to index %2 in Start().</source>
+        <translation>%1 war nicht Leader, aber sein Log wuchs in Start() bis Index %2.</translation>
+    </message>
+    <message>
+        <source>When %1 stored a snapshot up to index %2, the end of its log moved from index %3 to %4.</source>
+        <translation>Als %1 einen Snapshot bis Index %2 speicherte, verschob sich das Ende seines Logs von Index %3 auf %4.</translation>
+    </message>
+    <message>
+        <source>%1 passed on a snapshot for index %2. Snapshot() had got that data for index %3.</source>
+        <translation>%1 gab einen Snapshot für Index %2 weiter. Snapshot() hatte diese Daten für Index %3 erhalten.</translation>
+    </message>
+    <message>
+        <source>This run does not show your variables. With tap --virtual, Raftarium checks each of their changes.</source>
+        <translation>Dieser Lauf zeigt Ihre Variablen nicht. Mit tap --virtual prüft Raftarium jede ihrer Änderungen.</translation>
+    </message>
+    <message>
+        <source>currentTerm falls. Adopt the term of a request or reply only if it is higher (Figure 2, All Servers).</source>
+        <translation>currentTerm sinkt. Übernehmen Sie den Term einer Anfrage oder Antwort nur, wenn er höher ist (Abbildung 2, Alle Server).</translation>
+    </message>
+    <message>
+        <source>Start() appends to the log of a node that does not lead. It must only return false there (Figure 2, Leaders).</source>
+        <translation>Start() hängt an das Log eines Knotens an, der nicht Leader ist. Dort darf es nur false zurückgeben (Abbildung 2, Leader).</translation>
+    </message>
+    <message>
+        <source>the follower does not raise commitIndex to leaderCommit. It must do so for each request that it accepts, also for a heartbeat (Figure 2, AppendEntries rule 5).</source>
+        <translation>Der Follower erhöht commitIndex nicht auf leaderCommit. Das muss er bei jeder Anfrage tun, die er annimmt, auch bei einem Heartbeat (Abbildung 2, AppendEntries-Regel 5).</translation>
+    </message>
+    <message>
+        <source>lastApplied falls, so the node applies something again. Never lower it, also not for a snapshot (Figure 2, State).</source>
+        <translation>lastApplied sinkt, daher wendet der Knoten etwas erneut an. Senken Sie es nie, auch nicht für einen Snapshot (Abbildung 2, Zustand).</translation>
     </message>
 </context>
 </TS>

@@ -1564,6 +1564,10 @@
         <source>Your Raft has its own rules and timers. Change its code, and run it again.</source>
         <translation>你的 Raft 有自己的规则和定时器。请修改代码后重新运行。</translation>
     </message>
+    <message>
+        <source>Both sides repeat your commands in the Lab, where other nodes may win the elections.</source>
+        <translation>两侧都在实验室中重复你的命令，在那里赢得选举的可能是其他节点。</translation>
+    </message>
 </context>
 <context>
     <name>app::ClusterKeeper</name>
@@ -1663,6 +1667,14 @@
         <source>Commands that acted differently</source>
         <translation>效果不同的命令</translation>
     </message>
+    <message>
+        <source>Outcomes</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Compares the figures of both runs up to the playhead.</source>
+        <translation>比较两次运行到播放位置为止的各项数据。</translation>
+    </message>
 </context>
 <context>
     <name>app::DockTabs</name>
@@ -1673,6 +1685,23 @@
     <message>
         <source>Close %1</source>
         <translation>关闭%1</translation>
+    </message>
+</context>
+<context>
+    <name>app::ExerciseCommands</name>
+    <message>
+        <source>More</source>
+        <translation>更多</translation>
+    </message>
+    <message>
+        <source>From %1</source>
+        <comment>a node</comment>
+        <translation>从 %1 发出</translation>
+    </message>
+    <message>
+        <source>Send “%1” to %2</source>
+        <comment>a read, a node</comment>
+        <translation>向 %2 发送“%1”</translation>
     </message>
 </context>
 <context>
@@ -1723,18 +1752,6 @@
     <message>
         <source>The goal holds, but this run does not count: %1</source>
         <translation>目标已达成，但这次运行无效：%1</translation>
-    </message>
-    <message>
-        <source>The run is too long for this exercise. Undo a move, or start over.</source>
-        <translation>运行超出了本练习的长度限制。请撤销一步，或重新开始。</translation>
-    </message>
-    <message>
-        <source>A part that must hold the whole time has failed. Undo a move, or start over.</source>
-        <translation>有一项须全程成立的条件已不成立。请撤销一步，或重新开始。</translation>
-    </message>
-    <message>
-        <source>Space runs and pauses the cluster. Allowed: %1</source>
-        <translation>按空格键运行或暂停集群。允许的操作：%1</translation>
     </message>
     <message>
         <source>%1 · %2</source>
@@ -1804,6 +1821,10 @@
     <message>
         <source>This is the solution. Space plays and pauses it.</source>
         <translation>这是参考解法。按空格键播放或暂停。</translation>
+    </message>
+    <message>
+        <source>Space runs and pauses the cluster. The toolbar has the commands that you may use.</source>
+        <translation>按空格键运行或暂停集群。可用的命令在工具栏中。</translation>
     </message>
 </context>
 <context>
@@ -2108,10 +2129,6 @@
         <translation>打开</translation>
     </message>
     <message>
-        <source>All files (*);;Recordings (*.raftlog *.raftlog.gz);;Logs (*.log *.txt *.out);;Lessons, exercises and submissions (*.json)</source>
-        <translation>所有文件 (*);;运行记录 (*.raftlog *.raftlog.gz);;日志 (*.log *.txt *.out);;课程、练习和作业 (*.json)</translation>
-    </message>
-    <message>
         <source>%1 does not exist.</source>
         <translation>%1 不存在。</translation>
     </message>
@@ -2130,6 +2147,10 @@
     <message>
         <source>Merging the members&apos; recordings…</source>
         <translation>正在合并各成员的运行记录…</translation>
+    </message>
+    <message>
+        <source>All files (*);;Saved runs (*.raftrun);;Recordings (*.raftlog *.raftlog.gz);;Logs (*.log *.txt *.out);;Lessons, exercises and submissions (*.json)</source>
+        <translation>所有文件 (*);;已保存的运行 (*.raftrun);;运行记录 (*.raftlog *.raftlog.gz);;日志 (*.log *.txt *.out);;课程、练习和作业 (*.json)</translation>
     </message>
 </context>
 <context>
@@ -2283,16 +2304,21 @@
         <translation>下一个变体</translation>
     </message>
     <message>
-        <source>This is your last attempt. To discard it, click Start over.</source>
-        <translation>这是你上次的尝试。要丢弃它，请点击“重新开始”。</translation>
-    </message>
-    <message>
         <source>Saved %1. The page only plays; for commands and exercises, build Raftarium with ./run --web.</source>
         <translation>已保存 %1。该网页只能播放；如需命令和练习，请用 ./run --web 构建 Raftarium。</translation>
     </message>
     <message>
         <source>See it on our nodes</source>
         <translation>用内置节点演示</translation>
+    </message>
+    <message>
+        <source>Standard</source>
+        <comment>the default variant of a lesson</comment>
+        <translation>标准</translation>
+    </message>
+    <message>
+        <source>You continue where you stopped. To begin again, click Start over.</source>
+        <translation>你将从上次停下的地方继续。要重新开始，请点击“重新开始”。</translation>
     </message>
 </context>
 <context>
@@ -2378,10 +2404,6 @@
         <translation>新建课程</translation>
     </message>
     <message>
-        <source>A lesson needs a run that started in the Lab. Choose Lessons › Edit lesson to return to yours.</source>
-        <translation>课程需要在实验室中启动的运行。选择“课程 › 编辑课程”可返回你的课程。</translation>
-    </message>
-    <message>
         <source>Captions must come before the student starts. Move the playhead back, or add a hint under Goal.</source>
         <translation>解说必须位于学生的起点之前。请回退播放位置，或在“目标”中添加提示。</translation>
     </message>
@@ -2438,6 +2460,10 @@
 %2</source>
         <translation>%1 已保存，但练习有问题：
 %2</translation>
+    </message>
+    <message>
+        <source>A lesson needs a run that started in the Lab. Choose File › Lessons › Edit lesson to return to yours.</source>
+        <translation>课程需要在实验室中启动的运行。选择“文件 › 课程 › 编辑课程”可返回你的课程。</translation>
     </message>
 </context>
 <context>
@@ -2817,10 +2843,6 @@
         <translation>磁盘延迟 %1</translation>
     </message>
     <message>
-        <source>Rules off: %1</source>
-        <translation>已关闭规则：%1</translation>
-    </message>
-    <message>
         <source>The cluster is being saved. Close the window when that has finished.</source>
         <translation>正在保存集群。请在完成后关闭窗口。</translation>
     </message>
@@ -2848,6 +2870,10 @@
     <message>
         <source>Another program&apos;s rules are unknown and cannot be changed here.</source>
         <translation>其他程序的规则未知，无法在此更改。</translation>
+    </message>
+    <message>
+        <source>election %1 to %2 · heartbeat %3</source>
+        <translation>选举 %1 至 %2 · 心跳 %3</translation>
     </message>
 </context>
 <context>
@@ -2972,6 +2998,14 @@
         <source>Back to your nodes…</source>
         <translation>返回你的节点…</translation>
     </message>
+    <message>
+        <source>The tests run in virtual time.</source>
+        <translation>测试正在虚拟时间中运行。</translation>
+    </message>
+    <message>
+        <source>A test has failed. Its forks and the other tests go on in the background.</source>
+        <translation>有一个测试失败了。它的分叉和其余测试在后台继续运行。</translation>
+    </message>
 </context>
 <context>
     <name>app::PacketHand</name>
@@ -3094,22 +3128,6 @@ Esc  退出</translation>
         <translation>正在读取 %1 中的日志…</translation>
     </message>
     <message>
-        <source>Unsaved cluster</source>
-        <translation>集群尚未保存</translation>
-    </message>
-    <message>
-        <source>This cluster has temporary disks, so its entries will be lost. Save it first?</source>
-        <translation>此集群使用临时磁盘，其条目将会丢失。要先保存吗？</translation>
-    </message>
-    <message>
-        <source>Save…</source>
-        <translation>保存…</translation>
-    </message>
-    <message>
-        <source>Do not save</source>
-        <translation>不保存</translation>
-    </message>
-    <message>
         <source>The cluster is already being saved.</source>
         <translation>集群已在保存中。</translation>
     </message>
@@ -3152,6 +3170,128 @@ Esc  退出</translation>
     <message>
         <source>There is no link to this run: %1.</source>
         <translation>无法生成这次运行的链接：%1。</translation>
+    </message>
+</context>
+<context>
+    <name>app::RunFile</name>
+    <message>
+        <source>The run was not saved.</source>
+        <translation>运行未保存。</translation>
+    </message>
+    <message>
+        <source>Unsaved run</source>
+        <translation>未保存的运行</translation>
+    </message>
+    <message>
+        <source>Save run</source>
+        <translation>保存运行</translation>
+    </message>
+    <message>
+        <source>“%1” was changed outside this window. Replace it?</source>
+        <translation>“%1”已在此窗口之外被修改。要替换它吗？</translation>
+    </message>
+    <message>
+        <source>Saved runs (*.raftrun)</source>
+        <translation>已保存的运行 (*.raftrun)</translation>
+    </message>
+    <message>
+        <source>Saved the run to %1.</source>
+        <translation>运行已保存到 %1。</translation>
+    </message>
+    <message>
+        <source>Writing %1…</source>
+        <translation>正在写入 %1…</translation>
+    </message>
+    <message>
+        <source>Save this run?</source>
+        <translation>要保存此运行吗？</translation>
+    </message>
+    <message>
+        <source>Save the changes to “%1”?</source>
+        <translation>要保存对“%1”的更改吗？</translation>
+    </message>
+    <message>
+        <source>Otherwise, your unsaved commands, branches and bookmarks will be lost.</source>
+        <translation>否则，未保存的命令、分支和书签将会丢失。</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>放弃</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>打开</translation>
+    </message>
+    <message>
+        <source>Replaying the run…</source>
+        <translation>正在重放运行…</translation>
+    </message>
+    <message>
+        <source>This run was live, and continues in the Lab. Press Space to go on.</source>
+        <translation>此运行原为实时运行，现在在实验室中继续。按空格键继续。</translation>
+    </message>
+    <message>
+        <source>The run is paused where you left it. Press Space to go on.</source>
+        <translation>运行暂停在上次离开的位置。按空格键继续。</translation>
+    </message>
+    <message>
+        <source>A crash would lose this run, because its recovery copy cannot be written: %1</source>
+        <translation>无法写入恢复副本，程序崩溃时此运行将会丢失：%1</translation>
+    </message>
+    <message>
+        <source>Raftarium ended before your last run was saved. Reopen it?</source>
+        <translation>Raftarium 在上一次运行保存之前就退出了。要重新打开它吗？</translation>
+    </message>
+    <message>
+        <source>It is from %1.</source>
+        <comment>a date and time</comment>
+        <translation>其时间为 %1。</translation>
+    </message>
+    <message>
+        <source>Reopen</source>
+        <translation>重新打开</translation>
+    </message>
+    <message>
+        <source>Later</source>
+        <translation>稍后</translation>
+    </message>
+</context>
+<context>
+    <name>app::RunStatus</name>
+    <message>
+        <source>TERM</source>
+        <translation>任期</translation>
+    </message>
+    <message>
+        <source>COMMITTED</source>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>SAFETY</source>
+        <translation>安全性</translation>
+    </message>
+    <message>
+        <source>%1 is the leader of term %2.</source>
+        <translation>%1 是任期 %2 的领导者。</translation>
+    </message>
+    <message>
+        <source>Click to ask why.</source>
+        <translation>点击查看原因。</translation>
+    </message>
+</context>
+<context>
+    <name>app::SavedRun</name>
+    <message>
+        <source>“%1” cannot be continued, so it opens as a recording: %2</source>
+        <translation>“%1”无法继续，因此作为运行记录打开：%2</translation>
+    </message>
+    <message>
+        <source>the saved run is damaged or incomplete</source>
+        <translation>已保存的运行已损坏或不完整</translation>
+    </message>
+    <message>
+        <source>this run was saved by a newer release of Raftarium</source>
+        <translation>此运行由更新版本的 Raftarium 保存</translation>
     </message>
 </context>
 <context>
@@ -3205,18 +3345,6 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Entry to append</source>
         <translation>要追加的条目</translation>
-    </message>
-    <message>
-        <source>TERM</source>
-        <translation>任期</translation>
-    </message>
-    <message>
-        <source>COMMITTED</source>
-        <translation>已提交</translation>
-    </message>
-    <message>
-        <source>SAFETY</source>
-        <translation>安全性</translation>
     </message>
     <message>
         <source>to any node</source>
@@ -3311,14 +3439,6 @@ The file may have been moved or changed since the import.</source>
         <translation>实时集群使用真实的 UDP 套接字、真实磁盘和系统时钟。</translation>
     </message>
     <message>
-        <source>SAFETY, LEFT</source>
-        <translation>安全性（左）</translation>
-    </message>
-    <message>
-        <source>SAFETY, RIGHT</source>
-        <translation>安全性（右）</translation>
-    </message>
-    <message>
         <source>Imported log</source>
         <translation>导入的日志</translation>
     </message>
@@ -3349,14 +3469,6 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>partly checked</source>
         <translation>已部分检查</translation>
-    </message>
-    <message>
-        <source>%1 is the leader of term %2.</source>
-        <translation>%1 是任期 %2 的领导者。</translation>
-    </message>
-    <message>
-        <source>Click to ask why.</source>
-        <translation>点击查看原因。</translation>
     </message>
     <message>
         <source>Your Raft runs in the Lab, in virtual time from seed %1. Only what it reveals is shown.</source>
@@ -3534,6 +3646,10 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Leave presenter mode first.</source>
         <translation>请先退出演示模式。</translation>
+    </message>
+    <message>
+        <source>Close the comparison first.</source>
+        <translation>请先关闭比较。</translation>
     </message>
 </context>
 <context>
@@ -3763,10 +3879,6 @@ The file may have been moved or changed since the import.</source>
         <translation>重做</translation>
     </message>
     <message>
-        <source>&amp;Time</source>
-        <translation>时间(&amp;T)</translation>
-    </message>
-    <message>
         <source>Fork here</source>
         <translation>在此分叉</translation>
     </message>
@@ -3929,10 +4041,6 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Copies the disks of all nodes to a directory that you can open later.</source>
         <translation>将所有节点的磁盘复制到一个目录，供以后打开。</translation>
-    </message>
-    <message>
-        <source>The Lab&apos;s disks are simulated and cannot be saved. Record the run instead.</source>
-        <translation>实验室的磁盘是模拟的，无法保存。请改为记录此运行。</translation>
     </message>
     <message>
         <source>Record to file…</source>
@@ -4873,10 +4981,6 @@ The file may have been moved or changed since the import.</source>
         <translation>分析</translation>
     </message>
     <message>
-        <source>Shows the events, the inspector, charts and the space-time diagram.</source>
-        <translation>显示事件、检查器、图表和时空图。</translation>
-    </message>
-    <message>
         <source>Changes the theme, text size, animations and language.</source>
         <translation>更改主题、文字大小、动画和语言。</translation>
     </message>
@@ -4902,10 +5006,6 @@ The file may have been moved or changed since the import.</source>
         <translation>打开…</translation>
     </message>
     <message>
-        <source>Opens recordings, other programs&apos; logs, a lesson, an exercise or a submission.</source>
-        <translation>打开运行记录、其他程序的日志、课程、练习或作业。</translation>
-    </message>
-    <message>
         <source>Choose another run…</source>
         <translation>选择其他运行…</translation>
     </message>
@@ -4916,10 +5016,6 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>No imported log is open.</source>
         <translation>未打开导入的日志。</translation>
-    </message>
-    <message>
-        <source>Another program&apos;s disks cannot be saved. Record the run instead.</source>
-        <translation>无法保存其他程序的磁盘。请改为记录运行。</translation>
     </message>
     <message>
         <source>Wait until the recording has been read.</source>
@@ -5103,6 +5199,114 @@ The file may have been moved or changed since the import.</source>
         <source>The running node with the most up-to-date log becomes the leader. Committed entries that are missing from its log are lost permanently. Nodes that are down, or that hold such entries, lose their disks.</source>
         <translation>运行中日志最新的节点将成为领导者。其日志中缺少的已提交条目将永久丢失。已宕机或持有这类条目的节点，其磁盘将被清空。</translation>
     </message>
+    <message>
+        <source>Opens a saved run, recordings, other programs&apos; logs, a lesson, an exercise or a submission.</source>
+        <translation>打开已保存的运行、运行记录、其他程序的日志、课程、练习或作业。</translation>
+    </message>
+    <message>
+        <source>The Lab&apos;s disks are simulated and cannot be saved. Save the run instead.</source>
+        <translation>实验室的磁盘是模拟的，无法保存。请改为保存此运行。</translation>
+    </message>
+    <message>
+        <source>Another program&apos;s disks cannot be saved. Save the run instead.</source>
+        <translation>无法保存其他程序的磁盘。请改为保存运行。</translation>
+    </message>
+    <message>
+        <source>Speed</source>
+        <translation>速度</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>&amp;File</source>
+        <translation>文件(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>Saves the run with its branches and bookmarks, so that you can continue it.</source>
+        <translation>保存运行及其分支和书签，以便日后继续。</translation>
+    </message>
+    <message>
+        <source>Save as…</source>
+        <translation>另存为…</translation>
+    </message>
+    <message>
+        <source>Saves the run under a new name.</source>
+        <translation>以新名称保存运行。</translation>
+    </message>
+    <message>
+        <source>Open recent</source>
+        <translation>最近打开</translation>
+    </message>
+    <message>
+        <source>Clear recent files</source>
+        <translation>清除最近打开的文件</translation>
+    </message>
+    <message>
+        <source>Read through the log</source>
+        <translation>通过日志读取</translation>
+    </message>
+    <message>
+        <source>Reads the last key written. The read is committed like an entry.</source>
+        <translation>读取最近写入的键。读请求像条目一样被提交。</translation>
+    </message>
+    <message>
+        <source>ReadIndex read</source>
+        <translation>ReadIndex 读取</translation>
+    </message>
+    <message>
+        <source>Reads the last key written, after a majority has confirmed the leader.</source>
+        <translation>在多数派确认领导者之后，读取最近写入的键。</translation>
+    </message>
+    <message>
+        <source>Lease read</source>
+        <translation>租约读取</translation>
+    </message>
+    <message>
+        <source>Reads the last key written. A leader with a lease replies at once.</source>
+        <translation>读取最近写入的键。持有租约的领导者会立即响应。</translation>
+    </message>
+    <message>
+        <source>Local read</source>
+        <translation>本地读取</translation>
+    </message>
+    <message>
+        <source>Reads the last key written from one node, so the value may be stale.</source>
+        <translation>从单个节点读取最近写入的键，因此值可能已过期。</translation>
+    </message>
+    <message>
+        <source>Read</source>
+        <translation>读取</translation>
+    </message>
+    <message>
+        <source>Reads this key. The reply appears in the Clients panel.</source>
+        <translation>读取此键。响应显示在“客户端”面板中。</translation>
+    </message>
+    <message>
+        <source>Branches</source>
+        <translation>分支</translation>
+    </message>
+    <message>
+        <source>Bookmarks</source>
+        <translation>书签</translation>
+    </message>
+    <message>
+        <source>Shows the space-time diagram, charts and the clients&apos; history.</source>
+        <translation>显示时空图、图表和客户端历史。</translation>
+    </message>
+    <message>
+        <source>Manual</source>
+        <translation>手册</translation>
+    </message>
+    <message>
+        <source>Opens the guides and the reference, which are in English.</source>
+        <translation>打开指南和参考文档（仅有英文版）。</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -5193,6 +5397,22 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Choose a recording, a log, a lesson, an exercise or a submission.</source>
         <translation>请选择运行记录、日志、课程、练习或作业。</translation>
+    </message>
+    <message>
+        <source>The run was not saved.</source>
+        <translation>运行未保存。</translation>
+    </message>
+    <message>
+        <source>It is still open. Use File › Save as… to choose another place.</source>
+        <translation>运行仍处于打开状态。请通过“文件 › 另存为…”选择其他位置。</translation>
+    </message>
+    <message>
+        <source>This saved run cannot be opened.</source>
+        <translation>无法打开此已保存的运行。</translation>
+    </message>
+    <message>
+        <source>Choose another file.</source>
+        <translation>请选择其他文件。</translation>
     </message>
 </context>
 <context>
@@ -5800,14 +6020,6 @@ The file may have been moved or changed since the import.</source>
         <translation>已在 %1 解出。</translation>
     </message>
     <message>
-        <source>The run is too long for this exercise. Undo a move, or start over.</source>
-        <translation>运行超出了本练习的长度限制。请撤销一步，或重新开始。</translation>
-    </message>
-    <message>
-        <source>A part that must hold the whole time has failed. Undo a move, or start over.</source>
-        <translation>有一项须全程成立的条件已不成立。请撤销一步，或重新开始。</translation>
-    </message>
-    <message>
         <source>a link holds at most %1 characters, %2 events and one hour of cluster time</source>
         <translation>链接最多容纳 %1 个字符、%2 个事件和一小时的集群时间</translation>
     </message>
@@ -5998,6 +6210,22 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>More below</source>
         <translation>下方还有内容</translation>
+    </message>
+    <message>
+        <source>Also try:</source>
+        <translation>还可以试试：</translation>
+    </message>
+    <message>
+        <source>Answer the lesson&apos;s question first, so that Why does not give it away.</source>
+        <translation>请先回答课程中的问题，以免“为什么”透露答案。</translation>
+    </message>
+    <message>
+        <source>This command applies to no node right now.</source>
+        <translation>此命令目前不适用于任何节点。</translation>
+    </message>
+    <message>
+        <source>Manual</source>
+        <translation>手册</translation>
     </message>
 </context>
 <context>
@@ -8418,14 +8646,6 @@ Exit code: 0 = answered, 2 = invalid arguments, 3 = the recording cannot be read
         <translation>用 Raft 中容易出错的边界情况考查你自己的节点。</translation>
     </message>
     <message>
-        <source>Without a program, it examines the MIT 6.5840 (6.824) lab in this directory. A program must speak Maelstrom&apos;s protocol.
-The code runs with your rights and without a sandbox. Passing proves nothing beyond these items.
-Exit code: 0 = nothing failed, 1 = an item failed, 2 = invalid arguments, 3 = nothing could be staged, or the program could not run.</source>
-        <translation>未指定程序时，考查当前目录中的 MIT 6.5840（6.824）实验。指定的程序必须使用 Maelstrom 协议。
-代码以你的权限运行，没有沙箱隔离。即使通过，也不能证明这些考题之外的行为正确。
-退出码：0 = 没有失败，1 = 有考题失败，2 = 参数无效，3 = 所有场景都未能构造，或程序无法运行。</translation>
-    </message>
-    <message>
         <source>Not staged: %1</source>
         <translation>未能构造：%1</translation>
     </message>
@@ -8509,6 +8729,18 @@ Exit code: 0 = nothing failed, 1 = an item failed, 2 = invalid arguments, 3 = no
     <message>
         <source>Stop after this much cluster time, or sooner if nothing is left to happen.</source>
         <translation>经过这么长的集群时间后停止；如果不会再有任何事件，则提前停止。</translation>
+    </message>
+    <message>
+        <source>There is no grade, because Raftarium could not examine %1 of %2 items.</source>
+        <translation>没有成绩，因为 %2 道考题中有 %1 道 Raftarium 无法考查。</translation>
+    </message>
+    <message>
+        <source>Without a program, it examines the MIT 6.5840 (6.824) lab in this directory. A program must speak Maelstrom&apos;s protocol.
+The code runs with your rights and without a sandbox. Passing proves nothing beyond these items.
+Exit code: 0 = nothing failed, 1 = an item failed, 2 = invalid arguments, 3 = nothing could be staged, the program could not run, or Raftarium could not examine an item.</source>
+        <translation>未指定程序时，考查当前目录中的 MIT 6.5840（6.824）实验。指定的程序必须使用 Maelstrom 协议。
+代码以你的权限运行，没有沙箱隔离。即使通过，也不能证明这些考题之外的行为正确。
+退出码：0 = 没有失败，1 = 有考题失败，2 = 参数无效，3 = 没有考题能够构造、程序无法运行，或 Raftarium 无法考查某道考题。</translation>
     </message>
 </context>
 <context>
@@ -8713,6 +8945,14 @@ Exit code: 0 = written, 2 = invalid arguments or files, 3 = the page could not b
     <message>
         <source>practice tells students whether an answer is right, and homework does not. With auto, the built-in course and its exercises are practice, and your own are homework.</source>
         <translation>practice 会告诉学生答案是否正确，homework 则不会。使用 auto 时，内置课程集及其练习按 practice 处理，你自己的练习按 homework 处理。</translation>
+    </message>
+    <message>
+        <source>Link to Raftarium&apos;s manual at this web address.</source>
+        <translation>链接到位于此网址的 Raftarium 手册。</translation>
+    </message>
+    <message>
+        <source>--manual needs a web address that begins with https:// or http://</source>
+        <translation>--manual 需要以 https:// 或 http:// 开头的网址</translation>
     </message>
 </context>
 <context>
@@ -9154,6 +9394,38 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     </message>
 </context>
 <context>
+    <name>raft::course</name>
+    <message>
+        <source>“%1” has failed for good.</source>
+        <comment>a part of a goal</comment>
+        <translation>“%1”已无法成立。</translation>
+    </message>
+    <message>
+        <source>The goal needs an entry from term %1, and no node has one any more.</source>
+        <translation>目标需要任期 %1 的条目，但已没有任何节点保存这样的条目。</translation>
+    </message>
+    <message>
+        <source>The goal needs %1, and this exercise does not let you start it.</source>
+        <translation>目标需要 %1，但本练习不允许重启它。</translation>
+    </message>
+    <message>
+        <source>No moves are left, and waiting will not reach the goal.</source>
+        <translation>步数已用完，继续等待也无法达成目标。</translation>
+    </message>
+    <message>
+        <source>The run is too long for this exercise.</source>
+        <translation>运行超出了本练习的长度限制。</translation>
+    </message>
+    <message>
+        <source>This attempt can no longer succeed. %1 Undo a move, or start over.</source>
+        <translation>本次尝试已不可能成功。%1请撤销一步，或重新开始。</translation>
+    </message>
+    <message>
+        <source>This attempt can no longer succeed. %1 Rewind, or start over.</source>
+        <translation>本次尝试已不可能成功。%1请回退，或重新开始。</translation>
+    </message>
+</context>
+<context>
     <name>raft::exam::ExamText</name>
     <message>
         <source>%1 has no scenario files</source>
@@ -9277,6 +9549,10 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>A message has unknown fields or impossible values: %1</source>
         <translation>一条消息含有未知字段或不可能的值：%1</translation>
+    </message>
+    <message>
+        <source>It needs leaderCommit, which Raftarium cannot find.</source>
+        <translation>此考题需要 leaderCommit，但 Raftarium 找不到该字段。</translation>
     </message>
 </context>
 <context>
@@ -10694,6 +10970,18 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <source>%1: too few lines were understood (%2 of %3). A line should give a node&apos;s number and what happened, such as “S1 becomes leader in term 3”. For other wording, or for names such as “node-a”, add a pattern such as “leader: [{node}]*became leader*{term}”.</source>
         <translation>%1：识别出的行过少（%2 / %3）。每行应写明节点编号和发生的事，如“S1 becomes leader in term 3”。其他写法或“node-a”之类的名称请添加模式，如“leader: [{node}]*became leader*{term}”。</translation>
     </message>
+    <message>
+        <source>This is a saved run. Only the branch that was shown when it was saved is read.</source>
+        <translation>这是已保存的运行。只读取保存时显示的那个分支。</translation>
+    </message>
+    <message>
+        <source>Another program is using the file</source>
+        <translation>另一个程序正在使用该文件</translation>
+    </message>
+    <message>
+        <source>The name has a character that this system does not allow</source>
+        <translation>名称中含有此系统不允许的字符</translation>
+    </message>
 </context>
 <context>
     <name>raft::outside::OutsideText</name>
@@ -10946,10 +11234,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>虚拟时间需要已安装的 Go，而不是 Go 自行下载的版本，因此以真实时间运行。</translation>
     </message>
     <message>
-        <source>Virtual time does not fit this Go (%1), so this runs in real time.</source>
-        <translation>虚拟时间不适用于此 Go（%1），因此以真实时间运行。</translation>
-    </message>
-    <message>
         <source>Virtual time does not fit this lab (%1), so this runs in real time.</source>
         <translation>虚拟时间不适用于此实验（%1），因此以真实时间运行。</translation>
     </message>
@@ -10992,6 +11276,26 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>The tests know no option %1. If it is Raftarium&apos;s, put it before the --.</source>
         <translation>测试没有 %1 这个选项。如果它是 Raftarium 的选项，请把它放在 -- 之前。</translation>
+    </message>
+    <message>
+        <source>Raftarium&apos;s own code failed at %1: %2. This says nothing about your Raft. Please report it.</source>
+        <translation>Raftarium 自身的代码在 %1 出错：%2。这并不说明你的 Raft 有问题。请报告此错误。</translation>
+    </message>
+    <message>
+        <source>On Windows, Raftarium cannot start other programs, so run this command in WSL (the Windows Subsystem for Linux).</source>
+        <translation>Raftarium 在 Windows 上无法启动其他程序，请在 WSL（适用于 Linux 的 Windows 子系统）中运行此命令。</translation>
+    </message>
+    <message>
+        <source>No field of your AppendEntries follows the leader&apos;s commit index, so Raftarium skips the checks that need leaderCommit.</source>
+        <translation>你的 AppendEntries 中没有随领导者提交索引变化的字段，因此 Raftarium 跳过需要 leaderCommit 的检查。</translation>
+    </message>
+    <message>
+        <source>Virtual time does not fit this Go (%1), so this runs in real time. It has been run with Go %2 to %3. Its support for %4 was written from Go&apos;s sources, and has not been run.</source>
+        <translation>虚拟时间不适用于此 Go 版本（%1），因此改为实时运行。它已在 Go %2 至 %3 上运行过；对 %4 的支持依据 Go 的源代码编写，尚未实际运行。</translation>
+    </message>
+    <message>
+        <source>Every fork from %1 s on failed too.</source>
+        <translation>从 %1 秒起的每个分叉也都失败了。</translation>
     </message>
 </context>
 <context>
@@ -11336,6 +11640,58 @@ Raft 由 Diego Ongaro 和 John Ousterhout 设计：“In Search of an Understand
     <message>
         <source>“%1” is already assigned to “%2”.</source>
         <translation>“%1”已分配给“%2”。</translation>
+    </message>
+</context>
+<context>
+    <name>ui::ActiveFaults</name>
+    <message>
+        <source>There is no cluster yet. Press Ctrl+N to start one.</source>
+        <translation>还没有集群。按 Ctrl+N 启动一个。</translation>
+    </message>
+    <message>
+        <source>Unknown. This run does not record its faults.</source>
+        <translation>未知。这次运行未记录故障。</translation>
+    </message>
+    <message>
+        <source>None. Cut a link above, or press L to kill the leader.</source>
+        <translation>无。可在上方切断一条链路，或按 L 杀死领导者。</translation>
+    </message>
+    <message>
+        <source>There are no active faults.</source>
+        <translation>当前没有故障。</translation>
+    </message>
+    <message>
+        <source>None. To inject faults into a recording, fork it with Ctrl+B.</source>
+        <translation>无。要向运行记录注入故障，请按 Ctrl+B 分叉。</translation>
+    </message>
+    <message>
+        <source>ACTIVE FAULTS</source>
+        <translation>当前故障</translation>
+    </message>
+    <message>
+        <source>%1
+Click to restart it.</source>
+        <translation>%1
+点击即可重启。</translation>
+    </message>
+    <message>
+        <source>Restart: %1</source>
+        <translation>重启：%1</translation>
+    </message>
+    <message>
+        <source>%1 (until %2)</source>
+        <comment>a fault, the time at which it ends</comment>
+        <translation>%1（至 %2）</translation>
+    </message>
+    <message>
+        <source>%1
+Click to heal it.</source>
+        <translation>%1
+点击即可恢复。</translation>
+    </message>
+    <message>
+        <source>Heal: %1</source>
+        <translation>恢复：%1</translation>
     </message>
 </context>
 <context>
@@ -11833,14 +12189,6 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>Send</source>
         <translation>发送</translation>
-    </message>
-    <message>
-        <source>History</source>
-        <translation>历史</translation>
-    </message>
-    <message>
-        <source>Show the requests of all clients on a time axis, and whether they are linearizable</source>
-        <translation>在时间轴上显示所有客户端的请求，以及是否满足线性一致性</translation>
     </message>
     <message>
         <source>Retry</source>
@@ -12804,26 +13152,12 @@ forked from %2 at %3, ends at %4</source>
         <translation>重复</translation>
     </message>
     <message>
-        <source>%1
-Click to heal it.</source>
-        <translation>%1
-点击即可恢复。</translation>
-    </message>
-    <message>
-        <source>Heal: %1</source>
-        <translation>恢复：%1</translation>
-    </message>
-    <message>
         <source>NETWORK</source>
         <translation>网络</translation>
     </message>
     <message>
         <source>LINKS  from ↓ to →</source>
         <translation>链路  从 ↓ 到 →</translation>
-    </message>
-    <message>
-        <source>TRY THIS</source>
-        <translation>试一试</translation>
     </message>
     <message>
         <source>unknown</source>
@@ -12834,67 +13168,12 @@ Click to heal it.</source>
         <translation>%1%</translation>
     </message>
     <message>
-        <source>None. To inject faults into a recording, fork it with Ctrl+B.</source>
-        <translation>无。要向运行记录注入故障，请按 Ctrl+B 分叉。</translation>
-    </message>
-    <message>
-        <source>There is no cluster yet. Press Ctrl+N to start one.</source>
-        <translation>还没有集群。按 Ctrl+N 启动一个。</translation>
-    </message>
-    <message>
-        <source>%1 (until %2)</source>
-        <comment>a fault, the time at which it ends</comment>
-        <translation>%1（至 %2）</translation>
-    </message>
-    <message>
-        <source>%1
-Click to restart it.</source>
-        <translation>%1
-点击即可重启。</translation>
-    </message>
-    <message>
-        <source>Restart: %1</source>
-        <translation>重启：%1</translation>
-    </message>
-    <message>
-        <source>Press Ctrl+E to open a lesson.</source>
-        <translation>按 Ctrl+E 打开课程。</translation>
-    </message>
-    <message>
-        <source>ACTIVE FAULTS</source>
-        <translation>当前故障</translation>
-    </message>
-    <message>
         <source>INJECT A FAULT</source>
         <translation>注入故障</translation>
     </message>
     <message>
-        <source>Open a lesson</source>
-        <translation>打开课程</translation>
-    </message>
-    <message>
-        <source>Open a lesson (%1)</source>
-        <translation>打开课程（%1）</translation>
-    </message>
-    <message>
         <source>Packets: %1 sent + %2 duplicated = %3 delivered + %4 lost + %5 in flight</source>
         <translation>数据包：发送 %1 + 重复 %2 = 送达 %3 + 丢失 %4 + 在途 %5</translation>
-    </message>
-    <message>
-        <source>Unknown. This run does not record its faults.</source>
-        <translation>未知。这次运行未记录故障。</translation>
-    </message>
-    <message>
-        <source>There are no active faults.</source>
-        <translation>当前没有故障。</translation>
-    </message>
-    <message>
-        <source>Not every command is available in this run. Press Ctrl+K to see which are.</source>
-        <translation>部分命令在这次运行中不可用。按 Ctrl+K 查看可用命令。</translation>
-    </message>
-    <message>
-        <source>None. Cut a link above, or press L to kill the leader.</source>
-        <translation>无。可在上方切断一条链路，或按 L 杀死领导者。</translation>
     </message>
 </context>
 <context>
@@ -15717,6 +15996,15 @@ Click to restart it.</source>
         <comment>a majority of both</comment>
         <translation>条目 %1 已存储在%2上</translation>
     </message>
+    <message>
+        <source>remains: %1</source>
+        <comment>a fault …; what it is</comment>
+        <translation>仍然存在：%1</translation>
+    </message>
+    <message>
+        <source>the program exits: %1</source>
+        <translation>程序退出：%1</translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
@@ -16647,10 +16935,6 @@ Without it: %2</source>
         <translation>只显示与规则集不同的规则</translation>
     </message>
     <message>
-        <source>Reset</source>
-        <translation>重置</translation>
-    </message>
-    <message>
         <source>Reset all rules to the rule set</source>
         <translation>按规则集重置所有规则</translation>
     </message>
@@ -16665,6 +16949,10 @@ Without it: %2</source>
     <message>
         <source>Play the lesson</source>
         <translation>播放课程</translation>
+    </message>
+    <message>
+        <source>Reset all rules</source>
+        <translation>重置所有规则</translation>
     </message>
 </context>
 <context>
@@ -16796,6 +17084,10 @@ Without it: %2
     <message>
         <source>Completed</source>
         <translation>已完成</translation>
+    </message>
+    <message>
+        <source>Chapters</source>
+        <translation>章节</translation>
     </message>
 </context>
 <context>
@@ -17531,14 +17823,6 @@ since %2</source>
 <context>
     <name>ui::TransportBar</name>
     <message>
-        <source>election %1–%2 ms · heartbeat %3</source>
-        <translation>选举 %1–%2 ms · 心跳 %3</translation>
-    </message>
-    <message>
-        <source>election %1 to %2 · heartbeat %3</source>
-        <translation>选举 %1 至 %2 · 心跳 %3</translation>
-    </message>
-    <message>
         <source>%1 of %2 s</source>
         <comment>cluster time in a recording</comment>
         <translation>%1 / %2 s</translation>
@@ -17550,11 +17834,6 @@ since %2</source>
     <message>
         <source>%1 s, %2 s behind</source>
         <translation>%1 s，落后 %2 s</translation>
-    </message>
-    <message>
-        <source>%1 · %2</source>
-        <comment>timings, instant</comment>
-        <translation>%1 · %2</translation>
     </message>
     <message>
         <source>event</source>
@@ -17858,11 +18137,6 @@ since %2</source>
         <translation>规则：%1</translation>
     </message>
     <message>
-        <source>%1 · Rule: %2</source>
-        <comment>section of the paper, a link</comment>
-        <translation>%1 · 规则：%2</translation>
-    </message>
-    <message>
         <source>Back</source>
         <translation>返回</translation>
     </message>
@@ -17894,6 +18168,10 @@ since %2</source>
     <message>
         <source>Play the lesson</source>
         <translation>播放课程</translation>
+    </message>
+    <message>
+        <source>Answer the lesson&apos;s question first, so that Why does not give it away.</source>
+        <translation>请先回答课程中的问题，以免“为什么”透露答案。</translation>
     </message>
 </context>
 <context>
@@ -18725,49 +19003,6 @@ since %2</source>
     </message>
 </context>
 <context>
-    <name>ui::hints</name>
-    <message>
-        <source>Press L to kill the leader %1, and watch who takes over.</source>
-        <translation>按 L 终止领导者 %1，看看谁来接任。</translation>
-    </message>
-    <message>
-        <source>This is a recording. Drag the playhead, or step with the comma and period keys.</source>
-        <translation>这是运行记录。可拖动播放位置，或用逗号键和句号键单步查看。</translation>
-    </message>
-    <message>
-        <source>A fault or command broke one of Raft&apos;s assumptions, so this is not a bug. The Events panel shows which.</source>
-        <translation>某个故障或命令打破了 Raft 的假设，因此这不是缺陷。详见“事件”面板。</translation>
-    </message>
-    <message>
-        <source>A property was violated. The red events in the Events panel led to it.</source>
-        <translation>有性质被违反。起因是“事件”面板中的红色事件。</translation>
-    </message>
-    <message>
-        <source>Only %1 of %2 nodes are up, and an election needs a majority. Press H to restart the others.</source>
-        <translation>%2 个节点中只有 %1 个在运行，而选举需要多数派。按 H 重启其余节点。</translation>
-    </message>
-    <message>
-        <source>Right-click a node on each side and append an entry. Only a majority can commit. Then press H to heal, and watch the logs.</source>
-        <translation>在两侧各右键点击一个节点并追加条目。只有多数派能提交。然后按 H 恢复，并观察日志。</translation>
-    </message>
-    <message>
-        <source>There is no leader. The first node whose ring runs out starts an election. Press T to make the selected node time out now.</source>
-        <translation>没有领导者。圆环最先走完的节点会发起选举。按 T 可让所选节点立即超时。</translation>
-    </message>
-    <message>
-        <source>Drag a line across the picture to partition the cluster.</source>
-        <translation>在图中拖出一条线，即可将集群分区。</translation>
-    </message>
-    <message>
-        <source>Press A to append an entry. It has a dashed outline until the node knows that it is committed.</source>
-        <translation>按 A 追加条目。在节点得知它已提交之前，它的边框是虚线。</translation>
-    </message>
-    <message>
-        <source>Press H to restart the node. It returns with whatever is on its disk.</source>
-        <translation>按 H 重启该节点。它会带着磁盘上现有的内容回来。</translation>
-    </message>
-</context>
-<context>
     <name>ui::inspector</name>
     <message>
         <source>%1 · term %2</source>
@@ -19370,6 +19605,10 @@ since %2</source>
         <comment>a link</comment>
         <translation>受到干扰</translation>
     </message>
+    <message>
+        <source>It ran the code under the if, else or case at these lines: %1.</source>
+        <translation>它执行了以下各行的 if、else 或 case 下的代码：%1。</translation>
+    </message>
 </context>
 <context>
     <name>ui::machines</name>
@@ -19404,6 +19643,53 @@ since %2</source>
         <source>%1 have applied up to index %2, and their states are equal.</source>
         <comment>nodes, index</comment>
         <translation>%1 都已应用到索引 %2，且状态相同。</translation>
+    </message>
+</context>
+<context>
+    <name>ui::manual::ManualWindow</name>
+    <message>
+        <source>Cannot open %1. Copy the address into your browser.</source>
+        <translation>无法打开 %1。请将地址复制到浏览器中。</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>后退</translation>
+    </message>
+    <message>
+        <source>Forward</source>
+        <translation>前进</translation>
+    </message>
+    <message>
+        <source>Contents</source>
+        <translation>目录</translation>
+    </message>
+    <message>
+        <source>Previous match</source>
+        <translation>上一个匹配项</translation>
+    </message>
+    <message>
+        <source>Next match</source>
+        <translation>下一个匹配项</translation>
+    </message>
+    <message>
+        <source>Find in page</source>
+        <translation>在页面中查找</translation>
+    </message>
+    <message>
+        <source>Sections of this page</source>
+        <translation>本页各节</translation>
+    </message>
+    <message>
+        <source>Manual</source>
+        <translation>手册</translation>
+    </message>
+    <message>
+        <source>The manual is available only in English.</source>
+        <translation>本手册仅有英文版。</translation>
+    </message>
+    <message>
+        <source>No matches</source>
+        <translation>没有匹配项</translation>
     </message>
 </context>
 <context>
@@ -20499,10 +20785,6 @@ since %2</source>
         <translation>单独的定时器</translation>
     </message>
     <message>
-        <source>Rules: %1</source>
-        <translation>规则：%1</translation>
-    </message>
-    <message>
         <source>own rules or timers</source>
         <translation>单独的规则或定时器</translation>
     </message>
@@ -20735,6 +21017,10 @@ since %2</source>
     <message>
         <source>End the lesson</source>
         <translation>结束课程</translation>
+    </message>
+    <message>
+        <source>Also try:</source>
+        <translation>还可以试试：</translation>
     </message>
 </context>
 <context>
@@ -21013,10 +21299,6 @@ since %2</source>
     <message>
         <source>It stopped at %1.</source>
         <translation>它在 %1 停止。</translation>
-    </message>
-    <message>
-        <source>%1 is in term %2.</source>
-        <translation>%1 处于任期 %2。</translation>
     </message>
     <message>
         <source>Why is there no leader?</source>
@@ -22460,10 +22742,6 @@ since %2</source>
         <translation>%1 向 applyCh 发送条目 %2 时，CommandValid 为 false。</translation>
     </message>
     <message>
-        <source>The persister of %1 was empty at the restart.</source>
-        <translation>%1 重启时，它的 persister 是空的。</translation>
-    </message>
-    <message>
         <source>%1 sent a snapshot of %2 with index %3 on applyCh.</source>
         <translation>%1 向 applyCh 发送了索引为 %3、大小为 %2 的快照。</translation>
     </message>
@@ -22567,10 +22845,6 @@ since %2</source>
     <message>
         <source>A rule was broken.</source>
         <translation>有规则被违反。</translation>
-    </message>
-    <message>
-        <source>No known cause fits. This is what did happen:</source>
-        <translation>已知的原因都不符合。实际发生的情况如下：</translation>
     </message>
     <message>
         <source>a function that locks is called with the lock held. Go&apos;s mutexes are not reentrant.</source>
@@ -22797,20 +23071,12 @@ since %2</source>
         <translation>有多个 goroutine 向 applyCh 发送，或 lastApplied 更新有误（图 2，所有服务器）。</translation>
     </message>
     <message>
-        <source>Start() applies or commits the entry at once. It must wait for a majority (Figure 2, Leaders).</source>
-        <translation>Start() 立即应用或提交了条目。必须先等待多数派确认（图 2，领导者）。</translation>
-    </message>
-    <message>
         <source>commitIndex passes the end of the log: it is not limited to the last new entry, or accepted entries were not stored (Figure 2, AppendEntries).</source>
         <translation>commitIndex 超出了日志末尾：没有以最后一个新条目为上限，或没有保存已接受的条目（图 2，AppendEntries）。</translation>
     </message>
     <message>
         <source>the leader miscounts replicas, or sets matchIndex beyond what a reply confirmed (Figure 2, Leaders).</source>
         <translation>领导者数错了副本，或设置的 matchIndex 超出了响应所确认的范围（图 2，领导者）。</translation>
-    </message>
-    <message>
-        <source>the follower uses leaderCommit before it has checked and updated its log (Figure 2, AppendEntries).</source>
-        <translation>跟随者还没有检查并更新日志，就使用了 leaderCommit（图 2，AppendEntries）。</translation>
     </message>
     <message>
         <source>the follower commits beyond the last new entry of the request (Figure 2, AppendEntries rule 5).</source>
@@ -22837,10 +23103,6 @@ since %2</source>
         <translation>领导者已丢弃跟随者需要的条目，却没有发送 InstallSnapshot。</translation>
     </message>
     <message>
-        <source>the follower does not adopt the snapshot&apos;s last index and term (Figure 13).</source>
-        <translation>跟随者没有采用快照的最后索引和任期（图 13）。</translation>
-    </message>
-    <message>
         <source>nextIndex is not moved past the snapshot after InstallSnapshot.</source>
         <translation>InstallSnapshot 之后，没有把 nextIndex 移到快照之后。</translation>
     </message>
@@ -22861,20 +23123,8 @@ since %2</source>
         <translation>读取了已因快照而丢弃的条目。请先将每个索引与快照的索引比较。</translation>
     </message>
     <message>
-        <source>persist() saves no snapshot, which deletes the saved one.</source>
-        <translation>persist() 没有保存快照，导致已保存的快照被删除。</translation>
-    </message>
-    <message>
-        <source>the bytes of a snapshot are missing, or do not belong to its index (Figure 13).</source>
-        <translation>快照的数据缺失，或与其索引不对应（图 13）。</translation>
-    </message>
-    <message>
         <source>lastApplied or commitIndex does not begin at the snapshot&apos;s index after a restart.</source>
         <translation>重启后，lastApplied 或 commitIndex 没有从快照的索引开始。</translation>
-    </message>
-    <message>
-        <source>No known cause fits.</source>
-        <translation>已知的原因都不符合。</translation>
     </message>
     <message>
         <source>Start() does not give the new entry currentTerm (Figure 2, Leaders).</source>
@@ -23808,10 +24058,6 @@ since %2</source>
         <translation>%1 的 RequestVote 声称其日志止于索引 %2（任期 %3）。</translation>
     </message>
     <message>
-        <source>%1 had neither led term %2 nor been sent an entry of it.</source>
-        <translation>%1 既不是任期 %2 的领导者，也没有节点向它发送过该任期的条目。</translation>
-    </message>
-    <message>
         <source>In term %3, %1 did not ask %2 for its vote within %4.</source>
         <translation>在任期 %3 中，%1 没有在 %4 内向 %2 请求投票。</translation>
     </message>
@@ -23862,10 +24108,6 @@ since %2</source>
     <message>
         <source>%1 sent a request as the leader of term %2.</source>
         <translation>%1 以任期 %2 领导者的身份发送了请求。</translation>
-    </message>
-    <message>
-        <source>%3 later, %1 still acted as the leader of term %2.</source>
-        <translation>%3 之后，%1 仍以任期 %2 领导者的身份行事。</translation>
     </message>
     <message>
         <source>%1 started an election only %2 after a request of the leader %3 had reached it.</source>
@@ -23960,14 +24202,6 @@ since %2</source>
         <translation>%3 之后，%1 发送的 leaderCommit 仍是 %2。</translation>
     </message>
     <message>
-        <source>%1 got a request with leaderCommit %2.</source>
-        <translation>%1 收到了 leaderCommit 为 %2 的请求。</translation>
-    </message>
-    <message>
-        <source>The highest leaderCommit that had reached %1 was %2.</source>
-        <translation>%1 此前收到的最大 leaderCommit 是 %2。</translation>
-    </message>
-    <message>
         <source>%1 took %2 in Start(), and returned index %3.</source>
         <translation>%1 在 Start() 中接受了 %2，并返回索引 %3。</translation>
     </message>
@@ -23984,22 +24218,6 @@ since %2</source>
         <translation>%1 重启了。</translation>
     </message>
     <message>
-        <source>After the restart, %1 did not read its persister.</source>
-        <translation>重启后，%1 没有读取它的 persister。</translation>
-    </message>
-    <message>
-        <source>The longest list that %1 read back had length %2.</source>
-        <translation>%1 读回的最长列表长度为 %2。</translation>
-    </message>
-    <message>
-        <source>%1 read back these values, with the length of each list in brackets: %2.</source>
-        <translation>%1 读回了这些值（方括号内是列表的长度）：%2。</translation>
-    </message>
-    <message>
-        <source>The number %2 is not among the values that %1 read back.</source>
-        <translation>%1 读回的值中没有数字 %2。</translation>
-    </message>
-    <message>
         <source>%1 restarted with a snapshot of %2.</source>
         <translation>%1 带着 %2 的快照重启。</translation>
     </message>
@@ -24010,10 +24228,6 @@ since %2</source>
     <message>
         <source>%1 saved a Raft state of %2.</source>
         <translation>%1 保存了 %2 的 Raft 状态。</translation>
-    </message>
-    <message>
-        <source>%1 saved its state with a snapshot of %2.</source>
-        <translation>%1 保存状态时附带了 %2 的快照。</translation>
     </message>
     <message>
         <source>%1 saved its state without a snapshot.</source>
@@ -24044,16 +24258,8 @@ since %2</source>
         <translation>测试结束前不久，有 %1 没能得到运行。</translation>
     </message>
     <message>
-        <source>%1 committed entry %2 as a follower, beyond leaderCommit. Figure 2, AppendEntries rule 5: commitIndex becomes the smaller of leaderCommit and the index of the last new entry.</source>
-        <translation>%1 作为跟随者提交了超出 leaderCommit 的条目 %2。图 2，AppendEntries 规则 5：commitIndex 取 leaderCommit 与最后一个新条目索引中的较小者。</translation>
-    </message>
-    <message>
         <source>the follower keeps an entry that conflicts with a new one. Check the last entry of its log too (Figure 2, AppendEntries rule 3).</source>
         <translation>跟随者保留了与新条目冲突的条目。日志的最后一个条目也要检查（图 2，AppendEntries 规则 3）。</translation>
-    </message>
-    <message>
-        <source>a voter that denies its vote does not adopt the candidate&apos;s higher term. Compare the terms first (Figure 2, All Servers).</source>
-        <translation>拒绝投票的节点没有采用候选者更高的任期。请先比较任期（图 2，所有服务器）。</translation>
     </message>
     <message>
         <source>Also found: %1</source>
@@ -24098,10 +24304,6 @@ since %2</source>
     <message>
         <source>A Get of key %1 returned %2 more often than it was appended.</source>
         <translation>对键 %1 的一次 Get 返回的 %2 比追加的次数多。</translation>
-    </message>
-    <message>
-        <source>The tester found %1 more than once in one value.</source>
-        <translation>测试程序在同一个值中多次发现 %1。</translation>
     </message>
     <message>
         <source>A Get of key %1 does not show the write of %2, which had returned before the Get began.</source>
@@ -24152,16 +24354,8 @@ since %2</source>
         <translation>该写入位于索引 %2，而 %1 自启动以来尚未从 applyCh 收到该索引。</translation>
     </message>
     <message>
-        <source>Raft itself behaved correctly, as far as this run shows: it violated no safety property.</source>
-        <translation>就本次运行所见，Raft 本身行为正确：没有违反任何安全性质。</translation>
-    </message>
-    <message>
         <source>the entries of a request do not fit its prevLogIndex or its term. Take them from nextIndex on, and copy them while you hold the lock (Figure 2, AppendEntries).</source>
         <translation>请求中的条目与其 prevLogIndex 或任期不符。请从 nextIndex 开始取条目，并在持锁时复制（图 2，AppendEntries）。</translation>
-    </message>
-    <message>
-        <source>AppendEntries from the leader does not reset the election timer. It must do so even if the logs do not match (Figure 2, Followers).</source>
-        <translation>领导者的 AppendEntries 没有重置选举定时器。即使日志不匹配也必须重置（图 2，跟随者）。</translation>
     </message>
     <message>
         <source>persist() does not save this variable, or Make does not restore it (Figure 2, State).</source>
@@ -24336,28 +24530,12 @@ since %2</source>
         <translation>%1 崩溃时，persister 中的快照为 %2。它的日志从索引 %3 之后开始，而 Snapshot() 为该索引收到的是另一份数据（%4）。</translation>
     </message>
     <message>
-        <source>the snapshot&apos;s last index is lost in a restart, so the saved entries get wrong indexes. Persist and restore it with the log.</source>
-        <translation>快照的最后索引在重启时丢失，导致已保存条目的索引出错。请把它和日志一起持久化并恢复。</translation>
-    </message>
-    <message>
-        <source>the state is saved with the previous snapshot instead of the new one (Figure 13).</source>
-        <translation>保存状态时用的是旧快照，而不是新快照（图 13）。</translation>
-    </message>
-    <message>
         <source>the program does not fail in this way</source>
         <translation>程序不会以这种方式失败</translation>
     </message>
     <message>
         <source>the follower does not compare prevLogTerm with the term of its entry at prevLogIndex (Figure 2, AppendEntries rule 2).</source>
         <translation>跟随者没有把 prevLogTerm 与自己 prevLogIndex 处条目的任期作比较（图 2，AppendEntries 规则 2）。</translation>
-    </message>
-    <message>
-        <source>RequestVote uses a position in the trimmed log as lastLogIndex. Add the snapshot&apos;s last index, in the candidate and in the voter.</source>
-        <translation>RequestVote 把缩短后日志中的位置当作 lastLogIndex。请在候选者和投票者两边都加上快照的最后索引。</translation>
-    </message>
-    <message>
-        <source>RequestVote uses a position in the trimmed log as lastLogIndex. The snapshot&apos;s last index was saved, so it is either not added there or not restored.</source>
-        <translation>RequestVote 把缩短后日志中的位置当作 lastLogIndex。快照的最后索引已经保存，所以它要么在这里没有加上，要么没有恢复。</translation>
     </message>
     <message>
         <source>Make does not return. Nobody reads applyCh until it has, so send and wait only in goroutines.</source>
@@ -24436,10 +24614,6 @@ since %2</source>
         <translation>%1 的 %2 为 %3，但其快照止于索引 %4。</translation>
     </message>
     <message>
-        <source>the killed Raft goes on sending on applyCh, and the tester takes that for the new one&apos;s. Check killed() before each send.</source>
-        <translation>已被终止的 Raft 实例仍在向 applyCh 发送，测试程序把它当成了新实例发送的内容。请在每次发送前检查 killed()。</translation>
-    </message>
-    <message>
         <source>A function or a loop can be left without unlocking at %1.</source>
         <translation>在 %1 处可能未解锁就离开函数或循环。</translation>
     </message>
@@ -24472,24 +24646,12 @@ since %2</source>
         <translation>该快照来自 %1（%2）。</translation>
     </message>
     <message>
-        <source>On the way, it ran the code under the if, else or case at these lines: %1.</source>
-        <translation>途中，它执行了这些行的 if、else 或 case 之下的代码：%1。</translation>
-    </message>
-    <message>
         <source>At that time, %2 of %1 was [%3] (by node, counting entries from 1).</source>
         <translation>当时，%1 的 %2 为 [%3]（按节点排列，条目从 1 开始计数）。</translation>
     </message>
     <message>
-        <source>the persisted state is not read back as it was saved. Decode every field, in the order of encoding, and do not overwrite it afterward (Figure 2, State).</source>
-        <translation>持久化的状态没有按保存时的样子读回。应按编码的顺序解码每个字段，之后不要覆盖它（图 2，状态）。</translation>
-    </message>
-    <message>
         <source>the snapshot is not restored at the restart, so the next persist() saves none and deletes it. Keep what ReadSnapshot() returns in Make.</source>
         <translation>重启时没有恢复快照，因此下一次 persist() 不保存快照，从而删除了它。应在 Make 中保留 ReadSnapshot() 的返回值。</translation>
-    </message>
-    <message>
-        <source>SnapshotIndex in the ApplyMsg is not the index of the last entry that the snapshot contains.</source>
-        <translation>ApplyMsg 中的 SnapshotIndex 不是快照所含最后一个条目的索引。</translation>
     </message>
     <message>
         <source>a field that the paper requires is not sent. Go&apos;s RPC sends only the fields whose names begin with a capital letter.</source>
@@ -24740,6 +24902,114 @@ since %2</source>
     <message>
         <source>%1 has appended entry %2, but it takes %3 to handle each input, including the end of a disk write. It knows its log to be durable up to index %4.</source>
         <translation>%1 已追加条目 %2，但它处理每个输入都耗时 %3，写盘完成的通知也不例外。据它所知，其日志已持久化到索引 %4。</translation>
+    </message>
+    <message>
+        <source>Every node begins in term 0, and no election has reached %1 yet.</source>
+        <translation>每个节点都从任期 0 开始，而还没有任何选举到达 %1。</translation>
+    </message>
+    <message>
+        <source>This run does not show the election that began term %1.</source>
+        <translation>此运行没有显示开启任期 %1 的那次选举。</translation>
+    </message>
+    <message>
+        <source>%1 started an election for term %2 at %3.</source>
+        <translation>%1 在 %3 发起了任期 %2 的选举。</translation>
+    </message>
+    <message>
+        <source>%1 started an election for term %2 at %3, and %4 has entered that term too.</source>
+        <translation>%1 在 %3 发起了任期 %2 的选举，%4 也进入了该任期。</translation>
+    </message>
+    <message>
+        <source>persist() saves the state without the snapshot that belongs to it.</source>
+        <translation>persist() 保存状态时没有带上与之对应的快照。</translation>
+    </message>
+    <message>
+        <source>the follower does not install the snapshot correctly. It must adopt its last index and term, and keep later entries only if it had that entry (Figure 13, rules 6 and 7).</source>
+        <translation>跟随者没有正确安装快照。它必须采用快照的最后索引和任期，并且只有在自己有该条目时才保留其后的条目（图 13，规则 6 和 7）。</translation>
+    </message>
+    <message>
+        <source>a request from the leader does not reset the election timer. It must do so even if the logs do not match, and for a snapshot (Figure 2, Followers).</source>
+        <translation>领导者的请求没有重置选举定时器。即使日志不匹配，或请求是快照，也必须重置（图 2，跟随者）。</translation>
+    </message>
+    <message>
+        <source>the follower commits beyond leaderCommit. Take the smaller of leaderCommit and the index of the last new entry (Figure 2, AppendEntries rule 5).</source>
+        <translation>跟随者的提交超过了 leaderCommit。请取 leaderCommit 与最后一个新条目的索引中较小的一个（图 2，AppendEntries 规则 5）。</translation>
+    </message>
+    <message>
+        <source>This run fails later. Go to its end for the diagnosis.</source>
+        <translation>此运行稍后会失败。请转到末尾查看诊断。</translation>
+    </message>
+    <message>
+        <source>An error in Raftarium&apos;s own code ended this run, so it has no diagnosis.</source>
+        <translation>Raftarium 自身代码中的错误终止了此运行，因此没有诊断。</translation>
+    </message>
+    <message>
+        <source>Raftarium found no wrong step on the way to this failure.</source>
+        <translation>Raftarium 在通向这次失败的路径上没有发现错误的步骤。</translation>
+    </message>
+    <message>
+        <source>The program exited before the test ended. Its last line was: %1</source>
+        <translation>程序在测试结束前退出了。它输出的最后一行是：%1</translation>
+    </message>
+    <message>
+        <source>The program exited at %1: %2.</source>
+        <translation>程序在 %1 处退出：%2。</translation>
+    </message>
+    <message>
+        <source>A clerk has waited in its %1 of key %2 for %3.</source>
+        <translation>一个 Clerk 在对键 %2 的 %1 中已等待 %3。</translation>
+    </message>
+    <message>
+        <source>Goroutines that wait at %2 (%3): %1.</source>
+        <translation>在 %2 处等待（%3）的 goroutine 数：%1。</translation>
+    </message>
+    <message>
+        <source>%1 handled a request with leaderCommit %2 that ended at index %3. Its commitIndex was %4 afterward.</source>
+        <translation>%1 处理了一个 leaderCommit 为 %2、止于索引 %3 的请求。之后它的 commitIndex 为 %4。</translation>
+    </message>
+    <message>
+        <source>The leader %1 committed entry %2 of term %3, which only these nodes had: %4.</source>
+        <translation>领导者 %1 提交了任期 %3 的条目 %2，但只有这些节点有该条目：%4。</translation>
+    </message>
+    <message>
+        <source>%1, the leader of term %2, committed up to entry %3, which is of term %4.</source>
+        <translation>任期 %2 的领导者 %1 提交到了条目 %3，而该条目属于任期 %4。</translation>
+    </message>
+    <message>
+        <source>%1 lowered %2 from %3 to %4.</source>
+        <translation>%1 把 %2 从 %3 降到了 %4。</translation>
+    </message>
+    <message>
+        <source>%1 did not lead, but its log grew to index %2 in Start().</source>
+        <translation>%1 不是领导者，但它的日志在 Start() 中增长到了索引 %2。</translation>
+    </message>
+    <message>
+        <source>When %1 stored a snapshot up to index %2, the end of its log moved from index %3 to %4.</source>
+        <translation>%1 存储截至索引 %2 的快照时，其日志末尾从索引 %3 移到了 %4。</translation>
+    </message>
+    <message>
+        <source>%1 passed on a snapshot for index %2. Snapshot() had got that data for index %3.</source>
+        <translation>%1 把一个快照作为索引 %2 的快照传出。Snapshot() 收到这份数据时对应的是索引 %3。</translation>
+    </message>
+    <message>
+        <source>This run does not show your variables. With tap --virtual, Raftarium checks each of their changes.</source>
+        <translation>此运行不显示你的变量。使用 tap --virtual 时，Raftarium 会检查它们的每一次变化。</translation>
+    </message>
+    <message>
+        <source>currentTerm falls. Adopt the term of a request or reply only if it is higher (Figure 2, All Servers).</source>
+        <translation>currentTerm 变小了。只有当请求或回复的任期更高时才采用它（图 2，所有服务器）。</translation>
+    </message>
+    <message>
+        <source>Start() appends to the log of a node that does not lead. It must only return false there (Figure 2, Leaders).</source>
+        <translation>Start() 向非领导者节点的日志追加了条目。在这种节点上它只应返回 false（图 2，领导者）。</translation>
+    </message>
+    <message>
+        <source>the follower does not raise commitIndex to leaderCommit. It must do so for each request that it accepts, also for a heartbeat (Figure 2, AppendEntries rule 5).</source>
+        <translation>跟随者没有把 commitIndex 提高到 leaderCommit。对它接受的每个请求都必须这样做，心跳也不例外（图 2，AppendEntries 规则 5）。</translation>
+    </message>
+    <message>
+        <source>lastApplied falls, so the node applies something again. Never lower it, also not for a snapshot (Figure 2, State).</source>
+        <translation>lastApplied 变小了，因此节点会重复应用。任何时候都不要降低它，处理快照时也不例外（图 2，状态）。</translation>
     </message>
 </context>
 </TS>

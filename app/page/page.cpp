@@ -77,7 +77,9 @@ std::string document(const std::string& title, Value::Members data, const Option
         return QString::fromLatin1(
             QCryptographicHash::hash(code.toUtf8(), QCryptographicHash::Sha256).toBase64());
     };
-    data.insert(data.end(), {{"labels", raft::page::labels()}, {"language", codeOf(options)}});
+    data.insert(
+        data.end(),
+        {{"labels", raft::page::labels()}, {"language", codeOf(options)}, {"manual", options.manual}});
     // Without "<", no text can end the element that holds the data, or open a comment in it.
     const QString json = QString::fromStdString(Value::object(data).json()).replace(u'<', u"\\u003c"_s);
     const QString unsupported = PageTr::tr(

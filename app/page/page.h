@@ -29,6 +29,7 @@ struct Options {
     std::function<bool(double)> progress{}; // gets 0 … 1; false cancels
     // Whether exercises tell which answers are right. None = only built-in ones do, and not in a lecturer's course.
     std::optional<bool> isPractice{};
+    std::string manual{}; // the web address of the docs; empty = the page has no link to them
 };
 
 // Whether lessons become pages that run the Lab. Without the engine, they only play.

@@ -5,7 +5,9 @@ raftarium_library(app_window COLD
     bookmarkcontroller.cpp bookmarkcontroller.h
     commitbutton.cpp commitbutton.h
     complaint.cpp complaint.h
+    defaultlayout.cpp defaultlayout.h
     docktabs.cpp docktabs.h
+    earlierlayout.cpp earlierlayout.h
     endsignals.cpp endsignals.h
     languages.cpp languages.h
     mainwindow.cpp mainwindow.h
@@ -13,6 +15,7 @@ raftarium_library(app_window COLD
     packethand.cpp packethand.h
     panels.cpp panels.h
     presenter.cpp presenter.h
+    runstatus.cpp runstatus.h
     savepath.cpp savepath.h
     startoptions.cpp startoptions.h
     statusline.cpp statusline.h
@@ -43,7 +46,7 @@ raftarium_library(app_window COLD
     runs/runcontroller.cpp runs/runcontroller.h
     runs/whatif.cpp runs/whatif.h
     tour/tourcontroller.cpp tour/tourcontroller.h
-  LINK app_page app_support app_window_tour ui_actions ui_alight ui_branches ui_charts ui_clients ui_cluster ui_dialogs ui_events ui_export ui_faults ui_inspector ui_logs ui_machines ui_members raftcore_narration ui_packets
+  LINK app_page app_support app_window_tour ui_actions ui_alight ui_branches ui_charts ui_clients ui_cluster ui_dialogs ui_events ui_export ui_faults ui_inspector ui_logs ui_machines ui_manual ui_members raftcore_narration ui_packets
        ui_rules ui_scenarios ui_session ui_spacetime ui_theme ui_timeline ui_tuning ui_why raftcore_index raftcore_outside raftcore_scenario raftcore_soak raftcore_cluster Qt6::Widgets)
 # The languages are objects that no call pulls in: in a library between they would be left out.
 raftarium_program(raftarium SOURCES main.cpp LINK app_window raftarium_translations)
@@ -51,3 +54,4 @@ add_subdirectory(actions)
 add_subdirectory(tour)
 add_subdirectory(scenarios)
 add_subdirectory(logs)
+add_subdirectory(saving)

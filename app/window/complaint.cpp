@@ -35,6 +35,10 @@ Complaint complaintAbout(Deed deed)
         return {ComplaintTr::tr("The run could not be recorded."), {}, ComplaintTr::tr("Choose another file name or directory.")};
     case Deed::SaveCluster:
         return {ComplaintTr::tr("The cluster was not saved."), {}, ComplaintTr::tr("Choose a new directory.")};
+    case Deed::SaveRun:
+        return {ComplaintTr::tr("The run was not saved."), {}, ComplaintTr::tr("It is still open. Use File › Save as… to choose another place.")};
+    case Deed::OpenRun:
+        return {ComplaintTr::tr("This saved run cannot be opened."), {}, ComplaintTr::tr("Choose another file.")};
     case Deed::KeepAsScenario:
         return {ComplaintTr::tr("This run cannot be saved as a scenario."), {}, ComplaintTr::tr("Record it to a file instead: a recording keeps everything.")};
     }

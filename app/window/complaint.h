@@ -11,9 +11,10 @@ namespace app {
 
 // What a person wanted, and did not get.
 enum class Deed : std::uint8_t {
-    OpenRecording, OpenScenario, TranslateScenario, StartCluster, StartLab, Fork, RunAgain, Record, SaveCluster, KeepAsScenario, OpenFiles
+    OpenRecording, OpenScenario, TranslateScenario, StartCluster, StartLab, Fork, RunAgain, Record, SaveCluster, KeepAsScenario, OpenFiles,
+    SaveRun, OpenRun
 };
-inline constexpr int deedCount = 11;
+inline constexpr int deedCount = 13;
 
 // What happened, why, and what to do next, in the reader's language.
 struct Complaint {

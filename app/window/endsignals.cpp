@@ -6,13 +6,11 @@
 #include <QCoreApplication>
 #include <QSocketNotifier>
 
-#include <csignal>
-
 namespace app {
 
 void quitOnSignals()
 {
-    const int received = raft::platform::watchSignals({SIGTERM, SIGINT, SIGHUP});
+    const int received = raft::platform::watchEndSignals();
     if (received < 0)
         return; // then a signal ends the program at once, as it always does
     auto* notifier = new QSocketNotifier(received, QSocketNotifier::Read, QCoreApplication::instance());

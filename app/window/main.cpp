@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: MIT
+#include "app/support/console.h"
 #include "app/window/endsignals.h"
 #include "app/window/languages.h"
 #include "app/window/mainwindow.h"
+#include "app/window/saving/runfile.h"
 #include "app/window/startoptions.h"
+#include "raftcore/outside/host/child.h"
 #include "raftcore/platform/process.h"
 #include "raftcore/platform/supervisor.h"
 #include "ui/theme/icons.h"
@@ -10,7 +13,10 @@
 #include "ui/theme/wheelguard.h"
 
 #include <QApplication>
+#include <QDirIterator>
+#include <QFontDatabase>
 #include <QLibrary>
+#include <QMessageBox>
 #include <QSettings>
 #include <QTimer>
 
@@ -83,11 +89,30 @@ void showInTerminal(const std::string& program, char** arguments)
     raft::platform::execute(all.data());
 }
 
+// An archive brings the theme's fonts along, because the system may lack them.
+void loadOwnFonts()
+{
+    const QString folder = QCoreApplication::applicationDirPath() + QStringLiteral("/../share/raftarium/fonts");
+    const QStringList names{QStringLiteral("*.otf"), QStringLiteral("*.ttf"), QStringLiteral("*.ttc")};
+    for (QDirIterator each(folder, names, QDir::Files, QDirIterator::Subdirectories); each.hasNext();)
+        QFontDatabase::addApplicationFont(each.next());
+}
+
+// For the help or a complaint about the options, if a shortcut started us on Windows.
+void showInBox(const QString& text)
+{
+    QMessageBox box(QMessageBox::NoIcon, QApplication::applicationDisplayName(), text.trimmed());
+    box.setTextFormat(Qt::PlainText);
+    box.setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont)); // The help has columns.
+    box.exec();
+}
+
 } // namespace
 
 int main(int argc, char** argv)
 {
     raft::platform::superviseIfAsked(argc, argv);
+    const bool hasConsole = raft::platform::borrowConsole();
     Closing closeDisplay;
     const bool hasDisplay = findDisplay(argc, argv, closeDisplay);
     if (argc > 1 && argv[1] == std::string_view("--or-terminal")) { // what ./run asks for
@@ -113,6 +138,10 @@ int main(int argc, char** argv)
     QApplication::setDesktopFileName(QStringLiteral("io.github.raftarium.Raftarium"));
     QApplication::setWindowIcon(ui::applicationIcon());
 
+    loadOwnFonts();
+    if (!hasConsole)
+        app::console::showElsewhere(showInBox);
+
     app::Languages languages;
     languages.load();
     const auto options = app::parseStartOptions(QCoreApplication::arguments() + programArguments);
@@ -126,6 +155,12 @@ int main(int argc, char** argv)
         app::complain(QCoreApplication::translate("app::start", "There is no display for the window. Use raftarium-cli live to run the same cluster in a terminal."));
         return 1;
     }
+    if (const auto possible = raft::outside::checkCanRunPrograms(); options->outside && !possible) {
+        app::complain(QString::fromStdString(possible.error().message));
+        return 3;
+    }
+    app::console::showElsewhere({});
+    raft::platform::returnConsole();
 
     ui::ThemeManager themes;
     const QSettings settings;
@@ -152,6 +187,7 @@ int main(int argc, char** argv)
         if (wanted.isValid() && !window.isMaximized() && !window.isFullScreen())
             window.resize(wanted);
         window.start(*options);
+        window.runFile().startRecovery();
     });
     return QApplication::exec();
 }

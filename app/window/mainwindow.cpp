@@ -10,13 +10,15 @@
 #include "app/window/runs/fileopener.h"
 #include "app/window/runs/outsidecontroller.h"
 #include "app/window/runs/runcontroller.h"
+#include "app/window/runstatus.h"
+#include "app/window/saving/runfile.h"
+#include "app/window/scenarios/exercisecommands.h"
 #include "app/window/scenarios/lessoncontroller.h"
 #include "app/window/startoptions.h"
 #include "app/window/topbar.h"
 #include "app/window/tour/tourbar.h"
 #include "app/window/tour/tourcontroller.h"
 #include "app/window/workspaces.h"
-#include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/teaching/page/runlink.h"
 #include "ui/actions/focuspolicy.h"
@@ -44,6 +46,16 @@ namespace {
 
 constexpr int usualWidth = 1440, usualHeight = 900;
 
+// Empty if they are unknown. A lesson that starts each election itself sets the timeouts to a minute, which says nothing about Raft.
+QString timersText(const ui::Session& session)
+{
+    const raft::RaftTuning& timers = session.state().tuning;
+    if (!session.header().knows(raft::trace::Known::Timers) || (session.header().mode == raft::trace::Mode::Lab && timers.electionTimeoutMin >= std::chrono::minutes(1)))
+        return {};
+    return MainWindow::tr("election %1 to %2 · heartbeat %3")
+        .arg(ui::text::duration(timers.electionTimeoutMin), ui::text::duration(timers.electionTimeoutMax), ui::text::duration(timers.heartbeatInterval));
+}
+
 } // namespace
 
 MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* parent)
@@ -58,20 +70,18 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
                     m_opener->giveUp();
                     m_branches->giveUp();
                 },
-                [this](std::function<void()> then, bool isAgreed) { return m_runs->leaveCluster(std::move(then), isAgreed); }},
+                [this](std::function<void()> then, bool isAgreed) { return m_runFile->leave(std::move(then), isAgreed); }},
       m_runs(std::make_unique<RunController>(m_context)),
       m_branches(std::make_unique<BranchController>(m_context, *new Comparison(m_session, themes, m_actions, m_keeper, m_center))),
       m_bookmarks(std::make_unique<BookmarkController>(m_context))
 {
     setWindowTitle(QStringLiteral("Raftarium"));
     setWindowIcon(ui::applicationIcon());
-    setDockOptions(AllowNestedDocks | AllowTabbedDocks | AnimatedDocks);
+    setDockOptions(AllowNestedDocks | AllowTabbedDocks);
     setTabPosition(Qt::AllDockWidgetAreas, QTabWidget::North);
-    setCorner(Qt::BottomLeftCorner, Qt::BottomDockWidgetArea);
-    setCorner(Qt::BottomRightCorner, Qt::BottomDockWidgetArea);
     resize(usualWidth, usualHeight);
 
-    // Menus appear in the order of their declaration, and a view needs the actions for its buttons.
+    // A view needs the actions for its buttons.
     const WindowDeeds deeds = makeDeeds();
     declareClusterActions(m_context, *m_runs, deeds);
     declareExportActions(m_actions, m_session, *m_exporter);
@@ -87,22 +97,28 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     makePanels();
     m_lessons = std::make_unique<LessonController>(m_context);
     m_branches->setLessons(m_lessons.get());
+    m_exporter->setLessons(m_lessons.get());
     m_outside = std::make_unique<OutsideController>(m_context, *m_lessons);
-    m_opener = std::make_unique<FileOpener>(m_context, *m_lessons, *m_branches);
+    m_runFile = std::make_unique<RunFile>(m_context, m_branches->comparison(), *m_lessons);
+    m_opener = std::make_unique<FileOpener>(m_context, *m_lessons, *m_branches, *m_runFile);
     connect(m_opener.get(), &FileOpener::recordingShown, findChild<ui::InspectorView*>(), &ui::InspectorView::addSourceFolder);
-    declareQuitAction(m_context);
     declareHelpActions(m_context, deeds);
-    m_tour = std::make_unique<TourController>(m_context, *m_lessons, m_branches->comparison());
-    m_workspaces = std::make_unique<Workspaces>(m_context, *m_lessons, *m_timeline);
-    connect(m_workspaces.get(), &Workspaces::restored, m_tour.get(), &TourController::refresh);
-    connect(m_branches.get(), &BranchController::demonstrationBegins, m_workspaces.get(), &Workspaces::holdLayout);
-    connect(m_branches.get(), &BranchController::demonstrationEnded, m_workspaces.get(), &Workspaces::releaseLayout);
+    m_tour = std::make_unique<TourController>(m_context, *m_lessons, m_branches->comparison(), *m_topBar->parentWidget()->layout());
+    m_workspaces = std::make_unique<Workspaces>(m_context, *m_lessons, m_branches->comparison(), *m_timeline, *m_logs);
+    connect(m_workspaces.get(), &Workspaces::shown, m_tour.get(), [this](Workspace workspace) { m_tour->setInLearn(workspace == Workspace::Learn); });
+    connect(m_branches.get(), &BranchController::demonstrationBegins, m_workspaces.get(), &Workspaces::beginDemonstration);
+    connect(m_branches.get(), &BranchController::demonstrationEnded, m_workspaces.get(), &Workspaces::endDemonstration);
     connect(m_lessons.get(), &LessonController::introductionClosed, m_runs.get(), &RunController::startUsual);
-    connect(m_lessons.get(), &LessonController::changed, m_whyLink, [this] { m_whyLink->setSuppressed(m_lessons->isGuided()); });
+    connect(m_lessons.get(), &LessonController::toolbarChanged, this, [this] {
+        ExerciseCommands* commands = m_lessons->exerciseCommands();
+        m_topBar->setExerciseCommands(commands, commands && commands->allowsAppend());
+        m_topBar->status().setWithholdsCommit(m_lessons->hasOpenQuestion());
+        m_whyLink->setSuppressed(m_lessons->isGuided() || m_lessons->hasOpenQuestion());
+    });
     connect(&m_tour->bar(), &TourBar::finished, m_workspaces.get(), &Workspaces::revealTimeline);
     makePalette(m_context, languages, *m_lessons);
     new ui::FocusPolicy(*this, m_context.picture);
-    m_actions.fillMenuBar(menuBar());
+    makeMenus(m_context, *m_runFile, *m_opener);
     new ModeBar(m_session, m_actions, *menuBar());
     m_actions.attachTo(this);
     connectStatus();
@@ -217,9 +233,9 @@ void MainWindow::refreshStatus()
     const auto live = m_keeper.liveCluster();
     const bool isTemporary = live && live->isTemporary();
     QStringList parts;
-    m_nodesTold = m_session.state().nodes.size();
+    m_told = {m_session.state().nodes.size(), m_session.state().tuning};
     if (m_session.isOpen()) {
-        parts << tr("%n nodes", nullptr, static_cast<int>(m_session.state().nodes.size()));
+        parts << tr("%n nodes", nullptr, static_cast<int>(m_session.state().nodes.size())) << timersText(m_session);
         if (header.knows(raft::trace::Known::Disks) && header.knows(raft::trace::Known::Faults))
             parts << tr("link delay %1 ± %2").arg(ui::text::duration(header.delay), ui::text::duration(header.jitter))
                   << tr("disk latency %1").arg(ui::text::duration(header.diskLatency));
@@ -228,11 +244,12 @@ void MainWindow::refreshStatus()
         else if (m_keeper.isLive())
             parts << (isTemporary ? tr("temporary disks") : m_session.cluster()->directory());
         if (const std::string remark = m_session.trace()->loading().remark; !remark.empty())
-            parts << QString::fromStdString(remark);
+            parts.prepend(QString::fromStdString(remark));
         if (m_keeper.isRecording())
-            parts << tr("● recording to %1").arg(m_keeper.recordingPath());
+            parts.prepend(tr("● recording to %1").arg(m_keeper.recordingPath()));
     }
-    m_status->setTimings(parts.join(QStringLiteral("  ·  ")));
+    parts.removeAll(QString());
+    m_status->setTimings(parts.join(QStringLiteral(" · ")));
     m_panels.refresh();
     refreshRefusals();
     showRulesOff();
@@ -242,14 +259,12 @@ void MainWindow::refreshStatus()
 void MainWindow::showRulesOff()
 {
     const std::vector<std::string> off = ui::rulesets::neededRulesOff(m_session.state());
-    const QString words = off.empty() ? QString() : tr("Rules off: %1").arg(ui::rules::titles(off));
     const QString kind = kindOfRun();
     if (!off.empty())
-        setWindowTitle(tr("%n rules off · %1", "kind of cluster", static_cast<int>(off.size())).arg(kind));
+        m_runFile->showTitle(tr("%n rules off · %1", "kind of cluster", static_cast<int>(off.size())).arg(kind));
     else
-        setWindowTitle(kind);
-    m_status->setRulesOff(words);
-    if (m_session.state().nodes.size() != m_nodesTold)
+        m_runFile->showTitle(kind);
+    if (m_told != std::pair(m_session.state().nodes.size(), m_session.state().tuning))
         refreshStatus();
 }
 
@@ -336,12 +351,12 @@ void MainWindow::closeEvent(QCloseEvent* event)
         m_context.say(tr("An export is in progress. Wait for it or cancel it before you close the window."));
         return;
     }
-    if (!m_mayClose && m_keeper.wouldLoseSomething()) {
+    if (!m_mayClose && (m_keeper.wouldLoseSomething() || m_runFile->isSaving())) {
         event->ignore();
-        m_runs->leaveCluster([this] {
+        m_runFile->leave([this] {
             m_mayClose = true;
             QMetaObject::invokeMethod(this, &QWidget::close, Qt::QueuedConnection); // this event is not over yet
-        });
+        }, false);
         return;
     }
     if (!m_lessons->mayClose()) {

@@ -29,6 +29,7 @@ class FileOpener;
 class LessonController;
 class OutsideController;
 class RunController;
+class RunFile;
 class TopBar;
 class TourController;
 class Workspaces;
@@ -47,6 +48,7 @@ public:
     ui::Session& session() { return m_session; }
     ui::ActionRegistry& actions() { return m_actions; }
     LessonController& lessons() { return *m_lessons; }
+    RunFile& runFile() { return *m_runFile; }
 
     void start(const StartOptions& options); // what the command line asks for
     bool startLive(const raft::cluster::LiveOptions& options, ClusterKeeper::Chosen chosen = ClusterKeeper::Chosen::All,
@@ -93,6 +95,7 @@ private:
     std::unique_ptr<BookmarkController> m_bookmarks;
     std::unique_ptr<LessonController> m_lessons;
     std::unique_ptr<OutsideController> m_outside;
+    std::unique_ptr<RunFile> m_runFile;
     std::unique_ptr<FileOpener> m_opener;
     std::unique_ptr<TourController> m_tour;
     std::unique_ptr<Workspaces> m_workspaces;
@@ -103,7 +106,7 @@ private:
     ui::WhyLink* m_whyLink = nullptr;
     ui::RequestWatch m_requests;
     QTimer m_refusals; // now and then: strangers' datagrams are no events
-    std::size_t m_nodesTold = 0; // in the status line
+    std::pair<std::size_t, raft::RaftTuning> m_told; // in the status line: how many nodes, and their timers
     bool m_mayClose = false; // the person was asked
 };
 

@@ -79,6 +79,25 @@ private:
     }
 };
 
+// Without a layout, its size hint would be -1, and a dock would count that as its title's height.
+QWidget* emptyWidget(QWidget* parent)
+{
+    auto* empty = new QWidget(parent);
+    (new QVBoxLayout(empty))->setContentsMargins(0, 0, 0, 0);
+    return empty;
+}
+
+QWidget* stacked(QWidget* view, QWidget* footer)
+{
+    auto* both = new QWidget;
+    auto* column = new QVBoxLayout(both);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(view, 1);
+    column->addWidget(footer);
+    return both;
+}
+
 // A detached panel is a window of its own: keys that nothing in it took end here, not at the main window.
 class PanelDock : public QDockWidget {
 public:
@@ -114,7 +133,7 @@ QDockWidget* Panels::add(PanelSpec spec)
     } else {
         auto* area = spec.scroll == PanelSpec::Scroll::Column ? new Column(spec.view, added)
                                                               : new Shallow(spec.view, added);
-        added->setWidget(area);
+        added->setWidget(spec.footer != nullptr ? stacked(area, spec.footer) : area);
         if (spec.unavailable) {
             notice = new QLabel(area);
             notice->setWordWrap(true);
@@ -125,9 +144,15 @@ QDockWidget* Panels::add(PanelSpec spec)
     m_window.addDockWidget(
         spec.place == PanelSpec::Place::Bottom ? Qt::BottomDockWidgetArea : Qt::RightDockWidgetArea, added);
     if (added->objectName() == u"time") // The timeline needs no title bar, so the picture gets its height.
-        added->setTitleBarWidget(new QWidget(added));
+        added->setTitleBarWidget(emptyWidget(added));
     else
         m_tabs.watch(added);
+    // Below the picture, height is scarce, so a title stands at the side.
+    connect(added, &QDockWidget::dockLocationChanged, added, [added](Qt::DockWidgetArea area) {
+        added->setFeatures(
+            added->features().setFlag(QDockWidget::DockWidgetVerticalTitleBar,
+                                      area == Qt::BottomDockWidgetArea && added->objectName() != u"time"));
+    });
     m_panels.push_back({std::move(spec), added, notice});
     return added;
 }
@@ -174,7 +199,8 @@ void Panels::moveFocus(int step, QWidget& picture)
     for (const Panel& each : m_panels) {
         if (each.dock->objectName() == u"legend") // it has nothing to operate
             continue;
-        if (!each.dock->isHidden() && !each.dock->isFloating() && !DockTabs::isBehind(*each.dock))
+        if (!each.dock->isHidden() && !each.dock->isFloating() && !DockTabs::isBehind(*each.dock)
+            && each.dock->widget()->maximumHeight() > 0)
             panels.push_back(each.dock->widget());
     }
     const QWidget* focus = m_window.focusWidget();

@@ -21,7 +21,13 @@ enum class Workspace : std::uint8_t { Learn, Faults, Analyze };
 
 // One row of the panel table.
 struct PanelSpec {
-    enum class Place : std::uint8_t { Left, UpperRight, LowerRight, Bottom };
+    enum class Place : std::uint8_t {
+        Left,
+        UpperRight, // but Left in Analyze, which has no height to spare
+        LowerRight,
+        RightOrLeft, // LowerRight, but Left in Analyze, so that it is seen together with the charts
+        Bottom,
+    };
     enum class Scroll : std::uint8_t {
         Never,   // the view scrolls by itself
         Column,  // a form that is as high as its contents
@@ -36,7 +42,8 @@ struct PanelSpec {
     std::vector<Workspace> shownIn = {}; // by default
     QKeySequence key = {};
     std::function<QString()> unavailable =
-        {}; // a notice that replaces the view unless it is empty; needs `scroll`
+        {};                    // a notice that replaces the view unless it is empty; needs `scroll`
+    QWidget* footer = nullptr; // stays in sight below the view; needs `scroll`
 };
 
 // The window's dockable panels.
@@ -57,6 +64,7 @@ public:
     QDockWidget* add(PanelSpec spec); // only while the window is being constructed
     const std::vector<Panel>& all() const { return m_panels; }
     QDockWidget* dock(const QString& id) const; // null if there is none
+    QDockWidget* dock(const char* id) const { return dock(QString::fromLatin1(id)); }
     void show(const QString& id) const;         // and brings its tab to the front
     void moveFocus(int step, QWidget& picture); // to the next or previous visible panel
     static void focusFirstIn(QWidget& panel);

@@ -29,7 +29,7 @@ namespace {
 constexpr int hintMs = 6'000;
 constexpr int soon = 150; // ms
 constexpr double larger = 1.5;             // than the type that the person has chosen …
-constexpr double lineOfHeight = 1 / 560.0; // … and large enough for the screen, to be read from the last row
+constexpr QSizeF slide(910, 560);         // … and growing with the screen, as if it showed a slide of this size
 
 } // namespace
 
@@ -57,9 +57,7 @@ void Presenter::enter()
     m_fontScale = m_themes.fontScale();
     m_focus = m_window.focusWidget();
     m_hidden.clear();
-    std::vector<QWidget*> leaving = m_stage.leaves;
-    leaving.insert(leaving.end(), {m_window.menuBar(), m_window.statusBar()});
-    for (QWidget* widget : leaving) {
+    for (QWidget* widget : std::initializer_list<QWidget*>{m_window.menuBar(), m_window.statusBar()}) {
         if (!widget->isHidden())
             m_hidden.emplace_back(widget);
         widget->hide();
@@ -72,8 +70,7 @@ void Presenter::enter()
         caption->setVisible(isShown);
     }
     showPanels();
-    const double forScreen = m_window.screen()->size().height() * lineOfHeight;
-    m_themes.setFontScale(std::clamp(std::max(m_fontScale * larger, forScreen), m_fontScale, ui::ThemeManager::largestFontScale));
+    scaleType(m_window.screen()->size());
     m_window.showFullScreen();
     m_hint = new QLabel(tr("→  Next\n←  Back\nB  Blank screen\nEsc  Exit"), &m_window);
     m_hint->setAttribute(Qt::WA_TransparentForMouseEvents);
@@ -86,10 +83,19 @@ void Presenter::enter()
     Q_EMIT changed();
 }
 
+// The type grows no faster than the width or the height, so a larger screen never shows less.
+void Presenter::scaleType(QSize screen)
+{
+    const double forScreen = std::min(screen.width() / slide.width(), screen.height() / slide.height());
+    const double scale = std::clamp(std::max(m_fontScale * larger, forScreen), m_fontScale, ui::ThemeManager::largestFontScale);
+    if (!qFuzzyCompare(scale, m_themes.fontScale()))
+        m_themes.setFontScale(scale);
+}
+
 void Presenter::setPanels(std::vector<QDockWidget*> panels)
 {
     if (panels == m_stage.stays)
-        return;
+        return giveRoom();
     m_stage.stays = std::move(panels);
     if (m_isOn)
         showPanels();
@@ -188,17 +194,28 @@ void Presenter::giveRoom()
 {
     if (!m_isOn)
         return;
+    // The picture is round and the screen is wide, so the logs cost it least at its side.
+    const int title = 2 * m_window.fontMetrics().height();
+    const QSize logs = m_stage.logsRoom() + QSize(m_themes.theme().pixels(ui::SizeRole::Gap), title);
     QList<QDockWidget*> beside;
+    int width = 0;
     for (QDockWidget* dock : m_stage.stays) {
-        if (m_window.dockWidgetArea(dock) == Qt::RightDockWidgetArea)
-            beside << dock;
-        else
-            m_window.resizeDocks({dock}, {std::min(dock->widget()->sizeHint().height(), m_window.height() / 5)}, Qt::Vertical);
+        if (m_window.dockWidgetArea(dock) != Qt::RightDockWidgetArea) {
+            m_window.resizeDocks({dock}, {std::clamp(dock->widget()->sizeHint().height(), 1, std::max(1, m_window.height() / 5))}, Qt::Vertical);
+            continue;
+        }
+        beside << dock;
+        width = std::max(width, dock == m_stage.logs ? logs.width() : m_window.width() * 2 / 5);
     }
-    m_window.resizeDocks(beside, QList<int>(beside.size(), m_window.width() / 2), Qt::Horizontal);
+    if (beside.isEmpty())
+        return;
+    m_window.resizeDocks(beside, QList<int>(beside.size(), std::min(width, m_window.width() / 2)), Qt::Horizontal);
+    const int column = m_window.contentsRect().height();
+    const int ofLogs = beside.contains(m_stage.logs) ? std::min(logs.height(), column / 2) : 0;
+    const int others = std::max(1, static_cast<int>(beside.size()) - (ofLogs > 0 ? 1 : 0));
     QList<int> heights;
-    for (const QDockWidget* dock : beside) // The first is the most important.
-        heights << m_window.height() / (dock == beside.first() ? 2 : 3);
+    for (const QDockWidget* dock : beside)
+        heights << (dock == m_stage.logs ? ofLogs : (column - ofLogs) / others);
     m_window.resizeDocks(beside, heights, Qt::Vertical);
 }
 
@@ -270,6 +287,13 @@ bool Presenter::eventFilter(QObject* watched, QEvent* event)
 {
     if (event->type() == QEvent::Resize && (watched == &m_window || watched == m_stage.picture))
         QTimer::singleShot(0, this, &Presenter::place);
+    if (event->type() == QEvent::Resize && watched == &m_window) { // as on the way to a projector
+        QTimer::singleShot(0, this, [this] {
+            if (m_isOn)
+                scaleType(m_window.size());
+            QTimer::singleShot(0, this, &Presenter::giveRoom); // after the layout
+        });
+    }
     if (event->type() == QEvent::LayoutRequest && watched == &m_window)
         placeCaptions();
     if (m_black && watched == m_black.data() && event->type() == QEvent::MouseButtonPress) {

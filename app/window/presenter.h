@@ -30,12 +30,13 @@ class Presenter : public QObject {
 public:
     struct Stage {
         std::vector<QDockWidget*> stays; // those that are seen
-        std::vector<QWidget*> leaves; // beside the other docks and the bars
         QWidget* picture = nullptr;   // in whose corner the keys are told for a moment
         std::function<void()> next, back; // a step, or a caption
         int layoutVersion = 0;        // of the window's state
         std::vector<QWidget*> captions{}; // the visible one spans the bottom of the screen
         QBoxLayout* home = nullptr;       // where they are otherwise
+        QDockWidget* logs = nullptr;
+        std::function<QSize()> logsRoom{}; // what their rows and columns need
     };
 
     Presenter(QMainWindow& window, ui::ThemeManager& themes, Stage stage);
@@ -65,6 +66,7 @@ private:
     void restoreDocks();
     void giveRoom(); // to the panels that stay: large type needs more of it
     void place();
+    void scaleType(QSize screen);
 
     QMainWindow& m_window;
     ui::ThemeManager& m_themes;

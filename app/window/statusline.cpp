@@ -3,11 +3,12 @@
 
 #include "app/support/refusaltext.h"
 #include "raftcore/analysis/narration/text.h"
+#include "ui/theme/textlines.h"
 #include "ui/theme/thememanager.h"
 
+#include <QHBoxLayout>
 #include <QPainter>
 #include <QStatusBar>
-#include <QTextLayout>
 
 namespace app {
 
@@ -53,39 +54,32 @@ void ElidedLabel::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
     painter.setPen(palette().color(QPalette::WindowText));
-    QRect room = contentsRect();
-    QString words = text();
-    for (int line = 1; line < m_lines; ++line) { // as many whole words as have room; what is left goes on below
-        QTextLayout layout(words, font());
-        layout.beginLayout();
-        QTextLine first = layout.createLine();
-        first.setLineWidth(room.width());
-        layout.endLayout();
-        if (!first.isValid())
-            return;
-        const int pitch = fontMetrics().lineSpacing();
-        painter.drawText(QRect(room.left(), room.top(), room.width(), pitch), static_cast<int>(Qt::AlignVCenter | Qt::AlignLeading), words.left(first.textLength()).trimmed());
-        words.remove(0, first.textLength());
-        room.setTop(room.top() + pitch);
-    }
-    painter.drawText(room, static_cast<int>(Qt::AlignVCenter | Qt::AlignLeading), fontMetrics().elidedText(words, Qt::ElideRight, room.width()));
+    painter.drawText(contentsRect(), static_cast<int>(alignment()), ui::inLines(text(), font(), contentsRect().width(), m_lines).join(u'\n'));
 }
 
 StatusLine::StatusLine(QStatusBar* bar, ui::ThemeManager& themes, QObject* parent)
-    : QObject(parent), m_themes(themes), m_message(new ElidedLabel(bar)), m_failures(new ElidedLabel(bar)), m_refusals(new ElidedLabel(bar)), m_rulesOff(new ElidedLabel(bar)),
+    : QObject(parent), m_themes(themes), m_row(new QHBoxLayout), m_message(new ElidedLabel(bar)), m_failures(new ElidedLabel(bar)), m_refusals(new ElidedLabel(bar)),
       m_timings(new ElidedLabel(bar))
 {
-    for (ElidedLabel* label : {m_message, m_failures, m_refusals, m_rulesOff, m_timings})
+    auto* all = new QWidget(bar);
+    all->setLayout(m_row);
+    m_row->setContentsMargins(10, 0, 10, 0);
+    m_row->setSpacing(14);
+    for (ElidedLabel* label : {m_message, m_timings, m_failures, m_refusals}) {
+        const bool isWide = label == m_message || label == m_timings; // one of them at a time
         label->setTextFormat(Qt::PlainText);
+        label->setLines(2);
+        label->setAlignment(Qt::AlignVCenter | (label == m_message ? Qt::AlignLeading : Qt::AlignTrailing));
+        label->setSizePolicy(isWide ? QSizePolicy::Ignored : QSizePolicy::Preferred, QSizePolicy::Preferred);
+        label->setVisible(label == m_timings);
+        m_row->addWidget(label, isWide ? 1 : 0);
+    }
     bar->setSizeGripEnabled(false);
-    bar->addWidget(m_message, 1);
-    bar->addPermanentWidget(m_failures);
-    bar->addPermanentWidget(m_refusals);
-    bar->addPermanentWidget(m_rulesOff);
-    bar->addPermanentWidget(m_timings);
-    m_failures->hide();
-    m_refusals->hide();
-    m_rulesOff->hide();
+    bar->addPermanentWidget(all, 1); // so that a menu's tip does not hide the controls
+    connect(bar, &QStatusBar::messageChanged, this, [this](const QString& tip) {
+        m_tip = tip;
+        show();
+    });
     m_fade.setSingleShot(true);
     m_fade.setInterval(staysFor);
     connect(&m_fade, &QTimer::timeout, this, [this] { say({}, Message::Done); });
@@ -93,13 +87,20 @@ StatusLine::StatusLine(QStatusBar* bar, ui::ThemeManager& themes, QObject* paren
     dress();
 }
 
+void StatusLine::addControls(QWidget* controls)
+{
+    m_row->insertWidget(0, controls);
+}
+
 void StatusLine::dress()
 {
     const ui::Theme& theme = m_themes.theme();
-    paintWith(m_message, theme.color(m_kind == Message::Done ? ui::ColorRole::TextMuted : ui::ColorRole::Fault));
+    for (ElidedLabel* label : {m_message, m_timings, m_failures, m_refusals})
+        label->setFont(theme.font(ui::FontRole::Small));
+    paintWith(m_timings, theme.color(ui::ColorRole::TextFaint));
+    paintWith(m_message, theme.color(m_kind == Message::Done ? ui::ColorRole::Text : ui::ColorRole::Fault));
     paintWith(m_failures, theme.color(ui::ColorRole::Fault));
     paintWith(m_refusals, theme.color(ui::ColorRole::Fault));
-    paintWith(m_rulesOff, theme.color(ui::ColorRole::Fault));
 }
 
 void StatusLine::say(const QString& words, Message kind)
@@ -127,14 +128,9 @@ void StatusLine::setWaiting(const QString& words)
 
 void StatusLine::show()
 {
-    m_message->setWords(m_said.isEmpty() ? m_waiting : m_said);
-    m_rulesOff->setVisible(!m_rulesOff->text().isEmpty() && m_said.isEmpty()); // the picture has it too, and a message needs the room
-}
-
-void StatusLine::setRulesOff(const QString& words)
-{
-    m_rulesOff->setWords(words);
-    show();
+    m_message->setWords(!m_tip.isEmpty() ? m_tip : m_said.isEmpty() ? m_waiting : m_said);
+    m_timings->setVisible(m_message->text().isEmpty());
+    m_message->setVisible(!m_message->text().isEmpty());
 }
 
 void StatusLine::setFailures(const std::vector<ui::faults::Failure>& failures)

@@ -8,6 +8,7 @@
 #include "raftcore/cluster/refusals.h"
 #include "ui/faults/failures.h"
 
+class QHBoxLayout;
 class QStatusBar;
 
 namespace ui {
@@ -32,7 +33,8 @@ private:
     int m_lines = 1;
 };
 
-// What stands in the status bar: what was just done or went wrong, datagrams that were refused, and the true timings.
+// What stands beside the play controls: what was just done or went wrong, or else the true timings; and datagrams that
+// were refused.
 class StatusLine : public QObject {
     Q_OBJECT
 
@@ -41,10 +43,10 @@ public:
 
     StatusLine(QStatusBar* bar, ui::ThemeManager& themes, QObject* parent);
 
+    void addControls(QWidget* controls);
     void say(const QString& words, Message kind);
     QString said() const;
     void setWaiting(const QString& words); // stands there while nothing else is said; empty: nothing waits
-    void setRulesOff(const QString& words); // empty: all are on
     void setFailures(const std::vector<ui::faults::Failure>& failures); // they stand there until the nodes are up again
     void setTimings(const QString& words);
     void setRefusals(const raft::cluster::Refusals& refusals);
@@ -55,13 +57,13 @@ private:
     void show();
 
     ui::ThemeManager& m_themes;
+    QHBoxLayout* m_row;
     ElidedLabel* m_message;
     ElidedLabel* m_failures;
     ElidedLabel* m_refusals;
-    ElidedLabel* m_rulesOff;
     ElidedLabel* m_timings;
     Message m_kind = Message::Done;
-    QString m_said, m_waiting;
+    QString m_said, m_waiting, m_tip;
     QTimer m_fade;
     raft::cluster::Refusals m_shown;
 };

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/topbar.h"
 
-#include "app/window/commitbutton.h"
-#include "app/window/verdict.h"
+#include "app/window/runstatus.h"
 #include "raftcore/analysis/narration/text.h"
 #include "ui/actions/actionbutton.h"
 #include "ui/actions/actionregistry.h"
@@ -19,16 +18,14 @@
 #include <QMouseEvent>
 #include <QScopedValueRollback>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 namespace app {
 
 namespace command = raft::cluster::command;
-using ui::ColorRole;
 
 TopBar::TopBar(ui::Session& session, ui::ThemeManager& themes, ui::ActionRegistry& actions, QWidget* parent)
     : QWidget(parent), m_session(session), m_themes(themes), m_mode(new QLabel(this)), m_line(new QLineEdit(this)),
-      m_target(new QComboBox(this)), m_commit(new CommitButton(themes, this)), m_find(new QToolButton(this))
+      m_target(new QComboBox(this)), m_status(new RunStatus(session, themes, this)), m_find(new QToolButton(this))
 {
     setObjectName(QStringLiteral("topBar"));
     ui::setKind(m_mode, "goodbadge");
@@ -41,26 +38,21 @@ TopBar::TopBar(ui::Session& session, ui::ThemeManager& themes, ui::ActionRegistr
     m_find->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
 
     auto* layout = new QHBoxLayout(this);
-    layout->setContentsMargins(8, 2, 8, 2);
-    layout->setSpacing(8);
+    layout->setContentsMargins(12, 4, 12, 4);
+    layout->setSpacing(6);
     layout->addWidget(m_mode);
     layout->addWidget(m_line, 12); // what is free is the line's first
     layout->addWidget(m_target);
     for (const char* id : {"cluster.append", "cluster.killLeader", "faults.partition", "faults.healAll"})
         layout->addWidget(m_buttons.emplace_back(actions.createButton(QString::fromLatin1(id), this)));
     layout->addStretch(2);
-    layout->addWidget(m_commit);
-    for (Figure* figure : {&m_term, &m_committed, &m_safety, &m_otherSafety}) {
-        *figure = makeFigure();
-        layout->addWidget(figure->box);
-    }
-    m_otherSafety.box->hide();
+    layout->addWidget(m_status);
     layout->addStretch(1);
     layout->addWidget(m_find);
-    setTabOrder(m_buttons.back(), m_commit);
-    setTabOrder(m_commit, m_find);
+    auto* commit = m_status->findChild<QAbstractButton*>();
+    setTabOrder(m_buttons.back(), commit);
+    setTabOrder(commit, m_find);
 
-    connect(m_commit, &CommitButton::clicked, this, &TopBar::whyWanted);
     connect(m_line, &QLineEdit::returnPressed, this, &TopBar::append);
     connect(m_find, &QToolButton::clicked, &actions, [&actions] { actions.trigger(QStringLiteral("view.palette")); });
     connect(&m_session, &ui::Session::refreshed, this, &TopBar::refresh);
@@ -75,31 +67,11 @@ TopBar::TopBar(ui::Session& session, ui::ThemeManager& themes, ui::ActionRegistr
     retranslate();
 }
 
-TopBar::Figure TopBar::makeFigure()
-{
-    Figure figure{new QWidget(this), new QLabel(this), new QLabel(this)};
-    auto* layout = new QVBoxLayout(figure.box);
-    layout->setContentsMargins(6, 0, 6, 0);
-    layout->setSpacing(0);
-    figure.caption->setAlignment(Qt::AlignCenter);
-    figure.value->setAlignment(Qt::AlignCenter);
-    layout->addWidget(figure.caption);
-    layout->addWidget(figure.value);
-    return figure;
-}
-
 void TopBar::dress()
 {
     const ui::Theme& theme = m_themes.theme();
     m_line->setFont(theme.font(ui::FontRole::Mono));
     m_find->setIcon(ui::themedIcon(QStringLiteral("search"), theme));
-    for (const Figure& figure : {m_term, m_committed, m_safety, m_otherSafety}) {
-        QFont caption = theme.font(ui::FontRole::Section);
-        caption.setPixelSize(std::max(9, caption.pixelSize() - 2));
-        figure.caption->setFont(caption);
-        figure.caption->setStyleSheet(QStringLiteral("color: %1").arg(theme.color(ColorRole::TextFaint).name()));
-        figure.value->setFont(theme.font(ui::FontRole::Value));
-    }
     m_line->setMinimumWidth(QFontMetrics(m_line->font()).horizontalAdvance(QStringLiteral("set x 99")) + static_cast<int>(theme.scaled(26)));
     refresh();
 }
@@ -110,8 +82,6 @@ void TopBar::retranslate()
     m_line->setAccessibleName(tr("Entry to append"));
     m_target->setAccessibleName(tr("Target node"));
     m_target->setToolTip(tr("The node that receives the request. A follower forwards it to the leader."));
-    m_term.caption->setText(tr("TERM"));
-    m_committed.caption->setText(tr("COMMITTED"));
     m_find->setText(tr("Find action"));
     m_find->setToolTip(tr("Find any action by name (Ctrl+K)"));
     refreshNodes();
@@ -129,75 +99,35 @@ void TopBar::refreshNodes()
     m_target->setCurrentIndex(std::max(0, m_target->findData(chosen)));
 }
 
-void TopBar::show(const Figure& figure, const QString& text, const QColor& color)
-{
-    if (figure.value->text() != text)
-        figure.value->setText(text);
-    const QString sheet = QStringLiteral("color: %1").arg(color.name());
-    if (figure.value->styleSheet() != sheet)
-        figure.value->setStyleSheet(sheet);
-    figure.box->setAccessibleName(figure.caption->text() + QLatin1Char(' ') + text);
-}
-
 void TopBar::refresh()
 {
     const raft::trace::ClusterState& state = m_session.state();
-    const ui::Theme& theme = m_themes.theme();
     if (m_target->count() != static_cast<int>(state.nodes.size()) + 1)
         refreshNodes();
-    refreshCommit();
-    const bool isForeign = !m_session.header().knows(raft::trace::Known::Disks); // then 0 is not known
-    const auto orUnknown = [isForeign](const auto& value) { return isForeign && value.isZero() ? QStringLiteral("?") : ui::text::of(value); };
-    show(m_term, orUnknown(state.highestTerm), theme.color(ColorRole::Text));
-    show(m_committed, orUnknown(state.highestCommit), theme.color(ColorRole::Text));
     const QString noAppend = m_session.unsupported(command::AppendCommand{});
     m_line->setEnabled(noAppend.isEmpty());
     m_target->setEnabled(noAppend.isEmpty());
     m_line->setToolTip(noAppend.isEmpty() ? tr("Type a command and press Return to append it. Examples: set x 3, get x, del x, cas x 3 4.") : noAppend);
-    refreshSafety();
     refreshMode();
-    if (layout()->minimumSize().width() > width()) // a figure has grown
-        fit();
 }
 
-void TopBar::refreshCommit()
+void TopBar::setExerciseCommands(QWidget* commands, bool allowsAppend)
 {
-    const raft::trace::ClusterState& state = m_session.state();
-    const ui::why::CommitStatus status = m_session.isOpen() ? ui::why::commitStatusOf(state, m_session.header(), raft::index::commitHistoryOf(m_session.index(), state))
-                                                            : ui::why::CommitStatus{.headline = "–", .reason = {}};
-    m_commit->setStatus(status);
-    m_commit->setEnabled(m_session.isOpen());
-    QStringList lines{status.headline, status.reason};
-    for (const raft::trace::NodeState& node : state.nodes) {
-        if (node.up && node.role == raft::Role::Leader)
-            lines << tr("%1 is the leader of term %2.").arg(ui::text::of(node.id), ui::text::of(node.currentTerm));
-    }
-    lines.removeAll(QString());
-    m_commit->setToolTip((lines << tr("Click to ask why.")).join(u'\n'));
+    if (m_exerciseCommands)
+        m_exerciseCommands->setVisible(m_exerciseCommands == commands);
+    m_exerciseCommands = commands;
+    m_allowsAppend = !commands || allowsAppend;
+    if (commands && layout()->indexOf(commands) < 0)
+        static_cast<QBoxLayout*>(layout())->insertWidget(layout()->indexOf(m_buttons.back()) + 1, commands);
+    if (commands)
+        commands->show();
+    fit();
 }
 
-void TopBar::setOtherSide(const ui::Session& other)
+void TopBar::setStatusShown(bool shown)
 {
-    m_other = &other;
-    connect(m_other, &ui::Session::refreshed, this, &TopBar::refresh);
-}
-
-void TopBar::refreshSafety()
-{
-    const auto judge = [this](const Figure& figure, const QString& caption, const ui::Session& session) {
-        const ShownVerdict verdict = verdictOf(session);
-        figure.caption->setText(caption);
-        figure.box->setToolTip(verdict.hint);
-        show(figure, verdict.text, m_themes.theme().color(verdict.color));
-    };
-    const bool compares = m_other && m_other->isOpen();
-    judge(m_safety, compares ? tr("SAFETY, LEFT") : tr("SAFETY"), m_session);
-    if (compares)
-        judge(m_otherSafety, tr("SAFETY, RIGHT"), *m_other);
-    if (m_otherSafety.box->isHidden() == compares) {
-        m_otherSafety.box->setVisible(compares);
-        fit();
-    }
+    m_status->setVisible(shown);
+    fit();
 }
 
 void TopBar::setAwaitsProgram(bool awaits)
@@ -279,10 +209,12 @@ QSize TopBar::minimumSizeHint() const
     return {static_cast<int>(m_themes.theme().scaled(440)), QWidget::minimumSizeHint().height()};
 }
 
-void TopBar::resizeEvent(QResizeEvent* event)
+bool TopBar::event(QEvent* event)
 {
-    QWidget::resizeEvent(event);
-    fit();
+    const bool hasGrown = event->type() == QEvent::LayoutRequest && layout()->minimumSize().width() > width() && m_level < mostFolded;
+    if (event->type() == QEvent::Resize || hasGrown)
+        fit();
+    return QWidget::event(event);
 }
 
 // Gives up words where there is no room for them, the least needed first.
@@ -291,9 +223,8 @@ void TopBar::fit()
     if (m_isFitting) // Showing a widget can resize the bar. Hiding it from in there would leave it half shown.
         return;
     const QScopedValueRollback fitting(m_isFitting, true);
-    constexpr int folded = 10;
-    for (int level = 0; level <= folded; ++level) {
-        fold(level);
+    for (int level = 0; level <= mostFolded; ++level) {
+        fold(m_level = level);
         layout()->invalidate();
         if (layout()->minimumSize().width() <= width())
             break;
@@ -305,15 +236,16 @@ void TopBar::fold(int level)
     m_find->setToolButtonStyle(level >= 1 ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
     for (std::size_t i = 0; i < m_buttons.size(); ++i) {
         m_buttons[i]->setShortcutVisible(level < 2);
-        m_buttons[i]->setIconOnly(level >= 4 || (level == 3 && i >= 2));
+        m_buttons[i]->setIconOnly(level >= 8 || (level == 7 && i >= 2));
     }
-    m_committed.box->setVisible(level < 4);
-    m_term.box->setVisible(level < 5); // it stands on every node, too
-    m_find->setVisible(level < 6);     // its key and the menu remain
-    m_target->setVisible(level < 7);   // a node's own menu appends at that node
-    m_buttons.back()->setVisible(level < 8);
-    m_buttons[2]->setVisible(level < 9);
-    m_commit->setVisible(level < 10); // the picture has the crown, and a link to Why
+    m_status->fold(level < 3 ? 0 : level < 4 ? 1 : level < 11 ? 2 : RunStatus::mostFolded);
+    m_find->setVisible(level < 5);   // its key and the menu remain
+    m_target->setVisible(level < 6 && m_allowsAppend); // a node's own menu appends at that node
+    m_line->setVisible(m_allowsAppend);
+    m_buttons[0]->setVisible(m_allowsAppend);
+    m_buttons[1]->setVisible(!m_exerciseCommands);
+    m_buttons[2]->setVisible(level < 10 && !m_exerciseCommands);
+    m_buttons[3]->setVisible(level < 9 && !m_exerciseCommands);
 }
 
 void TopBar::changeEvent(QEvent* event)

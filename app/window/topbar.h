@@ -21,7 +21,7 @@ class ThemeManager;
 
 namespace app {
 
-class CommitButton;
+class RunStatus;
 
 // Above the picture: which kind of cluster this is, the line to append, the commonest deeds, how the cluster stands.
 class TopBar : public QWidget {
@@ -32,33 +32,25 @@ public:
 
     QSize minimumSizeHint() const override; // small: it folds itself to fit
 
-    void setOtherSide(const ui::Session& other); // While it is open, it has a verdict of its own.
-    void setAwaitsProgram(bool awaits);           // whose cluster will be shown
+    RunStatus& status() const { return *m_status; }
+    // An exercise's commands take the place of the main buttons. Append stays if it is allowed. Null ends that.
+    void setExerciseCommands(QWidget* commands, bool allowsAppend);
+    void setStatusShown(bool shown);    // In a comparison, each side has its own.
+    void setAwaitsProgram(bool awaits); // whose cluster will be shown
     void refresh();
     void focusAppend();
     void append(); // what stands in the line, at the chosen node
     void appendAt(const raft::NodeId& node);
 
-Q_SIGNALS:
-    void whyWanted(); // about whether the cluster can commit
-
 protected:
     void changeEvent(QEvent* event) override;
-    void resizeEvent(QResizeEvent* event) override;
+    bool event(QEvent* event) override;
 
 private:
-    struct Figure {
-        QWidget* box;
-        QLabel* caption;
-        QLabel* value;
-    };
+    static constexpr int mostFolded = 11;
 
-    Figure makeFigure();
-    static void show(const Figure& figure, const QString& text, const QColor& color);
     void refreshNodes();
-    void refreshCommit();
     void refreshMode();
-    void refreshSafety();
     void retranslate();
     void dress();
     void suggestNext();
@@ -66,16 +58,17 @@ private:
     void fold(int level);
 
     ui::Session& m_session;
-    const ui::Session* m_other = nullptr;
     bool m_awaitsProgram = false;
     ui::ThemeManager& m_themes;
     QLabel* m_mode;
     QLineEdit* m_line;
     QComboBox* m_target;
-    CommitButton* m_commit;
-    Figure m_term, m_committed, m_safety, m_otherSafety;
+    RunStatus* m_status;
     QToolButton* m_find;
     std::vector<ui::ActionButton*> m_buttons;
+    QWidget* m_exerciseCommands = nullptr;
+    bool m_allowsAppend = true;
+    int m_level = 0; // of folding
     bool m_isFitting = false;
 };
 

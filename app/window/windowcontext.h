@@ -36,7 +36,8 @@ struct WindowContext {
     std::function<void(const QString&)> say;  // in the status line
     std::function<void(const QString&)> warn; // likewise, as a problem
     std::function<void()> giveUpWork;         // stops whatever is being opened, prepared or forked
-    // Calls `then`, after offering to save a cluster that would be lost (unless `isAgreed`). False: the user stays.
+    // Calls `then`, after offering to save unsaved work (unless `isAgreed`). False: the user stays.
+    // Whatever replaces the run goes through this.
     std::function<bool(std::function<void()> then, bool isAgreed)> leaveCluster;
 };
 

@@ -21,6 +21,7 @@
 #include "ui/cluster/legend.h"
 #include "ui/events/eventsview.h"
 #include "ui/events/headline.h"
+#include "ui/faults/activefaults.h"
 #include "ui/faults/faultspanel.h"
 #include "ui/inspector/inspectorview.h"
 #include "ui/inspector/probefacts.h"
@@ -51,7 +52,14 @@ void MainWindow::makeCenter()
     bar->setObjectName(QStringLiteral("topToolBar"));
     bar->setMovable(false);
     bar->setContextMenuPolicy(Qt::PreventContextMenu);
-    bar->addWidget(m_topBar);
+    auto* top = new QWidget(bar); // The tour joins it.
+    auto* rows = new QVBoxLayout(top);
+    rows->setContentsMargins(0, 0, 0, 0);
+    rows->setSpacing(0);
+    rows->addWidget(m_topBar);
+    bar->addWidget(top);
+    bar->setStyleSheet(QStringLiteral("QToolBar { padding: 0; }"));
+    bar->layout()->setContentsMargins(0, 0, 0, 1);
     addToolBar(Qt::TopToolBarArea, bar);
 
     auto* column = new QVBoxLayout(m_center);
@@ -59,7 +67,6 @@ void MainWindow::makeCenter()
     column->setSpacing(0);
     Comparison* comparison = &m_branches->comparison();
     comparison->setPicture(&m_context.picture);
-    m_topBar->setOtherSide(comparison->otherSession());
     auto* pictures = new QHBoxLayout;
     pictures->setSpacing(0);
     for (QWidget* picture : {static_cast<QWidget*>(&m_context.picture), comparison->otherHalf()}) {
@@ -82,12 +89,13 @@ void MainWindow::makeCenter()
             headline->setLingers(!headline->lingers());
             QSettings().setValue(lingers, headline->lingers());
         });
-    // In a low window, two pictures need the room of the headline, which tells only the left one.
     connect(comparison, &Comparison::changed, headline, [this, comparison, headline] {
-        if (m_lessons && !m_lessons->isOn())
-            headline->setHidden(comparison->isDemonstration() || (comparison->isOn() && height() < 800));
+        m_topBar->setStatusShown(!comparison->isOn());
+        if (m_lessons && !m_lessons->isOn()) // The headline would tell only of the left picture.
+            headline->setHidden(comparison->isOn());
     });
     setCentralWidget(m_center);
+    m_status->addControls(new ui::TransportBar(m_session, m_themes, m_actions, this));
 }
 
 void MainWindow::makePanels()
@@ -105,50 +113,32 @@ void MainWindow::makePanels()
 
     // Tabs, the Panels menu and the keyboard follow the order of this table.
     const std::vector<PanelSpec> table{
-        {"faults", QT_TRANSLATE_NOOP("app::Panels", "Faults"), new ui::FaultsPanel(m_session, m_themes, m_actions), Left, Scroll::Column, {Faults}},
+        {"faults", QT_TRANSLATE_NOOP("app::Panels", "Faults"), new ui::FaultsPanel(m_session, m_themes), Left, Scroll::Column, {Faults}, {}, {},
+         new ui::ActiveFaults(m_session, m_themes)},
         {"members", QT_TRANSLATE_NOOP("app::Panels", "Members"), new ui::MembersPanel(m_session, m_themes, m_actions), Left, Scroll::Column, {Faults}},
+        {"rules", QT_TRANSLATE_NOOP("app::Panels", "Rules"), new ui::RulesPanel(m_session, m_themes), Left, Scroll::WhenLow, {Faults}, {},
+         unless(Known::Rules, QT_TR_NOOP("Another program's rules are unknown and cannot be changed here."))},
         {"tuning", QT_TRANSLATE_NOOP("app::Panels", "Timers"), new ui::TuningPanel(m_session, m_themes), Left, Scroll::Column, {Faults}, {},
          unless(Known::Timers, QT_TR_NOOP("Another program's timers are unknown and cannot be changed here."))},
         {"logs", QT_TRANSLATE_NOOP("app::Panels", "Logs"), new ui::LogsView(m_session, m_themes), UpperRight, Scroll::Never, {Learn, Faults, Analyze}},
         {"legend", QT_TRANSLATE_NOOP("app::Panels", "Legend"), legend, LowerRight, Scroll::Column, {Learn}},
         {"events", QT_TRANSLATE_NOOP("app::Panels", "Events"), new ui::EventsView(m_session, m_themes), LowerRight, Scroll::Never, {Faults, Analyze}},
-        {"inspector", QT_TRANSLATE_NOOP("app::Panels", "Inspector"), new ui::InspectorView(m_session, m_themes), LowerRight, Scroll::Never, {Analyze}},
         {"why", QT_TRANSLATE_NOOP("app::Panels", "Why"), new ui::WhyView(m_session, m_themes), LowerRight, Scroll::Never, {Faults, Analyze}},
         {"charts", QT_TRANSLATE_NOOP("app::Panels", "Charts"), new ui::ChartsView(m_session, m_themes), LowerRight, Scroll::Never, {Analyze}},
         {"outcomes", QT_TRANSLATE_NOOP("app::Panels", "Outcomes"), new OutcomesPanel(m_context, m_branches->comparison())},
-        {"packets", QT_TRANSLATE_NOOP("app::Panels", "Packets"), hand->panel(), LowerRight, Scroll::Column, {}, Qt::CTRL | Qt::SHIFT | Qt::Key_P},
-        {"clients", QT_TRANSLATE_NOOP("app::Panels", "Clients"), new ui::ClientsPanel(m_session, m_themes), LowerRight, Scroll::WhenLow, {Faults, Analyze}},
-        {"state", QT_TRANSLATE_NOOP("app::Panels", "State"), new ui::StatePanel(m_session, m_themes), LowerRight, Scroll::WhenLow, {Analyze},
+        {"packets", QT_TRANSLATE_NOOP("app::Panels", "Packets"), hand->panel(), LowerRight, Scroll::Column, {Faults}, Qt::CTRL | Qt::SHIFT | Qt::Key_P},
+        {"clients", QT_TRANSLATE_NOOP("app::Panels", "Clients"), new ui::ClientsPanel(m_session, m_themes), RightOrLeft, Scroll::WhenLow, {Faults, Analyze}},
+        {"state", QT_TRANSLATE_NOOP("app::Panels", "State"), new ui::StatePanel(m_session, m_themes), RightOrLeft, Scroll::WhenLow, {Analyze},
          Qt::CTRL | Qt::SHIFT | Qt::Key_M, unless(Known::StateMachine, QT_TR_NOOP("The state machines of this run are unknown."))},
-        {"rules", QT_TRANSLATE_NOOP("app::Panels", "Rules"), new ui::RulesPanel(m_session, m_themes), LowerRight, Scroll::WhenLow, {Faults}, {},
-         unless(Known::Rules, QT_TR_NOOP("Another program's rules are unknown and cannot be changed here."))},
+        // It stands opposite Events and Why, because it shows what is clicked there.
+        {"inspector", QT_TRANSLATE_NOOP("app::Panels", "Inspector"), new ui::InspectorView(m_session, m_themes), Left, Scroll::Never, {Analyze}},
         {"page", QT_TRANSLATE_NOOP("app::Panels", "Raft on a page"), new ui::PageView(m_session, m_themes), LowerRight, Scroll::Never, {}, Qt::CTRL | Qt::Key_P},
-        {"time", QT_TRANSLATE_NOOP("app::Panels", "Timeline"), makeTimeline(), Bottom, Scroll::Never, {Learn, Faults, Analyze}},
         {"spacetime", QT_TRANSLATE_NOOP("app::Panels", "Space-time"), new ui::SpaceTimePanel(m_session, m_themes), Bottom, Scroll::WhenLow, {Analyze},
          Qt::CTRL | Qt::Key_T},
+        {"time", QT_TRANSLATE_NOOP("app::Panels", "Timeline"), makeTimeline(), Bottom, Scroll::Never, {Learn, Faults, Analyze}},
     };
     for (const PanelSpec& spec : table)
         m_panels.add(spec);
-
-    // Once in a user's life, the legend becomes a tab behind the logs, which get its room. It looks at every frame, because
-    // a mark may come and go between two refreshes of the docks.
-    if (const QString seen = QStringLiteral("window/legendSeen"); !QSettings().value(seen).toBool()) {
-        connect(&m_session, &ui::Session::frameChanged, legend, [this, legend, seen] {
-            QDockWidget* logs = m_panels.dock(QStringLiteral("logs"));
-            QDockWidget* dock = m_panels.dock(QStringLiteral("legend"));
-            const bool isBelowLogs = legend->isVisible() && logs->isVisible() && !dock->isFloating() && !logs->isFloating()
-                && dock->x() == logs->x() && dock->y() > logs->y();
-            if (!isBelowLogs || m_lessons->isOn() || !legend->noteSeen(m_session.state()))
-                return;
-            disconnect(&m_session, &ui::Session::frameChanged, legend, nullptr);
-            QSettings().setValue(seen, true);
-            const int width = logs->width();
-            tabifyDockWidget(logs, dock);
-            logs->raise();
-            resizeDocks({logs}, {width}, Qt::Horizontal);
-            m_panels.tabs().settleSoon();
-        });
-    }
 
     const QString packets = QStringLiteral("packets");
     connect(hand, &PacketHand::said, this, m_context.say);
@@ -184,7 +174,14 @@ void MainWindow::connectPanels()
     };
     m_whyLink = new ui::WhyLink(m_session, picture);
     connect(m_whyLink, &ui::WhyLink::asked, this, ask);
-    connect(m_topBar, &TopBar::whyWanted, this, [this, ask] { ask(ui::why::aboutCommitting(m_session.state())); });
+    const auto askAboutStatus = [this, ask](RunStatus::Topic topic) {
+        if (topic == RunStatus::Topic::Committing)
+            ask(ui::why::aboutCommitting(m_session.state()));
+        else if (const auto question = ui::why::aboutSafety(m_session.state(), *m_session.trace()))
+            ask(*question);
+    };
+    connect(&m_topBar->status(), &RunStatus::whyWanted, this, askAboutStatus);
+    connect(&m_branches->comparison(), &Comparison::whyWanted, this, askAboutStatus);
     connect(m_charts, &ui::ChartsView::whyWanted, this, [ask](raft::Time from, raft::Time to) { ask(ui::why::aboutSpan({from, to})); });
     connect(picture, &ui::ClusterView::whyWanted, this, askAbout);
     connect(m_logs, &ui::LogsView::whyWanted, this, askAbout);
@@ -213,7 +210,7 @@ void MainWindow::connectPanels()
     connect(m_exporter, &Exporter::failed, this, [this](const QString& title, const QString& reason) { QMessageBox::warning(this, title, reason); });
 }
 
-// The timeline, the branches on its scale, and the buttons of a player.
+// The timeline with the branches on its scale, and in a comparison the other run's timeline beside it.
 QWidget* MainWindow::makeTimeline()
 {
     auto* time = new QWidget;
@@ -222,9 +219,17 @@ QWidget* MainWindow::makeTimeline()
     rows->setSpacing(0);
     m_timeline = new ui::TimelineView(m_session, m_themes, time);
     auto* strip = new ui::BranchStrip(m_session, m_themes, m_keeper.branches(), time);
-    rows->addWidget(m_timeline, 1);
+    Comparison* comparison = &m_branches->comparison();
+    auto* other = new ui::TimelineView(comparison->otherSession(), m_themes, time);
+    other->mirror(*m_timeline);
+    other->hide();
+    auto* sides = new QHBoxLayout;
+    for (ui::TimelineView* each : {m_timeline, other}) {
+        each->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding); // equally wide, like the pictures above them
+        sides->addWidget(each, 1);
+    }
+    rows->addLayout(sides, 1);
     rows->addWidget(strip);
-    rows->addWidget(new ui::TransportBar(m_session, m_themes, m_actions, time));
     connect(m_timeline, &ui::TimelineView::spanChanged, strip,
             [strip](raft::Time from, raft::Time to, double left, double right) { strip->setSpan({from, to, left, right}); });
     connect(m_timeline, &ui::TimelineView::menuWanted, this, &MainWindow::showInstantMenu);
@@ -232,12 +237,13 @@ QWidget* MainWindow::makeTimeline()
     connect(strip, &ui::BranchStrip::chosen, m_branches.get(), &BranchController::goToBranch);
     connect(strip, &ui::BranchStrip::menuWanted, m_branches.get(), &BranchController::showBranchMenu);
     connect(&m_keeper, &ClusterKeeper::branchesChanged, strip, &ui::BranchStrip::refresh);
-    const Comparison* comparison = &m_branches->comparison();
-    connect(comparison, &Comparison::changed, this, [this, strip, comparison] {
+    connect(comparison, &Comparison::changed, this, [this, strip, other, comparison] {
         strip->setCompared(comparison->other(), comparison->parted());
         if (comparison->isDemonstration()) // Its branch goes away with it.
             strip->hide();
         m_timeline->setParting(comparison->parted());
+        other->setParting(comparison->parted());
+        other->setVisible(comparison->isOn());
         comparison->otherPicture()->setShow(m_context.picture.shown());
         m_topBar->refresh();
         m_actions.refresh();

@@ -2,7 +2,9 @@
 #include "app/window/workspaces.h"
 
 #include "app/window/actions/actionbuilder.h"
+#include "app/window/earlierlayout.h"
 #include "app/window/runs/clusterkeeper.h"
+#include "app/window/runs/comparison.h"
 #include "app/window/scenarios/lessoncontroller.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/cluster/clusterview.h"
@@ -11,8 +13,8 @@
 #include "ui/timeline/timelineview.h"
 
 #include <QLayout>
+#include <QMouseEvent>
 #include <QSettings>
-#include <QTabBar>
 
 #include <algorithm>
 #include <utility>
@@ -24,6 +26,7 @@ namespace {
 constexpr QLatin1String workspaceSetting("window/workspace");
 constexpr QLatin1String currentLayoutSetting("window/state");
 constexpr QLatin1String layoutSettings("window/layouts/");
+constexpr QLatin1String resizedSettings("window/resized/"); // missing for a layout of release 0.4 or earlier
 
 QString idOf(Workspace workspace)
 {
@@ -40,26 +43,30 @@ QString idOf(Workspace workspace)
 
 } // namespace
 
-Workspaces::Workspaces(const WindowContext& context, LessonController& lessons, ui::TimelineView& timeline)
+Workspaces::Workspaces(const WindowContext& context, LessonController& lessons, const Comparison& comparison,
+                       ui::TimelineView& timeline, const ui::LogsView& logs)
     : m_context(context)
     , m_window(context.window)
     , m_lessons(lessons)
+    , m_comparison(comparison)
     , m_timeline(timeline)
+    , m_default(context, logs)
 {
     declareWorkspaces();
     declareToggles();
-    for (QDockWidget* list : {dockNamed("rules"), dockNamed("outcomes")}) {
-        const auto makeRoom = [this, list] { makeRoomBelowLogs(list); };
-        connect(list, &QDockWidget::visibilityChanged, this, makeRoom, Qt::QueuedConnection);
-    }
-    QDockWidget* diagram = dockNamed("spacetime");
-    connect(diagram, &QDockWidget::visibilityChanged, this, [this, diagram] { takeRoomOfDiagram(diagram); });
+    m_fitSoon.setSingleShot(true);
+    connect(&m_fitSoon, &QTimer::timeout, this, &Workspaces::fit);
+    m_window.installEventFilter(this);
+    connect(&context.session, &ui::Session::refreshed, this, [this, nodes = std::size_t(0)]() mutable {
+        if (std::exchange(nodes, m_context.session.state().nodes.size())
+            != m_context.session.state().nodes.size())
+            m_fitSoon.start();
+    });
     connect(&context.keeper, &ClusterKeeper::leaving, this, [this] { m_needsTimeline = false; });
     connect(&context.keeper, &ClusterKeeper::branchesChanged, this, &Workspaces::updateTimeline);
     connect(&context.session, &ui::Session::transportChanged, this, &Workspaces::updateTimeline);
-    connect(&context.themes, &ui::ThemeManager::changed, this, &Workspaces::updateTimeline,
-            Qt::QueuedConnection);
-    connect(&lessons, &LessonController::changed, this, &Workspaces::updateTimeline);
+    connect(&comparison, &Comparison::changed, this, &Workspaces::followComparison);
+    connect(&lessons, &LessonController::changed, this, &Workspaces::followComparison);
     defaultLayout();
 }
 
@@ -74,6 +81,7 @@ void Workspaces::declareWorkspaces()
             .checkedIf([this, workspace] { return m_workspace == workspace; })
             .unless([this] {
                 return m_lessons.isPresenting() ? std::optional(tr("Leave presenter mode first."))
+                    : m_comparison.isOn()       ? std::optional(tr("Close the comparison first."))
                                                 : std::nullopt;
             })
             .does([this, workspace] { showWorkspace(workspace); });
@@ -83,8 +91,7 @@ void Workspaces::declareWorkspaces()
     add(Workspace::Faults, Qt::Key_2, QT_TRANSLATE_NOOP("app::actions", "Faults"),
         QT_TRANSLATE_NOOP("app::actions", "Shows the controls for faults, members, timers and rules."));
     add(Workspace::Analyze, Qt::Key_3, QT_TRANSLATE_NOOP("app::actions", "Analyze"),
-        QT_TRANSLATE_NOOP("app::actions",
-                          "Shows the events, the inspector, charts and the space-time diagram."));
+        QT_TRANSLATE_NOOP("app::actions", "Shows the space-time diagram, charts and the clients' history."));
 }
 
 void Workspaces::declareToggles()
@@ -92,7 +99,7 @@ void Workspaces::declareToggles()
     const ActionMenu menu(m_context.actions, "view/docks", QT_TRANSLATE_NOOP("app::actions", "Panels"));
     for (const Panels::Panel& panel : m_context.panels.all()) {
         QDockWidget* dock = panel.dock;
-        const bool isTimeline = dock == dockNamed("time");
+        const bool isTimeline = dock == m_context.panels.dock("time");
         const auto isShown = [this, isTimeline, dock] {
             return !dock->isHidden() && !DockTabs::isBehind(*dock) && !(isTimeline && m_timeline.isHidden());
         };
@@ -105,8 +112,6 @@ void Workspaces::declareToggles()
                     dock->hide();
                     return;
                 }
-                if (dock->isHidden() && dock == dockNamed("spacetime"))
-                    makeRoomForDiagram(dock);
                 if (isTimeline)
                     revealTimeline();
                 m_context.panels.show(dock->objectName());
@@ -132,12 +137,16 @@ void Workspaces::showWorkspace(Workspace workspace)
 
 void Workspaces::save()
 {
+    if (m_isInLesson) // The lesson has the layout from before both.
+        m_beforeComparison.clear();
     m_lessons.restorePanels();
     QSettings settings;
-    const QByteArray state = m_window.saveState(Panels::layoutVersion);
+    const QByteArray state =
+        m_beforeComparison.isEmpty() ? m_window.saveState(Panels::layoutVersion) : m_beforeComparison;
     settings.setValue(workspaceSetting, idOf(m_workspace));
     settings.setValue(currentLayoutSetting, state);
     settings.setValue(layoutSettings + idOf(m_workspace), state);
+    settings.setValue(resizedSettings + idOf(m_workspace), m_resized.toInt());
 }
 
 void Workspaces::restore()
@@ -154,49 +163,81 @@ void Workspaces::restore()
 
 void Workspaces::applyLayout(const QByteArray& state)
 {
+    const QVariant resized = QSettings().value(resizedSettings + idOf(m_workspace));
+    const std::optional<QStringList> extras = resized.isValid()
+        ? std::nullopt
+        : extrasOfEarlierDefault(state, m_workspace, m_window.size(), m_context.themes.theme().scale());
     for (const Panels::Panel& panel : m_context.panels.all()) // The layout may not mention all.
         panel.dock->hide();
-    updateTimeline();
-    if (!m_window.restoreState(state, Panels::layoutVersion))
-        defaultLayout();
+    if (extras || !m_window.restoreState(state, Panels::layoutVersion)) {
+        defaultLayout(extras.value_or(QStringList()));
+        return;
+    }
+    m_resized =
+        resized.isValid() ? Qt::Orientations::fromInt(resized.toUInt()) : Qt::Horizontal | Qt::Vertical;
+    m_beforeComparison.clear();
     for (const Panels::Panel& panel : m_context.panels.all()) { // Newer panels may have no place in it.
         if (m_window.dockWidgetArea(panel.dock) == Qt::NoDockWidgetArea && !panel.dock->isFloating())
             m_window.addDockWidget(Qt::RightDockWidgetArea, panel.dock);
     }
-    Q_EMIT restored();
+    settle();
+}
+
+void Workspaces::defaultLayout(const QStringList& extraPanels)
+{
+    m_resized = {};
+    m_beforeComparison.clear();
+    m_default.apply(m_workspace, extraPanels);
+    settle();
+}
+
+void Workspaces::settle()
+{
+    Q_EMIT shown(m_workspace);
+    fit();
+    m_fitSoon.start(); // Qt creates the tabs with the next layout.
     m_context.picture.setFocus();
     m_context.panels.tabs().settleSoon();
     m_context.actions.refresh();
 }
 
-Workspaces::Remembered Workspaces::currentLayout() const
+// Two pictures need the whole width, so a comparison closes all panels but the timeline until it ends.
+void Workspaces::followComparison()
 {
-    Remembered layout{m_window.saveState(Panels::layoutVersion), {}, m_needsTimeline};
-    for (const Panels::Panel& panel : m_context.panels.all())
-        layout.hidden << panel.dock->isHidden();
-    return layout;
-}
-
-void Workspaces::holdLayout()
-{
-    m_held = currentLayout();
-}
-
-void Workspaces::releaseLayout(bool restores)
-{
-    const std::optional<Remembered> held = std::exchange(m_held, std::nullopt);
-    if (restores && held)
-        m_needsTimeline = held->needsTimeline;
-    updateTimeline();
-    if (restores && held && currentLayout().hidden == held->hidden) {
-        m_timeline.parentWidget()->layout()->activate(); // It is lower without the experiment's branch.
-        m_window.restoreState(held->state, Panels::layoutVersion);
-        Q_EMIT restored();
-        m_context.panels.tabs().settleSoon();
+    if (std::exchange(m_isInLesson, m_lessons.isOn()) != m_lessons.isOn())
+        m_beforeComparison.clear(); // The lesson has opened or closed panels of its own.
+    if (!m_lessons.isPresenting()
+        && std::exchange(m_isComparing, m_comparison.isOn()) != m_comparison.isOn()) {
+        if (m_isComparing) {
+            m_beforeComparison = m_window.saveState(Panels::layoutVersion);
+            for (const Panels::Panel& panel : m_context.panels.all()) {
+                if (!panel.dock->isFloating())
+                    panel.dock->setVisible(panel.dock == m_context.panels.dock("time"));
+            }
+        } else if (!m_beforeComparison.isEmpty()) {
+            m_window.centralWidget()
+                ->layout()
+                ->activate(); // Otherwise it still asks for two pictures' width.
+            m_window.restoreState(std::exchange(m_beforeComparison, {}), Panels::layoutVersion);
+        }
+        settle();
     }
+    updateTimeline();
 }
 
-// Learn shows only the transport bar until the user has a reason to move through time.
+void Workspaces::beginDemonstration()
+{
+    m_neededTimeline = m_needsTimeline;
+}
+
+void Workspaces::endDemonstration(bool hasReturned)
+{
+    if (hasReturned)
+        m_needsTimeline = m_neededTimeline;
+    updateTimeline();
+}
+
+// Learn shows no timeline until the user has a reason to move through time.
 void Workspaces::updateTimeline()
 {
     const ui::Session& session = m_context.session;
@@ -204,151 +245,47 @@ void Workspaces::updateTimeline()
         session.isOpen() && !m_lessons.isOn() && (!session.hasCluster() || !session.isFollowing());
     const bool isShown = m_workspace != Workspace::Learn || m_needsTimeline || m_context.keeper.hasOutside()
         || m_lessons.wantsTimeline() || m_context.keeper.branches().size() > 1;
-    if (!m_held)
-        m_timeline.setVisible(isShown);
-    QWidget* panel = m_timeline.parentWidget();
-    // Qt draws no separator above a panel whose height is exactly fixed.
-    panel->setMaximumHeight(isShown || !m_timeline.isHidden() ? QWIDGETSIZE_MAX
-                                                              : panel->sizeHint().height() + 1);
+    const QDockWidget* diagram = m_context.panels.dock("spacetime");
+    m_timeline.setVisible(isShown);
+    m_timeline.setRowsShown(m_isComparing || diagram->isHidden() || diagram->isFloating()
+                            || DockTabs::isBehind(*diagram));
+    m_timeline.parentWidget()->setMaximumHeight(isShown ? QWIDGETSIZE_MAX : 0);
 }
 
-QDockWidget* Workspaces::dockNamed(const char* id) const
+void Workspaces::fit()
 {
-    return m_context.panels.dock(QString::fromLatin1(id));
-}
-
-// Hidden panels get a place too, where they appear when an action or a lesson needs them.
-void Workspaces::defaultLayout()
-{
-    using Place = PanelSpec::Place;
-    const std::vector<Panels::Panel>& panels = m_context.panels.all();
-    const auto stack = [&](Place place, const char* first) {
-        for (const Panels::Panel& panel : panels) {
-            if (panel.spec.place == place && panel.dock != dockNamed(first))
-                m_window.tabifyDockWidget(dockNamed(first), panel.dock);
-        }
-    };
-    for (const Panels::Panel& panel : panels) { // Side by side, visible panels would enlarge the window.
-        panel.dock->setFloating(false);
-        panel.dock->hide();
-    }
-    const double scale = m_context.themes.theme().scale();
-    const bool isAnalyze = m_workspace == Workspace::Analyze;
-    m_window.addDockWidget(Qt::LeftDockWidgetArea, dockNamed("faults"));
-    m_window.addDockWidget(Qt::RightDockWidgetArea, dockNamed("logs"));
-    m_window.addDockWidget(Qt::BottomDockWidgetArea, dockNamed("time"));
-    const bool isLow = m_window.height() < (m_workspace == Workspace::Learn ? 640 : 760) * scale;
-    if (!isLow)
-        m_window.splitDockWidget(dockNamed("logs"), dockNamed("legend"), Qt::Vertical);
-    stack(Place::UpperRight, "logs");
-    stack(Place::LowerRight, isLow ? "logs" : "legend");
-    stack(Place::Left, m_window.width() < 900 * scale ? "legend" : "faults"); // The picture needs room too.
-    if (isAnalyze) {
-        m_window.tabifyDockWidget(dockNamed("logs"), dockNamed("spacetime"));
-    } else {
-        m_window.addDockWidget(Qt::BottomDockWidgetArea, dockNamed("spacetime"));
-        m_window.splitDockWidget(dockNamed("spacetime"), dockNamed("time"), Qt::Vertical);
-    }
-
     updateTimeline();
-    for (const Panels::Panel& panel : panels) {
-        if (std::count(panel.spec.shownIn.begin(), panel.spec.shownIn.end(), m_workspace) > 0)
-            panel.dock->show();
+    if (!m_lessons.isPresenting() && !m_beforeDrag)
+        m_default.fit(m_workspace, (Qt::Horizontal | Qt::Vertical) & ~m_resized);
+}
+
+QList<QSize> Workspaces::panelSizes() const
+{
+    QList<QSize> sizes;
+    for (const Panels::Panel& panel : m_context.panels.all())
+        sizes << (panel.dock->isHidden() ? QSize() : panel.dock->size());
+    return sizes;
+}
+
+bool Workspaces::eventFilter(QObject* watched, QEvent* event)
+{
+    if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest
+        || event->type() == QEvent::Show) {
+        m_fitSoon.start();
+    } else if (event->type() == QEvent::MouseButtonPress) {
+        if (m_window.isSeparator(static_cast<QMouseEvent*>(event)->position().toPoint()))
+            m_beforeDrag = panelSizes();
+    } else if (event->type() == QEvent::MouseButtonRelease && m_beforeDrag) {
+        const QList<QSize> before = *std::exchange(m_beforeDrag, std::nullopt), after = panelSizes();
+        const auto hasChanged = [&](int (QSize::*length)() const) {
+            return !m_lessons.isPresenting() && !std::ranges::equal(before, after, {}, length, length);
+        };
+        if (hasChanged(&QSize::width))
+            m_resized |= Qt::Horizontal;
+        else if (hasChanged(&QSize::height))
+            m_resized |= Qt::Vertical;
     }
-    for (const char* id : {"spacetime", "events", isAnalyze ? "events" : "logs", "faults"}) {
-        if (!dockNamed(id)->isHidden())
-            dockNamed(id)->raise();
-    }
-    m_context.picture.setFocus();
-    m_context.panels.tabs().settle();
-    sizeDocks();
-    m_context.panels.tabs().settleSoon(); // Qt creates the tabs with the next layout.
-}
-
-void Workspaces::sizeDocks()
-{
-    const auto scaled = [this](int length) {
-        return static_cast<int>(m_context.themes.theme().scaled(length));
-    };
-    const bool isSmall = m_window.width() < 1200;
-    const bool isLearn = m_workspace == Workspace::Learn;
-    const bool isAnalyze = m_workspace == Workspace::Analyze;
-    QDockWidget* logs = dockNamed("logs");
-    QDockWidget* time = dockNamed("time");
-
-    const int left = isSmall ? std::min(scaled(212), m_window.width() * 3 / 10) : scaled(232);
-    m_window.resizeDocks({dockNamed("faults")}, {left}, Qt::Horizontal);
-    const int right = isAnalyze ? m_window.width() * (isSmall ? 45 : 52) / 100
-                                : std::max(isLearn ? 330 : 300, m_window.width() * 28 / 100);
-    m_window.resizeDocks({logs}, {right}, Qt::Horizontal);
-
-    const int column = std::max(400, m_window.height() - (isLearn ? 210 : 310));
-    int upper = isAnalyze ? column / 2 : std::min(column * 46 / 100, scaled(275));
-    if (isLearn) // The logs get up to half, as long as the whole legend fits.
-        upper = std::clamp(column - scaled(300), column * 2 / 5, column / 2);
-    m_window.resizeDocks({logs, dockNamed(isLearn ? "legend" : "events")}, {upper, column - upper},
-                         Qt::Vertical);
-
-    const bool namesRows =
-        !isLearn && m_window.height() >= scaled(760); // Below that, the picture needs the room.
-    const int rows = namesRows ? m_timeline.readableHeight() - m_timeline.minimumSizeHint().height() : 0;
-    m_window.resizeDocks({time}, {time->minimumSizeHint().height() + rows}, Qt::Vertical);
-}
-
-void Workspaces::makeRoomBelowLogs(QDockWidget* panel)
-{
-    const QList<QTabBar*> bars = m_window.findChildren<QTabBar*>();
-    if (std::any_of(bars.begin(), bars.end(),
-                    [](const QTabBar* bar) { return bar->isVisible() && bar->underMouse(); }))
-        return; // The tab that was just clicked stays where it is.
-    constexpr int leastLogsHeight = 180;
-    QDockWidget* logs = dockNamed("logs");
-    const int lacking = std::min(m_window.height() / 2 - panel->height(), logs->height() - leastLogsHeight);
-    if (lacking > 0 && panel->widget()->isVisible() && logs->isVisible() && logs->x() == panel->x()
-        && logs->y() < panel->y())
-        m_window.resizeDocks({logs, panel}, {logs->height() - lacking, panel->height() + lacking},
-                             Qt::Vertical);
-}
-
-// Lanes need room: the diagram opens at a third of the window's height, as soon as it has its place, but leaves the picture
-// enough; in a window too low for it, beside the events.
-void Workspaces::makeRoomForDiagram(QDockWidget* diagram)
-{
-    const double lowest = 820 * m_context.themes.theme().scaled(1);
-    if (diagram->isFloating() || m_window.dockWidgetArea(diagram) != Qt::BottomDockWidgetArea)
-        return; // the person has put it elsewhere
-    m_lowered.clear();
-    m_heights.clear();
-    for (const Panels::Panel& panel : m_context.panels.all()) {
-        if (panel.dock->isHidden() || panel.dock->isFloating() || DockTabs::isBehind(*panel.dock))
-            continue;
-        m_lowered << panel.dock;
-        m_heights << panel.dock->height();
-    }
-    if (m_window.height() < lowest)
-        m_window.tabifyDockWidget(dockNamed("events"), diagram);
-    else
-        QTimer::singleShot(0, this, [this, diagram] {
-            const int most = diagram->height() + m_context.picture.height()
-                - static_cast<int>(m_context.themes.theme().scaled(260));
-            m_window.resizeDocks({diagram},
-                                 {std::min(std::max(diagram->height(), m_window.height() * 37 / 100), most)},
-                                 Qt::Vertical);
-        });
-}
-
-// Its height goes back to what stands above when it is closed: the timeline below it has no use for it. Qt would also share it
-// out among them anew.
-void Workspaces::takeRoomOfDiagram(QDockWidget* diagram)
-{
-    auto* time = dockNamed("time");
-    if (!diagram->isHidden() || time->isHidden() || diagram->isFloating()
-        || m_window.dockWidgetArea(diagram) != Qt::BottomDockWidgetArea)
-        return; // also while all are being placed anew
-    QTimer::singleShot(0, this, [this, time, height = time->height()] {
-        m_window.resizeDocks({time}, {height}, Qt::Vertical);
-        m_window.resizeDocks(std::exchange(m_lowered, {}), std::exchange(m_heights, {}), Qt::Vertical);
-    });
+    return QObject::eventFilter(watched, event);
 }
 
 } // namespace app

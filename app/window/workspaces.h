@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "app/window/panels.h"
-#include "app/window/windowcontext.h"
+#include "app/window/defaultlayout.h"
 
 #include <optional>
 
@@ -12,56 +11,59 @@ class TimelineView;
 
 namespace app {
 
+class Comparison;
 class LessonController;
 
-// Arranges the panels: the default layout of each workspace, and how the user has changed it.
+// Switches between the workspaces, and remembers how the user has changed each. Panels keep their default widths until
+// the user drags a vertical separator, and their default heights until the user drags a horizontal one.
 class Workspaces : public QObject {
     Q_OBJECT
 
 public:
     // All panels must have been added.
-    Workspaces(const WindowContext& context, LessonController& lessons, ui::TimelineView& timeline);
+    Workspaces(const WindowContext& context, LessonController& lessons, const Comparison& comparison,
+               ui::TimelineView& timeline, const ui::LogsView& logs);
 
     void restore();
     void save();
-    void defaultLayout();
+    void defaultLayout(const QStringList& extraPanels = {});
     void revealTimeline();
-    // Keeps the timeline as it is for a while. Afterwards, the panels get their sizes back if that is wanted,
-    // unless the user has shown or hidden any.
-    void holdLayout();
-    void releaseLayout(bool restores);
+    // Looking back reveals the timeline for good, unless it is only for a demonstration that is then closed.
+    void beginDemonstration();
+    void endDemonstration(bool hasReturned);
 
 Q_SIGNALS:
-    void restored(); // A saved layout also shows or hides the toolbars.
+    void shown(app::Workspace workspace);
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    struct Remembered {
-        QByteArray state;
-        QList<bool> hidden; // by panel
-        bool needsTimeline = false;
-    };
-
-    [[nodiscard]] Remembered currentLayout() const;
     void declareWorkspaces();
     void declareToggles();
     void showWorkspace(Workspace workspace);
     void applyLayout(const QByteArray& state);
-    void sizeDocks();
+    void settle();
+    void followComparison();
     void updateTimeline();
-    [[nodiscard]] QDockWidget* dockNamed(const char* id) const;
-    void makeRoomBelowLogs(QDockWidget* panel);
-    void makeRoomForDiagram(QDockWidget* diagram);
-    void takeRoomOfDiagram(QDockWidget* diagram);
+    void fit();
+    [[nodiscard]] QList<QSize> panelSizes() const;
 
     const WindowContext& m_context;
     QMainWindow& m_window;
     LessonController& m_lessons;
+    const Comparison& m_comparison;
     ui::TimelineView& m_timeline;
-    QList<QDockWidget*> m_lowered; // the panels that gave up height for the space-time diagram
-    QList<int> m_heights;          // their former heights
-    std::optional<Remembered> m_held;
+    DefaultLayout m_default;
+    QTimer m_fitSoon;
     Workspace m_workspace = Workspace::Learn;
-    bool m_needsTimeline = false; // even in Learn
+    Qt::Orientations m_resized;               // by the user
+    std::optional<QList<QSize>> m_beforeDrag; // while a separator is dragged
+    QByteArray m_beforeComparison;            // empty if there is no layout to return to
+    bool m_isComparing = false;
+    bool m_isInLesson = false;
+    bool m_needsTimeline = false;  // even in Learn
+    bool m_neededTimeline = false; // before the demonstration
 };
 
 } // namespace app

@@ -105,6 +105,8 @@ public:
             takeCommand(event.t, given->command);
         const bool isOfADisk = std::holds_alternative<trace::Loaded>(event.body) || std::holds_alternative<trace::StateLoaded>(event.body);
         m_hadDisks = m_hadDisks || (isOfADisk && event.t <= raft::Time(1'000'000));
+        if (std::holds_alternative<trace::Started>(event.body) && m_kept.commands > 0)
+            m_earliest = m_before + Duration(1); // A command in the same pause must find this node running.
         if (const auto* began = std::get_if<trace::FaultBegan>(&event.body))
             begin(*began);
         if (const auto* healed = std::get_if<trace::FaultHealed>(&event.body))
@@ -124,7 +126,7 @@ public:
         Step last;
         const std::string enough = "{\"committed\": \">= " + std::to_string(m_committed) + "\"}";
         last.until = conditionOf("{\"all\": [" + timeJson(end) + ", " + enough + "]}");
-        last.within = end - m_before + patience;
+        last.within = std::max(end, m_before) - m_before + patience;
         last.caption = Tr::tr("The original run ended here, with %n client entries committed.", nullptr, static_cast<int>(m_committed)).toStdString();
         m_kept.scenario.steps.push_back(std::move(last));
         if (m_state.leader() != nullptr)
@@ -241,6 +243,7 @@ private:
     // Whoever leads then takes the name of the one who led here, and the two exchange theirs: a partition stays one.
     void add(raft::Time at, const cluster::Command& given)
     {
+        at = std::max(at, m_earliest);
         Step step;
         const trace::NodeState* leader = m_state.leader();
         const std::vector<NodeId> nodes = nodesIn(given);
@@ -274,6 +277,7 @@ private:
     std::optional<trace::Fault> m_inflicted;  // by the scenario; it is about to begin
     std::optional<std::pair<raft::Time, command::Inflict>> m_open; // whom it chose is told when it begins
     raft::Time m_before{};
+    raft::Time m_earliest{}; // of the next command
     bool m_hadDisks = false;
 };
 

@@ -43,6 +43,8 @@ public:
     int momentAt(std::uint64_t n) const;
     // What must come of it; live: what has, since finished().
     const Report& report() const { return m_report; }
+    // In the Lab: the whole run, wherever the watched cluster is. Null otherwise.
+    const std::shared_ptr<const trace::TraceStore>& expectedRun() const { return m_expected; }
     // In the Lab: the event of the last one in the whole run; 0: no property is broken.
     std::uint64_t lastViolation() const { return m_lastViolation; }
 

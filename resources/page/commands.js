@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: MIT
 // Menus, forms and gestures that give commands. The engine says which ones there are.
-/* global button, byId, go, html, labels, saveFile */
-/* exported closeDialog, askFor, showMenu, hideMenu, COMMANDS, followPointer, askForCluster, dropClicksOfTaps */
+/* global button, byId, go, html, labels, notify, saveFile */
+/* exported closeDialog, askFor, showMenu, hideMenu, COMMANDS, followPointer, askForCluster, dropClicksOfTaps,
+   exerciseButtons */
 "use strict";
 
 /**
@@ -149,7 +150,7 @@ function askForCommand(player, only) {
   choice.onchange = () => {
     const form = forms[choice.selectedIndex];
     inputs = form.fields.map(field => inputFor(field, player.film.nodes.map(node => node.name)));
-    fields.replaceChildren(html("p", "why", only ? labels.partitionHelp : form.help),
+    fields.replaceChildren(html("p", "why", only === "partition" ? labels.partitionHelp : form.help),
       ...inputs.map(input => input.element));
   };
   choice.dispatchEvent(new Event("change"));
@@ -188,6 +189,26 @@ function append(player, subject) {
   const input = /** @type {HTMLInputElement} */ (byId("command"));
   if (player.give({...subject, do: "append", entries: [input.value]}))
     input.value = input.value.replace(/^(set \S+ )(\d{1,9})$/, (_, start, value) => start + (Number(value) + 1));
+}
+
+/**
+ * A button for each command that an exercise allows and that the toolbar lacks. It opens a menu of the nodes or links,
+ * or else the command's form.
+ * @param {Player} player
+ * @param {Exercise} exercise
+ */
+function exerciseButtons(player, {commands}) {
+  const inMenus = ["start", "kill", "time-out", "pause-node", "resume-node", "snapshot", "cut"];
+  const hasForm = (/** @type {string} */ kind) => player.verbs.has(kind) && !["append", "partition"].includes(kind);
+  return commands.filter(({kind}) => inMenus.includes(kind) || hasForm(kind)).map(({kind, title}) => {
+    const opener = button(inMenus.includes(kind) ? `${title} ▾` : `${title}…`, () => {
+      opener.blur(); // Afterward, Space plays.
+      if (!inMenus.includes(kind)) return askForCommand(player, kind);
+      const items = player.menuItems({kind});
+      return items.length > 0 ? showMenu(items, opener) : notify(labels.noTarget);
+    });
+    return opener;
+  });
 }
 
 /** @type {Record<string, (player: Player, subject?: Subject) => unknown>} */

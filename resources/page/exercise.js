@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // An exercise: its goal, hints and questions, and handing it in.
-/* global Engine, Notebook, askFor, button, courseVersionOf, engine, filled, go, html, kept, labels, movesOf, notify,
-   player, saveFile, sequelOf, stageLesson, visit */
+/* global Engine, Notebook, askFor, button, byId, courseVersionOf, engine, filled, go, html, kept, labels, movesOf,
+   notify, player, saveFile, sequelOf, stageLesson, visit */
 /* exported ExercisePanel, askForStudent */
 "use strict";
 
@@ -70,7 +70,8 @@ class ExercisePanel {
       html("ul", "goal", ...this.goal),
       this.message,
       this.moral,
-      html("p", "why", filled(labels.allowed, exercise.allowed), " · ", this.moves),
+      html("p", "why", this.moves, engine || exercise.moves > 0 ? " · " : "",
+        filled(labels.allowed, exercise.allowed)),
       html("p", "", engine && exercise.varies && !this.isGuest ?
         button(`${labels.studentId}: ${notebook.owner}`, () => this.changeId(), "plain") : ""),
       ...this.questions.map(question => question.element),
@@ -194,7 +195,11 @@ class ExercisePanel {
     this.goal.forEach((item, i) => item.className = parts[i] ? "right" : "");
     const count = this.exercise.moves > 0 ? filled(labels.position, moves, this.exercise.moves) : moves;
     this.moves.textContent = filled(labels.moves, count);
-    if (this.message.textContent !== message) this.message.textContent = message;
+    if (this.message.textContent !== message) {
+      this.message.textContent = message;
+      const isOutOfView = this.message.getBoundingClientRect().bottom > byId("turn").getBoundingClientRect().top;
+      if (message && !isSolved && isOutOfView) notify(message);
+    }
     this.next.classList.toggle("unused", !isSolved);
     this.message.className = isSolved ? "right" : "wrong";
     if (isSolved === this.isSolved) return false;

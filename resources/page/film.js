@@ -46,7 +46,7 @@
  * @typedef {{event: number, time: number, text: string, why: string, action: string, highlight: string[],
  *            show?: string[], question?: Question}} Caption
  * @typedef {{goal: string[], hints: string[], questions: Question[], moves: number, allowed: string, varies: boolean,
- *            event: number, time: number}} Exercise
+ *            commands: {kind: string, title: string}[], event: number, time: number}} Exercise
  * @typedef {{title: string, about?: string, moral?: string, variant?: string, showsValues?: boolean,
  *            variants: {id: string, title: string, about?: string}[], captions: Caption[], exercise?: Exercise}} Story
  * @typedef {{film: Film, story?: Story, isNew?: boolean, isLive?: boolean}} Piece
@@ -59,7 +59,8 @@
  *
  * @typedef {{node?: string, to?: string, index?: number, packet?: number}} Subject
  * @typedef {{film: Film, frame: number, time: number, highlight: string[], selected: Subject,
- *            shows: (part: string) => boolean, speed?: number}} View A still has no speed.
+ *            shows: (part: string) => boolean, speed?: number, isAsking?: boolean}} View A still has no speed.
+ *     While the lesson asks a question, nothing says who has a majority or can commit.
  */
 
 /**

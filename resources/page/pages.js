@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // The links that lead to a lesson or a run, and the controls.
 /* global COMMANDS, Engine, ExercisePanel, FREE_PLAY, Notebook, Opening, Player, addressOf, askForStudent, byId,
-   closeDialog, copyLink, drawContents, drawLegend, dropClicksOfTaps, engine:writable, fileOfLink, followPointer,
-   hideMenu, kept, labels, notify, page, picture, scrubber, setLabel, speedBox, switchTheme, unpack */
+   closeDialog, copyLink, drawContents, drawLegend, dropClicksOfTaps, engine:writable, exerciseButtons, fileOfLink,
+   followPointer, hideMenu, kept, labels, notify, page, picture, scrubber, setLabel, speedBox, switchTheme, unpack */
 /* exported courseVersionOf, sequelOf */
 "use strict";
 
@@ -64,6 +64,7 @@ function present(shown) {
   holdScrolling();
   document.body.classList.toggle("contents", !player);
   byId("player").hidden = false;
+  byId("player").classList.toggle("exercise", Boolean(shown.exercise));
   byId("chapters").hidden = Boolean(player);
   byId("link").hidden = byId("summary").hidden = !player;
   byId("contents").hidden = !player || (course.chapters.flat().length < 2 && !engine);
@@ -81,6 +82,7 @@ function present(shown) {
   byId("turn").hidden = !lesson;
   byId("previous").hidden = byId("next").hidden = byId("position").hidden = Boolean(exercise);
   byId("actions").replaceChildren(...exercise ? exercise.actions : []);
+  byId("needed").replaceChildren(...engine && story.exercise ? exerciseButtons(shown, story.exercise) : []);
   setLabel(byId("link"), exercise ? labels.exerciseLink : labels.link);
   for (const [id, verb] of Object.entries({command: "append", append: "append", killLeader: "kill",
     partition: "partition", heal: "heal-all"})) byId(id).hidden = !shown.allows(verb);
@@ -290,7 +292,8 @@ const KEYS = {
   ...Object.fromEntries([..."123456789"].map((key, i) => [key, (/** @type {Player} */ shown) =>
     shown.selectElement(document.querySelectorAll(".node")[i] || null)])),
   ...Object.fromEntries(Object.entries({a: "append", l: "killLeader", p: "partition", h: "heal", z: "undo", w: "why"})
-    .map(([key, id]) => [key, (/** @type {Player} */ shown) => byId(id).offsetParent && ACTIONS[id](shown)])),
+    .map(([key, id]) => [key, (/** @type {Player} */ shown) =>
+      !byId(id).closest("[hidden]") && ACTIONS[id](shown)])),
 };
 
 /** @param {KeyboardEvent} event */
@@ -391,6 +394,7 @@ async function startPage() {
   if (page.engine && !engine) return giveUp();
   languageBox.hidden = !engine;
   byId("theme").hidden = false;
+  if (page.manual) Object.assign(byId("manual"), {href: page.manual, hidden: false});
   await speak(engine && Object.keys(page.catalogs).includes(kept.get("language")) ? kept.get("language") : language);
   byId("legend-panel").toggleAttribute("open", innerWidth > 720 && innerHeight > 800);
   speedBox.append(...SPEEDS.map(speed => new Option(speed < 1 ? `1/${1 / speed}×` : `${speed}×`, String(speed))));

@@ -132,7 +132,7 @@ function drawLogs(view) {
 }
 
 /** @param {View} view */
-function drawSummary({film, frame, shows}) {
+function drawSummary({film, frame, shows, isAsking}) {
   const [leader, term, committed, violations, status, headline, reason] = rowAt(film.summary, frame);
   /** @type {(label: string, value: string | number, classes?: string) => HTMLElement} */
   const fact = (label, value, classes = "") =>
@@ -141,6 +141,7 @@ function drawSummary({film, frame, shows}) {
   const color = node && shows("terms") ? termClass(rowAt(node.state, frame)[2]) : "";
   const answer = html("div", "status", html("dd", ["right", "wrong", "", "overdue"][status], film.texts[headline]),
     html("dt", "", html(engine && film.texts[reason] ? "button" : "span", "plain", film.texts[reason])));
+  answer.classList.toggle("unused", Boolean(isAsking));
   update(byId("summary"),
     shows("logs") ? answer : shows("roles") ? fact(labels.leader, node ? node.name : "–", color) : "",
     shows("terms") ? fact(labels.highestTerm, term) : "",

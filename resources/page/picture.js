@@ -63,13 +63,14 @@ function along(a, b, share, bend = 36) {
 }
 
 /** @param {View} view */
-function sidesAt({film, frame}) {
+function sidesAt({film, frame, isAsking}) {
   const [count, ...rest] = rowAt(film.sides, frame);
   const places = rest.splice(0, count);
   const sides = [];
   while (rest.length > 0) {
     const [label, hasMajority, size] = rest.splice(0, 3);
-    sides.push({label: film.texts[label], look: hasMajority ? "majority" : "minority", nodes: rest.splice(0, size)});
+    sides.push({label: isAsking ? "" : film.texts[label], look: hasMajority && !isAsking ? "majority" : "minority",
+      nodes: rest.splice(0, size)});
   }
   return {places, sides};
 }
@@ -88,6 +89,7 @@ function drawSides(view, points) {
   for (const {label, look, nodes} of sides) {
     const corners = nodes.slice().sort((a, b) => places[a] - places[b]).map(node => points[node]);
     regions.append(svg("path", {class: `side ${look}`, d: `M${corners.map(({x, y}) => `${x} ${y}`).join("L")}Z`}));
+    if (!label) continue;
     const [own, all] = [middleOf(corners), middleOf(points)];
     const width = 22 + [...label].reduce((sum, letter) => sum + (letter > "\u2e80" ? 14 : 7.4), 0);
     // The label moves toward the middle of the ring until it covers no node and no crown.
@@ -155,8 +157,9 @@ function drawCell({term, isCommitted}, {x, y}, size, showsTerm) {
  * @param {string} side
  * @returns {Label}
  */
-function labelOf({film, frame, shows}, node, side) {
-  const [look, status, , , values, , tally] = rowAt(node.state, frame);
+function labelOf({film, frame, shows, isAsking}, node, side) {
+  const [look, standing, , , values, role, tally] = rowAt(node.state, frame);
+  const status = isAsking && look !== undefined && film.texts[look].endsWith("stranded") ? role : standing;
   const lines = [["name", node.name]];
   if (shows("roles") || film.texts[look] === "down")
     lines.push(["role", film.texts[shows("votes") && tally || status]]);
@@ -221,13 +224,14 @@ function drawNews(view, node, {side, x, size, pitch, cells, logTop}) {
  * @param {Point} place
  * @param {Label} label
  */
-function drawNode({film, frame, highlight, selected, shows}, node, place, label) {
+function drawNode({film, frame, highlight, selected, shows, isAsking}, node, place, label) {
   const [look, , term, votes] = rowAt(node.state, frame);
   if (look === undefined) return "";
   const isDown = film.texts[look] === "down";
   const hasRole = shows("roles") || isDown;
+  const classes = isAsking ? film.texts[look].replace(" stranded", "") : film.texts[look];
   const group = svg("g", {
-    "class": `node ${hasRole ? film.texts[look] : ""} ${termClass(shows("terms") ? term : 1)}`,
+    "class": `node ${hasRole ? classes : ""} ${termClass(shows("terms") ? term : 1)}`,
     "transform": `translate(${place.x} ${place.y})`,
     "data-node": node.name,
   });
@@ -306,7 +310,7 @@ class Picture {
       const isOnTop = point.y < ring[0].y + 1 && nodes.length > 2;
       return labelOf(view, nodes[i], isNarrow && !isOnTop ? "below" : point.x < -1 ? "left" : "right");
     });
-    const look = JSON.stringify([arrangement, way, labels.client, view.highlight, view.selected,
+    const look = JSON.stringify([arrangement, way, labels.client, view.highlight, view.selected, view.isAsking,
       ["roles", "terms", "votes", "logs", "values"].map(view.shows), rowAt(faults, frame), sidesAt(view),
       nodes.map(node => rowAt(node.state, frame).map(each => texts[each] + each)), this.labels]);
     if (look === this.drawn) return;

@@ -109,7 +109,7 @@ class Player {
     return this.report(reply.error);
   }
 
-  /** @param {Subject} subject */
+  /** @param {Subject | {kind: string}} subject or a kind of move, for its items in the menus of all nodes */
   menuItems(subject) {
     /** @type {{title: string, command: string}[]} */
     const items = this.ask("menu", subject).items;
@@ -366,6 +366,11 @@ class Player {
     if (isOver && !exercise) {
       this.markDone();
       if (story.moral) parts.push(html("p", "", html("b", "right", labels.takeaway), " · ", story.moral));
+      const others = story.variants.filter(each => each !== variant);
+      if (lesson && others.length > 0) {
+        parts.push(html("p", "endings", labels.otherEndings, ...others.map(({id, title}) =>
+          button(title, () => go(new URLSearchParams({lesson: lesson.id, variant: id})), "plain"))));
+      }
     }
     if (parts[0].parentNode === null) byId("caption").replaceChildren(...parts);
     if (step !== this.drawn.step) byId("story").scrollTop = 0;
@@ -403,7 +408,7 @@ class Player {
       {show: undefined};
     /** @type {View} */
     const view = {film, frame, time, highlight: caption ? caption.highlight : [], selected: this.selected,
-      speed: this.animation ? Number(speedBox.value) : 0,
+      speed: this.animation ? Number(speedBox.value) : 0, isAsking: !this.exercise && Boolean(this.hidesAnswer()),
       shows: part => show ? show.includes(part) : part !== "values" || this.isLive || Boolean(this.story.showsValues)};
     const sentences = countWhile(film.sentences, row => row[0] <= frame);
     const hasChanged = isForced || step !== drawn.step || frame !== drawn.frame;
@@ -417,7 +422,9 @@ class Player {
       if (hasNews || this.selected.node)
         drawInspector(view, Boolean(this.animation), (subject, opener) => this.select(subject, opener));
       byId("why-panel").hidden = this.question < 0 || Boolean(this.animation);
-      if (!byId("why-panel").hidden)
+      if (view.isAsking)
+        byId("answer").replaceChildren(html("p", "why", labels.answerFirst));
+      else if (!byId("why-panel").hidden)
         drawAnswer(this.ask("why", {...this.selected, question: this.question}), each => this.askWhy(each));
     }
     picture.draw(view, hasChanged);

@@ -5,6 +5,12 @@
     xvfb-run -s "-screen 0 1440x900x24" tests/benchmarks/window.py [OLD/build] build
 
 Each build's program is linked again with window_probe.cpp, in a temporary directory. Use an idle machine.
+The window has its default layout. The workloads are:
+
+  election, heartbeats, appends   five live nodes at teaching speed
+  busy                            50 live nodes and 200 appends a second, at real time
+  overloaded                      the same, asked for three times real time, so that a fast machine falls behind too
+  recording                       a large recording is opened
 """
 import argparse
 import os
@@ -16,7 +22,8 @@ import time
 from pathlib import Path
 
 BIG_RUN = "lab --nodes 5 --seed 7 --for 1600s --append 100/s --kill-leader-at 1500s --quiet --trace".split()
-LIVE = {"busy": "--nodes 50 --rate 1".split(), "calm": "--nodes 5 --rate 0.04".split()}
+LARGE, SMALL = "--nodes 50 --rate 1".split(), "--nodes 5 --rate 0.04".split()
+LIVE = {"election": SMALL, "heartbeats": SMALL, "appends": SMALL, "busy": LARGE, "overloaded": LARGE}
 
 
 def replaced(command, values):
@@ -49,15 +56,15 @@ def compare(programs, probe, arguments, rounds):
     for name in runs[0][0]:
         medians = [statistics.median(run[name] for run in side) for side in zip(*runs)]
         ratio = f"  ratio {medians[-1] / medians[0]:.2f}" if len(medians) > 1 and medians[0] else ""
-        print(f"{name:24}{''.join(f'{each:9.2f}' for each in medians)}{ratio}", flush=True)
+        print(f"{name:26}{''.join(f'{each:9.2f}' for each in medians)}{ratio}", flush=True)
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("builds", nargs="+", type=Path, metavar="BUILD")
     parser.add_argument("--recording", type=Path, help="open this file instead of recording 11.7 million events")
-    parser.add_argument("--rounds", type=int, default=1, help="each takes about two minutes")
-    parser.add_argument("--only", action="append", choices=["recording", *LIVE])
+    parser.add_argument("--rounds", type=int, default=1, help="each takes about two minutes for each build")
+    parser.add_argument("--only", nargs="+", action="extend", choices=["recording", *LIVE], metavar="WORKLOAD")
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
         programs = [link_with_probe(build, Path(folder, str(k))) for k, build in enumerate(options.builds)]

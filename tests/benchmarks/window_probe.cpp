@@ -4,7 +4,6 @@
 #include "app/window/mainwindow.h"
 
 #include <QApplication>
-#include <QDockWidget>
 #include <QTimer>
 
 #include <algorithm>
@@ -87,17 +86,18 @@ public:
         report("peak memory, MB", static_cast<double>(usage.ru_maxrss) * 1024 / 1e6);
     }
 
-    void busy()
+    void busy(double rate)
     {
         runFor(1500);
         m_session.submitNow({raft::cluster::command::AppendStream{{}, "stream", 200}});
+        m_session.setRate(rate);
         runFor(1500);
-        m_lags.clear();
-        const double begun = sinceStart();
         const raft::Time edge = m_session.liveEdge();
-        runFor(6000);
-        report("frames per second", static_cast<double>(m_lags.size()) / (sinceStart() - begun));
-        report("speed of the cluster", Seconds(m_session.liveEdge() - edge).count() / (sinceStart() - begun));
+        const Usage usage = watchFrames();
+        const double clusterSeconds = Seconds(m_session.liveEdge() - edge).count();
+        report("speed of the cluster", clusterSeconds / usage.wall);
+        report("CPU s per cluster s", usage.process / clusterSeconds);
+        report("the same, other threads", (usage.process - usage.window) / clusterSeconds);
         m_lags.emplace_back(m_session.liveEdge() - m_session.playhead());
         report("longest lag, s", std::max_element(m_lags.begin(), m_lags.end())->count());
         const raft::Time shown = m_session.playhead();
@@ -106,21 +106,25 @@ public:
         report("moved after pause, s", Seconds(m_session.playhead() - shown).count());
     }
 
-    // With only the logs and the transport bar beside the picture, since releases differ in their default panels.
-    void calm()
+    void election()
     {
-        for (QWidget* widget : m_window.findChildren<QWidget*>()) {
-            const QList<QWidget*> parts = widget->findChildren<QWidget*>();
-            if (qobject_cast<QDockWidget*>(widget) || widget->inherits("ui::TimelineView"))
-                widget->setVisible(std::any_of(parts.begin(), parts.end(), [](QWidget* part) {
-                    return part->inherits("ui::LogsView") || part->inherits("ui::TransportBar");
-                }));
-        }
         m_session.play();
         runFor(4000);
-        m_lags.clear();
-        report("percent of a core", 100 * coreShareOver(6000, CLOCK_PROCESS_CPUTIME_ID));
-        report("frames per second", static_cast<double>(m_lags.size()) / 6);
+        watchFrames();
+    }
+
+    // The first election passes at real time. Then there are only heartbeats, or also an append every 2.5 s of wall time.
+    void teaching(bool appends)
+    {
+        const double rate = m_session.rate();
+        m_session.setRate(1);
+        m_session.play();
+        runFor(1000);
+        m_session.setRate(rate);
+        if (appends)
+            m_session.submitNow({raft::cluster::command::AppendStream{{}, "stream", 10}});
+        runFor(1000);
+        watchFrames();
     }
 
 protected:
@@ -134,6 +138,28 @@ protected:
 
 private:
     using Seconds = std::chrono::duration<double>;
+    struct Usage { // in seconds
+        double wall = 0, process = 0, window = 0;
+    };
+
+    Usage watchFrames()
+    {
+        const auto read = [] {
+            return Usage{sinceStart(), secondsOn(CLOCK_PROCESS_CPUTIME_ID),
+                         secondsOn(CLOCK_THREAD_CPUTIME_ID)};
+        };
+        m_lags.clear();
+        const Usage before = read();
+        runFor(6000);
+        const Usage after = read();
+        const Usage used{after.wall - before.wall, after.process - before.process,
+                         after.window - before.window};
+        const auto frames = static_cast<double>(m_lags.size());
+        report("frames per second", frames / used.wall);
+        report("window CPU per frame, ms", 1000 * used.window / frames);
+        report("percent of a core", 100 * used.process / used.wall);
+        return used;
+    }
 
     app::MainWindow& m_window;
     ui::Session& m_session;
@@ -150,10 +176,12 @@ void measure()
         Probe probe(*window);
         if (const QByteArray name = qgetenv("RAFTARIUM_PROBE"); name == "recording")
             probe.recording();
-        else if (name == "busy")
-            probe.busy();
+        else if (name == "busy" || name == "overloaded")
+            probe.busy(name == "busy" ? 1 : 3);
+        else if (name == "election")
+            probe.election();
         else
-            probe.calm();
+            probe.teaching(name == "appends");
         break;
     }
     QApplication::exit();

@@ -12,6 +12,7 @@ namespace ui {
 struct ActionRegistry::Category {
     QString id;
     std::function<QString()> title;
+    QString parent; ///< empty for a menu of the menu bar
 };
 
 struct ActionRegistry::Item {

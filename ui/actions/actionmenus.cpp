@@ -25,30 +25,16 @@
 
 namespace ui {
 
-namespace {
-
-constexpr auto categoryProperty = "actionCategory";
-
-QString parentCategory(const QString& id)
-{
-    const auto slash = id.lastIndexOf(QLatin1Char('/'));
-    return slash < 0 ? QString() : id.left(slash);
-}
-
-} // namespace
-
 void ActionRegistry::fillMenuBar(QMenuBar* menuBar)
 {
-    for (const auto& category : m_categories) {
-        if (parentCategory(category->id).isEmpty())
-            menuBar->addMenu(createMenu(category->id, menuBar));
-    }
+    for (const QString& category : contentsOf({}))
+        menuBar->addMenu(createMenu(category, menuBar));
 }
 
 QMenu* ActionRegistry::createMenu(const QString& category, QWidget* parent)
 {
     auto* menu = new QMenu(parent);
-    menu->setProperty(categoryProperty, category);
+    menu->setObjectName(category);
     menu->setToolTipsVisible(true);
     fillMenu(menu, category);
     m_menus.emplace_back(menu);
@@ -60,18 +46,13 @@ QMenu* ActionRegistry::createMenu(const QString& category, QWidget* parent)
 
 void ActionRegistry::fillMenu(QMenu* menu, const QString& category)
 {
-    for (const auto& item : m_items) {
-        if (item->spec.category != category || !item->spec.inMenus)
-            continue;
-        if (item->spec.separatorBefore && !menu->isEmpty())
+    for (const QString& id : contentsOf(category)) {
+        if (const Item* item = find(id))
+            menu->addAction(item->action);
+        else if (findCategory(id))
+            menu->addMenu(createMenu(id, menu));
+        else
             menu->addSeparator();
-        menu->addAction(item->action);
-    }
-    const QList<QAction*> entries = menu->actions();
-    const bool endsWithQuit = entries.size() > 1 && entries.last()->objectName().endsWith(QLatin1String(".quit"));
-    for (const auto& child : m_categories) {
-        if (parentCategory(child->id) == category) // Quit and its separator stay last
-            menu->insertMenu(endsWithQuit ? entries[entries.size() - 2] : nullptr, createMenu(child->id, menu));
     }
 }
 
@@ -79,11 +60,8 @@ void ActionRegistry::retitleMenus()
 {
     std::erase_if(m_menus, [](const QPointer<QMenu>& menu) { return menu.isNull(); });
     for (const auto& menu : m_menus) {
-        const QString id = menu->property(categoryProperty).toString();
-        const auto found = std::find_if(m_categories.begin(), m_categories.end(),
-                                        [&](const auto& category) { return category->id == id; });
-        if (found != m_categories.end())
-            menu->setTitle((*found)->title());
+        if (const Category* category = findCategory(menu->objectName()))
+            menu->setTitle(category->title());
     }
 }
 
@@ -91,44 +69,28 @@ QMenu* ActionRegistry::createContextMenu(const QStringList& ids, const ActionTar
 {
     auto* menu = new QMenu(parent);
     menu->setToolTipsVisible(true);
-    const auto contentsOf = [this](const QString& category) { // its actions, then its menus
-        QStringList contents;
-        for (const auto& item : m_items) {
-            if (item->spec.category != category || !item->spec.inMenus)
-                continue;
-            if (item->spec.separatorBefore && !contents.isEmpty())
-                contents << QString();
-            contents << item->spec.id;
-        }
-        for (const auto& child : m_categories) {
-            if (parentCategory(child->id) == category)
-                contents << child->id;
-        }
-        return contents;
-    };
     for (const QString& id : ids) {
         if (id.isEmpty()) {
             menu->addSeparator();
             continue;
         }
         const Item* item = find(id);
-        if (const auto group = std::find_if(m_categories.begin(), m_categories.end(), [&id](const auto& each) { return each->id == id; });
-            !item && group != m_categories.end()) {
+        if (const Category* group = findCategory(id); !item && group) {
             QMenu* inner = createContextMenu(contentsOf(id), target, menu);
-            inner->setTitle((*group)->title());
+            inner->setTitle(group->title());
             menu->addMenu(inner);
             continue;
         }
         Q_ASSERT_X(item, "ActionRegistry::createContextMenu", qPrintable(id));
-        const auto why = reason(id, target.value);
+        if (reason(id, target.value))
+            continue;
         const QString name = title(id, target);
         // What follows the tab stands in the column of shortcuts.
-        auto* entry = menu->addAction(withoutMnemonic(name) + QLatin1Char('\t') + withoutMnemonic(why ? *why : shortcutText(id)));
+        auto* entry = menu->addAction(withoutMnemonic(name) + QLatin1Char('\t') + withoutMnemonic(shortcutText(id)));
         entry->setObjectName(id);
         entry->setIcon(item->action->icon());
-        entry->setEnabled(!why);
-        entry->setToolTip(why ? *why : description(id));
-        entry->setStatusTip(why ? *why : description(id));
+        entry->setToolTip(description(id));
+        entry->setStatusTip(description(id));
         if (item->spec.checked) {
             entry->setCheckable(true);
             entry->setIconVisibleInMenu(false);
@@ -142,11 +104,9 @@ QMenu* ActionRegistry::createContextMenu(const QStringList& ids, const ActionTar
 
 void ActionRegistry::prune(QMenu* menu) const
 {
-    if (!m_areMenusBrief || !m_areMenusBrief())
-        return;
     for (QAction* entry : menu->actions()) {
         const QMenu* inner = QMenu::menuInAction(entry);
-        if (!entry->isEnabled() || (inner && inner->isEmpty()))
+        if (!entry->isEnabled() || (inner && std::ranges::all_of(inner->actions(), &QAction::isSeparator)))
             menu->removeAction(entry); // QMenu hides the separators that are left over.
     }
 }

@@ -36,13 +36,52 @@ ActionRegistry::~ActionRegistry() = default;
 
 void ActionRegistry::addCategory(const QString& id, std::function<QString()> title)
 {
-    m_categories.push_back(std::make_unique<Category>(Category{id, std::move(title)}));
+    const QString parent = id.section(QLatin1Char('/'), 0, -2);
+    m_categories.push_back(std::make_unique<Category>(Category{id, std::move(title), parent}));
+}
+
+void ActionRegistry::arrange(const QString& category, const QStringList& entries)
+{
+    m_arrangements.insert(category, entries);
+    for (const QString& id : entries) {
+        if (Item* item = find(id))
+            item->spec.category = category;
+        else if (Category* menu = findCategory(id))
+            menu->parent = category;
+        else
+            Q_ASSERT_X(id.isEmpty() || id == u"*", "ActionRegistry::arrange", qPrintable(id));
+    }
+}
+
+ActionRegistry::Category* ActionRegistry::findCategory(const QString& id) const
+{
+    const auto found = std::find_if(m_categories.begin(), m_categories.end(), [&id](const auto& each) { return each->id == id; });
+    return found == m_categories.end() ? nullptr : found->get();
+}
+
+QStringList ActionRegistry::contentsOf(const QString& category) const
+{
+    const QStringList arranged = m_arrangements.value(category);
+    QStringList others; // its actions, then its menus
+    for (const auto& item : m_items) {
+        if (item->spec.category != category || !item->spec.inMenus || arranged.contains(item->spec.id))
+            continue;
+        if (item->spec.separatorBefore && !others.isEmpty())
+            others << QString();
+        others << item->spec.id;
+    }
+    for (const auto& child : m_categories) {
+        if (child->parent == category && !arranged.contains(child->id))
+            others << child->id;
+    }
+    const qsizetype star = arranged.indexOf(u"*");
+    return star < 0 ? arranged + others : arranged.first(star) + others + arranged.sliced(star + 1);
 }
 
 QAction* ActionRegistry::add(ActionSpec spec)
 {
     Q_ASSERT_X(!m_byId.contains(spec.id), "ActionRegistry::add", qPrintable(spec.id));
-    Q_ASSERT_X(categories().contains(spec.category), "ActionRegistry::add", qPrintable(spec.category));
+    Q_ASSERT_X(findCategory(spec.category), "ActionRegistry::add", qPrintable(spec.category));
     auto item = std::make_unique<Item>();
     item->action = new QAction(this);
     item->action->setObjectName(spec.id);
@@ -85,8 +124,12 @@ QStringList ActionRegistry::ids() const
 QStringList ActionRegistry::categories() const
 {
     QStringList result;
-    for (const auto& category : m_categories)
-        result.append(category->id);
+    for (QStringList pending = contentsOf({}); !pending.isEmpty();) {
+        if (const QString id = pending.takeFirst(); findCategory(id)) {
+            result << id;
+            pending = contentsOf(id) + pending;
+        }
+    }
     return result;
 }
 
@@ -124,11 +167,9 @@ QString ActionRegistry::description(const QString& id) const
 QString ActionRegistry::categoryTitle(const QString& id) const
 {
     QStringList titles;
-    for (const auto& category : m_categories) {
-        if (category->id == id || id.startsWith(category->id + QLatin1Char('/')))
-            // A mnemonic may stand in brackets behind the title, as in Chinese: "集群(&C)".
-            titles.append(category->title().remove(QRegularExpression(QStringLiteral("\\(&\\w\\)"))).remove(QLatin1Char('&')));
-    }
+    // A mnemonic may stand in brackets behind the title, as in Chinese: "集群(&C)".
+    for (const Category* category = findCategory(id); category; category = findCategory(category->parent))
+        titles.prepend(category->title().remove(QRegularExpression(QStringLiteral("\\(&\\w\\)"))).remove(QLatin1Char('&')));
     return titles.join(QStringLiteral(" › "));
 }
 
@@ -267,6 +308,13 @@ void ActionRegistry::loadShortcuts(QSettings& settings)
         const auto wanted =
             QKeySequence::listFromString(settings.value(id).toString(), QKeySequence::PortableText);
         for (const QKeySequence& shortcut : wanted) {
+            // A newer release may give this key to another action by default. The user's choice comes first.
+            if (const auto other = conflict(shortcut, id); other && !settings.contains(other->id)) {
+                QList<QKeySequence> rest = shortcuts(other->id);
+                rest.removeIf([&shortcut](const QKeySequence& each) { return collide(shortcut, each); });
+                find(other->id)->action->setShortcuts(rest);
+                updateTexts(*find(other->id));
+            }
             if (!shortcut.isEmpty()
                 && !conflict(shortcut, id)) // a file edited by hand may give one key twice
                 free.append(shortcut);

@@ -44,13 +44,16 @@ public:
     void addCategory(const QString& id, std::function<QString()> title);
     /// The category must be known and the id new.
     QAction* add(ActionSpec spec);
+    /// Moves these actions and menus into a menu, or into the menu bar for an empty category, and puts them in this
+    /// order. An empty entry is a separator. "*" stands for the menu's other contents, which otherwise come last.
+    void arrange(const QString& category, const QStringList& entries);
     /// Who is acted on when nobody else is named (the selected node), and everybody who could be.
     void setTargets(std::function<std::optional<ActionTarget>()> current,
                     std::function<QList<ActionTarget>()> all);
 
     // Asking
     [[nodiscard]] QStringList ids() const;
-    [[nodiscard]] QStringList categories() const;
+    [[nodiscard]] QStringList categories() const; ///< in the order of the menus
     [[nodiscard]] const ActionSpec* spec(const QString& id) const;
     [[nodiscard]] QAction* action(const QString& id) const;
     [[nodiscard]] QString title(const QString& id) const;
@@ -73,11 +76,10 @@ public:
     // Showing
     void fillMenuBar(QMenuBar* menuBar);
     QMenu* createMenu(const QString& category, QWidget* parent);
-    /// A menu of these actions on one target; an empty id is a separator. Forbidden ones stand there, greyed, with
-    /// the reason beside them. The caller deletes it (or sets WA_DeleteOnClose).
+    /// A menu of these actions on one target; an empty id is a separator. Forbidden ones are left out.
+    /// The caller deletes it (or sets WA_DeleteOnClose).
     QMenu* createContextMenu(const QStringList& ids, const ActionTarget& target, QWidget* parent);
-    /// While `isBrief` says so, prune() takes the forbidden entries out of a context menu.
-    void setMenusBrief(std::function<bool()> isBrief) { m_areMenusBrief = std::move(isBrief); }
+    /// Takes the disabled entries and empty submenus out of a context menu.
     void prune(QMenu* menu) const;
     /// A button with the shortcut's letter faint behind the text: "Append  A".
     ActionButton* createButton(const QString& id, QWidget* parent);
@@ -120,6 +122,8 @@ private:
 
     [[nodiscard]] const Item* find(const QString& id) const;
     [[nodiscard]] Item* find(const QString& id);
+    [[nodiscard]] Category* findCategory(const QString& id) const;
+    [[nodiscard]] QStringList contentsOf(const QString& category) const; ///< as for arrange()
     void updateTexts(Item& item);
     bool updateState(Item& item);
     void updateIcons();
@@ -134,7 +138,7 @@ private:
     QHash<QString, Item*> m_byId;
     std::function<std::optional<ActionTarget>()> m_currentTarget;
     std::function<QList<ActionTarget>()> m_allTargets;
-    std::function<bool()> m_areMenusBrief;
+    QHash<QString, QStringList> m_arrangements; ///< by category
     std::vector<QPointer<QMenu>> m_menus;
     std::vector<QPointer<QWidget>> m_windows;
 };

@@ -54,7 +54,7 @@ branches::Measures BranchStrip::measures() const
     m.stroke = theme.scaled(2.5);
     m.dot = theme.scaled(3.5);
     m.nameGap = theme.scaled(10);
-    m.nameWidth = theme.scaled(170);
+    m.nameWidth = theme.scaled(290);
     return m;
 }
 

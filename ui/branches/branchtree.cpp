@@ -32,6 +32,14 @@ BranchId BranchTree::add(BranchId parent, std::uint64_t forkEvent, Time forkAt, 
     return m_last;
 }
 
+BranchId BranchTree::restore(Branch branch)
+{
+    branch.id = ++m_last;
+    m_numbered = std::max(m_numbered, branch.number);
+    m_branches.push_back(std::move(branch));
+    return m_last;
+}
+
 Branch* BranchTree::held(BranchId id)
 {
     const auto found = std::find_if(m_branches.begin(), m_branches.end(), [id](const Branch& b) { return b.id == id; });

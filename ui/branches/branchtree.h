@@ -39,6 +39,7 @@ public:
     void clear();
     BranchId addRoot(const QString& name, std::shared_ptr<const raft::trace::TraceStore> trace);
     BranchId add(BranchId parent, std::uint64_t forkEvent, raft::Time forkAt, std::shared_ptr<const raft::trace::TraceStore> trace);
+    BranchId restore(Branch branch); // of a saved run; it gets a new id
     void rename(BranchId id, const QString& name); // an empty name is none
     // Its children become those of its parent; of the first one's children, the oldest takes its place.
     void remove(BranchId id);

@@ -23,6 +23,13 @@ struct CommandsTr {
 
 using Instants = std::map<raft::Time, std::array<QStringList, 2>>;
 
+// Rules and timers are what a what-if changes on purpose.
+bool changesSettings(const raft::cluster::Command& given)
+{
+    return std::holds_alternative<raft::cluster::command::SetRule>(given)
+        || std::holds_alternative<raft::cluster::command::Tune>(given);
+}
+
 // For a command that injects a fault, describe the fault: it names the node that was hit.
 void collect(const IndexedRun& run, std::size_t side, raft::Time until, Instants& instants)
 {
@@ -37,17 +44,14 @@ void collect(const IndexedRun& run, std::size_t side, raft::Time until, Instants
         if (const auto* given = std::get_if<CommandGiven>(&event.body)) {
             const auto command = raft::cluster::commandFromTrace(given->command);
             commanded = event.t;
-            if (command && !raft::cluster::faultBegunBy(*command))
+            if (command && !raft::cluster::faultBegunBy(*command) && !changesSettings(*command))
                 words = deedOf(given->command, &run.trace, n);
         } else if (const auto& began = std::get<FaultBegan>(event.body);
                    began.repeat || commanded == event.t) {
             words = Narrator::deed(began.fault);
         }
-        if (words.isEmpty())
-            continue;
-        const auto earlier =
-            instants.find(event.t - raft::Duration(1)); // A what-if gives commands 1 µs later.
-        (earlier != instants.end() ? earlier->second : instants[event.t]).at(side) << words;
+        if (!words.isEmpty())
+            instants[event.t].at(side) << words;
     }
 }
 
@@ -58,7 +62,7 @@ std::vector<CommandDifference> differingCommands(const IndexedRun& left, const I
 {
     Instants instants;
     collect(left, 0, until, instants);
-    collect(right, 1, until + raft::Duration(1), instants);
+    collect(right, 1, until, instants);
     std::vector<CommandDifference> found;
     for (auto& [at, sides] : instants) {
         auto& [here, there] = sides;

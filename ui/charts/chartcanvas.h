@@ -41,6 +41,7 @@ public:
     const charts::Window& window() const { return m_window; }
     raft::Time timeAt(double x) const; // of a place in the viewport, within the window
     double xOf(raft::Time time) const;
+    QRectF plot() const; // the area between the axes
 
 Q_SIGNALS:
     void clicked(raft::Time time);
@@ -63,7 +64,6 @@ protected:
     bool viewportEvent(QEvent* event) override;
 
 private:
-    QRectF plot() const;
     void placeChart();
     void drawSpread(QPainter& painter) const;
 

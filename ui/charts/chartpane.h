@@ -43,7 +43,7 @@ private:
     ChartCanvas* m_canvas;
     ChartLegend* m_legend;
     QLabel* m_empty;
-    double m_height = 76;
+    double m_height = 156; // leaves 120 between the axes
     bool m_isLow = false;
 };
 

@@ -162,10 +162,10 @@ void ChartsView::takeTheme()
     const Theme& theme = m_themes.theme();
     const int margin = theme.pixels(SizeRole::PanelMargin);
     const int gap = theme.pixels(SizeRole::Gap);
-    m_grid->setContentsMargins(margin, gap, margin, gap);
+    m_grid->setContentsMargins(margin, 0, margin, gap / 2);
     m_grid->setHorizontalSpacing(theme.pixels(SizeRole::GapLarge));
-    m_grid->setVerticalSpacing(gap * 3 / 2);
-    layout()->itemAt(0)->layout()->setContentsMargins(margin, theme.pixels(SizeRole::Gap), margin, 0);
+    m_grid->setVerticalSpacing(gap);
+    layout()->itemAt(0)->layout()->setContentsMargins(margin, gap / 2, margin, 0);
     m_brushRow->layout()->setContentsMargins(margin, 0, margin, 0);
     for (const auto& [chart, plot] : m_plots)
         plot->takeTheme(theme);

@@ -21,8 +21,6 @@
 #include <QPushButton>
 #include <QScrollBar>
 #include <QSpinBox>
-#include <QStackedWidget>
-#include <QToolButton>
 #include <QTreeView>
 #include <QVBoxLayout>
 
@@ -69,8 +67,6 @@ ClientsPanel::ClientsPanel(Session& session, ThemeManager& themes, QWidget* pare
     , m_sums(new QLabel(this))
     , m_list(new QTreeView(this))
     , m_history(new HistoryView(session, themes, this))
-    , m_pages(new QStackedWidget(this))
-    , m_intervals(new QToolButton(this))
     , m_retry(new QPushButton(this))
 {
     makeRows();
@@ -137,28 +133,23 @@ void ClientsPanel::makeRows()
         box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
         box->setMinimumContentsLength(6);
     }
+    layout->addWidget(m_history, 1);
     row({{m_clients, 1}, {m_add, 0}, {m_node, 1}});
-    row({{m_inSession, 1}, {m_retriesTitle, 0}, {m_retries, 0}});
-    row({{m_limitTitle, 1}, {m_limit, 0}});
     row({{m_mode, 0}, {m_line, 1}, {m_send, 0}});
     m_list->setModel(&m_model);
     m_list->setRootIsDecorated(false);
     m_list->setUniformRowHeights(true);
     m_list->setFrameShape(QFrame::NoFrame);
     setKind(m_list, "bare");
-    m_list->header()->setStretchLastSection(false);
+    m_list->header()->setSectionResizeMode(QHeaderView::ResizeToContents); // A narrow panel scrolls sideways.
     m_list->header()->setResizeContentsPrecision(0); // measures only the rows in sight
-    for (int column = 0; column < RequestsModel::ColumnCount; ++column) {
-        const bool wide = column == RequestsModel::Request;
-        m_list->header()->setSectionResizeMode(column, wide ? QHeaderView::Stretch : QHeaderView::ResizeToContents);
-    }
-    m_pages->addWidget(m_list);
-    m_pages->addWidget(m_history);
-    m_intervals->setCheckable(true);
-    setKind(m_intervals, "chip");
-    connect(m_intervals, &QToolButton::toggled, this, &ClientsPanel::showIntervals);
-    layout->addWidget(m_pages, 1);
-    row({{m_sums, 1}, {m_intervals, 0}, {m_retry, 0}});
+    layout->addWidget(m_list, 1);
+    row({{m_sums, 1}, {m_retry, 0}});
+    row({{m_inSession, 1}, {m_retriesTitle, 0}, {m_retries, 0}});
+    row({{m_limitTitle, 1}, {m_limit, 0}});
+    const QWidgetList order{m_history, m_clients, m_add, m_node, m_mode, m_line, m_send, m_list, m_retry, m_inSession, m_retries, m_limit};
+    for (qsizetype i = 1; i < order.size(); ++i)
+        setTabOrder(order[i - 1], order[i]);
 }
 
 void ClientsPanel::showClient(const QString& client)
@@ -166,12 +157,6 @@ void ClientsPanel::showClient(const QString& client)
     m_client = client;
     m_shown.reset();
     refresh();
-}
-
-void ClientsPanel::showIntervals(bool on)
-{
-    m_intervals->setChecked(on);
-    m_pages->setCurrentWidget(on ? static_cast<QWidget*>(m_history) : m_list);
 }
 
 // A client with a name of its own, known to the cluster from now on.
@@ -338,8 +323,6 @@ void ClientsPanel::retranslate()
     m_retries->setAccessibleName(tr("Number of retries"));
     m_retries->setToolTip(tr("How many times the client retries on another node when the outcome of a request is unknown"));
     m_send->setText(tr("Send"));
-    m_intervals->setText(tr("History"));
-    m_intervals->setToolTip(tr("Show the requests of all clients on a time axis, and whether they are linearizable"));
     m_retry->setText(tr("Retry"));
     m_retry->setToolTip(tr("Send the selected request to another node with the same serial number"));
     m_node->clear(); // read anew

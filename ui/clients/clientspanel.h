@@ -15,8 +15,6 @@ class QLabel;
 class QLineEdit;
 class QPushButton;
 class QSpinBox;
-class QStackedWidget;
-class QToolButton;
 class QTreeView;
 
 namespace ui {
@@ -35,7 +33,6 @@ public:
     QString client() const { return m_client; }
     void showClient(const QString& client);
     HistoryView& history() { return *m_history; }
-    void showIntervals(bool on);
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -75,8 +72,6 @@ private:
     QLabel* m_sums;
     QTreeView* m_list;
     HistoryView* m_history;
-    QStackedWidget* m_pages; // the requests of the client that is chosen, or the intervals of all
-    QToolButton* m_intervals;
     QPushButton* m_retry;
     bool m_settling = false; // the fields are being set, not by the person
 };

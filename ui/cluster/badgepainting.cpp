@@ -85,22 +85,46 @@ void ClusterPainter::stampBadge(QPainter& painter, PacketShape packet, bool show
     QString key = QStringLiteral("badge %1 %2 %3 %4 %5")
                       .arg(static_cast<int>(packet.kind))
                       .arg(packet.term.value())
-                      .arg(packet.bearing)
+                      .arg(static_cast<int>(packet.bearing))
                       .arg(packet.moreCargo)
                       .arg(static_cast<int>(showsTerms));
     for (const Cell& cell : packet.cargo)
         key += (cell.committed ? u'+' : u'-') + QString::number(cell.term.value());
-    const QPointF reach =
-        QPointF(packet.size.width() / 2 + packet.size.height() / 3, packet.size.height() * 0.8).toPoint();
-    stamp(painter, key, {packet.center - reach, packet.center + reach},
-          [&](QPainter& on) { drawBadge(on, packet, showsTerms); });
+    stamp(painter, key, boundsOf(packet), [&](QPainter& on) { drawBadge(on, packet, showsTerms); });
+}
+
+QRectF ClusterPainter::boundsOf(const PacketShape& packet) const
+{
+    const double dot = Sprites::sizeFor(m_theme) / 2;
+    const QPointF reach = packet.size.isEmpty()
+        ? QPointF(dot, dot)
+        : QPointF(packet.size.width() / 2 + packet.size.height() / 3, packet.size.height() * 0.8).toPoint();
+    return {packet.center - reach, packet.center + reach};
+}
+
+// Its length and its angle change in steps, so that it keeps its stamp for many frames.
+QPolygonF ClusterPainter::tailOf(const PacketShape& packet) const
+{
+    constexpr double lengthStep = 12, longestTail = 84, turnStep = 2;
+    const double flown = packet.trail.isEmpty() ? 0 : QLineF(packet.trail.first(), packet.center).length();
+    const double length =
+        std::min(std::floor(flown / lengthStep) * lengthStep, packet.faint ? longestTail / 3 : longestTail);
+    if (length <= 0)
+        return {};
+    // The lane is curved, so the tail points at where the message was, and not against its bearing.
+    const double back = (1 - length / flown) * static_cast<double>(packet.trail.size() - 1);
+    const auto piece = static_cast<qsizetype>(back);
+    const QPointF was = QLineF(packet.trail[piece], packet.trail[piece + 1]).pointAt(back - std::floor(back));
+    const double angle = std::round(QLineF(packet.center, was).angle() / turnStep) * turnStep;
+    const QPointF head = packet.center.toPoint();
+    const QPointF across = QLineF::fromPolar(m_theme.scaled(packet.faint ? 2 : 5), angle + 90).p2();
+    return QPolygonF{{head + across, head + QLineF::fromPolar(length, angle).p2(), head - across}};
 }
 
 // A tail shows where a message comes from. In a still, a line also leads back to its sender. While messages fly, Qt
 // would take too long to draw such lines, whereas the stamp of a tail costs next to nothing.
 void ClusterPainter::drawTrails(QPainter& painter, const Picture& picture, bool isStill)
 {
-    constexpr double lengthStep = 12, longestTail = 84, turnStep = 2;
     for (const PacketShape& packet : picture.packets) {
         if (packet.trail.isEmpty())
             continue;
@@ -111,21 +135,11 @@ void ClusterPainter::drawTrails(QPainter& painter, const Picture& picture, bool 
             painter.drawPolyline(packet.trail);
         }
 
-        const double flown = QLineF(packet.trail.first(), packet.center).length();
-        const double length = std::min(std::floor(flown / lengthStep) * lengthStep,
-                                       packet.faint ? longestTail / 3 : longestTail);
-        if (length <= 0)
+        const QPolygonF tail = tailOf(packet);
+        if (tail.isEmpty() || !isExposed(tail.boundingRect().adjusted(-2, -2, 2, 2)))
             continue;
-        // The lane is curved, so the tail points at where the message was, and not against its bearing.
-        const double back = (1 - length / flown) * static_cast<double>(packet.trail.size() - 1);
-        const auto piece = static_cast<qsizetype>(back);
-        const QPointF was =
-            QLineF(packet.trail[piece], packet.trail[piece + 1]).pointAt(back - std::floor(back));
-        const double angle = std::round(QLineF(packet.center, was).angle() / turnStep) * turnStep;
-        const QPointF head = packet.center.toPoint();
-        const QPointF across = QLineF::fromPolar(m_theme.scaled(packet.faint ? 2 : 5), angle + 90).p2();
-        const QPolygonF tail{{head + across, head + QLineF::fromPolar(length, angle).p2(), head - across}};
-        const QString key = QStringLiteral("tail %1 %2 %3").arg(color.rgba()).arg(angle).arg(length);
+        const QPoint tip = ((tail[1] - packet.center.toPoint()) * 8).toPoint(); // in eighths of a pixel
+        const QString key = QStringLiteral("tail %1 %2 %3").arg(color.rgba()).arg(tip.x()).arg(tip.y());
         stamp(painter, key, tail.boundingRect().toAlignedRect(), [&](QPainter& on) {
             on.setPen(Qt::NoPen);
             on.setBrush(color);

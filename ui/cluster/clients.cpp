@@ -124,7 +124,8 @@ LinkShape lineTo(const NodeShape& node, const Picture& picture)
             QLineF toRim(node.center, line.control);
             toRim.setLength(node.radius * 1.16);
             line.end = toRim.p2();
-            const int collisions = collisionsOf(line, node, picture);
+            // A line that bends inside of the card would end there, and the card would hide its arrowhead.
+            const int collisions = collisionsOf(line, node, picture) + (card.contains(line.control) ? 1 : 0);
             if (collisions == 0 || isCrowded)
                 return line;
             if (collisions < fewest)
@@ -135,6 +136,21 @@ LinkShape lineTo(const NodeShape& node, const Picture& picture)
 }
 
 } // namespace
+
+std::vector<QRectF> boxesAlong(const LinkShape& line)
+{
+    constexpr int pieces = 32;
+    constexpr double halfWidth = 3, head = 12;
+    std::vector<QRectF> boxes;
+    boxes.reserve(pieces + 1);
+    for (int i = 0; i < pieces; ++i) {
+        const QRectF piece(line.at(static_cast<double>(i) / pieces),
+                           line.at(static_cast<double>(i + 1) / pieces));
+        boxes.push_back(piece.normalized().adjusted(-halfWidth, -halfWidth, halfWidth, halfWidth));
+    }
+    boxes.emplace_back(line.end - QPointF(head, head), line.end + QPointF(head, head));
+    return boxes;
+}
 
 void addClients(Picture& picture, const ClusterState& state, const Look& look)
 {

@@ -9,4 +9,7 @@ namespace ui::picture {
 // have its nodes.
 void addClients(Picture& picture, const raft::trace::ClusterState& state, const Look& look);
 
+// Small rectangles that together cover a request's line and its arrowhead.
+std::vector<QRectF> boxesAlong(const LinkShape& line);
+
 } // namespace ui::picture

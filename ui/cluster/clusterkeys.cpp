@@ -9,7 +9,6 @@
 
 #include <QContextMenuEvent>
 #include <QMenu>
-#include <QRegularExpression>
 
 #include <algorithm>
 #include <map>
@@ -22,7 +21,7 @@ namespace {
 
 const QStringList& nodeMenu()
 {
-    static const QStringList ids{QStringLiteral("node.append"),  QString(),
+    static const QStringList ids{QStringLiteral("node.append"),  QStringLiteral("cluster/read"), QString(),
                                  QStringLiteral("node.kill"),    QStringLiteral("node.start"),
                                  QStringLiteral("node.pause"),   QStringLiteral("node.resume"),
                                  QStringLiteral("node.timeOut"), QString(),
@@ -36,24 +35,17 @@ const QStringList& nodeMenu()
     return ids;
 }
 
-// A reason says it in short before its colon.
-QString inShort(const QString& reason)
-{
-    static const QRegularExpression colon(QStringLiteral("[:\uff1a]"));
-    return reason.section(colon, 0, 0);
-}
-
-// An entry of the menu for what an action of the window does. Beside it stands its key, or in short why it is impossible; its
-// tool tip has all of the reason.
+// An entry of the menu for what an action of the window does, with its key. It is disabled if that is impossible, so that
+// prune() takes it out.
 QAction* addEntry(QMenu* menu, const QString& title, const ActionRegistry& actions, const char* name)
 {
     const QString id = QString::fromLatin1(name);
     if (!actions.spec(id))
         return menu->addAction(withoutMnemonic(title));
     const auto why = actions.reason(id);
-    QAction* entry = menu->addAction(withoutMnemonic(title) + QLatin1Char('\t') + (why ? inShort(*why) : actions.shortcutText(id)));
+    QAction* entry = menu->addAction(withoutMnemonic(title) + QLatin1Char('\t') + actions.shortcutText(id));
     entry->setEnabled(!why);
-    entry->setToolTip(why.value_or(actions.description(id)));
+    entry->setToolTip(actions.description(id));
     entry->setStatusTip(entry->toolTip());
     menu->setToolTipsVisible(true);
     return entry;
@@ -95,7 +87,7 @@ void ClusterView::contextMenuEvent(QContextMenuEvent* event)
     } else if (const auto* link = std::get_if<LinkRef>(&subject)) {
         showLinkMenu(*link, global);
     } else {
-        QMenu* menu = m_actions.createContextMenu({QStringLiteral("cluster.append"), QStringLiteral("cluster.killLeader"), QString(),
+        QMenu* menu = m_actions.createContextMenu({QStringLiteral("cluster.append"), QStringLiteral("cluster/read"), QStringLiteral("cluster.killLeader"), QString(),
                                                    QStringLiteral("faults.partition"), QStringLiteral("faults.healAll"), QString(),
                                                    QStringLiteral("members.addNode"), QStringLiteral("members.abortTransfer"), QString(),
                                                    QStringLiteral("run.togglePlay"), QStringLiteral("run.step"), QString(),

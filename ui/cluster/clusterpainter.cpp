@@ -54,10 +54,44 @@ void ClusterPainter::setTheme(const Theme& theme)
     m_sprites.reset();
     m_bodies.clear();
     m_words.clear();
+    m_wordSizes.clear();
     m_resting.reset();
 }
 
+// Qt shapes a text to measure it, which costs more than stamping it.
+QSizeF ClusterPainter::sizeOf(const QString& words, FontRole font) const
+{
+    constexpr qsizetype maxKept = 1'024; // Counts come and go.
+    if (m_wordSizes.size() > maxKept)
+        m_wordSizes.clear();
+    QSizeF& size = m_wordSizes[{words, static_cast<int>(font)}];
+    if (!size.isValid()) {
+        const QFontMetricsF metrics(m_theme.font(font));
+        size = {metrics.horizontalAdvance(words), metrics.height()};
+    }
+    return size;
+}
+
 void ClusterPainter::paint(QPainter& painter, const Picture& picture, const Highlight& highlight, double ratio)
+{
+    prepare(painter, picture, ratio);
+    m_exposed = painter.hasClipping() ? painter.clipBoundingRect() : QRectF();
+    drawExposed(painter, picture, highlight);
+}
+
+void ClusterPainter::paintParts(QPainter& painter, const QRegion& region, const Picture& picture, const Highlight& highlight, double ratio)
+{
+    prepare(painter, picture, ratio);
+    // Qt copies pixels quickly only within a single rectangle.
+    for (const QRect& part : region) {
+        painter.setClipRect(part);
+        m_exposed = part;
+        drawExposed(painter, picture, highlight);
+    }
+    painter.setClipping(false);
+}
+
+void ClusterPainter::prepare(QPainter& painter, const Picture& picture, double ratio)
 {
     if (!m_sprites || m_spriteRatio != ratio) {
         m_sprites.emplace(m_theme, ratio);
@@ -68,25 +102,32 @@ void ClusterPainter::paint(QPainter& painter, const Picture& picture, const High
         m_words.clear();
     }
     painter.setRenderHint(QPainter::Antialiasing);
-    if (m_shapesOnly) {
-        drawLayer(painter, picture);
-    } else {
+    if (m_shapesOnly)
+        placeSideLabels(picture);
+    else
         keepLayer(picture, ratio);
+    placeBanner(painter, picture);
+}
+
+void ClusterPainter::drawExposed(QPainter& painter, const Picture& picture, const Highlight& highlight)
+{
+    if (m_shapesOnly)
+        drawLayer(painter, picture);
+    else
         painter.drawPixmap(0, 0, m_layer);
-    }
     drawFlows(painter, picture);
     drawRequestLines(painter, picture);
     drawTrails(painter, picture, highlight.paused);
+    drawSideLabels(painter, picture);
     for (const Subject* subject : {&highlight.hovered, &highlight.selected}) {
         if (const auto* ref = std::get_if<LinkRef>(subject))
             drawChosenLink(painter, picture, *ref);
     }
-    const QRectF clip = painter.clipBoundingRect(); // empty without clipping
     for (const bool leads : {false, true}) { // the crown lies upon a neighbour that stands close
         for (const NodeShape& node : picture.nodes) {
             const bool isLeader = node.up && node.role == raft::Role::Leader;
             const double reach = node.radius * 2.2 + node.label.width() * 1.5;
-            const bool isNear = clip.isEmpty() || picture.contents || clip.adjusted(-reach, -reach, reach, reach).contains(node.center) || clip.intersects(node.logRect | node.counter);
+            const bool isNear = picture.contents || isExposed(QRectF(node.center, QSizeF(0, 0)).adjusted(-reach, -reach, reach, reach)) || isExposed(node.logRect | node.counter);
             if (isLeader == leads && isNear && picture.isInView(node.center, reach))
                 drawNode(painter, node, picture, highlight);
         }
@@ -100,7 +141,7 @@ void ClusterPainter::paint(QPainter& painter, const Picture& picture, const High
     drawPackets(painter, picture, highlight);
     drawCrowns(painter, picture);
     drawClient(painter, picture);
-    drawBanner(painter, picture);
+    drawBanner(painter);
     drawDrag(painter, picture, highlight);
 }
 
@@ -108,7 +149,7 @@ void ClusterPainter::stamp(QPainter& painter, const QString& key, const QRectF& 
 {
     if (m_shapesOnly)
         draw(painter);
-    else
+    else if (isExposed(bounds.adjusted(-1, -1, 1, 1)))
         m_stamps.stamp(painter, key, bounds, draw);
 }
 
@@ -127,6 +168,7 @@ void ClusterPainter::keepLayer(const Picture& picture, double ratio)
     if (m_resting == now)
         return;
     m_resting = std::move(now);
+    placeSideLabels(picture);
     m_layer = QPixmap((picture.size * ratio).toSize());
     m_layer.setDevicePixelRatio(ratio);
     QPainter painter(&m_layer);
@@ -160,7 +202,6 @@ void ClusterPainter::drawLayer(QPainter& painter, const Picture& picture)
         if ((link.cut || link.held || link.impaired) && !link.walled)
             drawLink(painter, link, mixed(m_theme.color(ColorRole::Fault), m_theme.color(ColorRole::Canvas), 0.4), 1.2);
     }
-    drawSideLabels(painter, picture);
     for (const BoxShape& box : picture.boxes)
         drawBoxName(painter, box);
 }
@@ -278,7 +319,7 @@ QString ClusterPainter::wordsOfRulesOff(const std::vector<std::string>& off)
 }
 
 // In the picture itself, so that it stands in every screenshot too.
-void ClusterPainter::drawBanner(QPainter& painter, const Picture& picture)
+void ClusterPainter::placeBanner(QPainter& painter, const Picture& picture)
 {
     Banner now{{}, {}, picture.size};
     if (!picture.rulesOff.empty())
@@ -300,8 +341,14 @@ void ClusterPainter::drawBanner(QPainter& painter, const Picture& picture)
         for (const Notice& notice : m_banner.notices)
             placeNotice(painter, notice, taken);
     }
+}
+
+void ClusterPainter::drawBanner(QPainter& painter)
+{
     for (const Notice& notice : m_notices) {
         const QRectF plate = notice.room.marginsAdded(noticeRim);
+        if (!isExposed(plate.adjusted(-2, -2, 2, 2)))
+            continue;
         stamp(painter, QString::number(static_cast<int>(notice.edge)) + notice.words, plate.adjusted(-1, -1, 1, 1), [&](QPainter& on) {
             const bool isNeutral = notice.edge == ColorRole::Border;
             on.setFont(m_theme.font(isNeutral ? FontRole::Small : FontRole::SmallStrong));

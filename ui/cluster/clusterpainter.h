@@ -28,6 +28,14 @@ struct Highlight {
     QPointF dragTo;                       // … up to here
 };
 
+struct PacketLabel { // the name of a message, or why it was lost
+    QRectF room;
+    QString words;
+    FontRole font = FontRole::Caption;
+    ColorRole color = ColorRole::Text;
+    double opacity = 1;
+};
+
 // Draws a picture. What rests (ground, sides, links) is kept in a pixmap; the rest is drawn anew each frame.
 class ClusterPainter {
 public:
@@ -37,6 +45,14 @@ public:
     // For files: everything as shapes and words, nothing as a pixmap.
     void setShapesOnly(bool on) { m_shapesOnly = on; }
     void paint(QPainter& painter, const Picture& picture, const Highlight& highlight, double devicePixelRatio);
+    // Paints only `region`, and replaces the painter's clipping.
+    void paintParts(QPainter& painter, const QRegion& region, const Picture& picture, const Highlight& highlight, double devicePixelRatio);
+
+    // These two follow from the picture and from the labels of the sides, as paint() has placed them last.
+    std::vector<PacketLabel> labelsOfPackets(const Picture& picture, bool withNames) const;
+    // What the packets with their tails and labels, and the entries that land, cover while time runs.
+    std::vector<QRectF> boundsOfTraffic(const Picture& picture) const;
+    QRectF boundsOfCommit(const NodeShape& node) const;
 
     // Single symbols, for the legend.
     void drawSymbol(QPainter& painter, const NodeShape& node) const;
@@ -81,14 +97,26 @@ private:
         friend bool operator==(const Banner&, const Banner&) = default;
     };
 
+    static constexpr QMarginsF wordsRim{8, 3, 8, 3}; // how far stampWords() may draw outside of its room
+
     void stamp(QPainter& painter, const QString& key, const QRectF& bounds, const Stamps::Draw& draw);
+    bool isExposed(const QRectF& bounds) const { return m_exposed.isEmpty() || m_exposed.intersects(bounds); }
+    QSizeF sizeOf(const QString& words, FontRole font) const;
+    void prepare(QPainter& painter, const Picture& picture, double ratio); // up to the layer, and the places of labels
+    void drawExposed(QPainter& painter, const Picture& picture, const Highlight& highlight);
     void keepLayer(const Picture& picture, double ratio);
     void drawLayer(QPainter& painter, const Picture& picture);
+    void placeSideLabels(const Picture& picture);
     void drawSideLabels(QPainter& painter, const Picture& picture);
     void drawRequestLines(QPainter& painter, const Picture& picture) const;
     void drawClient(QPainter& painter, const Picture& picture);
     static void drawHead(QPainter& painter, const LinkShape& link, double share, const QColor& color);
-    void drawNames(QPainter& painter, const Picture& picture, std::vector<QRectF> taken);
+    void addLossLabels(const Picture& picture, std::vector<QRectF>& taken, std::vector<PacketLabel>& labels) const;
+    void addNames(const Picture& picture, std::vector<QRectF>& taken, std::vector<PacketLabel>& labels) const;
+    bool isHidden(const PacketShape& packet, const Picture& picture) const;
+    QRectF boundsOf(const PacketShape& packet) const;
+    QPolygonF tailOf(const PacketShape& packet) const; // empty if it has none
+    QRectF roomForCommitWord(const NodeShape& node) const;
     void drawTrails(QPainter& painter, const Picture& picture, bool isStill);
     void stampBadge(QPainter& painter, PacketShape packet, bool showsTerms);
     void stampWords(QPainter& painter, QRectF room, const QString& words, FontRole font, ColorRole color);
@@ -105,12 +133,14 @@ private:
     void drawBody(QPainter& painter, const NodeShape& node) const;
     void drawTrack(QPainter& painter, const NodeShape& node) const;
     void drawTimer(QPainter& painter, const NodeShape& node, Stamps* stamps = nullptr) const;
+    void stampVotes(QPainter& painter, const NodeShape& node);
     void drawVotes(QPainter& painter, const NodeShape& node) const;
     void drawCrowns(QPainter& painter, const Picture& picture);
     void drawCrownAt(QPainter& painter, QPointF base, double radius, const QColor& color, bool filled) const;
     void drawTransfer(QPainter& painter, const Picture& picture) const;
     void drawReceived(QPainter& painter, const NodeShape& node) const;
-    void drawBanner(QPainter& painter, const Picture& picture);
+    void placeBanner(QPainter& painter, const Picture& picture);
+    void drawBanner(QPainter& painter);
     void placeNotice(QPainter& painter, Notice notice, std::vector<QRectF>& taken);
     static QString markedName(const NodeShape& node);
     static QString wordsOfRulesOff(const std::vector<std::string>& off);
@@ -125,7 +155,6 @@ private:
     void drawNotes(QPainter& painter, const Picture& picture, const Highlight& highlight) const;
     void stampPacket(QPainter& painter, const PacketShape& packet);
     void drawArrow(QPainter& painter, const PacketShape& packet) const;
-    void drawLossLabel(QPainter& painter, const Picture& picture, const PacketShape& packet, std::vector<QRectF>& taken) const;
     void drawDrag(QPainter& painter, const Picture& picture, const Highlight& highlight) const;
 
     Theme m_theme;
@@ -138,7 +167,9 @@ private:
     Banner m_banner;
     std::vector<Notice> m_notices; // as placed
     QPixmap m_layer;
-    std::vector<QRectF> m_sideLabels; // in the layer
+    std::vector<QRectF> m_sideLabels; // one for each side; null where it has no room
+    QRectF m_exposed;                 // what paint() repaints; empty for everything
+    mutable QHash<std::pair<QString, int>, QSizeF> m_wordSizes; // by FontRole
     std::optional<Resting> m_resting;
 };
 

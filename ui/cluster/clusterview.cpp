@@ -5,6 +5,7 @@
 #include "raftcore/analysis/narration/text.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/cluster/motion.h"
+#include "ui/rules/rulesets.h"
 #include "ui/session/session.h"
 #include "ui/session/standing.h"
 #include "ui/theme/icons.h"
@@ -105,6 +106,7 @@ void ClusterView::onOpened()
         m_movesBack.clear();
     }
     m_news = {};
+    m_badgesAfter.reset();
     m_travel.stop();
     showFit();
     Q_EMIT layoutChanged();
@@ -262,20 +264,15 @@ void ClusterView::onFrame()
 {
     if (!isVisible() || !m_picture.flows.empty() || !m_session.isRunning() || m_edit || m_overlay)
         return update();
-    // Timers alone move about a pixel per frame at this speed, so every other frame is enough.
-    m_skipsFrame = !m_skipsFrame && m_picture.packets.empty() && m_session.state().n == m_builtAfter && m_session.rate() <= 0.05;
-    if (m_skipsFrame)
-        return;
-    const picture::Picture before = m_picture;
-    rebuild();
-    const auto region = picture::movedBetween(before, m_picture, m_themes.theme().size(SizeRole::Packet) + 3);
+    picture::Picture before = rebuild();
+    const auto region = picture::movedBetween(std::move(before), m_picture, m_painter);
     if (!region)
         return update();
     m_moved += *region;
     update(*region);
 }
 
-void ClusterView::rebuild()
+picture::Picture ClusterView::rebuild()
 {
     // Somebody joins, or a partition has made other datacentres: the rest makes room.
     Standing now{m_session.state().nodes.size(), {}};
@@ -303,10 +300,15 @@ void ClusterView::rebuild()
         if (const auto* packet = std::get_if<PacketRef>(subject))
             look.apart.push_back(packet->packet);
     }
-    m_picture = picture::build(m_session.state(), look);
-    m_builtAfter = m_session.state().n;
+    // Wording the badges takes a quarter of the time, and only an event changes them.
+    const bool hasBadges = std::exchange(look.badges, false);
+    if (std::exchange(m_badgesAfter, m_session.state().n) != m_session.state().n)
+        m_badges = hasBadges ? rulesets::badges(m_session.state()) : QStringList();
+    picture::Picture before = std::exchange(m_picture, picture::build(m_session.state(), look));
+    m_picture.badges = m_badges + m_picture.badges;
     if (m_edit)
         m_edit(m_picture);
+    return before;
 }
 
 picture::Look ClusterView::lookAt(QSizeF size, const Theme& theme) const
@@ -361,12 +363,7 @@ void ClusterView::paintEvent(QPaintEvent* event)
         highlight.dragTo = m_pointer;
     }
     QPainter painter(this);
-    // Qt copies pixels quickly only within a single rectangle.
-    for (const QRect& part : isMotion ? event->region() : QRegion(event->rect())) {
-        painter.setClipRect(part);
-        m_painter.paint(painter, m_picture, highlight, devicePixelRatioF());
-    }
-    painter.setClipping(false);
+    m_painter.paintParts(painter, isMotion ? event->region() : QRegion(event->rect()), m_picture, highlight, devicePixelRatioF());
     if (m_overlay)
         m_overlay(painter, m_picture);
     if (!m_session.isOpen())
@@ -441,6 +438,7 @@ void ClusterView::retranslate()
     m_fit->setToolTip(tr("Show the whole cluster"));
     m_fit->setAccessibleName(m_fit->toolTip());
     m_painter.setTheme(m_themes.theme()); // words of what rests are kept in its layer
+    m_badgesAfter.reset();
     showFit();
     update();
 }

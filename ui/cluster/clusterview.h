@@ -122,7 +122,7 @@ private:
     void look(const picture::Camera& camera);
     void showFit();
     void retranslate();
-    void rebuild();
+    picture::Picture rebuild(); // returns the picture that it replaces
     void paintHint(QPainter& painter, const QString& words) const;
     bool moveByKey(int key, bool finely);
     void paintNothing(QPainter& painter) const;
@@ -151,9 +151,9 @@ private:
     mutable scene::NewsReader m_news;
     std::function<void(picture::Picture&)> m_edit;
     std::function<void(QPainter&, const picture::Picture&)> m_overlay;
-    std::uint64_t m_builtAfter = 0; // the event that m_picture shows
-    bool m_skipsFrame = false;
-    QRegion m_moved;                // since the last paint, if nothing else changed
+    std::optional<std::uint64_t> m_badgesAfter; // the event after which m_badges were worded
+    QStringList m_badges;
+    QRegion m_moved; // since the last paint, if nothing else changed
     picture::Show m_show;
     picture::Layout m_layout, m_layoutBefore; // before a node was moved
     std::vector<Move> m_moves;

@@ -191,17 +191,6 @@ void Legend::fill()
     grid->setRowStretch(grid->rowCount() - 1, 1);
 }
 
-bool Legend::noteSeen(const raft::trace::ClusterState& state)
-{
-    bool isCalm = state.faults.empty() && state.leader() != nullptr;
-    for (const raft::trace::NodeState& node : state.nodes) {
-        m_sawEntry = m_sawEntry || !node.commitIndex.isZero();
-        m_sawDown = m_sawDown || (!node.up && !node.currentTerm.isZero());
-        isCalm = isCalm && node.up;
-    }
-    return isCalm && m_sawEntry && m_sawDown;
-}
-
 void Legend::changeEvent(QEvent* event)
 {
     if (event->type() == QEvent::LanguageChange)

@@ -21,10 +21,6 @@ public:
 
     void explain(const raft::trace::Header& run); // leaves out the marks that this run cannot show
 
-    // Notes the marks that the user sees in this state. True once a leader, a commit and a node that is down have been
-    // seen, at a moment when nothing is broken, so that a change of the layout does not distract from a fault.
-    bool noteSeen(const raft::trace::ClusterState& state);
-
 protected:
     void changeEvent(QEvent* event) override;
 
@@ -33,7 +29,6 @@ private:
 
     ThemeManager& m_themes;
     bool m_showsTimers = true, m_showsDisks = true;
-    bool m_sawEntry = false, m_sawDown = false;
 };
 
 } // namespace ui

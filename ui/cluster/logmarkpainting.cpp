@@ -6,6 +6,15 @@
 
 namespace ui::picture {
 
+namespace {
+
+QString commitWord()
+{
+    return "✓ " + scene::committedWord();
+}
+
+} // namespace
+
 void ClusterPainter::drawOverwritten(QPainter& painter, const Cell& cell, bool showsTerm) const
 {
     drawCell(painter, cell, showsTerm);
@@ -15,26 +24,38 @@ void ClusterPainter::drawOverwritten(QPainter& painter, const Cell& cell, bool s
     painter.drawLine(across.bottomLeft(), across.topRight());
 }
 
+QRectF ClusterPainter::roomForCommitWord(const NodeShape& node) const
+{
+    QRectF room(QPointF(node.label.left(), node.logRect.bottom() + belowLog),
+                sizeOf(commitWord(), FontRole::SmallStrong));
+    if (node.side == LabelSide::Left)
+        room.moveRight(node.label.right());
+    else if (!isRight(node.side))
+        room.moveLeft(node.center.x() - room.width() / 2);
+    return room;
+}
+
+QRectF ClusterPainter::boundsOfCommit(const NodeShape& node) const
+{
+    if (node.commit.cells.isEmpty())
+        return {};
+    const QRectF ring = node.commit.cells.adjusted(-5, -5, 5, 5);
+    return node.commit.isDecision ? ring | roomForCommitWord(node).marginsAdded(wordsRim) : ring;
+}
+
 void ClusterPainter::drawLogMarks(QPainter& painter, const NodeShape& node, const Picture& picture)
 {
-    const auto sizeOf = [this](const QString& word) {
-        return QFontMetricsF(m_theme.font(FontRole::SmallStrong)).size(0, word);
-    };
-    if (!node.commit.cells.isEmpty()) {
+    if (!node.commit.cells.isEmpty() && isExposed(boundsOfCommit(node))) {
         painter.setOpacity(node.commit.strength);
         const QRectF ring = node.commit.cells.adjusted(-2.5, -2.5, 2.5, 2.5);
-        painter.setPen(QPen(m_theme.color(ColorRole::Good), 2.5));
-        painter.setBrush(Qt::NoBrush);
-        painter.drawRoundedRect(ring, 5, 5);
+        stamp(painter, QStringLiteral("commit"), ring.adjusted(-2, -2, 2, 2), [&](QPainter& on) {
+            on.setPen(QPen(m_theme.color(ColorRole::Good), 2.5));
+            on.setBrush(Qt::NoBrush);
+            on.drawRoundedRect(ring, 5, 5);
+        });
         if (node.commit.isDecision && node.overwritten.empty() && picture.roles) {
-            const QString word = "✓ " + scene::committedWord();
-            QRectF room(QPointF(node.label.left(), node.logRect.bottom() + belowLog), sizeOf(word));
-            if (node.side == LabelSide::Left)
-                room.moveRight(node.label.right());
-            else if (!isRight(node.side))
-                room.moveLeft(node.center.x() - room.width() / 2);
-            if (room.bottom() <= picture.size.height())
-                stampWords(painter, room, word, FontRole::SmallStrong, ColorRole::Good);
+            if (const QRectF room = roomForCommitWord(node); room.bottom() <= picture.size.height())
+                stampWords(painter, room, commitWord(), FontRole::SmallStrong, ColorRole::Good);
         }
     }
     if (!node.overwritten.empty()) {
@@ -46,7 +67,7 @@ void ClusterPainter::drawLogMarks(QPainter& painter, const NodeShape& node, cons
         const QString word =
             scene::removedWord(!node.log.empty() && node.log.back().index >= node.overwritten.front().index);
         constexpr double gap = 8;
-        QRectF room(QPointF(), sizeOf(word));
+        QRectF room(QPointF(), sizeOf(word, FontRole::SmallStrong));
         room.moveCenter(cells.center());
         const bool fitsLeft = cells.left() - gap - room.width() >= 0;
         const bool fitsRight = cells.right() + gap + room.width() <= picture.size.width();
@@ -57,8 +78,10 @@ void ClusterPainter::drawLogMarks(QPainter& painter, const NodeShape& node, cons
             stampWords(painter, room, word, FontRole::SmallStrong, ColorRole::Text);
     }
     painter.setOpacity(1);
-    for (const Cell& cell : node.landing)
-        drawCell(painter, cell, node.showsTerm);
+    for (const Cell& cell : node.landing) {
+        if (isExposed(cell.rect.adjusted(-2, -2, 2, 2)))
+            drawCell(painter, cell, node.showsTerm);
+    }
 }
 
 } // namespace ui::picture

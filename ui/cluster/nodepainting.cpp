@@ -61,10 +61,10 @@ void ClusterPainter::drawNode(QPainter& painter, const NodeShape& node, const Pi
     }
     drawGlow(painter, node);
     const QPointF reach = QPointF(1, 1) * (node.radius * 1.25 + 2);
-    if (!painter.hasClipping() || painter.clipBoundingRect().intersects({node.center - reach, node.center + reach})) {
+    if (isExposed({node.center - reach, node.center + reach})) {
         drawKeptBody(painter, node);
         drawTimer(painter, node, m_shapesOnly ? nullptr : &m_stamps);
-        drawVotes(painter, node);
+        stampVotes(painter, node);
         drawReceived(painter, node);
     }
     if (picture.labelled) {
@@ -230,11 +230,25 @@ void ClusterPainter::drawTimer(QPainter& painter, const NodeShape& node, Stamps*
     painter.drawArc(QRectF(node.center.x() - r, node.center.y() - r, 2 * r, 2 * r), 90 * 16, -span);
 }
 
+void ClusterPainter::stampVotes(QPainter& painter, const NodeShape& node)
+{
+    if (node.votes.empty())
+        return;
+    QString key = QStringLiteral("votes ") + QString::number(node.term.value());
+    for (const VoteMark& vote : node.votes) {
+        const QPoint place = ((vote.center - node.center) * 8).toPoint(); // in eighths of a pixel
+        for (const int part : {static_cast<int>(vote.standing), place.x(), place.y()})
+            key += QChar(static_cast<char16_t>(part));
+    }
+    const QPointF reach = QPointF(1, 1) * (node.radius + 4);
+    stamp(painter, key, {node.center - reach, node.center + reach}, [&](QPainter& on) { drawVotes(on, node); });
+}
+
 void ClusterPainter::drawVotes(QPainter& painter, const NodeShape& node) const
 {
     const QColor color = m_theme.termFillText(node.term.value());
     const QColor term = m_theme.termColor(node.term.value());
-    const double r = std::max(2.4, node.radius * 0.1);
+    const double r = voteRadius(node.radius);
     for (const VoteMark& vote : node.votes) {
         const double thin = std::max(1.1, r * 0.28);
         painter.setPen(QPen(color, thin));
@@ -274,8 +288,11 @@ void ClusterPainter::drawCrowns(QPainter& painter, const Picture& picture)
             continue;
         const QPointF base(node.center.x(), node.center.y() - node.radius * 1.13);
         const double r = std::max(node.radius, smallest);
+        const QRectF bounds(base.x() - r / 2, base.y() - r / 2, r, r / 2 + 2);
+        if (!isExposed(bounds.adjusted(-1, -1, 1, 1)))
+            continue;
         const QColor color = m_theme.termColor(node.term.value());
-        stamp(painter, color.name(), {base.x() - r / 2, base.y() - r / 2, r, r / 2 + 2}, [&](QPainter& on) { drawCrownAt(on, base, r, color, true); });
+        stamp(painter, color.name(), bounds, [&](QPainter& on) { drawCrownAt(on, base, r, color, true); });
     }
 }
 

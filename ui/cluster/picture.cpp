@@ -27,6 +27,7 @@ namespace {
 
 constexpr std::size_t mostInRows = 12;
 constexpr std::size_t mostMeshed = 9;    // beyond it only the leader's links are drawn: the rest would be grey soup
+constexpr double voteOrbit = 0.72;       // of a node's radius
 
 double lengthOf(QPointF v)
 {
@@ -61,6 +62,32 @@ NodeShape shapeOf(const NodeState& node, const Configuration& members, const Loo
     return shape;
 }
 
+// From a node of a flat ring, several voters lie in almost one direction. Their marks move apart, in the same order.
+void spreadVotes(NodeShape& shape, QPointF middle)
+{
+    const double distance = shape.radius * voteOrbit;
+    const double leastAngle = 2.3 * voteRadius(shape.radius) / distance;
+    const double inward = std::atan2(middle.y() - shape.center.y(), middle.x() - shape.center.x());
+    std::vector<std::pair<double, VoteMark*>> marks;
+    for (VoteMark& vote : shape.votes) {
+        const QPointF way = vote.center - shape.center;
+        marks.emplace_back(std::remainder(std::atan2(way.y(), way.x()) - inward, 2 * std::numbers::pi), &vote);
+    }
+    std::ranges::stable_sort(marks, {}, &std::pair<double, VoteMark*>::first);
+    double pushed = 0;
+    for (std::size_t i = 1; i < marks.size(); ++i) {
+        const double missing = std::max(0.0, marks[i - 1].first + leastAngle - marks[i].first);
+        marks[i].first += missing;
+        pushed += missing;
+    }
+    if (pushed == 0)
+        return;
+    for (const auto& [angle, vote] : marks) {
+        const double centered = inward + angle - pushed / static_cast<double>(marks.size());
+        vote->center = shape.center + QPointF(std::cos(centered), std::sin(centered)) * distance;
+    }
+}
+
 void addVotes(NodeShape& shape, const NodeState& node, const Picture& picture)
 {
     if (!node.up || (node.role != Role::Candidate && node.role != Role::PreCandidate))
@@ -71,8 +98,10 @@ void addVotes(NodeShape& shape, const NodeState& node, const Picture& picture)
             continue;
         const QPointF way = voter->center - shape.center;
         const double length = std::max(1.0, lengthOf(way));
-        shape.votes.push_back({vote.voter, shape.center + way / length * (shape.radius * 0.72), vote.standing});
+        shape.votes.push_back({vote.voter, shape.center + way / length * (shape.radius * voteOrbit), vote.standing});
     }
+    if (picture.nodes.size() <= mostMeshed)
+        spreadVotes(shape, picture.middle);
 }
 
 void addLinks(Picture& picture, const ClusterState& state, const Look& look)

@@ -14,6 +14,7 @@
 #include <QSizeF>
 #include <QStringList>
 
+#include <algorithm>
 #include <optional>
 #include <vector>
 
@@ -28,6 +29,8 @@ struct VoteMark { // inside a candidate's ring, at the bearing of the voter
     raft::trace::VoteStanding standing = raft::trace::VoteStanding::Unknown;
     friend bool operator==(const VoteMark&, const VoteMark&) = default;
 };
+
+inline double voteRadius(double nodeRadius) { return std::max(2.4, nodeRadius * 0.1); }
 
 struct Cell { // one entry of the small log under a node
     raft::Index index;

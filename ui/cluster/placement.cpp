@@ -1,8 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "ui/cluster/placement.h"
 
+#include "ui/cluster/layout.h"
+
+#include <QLineF>
+
 #include <algorithm>
 #include <cmath>
+#include <limits>
 #include <numbers>
 #include <optional>
 
@@ -68,8 +73,27 @@ Letters lettersOf(Lettering lettering, double scale)
 
 namespace {
 
+// Neighbors leave room for a message between them, and no node lies on another one's words. On a flat ring, those at
+// the sides stand much closer than the average.
+bool keepsDistance(const Placement& placement)
+{
+    constexpr double leastDistance = 2.9; // between two centers, in radii
+    const std::size_t nodes = placement.centers.size();
+    const QPointF reach = QPointF(1, 1) * placement.radius;
+    for (std::size_t i = 0; i < nodes; ++i) {
+        const QRectF words = wordsOf(placement.centers[i], placement.radius, placement.sides[i], placement);
+        for (const QPointF neighbor : {placement.centers[(i + 1) % nodes], placement.centers[(i + nodes - 1) % nodes]}) {
+            if (QLineF(placement.centers[i], neighbor).length() < leastDistance * placement.radius
+                || (placement.labelled && words.intersects({neighbor - reach, neighbor + reach})))
+                return false;
+        }
+    }
+    return true;
+}
+
 // The words of each node beside it, outside of the ring: so the ring has all the height, and no message flies there.
-std::optional<Placement> placeWithWordsBeside(std::size_t nodes, QSizeF size, double scale, Lettering lettering)
+std::optional<Placement> placeWithWordsBeside(std::size_t nodes, QSizeF size, double scale, Lettering lettering,
+                                              double maxRadius = std::numeric_limits<double>::infinity())
 {
     Placement placement;
     static_cast<Letters&>(placement) = lettersOf(lettering, scale);
@@ -79,7 +103,7 @@ std::optional<Placement> placeWithWordsBeside(std::size_t nodes, QSizeF size, do
     for (std::size_t i = 0; i < nodes; ++i)
         widest = std::max(widest, std::abs(std::cos(angleOf(i, n))));
     const double share = placement.labelled ? 0.092 : 0.125; // names alone leave more room
-    double radius = std::clamp(std::min(size.width(), size.height()) * share, 10.0, 50.0 * std::sqrt(scale));
+    double radius = std::min(maxRadius, std::clamp(std::min(size.width(), size.height()) * share, 10.0, 50.0 * std::sqrt(scale)));
     double rx = 0, ry = 0, top = 0;
     const bool isAbove = nodes >= crowdedTop;
     for (int pass = 0; pass < 4; ++pass) {
@@ -100,7 +124,9 @@ std::optional<Placement> placeWithWordsBeside(std::size_t nodes, QSizeF size, do
     const double roundest = lettering == Lettering::Long ? 0.94 : 0.8; // rather fewer entries than a narrow ring
     if (ry < radius * 1.6 || rx < ry * roundest || between < placement.block() + 4)
         return std::nullopt;
-    rx = std::min(rx, ry * 1.45); // wide windows do not pull the ring apart
+    // Wide windows do not pull the ring apart. A low ring may be flatter, because its messages need the way.
+    constexpr double usualAspect = 1.45, flattestAspect = 2.3, usefulHalfWidth = 250;
+    rx = std::min(rx, std::clamp(usefulHalfWidth * scale, ry * usualAspect, ry * flattestAspect));
     placement.radius = radius;
     placement.middle = QPointF(size.width() / 2, top + ry);
     for (std::size_t i = 0; i < nodes; ++i) {
@@ -112,6 +138,9 @@ std::optional<Placement> placeWithWordsBeside(std::size_t nodes, QSizeF size, do
                                   : i == 0           ? (isAbove ? LabelSide::Above : LabelSide::UpperRight)
                                                      : LabelSide::LowerRight);
     }
+    constexpr double smallestRadius = 16; // A term of two digits is still readable.
+    if (radius > smallestRadius && !keepsDistance(placement))
+        return placeWithWordsBeside(nodes, size, scale, lettering, std::max(smallestRadius, radius * 0.94));
     return placement;
 }
 

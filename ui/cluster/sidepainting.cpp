@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 // The sides of a partition and the clients.
+#include "ui/cluster/clients.h"
 #include "ui/cluster/clusterpainter.h"
 #include "ui/cluster/sides.h"
 
@@ -35,7 +36,7 @@ void ClusterPainter::drawSide(QPainter& painter, const SideShape& side) const
     painter.drawPath(regionOf(side));
 }
 
-void ClusterPainter::drawSideLabels(QPainter& painter, const Picture& picture)
+void ClusterPainter::placeSideLabels(const Picture& picture)
 {
     m_sideLabels.clear();
     if (picture.sides.empty())
@@ -48,19 +49,31 @@ void ClusterPainter::drawSideLabels(QPainter& painter, const Picture& picture)
                       picture.crownOf(node),
                       node.label.adjusted(0, 0, 0, picture.labelled ? m_theme.scaled(16) : 0)});
     }
-    painter.setFont(m_theme.font(FontRole::SmallStrong));
     for (const SideShape& side : picture.sides) {
-        const QSizeF size = QFontMetricsF(painter.font()).size(0, side.label) + QSizeF(16, 6);
-        const QRectF room = roomForLabel(side, picture, size, taken);
-        if (room.isNull() || side.label.isEmpty())
+        const QSizeF size =
+            QFontMetricsF(m_theme.font(FontRole::SmallStrong)).size(0, side.label) + QSizeF(16, 6);
+        m_sideLabels.push_back(side.label.isEmpty() ? QRectF() : roomForLabel(side, picture, size, taken));
+        taken.push_back(m_sideLabels.back());
+    }
+}
+
+// They lie above the clients' lines and the trails of messages, which cannot always go around them.
+void ClusterPainter::drawSideLabels(QPainter& painter, const Picture& picture)
+{
+    for (std::size_t i = 0; i < picture.sides.size(); ++i) {
+        const SideShape& side = picture.sides[i];
+        const QRectF room = m_sideLabels[i];
+        if (room.isNull())
             continue;
-        taken.push_back(room);
-        m_sideLabels.push_back(room);
-        painter.setPen(QPen(m_theme.color(colorOf(side)), 1.2));
-        painter.setBrush(m_theme.color(side.hasMajority ? ColorRole::GoodSoft : ColorRole::FaultSoft));
-        painter.drawRoundedRect(room, room.height() / 2, room.height() / 2);
-        painter.setPen(m_theme.color(ColorRole::Text));
-        painter.drawText(room, Qt::AlignCenter, side.label);
+        stamp(painter, (side.hasMajority ? u'+' : u'-') + side.label, room.adjusted(-1, -1, 1, 1),
+              [&](QPainter& on) {
+                  on.setFont(m_theme.font(FontRole::SmallStrong));
+                  on.setPen(QPen(m_theme.color(colorOf(side)), 1.2));
+                  on.setBrush(m_theme.color(side.hasMajority ? ColorRole::GoodSoft : ColorRole::FaultSoft));
+                  on.drawRoundedRect(room, room.height() / 2, room.height() / 2);
+                  on.setPen(m_theme.color(ColorRole::Text));
+                  on.drawText(room, Qt::AlignCenter, side.label);
+              });
     }
 }
 
@@ -68,7 +81,9 @@ void ClusterPainter::drawSideLabels(QPainter& painter, const Picture& picture)
 void ClusterPainter::drawRequestLines(QPainter& painter, const Picture& picture) const
 {
     for (const RequestShape& request : picture.requests) {
-        if (!request.line)
+        if (!request.line || std::ranges::none_of(boxesAlong(*request.line), [this](const QRectF& box) {
+                return isExposed(box);
+            }))
             continue;
         QPainterPath path(request.line->start);
         path.quadTo(request.line->control, request.line->end);
@@ -82,7 +97,7 @@ void ClusterPainter::drawRequestLines(QPainter& painter, const Picture& picture)
 
 void ClusterPainter::drawClient(QPainter& painter, const Picture& picture)
 {
-    if (picture.client.isNull())
+    if (picture.client.isNull() || !isExposed(picture.client.adjusted(-2, -2, 2, 2)))
         return;
     QString key = picture.clientName;
     for (const RequestShape& request : picture.requests)

@@ -181,9 +181,9 @@ QRadialGradient glowAround(const Theme& theme, QPointF middle, raft::Term term, 
     return gradient;
 }
 
-double Sprites::size() const
+double Sprites::sizeFor(const Theme& theme)
 {
-    return std::ceil(m_theme.size(SizeRole::Packet) * 1.9 + 4);
+    return std::ceil(theme.size(SizeRole::Packet) * 1.9 + 4);
 }
 
 QPixmap Sprites::blank() const

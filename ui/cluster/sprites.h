@@ -21,7 +21,8 @@ public:
     const QPixmap& lostMark();
     // What shines or lies in the shade around a node; wider for a leader. Its middle is the node's.
     const QPixmap& glow(raft::Term term, double radius, bool strong);
-    double size() const; // edge of a sprite, device-independent
+    static double sizeFor(const Theme& theme); // edge of a sprite, device-independent
+    double size() const { return sizeFor(m_theme); }
 
 private:
     QPixmap blank() const;

@@ -71,9 +71,7 @@ public:
     explicit Lanes(const Picture& picture) : m_picture(picture)
     {
         for (std::size_t i = 0; i < picture.nodes.size(); ++i)
-            m_places.emplace_back(picture.nodes[i].id, i);
-        std::sort(m_places.begin(), m_places.end());
-        m_lanes.resize(picture.nodes.size() * picture.nodes.size());
+            m_places.emplace(picture.nodes[i].id, i);
     }
 
     // Number of the lane; none where one of the two is not in the picture.
@@ -84,10 +82,10 @@ public:
     }
     const LinkShape& at(std::size_t number)
     {
-        std::optional<LinkShape>& lane = m_lanes[number];
-        if (!lane)
-            lane = linkBetween(m_picture.nodes[number / m_picture.nodes.size()], m_picture.nodes[number % m_picture.nodes.size()]);
-        return *lane;
+        const auto [lane, isNew] = m_lanes.try_emplace(number);
+        if (isNew)
+            lane->second = linkBetween(m_picture.nodes[number / m_picture.nodes.size()], m_picture.nodes[number % m_picture.nodes.size()]);
+        return lane->second;
     }
     // Where the wall or the gate of a link stands.
     double barrierOn(std::size_t number)
@@ -101,13 +99,13 @@ public:
 private:
     std::optional<std::size_t> placeOf(const NodeId& id) const
     {
-        const auto found = std::lower_bound(m_places.begin(), m_places.end(), id, [](const auto& place, const NodeId& wanted) { return place.first < wanted; });
-        return found != m_places.end() && found->first == id ? std::optional(found->second) : std::nullopt;
+        const auto found = m_places.find(id);
+        return found != m_places.end() ? std::optional(found->second) : std::nullopt;
     }
 
     const Picture& m_picture;
-    std::vector<std::pair<NodeId, std::size_t>> m_places;
-    std::vector<std::optional<LinkShape>> m_lanes;
+    std::unordered_map<NodeId, std::size_t> m_places;
+    std::unordered_map<std::size_t, LinkShape> m_lanes; // of 2,500 in a large cluster, about a hundred are used
 };
 
 constexpr std::size_t mostToldApart = 3; // so few on one link are no flow
@@ -248,6 +246,9 @@ private:
         }
     }
 
+    // A quick test for the usual case in fast traffic, where every packet on a link is in a flow or is not shown.
+    bool isSurelyInFlow(const PacketState& packet) const { return m_isFast && packet.where == PacketPlace::Link && !isApart(packet.id); }
+
     // In a flow already, and not wanted by itself.
     bool isInFlow(const PacketState& packet, const PacketShape& shape) const
     {
@@ -289,7 +290,7 @@ private:
     void addEnded()
     {
         for (const EndedPacket& ended : m_state.ended) {
-            const auto lane = isRecent(ended) ? m_lanes.find(ended.packet.from, ended.packet.to) : std::nullopt;
+            const auto lane = isRecent(ended) && !isSurelyInFlow(ended.packet) ? m_lanes.find(ended.packet.from, ended.packet.to) : std::nullopt;
             if (!lane)
                 continue;
             PacketShape shape = packetOf(ended.packet);
@@ -319,6 +320,8 @@ private:
     {
         std::size_t waiting = 0;
         for (const auto& [id, packet] : m_state.inFlight) {
+            if (isSurelyInFlow(packet))
+                continue;
             const auto lane = m_lanes.find(packet.from, packet.to);
             PacketShape shape = packetOf(packet);
             if (!lane || !isShown(m_look.show, shape.kind, shape.faint) || isInFlow(packet, shape))

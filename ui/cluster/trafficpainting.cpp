@@ -2,6 +2,7 @@
 // The packets and flows of the picture, and the words beside them.
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/text.h"
+#include "ui/cluster/clients.h"
 #include "ui/cluster/clusterpainter.h"
 
 #include <QCoreApplication>
@@ -40,6 +41,19 @@ QString lossWords(raft::LossCause cause)
     case LossCause::ByHand: return PacketTr::tr("lost: dropped by you");
     }
     return {};
+}
+
+constexpr double markRim = 6; // The ring of a chosen packet and its arrow stand out this far.
+
+// The border of a partition explains itself.
+bool hasLossLabel(const PacketShape& packet, const Picture& picture)
+{
+    return packet.fate == Fate::Lost && !packet.faint && packet.cause && (packet.cause != raft::LossCause::Cut || picture.sides.empty());
+}
+
+double opacityOf(const PacketShape& packet)
+{
+    return packet.fate == Fate::Lost ? std::min(1.0, packet.fade * 1.4) : packet.fate == Fate::Delivered ? packet.fade * 0.6 : 1.0;
 }
 
 // A triangle points by itself, and so does a trail.
@@ -143,6 +157,8 @@ QRectF roomForNote(QPointF packet, QSizeF size, double gap, const QRectF& area, 
 // A ribbon in the colour of its term, thin where it begins: so one sees where to.
 void ClusterPainter::drawFlows(QPainter& painter, const Picture& picture) const
 {
+    if (picture.flows.empty())
+        return;
     constexpr int pieces = 10;
     constexpr double manyFlows = 24; // beyond them each is finer, or they would be one
     const double calm = std::sqrt(std::min(1.0, manyFlows / std::max(1.0, static_cast<double>(picture.flows.size()))));
@@ -180,21 +196,15 @@ void ClusterPainter::drawFlowCounts(QPainter& painter, const Picture& picture, c
     if (flows.empty())
         return;
     std::stable_sort(flows.begin(), flows.end(), [](const FlowShape* a, const FlowShape* b) { return a->count > b->count; });
-    painter.setFont(m_theme.font(FontRole::Caption));
-    const QFontMetricsF metrics(painter.font());
     std::vector<QRectF> taken = takenByNodes(picture);
-    QHash<QString, double> widths;
-    const auto advance = [&](const QString& words) {
-        const auto known = widths.constFind(words);
-        return known != widths.constEnd() ? *known : *widths.insert(words, metrics.horizontalAdvance(words));
-    };
+    const auto advance = [this](const QString& words) { return sizeOf(words, FontRole::Caption).width(); };
     for (const FlowShape* flow : flows) {
         const QString count = text::of(std::uint64_t{flow->count});
         const QString lost = flow->lost > 0 ? QStringLiteral("×") + text::of(std::uint64_t{flow->lost}) : QString();
         const double sprite = m_sprites->size() * 0.8, gap = lost.isEmpty() ? 0 : 4;
         const double counted = advance(count), width = sprite + counted + gap + advance(lost) + 7;
         const double share = std::min(0.9, 0.67 + 0.12 * flow->place); // not where the two directions meet
-        QRectF pill(0, 0, width, metrics.height() + 3);
+        QRectF pill(0, 0, width, sizeOf(count, FontRole::Caption).height() + 3);
         pill.moveCenter(flow->lane.at(share) + besideLane(*flow, share));
         pill.moveTopLeft(pill.topLeft().toPoint()); // so that equal counts share a stamp
         if (!isFree(pill, taken))
@@ -227,25 +237,17 @@ void ClusterPainter::drawPackets(QPainter& painter, const Picture& picture, cons
 {
     const double half = m_sprites->size() / 2;
     bool faded = false;
-    std::vector<QRectF> labels; // of those that were lost: no two upon each other, and none upon a node
     for (const PacketShape& packet : picture.packets) {
-        const auto isOnLabel = [&](const QRectF& label) { return label.adjusted(-half, -half, half, half).contains(packet.center); };
-        if (!picture.isInView(packet.center, 2 * half) || (packet.fate == Fate::Lost && std::ranges::any_of(m_sideLabels, isOnLabel)))
+        if (!isExposed(boundsOf(packet).adjusted(-markRim, -markRim, markRim, markRim)) || isHidden(packet, picture))
             continue;
         const bool fades = packet.fate == Fate::Delivered || packet.fate == Fate::Lost;
         if (fades || faded)
-            painter.setOpacity(fades ? std::min(1.0, packet.fade * (packet.fate == Fate::Lost ? 1.4 : 0.6)) : 1.0);
+            painter.setOpacity(opacityOf(packet));
         faded = fades;
         if (packet.size.isEmpty())
             stampPacket(painter, packet);
         else
             stampBadge(painter, packet, picture.nodes.front().showsTerm);
-        if (packet.fate == Fate::Lost) {
-            if (labels.empty())
-                labels = takenByNodes(picture);
-            if (packet.cause != raft::LossCause::Cut || picture.sides.empty()) // a border explains itself
-                drawLossLabel(painter, picture, packet, labels);
-        }
         if (packet.fate == Fate::Held) {
             painter.setPen(QPen(m_theme.color(ColorRole::Fault), 1.4));
             painter.setBrush(Qt::NoBrush);
@@ -261,34 +263,90 @@ void ClusterPainter::drawPackets(QPainter& painter, const Picture& picture, cons
         if (highlight.paused && needsArrow(packet) && picture.packets.size() < 60)
             drawArrow(painter, packet);
     }
+    for (const PacketLabel& label : labelsOfPackets(picture, !picture.contents || !highlight.paused)) {
+        painter.setOpacity(label.opacity);
+        stampWords(painter, label.room, label.words, label.font, label.color);
+    }
     painter.setOpacity(1.0);
-    if (!picture.contents || !highlight.paused)
-        drawNames(painter, picture, std::move(labels));
     drawNotes(painter, picture, highlight);
 }
 
-void ClusterPainter::drawNames(QPainter& painter, const Picture& picture, std::vector<QRectF> taken)
+bool ClusterPainter::isHidden(const PacketShape& packet, const Picture& picture) const
 {
-    if (std::ranges::none_of(picture.packets, &PacketShape::isNamed))
-        return;
-    if (taken.empty())
-        taken = takenByNodes(picture);
+    const auto isUnder = [bounds = boundsOf(packet)](const QRectF& label) { return label.intersects(bounds); };
+    return !picture.isInView(packet.center, Sprites::sizeFor(m_theme)) || (packet.fate == Fate::Lost && std::ranges::any_of(m_sideLabels, isUnder));
+}
+
+std::vector<QRectF> ClusterPainter::boundsOfTraffic(const Picture& picture) const
+{
+    std::vector<QRectF> bounds;
+    for (const PacketShape& packet : picture.packets)
+        bounds.push_back((boundsOf(packet) | tailOf(packet).boundingRect()).adjusted(-2, -2, 2, 2));
+    for (const PacketLabel& label : labelsOfPackets(picture, true))
+        bounds.push_back(label.room.marginsAdded(wordsRim));
+    for (const NodeShape& node : picture.nodes) {
+        for (const Cell& cell : node.landing)
+            bounds.push_back(cell.rect.adjusted(-2, -2, 2, 2));
+    }
+    return bounds;
+}
+
+// No label lies on another one, on a node or its words, on the clients' card, or on one of their lines.
+std::vector<PacketLabel> ClusterPainter::labelsOfPackets(const Picture& picture, bool withNames) const
+{
+    std::vector<PacketLabel> labels;
+    if (std::ranges::none_of(picture.packets, [&](const PacketShape& packet) { return packet.isNamed || hasLossLabel(packet, picture); }))
+        return labels;
+    std::vector<QRectF> taken = takenByNodes(picture);
     taken.insert(taken.end(), m_sideLabels.begin(), m_sideLabels.end());
     taken.push_back(picture.client);
-    const auto sizeOf = [this](const PacketShape& packet) { return packet.size.expandedTo(QSizeF(1, 1) * m_theme.size(SizeRole::Packet)); };
+    for (const RequestShape& request : picture.requests) {
+        if (request.line)
+            std::ranges::copy(boxesAlong(*request.line), std::back_inserter(taken));
+    }
+    addLossLabels(picture, taken, labels);
+    if (withNames)
+        addNames(picture, taken, labels);
+    return labels;
+}
+
+// Where a label finds no room, the cross says enough, and the list of events says the rest.
+void ClusterPainter::addLossLabels(const Picture& picture, std::vector<QRectF>& taken, std::vector<PacketLabel>& labels) const
+{
+    const double gap = Sprites::sizeFor(m_theme) * 0.45;
+    for (const PacketShape& packet : picture.packets) {
+        if (!hasLossLabel(packet, picture) || isHidden(packet, picture))
+            continue;
+        const QString words = lossWords(*packet.cause);
+        QRectF room = roomForLoss(packet, sizeOf(words, FontRole::Caption), gap);
+        const QPointF outer = room.center() - packet.center;
+        const QPointF inward(std::copysign(room.width() / 2 + gap, picture.middle.x() - packet.center.x()), 0);
+        for (const QPointF off : {outer, inward, -outer, -inward}) {
+            room.moveCenter(packet.center + off);
+            if (!isFree(room, taken) || !QRectF(QPointF(), picture.size).contains(room))
+                continue;
+            taken.push_back(room);
+            labels.push_back({room, words, FontRole::Caption, ColorRole::Fault, opacityOf(packet)});
+            break;
+        }
+    }
+}
+
+void ClusterPainter::addNames(const Picture& picture, std::vector<QRectF>& taken, std::vector<PacketLabel>& labels) const
+{
+    const auto extentOf = [this](const PacketShape& packet) { return packet.size.expandedTo(QSizeF(1, 1) * m_theme.size(SizeRole::Packet)); };
     for (const PacketShape& packet : picture.packets) {
         if (packet.fate != Fate::Delivered)
-            taken.emplace_back(packet.center - QPointF(sizeOf(packet).width(), sizeOf(packet).height()) / 2, sizeOf(packet));
+            taken.emplace_back(packet.center - QPointF(extentOf(packet).width(), extentOf(packet).height()) / 2, extentOf(packet));
     }
     for (const bool isFaint : {false, true}) { // heartbeats get the room that is left
         const FontRole font = isFaint ? FontRole::Caption : FontRole::SmallStrong;
-        const QFontMetricsF metrics(m_theme.font(font));
         for (const PacketShape& packet : picture.packets) {
             if (!packet.isNamed || packet.faint != isFaint)
                 continue;
             const QString words = scene::nameOf(packet.kind);
-            QRectF room(0, 0, metrics.horizontalAdvance(words), metrics.height());
-            const QSizeF apart = (room.size() + sizeOf(packet)) / 2 + QSizeF(6, 2);
+            QRectF room(QPointF(), sizeOf(words, font));
+            const QSizeF apart = (room.size() + extentOf(packet)) / 2 + QSizeF(6, 2);
             // The outer side of the lane comes first, where no message flies the other way.
             const QPointF outward = QLineF::fromPolar(1, -90 - packet.bearing).p2();
             const QPointF beside(std::copysign(apart.width(), outward.x()), 0), beneath(0, std::copysign(apart.height(), outward.y()));
@@ -298,7 +356,7 @@ void ClusterPainter::drawNames(QPainter& painter, const Picture& picture, std::v
                 if (!isFree(room, taken))
                     continue;
                 taken.push_back(room);
-                stampWords(painter, room, words, font, isFaint ? ColorRole::TextMuted : ColorRole::Text);
+                labels.push_back({room, words, font, isFaint ? ColorRole::TextMuted : ColorRole::Text});
                 break;
             }
         }
@@ -334,23 +392,6 @@ void ClusterPainter::drawArrow(QPainter& painter, const PacketShape& packet) con
     painter.setPen(QPen(m_theme.termColor(packet.term.value()), 1.6, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
     painter.setBrush(Qt::NoBrush);
     painter.drawPolyline(QPolygonF{{tip - along * 3.5 + across * 3.5, tip, tip - along * 3.5 - across * 3.5}});
-}
-
-void ClusterPainter::drawLossLabel(QPainter& painter, const Picture& picture, const PacketShape& packet, std::vector<QRectF>& taken) const
-{
-    if (packet.faint || !packet.cause)
-        return;
-    painter.setFont(m_theme.font(FontRole::Caption));
-    painter.setPen(m_theme.color(ColorRole::Fault));
-    const QString words = lossWords(*packet.cause);
-    const double gap = m_sprites->size() * 0.45;
-    QRectF room = roomForLoss(packet, QSizeF(painter.fontMetrics().horizontalAdvance(words), painter.fontMetrics().height()), gap);
-    if (!isFree(room, taken)) // beside the cross, then
-        room.moveCenter(packet.center + QPointF(packet.center.x() < picture.middle.x() ? room.width() / 2 + gap : -room.width() / 2 - gap, 0));
-    if (!isFree(room, taken))
-        return; // the cross says enough, the list of events the rest
-    taken.push_back(room);
-    drawWords(painter, room, Qt::AlignCenter, words);
 }
 
 // Name and fields beside a packet.

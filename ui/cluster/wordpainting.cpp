@@ -24,6 +24,8 @@ void ClusterPainter::drawKeptWords(QPainter& painter, const NodeShape& node, con
     }
     const double overhang = m_theme.scaled(24); // large type may stand out of its room
     const QRectF room = node.label.united(node.logRect).united(node.counter).adjusted(-overhang, -4, overhang, 8);
+    if (!isExposed(room.adjusted(-1, -1, 2, 2)))
+        return;
     const QPointF corner(std::floor(room.left()), std::floor(room.top()));
     Words words{node.label.topLeft() - corner, room.size(), node.side, node.words, {node.hasOwnSettings, node.isImpaired, node.isDiskKnown, picture.roles, node.showsTerm}, node.hiddenEntries, {}};
     words.cells.reserve(node.log.size());

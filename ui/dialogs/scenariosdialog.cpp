@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/dialogs/scenariosdialog.h"
 
+#include "ui/scenarios/chapterlist.h"
 #include "ui/scenarios/gallery.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/plaintext.h"
@@ -95,7 +96,7 @@ ScenariosDialog::ScenariosDialog(Offers offers, scenarios::Previews previews, Th
     columns->setSpacing(18);
     auto* left = new QVBoxLayout;
     auto* right = new QVBoxLayout;
-    columns->addLayout(left, 9);
+    columns->addLayout(left, 13);
     columns->addLayout(right, 5);
     makeList(left);
     makeDetails(right);
@@ -132,7 +133,7 @@ ScenariosDialog::ScenariosDialog(Offers offers, scenarios::Previews previews, Th
         showOffers();
     });
     m_search->setFocus();
-    takeRoom({1060, 720}, m_themes.theme());
+    takeRoom({1280, 720}, m_themes.theme());
 }
 
 void ScenariosDialog::makeList(QVBoxLayout* column)
@@ -153,7 +154,14 @@ void ScenariosDialog::makeList(QVBoxLayout* column)
     head->addWidget(m_progress);
     column->addLayout(head);
     column->addWidget(m_search);
-    column->addWidget(m_gallery, 1);
+    auto* chapters = new scenarios::ChapterList(m_list, *m_gallery, this);
+    say([chapters] { chapters->setAccessibleName(tr("Chapters")); });
+    setTabOrder(m_search, chapters);
+    setTabOrder(chapters, m_gallery);
+    auto* row = new QHBoxLayout;
+    row->addWidget(chapters, 1);
+    row->addWidget(m_gallery, 3);
+    column->addLayout(row, 1);
     column->addWidget(m_nothing);
     setKind(m_nothing, "muted");
     m_nothing->hide();

@@ -24,7 +24,7 @@ namespace {
 constexpr int pollMs = 20;
 constexpr qsizetype mostStories = 2'000;
 constexpr double narrow = 290; // at scale 1: then the sentence needs the room of the time, which the tool tip tells
-constexpr int mostLines = 3;   // of a sentence; the reason stands at its end
+constexpr int mostLines = 2;   // of a sentence, so that ten fit into a low window; the selected one is whole
 
 } // namespace
 
@@ -58,8 +58,8 @@ EventList::EventList(Session& session, ThemeManager& themes, QWidget* parent)
 void EventList::takeTheme()
 {
     const Theme& theme = m_themes.theme();
-    m_rowHeight = theme.size(SizeRole::Row);
     m_lineHeight = QFontMetricsF(theme.font(FontRole::Small)).lineSpacing();
+    m_rowHeight = m_lineHeight + theme.scaled(7);
     m_stories.clear();
     updateRows();
     viewport()->update();
@@ -130,7 +130,8 @@ const EventList::Told& EventList::told(std::uint64_t n) const
 {
     const auto found = m_stories.constFind(n);
     const std::size_t repeats = m_index.repeatsOf(n, m_session.state().n);
-    if (found != m_stories.constEnd() && found->repeats == repeats)
+    const bool isSelected = m_session.selected() == Subject(EventRef{n});
+    if (found != m_stories.constEnd() && found->repeats == repeats && found->isSelected == isSelected)
         return *found;
     if (m_stories.size() > mostStories)
         m_stories.clear();
@@ -140,13 +141,13 @@ const EventList::Told& EventList::told(std::uint64_t n) const
     Story story = m_index.narrator().tell(event);
     if (repeats > 0)
         story.sentence = tr("(%1×) %2", "how often, what happened").arg(text::of(std::uint64_t{repeats + 1}), story.sentence).toStdString();
-    const double room = viewport()->width() - theme.scaled(10) - columnsFor(story.subject).sentence;
+    const double room = viewport()->width() - theme.scaled(4) - columnsFor(story.subject).sentence;
     QString source;
     if (const auto& files = m_session.header().sources; event.source.line != 0 && event.source.file < files.size()) {
         const std::string& path = files[event.source.file];
         source = QStringLiteral("%1:%2").arg(text::plain(path.substr(path.rfind('/') + 1), 60), QString::number(event.source.line));
     }
-    return *m_stories.insert(n, {event, story, inLines(story.sentence, theme.font(FontRole::Small), std::max(room, theme.scaled(40)), mostLines), repeats, source});
+    return *m_stories.insert(n, {event, story, inLines(story.sentence, theme.font(FontRole::Small), std::max(room, theme.scaled(40)), isSelected ? 4 * mostLines : mostLines), repeats, source, isSelected});
 }
 
 // ------------------------------------------------------------ where rows stand
@@ -155,14 +156,14 @@ EventList::Columns EventList::columnsFor(const QString& subject) const
 {
     const Theme& theme = m_themes.theme();
     Columns columns;
-    double x = theme.scaled(12);
+    double x = theme.scaled(4);
     if (viewport()->width() >= theme.scaled(narrow)) {
-        columns.timeWidth = QFontMetricsF(theme.font(FontRole::MonoSmall)).horizontalAdvance(QStringLiteral("0000.000"));
-        x += columns.timeWidth + theme.scaled(10);
+        columns.timeWidth = QFontMetricsF(theme.font(FontRole::MonoSmall)).horizontalAdvance(QStringLiteral("000.000"));
+        x += columns.timeWidth + theme.scaled(6);
     }
     columns.dot = x + 3;
-    columns.subject = x + theme.scaled(14);
-    columns.sentence = columns.subject + std::max(theme.scaled(26), QFontMetricsF(theme.font(FontRole::SmallStrong)).horizontalAdvance(subject)) + theme.scaled(8);
+    columns.subject = x + theme.scaled(11);
+    columns.sentence = columns.subject + std::max(theme.scaled(16), QFontMetricsF(theme.font(FontRole::SmallStrong)).horizontalAdvance(subject)) + theme.scaled(5);
     return columns;
 }
 
@@ -252,8 +253,8 @@ void EventList::drawRow(QPainter& painter, std::size_t row, const QRectF& area) 
         painter.setPen(theme.color(ColorRole::TextFaint));
         QLocale locale;
         locale.setNumberOptions(QLocale::OmitGroupSeparator);
-        painter.drawText(QRectF(line.left() + theme.scaled(12), line.top(), columns.timeWidth, line.height()), Qt::AlignVCenter | Qt::AlignRight,
-                         locale.toString(static_cast<double>(event.t.count()) / 1e6, 'f', 3));
+        painter.drawText(QRectF(line.left() + theme.scaled(4), line.top(), columns.timeWidth, line.height()), Qt::AlignVCenter | Qt::AlignRight,
+                         locale.toString(static_cast<double>(event.t.count()) / 1e6, 'f', event.t < std::chrono::seconds(1'000) ? 3 : 1));
     }
     QColor dot = theme.color(ColorRole::Fault);
     if (alarm)

@@ -77,6 +77,7 @@ private:
         QStringList lines; // the sentence, broken for the room behind the subject
         std::size_t repeats = 0; // folded into this row, up to the playhead
         QString source;          // "lab.log:120", a link below the sentence; empty if it has none
+        bool isSelected = false;
     };
     struct Columns { // from the left of a row, in pixels
         double timeWidth = 0; // 0: there is no room for it

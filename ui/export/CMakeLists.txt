@@ -5,6 +5,7 @@ raftarium_library(ui_export COLD
     film.h
     filmdialog.cpp
     filmdialog.h
+    filmscript.h
     ffmpegsink.cpp
     ffmpegsink.h
     framesink.h

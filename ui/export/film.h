@@ -6,6 +6,7 @@
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/trace/history.h"
 #include "ui/cluster/clusterpainter.h"
+#include "ui/export/filmscript.h"
 
 #include <QTimer>
 
@@ -23,34 +24,49 @@ struct FilmOptions {
     QSize size{1280, 720};    // even numbers: what videos are made of
     Format format = Format::Gif;
     bool isLight = true;      // else the theme of the window
+    FilmScript script{};
 };
+
+// What one frame shows.
+struct Shot {
+    raft::Time at{};
+    double seconds = 0;  // since the film began
+    int card = -1;       // the latest of the script; −1: none yet
+    bool isHeld = false; // The run stands still at that card.
+};
+
 inline constexpr std::int64_t mostFrames = 30'000;
 std::int64_t framesOf(const FilmOptions& options);
-raft::Time instantOf(const FilmOptions& options, std::int64_t frame);
+Shot shotOf(const FilmOptions& options, std::int64_t frame);
 
-// The cluster picture at any instant of a run, with its clock and the last headline under it. Reads the trace by itself:
-// what is watched meanwhile does not matter.
+// The cluster picture at any instant of a run, with its clock and the last headline or caption under it. Reads the trace by
+// itself: what is watched meanwhile does not matter.
 class FilmScene {
 public:
     // `look`: what is shown of the cluster, and where its nodes stand.
     FilmScene(std::shared_ptr<const raft::trace::TraceStore> run, const picture::Look& look, const Theme& theme, const FilmOptions& options);
-    QImage at(raft::Time time); // cheapest forwards
+    QImage at(const Shot& shot); // cheapest forwards
 
 private:
-    picture::Picture pictureOf(const raft::trace::ClusterState& state);
-    void drawFoot(QPainter& painter, const QRectF& area, raft::Time time) const;
+    picture::Picture pictureOf(const raft::trace::ClusterState& state, double seconds);
+    void readHeadline(std::uint64_t last);
+    void drawFoot(QPainter& painter, const QRectF& foot, const Shot& shot, std::uint64_t event) const;
+    double layCard(const FilmCard& card, QPainter* painter, QPointF corner, bool isHeld) const; // returns its height
 
     raft::trace::History m_history;
     picture::Look m_look;
     scene::NewsReader m_news;
-    Theme m_theme;
+    Theme m_theme, m_logsTheme;
     FilmOptions m_options;
     picture::ClusterPainter m_painter;
     Narrator m_narrator{{}, [this] { return &m_history.store(); }};
     std::uint64_t m_read = 0;
     picture::Picture m_shown; // in the previous frame
     std::vector<std::size_t> m_places;
-    std::optional<raft::Time> m_glidesSince;
+    std::optional<double> m_glidesSince; // seconds of the film
+    double m_typeScale = 1;              // of the cards
+    int m_stillCard = -1;                // m_still shows it, and nothing moves in it any more
+    QImage m_still;
     QString m_headline;
     raft::Time m_headlineAt{};
 };
@@ -61,7 +77,7 @@ class Film : public QObject {
     Q_OBJECT
 
 public:
-    Film(const FilmOptions& options, std::function<QImage(raft::Time)> scene, std::unique_ptr<FrameSink> sink);
+    Film(const FilmOptions& options, std::function<QImage(const Shot&)> scene, std::unique_ptr<FrameSink> sink);
 
     void start(const QString& path); // failed() or finished() follows
 
@@ -74,7 +90,7 @@ private:
     void work();
 
     FilmOptions m_options;
-    std::function<QImage(raft::Time)> m_scene;
+    std::function<QImage(const Shot&)> m_scene;
     std::unique_ptr<FrameSink> m_sink;
     QTimer m_next;
     std::int64_t m_frame = 0;

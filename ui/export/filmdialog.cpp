@@ -114,7 +114,14 @@ FilmOptions FilmDialog::options() const
     options.size = chosen(m_size, filmSizes);
     options.framesASecond = chosen(m_frames, frameRates);
     options.isLight = m_theme->currentIndex() == 0;
+    options.script = m_script;
     return options;
+}
+
+void FilmDialog::setScript(FilmScript script)
+{
+    m_script = std::move(script);
+    check();
 }
 
 void FilmDialog::chooseFormat(FilmOptions::Format format) { m_format->setCurrentIndex(static_cast<int>(format)); }

@@ -25,6 +25,7 @@ public:
     FilmDialog(raft::Time edge, raft::Time playhead, double rate, const QString& ffmpeg, ThemeManager& themes, QWidget* parent = nullptr);
 
     FilmOptions options() const;
+    void setScript(FilmScript script); // of a lesson
     void chooseFormat(FilmOptions::Format format);
     QString remark() const;
     bool canFilm() const;
@@ -33,6 +34,7 @@ private:
     void check();
 
     QString m_ffmpeg;
+    FilmScript m_script;
     SpanBox* m_span;
     QComboBox* m_rate;
     QComboBox* m_format;

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(ui_faults COLD
   SOURCES
+    activefaults.cpp
+    activefaults.h
     failures.cpp
     failures.h
     faultform.cpp
@@ -9,8 +11,6 @@ raftarium_library(ui_faults COLD
     faultkinds.h
     faultspanel.cpp
     faultspanel.h
-    hints.cpp
-    hints.h
     linkmatrix.cpp
     linkmatrix.h
     presets.cpp

@@ -3,41 +3,30 @@
 
 #include <QWidget> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 
-#include "raftcore/trace/clusterstate.h"
-#include "ui/faults/failures.h"
-
 #include <functional>
-#include <vector>
 
 class QGridLayout;
 class QLabel;
-class QPushButton;
 class QSlider;
 class QVBoxLayout;
 
 namespace ui {
 
-class ActionRegistry;
 class FaultForm;
 class LinkMatrix;
 class Session;
 class ThemeManager;
 
-// What to try, and what a person can do to the world: the matrix of links, the network's sliders, more faults, and what
-// is wrong now.
+// What a person can do to the world: the matrix of links, the network's sliders, and more faults.
 class FaultsPanel : public QWidget {
     Q_OBJECT
 
 public:
-    FaultsPanel(Session& session, ThemeManager& themes, ActionRegistry& actions, QWidget* parent = nullptr);
-
-    void setHintShown(bool shown); // not while the window says elsewhere what to try
+    FaultsPanel(Session& session, ThemeManager& themes, QWidget* parent = nullptr);
 
 protected:
     void changeEvent(QEvent* event) override;
     void showEvent(QShowEvent* event) override;
-    void leaveEvent(QEvent* event) override;
-    void resizeEvent(QResizeEvent* event) override;
 
 private:
     struct Knob {
@@ -59,31 +48,18 @@ private:
     void sendDuplicates();
     void refresh();
     void refreshKnobs();
-    void refreshFaults();
-    void addWrong(const QString& words, const QString& help, const QString& name, std::function<void()> mend);
-    void breakWords();
-    void refreshHint();
     void retranslate();
     void dress();
 
     Session& m_session;
     ThemeManager& m_themes;
-    ActionRegistry& m_actions;
     QLabel* m_networkHeading = nullptr;
     QLabel* m_linksHeading = nullptr;
-    QLabel* m_wrongHeading = nullptr;
     QLabel* m_addHeading = nullptr;
-    QLabel* m_hintHeading = nullptr;
     QLabel* m_sums = nullptr;
     Knob m_delay, m_jitter, m_loss, m_duplicates;
     LinkMatrix* m_matrix = nullptr;
     FaultForm* m_form = nullptr;
-    QWidget* m_wrong = nullptr;
-    QLabel* m_nothingWrong = nullptr;
-    QLabel* m_hint = nullptr;
-    QPushButton* m_scenarios = nullptr;
-    std::vector<std::pair<raft::trace::FaultId, raft::trace::Fault>> m_shownFaults;
-    std::vector<faults::Failure> m_shownFailures;
     bool m_settling = false; // sliders are being set from the state, not by the person
     int m_grippedAt = 0;     // the value of the slider that is held
 };

@@ -55,27 +55,19 @@ Section variablesOf(const probed::State& state, const QString& heading)
     return section;
 }
 
-// A reply follows its handler's end at once, apart from the events that are derived from it.
-std::optional<raft::trace::Event> handlerBefore(const raft::trace::Event& reply,
-                                                const raft::trace::TraceStore& store)
+// The lines of the `if`, `else` and `case` that a path went through. They help where the source cannot be shown.
+QString branchesOn(const probed::Path& path)
 {
-    raft::trace::Event event;
-    for (std::uint64_t n = reply.n - 1; store.read(n, event) && event.node == reply.node
-         && !std::holds_alternative<raft::trace::PacketSent>(event.body);
-         --n) {
-        if (std::holds_alternative<raft::trace::Witnessed>(event.body))
-            return witness::of(event, witness::handled) != nullptr && reply.t - event.t <= probed::sameInstant
-                ? std::optional(event)
-                : std::nullopt;
+    QStringList lines;
+    std::string file;
+    for (const probed::Path::Span& span : path.spans) {
+        if (span.branch == 0)
+            continue;
+        const bool isSameFile = std::exchange(file, span.file) == span.file;
+        lines << (isSameFile ? QString::number(span.branch)
+                             : QString(text::plain(probed::Line{span.file, span.branch}.toString())));
     }
-    return std::nullopt;
-}
-
-raft::trace::Event eventWithCode(std::uint64_t n, const raft::trace::TraceStore& store)
-{
-    raft::trace::Event event;
-    const bool isSent = store.read(n, event) && std::holds_alternative<raft::trace::PacketSent>(event.body);
-    return isSent ? handlerBefore(event, store).value_or(event) : event;
+    return lines.join(u", ");
 }
 
 // A stack or a panic has one line, and no path to it.
@@ -97,6 +89,27 @@ std::optional<probed::Path> pathOf(const raft::trace::Witnessed& seen)
 
 } // namespace
 
+// A reply follows its handler's end at once, and has the round of its request. That of a vote is 0.
+void ProbeFacts::readSent(const raft::trace::Event& event)
+{
+    const auto& packet = std::get<raft::trace::PacketSent>(event.body);
+    const auto roundOf = [](const auto& message) -> std::uint64_t {
+        if constexpr (requires { message.round; })
+            return message.round;
+        else
+            return 0;
+    };
+    const std::uint64_t round = std::visit(roundOf, packet.msg);
+    const auto handled = m_run.lastHandled.extract(event.node);
+    if (!handled || event.t - handled.mapped().t > probed::sameInstant) {
+        m_run.flights[packet.id] = {event.node, packet.to, round};
+        return;
+    }
+    m_run.handlers[packet.id] = handled.mapped().n;
+    if (const auto request = m_run.requests.extract({packet.to, event.node, round}))
+        m_run.handlers[request.mapped()] = handled.mapped().n;
+}
+
 void ProbeFacts::readUpTo(std::uint64_t last, const raft::trace::TraceStore& store)
 {
     // The probes report their fields when the first node is made, so a run without them is not read to its end.
@@ -105,7 +118,14 @@ void ProbeFacts::readUpTo(std::uint64_t last, const raft::trace::TraceStore& sto
         if (m_run.checksums.empty() && event.n > latestFields)
             return false;
         m_run.read = event.n;
-        if (witness::of(event, witness::state) != nullptr) {
+        if (std::holds_alternative<raft::trace::PacketSent>(event.body)) {
+            readSent(event);
+        } else if (const auto* arrival = std::get_if<raft::trace::PacketDelivered>(&event.body)) {
+            if (const auto flight = m_run.flights.extract(arrival->id))
+                m_run.requests[flight.mapped()] = arrival->id;
+        } else if (witness::of(event, witness::handled) != nullptr) {
+            m_run.lastHandled[event.node] = event;
+        } else if (witness::of(event, witness::state) != nullptr) {
             m_run.states[event.node].push_back(event.n);
         } else if (const raft::trace::Witnessed* seen = witness::of(event, witness::fields)) {
             m_run.fields = seen->text.size() > m_run.fields.size() ? seen->text : m_run.fields;
@@ -115,6 +135,29 @@ void ProbeFacts::readUpTo(std::uint64_t last, const raft::trace::TraceStore& sto
     });
 }
 
+// A message stands for its handler. A vote, or any other change, stands for the step that the probes report with it.
+raft::trace::Event ProbeFacts::eventWithCode(std::uint64_t n, const raft::trace::TraceStore& store) const
+{
+    using namespace raft::trace;
+    Event event, other;
+    if (!store.read(n, event) || std::holds_alternative<Witnessed>(event.body))
+        return event;
+    const auto* sent = std::get_if<PacketSent>(&event.body);
+    const auto* delivered = std::get_if<PacketDelivered>(&event.body);
+    if (sent != nullptr || delivered != nullptr) {
+        const auto handler = m_run.handlers.find(sent != nullptr ? sent->id : delivered->id);
+        return handler != m_run.handlers.end() && store.read(handler->second, other) ? other : event;
+    }
+    for (std::uint64_t next = n + 1;
+         store.read(next, other) && other.node == event.node && other.t == event.t; ++next) {
+        if (witness::of(other, witness::state) != nullptr)
+            return other;
+        if (std::holds_alternative<PacketSent>(other.body)) // It was inferred from this reply.
+            return eventWithCode(next, store);
+    }
+    return event;
+}
+
 void ProbeFacts::addTo(Facts& facts, const Subject& subject, const raft::trace::ClusterState& state,
                        const raft::trace::TraceStore& store)
 {
@@ -122,11 +165,15 @@ void ProbeFacts::addTo(Facts& facts, const Subject& subject, const raft::trace::
         return;
     const auto* node = std::get_if<NodeRef>(&subject);
     const auto* event = std::get_if<EventRef>(&subject);
-    readUpTo(event != nullptr ? event->n : state.n, store);
+    const auto* packet = std::get_if<PacketRef>(&subject);
+    // A request's handler runs after the request is sent.
+    readUpTo(node != nullptr ? state.n : store.size(), store);
     if (node != nullptr && state.node(node->node) != nullptr)
         addNode(facts, *state.node(node->node), state.n, store);
     else if (event != nullptr && !m_run.checksums.empty())
         addEvent(facts, event->n, store);
+    else if (packet != nullptr && m_run.handlers.contains(packet->packet))
+        addEvent(facts, m_run.handlers.at(packet->packet), store);
 }
 
 bool ProbeFacts::hasPath(std::uint64_t n, const raft::trace::TraceStore& store)
@@ -170,12 +217,22 @@ void ProbeFacts::addEvent(Facts& facts, std::uint64_t n, const raft::trace::Trac
 {
     const raft::trace::Event event = eventWithCode(n, store);
     const auto* seen = std::get_if<raft::trace::Witnessed>(&event.body);
-    // The last section is the event's raw line.
-    if (const std::optional<probed::Path> path = seen != nullptr ? pathOf(*seen) : std::nullopt)
-        facts.sections.insert(std::prev(facts.sections.end()), source.show(*path, m_run.checksums));
+    // The last of several sections is the raw line, which stays last.
+    const std::ptrdiff_t raw = facts.sections.size() > 1 ? 1 : 0;
+    const auto add = [&](Section section) {
+        facts.sections.insert(facts.sections.end() - raw, std::move(section));
+    };
+    if (const std::optional<probed::Path> path = seen != nullptr ? pathOf(*seen) : std::nullopt) {
+        Section code = source.show(*path, m_run.checksums);
+        if (const QString branches = branchesOn(*path); !branches.isEmpty())
+            code.facts.push_back(
+                {.label = ProbeTr::tr("It ran the code under the if, else or case at these lines: %1.")
+                              .arg(branches),
+                 .wide = true});
+        add(std::move(code));
+    }
     if (seen != nullptr && seen->what == witness::state)
-        facts.sections.insert(std::prev(facts.sections.end()),
-                              variablesOf(probed::parseState(seen->text), ProbeTr::tr("IN MEMORY")));
+        add(variablesOf(probed::parseState(seen->text), ProbeTr::tr("IN MEMORY")));
 }
 
 } // namespace ui::inspector

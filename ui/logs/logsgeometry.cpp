@@ -22,13 +22,17 @@ void addNews(RowShape& row, const scene::LogNews& news, const Layout& layout, co
 {
     if (const auto found = news.overwrites.find(row.node); found != news.overwrites.end()) {
         const double half = std::floor((m.cell - 1) / 2), top = row.top + (m.rowHeight - m.cell) / 2 - 2;
+        constexpr double leastHalf = 0.75; // of the type's size
         row.overwriteStrength = found->second.strength;
         for (const auto& [index, entry] : found->second.entries) {
             if (index < layout.first || index > layout.last || index <= row.foldedTo)
                 continue;
+            const auto successor = std::ranges::find(row.cells, index, &CellShape::index);
+            if (successor != row.cells.end() && m.hasTerms() && half < leastHalf * m.type)
+                continue; // The new entry would lose its term.
             const QRectF rect(leftOf(index, m, scrollX), top + m.cell - half, m.cellWidth, half);
             row.overwritten.push_back({.index = index, .term = entry->term, .rect = rect, .durable = true, .entry = entry, .isHalf = true});
-            if (const auto successor = std::ranges::find(row.cells, index, &CellShape::index); successor != row.cells.end()) {
+            if (successor != row.cells.end()) {
                 successor->rect.setHeight(half);
                 successor->isHalf = true;
             }
@@ -54,6 +58,16 @@ const NodeState* comparedWith(const ClusterState& state)
     return best == state.nodes.end() ? nullptr : &*best;
 }
 
+std::vector<const NodeState*> rowsOf(const ClusterState& state)
+{
+    std::vector<const NodeState*> rows;
+    for (const NodeState& node : state.nodes)
+        rows.push_back(&node);
+    if (rows.size() > fewRows)
+        std::ranges::stable_partition(rows, [](const NodeState* node) { return node->up && node->role == Role::Leader; });
+    return rows;
+}
+
 Index lastIndexOf(const ClusterState& state)
 {
     Index last;
@@ -64,7 +78,7 @@ Index lastIndexOf(const ClusterState& state)
 
 double contentWidth(Index last, const Measures& measures)
 {
-    return measures.labelWidth + static_cast<double>(last.value() + measures.emptyColumns) * measures.pitch();
+    return measures.labelWidth + (static_cast<double>(last.value()) + measures.emptyColumns) * measures.pitch();
 }
 
 Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, double scrollX, double scrollY, const scene::LogNews& news)
@@ -81,7 +95,8 @@ Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, dou
     const NodeState* const leader = state.leader();
     const NodeState* const compared = comparedWith(state);
     double top = m.headerHeight - scrollY;
-    for (const NodeState& node : state.nodes) {
+    for (const NodeState* each : rowsOf(state)) {
+        const NodeState& node = *each;
         RowShape row;
         row.node = node.id;
         row.term = node.currentTerm;

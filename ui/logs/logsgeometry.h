@@ -8,6 +8,7 @@
 #include <QRectF>
 #include <QSizeF>
 
+#include <algorithm>
 #include <optional>
 #include <vector>
 
@@ -15,6 +16,8 @@ namespace ui::logs {
 
 // The logs as plain data: one row a node, cells aligned on the global index. Only what is visible is laid out, so a
 // log of a million entries costs no more than a short one. Lengths in pixels.
+
+inline constexpr std::size_t fewRows = 9; // so many are always in sight
 
 struct Measures {
     double labelWidth = 52;
@@ -24,10 +27,11 @@ struct Measures {
     double gap = 2;
     double rowHeight = 44;
     double type = 12;      // height of a term's number
-    std::uint64_t emptyColumns = 3; // behind the last entry
+    double emptyColumns = 3; // behind the last entry
+    double padding() const { return std::min(cell, 1.5 * type) / 5; } // beside a term that a command follows
     double pitch() const { return cellWidth + gap; }
     bool hasTerms() const { return cellWidth >= 0.6 * cell && cell >= type; } // there is room for a term in a cell …
-    bool hasCommands() const { return hasTwoLines() || cellWidth >= 2.2 * cell; } // … and for what it holds
+    bool hasCommands() const { return hasTwoLines() || (hasTerms() && cellWidth >= std::max(2.2 * cell, 3.6 * type)); } // … and for what it holds
     bool hasTwoLines() const { return cell >= 2.3 * type && cellWidth >= 3 * type; }
     friend bool operator==(const Measures&, const Measures&) = default;
 };
@@ -80,6 +84,8 @@ struct Layout {
 
 // The log that others are compared with: the leader's, else the most up to date one of those that committed most. Null only without nodes.
 const raft::trace::NodeState* comparedWith(const raft::trace::ClusterState& state);
+// The nodes from the top row down. A cluster that is too large to be seen at once has its leaders first.
+std::vector<const raft::trace::NodeState*> rowsOf(const raft::trace::ClusterState& state);
 // The width in pixels of all entries up to `last`, with room for a few more.
 double contentWidth(raft::Index last, const Measures& measures);
 raft::Index lastIndexOf(const raft::trace::ClusterState& state);

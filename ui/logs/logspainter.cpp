@@ -7,6 +7,7 @@
 
 #include <QCoreApplication>
 #include <QPainter>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <array>
@@ -47,8 +48,7 @@ Measures measuresOf(const Theme& theme, int zoom)
 
 Measures fitted(const Measures& measures, std::size_t rows, double height)
 {
-    constexpr std::size_t few = 9;
-    const double smallest = rows <= few ? 0.3 : 0.6;
+    const double smallest = rows <= fewRows ? 0.3 : 0.6;
     const double share = std::max(smallest, (height - measures.headerHeight) / std::max(1.0, static_cast<double>(rows) * measures.rowHeight));
     if (share >= 1)
         return measures;
@@ -61,25 +61,38 @@ Measures fitted(const Measures& measures, std::size_t rows, double height)
     return smaller;
 }
 
-Measures grown(const Measures& measures, int zoom, std::size_t rows, raft::Index last, QSizeF room)
+Measures grown(const Measures& measures, int zoom, std::size_t rows, raft::Index last, QSizeF room, double commandWidth)
 {
-    // The cells change their size only at these lengths, not with every entry.
-    constexpr std::array steps{4, 6, 9, 13, 18, 24};
-    const auto* const columns = std::ranges::find_if(steps, [last](int step) { return std::cmp_greater(step, last.value()); });
+    constexpr double markColumn = 0.6; // for the mark of nextIndex
     const double factor = std::pow(1.4, std::clamp(zoom, narrowestZoom, widestZoom));
     const double usual = measures.cellWidth / factor;
-    const double fitting = columns == steps.end() ? 0 : std::floor((room.width() - measures.labelWidth - 6) / *columns - measures.gap);
+    const double between = measures.rowHeight - measures.cell;
+    const double height = (room.height() - measures.headerHeight) / std::max(1.0, static_cast<double>(rows)) - between;
+    const auto widthOf = [&](double columns) { return std::floor((room.width() - measures.labelWidth - 6) / columns - measures.gap); };
+    // The cells change their size only at these lengths, not with every entry, unless that would cut a command.
+    constexpr std::array steps{4, 6, 9, 13, 18, 24};
+    const auto* const columns = std::ranges::find_if(steps, [last](int step) { return std::cmp_greater(step, last.value()); });
+    const double beside = height >= 2.7 * measures.type ? 0.6 * measures.type : 1.7 * measures.type; // the term, and margins
+    const double needed = commandWidth > 0 ? commandWidth + beside : 0;
+    const double stepped = columns == steps.end() ? 0 : std::min(widthOf(*columns), 9 * measures.type);
+    const double fitting = std::max(stepped, std::min(needed, widthOf(static_cast<double>(last.value()) + markColumn)));
     if (fitting < 0.7 * usual)
         return measures;
     Measures larger = measures;
-    larger.emptyColumns = 1;
-    larger.cellWidth = std::round(std::min(fitting, 4 * usual) * factor);
-    const double height = (room.height() - measures.headerHeight) / std::max(1.0, static_cast<double>(rows));
-    const double between = measures.rowHeight - measures.cell;
-    larger.cell = std::max(measures.cell, std::floor(std::min({height - between, larger.cellWidth, 1.8 * measures.cell})));
+    larger.emptyColumns = markColumn;
+    larger.cellWidth = std::round(fitting * factor);
+    larger.cell = std::max(measures.cell, std::floor(std::min({height, larger.cellWidth, 1.8 * measures.cell})));
     larger.rowHeight = larger.cell + between;
     larger.type = std::round(measures.type * std::sqrt(larger.cell / measures.cell));
     return larger;
+}
+
+QString commandIn(const QString& command, const QFontMetricsF& metrics, double width)
+{
+    static const QRegularExpression assignment(QStringLiteral(R"(^set (\S+) )")); // "set x 3" is "x←3" in the paper
+    if (metrics.horizontalAdvance(command) <= width)
+        return command;
+    return metrics.elidedText(QString(command).replace(assignment, QStringLiteral("\\1←")), Qt::ElideRight, width);
 }
 
 void LogsPainter::draw(const Layout& layout)
@@ -338,7 +351,7 @@ void LogsPainter::drawTerm(const CellShape& cell) const
     if (hasWords && m_measures.hasTwoLines())
         m_painter.drawText(cell.rect.adjusted(0, 2, 0, -m_measures.cell * 0.44), Qt::AlignCenter, text::of(cell.term));
     else if (hasWords) // its words follow
-        m_painter.drawText(cell.rect.adjusted(m_measures.cell * 0.25, 0, 0, 0), Qt::AlignVCenter | Qt::AlignLeft, text::of(cell.term));
+        m_painter.drawText(cell.rect.adjusted(m_measures.padding(), 0, 0, 0), Qt::AlignVCenter | Qt::AlignLeft, text::of(cell.term));
     else
         m_painter.drawText(cell.rect, Qt::AlignCenter, text::of(cell.term));
 }
@@ -346,20 +359,21 @@ void LogsPainter::drawTerm(const CellShape& cell) const
 // What it holds, behind its term.
 void LogsPainter::drawWords(const CellShape& cell) const
 {
-    const double side = m_measures.cell * 0.25;
+    const double side = m_measures.padding();
     const double term = QFontMetricsF(m_theme.font(FontRole::LogCell)).horizontalAdvance(text::of(cell.term));
     const bool isBelow = m_measures.hasTwoLines();
     const QRectF room = isBelow ? cell.rect.adjusted(2, m_measures.cell * 0.46, -2, -2) : cell.rect.adjusted(2 * side + term, 0, -side / 2, 0);
     m_painter.setPen(cell.committed ? m_theme.termText(cell.term.value()) : m_theme.termFillText(cell.term.value()));
     m_painter.setFont(m_theme.font(FontRole::Small));
-    m_painter.drawText(room, static_cast<int>(Qt::AlignVCenter | (isBelow ? Qt::AlignHCenter : Qt::AlignLeft)), m_painter.fontMetrics().elidedText(scene::wordsOf(*cell.entry), Qt::ElideRight, static_cast<int>(room.width())));
+    m_painter.drawText(room, static_cast<int>(Qt::AlignVCenter | (isBelow ? Qt::AlignHCenter : Qt::AlignLeft)), commandIn(scene::wordsOf(*cell.entry), QFontMetricsF(m_painter.font()), room.width()));
 }
 
 // The leader's view of this follower: ▲ under nextIndex, and a tick at the end of what it knows to match.
 void LogsPainter::drawPointers(const RowShape& row) const
 {
-    const double y = row.top + (m_measures.rowHeight + m_measures.cell) / 2 + 3;
-    const bool hasRoom = m_measures.rowHeight - m_measures.cell >= 8; // a low row has none under its cells
+    const double between = m_measures.rowHeight - m_measures.cell;
+    const double y = row.top + (m_measures.rowHeight + m_measures.cell) / 2 + std::clamp(between - 8.5, -1.0, 3.0);
+    const bool hasRoom = between >= 7; // a low row has none under its cells
     if (row.next && hasRoom) {
         m_painter.setPen(Qt::NoPen);
         m_painter.setBrush(m_theme.color(ColorRole::TextMuted));

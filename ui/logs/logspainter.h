@@ -7,6 +7,7 @@
 
 #include <optional>
 
+class QFontMetricsF;
 class QPainter;
 
 namespace ui::logs {
@@ -17,8 +18,11 @@ Measures measuresOf(const Theme& theme, int zoom = 0);
 // Smaller, as far as all rows need it to have room in this height: of a few nodes down to where colours can still be told
 // apart, of many down to where terms can still be read.
 Measures fitted(const Measures& measures, std::size_t rows, double height);
-// Short logs get larger cells, which fill a panel of this size. The zoom is applied to the result.
-Measures grown(const Measures& measures, int zoom, std::size_t rows, raft::Index last, QSizeF room);
+// Short logs get larger cells, which fill a panel of this size. They leave columns empty only if the widest command fits.
+// The zoom is applied to the result.
+Measures grown(const Measures& measures, int zoom, std::size_t rows, raft::Index last, QSizeF room, double commandWidth = 0);
+// The command as far as it fits into this width.
+QString commandIn(const QString& command, const QFontMetricsF& metrics, double width);
 
 struct Marked { // what a person is at; nothing in a picture
     Subject selected, hovered;

@@ -52,7 +52,8 @@ void LogsView::makeMinimap()
 
 bool LogsView::hasRoomForMinimap() const
 {
-    return height() - 2 * frameWidth() >= 3 * MinimapView::heightFor(m_themes.theme(), m_session.state().nodes.size()) + m_measures.headerHeight;
+    const int map = MinimapView::heightFor(m_themes.theme(), m_session.state().nodes.size());
+    return height() - 2 * frameWidth() >= std::max(2 * map, readableHeight()) + map;
 }
 
 // It stands in place of the scroll bar, where there is something to scroll.

@@ -39,6 +39,20 @@ logs::Measures measuresFor(const ClusterState& state, const Theme& theme, int zo
     return measures;
 }
 
+// Of the widest command. A log that is too long for any window to show its commands is not read.
+double commandWidth(const ClusterState& state, const Theme& theme)
+{
+    constexpr std::uint64_t mostRead = 40;
+    const QFontMetricsF metrics(theme.font(FontRole::Small));
+    const NodeState* node = logs::comparedWith(state);
+    double width = 0;
+    if (!node || logs::lastIndexOf(state).value() > mostRead)
+        return width;
+    for (raft::Index i = node->log.firstIndex(); i <= node->log.lastIndex(); i = i.next())
+        width = std::max(width, metrics.horizontalAdvance(scene::wordsOf(*node->log.at(i))));
+    return width;
+}
+
 } // namespace
 
 LogsView::LogsView(Session& session, ThemeManager& themes, QWidget* parent)
@@ -93,20 +107,35 @@ void LogsView::changeEvent(QEvent* event)
 
 QSize LogsView::sizeHint() const
 {
-    const auto rows = static_cast<double>(std::max<std::size_t>(5, std::min<std::size_t>(12, m_session.state().nodes.size())));
-    const logs::Measures usual = logs::measuresOf(m_themes.theme(), 0);
-    return {440, static_cast<int>(usual.headerHeight + rows * usual.rowHeight + 14)};
+    constexpr double twoLines = 50; // a cell with its term above its command, and the marks below it
+    const std::size_t rows = m_session.state().nodes.size();
+    return {440, heightWith(rows <= logs::fewRows ? twoLines : lowRow, rows)};
+}
+
+int LogsView::readableHeight() const
+{
+    constexpr double lowestRow = 20;
+    const std::size_t rows = m_session.state().nodes.size();
+    return std::max(heightWith(lowRow, std::min<std::size_t>(rows, 5)), rows <= logs::fewRows ? heightWith(lowestRow, rows) : 0);
+}
+
+int LogsView::heightWith(double row, std::size_t rows) const
+{
+    const Theme& theme = m_themes.theme();
+    return static_cast<int>(std::ceil(logs::measuresOf(theme).headerHeight + static_cast<double>(std::max<std::size_t>(rows, 1)) * theme.scaled(row)
+                                      + theme.size(SizeRole::ScrollBar)));
 }
 
 void LogsView::measure()
 {
     const std::size_t rows = m_session.state().nodes.size();
-    const int map = hasRoomForMinimap() ? MinimapView::heightFor(m_themes.theme(), rows) + 4 : 0; // it may come at any time
+    const int map = hasRoomForMinimap() ? MinimapView::heightFor(m_themes.theme(), rows) + 4 // it may come at any time
+                                        : horizontalScrollBar()->sizeHint().height();
     const int room = height() - 2 * frameWidth() - map;
     const logs::Measures usual = logs::fitted(measuresFor(m_session.state(), m_themes.theme(), m_zoom), rows, room);
     const bool scrollsDown = usual.headerHeight + static_cast<double>(rows) * usual.rowHeight > room;
-    const QSizeF whole(width() - 2 * frameWidth(), room + (m_zoom > 0 ? 0 : map)); // Logs that fit need no strip.
-    m_measures = scrollsDown ? usual : logs::grown(usual, m_zoom, rows, logs::lastIndexOf(m_session.state()), whole);
+    const QSizeF whole(width() - 2 * frameWidth(), room + (m_zoom > 0 ? 0 : map - 4)); // Logs that fit need no strip.
+    m_measures = scrollsDown ? usual : logs::grown(usual, m_zoom, rows, logs::lastIndexOf(m_session.state()), whole, commandWidth(m_session.state(), m_themes.theme()));
 }
 
 void LogsView::updateScrollBars()
@@ -224,7 +253,7 @@ void LogsView::drawEmpty(QPainter& painter) const
 // Whole rows, and whole columns from the left; where they are higher than the picture, smaller.
 void LogsView::drawOn(QPainter& painter, QSizeF size, const Theme& theme) const
 {
-    const logs::Measures measures = logs::grown(measuresFor(m_session.state(), theme, m_zoom), m_zoom, m_session.state().nodes.size(), logs::lastIndexOf(m_session.state()), size);
+    const logs::Measures measures = logs::grown(measuresFor(m_session.state(), theme, m_zoom), m_zoom, m_session.state().nodes.size(), logs::lastIndexOf(m_session.state()), size, commandWidth(m_session.state(), theme));
     const double height = measures.headerHeight + static_cast<double>(m_session.state().nodes.size()) * measures.rowHeight;
     const double share = std::min(1.0, size.height() / std::max(1.0, height));
     const QSizeF room = size / share;
@@ -256,8 +285,8 @@ void LogsView::contextMenuEvent(QContextMenuEvent* event)
         menu->addAction(tr("Ask why"), this, [this, subject] { Q_EMIT whyWanted(subject); });
     menu->addAction(tr("Go to index…"), this, &LogsView::askIndex);
     menu->addSeparator();
-    menu->addAction(tr("Wider cells"), this, [this] { setZoom(m_zoom + 1); })->setEnabled(m_zoom < logs::widestZoom);
-    menu->addAction(tr("Narrower cells"), this, [this] { setZoom(m_zoom - 1); })->setEnabled(m_zoom > logs::narrowestZoom);
+    menu->addAction(tr("Wider cells"), this, [this] { setZoom(m_zoom + 1); })->setVisible(m_zoom < logs::widestZoom);
+    menu->addAction(tr("Narrower cells"), this, [this] { setZoom(m_zoom - 1); })->setVisible(m_zoom > logs::narrowestZoom);
     menu->popup(event->globalPos());
 }
 
@@ -287,21 +316,21 @@ void LogsView::wheelEvent(QWheelEvent* event)
 
 void LogsView::moveSelection(int columns, int rows)
 {
-    const std::vector<NodeState>& nodes = m_session.state().nodes;
+    const std::vector<const NodeState*> nodes = logs::rowsOf(m_session.state());
     if (nodes.empty())
         return;
     std::ptrdiff_t row = 0;
-    raft::Index index = nodes.front().log.lastIndex();
+    raft::Index index = nodes.front()->log.lastIndex();
     if (const auto* entry = std::get_if<EntryRef>(&m_session.selected()))
         index = entry->index;
     if (const auto node = m_session.selectedNode()) {
         for (std::size_t i = 0; i < nodes.size(); ++i) {
-            if (nodes[i].id == *node)
+            if (nodes[i]->id == *node)
                 row = static_cast<std::ptrdiff_t>(i);
         }
     }
     row = std::clamp<std::ptrdiff_t>(row + rows, 0, static_cast<std::ptrdiff_t>(nodes.size()) - 1);
-    const NodeState& node = nodes[static_cast<std::size_t>(row)];
+    const NodeState& node = *nodes[static_cast<std::size_t>(row)];
     const auto wanted = static_cast<std::int64_t>(index.value()) + columns;
     const auto last = static_cast<std::int64_t>(node.log.lastIndex().value());
     if (last == 0) {
@@ -419,7 +448,7 @@ QString LogsView::itemName(int item) const
 {
     if (item < 0 || item >= itemCount())
         return {};
-    const NodeState& node = m_session.state().nodes[static_cast<std::size_t>(item)];
+    const NodeState& node = *logs::rowsOf(m_session.state())[static_cast<std::size_t>(item)];
     if (node.log.lastIndex().isZero() && !m_session.header().knows(Known::Logs))
         return tr("Log of %1: unknown").arg(text::of(node.id));
     if (node.log.lastIndex().isZero())
@@ -441,13 +470,13 @@ QRect LogsView::itemRect(int item) const
 
 bool LogsView::isItemSelected(int item) const
 {
-    return item >= 0 && item < itemCount() && m_session.selectedNode() == m_session.state().nodes[static_cast<std::size_t>(item)].id;
+    return item >= 0 && item < itemCount() && m_session.selectedNode() == logs::rowsOf(m_session.state())[static_cast<std::size_t>(item)]->id;
 }
 
 void LogsView::selectItem(int item)
 {
     if (item >= 0 && item < itemCount())
-        m_session.select(NodeRef{m_session.state().nodes[static_cast<std::size_t>(item)].id});
+        m_session.select(NodeRef{logs::rowsOf(m_session.state())[static_cast<std::size_t>(item)]->id});
 }
 
 } // namespace ui

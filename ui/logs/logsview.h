@@ -26,7 +26,8 @@ class LogsView : public QAbstractScrollArea, public accessible::Items {
 public:
     LogsView(Session& session, ThemeManager& themes, QWidget* parent = nullptr);
 
-    QSize sizeHint() const override;
+    QSize sizeHint() const override; // as high as its rows
+    int readableHeight() const;      // rows whose terms can just be read: all of a small cluster, else five
     QSize minimumSizeHint() const override { return {200, 90}; } // a small window has other docks too
 
     void goTo(raft::Index index); // scrolls there, and no longer follows
@@ -74,6 +75,9 @@ protected:
     }
 
 private:
+    static constexpr double lowRow = 24; // at scale 1
+
+    int heightWith(double row, std::size_t rows) const;
     void takeTheme();
     void retranslate();
     void updateScrollBars();

@@ -242,7 +242,7 @@ void MembersBoard::showMenu(const NodeId& node, QPoint global)
     const QString name = text::of(node);
     const auto add = [&](const QString& title, Group group) {
         QAction* action = menu->addAction(withoutMnemonic(title), this, [this, node, group] { move(node, group); });
-        action->setEnabled(now != group && isEditable());
+        action->setVisible(now != group && isEditable());
     };
     add(now == Group::Learners ? tr("Promote %1 to voter").arg(name) : tr("Make %1 a voter").arg(name), Group::Voters);
     add(tr("Make %1 a learner").arg(name), Group::Learners);
@@ -258,7 +258,7 @@ void MembersBoard::showMenu(const NodeId& node, QPoint global)
                 replaceDraft(std::move(draft));
             });
         }
-        replace->setEnabled(!replace->isEmpty() && isEditable());
+        replace->menuAction()->setVisible(!replace->isEmpty() && isEditable());
     }
     menu->addSeparator();
     const ActionTarget target{name, name};
@@ -267,8 +267,7 @@ void MembersBoard::showMenu(const NodeId& node, QPoint global)
             continue;
         const auto reason = m_actions.reason(id, target.value);
         QAction* action = menu->addAction(withoutMnemonic(m_actions.title(id, target)), this, [this, id, value = target.value] { m_actions.trigger(id, value); });
-        action->setEnabled(!reason);
-        action->setToolTip(reason.value_or(QString()));
+        action->setVisible(!reason);
     }
     menu->popup(global);
 }

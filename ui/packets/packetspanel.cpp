@@ -8,6 +8,7 @@
 #include "ui/packets/breakpointbook.h"
 #include "ui/packets/breakpointeditor.h"
 #include "ui/session/session.h"
+#include "ui/theme/fittingarea.h"
 #include "ui/theme/flowlayout.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"
@@ -169,7 +170,7 @@ void PacketsPanel::makeRows()
     m_list->setUniformRowHeights(true);
     m_list->setFrameShape(QFrame::NoFrame);
     setKind(m_list, "bare");
-    m_list->setMinimumHeight(m_list->fontMetrics().lineSpacing() * 8);
+    m_list->setStyleSheet(QStringLiteral("QTreeView::item, QHeaderView::section { padding-top: 2px; padding-bottom: 2px; }"));
     m_list->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored); // takes what there is
     m_list->header()->setSectionResizeMode(QHeaderView::ResizeToContents); // a number that is cut says nothing …
     m_list->header()->setSectionResizeMode(PacketsModel::Type, QHeaderView::Stretch); // … and the name of a message gives way
@@ -203,6 +204,7 @@ void PacketsPanel::makeDetails()
     rows->addWidget(m_bytes, 1);
     m_details->addTab(m_fields, QString());
     m_details->addTab(page, QString());
+    connect(m_details, &QTabWidget::tabBarClicked, this, [this] { scrollTo(m_details); });
     for (QWidget* view : {static_cast<QWidget*>(m_fields), static_cast<QWidget*>(m_bytes)}) {
         view->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
         view->setMinimumHeight(m_list->fontMetrics().lineSpacing() * 6);
@@ -389,6 +391,8 @@ void PacketsPanel::refreshBreakpoints()
     m_remove->setVisible(!all.empty());
     m_remove->setEnabled(m_breakpoints->currentRow() >= 0);
     m_details->setTabText(0, all.empty() ? tr("Breakpoints") : tr("Breakpoints (%1)").arg(all.size()));
+    if (stands && m_stopped->isHidden()) // The editor may have been scrolled into view, but now the packets matter.
+        scrollTo(m_stopped);
     m_stopped->setVisible(stands.has_value());
     if (stands)
         m_stopped->setText(tr("Paused at breakpoint: %1").arg(BreakpointBook::words(*stands)));
@@ -449,6 +453,11 @@ void PacketsPanel::focusEditor()
 void PacketsPanel::bringIntoView(QWidget* widget)
 {
     widget->setFocus();
+    scrollTo(widget);
+}
+
+void PacketsPanel::scrollTo(QWidget* widget)
+{
     for (QWidget* above = parentWidget(); above != nullptr; above = above->parentWidget()) {
         if (auto* area = qobject_cast<QScrollArea*>(above)) {
             QTimer::singleShot(0, widget, [area, widget] { area->ensureWidgetVisible(widget); }); // it has its place then
@@ -477,6 +486,7 @@ bool PacketsPanel::eventFilter(QObject* watched, QEvent* event)
 
 void PacketsPanel::dress()
 {
+    m_list->setMinimumHeight(heightOfRows(*m_list, 8));
     m_model.setTheme(m_themes.theme());
     m_bytes->setFont(m_themes.theme().font(FontRole::MonoSmall));
     m_shown.reset();

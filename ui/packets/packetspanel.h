@@ -55,7 +55,8 @@ private:
     void releaseAll();
     void holdOrRelease();
     void removeBreakpoint();
-    void bringIntoView(QWidget* widget); // where the panel scrolls
+    void bringIntoView(QWidget* widget); // and gives it the focus
+    void scrollTo(QWidget* widget);      // where the panel scrolls
     const raft::trace::PacketState* chosen() const; // in flight, or one that has just ended
     bool isChosenInFlight() const;
     void retranslate();

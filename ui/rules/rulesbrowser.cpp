@@ -58,7 +58,6 @@ RulesBrowser::RulesBrowser(ThemeManager& themes, QWidget* parent)
     auto* top = new QHBoxLayout;
     top->addWidget(m_search, 1);
     top->addWidget(m_offOnly);
-    top->addWidget(m_allOn);
     auto* details = new QWidget(this);
     auto* words = new QVBoxLayout(details);
     words->setContentsMargins(12, 2, 12, 10);
@@ -66,6 +65,7 @@ RulesBrowser::RulesBrowser(ThemeManager& themes, QWidget* parent)
     words->addWidget(m_title);
     words->addWidget(m_details);
     words->addWidget(m_lesson);
+    words->addWidget(m_allOn, 0, Qt::AlignLeft);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 6, 0, 0);
     layout->setSpacing(6);
@@ -163,7 +163,7 @@ void RulesBrowser::retranslate()
     m_search->setAccessibleName(tr("Find a rule"));
     m_offOnly->setText(tr("Changed"));
     m_offOnly->setToolTip(tr("Show only the rules that differ from the rule set"));
-    m_allOn->setText(tr("Reset"));
+    m_allOn->setText(tr("Reset all rules"));
     m_allOn->setToolTip(tr("Reset all rules to the rule set"));
     m_list->setAccessibleName(tr("Raft rules"));
     m_list->setAccessibleDescription(tr("Space turns the selected rule on or off."));

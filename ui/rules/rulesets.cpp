@@ -111,12 +111,14 @@ QStringList badges(const raft::trace::ClusterState& state)
 {
     const raft::RuleBook book = state.rules();
     const RuleSet set = nearest(book);
-    QStringList parts{SetsTr::tr("Rules: %1").arg(titleOf(set, !inUse(state)))};
+    QStringList parts;
     for (const Rule rule : differences(book, set)) {
         if (!isNeeded(rule))
             parts << switched(rule, book.isOn(rule));
     }
-    QStringList lines{parts.join(QStringLiteral(", "))};
+    QStringList lines;
+    if (!parts.isEmpty())
+        lines << parts.join(QStringLiteral(", "));
 
     std::vector<raft::NodeId> nodes;
     QStringList settings;

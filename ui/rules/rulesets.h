@@ -29,7 +29,7 @@ std::vector<std::string> neededRulesOff(const raft::trace::ClusterState& state);
 // What a node does differently from the cluster: "PreVote off, own timers". Empty if nothing.
 QString ownSettings(const raft::trace::NodeState& node);
 
-// The title of the rules with their harmless changes, then a line about nodes with their own settings, if there are any.
+// The harmless changes of the rule set, then a line about nodes with their own settings, if there are any.
 QStringList badges(const raft::trace::ClusterState& state);
 
 } // namespace ui::rulesets

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(ui_scenarios COLD
   SOURCES
+    chapterlist.cpp
+    chapterlist.h
     exercisepanel.cpp
     exercisepanel.h
     gallery.cpp

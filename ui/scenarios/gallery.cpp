@@ -63,6 +63,11 @@ QString titleOf(Group group)
     return {};
 }
 
+QString headingOf(const Offer& offer)
+{
+    return offer.chapter.isEmpty() ? titleOf(offer.group) : offer.chapter;
+}
+
 Gallery::Gallery(const ScenarioList& list, Previews previews, ThemeManager& themes, QWidget* parent)
     : QAbstractScrollArea(parent), m_list(list), m_previews(std::move(previews)), m_themes(themes)
 {
@@ -166,6 +171,19 @@ void Gallery::setCurrent(int row)
     Q_EMIT currentChanged(row);
 }
 
+void Gallery::showAtTop(int row)
+{
+    setCurrent(row);
+    verticalScrollBar()->setValue(static_cast<int>(layoutNow().cards.at(static_cast<std::size_t>(row)).top() - measures().heading));
+}
+
+int Gallery::topCard() const
+{
+    const std::vector<QRectF> cards = layoutNow().cards;
+    const int top = verticalScrollBar()->value();
+    return static_cast<int>(std::ranges::find_if(cards, [top](const QRectF& card) { return card.center().y() >= top; }) - cards.begin());
+}
+
 QString Gallery::itemName(int item) const
 {
     const Offer* offer = m_list.offerAt(item);
@@ -173,7 +191,7 @@ QString Gallery::itemName(int item) const
         return {};
     const QString name = offer->isDone ? GalleryTr::tr("%1: %2, completed. %3", "a group, a scenario, what it shows")
                                        : GalleryTr::tr("%1: %2. %3", "a group, a scenario, what it shows");
-    return name.arg(offer->chapter.isEmpty() ? titleOf(offer->group) : offer->chapter, offer->title, offer->about);
+    return name.arg(headingOf(*offer), offer->title, offer->about);
 }
 
 QRect Gallery::itemRect(int item) const

@@ -26,6 +26,8 @@ public:
 
     int current() const { return m_current; } // a row of the list; −1: there is none
     void setCurrent(int row);
+    void showAtTop(int row); // chooses it, and scrolls until the heading above it is the first line
+    int topCard() const;     // the first one that is mostly in view
     GalleryLayout layoutNow() const;
 
     QSize sizeHint() const override;
@@ -73,6 +75,7 @@ private:
 };
 
 QString titleOf(Group group);
+QString headingOf(const Offer& offer); // its chapter, or else its group
 
 } // namespace scenarios
 } // namespace ui

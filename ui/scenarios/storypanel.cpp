@@ -100,6 +100,9 @@ StoryPanel::StoryPanel(ThemeManager& themes, QWidget* parent)
     setKind(m_task, "primary");
     connect(m_task, &QPushButton::clicked, this, &StoryPanel::taskWanted);
     layout->addWidget(m_task, 0, Qt::AlignLeft);
+    m_endings = new QWidget(this);
+    (new FlowLayout(m_endings, answerGap))->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(m_endings);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
     connect(&m_themes, &ThemeManager::changed, this, &StoryPanel::dress);
     if (parent)
@@ -215,6 +218,36 @@ void StoryPanel::setNeighbors(bool hasPrevious, const QString& onward)
     tell();
 }
 
+void StoryPanel::setEndings(std::vector<Variant> endings)
+{
+    while (QLayoutItem* item = m_endings->layout()->takeAt(0)) {
+        item->widget()->hide();
+        item->widget()->deleteLater(); // Its click may be what led here.
+        delete item;
+    }
+    if (!endings.empty()) {
+        auto* label = new QLabel(tr("Also try:"), m_endings);
+        label->setMinimumHeight(m_next->sizeHint().height()); // to stand level with the buttons
+        m_endings->layout()->addWidget(label);
+    }
+    for (Variant& ending : endings) {
+        auto* choice = new QPushButton(withoutMnemonic(ending.title), m_endings);
+        choice->setFocusPolicy(Qt::TabFocus);
+        setKind(choice, "pill");
+        connect(choice, &QPushButton::clicked, this, [this, id = std::move(ending.id)] { Q_EMIT endingWanted(id); });
+        m_endings->layout()->addWidget(choice);
+    }
+    for (int i = 0; i < m_endings->layout()->count(); ++i)
+        m_endings->layout()->itemAt(i)->widget()->show(); // at once: they count for the height
+    tell();
+}
+
+bool StoryPanel::hasOpenQuestion() const
+{
+    const Caption* caption = m_position.place == Place::Story ? present() : nullptr;
+    return caption && caption->question && !isSolutionShown(*caption->question, m_chosen);
+}
+
 void StoryPanel::setPresenting(bool isPresenting)
 {
     m_isPresenting = isPresenting;
@@ -285,7 +318,7 @@ void StoryPanel::tell()
     const bool isStory = m_position.place == Place::Story;
     const bool isLast = m_position.caption + 1 >= static_cast<int>(m_story.captions.size());
     m_count->setText(countWords());
-    const bool isOpen = present() && present()->question && !isSolutionShown(*present()->question, m_chosen);
+    const bool isOpen = hasOpenQuestion();
     const bool leaves = isStory && isLast && !isOpen;
     m_previous->setEnabled(!isStory || m_hasPrevious || m_position.caption >= (m_story.isGuided ? 1 : 0));
     m_stops->setVisible(isStory && !m_story.isGuided);
@@ -296,6 +329,8 @@ void StoryPanel::tell()
     m_play->setToolTip(m_position.isRunning ? tr("Pause") : tr("Play"));
     m_play->setAccessibleName(m_play->toolTip());
     showBody();
+    if (std::exchange(m_wasOpen, hasOpenQuestion()) != hasOpenQuestion())
+        Q_EMIT questionChanged();
 }
 
 void StoryPanel::showBody()
@@ -310,11 +345,11 @@ void StoryPanel::showBody()
     put(m_why, caption ? caption->why : QString());
     showQuestion(caption);
     // What came would give the answer away.
-    const bool isOpen = caption && caption->question && !isSolutionShown(*caption->question, m_chosen);
+    const bool isOpen = hasOpenQuestion();
     const bool isOver = caption && caption->isEnd && !isOpen;
-    const QString moral = m_story.moral.isEmpty() ? QString() : tr("Takeaway: %1").arg(m_story.moral);
-    const QString conclusion = m_story.passed ? moral : m_story.failures.join(QLatin1Char('\n'));
+    const QString conclusion = m_story.passed ? takeawayWords(m_story) : m_story.failures.join(QLatin1Char('\n'));
     put(m_moral, isOver ? conclusion : QString());
+    m_endings->setVisible(isOver && m_endings->layout()->count() > 0);
     put(m_expected, caption && !isOpen && !m_isPresenting && !m_story.isGuided ? expectedWords(*caption) : QString());
     const bool hasTask = caption && !isOpen && !caption->task.isEmpty();
     if (hasTask == m_task->isHidden())
@@ -323,6 +358,17 @@ void StoryPanel::showBody()
     m_task->setEnabled(!m_position.isRunning);
     m_task->setText(withoutMnemonic(tr("Your turn: %1", "a command").arg(hasTask ? caption->task : QString())));
     fit();
+}
+
+QString StoryPanel::takeawayWords(const Story& story)
+{
+    return story.moral.isEmpty() ? QString() : tr("Takeaway: %1").arg(story.moral);
+}
+
+QString StoryPanel::revealedWords(const Question& question)
+{
+    const QString solution = (question.explanations.value(question.right) + QLatin1Char(' ') + question.why).trimmed();
+    return tr("The answer is “%1”. %2", "the right answer, its explanation").arg(question.answers.value(question.right), solution);
 }
 
 void StoryPanel::showQuestion(const Caption* caption)
@@ -363,7 +409,7 @@ void StoryPanel::showQuestion(const Caption* caption)
     const QString explanation = question.explanations.value(m_chosen);
     const QString solution = (question.explanations.value(question.right) + QLatin1Char(' ') + question.why).trimmed();
     if (m_isRevealed)
-        m_verdict->setText(tr("The answer is “%1”. %2", "the right answer, its explanation").arg(question.answers.value(question.right), solution));
+        m_verdict->setText(revealedWords(question));
     else if (isRight)
         m_verdict->setText(tr("Correct. %1", "the explanation").arg(solution));
     else if (explanation.isEmpty())
@@ -423,41 +469,44 @@ void StoryPanel::fit()
     fitHead();
     m_answersWidth = wide - m_body->layout()->contentsMargins().right();
     fitAnswers();
-    const int room = parentWidget() ? parentWidget()->height() * (m_isPresenting ? 30 : 42) / 100 : QWIDGETSIZE_MAX;
+    const int room = parentWidget() ? parentWidget()->height() * 42 / 100 : QWIDGETSIZE_MAX;
     const bool isTight = room < 10 * QFontMetrics(m_large).lineSpacing() && !m_isPresenting; // smaller, then, rather than line by line
     m_caption->setFont(isTight ? m_themes.theme().font(FontRole::BodyStrong) : m_large);
     const int line = QFontMetrics(m_caption->font()).lineSpacing();
     // All captions of a story get the same height, so that Next stays under the pointer and the nodes stay in place.
     const int task = m_task->sizeHint().height() + gap;
+    const int endings = m_endings->layout()->count() > 0 ? m_endings->layout()->heightForWidth(wide) + gap : 0;
     int wanted = 2 * line;
     for (const Caption& caption : m_story.captions | std::views::take(mostMeasured))
-        wanted = std::max(wanted, heightOf(caption, m_answersWidth) + (caption.task.isEmpty() ? 0 : task));
-    m_scroll->setHeights(line, std::max(line, std::min(wanted, room) - (m_task->isHidden() ? 0 : task)));
+        wanted = std::max(wanted, heightOf(caption, m_answersWidth) + (caption.task.isEmpty() ? 0 : task) + (caption.isEnd ? endings : 0));
+    const int below = (m_task->isHidden() ? 0 : task) + (m_endings->isHidden() ? 0 : endings);
+    m_scroll->setHeights(line, std::max(line, std::min(wanted, room) - below));
 }
 
-// With its question still open. An explanation may have to be scrolled to.
+// With its question still open. An explanation may have to be scrolled to, except in front of a class.
 int StoryPanel::heightOf(const Caption& caption, int wide) const
 {
     const auto heightIn = [wide](const QLabel* label, const QString& text) {
         return text.isEmpty() ? 0 : label->fontMetrics().boundingRect(0, 0, wide, 0, Qt::TextWordWrap, text).height() + gap;
     };
-    int height = heightIn(m_caption, caption.text) + heightIn(m_why, caption.why);
+    const int words = heightIn(m_caption, caption.text) + heightIn(m_why, caption.why);
     const int checks = m_isPresenting || m_story.isGuided ? 0 : heightIn(m_expected, QStringLiteral("✓")) * static_cast<int>(caption.expected.size());
+    const int takeaway = caption.isEnd ? heightIn(m_moral, takeawayWords(m_story)) : 0;
     if (!caption.question)
-        return height + checks + (caption.isEnd ? heightIn(m_moral, tr("Takeaway: %1").arg(m_story.moral)) : 0);
-    height += heightIn(m_question, caption.question->text);
+        return words + checks + takeaway;
     const int around = static_cast<int>(m_themes.theme().scaled(aroundAnswer));
     const QFontMetrics metrics = m_why->fontMetrics();
-    int left = 0;
+    int answers = 0, left = 0;
     for (const QString& answer : caption.question->answers) {
         const int needed = metrics.horizontalAdvance(answer) + around + answerGap;
         if (needed > left) {
-            height += m_next->sizeHint().height() + answerGap + needed / wide * metrics.lineSpacing();
+            answers += m_next->sizeHint().height() + answerGap + needed / wide * metrics.lineSpacing();
             left = wide;
         }
         left -= needed;
     }
-    return height;
+    const int revealed = m_isPresenting ? heightIn(m_verdict, revealedWords(*caption.question)) + takeaway : 0;
+    return words + heightIn(m_question, caption.question->text) + std::max(answers, revealed);
 }
 
 void StoryPanel::dress()

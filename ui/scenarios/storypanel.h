@@ -43,9 +43,13 @@ public:
     void setPosition(const Position& position);
     // What the buttons do at the two ends. `onward` labels Next at the last caption; without it, Next is disabled there.
     void setNeighbors(bool hasPrevious, const QString& onward);
+    void setEndings(std::vector<Variant> endings); // the lesson's other variants, which its last caption offers
     void setPresenting(bool isPresenting);
+    bool hasOpenQuestion() const;
     bool revealAnswer(); // false if no question is open
 
+    static QString revealedWords(const Question& question); // the right answer, and why
+    static QString takeawayWords(const Story& story);       // empty if it has none
     QString caption() const; // as it is shown
 
     QSize minimumSizeHint() const override { return {260, QWidget::minimumSizeHint().height()}; } // the title gives way
@@ -58,6 +62,8 @@ Q_SIGNALS:
     void stopsChanged(bool stops);
     void backToStoryWanted();
     void closeWanted();
+    void endingWanted(const QString& variant);
+    void questionChanged(); // hasOpenQuestion()
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -92,7 +98,7 @@ private:
     Position m_position;
     int m_asked = -1;  // the caption whose question is shown
     int m_chosen = -1; // its answer
-    bool m_isRevealed = false, m_isPresenting = false, m_hasPrevious = false;
+    bool m_isRevealed = false, m_isPresenting = false, m_hasPrevious = false, m_wasOpen = false;
     QString m_onward;
     int m_answersWidth = 600;
     QFont m_large; // of the captions, where there is room for it
@@ -101,7 +107,7 @@ private:
     QToolButton *m_previous, *m_play, *m_stops, *m_close;
     QPushButton *m_next, *m_back, *m_task;
     Body* m_scroll;
-    QWidget *m_body, *m_answers;
+    QWidget *m_body, *m_answers, *m_endings;
 };
 
 } // namespace ui::scenarios

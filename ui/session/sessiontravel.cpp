@@ -284,7 +284,9 @@ void Session::onFollowingFrame()
     const Time target = m_lastClock; // one frame behind
     m_lastClock = reading.now;
     const bool rests = reading.paused && !reading.stepping && target == reading.now;
-    const bool isThere = moveNearer(target);
+    // A cluster that is late sets its clock back. Following it there would restore a keyframe and fold events again,
+    // just when time is scarce.
+    const bool isThere = moveNearer(reading.paused ? target : std::max(target, std::min(m_playhead, m_trace->lastTime())));
     if (rests && isThere && m_history->current().n >= m_trace->size())
         m_frameTimer.stop();
 }
@@ -346,8 +348,8 @@ bool Session::moveNearer(Time time)
         m_catchingUp = !isThere;
         Q_EMIT transportChanged();
     }
-    if (isThere)
-        m_history->walkTo(std::max(goal, m_history->current().n));
+    if (isThere) // A late cluster has added events before that instant meanwhile.
+        m_history->walkTo(std::max(eventAt(time), m_history->current().n));
     moveTo(isThere ? time : m_history->current().t);
     m_foldedTo = std::max(m_foldedTo, m_history->current().n);
     return isThere;

@@ -30,9 +30,8 @@ QAbstractScrollArea::corner { background: transparent; border: none; }
 QGroupBox { border: 1px solid @border; border-radius: $8px; margin-top: $9px; padding: $12px $8px $6px $8px; }
 QGroupBox::title { subcontrol-origin: margin; subcontrol-position: top left; left: $10px; padding: 0 $5px;
     color: @textMuted; background: @surface; }
-QStatusBar { background: @window; border-top: 1px solid @border; }
+QStatusBar { background: @surface; border-top: 1px solid @border; }
 QStatusBar::item { border: none; }
-QStatusBar QLabel { color: @textMuted; padding: 0 $6px; font-size: $12px; }
 QToolTip { background: @raised; color: @text; border: 1px solid @outline; padding: $6px $9px; font-size: $12px; }
 QSizeGrip { width: 0; height: 0; }
 )";
@@ -89,6 +88,11 @@ QPushButton[kind="chip"]:hover, QToolButton[kind="chip"]:hover { color: @text; b
 QPushButton[kind="chip"]:checked, QToolButton[kind="chip"]:checked { background: @chipOn; color: @text;
     border-color: @chipOn; }
 QPushButton[kind="chip"]:focus, QToolButton[kind="chip"]:focus { border: 2px solid @focus; padding: %1px %8px; }
+QPushButton[kind="fault"] { background: @faultSoft; border-color: @faultSoft; padding: $3px $6px; font-size: $12px;
+    text-align: left; }
+QPushButton[kind="fault"]:hover { border-color: @fault; }
+QPushButton[kind="fault"]:disabled { background: transparent; border-color: @border; }
+QPushButton[kind="fault"]:focus { border: 2px solid @focus; padding: %2px %5px; }
 QPushButton[kind="play"] { background: @accent; border: none; border-radius: &0,36px; min-width: $38px; max-width: $38px;
     min-height: $38px; max-height: $38px; padding: 0; }
 QPushButton[kind="play"]:hover { background: @accentHover; }

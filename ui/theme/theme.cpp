@@ -71,13 +71,13 @@ QFont madeFont(FontRole role, double scale)
     const FontSpec spec = fontSpec(role);
     QFont result;
     if (spec.mono) {
-        result.setFamilies({QStringLiteral("JetBrains Mono"), QStringLiteral("DejaVu Sans Mono"),
-                            QStringLiteral("Noto Sans Mono CJK SC"), QStringLiteral("monospace")});
+        result.setFamilies({QStringLiteral("JetBrains Mono"), QStringLiteral("DejaVu Sans Mono"), QStringLiteral("Consolas"),
+                            QStringLiteral("Noto Sans Mono CJK SC"), QStringLiteral("Microsoft YaHei UI"), QStringLiteral("monospace")});
         result.setStyleHint(QFont::Monospace, QFont::PreferNoShaping); // A ligature would draw a user's ">=" as "≥".
     } else {
-        result.setFamilies({QStringLiteral("Inter"), QStringLiteral("Noto Sans"),
+        result.setFamilies({QStringLiteral("Inter"), QStringLiteral("Noto Sans"), QStringLiteral("Segoe UI"),
                             QStringLiteral("DejaVu Sans"), QStringLiteral("Noto Sans CJK SC"),
-                            QStringLiteral("sans-serif")});
+                            QStringLiteral("Microsoft YaHei UI"), QStringLiteral("sans-serif")});
         result.setStyleHint(QFont::SansSerif);
     }
     result.setPixelSize(std::max(1, static_cast<int>(std::lround(spec.size * scale))));

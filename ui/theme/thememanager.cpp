@@ -199,6 +199,11 @@ void ThemeManager::dress()
     m_application->setPalette(m_theme.palette());
     m_application->setFont(m_theme.font(FontRole::Body));
     m_application->setStyleSheet(styleSheet(m_theme));
+    // With each new style, Qt gives these classes the system's fonts again, if the system has any for them.
+    for (const char* name : {"QMenu", "QMenuBar", "QMenuItem", "QMessageBox", "QStatusBar", "QTipLabel", "QDockWidgetTitle", "QAbstractItemView", "QListView"}) {
+        if (QApplication::font(name) != QApplication::font())
+            QApplication::setFont(QApplication::font(), name);
+    }
 }
 
 } // namespace ui

@@ -88,13 +88,21 @@ void ThemeStyle::drawControl(ControlElement element, const QStyleOption* option,
             painter->fillRect(dock->rect, m_theme.color(ColorRole::Surface));
             const int margin = m_theme.pixels(SizeRole::PanelMargin);
             QRect text = subElementRect(SE_DockWidgetTitleBarText, option, widget);
-            text = text.united(QRect(dock->rect.topLeft(), QSize(1, dock->rect.height())));
-            text.setLeft(dock->rect.left() + margin);
+            painter->save();
+            if (dock->verticalTitleBar) { // It reads from the bottom up.
+                painter->translate(dock->rect.bottomLeft());
+                painter->rotate(-90);
+                text = QRect(margin, 0, text.height() - margin, dock->rect.width());
+            } else {
+                text = text.united(QRect(dock->rect.topLeft(), QSize(1, dock->rect.height())));
+                text.setLeft(dock->rect.left() + margin);
+            }
             painter->setFont(m_theme.font(FontRole::Section));
             painter->setPen(m_theme.color(ColorRole::TextMuted));
             const QString title =
                 QFontMetrics(painter->font()).elidedText(dock->title.toUpper(), Qt::ElideRight, text.width());
             painter->drawText(text, Qt::AlignLeft | Qt::AlignVCenter, title);
+            painter->restore();
             return;
         }
     }
@@ -176,7 +184,8 @@ QSize ThemeStyle::sizeFromContents(ContentsType type, const QStyleOption* option
 QRect ThemeStyle::subElementRect(SubElement element, const QStyleOption* option, const QWidget* widget) const
 {
     QRect rect = QProxyStyle::subElementRect(element, option, widget);
-    if (element == SE_DockWidgetCloseButton || element == SE_DockWidgetFloatButton) {
+    const auto* dock = qstyleoption_cast<const QStyleOptionDockWidget*>(option);
+    if ((element == SE_DockWidgetCloseButton || element == SE_DockWidgetFloatButton) && dock && !dock->verticalTitleBar) {
         const int shift = m_theme.pixels(SizeRole::Gap); // away from the window's edge
         rect.translate(option->direction == Qt::LeftToRight ? -shift : shift, 0);
     }
@@ -216,7 +225,7 @@ int ThemeStyle::pixelMetric(PixelMetric metric, const QStyleOption* option, cons
     if (metric == PM_SliderLength || metric == PM_SliderControlThickness || metric == PM_SliderThickness)
         return m_theme.pixels(SizeRole::SliderHandle);
     if (metric == PM_DockWidgetTitleMargin)
-        return m_theme.pixels(SizeRole::Gap);
+        return m_theme.pixels(SizeRole::GapTiny);
     if (metric == PM_DockWidgetSeparatorExtent || metric == PM_SplitterWidth)
         return 5;
     if (metric == PM_DockWidgetFrameWidth || metric == PM_ButtonShiftHorizontal

@@ -145,7 +145,7 @@ Frame frameOf(const Timeline& model, const Measures& measures, QSizeF size)
     const double room = std::max(0.0, bottom - frame.marks.bottom());
     frame.isNamed = (model.nodes().size() <= mostNamed && !measures.isCrowded) || room / count >= measures.smallestPitch;
     frame.pitch = std::clamp(std::floor(room / count), frame.isNamed ? measures.smallestPitch : measures.thinnestPitch, measures.largestPitch);
-    frame.content = frame.pitch * static_cast<double>(model.nodes().size());
+    frame.content = measures.hasRows ? frame.pitch * static_cast<double>(model.nodes().size()) : 0;
     const double height = std::min(room, frame.content);
     frame.rows = QRectF(frame.left, frame.marks.bottom(), width, height);
     frame.commits = QRectF(frame.left, frame.rows.bottom(), width, measures.commitHeight);

@@ -37,6 +37,7 @@ struct Measures {
     double commitHeight = 5;   // of the strip with the commits
     double axisHeight = 19;
     bool isCrowded = false;    // with very large type: a few nodes, too, shrink without names rather than scroll
+    bool hasRows = true;       // false: only faults, elections, commits and the axis
     double tickDistance = 90;  // between two labels of the axis, at least
 };
 

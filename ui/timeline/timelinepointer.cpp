@@ -354,6 +354,9 @@ QString TimelineView::explain(QPointF point) const
 
 bool TimelineView::viewportEvent(QEvent* event)
 {
+    const bool isHover = event->type() == QEvent::MouseMove && static_cast<QMouseEvent*>(event)->buttons() == Qt::NoButton;
+    if (m_original && (event->isPointerEvent() || event->type() == QEvent::ContextMenu) && event->type() != QEvent::Enter && !isHover)
+        return m_original->viewportEvent(event);
     if (event->type() == QEvent::Leave) {
         m_session.hover({});
         m_session.timeMarks().pointAt({});

@@ -54,10 +54,25 @@ void TimelineView::retranslate()
 
 void TimelineView::takeTheme()
 {
+    const bool hasRows = m_measures.hasRows;
     m_measures = measuresOf(m_themes.theme());
+    m_measures.hasRows = hasRows;
     updateGeometry();
     updateScrollBar();
     redraw();
+}
+
+void TimelineView::setRowsShown(bool shown)
+{
+    if (std::exchange(m_measures.hasRows, shown) != shown)
+        takeTheme();
+}
+
+void TimelineView::mirror(TimelineView& original)
+{
+    m_original = &original;
+    setFocusPolicy(Qt::NoFocus);
+    connect(&original, &TimelineView::spanChanged, this, &TimelineView::refresh, Qt::QueuedConnection); // It is being painted.
 }
 
 void TimelineView::changeEvent(QEvent* event)
@@ -71,6 +86,8 @@ void TimelineView::changeEvent(QEvent* event)
 
 QSize TimelineView::sizeHint() const
 {
+    if (!m_measures.hasRows)
+        return {900, readableHeight()};
     const auto rows = static_cast<double>(std::clamp<std::size_t>(m_model.nodes().size(), 5, mostNamed));
     const double pitch = m_themes.theme().size(SizeRole::TimelineRow) * (rows > 7 ? 0.75 : 1.0);
     const double fixed = m_measures.topMargin + m_measures.markHeight + m_measures.commitHeight + m_measures.axisHeight;
@@ -81,9 +98,11 @@ int TimelineView::heightWith(double pitch) const
 {
     const auto rows = static_cast<double>(std::clamp<std::size_t>(m_model.nodes().size(), 3, 5));
     const double fixed = m_measures.topMargin + m_measures.markHeight + m_measures.commitHeight + m_measures.axisHeight;
-    const double all = std::max(rows * pitch, static_cast<double>(std::min<std::size_t>(m_model.nodes().size(), 50)) * m_measures.thinnestPitch);
+    const std::size_t nodes = m_model.nodes().size();
+    const double least = nodes <= mostNamed && !m_measures.isCrowded ? m_measures.smallestPitch : m_measures.thinnestPitch;
+    const double all = std::max(rows * pitch, static_cast<double>(std::min<std::size_t>(nodes, 50)) * least);
     const double rounding = 2; // a dock may get a pixel less than it asks for, and all would scroll by that
-    return static_cast<int>(std::ceil(fixed + m_model.lanes() * m_measures.thinLane + all + rounding));
+    return static_cast<int>(std::ceil(fixed + m_model.lanes() * m_measures.thinLane + (m_measures.hasRows ? all : 0) + rounding));
 }
 
 int TimelineView::readableHeight() const
@@ -147,7 +166,10 @@ void TimelineView::updateRange()
     }
     const Range whole = wholeRun(end);
     Range range = m_range;
-    if (m_whole) {
+    if (m_original) {
+        range = m_original->m_range;
+        m_whole = m_original->m_whole;
+    } else if (m_whole) {
         range = whole;
     } else if (m_keepsUp && m_session.isRunning() && m_drag == Drag::None) {
         const Time limit = range.to - range.length() / 64;

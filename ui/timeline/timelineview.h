@@ -40,6 +40,9 @@ public:
     QString explain(QPointF point) const; // what a tool tip says there
     // Where a second run, that is compared with this one, takes another course.
     void setParting(std::optional<raft::Time> at);
+    void setRowsShown(bool shown); // not needed while the space-time diagram shows them
+    // For the second run of a comparison: shows the same range as `original`, and passes clicks and the wheel to it.
+    void mirror(TimelineView& original);
 
     // The playhead is the first item, the nodes follow.
     int itemCount() const override;
@@ -105,6 +108,7 @@ private:
 
     Session& m_session;
     ThemeManager& m_themes;
+    TimelineView* m_original = nullptr;
     timeline::Timeline m_model;
     timeline::Measures m_measures;
     timeline::Range m_range;

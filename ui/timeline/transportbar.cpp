@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "ui/timeline/transportbar.h"
 
-#include "raftcore/analysis/narration/text.h"
 #include "ui/actions/actionbutton.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/session/session.h"
@@ -31,39 +30,19 @@ QString secondsText(raft::Time time)
     return locale.toString(static_cast<double>(time.count()) / 1e6, 'f', 2);
 }
 
-// Holds a label outside any layout, so that a new text does not lay the whole window out again.
-class LabelHolder : public QWidget {
-public:
-    explicit LabelHolder(QLabel* label) : m_label(label)
-    {
-        label->setParent(this);
-        setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    }
-
-private:
-    void resizeEvent(QResizeEvent*) override { m_label->resize(size()); }
-
-    QLabel* m_label;
-};
-
 } // namespace
 
 TransportBar::TransportBar(Session& session, ThemeManager& themes, ActionRegistry& registry, QWidget* parent)
     : QWidget(parent)
     , m_session(session)
     , m_themes(themes)
-    , m_rate(new QLabel(this))
+    , m_readout(new QWidget(this))
+    , m_rate(new QLabel(m_readout))
     , m_slider(new RateSlider(themes, this))
-    , m_left(new QWidget(this))
     , m_middle(new QWidget(this))
     , m_stepBy(new QComboBox(m_middle))
-    , m_time(new QLabel(this))
+    , m_time(new QLabel(m_readout))
 {
-    auto* left = new QHBoxLayout(m_left);
-    left->setContentsMargins(0, 0, 0, 0);
-    left->addWidget(m_rate);
-    left->addWidget(m_slider);
-    left->addStretch(1);
     auto* middle = new QHBoxLayout(m_middle);
     middle->setContentsMargins(0, 0, 0, 0);
     for (const char* id : {"run.toStart", "run.playBackwards", "run.stepBack", "run.togglePlay", "run.step", "run.toEnd"}) {
@@ -83,14 +62,14 @@ TransportBar::TransportBar(Session& session, ThemeManager& themes, ActionRegistr
     m_stepBy->setFocusPolicy(Qt::TabFocus);
     m_stepBy->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     nameSteps();
-    m_time->setAlignment(Qt::AlignVCenter | Qt::AlignRight);
-    m_left->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     setKind(m_time, "mono");
-    setKind(m_rate, "muted");
+    setKind(m_rate, "faint");
     auto* all = new QHBoxLayout(this);
-    all->addWidget(m_left, 1);
+    all->setContentsMargins(0, 0, 0, 0);
+    all->setSizeConstraint(QLayout::SetNoConstraint); // It needs less than all its parts at once.
+    all->addWidget(m_slider);
+    all->addWidget(m_readout, 1); // Its labels have no layout, so that a new text does not lay the whole window out again.
     all->addWidget(m_middle);
-    all->addWidget(new LabelHolder(m_time), 1);
     connect(m_slider, &RateSlider::rateChosen, this, [this](double rate) {
         m_session.setRate(rate);
         arrange();
@@ -107,12 +86,32 @@ TransportBar::TransportBar(Session& session, ThemeManager& themes, ActionRegistr
 void TransportBar::takeTheme()
 {
     const Theme& theme = m_themes.theme();
-    const int gap = theme.pixels(SizeRole::Gap);
-    layout()->setContentsMargins(theme.pixels(SizeRole::PanelMargin), gap / 2, theme.pixels(SizeRole::PanelMargin), gap);
-    layout()->setSpacing(theme.pixels(SizeRole::GapLarge));
-    m_left->layout()->setSpacing(theme.pixels(SizeRole::Gap) + 4);
-    m_middle->layout()->setSpacing(theme.pixels(SizeRole::GapTiny));
+    layout()->setSpacing(theme.pixels(SizeRole::Gap));
+    m_middle->layout()->setSpacing(0);
+    m_slider->setFixedWidth(static_cast<int>(theme.scaled(140)));
+    updateGeometry();
     arrange();
+}
+
+int TransportBar::buttonsWidth() const
+{
+    return m_middle->sizeHint().width() - (m_stepBy->isHidden() ? 0 : m_stepBy->sizeHint().width());
+}
+
+QSize TransportBar::sizeHint() const
+{
+    const int clock = m_time->fontMetrics().horizontalAdvance(tr("%1 s, rewound by %2 s").arg(QStringLiteral("00.00"), QStringLiteral("0.00")));
+    return {m_slider->width() + clock + buttonsWidth() + m_stepBy->sizeHint().width() + 2 * layout()->spacing(), QWidget::sizeHint().height()};
+}
+
+QSize TransportBar::minimumSizeHint() const
+{
+    return {buttonsWidth() + shortestReadout(), QWidget::minimumSizeHint().height()};
+}
+
+int TransportBar::shortestReadout() const
+{
+    return m_time->fontMetrics().horizontalAdvance(QStringLiteral("000.00 s")) + 2 * layout()->spacing();
 }
 
 void TransportBar::changeEvent(QEvent* event)
@@ -163,51 +162,23 @@ void TransportBar::showTransport()
 // Both have keys.
 void TransportBar::arrange()
 {
-    const QFontMetrics metrics(m_rate->font());
-    // Room for the widest words, so that nothing moves while the slider does.
-    const int words = std::max(metrics.horizontalAdvance(rateText(0.001)), metrics.horizontalAdvance(rateText(0.75))) + 4;
-    const QMargins margins = layout()->contentsMargins();
-    const int steps = m_stepBy->sizeHint().width() + m_middle->layout()->spacing();
-    const int buttons = m_middle->sizeHint().width() - (m_stepBy->isHidden() ? 0 : steps);
-    const int room = width() - margins.left() - margins.right() - buttons - 2 * layout()->spacing();
-    const int slider = m_slider->minimumSizeHint().width() + m_left->layout()->spacing();
-    const int rateAndSlider = metrics.horizontalAdvance(shortRateText(0.001)) + 4 + slider;
-    const int clock = QFontMetrics(m_time->font()).horizontalAdvance(tr("%1 s").arg(secondsText(m_session.playhead()))) + 4;
-    const bool hasSteps = !isVisible() || (room - steps) / 2 >= std::max(rateAndSlider, clock);
-    m_stepBy->setVisible(hasSteps);
-    m_time->parentWidget()->setMinimumWidth(clock);
-    const int side = (room - (hasSteps ? steps : 0)) / 2;
-    m_slider->setVisible(!isVisible() || rateAndSlider <= side);
-    m_short = isVisible() && words + slider > side;
-    const double rate = m_slider->rate();
-    m_rate->setText(m_short ? shortRateText(rate) : rateText(rate));
-    m_rate->setToolTip(rateText(rate));
-    m_rate->setMinimumWidth(m_short ? metrics.horizontalAdvance(shortRateText(0.001)) + 4 : words);
+    const int room = width() - buttonsWidth() - shortestReadout() - m_slider->width();
+    m_slider->setVisible(!isVisible() || room >= 0);
+    m_stepBy->setVisible(!isVisible() || room >= m_stepBy->sizeHint().width());
+    layout()->activate();
+    const QRect all = m_readout->rect();
+    const int line = m_time->fontMetrics().height();
+    m_time->setGeometry(0, all.center().y() - line, all.width(), line);
+    m_rate->setGeometry(0, all.center().y(), all.width(), line);
+    const QString words = rateText(m_slider->rate());
+    m_rate->setText(m_rate->fontMetrics().horizontalAdvance(words) < all.width() ? words : shortRateText(m_slider->rate()));
+    m_rate->setToolTip(words);
     showTime();
 }
 
 QString TransportBar::rateWords() const
 {
     return rateText(m_slider->rate());
-}
-
-QString TransportBar::timings() const
-{
-    return m_time->text();
-}
-
-QString TransportBar::configText() const
-{
-    const raft::RaftTuning& timers = m_session.state().tuning; // as they are at the playhead
-    const auto isShort = [](raft::Duration d) { return d.count() % 1000 == 0 && d < std::chrono::seconds(1); };
-    const QString heartbeat = text::duration(timers.heartbeatInterval);
-    if (isShort(timers.electionTimeoutMin) && isShort(timers.electionTimeoutMax))
-        return tr("election %1–%2 ms · heartbeat %3")
-            .arg(timers.electionTimeoutMin.count() / 1000)
-            .arg(timers.electionTimeoutMax.count() / 1000)
-            .arg(heartbeat);
-    return tr("election %1 to %2 · heartbeat %3")
-        .arg(text::duration(timers.electionTimeoutMin), text::duration(timers.electionTimeoutMax), heartbeat);
 }
 
 QString TransportBar::clockText() const
@@ -231,20 +202,10 @@ void TransportBar::showTime()
         return;
     }
     const QString clock = clockText();
-    // A lesson that starts each election itself sets the timeouts to a minute, which says nothing about Raft.
-    const bool isScripted = m_session.header().mode == raft::trace::Mode::Lab
-        && m_session.state().tuning.electionTimeoutMin >= std::chrono::minutes(1);
-    const bool hasTimings = m_session.header().knows(raft::trace::Known::Timers) && !isScripted;
-    const QString full = hasTimings ? tr("%1 · %2", "timings, instant").arg(configText(), clock) : clock;
-    const QFontMetrics metrics(m_time->font());
-    QString shown = tr("%1 s").arg(secondsText(m_session.playhead()));
-    if (metrics.horizontalAdvance(full) <= m_time->width())
-        shown = full;
-    else if (metrics.horizontalAdvance(clock) <= m_time->width())
-        shown = clock;
-    m_time->setText(shown);
-    m_time->setToolTip(shown == full ? QString() : full);
-    m_time->setAccessibleName(full);
+    const bool fits = m_time->fontMetrics().horizontalAdvance(clock) < m_time->width();
+    m_time->setText(fits ? clock : tr("%1 s").arg(secondsText(m_session.playhead())));
+    m_time->setToolTip(fits ? QString() : clock);
+    m_time->setAccessibleName(clock);
 }
 
 } // namespace ui

@@ -16,8 +16,8 @@ class RateSlider;
 class Session;
 class ThemeManager;
 
-// Under the timeline: how fast the cluster's time passes, the buttons of a player, and the true timings with the
-// instant that is shown. The actions "run.toStart", "run.playBackwards", "run.stepBack", "run.togglePlay", "run.step" and
+// At the bottom of the window: how fast the cluster's time passes, the instant that is shown, and the buttons of a
+// player. The actions "run.toStart", "run.playBackwards", "run.stepBack", "run.togglePlay", "run.step" and
 // "run.toEnd" must be in the registry; what the two steps go by is chosen beside them.
 class TransportBar : public QWidget {
     Q_OBJECT
@@ -28,7 +28,10 @@ public:
     RateSlider* slider() const { return m_slider; }
     QComboBox* stepBy() const { return m_stepBy; }
     QString rateWords() const;
-    QString timings() const; // as shown
+    QString clockText() const;
+
+    QSize sizeHint() const override;
+    QSize minimumSizeHint() const override;
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -40,20 +43,19 @@ private:
     void showTransport();
     void showTime();
     void nameSteps();
-    QString clockText() const;
-    QString configText() const;
+    int buttonsWidth() const; // without the choice of steps
+    int shortestReadout() const;
     void arrange();
 
     Session& m_session;
     ThemeManager& m_themes;
+    QWidget* m_readout;
     QLabel* m_rate;
     RateSlider* m_slider;
-    QWidget* m_left;
     QWidget* m_middle;
     QComboBox* m_stepBy;
     QLabel* m_time;
     std::vector<ActionButton*> m_buttons;
-    bool m_short = false;
 };
 
 } // namespace ui

@@ -56,7 +56,7 @@ void WhyLink::settle()
     if (!m_question)
         return;
     constexpr int margin = 12;
-    const int nameOfNode = fontMetrics().horizontalAdvance(QStringLiteral("mmmmm"));
+    const int nameOfNode = fontMetrics().horizontalAdvance(QStringLiteral("mmmmmmmmmmmm"));
     const auto say = [this](const QString& words) {
         setText(tr("%1 ›", "a question that is a link").arg(words));
         adjustSize();

@@ -16,7 +16,7 @@ class WhyLink : public QPushButton {
 public:
     WhyLink(Session& session, QWidget* picture);
 
-    void setSuppressed(bool isSuppressed); // for a reader who has not met the words in its questions yet
+    void setSuppressed(bool isSuppressed); // for a beginner, and while its words could answer a lesson's question
 
 Q_SIGNALS:
     void asked(const ui::why::Question& question);

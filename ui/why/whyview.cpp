@@ -2,7 +2,6 @@
 #include "ui/why/whyview.h"
 
 #include "raftcore/cluster/lab/labcluster.h"
-#include "raftcore/analysis/narration/citationtext.h"
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/trace/observe/virtualtime.h"
@@ -11,9 +10,12 @@
 #include "raftcore/outside/diagnosis/programcauses.h"
 #include "ui/session/session.h"
 
+#include <QAbstractTextDocumentLayout>
 #include <QContextMenuEvent>
 #include <QMenu>
 #include <QScopedValueRollback>
+#include <QScrollBar>
+#include <QTextBlock>
 
 namespace ui {
 
@@ -67,9 +69,10 @@ void WhyView::refresh(bool anew)
     if (!isVisible() || (m_kept && !anew))
         return;
     m_sinceAnswer.start();
-    if (!m_session.isOpen()) {
+    if (!m_session.isOpen() || m_isWithheld) {
         m_questions.clear();
         m_answer = {};
+        setAccessibleDescription({});
         lay();
         return;
     }
@@ -94,9 +97,30 @@ void WhyView::refresh(bool anew)
     lay();
 }
 
+void WhyView::setWithheld(bool isWithheld)
+{
+    if (std::exchange(m_isWithheld, isWithheld) == isWithheld)
+        return;
+    m_kept.reset();
+    refresh(true);
+}
+
+int WhyView::fullyVisibleSteps() const
+{
+    const int top = verticalScrollBar()->value();
+    return static_cast<int>(std::ranges::count_if(m_stepLines, [&](int line) {
+        const QRectF step = document()->documentLayout()->blockBoundingRect(document()->findBlockByNumber(line));
+        return step.top() >= top && step.bottom() <= top + viewport()->height();
+    }));
+}
+
+// The answer, the check of its cause, the steps, and then what leads elsewhere. A low panel shows what matters most.
 void WhyView::lay()
 {
     m_links.clear();
+    m_stepLines.clear();
+    if (m_isWithheld)
+        return setLines({{tr("Answer the lesson's question first, so that Why does not give it away."), FontRole::Body, ColorRole::TextMuted}});
     if (m_answer.question.words.isEmpty())
         return setLines({{tr("Start a cluster or open a recording to ask why something happened."), FontRole::Caption, ColorRole::TextFaint}});
     std::vector<Line> lines;
@@ -109,47 +133,41 @@ void WhyView::lay()
         lines.push_back({tr("‹ Back to %1", "an instant").arg(text::clock(m_kept->at)), FontRole::Small, ColorRole::Hyperlink});
         linkTo([this] { goBack(); });
     }
-    lines.push_back({m_answer.question.words, FontRole::Heading, ColorRole::Text, 6});
+    lines.push_back({m_answer.question.words, FontRole::Heading, ColorRole::Text, 2});
     const QString pattern = m_answer.pattern;
     if (!pattern.isEmpty())
-        lines.push_back({pattern, FontRole::BodyStrong, ColorRole::Text, 5});
+        lines.push_back({pattern, FontRole::BodyStrong, ColorRole::Text, 3});
     for (const QString& sentence : QString(m_answer.verdict).mid(pattern.size()).trimmed().split(u'\n', Qt::SkipEmptyParts))
-        lines.push_back({sentence, FontRole::Body, ColorRole::Text, 5});
+        lines.push_back({sentence, FontRole::Body, ColorRole::Text, 3});
     std::vector<why::Reason> reasons = m_answer.reasons; // The proof of the verdict's cause stands next to it.
     std::ranges::stable_partition(reasons, [](const why::Reason& reason) { return reason.experiment && reason.experiment->symptom; });
+    std::vector<raft::Rule> cited;
     for (const why::Reason& reason : reasons) {
         const bool isPlain = reason.weight == why::Reason::Weight::Plain;
         const QChar mark = isPlain ? u'•' : reason.weight == why::Reason::Weight::Blocks ? u'✕' : u'✓';
-        lines.push_back({reason.rule ? reason.sentence : reason.toText(), FontRole::Small, isPlain ? ColorRole::TextMuted : ColorRole::Text, 8, {}, mark});
+        m_stepLines.push_back(static_cast<int>(lines.size()));
+        lines.push_back({reason.toText(), FontRole::Small, isPlain ? ColorRole::TextMuted : ColorRole::Text, 4, {}, mark});
         if (reason.event != 0 || !std::holds_alternative<std::monostate>(reason.subject))
-            linkTo([this, reason] {
-                const bool hasPlace = reason.event != 0 && QString(reason.sentence).contains(u".go:");
-                why::Reason target = reason;
-                if (hasPlace)
-                    target.subject = EventRef{reason.event};
-                follow(target);
-                if (hasPlace)
-                    Q_EMIT placeWanted(reason.event);
-            }, reason.subject);
+            linkTo([this, reason] { follow(reason); }, reason.subject);
         if (reason.experiment) {
-            lines.push_back({tr("Show me"), FontRole::SmallStrong, ColorRole::Hyperlink, 3, {}, QStringLiteral(" ")});
+            lines.push_back({tr("Show me"), FontRole::SmallStrong, ColorRole::Hyperlink, 1, {}, QStringLiteral(" ")});
             linkTo([this, wanted = *reason.experiment] { Q_EMIT experimentWanted(wanted); });
         }
         if (!reason.lesson.empty()) {
-            lines.push_back({tr("Play the lesson"), FontRole::Caption, ColorRole::Hyperlink, 3, {}, QStringLiteral(" ")});
+            lines.push_back({tr("Play the lesson"), FontRole::Caption, ColorRole::Hyperlink, 1, {}, QStringLiteral(" ")});
             linkTo([this, wanted = QString::fromStdString(reason.lesson)] { Q_EMIT lessonWanted(wanted); });
         }
-        if (!reason.rule)
-            continue;
-        const QString rule = reason.citation.isEmpty() ? tr("Rule: %1", "a link").arg(rules::title(*reason.rule))
-                                                       : tr("%1 · Rule: %2", "section of the paper, a link").arg(text::citation(reason.citation), rules::title(*reason.rule));
-        lines.push_back({rule, FontRole::Caption, ColorRole::Hyperlink, 3, {}, QStringLiteral(" ")});
-        linkTo([this, wanted = *reason.rule] { Q_EMIT ruleWanted(wanted); });
+        if (reason.rule && std::ranges::count(cited, *reason.rule) == 0)
+            cited.push_back(*reason.rule);
     }
     if (!m_answer.help.isEmpty())
-        lines.push_back({tr("What to do: %1").arg(m_answer.help), FontRole::Small, ColorRole::Accent, 10});
+        lines.push_back({tr("What to do: %1").arg(m_answer.help), FontRole::Small, ColorRole::Accent, 8});
     if (!m_answer.limit.isEmpty())
         lines.push_back({m_answer.limit, FontRole::Caption, ColorRole::TextFaint, 8});
+    for (const raft::Rule rule : cited) {
+        lines.push_back({tr("Rule: %1", "a link").arg(rules::title(rule)), FontRole::Small, ColorRole::Hyperlink, 4});
+        linkTo([this, rule] { Q_EMIT ruleWanted(rule); });
+    }
     bool first = true;
     for (const why::Question& question : m_questions) {
         if (m_kept || question.isSame(m_answer.question))
@@ -179,19 +197,29 @@ void WhyView::follow(const why::Reason& reason)
         m_kept = Kept{m_session.state().n, m_session.playhead(), m_session.selected(), m_session.isFollowing()};
     if (reason.event != 0)
         m_session.seekEvent(reason.event);
-    m_session.select(std::holds_alternative<std::monostate>(reason.subject) ? Subject(EventRef{reason.event}) : reason.subject);
+    m_session.select(reason.hasPlace || std::holds_alternative<std::monostate>(reason.subject) ? Subject(EventRef{reason.event}) : reason.subject);
+    if (reason.hasPlace)
+        Q_EMIT placeWanted(reason.event);
     lay();
 }
 
-void WhyView::showLostMoment()
+void WhyView::showMistake()
 {
     refresh(true);
     const auto lost = std::ranges::find_if(m_answer.reasons, [this](const why::Reason& reason) {
         raft::trace::Event event;
         return m_session.trace()->read(reason.event, event) && raft::trace::witness::of(event, raft::trace::witness::lost);
     });
-    if (lost != m_answer.reasons.end())
-        follow(*lost);
+    // The steps that led to a crash come before it, but the first finding has the wrong one.
+    const auto place = std::ranges::find_if(m_answer.reasons, [this](const why::Reason& reason) {
+        const std::vector<why::Finding>& found = m_answer.findings;
+        if (!reason.hasPlace || found.empty() || found.front().isAlsoFound)
+            return reason.hasPlace;
+        return std::ranges::count(found.front().events, reason.event) > 0
+            || std::ranges::any_of(found.front().claims, [&](const auto& claim) { return claim.text == reason.sentence; });
+    });
+    if (const auto first = place != m_answer.reasons.end() ? place : lost; first != m_answer.reasons.end())
+        follow(why::Reason(*first));
 }
 
 void WhyView::goBack()

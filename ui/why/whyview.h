@@ -25,12 +25,14 @@ public:
     const std::vector<why::Question>& questions() const { return m_questions; }
     bool isSettled() const { return !m_soon.isActive() && !m_proofs.isBusy(); } // no check or refresh is pending
     bool isKept() const { return m_kept.has_value(); }
+    int fullyVisibleSteps() const; // how many of the answer's reasons can be read without scrolling
+    void setWithheld(bool isWithheld); // shows no answer while a lesson has an open question
 
 public Q_SLOTS:
     void ask(const ui::why::Question& question); // opens it, and what it is about is selected
     void activate(int item) override;
     void goBack();
-    void showLostMoment(); // of a test in virtual time, if the answer has one
+    void showMistake(); // of a failed test: its place in the code, or else the moment when the test was lost
 
 Q_SIGNALS:
     void ruleWanted(raft::Rule rule);
@@ -70,7 +72,9 @@ private:
     std::optional<why::Question> m_chosen; // by the person; else the first one
     why::Answer m_answer;
     std::vector<Link> m_links; // one for each item
+    std::vector<int> m_stepLines; // the line of each reason, which is also its block in the document
     std::optional<Kept> m_kept;
+    bool m_isWithheld = false;
     bool m_isFollowing = false; // a reason, right now: the selection changes for that
     QTimer m_soon;
     QElapsedTimer m_sinceAnswer;

@@ -6,11 +6,13 @@ target_sources(app_window PRIVATE
   exportactions.cpp
   faultactions.cpp
   memberactions.cpp
+  menus.cpp
   nodeactions.cpp
   palette.cpp palette.h
   palettefaults.cpp
   palettesettings.cpp
   palettewindow.cpp
+  readactions.cpp
   runactions.cpp
   timeactions.cpp
   verbactions.cpp verbactions.h

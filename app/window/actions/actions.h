@@ -18,9 +18,11 @@ namespace app {
 class BookmarkController;
 class BranchController;
 class Exporter;
+class FileOpener;
 class Languages;
 class LessonController;
 class RunController;
+class RunFile;
 struct WindowContext;
 
 // What actions ask of views and controllers that are made after them.
@@ -40,7 +42,7 @@ void declareExportActions(ui::ActionRegistry& registry, ui::Session& session, Ex
 void declareNodeActions(ui::ActionRegistry& registry, ui::Session& session, const WindowDeeds& deeds);
 void declareNodeFaultActions(ui::ActionRegistry& registry, ui::Session& session, const WindowDeeds& deeds);
 void declareMemberActions(ui::ActionRegistry& registry, ui::Session& session);
-void declareQuitAction(const WindowContext& context);
+void declareReadActions(ui::ActionRegistry& registry, ui::Session& session);
 void declareFaultActions(ui::ActionRegistry& registry, ui::Session& session, const WindowDeeds& deeds);
 void declareRunActions(ui::ActionRegistry& registry, ui::Session& session, std::function<std::optional<QString>()> noViolation);
 void declareEditActions(const WindowContext& context, BranchController& branches);
@@ -48,6 +50,7 @@ void declareTimeActions(const WindowContext& context, BranchController& branches
 void declareViewActions(const WindowContext& context, Languages& languages, const WindowDeeds& deeds);
 void declarePictureActions(const WindowContext& context);
 void declareHelpActions(const WindowContext& context, const WindowDeeds& deeds);
+void makeMenus(const WindowContext& context, RunFile& file, FileOpener& opener); // after all of those
 void makePalette(const WindowContext& context, Languages& languages, LessonController& controller);
 
 } // namespace app

@@ -90,7 +90,7 @@ void declareClusterActions(const WindowContext& context, RunController& runs, co
         .keys({QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_E)})
         .does([&] { showExperiments(context); });
     menu.action("cluster.open", "folder-open")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Open…"), QT_TRANSLATE_NOOP("app::actions", "Opens recordings, other programs' logs, a lesson, an exercise or a submission."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Open…"), QT_TRANSLATE_NOOP("app::actions", "Opens a saved run, recordings, other programs' logs, a lesson, an exercise or a submission."))
         .keys({QKeySequence::Open})
         .does(deeds.open);
     menu.action("cluster.openLink", "external-link")
@@ -108,14 +108,13 @@ void declareClusterActions(const WindowContext& context, RunController& runs, co
         .words(QT_TRANSLATE_NOOP("app::actions", "Choose another run…"), QT_TRANSLATE_NOOP("app::actions", "Reads the imported log again and lists its tests."))
         .unless([&session] { return session.header().sources.empty() ? std::optional(Tr::tr("No imported log is open.")) : std::nullopt; })
         .does(deeds.anotherRun);
-    menu.action("cluster.save", "device-floppy")
+    menu.action("cluster.save", "database")
         .words(QT_TRANSLATE_NOOP("app::actions", "Save cluster…"), QT_TRANSLATE_NOOP("app::actions", "Copies the disks of all nodes to a directory that you can open later."))
-        .keys({QKeySequence::Save})
         .unless([&session, recording = needsCluster(session)]() -> std::optional<QString> {
             if (session.isLab())
-                return Tr::tr("The Lab's disks are simulated and cannot be saved. Record the run instead.");
+                return Tr::tr("The Lab's disks are simulated and cannot be saved. Save the run instead.");
             if (session.hasCluster() && !session.header().knows(raft::trace::Known::Disks))
-                return Tr::tr("Another program's disks cannot be saved. Record the run instead.");
+                return Tr::tr("Another program's disks cannot be saved. Save the run instead.");
             return recording();
         })
         .does([&] { runs.saveCluster(); });
@@ -128,14 +127,13 @@ void declareClusterActions(const WindowContext& context, RunController& runs, co
                 return Tr::tr("Wait until the recording has been read.");
             return session.isOpen() ? std::nullopt : cluster();
         })
-        .separated()
         .does([&] { runs.toggleRecording(); });
     declareRuleSets(context, runs);
+    declareReadActions(context.actions, session);
     menu.action("cluster.append", "plus")
         .words(QT_TRANSLATE_NOOP("app::actions", "Append"), QT_TRANSLATE_NOOP("app::actions", "Sends the command in the toolbar's text field to the cluster."))
         .keys({QKeySequence(Qt::Key_A)})
         .unless(needsSupport(session, command::AppendCommand{}))
-        .separated()
         .does(deeds.append);
     menu.action("cluster.appendStream", "activity")
         .words(QT_TRANSLATE_NOOP("app::actions", "Append a stream…"), QT_TRANSLATE_NOOP("app::actions", "Sends requests at a steady rate until you stop the stream."))
@@ -152,16 +150,6 @@ void declareClusterActions(const WindowContext& context, RunController& runs, co
             return session.state().leader() ? std::nullopt : std::optional(Tr::tr("There is no leader right now."));
         })
         .does([&session] { session.submit(command::KillLeader{}); });
-}
-
-// The last one of its menu, behind what others declare there.
-void declareQuitAction(const WindowContext& context)
-{
-    ActionBuilder(context.actions, QStringLiteral("cluster"), "cluster.quit", "door-exit")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Quit"))
-        .keys({QKeySequence::Quit})
-        .separated()
-        .does([&] { context.window.close(); });
 }
 
 } // namespace app

@@ -4,7 +4,7 @@
 #include "app/window/actions/verbactions.h"
 #include "app/window/tr.h"
 #include "ui/faults/failures.h"
-#include "ui/faults/hints.h"
+#include "ui/faults/failures.h"
 #include "ui/faults/presets.h"
 #include "ui/packets/packetsmodel.h"
 #include "ui/session/session.h"
@@ -39,7 +39,7 @@ void declareFaultActions(ui::ActionRegistry& registry, ui::Session& session, con
         .unless([&session]() -> std::optional<QString> {
             const raft::trace::ClusterState& state = session.state();
             const bool isAnyHeld = std::any_of(state.inFlight.begin(), state.inFlight.end(), [](const auto& each) { return ui::isHeld(each.second); });
-            const bool isNothingWrong = !isAnyHeld && state.repeating.empty() && ui::wrongNow(state).empty() && ui::faults::failuresIn(state).empty();
+            const bool isNothingWrong = !isAnyHeld && state.repeating.empty() && ui::faults::wrongNow(state).empty() && ui::faults::failuresIn(state).empty();
             return isNothingWrong ? std::optional(Tr::tr("There are no active faults.")) : std::nullopt;
         })
         .does([&session] { session.submit(command::HealAll{}); });

@@ -37,6 +37,7 @@ struct PaletteSection {
 
 void addFaultCommands(ui::PaletteCatalog& catalog, ui::Session& session, ui::ActionRegistry& registry);
 void addSettingCommands(ui::PaletteCatalog& catalog, ui::Session& session);
+void addReadCommands(ui::PaletteCatalog& catalog, ui::Session& session);
 void addVocabulary(ui::PaletteCatalog& catalog);
 QStringList idsInVocabulary();
 

@@ -216,7 +216,7 @@ void addSettingCommands(ui::PaletteCatalog& catalog, ui::Session& session)
         addRule({catalog, Tr::tr("Rules"), "shield-check"}, session, info.rule);
     addTimers({catalog, Tr::tr("Timers"), "clock"}, session);
     addLimits({catalog, Tr::tr("Limits"), "adjustments"}, session);
-    addSpeed({catalog, catalog.find(QStringLiteral("run.step"))->category, "player-track-next"}, session);
+    addSpeed({catalog, catalog.find(QStringLiteral("run.faster"))->category, "player-track-next"}, session);
     addRequests({catalog, Tr::tr("Clients"), "send"}, session);
 }
 

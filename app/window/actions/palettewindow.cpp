@@ -158,7 +158,7 @@ void makePalette(const WindowContext& context, Languages& languages, LessonContr
         context.panels.show(dock->objectName());
         form->choose(QStringLiteral("rule"));
         Panels::focusFirstIn(*form);
-        if (auto* area = qobject_cast<QScrollArea*>(dock->widget()))
+        if (auto* area = dock->findChild<QScrollArea*>())
             QTimer::singleShot(0, form, [area, form] { area->ensureWidgetVisible(form); });
     };
     using LessonsByLanguage =
@@ -176,6 +176,7 @@ void makePalette(const WindowContext& context, Languages& languages, LessonContr
                      "Drops, delays or duplicates only certain messages, such as the next AppendEntries."))
             .offer = running(editPacketRule);
         addSettingCommands(catalog, context.session);
+        addReadCommands(catalog, context.session);
         addAppearance({catalog, context.actions.categoryTitle(QStringLiteral("view")), "palette"},
                       context.themes, languages);
         std::vector<PaletteCommand>& known = lessons[languages.preference()];

@@ -76,7 +76,6 @@ void declareSteps(const ActionMenu& menu, ui::ActionRegistry& registry, ui::Sess
     menu.action("run.step", "player-track-next")
         .words(QT_TRANSLATE_NOOP("app::actions", "Step"), QT_TRANSLATE_NOOP("app::actions", "Advances by one step. The box next to the button sets the step size."))
         .keys({QKeySequence(Qt::Key_Period)})
-        .separated()
         .unless([&session, noViolation] { return session.stepBy() == ui::Waypoint::Violation ? noViolation() : std::nullopt; })
         .does([&session] { session.stepForward(); });
     menu.action("run.stepBack", "player-track-prev")
@@ -120,7 +119,6 @@ void declareRunActions(ui::ActionRegistry& registry, ui::Session& session, std::
     menu.action("run.toStart", "player-skip-back")
         .words(QT_TRANSLATE_NOOP("app::actions", "Go to start"), QT_TRANSLATE_NOOP("app::actions", "Moves the playhead to the start of the run."))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_Home)})
-        .separated()
         .does([&session] { session.seek(raft::Time{}); });
     menu.action("run.toEnd", "player-skip-forward")
         .words(QT_TRANSLATE_NOOP("app::actions", "Go to now"), QT_TRANSLATE_NOOP("app::actions", "Moves the playhead to the latest event and follows the run."))
@@ -129,7 +127,6 @@ void declareRunActions(ui::ActionRegistry& registry, ui::Session& session, std::
     menu.action("run.slower", "chevron-left")
         .words(QT_TRANSLATE_NOOP("app::actions", "Slower"), QT_TRANSLATE_NOOP("app::actions", "Halves the speed."))
         .keys({QKeySequence(Qt::Key_Minus)})
-        .separated()
         .does(rateBy(session, 0.5));
     menu.action("run.faster", "chevron-right")
         .words(QT_TRANSLATE_NOOP("app::actions", "Faster"), QT_TRANSLATE_NOOP("app::actions", "Doubles the speed."))

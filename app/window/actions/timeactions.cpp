@@ -30,7 +30,6 @@ void declareBranches(const ActionMenu& menu, const WindowContext& context, Branc
         .keys({QKeySequence(Qt::CTRL | Qt::Key_D)})
         .checkedIf([&] { return comparison.isOn(); })
         .unless(alone)
-        .separated()
         .does([&] { branches.toggleComparison(); });
     menu.action("time.compareRecording", "folder-open")
         .words(QT_TRANSLATE_NOOP("app::actions", "Compare with a recording…"), QT_TRANSLATE_NOOP("app::actions", "Shows a recording next to this run and finds the first decision that differs."))
@@ -47,6 +46,7 @@ void declareBranches(const ActionMenu& menu, const WindowContext& context, Branc
     menu.action("time.previousBranch", "arrow-up")
         .words(QT_TRANSLATE_NOOP("app::actions", "Previous branch"))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_Up)})
+        .separated()
         .unless(alone)
         .does([&] { branches.stepBranch(-1); });
     menu.action("time.nextBranch", "arrow-down")
@@ -65,7 +65,6 @@ void declareBookmarks(const ActionMenu& menu, ui::Session& session, BookmarkCont
         .words(QT_TRANSLATE_NOOP("app::actions", "Add bookmark"), QT_TRANSLATE_NOOP("app::actions", "Marks the position of the playhead so that you can return to it."))
         .keys({QKeySequence(Qt::Key_B)})
         .unless(needs([&session] { return session.isOpen(); }, QT_TRANSLATE_NOOP("app::actions", "There is no run yet.")))
-        .separated()
         .does([&] { bookmarks.add(); });
     menu.action("time.previousBookmark", "chevron-left")
         .words(QT_TRANSLATE_NOOP("app::actions", "Previous bookmark"))
@@ -100,7 +99,7 @@ void declareEditActions(const WindowContext& context, BranchController& branches
 
 void declareTimeActions(const WindowContext& context, BranchController& branches, BookmarkController& bookmarks)
 {
-    const ActionMenu menu(context.actions, "time", QT_TRANSLATE_NOOP("app::actions", "&Time"));
+    const ActionMenu menu(context.actions, "run/branches", QT_TRANSLATE_NOOP("app::actions", "Branches"));
     menu.action("time.fork", "git-fork")
         .words(QT_TRANSLATE_NOOP("app::actions", "Fork here"), QT_TRANSLATE_NOOP("app::actions", "Starts a new branch at the playhead and keeps the current one."))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_B)})
@@ -112,7 +111,7 @@ void declareTimeActions(const WindowContext& context, BranchController& branches
         .unless([&] { return branches.noWhatIf(); })
         .does([&] { branches.askWhatIf(); });
     declareBranches(menu, context, branches);
-    declareBookmarks(menu, context.session, bookmarks);
+    declareBookmarks({context.actions, "edit/bookmarks", QT_TRANSLATE_NOOP("app::actions", "Bookmarks")}, context.session, bookmarks);
 }
 
 } // namespace app

@@ -14,6 +14,7 @@
 #include "ui/dialogs/preferencesdialog.h"
 #include "ui/events/eventsview.h"
 #include "ui/logs/logsview.h"
+#include "ui/manual/manualwindow.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 #include "ui/why/whyview.h"
@@ -23,6 +24,8 @@
 #include <QSettings>
 #include <QToolTip>
 #include <QVBoxLayout>
+
+#include <memory>
 
 namespace app {
 
@@ -73,6 +76,17 @@ void showShortcuts(const WindowContext& context, const WindowDeeds& deeds)
     deeds.saveLayout();
 }
 
+// The window is made when it is first needed. After that it keeps its page, even while it is closed.
+void showManual(std::unique_ptr<ui::manual::ManualWindow>& manual, ui::ThemeManager& themes)
+{
+    if (!manual)
+        manual = std::make_unique<ui::manual::ManualWindow>(themes);
+    manual->setWindowState(manual->windowState() & ~Qt::WindowMinimized);
+    manual->show();
+    manual->raise();
+    manual->activateWindow();
+}
+
 // F1: the words that a tool tip would show, at once.
 void explainUnderPointer(const WindowContext& context)
 {
@@ -100,7 +114,7 @@ void askWhyItFailed(const WindowContext& context)
 {
     context.session.seekEvent(context.session.trace()->size());
     askWhy(context);
-    shownPanel<ui::WhyView>(context, "why").showLostMoment();
+    shownPanel<ui::WhyView>(context, "why").showMistake();
 }
 
 // Docks and message filters add themselves to these menus where they are made.
@@ -149,6 +163,10 @@ void declareViewActions(const WindowContext& context, Languages& languages, cons
 void declareHelpActions(const WindowContext& context, const WindowDeeds& deeds)
 {
     const ActionMenu menu(context.actions, "help", QT_TRANSLATE_NOOP("app::actions", "&Help"));
+    menu.action("help.manual", "book")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Manual"), QT_TRANSLATE_NOOP("app::actions", "Opens the guides and the reference, which are in English."))
+        .keys({QKeySequence(Qt::SHIFT | Qt::Key_F1)})
+        .does([&, manual = std::make_shared<std::unique_ptr<ui::manual::ManualWindow>>()] { showManual(*manual, context.themes); });
     menu.action("help.whatIsThis", "help")
         .words(QT_TRANSLATE_NOOP("app::actions", "What is this?"), QT_TRANSLATE_NOOP("app::actions", "Explains what is under the pointer."))
         .keys({QKeySequence(Qt::Key_F1)})

@@ -282,12 +282,12 @@ void BranchController::showBranchMenu(BranchId id, QPoint global)
     const bool isShown = id == m_keeper.branches().current();
     auto* menu = new QMenu(&m_context.window);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    QAction* show = menu->addAction(tr("Show this branch"), this, [this, id] { goToBranch(id); });
-    show->setEnabled(!isShown);
-    QAction* compare = menu->addAction(tr("Compare with current branch"), this,
-                                       [this, id] { m_comparison.compareWith(id); });
-    compare->setEnabled(!isShown);
-    menu->addSeparator();
+    if (!isShown) {
+        menu->addAction(tr("Show this branch"), this, [this, id] { goToBranch(id); });
+        menu->addAction(tr("Compare with current branch"), this,
+                        [this, id] { m_comparison.compareWith(id); });
+        menu->addSeparator();
+    }
     menu->addAction(tr("Rename…"), this, [this, id] { renameBranch(id); });
     menu->addAction(tr("Delete…"), this, [this, id] { removeBranch(id); });
     menu->popup(global);
@@ -330,9 +330,27 @@ void BranchController::askWhatIf()
         runBeside({lab->options(), lab->schedule()}, difference, until);
         return;
     }
-    // No Lab's run, or none from its beginning: first one that is, by the same commands.
-    const auto plan = std::make_shared<RunPlan>();
     const auto trace = m_session.trace();
+    const auto showInLab = [this](Forked forked) {
+        m_keeper.showBranch(m_keeper.addBeside(std::move(forked.lab), std::move(forked.history),
+                                               m_session.rate(), tr("In the Lab")));
+    };
+    if (const auto* rule = std::get_if<ui::whatif::Rule>(&difference)) {
+        const std::uint64_t n = m_session.state().n;
+        const Forker::Make changed = withRule(trace, *rule, n, until);
+        if (m_session.hasCluster())
+            return compareWithChanged(changed, difference, {});
+        // A recording is rebuilt as it was, so that commands can reach both sides.
+        const auto rebuild = [trace, n, until](const Forker::Progress& progress) {
+            return cluster::runChanged(*trace, {.fork = n, .last = n}, {until, monitors(), progress});
+        };
+        return make(rebuild, Deed::RunAgain, [this, showInLab, changed, difference](Forked forked) {
+            showInLab(std::move(forked));
+            compareWithChanged(changed, difference, {});
+        });
+    }
+    // Other timers change a run from its beginning, so both sides are repeated in the Lab, by the same commands.
+    const auto plan = std::make_shared<RunPlan>();
     const auto repeat =
         [plan, trace,
          until](const Forker::Progress& progress) -> raft::Result<std::unique_ptr<raft::cluster::Lab>> {
@@ -342,27 +360,33 @@ void BranchController::askWhatIf()
         *plan = std::move(*found);
         return madeOf(*plan, until)(progress);
     };
-    make(repeat, Deed::RunAgain, [this, plan, difference, until](Forked forked) {
-        m_keeper.showBranch(m_keeper.addBeside(std::move(forked.lab), std::move(forked.history),
-                                               m_session.rate(), tr("In the Lab")));
-        runBeside(*plan, difference, until);
+    make(repeat, Deed::RunAgain, [this, showInLab, plan, difference, until](Forked forked) {
+        showInLab(std::move(forked));
+        runBeside(
+            *plan, difference, until,
+            {tr("Both sides repeat your commands in the Lab, where other nodes may win the elections.")});
     });
 }
 
-void BranchController::runBeside(const RunPlan& plan, const ui::WhatIf& difference, raft::Time until)
+void BranchController::runBeside(const RunPlan& plan, const ui::WhatIf& difference, raft::Time until,
+                                 QStringList remarks)
 {
     const RunPlan other = differing(plan, difference, until);
-    make(madeOf(other, until), Deed::RunAgain,
-         [this, difference, ofPackets = other.ofPackets](Forked forked) {
-             const QString name = ui::nameOf(difference);
-             m_comparison.compareWith(m_keeper.addBeside(std::move(forked.lab), std::move(forked.history),
-                                                         m_session.rate(), name));
-             QStringList words{tr("The run on the right has one change (%1).", "a difference").arg(name)};
-             if (ofPackets > 0)
-                 words << tr("Your commands on individual packets are skipped, because that run has "
-                             "different packets.");
-             m_context.say(words.join(QLatin1Char(' ')));
-         });
+    if (other.ofPackets > 0)
+        remarks << tr(
+            "Your commands on individual packets are skipped, because that run has different packets.");
+    compareWithChanged(madeOf(other, until), difference, remarks);
+}
+
+void BranchController::compareWithChanged(const Forker::Make& run, const ui::WhatIf& difference,
+                                          const QStringList& remarks)
+{
+    make(run, Deed::RunAgain, [this, name = ui::nameOf(difference), remarks](Forked forked) {
+        m_comparison.compareWith(
+            m_keeper.addBeside(std::move(forked.lab), std::move(forked.history), m_session.rate(), name));
+        const QStringList change{tr("The run on the right has one change (%1).", "a difference").arg(name)};
+        m_context.say((change + remarks).join(QLatin1Char(' ')));
+    });
 }
 
 void BranchController::showExperiment(const ui::why::Experiment& experiment)
@@ -400,8 +424,10 @@ void BranchController::showExperiment(const ui::why::Experiment& experiment)
           name = QString(experiment.words.capitalized())](Forked forked) {
              Q_EMIT demonstrationBegins();
              m_visit = visit;
-             m_visit->experiment =
-                 m_keeper.addBeside(std::move(forked.lab), std::move(forked.history), m_session.rate(), name);
+             m_keeper.withoutEdits([&] { // The user only looks at this branch, and it goes again.
+                 m_visit->experiment = m_keeper.addBeside(std::move(forked.lab), std::move(forked.history),
+                                                          m_session.rate(), name);
+             });
              m_visit->lab = m_keeper.labOf(m_visit->experiment);
              m_visit->event = event;
              if (event != 0 && contrast->at == visit.playhead)
@@ -429,7 +455,7 @@ void BranchController::endVisit()
         m_session.follow();
     else
         m_session.seek(visit->playhead);
-    m_keeper.removeBranch(visit->experiment);
+    m_keeper.withoutEdits([&] { m_keeper.removeBranch(visit->experiment); });
     if (visit->wasRunning)
         m_session.play();
     else

@@ -72,7 +72,10 @@ private:
     [[nodiscard]] std::uint64_t movedAt() const;
     void askAboutThePast(const std::vector<raft::cluster::Command>& commands);
     [[nodiscard]] BranchId usualPartner() const;
-    void runBeside(const RunPlan& plan, const ui::WhatIf& difference, raft::Time until);
+    void runBeside(const RunPlan& plan, const ui::WhatIf& difference, raft::Time until,
+                   QStringList remarks = {});
+    void compareWithChanged(const Forker::Make& run, const ui::WhatIf& difference,
+                            const QStringList& remarks);
 
     const WindowContext& m_context;
     ui::Session& m_session;

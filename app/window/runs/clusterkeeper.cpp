@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/runs/clusterkeeper.h"
 
-#include "raftcore/node/keyvaluemachine.h"
+#include "app/window/saving/resumedrun.h"
+#include "raftcore/cluster/clock.h"
 #include "ui/session/session.h"
 
 #include <QDir>
+#include <QScopedValueRollback>
 
 #include <algorithm>
 
@@ -25,6 +27,15 @@ ClusterKeeper::ClusterKeeper(ui::Session& session, QObject* parent) : QObject(pa
     connect(&m_session, &ui::Session::readingFinished, this, [this](const QString& remark) {
         if (!remark.isEmpty())
             Q_EMIT m_session.commandRefused(remark);
+    });
+    connect(&m_session, &ui::Session::submitted, this, [this](const std::vector<raft::cluster::Command>& commands) {
+        if (!std::ranges::all_of(commands, raft::cluster::isOfTheClock))
+            noteEdit();
+    });
+    connect(&m_session.bookmarks(), &ui::Bookmarks::changed, this, [this] {
+        const raft::trace::TraceStore* shown = m_session.trace().get();
+        if (std::exchange(m_markedTrace, shown) == shown && shown) // Otherwise they are another branch's.
+            countEdit(); // An attempt at an exercise is kept without its bookmarks.
     });
 }
 
@@ -66,7 +77,9 @@ void ClusterKeeper::close()
     m_courses.clear(); // the nodes stop; the traces get their last events
     m_branches.clear();
     m_undone.clear();
-    m_throwawayUntil = 0;
+    m_savedEdits = ++m_edits;
+    Q_EMIT closed();
+    Q_EMIT editsChanged();
     stopRecording();
 }
 
@@ -167,64 +180,93 @@ std::shared_ptr<LiveCluster> ClusterKeeper::liveCluster() const
     return course == m_courses.end() ? nullptr : course->second.live;
 }
 
-namespace {
+// ------------------------------------------------------------ unsaved work
 
-// The no-ops of new leaders are nobody's work, and a question that went through the log changes nothing.
-bool isWork(const raft::Entry& entry)
+void ClusterKeeper::noteEdit()
 {
-    return entry.type == raft::EntryType::Command && !raft::KeyValueMachine().isQuestion(entry.data);
+    if (!m_ignoresEdits || !m_ignoresEdits())
+        countEdit();
 }
 
-bool holdsWork(const raft::trace::NodeState& node)
+void ClusterKeeper::countEdit()
 {
-    if (!node.keyValues->empty() || (node.snapshot && !node.up)) // the state machine of a node that is down is not known
-        return true;
-    for (raft::Index index = node.log.firstIndex(); index <= node.log.lastIndex(); index = index.next()) {
-        if (isWork(*node.log.at(index)))
-            return true;
-    }
-    return false;
+    ++m_edits;
+    Q_EMIT editsChanged();
 }
 
-// Up to this state of the trace or after it: the person may be looking back.
-bool holdsWork(const raft::trace::TraceStore& trace, const raft::trace::ClusterState& state)
+void ClusterKeeper::withoutEdits(const std::function<void()>& change)
 {
-    bool found = std::any_of(state.nodes.begin(), state.nodes.end(), [](const raft::trace::NodeState& node) { return holdsWork(node); });
-    if (!found) {
-        trace.forEach(state.n + 1, trace.size(), [&found](const raft::trace::Event& event) {
-            const auto* appended = std::get_if<raft::EntryAppended>(&event.body);
-            found = appended && isWork(*appended->entry);
-            return !found;
-        });
-    }
-    return found;
+    const QScopedValueRollback<std::function<bool()>> ignoring(m_ignoresEdits, [] { return true; });
+    change();
 }
 
-} // namespace
-
-void ClusterKeeper::endThrowaway()
+bool ClusterKeeper::markSaved(std::uint64_t edits)
 {
-    if (const auto course = liveCourse(); course != m_courses.end())
-        m_throwawayUntil = std::min(m_throwawayUntil, course->second.live->trace()->size());
-}
-
-bool ClusterKeeper::wouldLoseSomething() const
-{
-    const auto course = liveCourse();
-    if (course == m_courses.end() || !course->second.live->isTemporary())
+    if (edits < m_savedEdits)
         return false;
-    if (const raft::trace::TraceStore& trace = *course->second.live->trace(); m_throwawayUntil != 0) {
-        bool isAsked = false;
-        trace.forEach(std::min(m_throwawayUntil, trace.size()) + 1, trace.size(), [&isAsked](const raft::trace::Event& event) {
-            return !(isAsked = std::holds_alternative<raft::trace::Requested>(event.body));
-        });
-        if (!isAsked)
-            return false;
+    m_savedEdits = edits;
+    Q_EMIT editsChanged();
+    return true;
+}
+
+SavedRun ClusterKeeper::snapshot(BranchId compared) const
+{
+    std::map<BranchId, std::size_t> places;
+    SavedRun run;
+    ui::Bookmarks& bookmarks = m_session.bookmarks();
+    const QSignalBlocker unnoticed(bookmarks); // They list one branch at a time.
+    for (const ui::branches::Branch& branch : m_branches.all()) {
+        const Course& course = m_courses.at(branch.id);
+        SavedBranch& saved = run.branches.emplace_back();
+        places[branch.id] = run.branches.size();
+        saved.name = branch.name;
+        saved.number = branch.number;
+        saved.parent = places[branch.parent];
+        saved.forkEvent = branch.forkEvent;
+        saved.forkAt = branch.forkAt;
+        bookmarks.open(branch.trace);
+        for (const ui::Bookmark& each : bookmarks.list())
+            saved.bookmarks.push_back({each.event, each.at, each.name});
+        saved.continues = (course.live || course.lab) && !course.isOutside();
+        if (saved.continues && course.lab) {
+            auto schedule = course.lab->schedule(); // This waits until the Lab has taken every command.
+            if (!course.lab->isRebuilt()) {
+                saved.setup = course.lab->options();
+                saved.setup->schedule = std::move(schedule);
+            }
+        }
+        if (saved.continues)
+            saved.now = (course.lab ? course.lab->clock() : course.live->clock()).now;
+        saved.trace = branch.trace;
+        saved.events = branch.trace->loading().isDone ? branch.trace->size() : ~std::uint64_t{0};
     }
-    const bool isShown = course->first == m_branches.current();
-    if (!isShown && !course->second.history)
-        return true; // it is looked at elsewhere
-    return holdsWork(*course->second.live->trace(), isShown ? m_session.state() : course->second.history->current());
+    bookmarks.open(m_session.trace());
+    run.shown = places[m_branches.current()];
+    run.compared = places[compared];
+    return run;
+}
+
+ClusterKeeper::BranchId ClusterKeeper::show(ResumedRun run)
+{
+    close();
+    const LabCluster::Pace pace{std::clamp(run.saved.rate, raft::cluster::PacedClock::slowest, LabCluster::fastest), true, {}};
+    std::vector<BranchId> ids{0}; // by place
+    for (std::size_t i = 0; i < run.branches.size(); ++i) {
+        const SavedBranch& saved = run.saved.branches[i];
+        Course course{nullptr, nullptr, std::move(run.branches[i].history)};
+        if (run.branches[i].lab)
+            course.lab = LabCluster::adopt(std::move(run.branches[i].lab), pace);
+        const auto trace = course.lab ? course.lab->trace() : saved.trace;
+        ids.push_back(m_branches.restore({0, saved.name, ids[saved.parent], saved.forkEvent, saved.forkAt, trace, saved.number}));
+        m_courses[ids.back()] = std::move(course);
+        m_session.bookmarks().open(trace);
+        for (const SavedBookmark& each : saved.bookmarks)
+            m_session.bookmarks().add(each.event, each.at, each.name);
+    }
+    if (const auto shown = labOf(ids[run.saved.shown]))
+        m_labOptions = shown->options();
+    openBranch(ids[run.saved.shown]);
+    return ids[run.saved.compared];
 }
 
 // ------------------------------------------------------------ branches
@@ -278,6 +320,7 @@ void ClusterKeeper::showBranch(BranchId id)
 void ClusterKeeper::renameBranch(BranchId id, const QString& name)
 {
     m_branches.rename(id, name);
+    noteEdit();
     Q_EMIT branchesChanged();
 }
 
@@ -293,6 +336,7 @@ void ClusterKeeper::removeBranch(BranchId id)
     m_branches.remove(id);
     m_courses.erase(id);
     std::erase(m_undone, id);
+    noteEdit();
     if (isShown)
         openBranch(m_branches.current());
     else
@@ -320,6 +364,7 @@ ClusterKeeper::BranchId ClusterKeeper::addFork(BranchId parent, std::unique_ptr<
     m_session.bookmarks().inherit(past, cluster->trace(), lastCommon);
     const BranchId id = m_branches.add(parent, lastCommon, forkAt, cluster->trace());
     m_courses[id] = Course{nullptr, cluster, std::move(history)};
+    noteEdit();
     return id;
 }
 
@@ -336,6 +381,7 @@ ClusterKeeper::BranchId ClusterKeeper::addBeside(std::unique_ptr<raft::cluster::
                                                  const QString& name)
 {
     std::shared_ptr<LabCluster> cluster = LabCluster::adopt(std::move(lab), {rate, true, {}});
+    noteEdit();
     return add({nullptr, cluster, std::move(history)}, cluster->trace(), name);
 }
 

@@ -23,6 +23,9 @@ namespace app {
 
 using raft::scenario::monitors;
 
+struct ResumedRun;
+struct SavedRun;
+
 // Keeps the cluster that the window shows, and the other branches of its run: starts and closes them, opens recordings,
 // records, saves. A branch that is not shown waits. GUI thread.
 class ClusterKeeper : public QObject {
@@ -60,12 +63,17 @@ public:
     std::shared_ptr<raft::cluster::LabCluster> lab() const; // of the branch shown; null where it is none
     // The live one, also where it waits as another branch; null where there is none.
     std::shared_ptr<raft::cluster::LiveCluster> liveCluster() const;
-    // The disks of a temporary cluster hold what a client appended, and go with it.
-    bool wouldLoseSomething() const;
-    // What the tour has the user append to its live cluster is not worth saving.
-    void beginThrowaway() { m_throwawayUntil = ~std::uint64_t{0}; }
-    void endThrowaway();
     void close(); // the cluster and all branches
+
+    // Unsaved work. An edit is a command other than those of the clock, or a change to the branches or bookmarks.
+    bool wouldLoseSomething() const { return m_edits != m_savedEdits; }
+    std::uint64_t edits() const { return m_edits; }
+    bool markSaved(std::uint64_t edits); // as edits() was when saving began; false if that was in another run
+    void noteEdit();
+    void withoutEdits(const std::function<void()>& change); // for a change that is not the user's
+    void ignoreEditsWhile(std::function<bool()> areKeptElsewhere) { m_ignoresEdits = std::move(areKeptElsewhere); }
+    SavedRun snapshot(BranchId compared) const; // without the playhead
+    BranchId show(ResumedRun run);              // paused; returns the branch that was compared, if any
 
     // Branches.
     const ui::branches::BranchTree& branches() const { return m_branches; }
@@ -103,9 +111,12 @@ Q_SIGNALS:
     void changed(); // another cluster, or recording began or ended
     void branchesChanged(); // which there are, their names, or which is shown
     void leaving(); // another branch, or another cluster, will be shown: what was lent is wanted back
+    void closed(); // the run and all its branches are gone
+    void editsChanged(); // by an edit, by saving, or because the run was closed
     void recordingEnded(const QString& path, const QString& problem); // none: the file is complete
 
 private:
+    void countEdit();
     struct Course { // what a branch is shown from; a recording has neither cluster
         std::shared_ptr<raft::cluster::LiveCluster> live;
         std::shared_ptr<raft::cluster::LabCluster> lab;
@@ -125,7 +136,10 @@ private:
 
     ui::Session& m_session;
     raft::cluster::LiveOptions m_options;
-    std::uint64_t m_throwawayUntil = 0; // an event of the live cluster
+    // The count goes on from run to run, so that a save that ends late cannot be taken for one of the next run.
+    std::uint64_t m_edits = 0, m_savedEdits = 0;
+    std::function<bool()> m_ignoresEdits;
+    const raft::trace::TraceStore* m_markedTrace = nullptr; // whose bookmarks the session listed last; only compared
     raft::cluster::LabOptions m_labOptions;
     ui::branches::BranchTree m_branches;
     std::map<BranchId, Course> m_courses;

@@ -4,6 +4,7 @@
 #include "app/window/statusline.h"
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/text.h"
+#include "ui/actions/actionregistry.h"
 #include "ui/branches/statedifference.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/theme/icons.h"
@@ -46,8 +47,9 @@ QString sentence(const raft::trace::TraceStore& store, std::uint64_t n, raft::Ti
 Comparison::Comparison(ui::Session& session, ui::ThemeManager& themes, ui::ActionRegistry& actions, ClusterKeeper& keeper, QWidget* parent)
     : QWidget(parent), m_session(session), m_themes(themes), m_keeper(keeper), m_half(new QWidget(parent)),
       m_picture(new ui::ClusterView(m_second, themes, actions, m_half)), m_name(new QLabel(this)), m_otherName(new QLabel(this)),
-      m_words(new ElidedLabel(this)), m_caption(new QLabel(this)), m_go(new QToolButton(this)), m_swap(new QToolButton(this)), m_close(new QToolButton(this)),
-      m_both(new QCheckBox(this)), m_commands(new QListWidget(this))
+      m_words(new ElidedLabel(this)), m_caption(new QLabel(this)), m_go(new QToolButton(this)), m_outcomes(new QToolButton(this)), m_swap(new QToolButton(this)), m_close(new QToolButton(this)),
+      m_both(new QCheckBox(this)), m_commands(new QListWidget(this)),
+      m_status{new RunStatus(session, themes, this), new RunStatus(m_second, themes, this)}
 {
     auto* half = new QHBoxLayout(m_half);
     half->setContentsMargins(0, 0, 0, 0);
@@ -64,7 +66,7 @@ Comparison::Comparison(ui::Session& session, ui::ThemeManager& themes, ui::Actio
 
     ui::setKind(m_name, "labbadge");
     ui::setKind(m_otherName, "badge");
-    for (QToolButton* button : {m_go, m_swap, m_close})
+    for (QToolButton* button : {m_go, m_outcomes, m_swap, m_close})
         ui::setKind(button, "quiet");
     m_words->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_words->setLines(2); // what happens here and there is worth reading to its end
@@ -75,23 +77,32 @@ Comparison::Comparison(ui::Session& session, ui::ThemeManager& themes, ui::Actio
     m_caption->setWordWrap(true);
     m_caption->setAlignment(Qt::AlignCenter);
     ui::setKind(m_caption, "heading");
-    auto* names = new QHBoxLayout;
-    names->setSpacing(8);
-    names->addWidget(m_name);
-    names->addStretch(1);
-    names->addWidget(m_swap);
-    names->addWidget(m_go);
-    names->addStretch(1);
-    names->addWidget(m_otherName);
-    names->addWidget(m_close);
+    auto* top = new QHBoxLayout;
+    top->setContentsMargins(10, 0, 6, 0);
+    top->setSpacing(4);
+    top->addWidget(m_words, 1);
+    top->addWidget(m_caption, 1);
+    for (QWidget* control : std::initializer_list<QWidget*>{m_go, m_outcomes, m_both, m_swap, m_close})
+        top->addWidget(control);
+    auto* sides = new QHBoxLayout;
+    sides->setSpacing(0);
+    for (const auto& [name, status] : {std::pair(m_name, m_status[0]), std::pair(m_otherName, m_status[1])}) {
+        auto* side = new QWidget(this);
+        side->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // as wide as the picture below it
+        auto* row = new QHBoxLayout(side);
+        row->setContentsMargins(10, 0, 10, 0);
+        name->setTextFormat(Qt::PlainText);
+        row->addWidget(name);
+        row->addStretch(1);
+        row->addWidget(status);
+        sides->addWidget(side, 1);
+    }
     auto* bar = new QVBoxLayout(this);
-    bar->setContentsMargins(10, 4, 6, 4);
-    bar->setSpacing(2);
-    bar->addLayout(names);
-    bar->addWidget(m_words);
-    bar->addWidget(m_caption);
+    bar->setContentsMargins(0, 3, 0, 3);
+    bar->setSpacing(3);
+    bar->addLayout(top);
     bar->addWidget(m_commands);
-    bar->addWidget(m_both);
+    bar->addLayout(sides);
     ui::setKind(m_commands, "bare");
     m_commands->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_commands->setStyleSheet(QStringLiteral("QListView::item { padding: 1px 2px; min-height: 0; }"));
@@ -103,6 +114,12 @@ Comparison::Comparison(ui::Session& session, ui::ThemeManager& themes, ui::Actio
     m_half->hide();
 
     connect(m_go, &QToolButton::clicked, this, &Comparison::goToDifference);
+    connect(m_outcomes, &QToolButton::clicked, this, [&actions] { actions.trigger(QStringLiteral("view.dock.outcomes")); });
+    connect(m_status[0], &RunStatus::whyWanted, this, &Comparison::whyWanted);
+    connect(m_status[1], &RunStatus::whyWanted, this, [this](RunStatus::Topic topic) { // Why explains the left side.
+        m_keeper.showBranch(m_other);
+        Q_EMIT whyWanted(topic);
+    });
     connect(m_swap, &QToolButton::clicked, this, [this] { m_keeper.showBranch(m_other); });
     connect(m_close, &QToolButton::clicked, this, &Comparison::end);
     connect(&m_session, &ui::Session::frameChanged, this, &Comparison::keepPace);
@@ -127,6 +144,8 @@ void Comparison::retranslate()
 {
     m_go->setText(tr("Go to difference"));
     m_go->setToolTip(tr("Moves the playhead to the first event that differs."));
+    m_outcomes->setText(tr("Outcomes"));
+    m_outcomes->setToolTip(tr("Compares the figures of both runs up to the playhead."));
     m_commands->setAccessibleName(tr("Commands that acted differently"));
     m_both->setText(tr("Commands reach both sides"));
     m_swap->setIcon(ui::themedIcon(QStringLiteral("arrows-left-right"), m_themes));
@@ -135,6 +154,15 @@ void Comparison::retranslate()
     m_close->setIcon(ui::themedIcon(QStringLiteral("x"), m_themes));
     m_close->setToolTip(tr("Stop comparing"));
     m_close->setAccessibleName(m_close->toolTip());
+    tell();
+}
+
+void Comparison::resizeEvent(QResizeEvent* event)
+{
+    QWidget::resizeEvent(event);
+    const double side = width() / 2.0 / m_themes.theme().scale();
+    for (RunStatus* status : m_status)
+        status->fold(side >= 600 ? 0 : side >= 420 ? 2 : RunStatus::mostFolded);
     tell();
 }
 
@@ -167,6 +195,7 @@ void Comparison::compareWith(BranchId other)
 void Comparison::demonstrate(BranchId other, const QString& sentence)
 {
     m_sentence = sentence;
+    m_sentenceAt = m_session.playhead();
     giveBack();
     begin(other);
 }
@@ -191,10 +220,9 @@ void Comparison::begin(BranchId other)
     m_decision.open(common > 0 ? nullptr : m_session.trace(), m_second.trace());
     m_told = false;
     m_both->setVisible(m_session.hasCluster() && !isDemonstration());
-    for (QWidget* detail : std::initializer_list<QWidget*>{m_words, m_go, m_swap})
+    for (QWidget* detail : {m_go, m_outcomes, m_swap})
         detail->setVisible(!isDemonstration());
     m_caption->setText(m_sentence);
-    m_caption->setVisible(isDemonstration());
     show();
     m_half->show();
     keepPace();
@@ -357,9 +385,14 @@ QString Comparison::differenceWords() const
     }
     if (!found)
         return tr("No difference so far.");
+    // A later event is worth naming only if it is the same decision, which one side has made late.
+    raft::trace::Event here, there;
+    const bool areUnlike = m_session.trace()->read(found->left, here) && m_second.trace()->read(found->right, there)
+        && here.body.index() != there.body.index();
+    const std::uint64_t left = areUnlike && here.t > found->at ? 0 : found->left;
+    const std::uint64_t right = areUnlike && there.t > found->at ? 0 : found->right;
     return tr("The runs diverge at %1. Left: %2. Right: %3.", "instant, what happens in one branch, in the other")
-        .arg(ui::text::clock(found->at), sentence(*m_session.trace(), found->left, found->at),
-             sentence(*m_second.trace(), found->right, found->at));
+        .arg(ui::text::clock(found->at), sentence(*m_session.trace(), left, found->at), sentence(*m_second.trace(), right, found->at));
 }
 
 void Comparison::tell()
@@ -367,10 +400,11 @@ void Comparison::tell()
     if (!m_other || !m_second.isOpen())
         return;
     const ui::branches::BranchTree& tree = m_keeper.branches();
-    if (const auto* branch = tree.find(m_current))
-        m_name->setText(fontMetrics().elidedText(branch->name, Qt::ElideMiddle, window()->width() / 6));
-    if (const auto* branch = tree.find(m_other))
-        m_otherName->setText(fontMetrics().elidedText(branch->name, Qt::ElideMiddle, window()->width() / 6));
+    const int room = width() / 2 - m_status[0]->sizeHint().width() - static_cast<int>(m_themes.theme().scaled(70));
+    for (const auto& [label, id] : {std::pair(m_name, m_current), std::pair(m_otherName, m_other)}) {
+        if (const auto* branch = tree.find(id))
+            label->setText(label->fontMetrics().elidedText(branch->name, Qt::ElideMiddle, room));
+    }
     const auto found = parting();
     const bool isParted = found && m_session.playhead() > found->at;
     const std::vector<raft::NodeId> nodes = ui::branches::differingNodes(m_session.state(), m_second.state());
@@ -382,6 +416,9 @@ void Comparison::tell()
     if (found || nodes.empty()) // else the first difference is not certain yet: one run may still do what the other has done
         words << differenceWords();
     m_words->setWords(words.join(QLatin1Char(' ')));
+    const bool isSentenceTrue = isDemonstration() && m_session.playhead() == m_sentenceAt;
+    m_words->setVisible(!isSentenceTrue);
+    m_caption->setVisible(isSentenceTrue);
     m_go->setEnabled(hasDifference());
     listCommands();
 }

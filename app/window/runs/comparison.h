@@ -5,11 +5,13 @@
 #include <QTimer>
 
 #include "app/window/runs/clusterkeeper.h"
+#include "app/window/runstatus.h"
 #include "ui/branches/commanddifference.h"
 #include "ui/branches/firstdecision.h"
 #include "ui/branches/firstdifference.h"
 #include "ui/session/session.h"
 
+#include <array>
 #include <memory>
 #include <optional>
 
@@ -29,7 +31,7 @@ namespace app {
 class ElidedLabel;
 
 // Two branches side by side: the one that is shown, and beside it another one at the same instant. The bar tells where
-// they part and which nodes differ now; otherHalf() is the second picture. A Lab on the right
+// they part, which nodes differ now and how each run stands; otherHalf() is the second picture. A Lab on the right
 // runs as far as the left side has come, and Lockstep passes commands to it. GUI thread.
 class Comparison : public QWidget {
     Q_OBJECT
@@ -43,6 +45,7 @@ public:
     QWidget* otherHalf() const { return m_half; }
     ui::ClusterView* otherPicture() const { return m_picture; }
     const ui::Session& otherSession() const { return m_second; } // open while two branches are compared
+    ui::Session& otherSession() { return m_second; }
     bool sharesCommands() const;
     void setPicture(const ui::ClusterView* picture); // of the branch shown: the other one stands and looks as it does
     void compareWith(BranchId other);
@@ -59,8 +62,10 @@ public:
 Q_SIGNALS:
     void begun(); // not for a demonstration
     void changed(); // begun, ended, or the difference was found
+    void whyWanted(app::RunStatus::Topic topic); // about the run on the left
 
 protected:
+    void resizeEvent(QResizeEvent* event) override;
     void changeEvent(QEvent* event) override;
 
 private:
@@ -88,11 +93,14 @@ private:
     ElidedLabel* m_words;
     QLabel* m_caption; // of a demonstration, instead of m_words
     QString m_sentence;
+    raft::Time m_sentenceAt{}; // the instant that it describes
     QToolButton* m_go;
+    QToolButton* m_outcomes;
     QToolButton* m_swap;
     QToolButton* m_close;
     QCheckBox* m_both;
     QListWidget* m_commands; // those that acted differently
+    std::array<RunStatus*, 2> m_status;
     std::vector<ui::branches::CommandDifference> m_listed;
     RecordingJudge m_judge;
     ui::branches::FirstDifference m_difference; // of two with a beginning in common: the first event

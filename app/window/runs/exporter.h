@@ -22,6 +22,8 @@ struct Motif;
 
 namespace app {
 
+class LessonController;
+
 // Takes what the window shows out of it: pictures of its views, and the run as a film, a web page or sentences.
 class Exporter : public QObject {
     Q_OBJECT
@@ -37,6 +39,7 @@ public:
     Exporter(ui::Session& session, ui::ThemeManager& themes, QWidget* window);
     ~Exporter() override;
     void setViews(const Views& views) { m_views = views; }
+    void setLessons(const LessonController* lessons) { m_lessons = lessons; }
 
     bool isBusy() const { return m_film != nullptr || m_work.isBusy(); } // with a film, a transcript or a page
     void exportPicture(const QString& motif = {}); // "space-time": proposed in the dialog
@@ -52,7 +55,7 @@ Q_SIGNALS:
 private:
     std::vector<ui::exports::Motif> motifs() const;
     bool mayBegin(); // tells the person when not
-    void film(const ui::exports::FilmOptions& options, const QString& path);
+    void film(std::shared_ptr<const raft::trace::TraceStore> run, const ui::exports::FilmOptions& options, const QString& path);
     void endFilm();
     QString askPath(const QString& title, const QString& name, const QString& filter, const QString& ending) const;
 
@@ -60,6 +63,7 @@ private:
     ui::ThemeManager& m_themes;
     QWidget* m_window;
     Views m_views;
+    const LessonController* m_lessons = nullptr;
     BackgroundWork m_work;
     std::unique_ptr<ui::exports::Film> m_film; // being made
     QPointer<QProgressDialog> m_filmProgress;

@@ -2,6 +2,8 @@
 // The run as a film.
 #include "app/window/runs/exporter.h"
 
+#include "app/window/scenarios/lessoncontroller.h"
+#include "app/window/scenarios/lessonfilm.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/export/ffmpegsink.h"
 #include "ui/export/filmdialog.h"
@@ -53,7 +55,9 @@ void Exporter::exportFilm()
     if (!mayBegin())
         return;
     QSettings settings;
-    ui::exports::FilmDialog dialog(m_session.liveEdge(), m_session.playhead(), m_session.rate(), ui::exports::FfmpegSink::findProgram(), m_themes, m_window);
+    const Footage footage = m_lessons ? m_lessons->footage() : Footage{m_session.trace(), m_session.liveEdge()};
+    ui::exports::FilmDialog dialog(footage.end, m_session.playhead(), m_session.rate(), ui::exports::FfmpegSink::findProgram(), m_themes, m_window);
+    dialog.setScript(footage.script);
     dialog.chooseFormat(static_cast<FilmOptions::Format>(std::clamp(settings.value(settingFilm).toInt(), 0, 2)));
     if (dialog.exec() != QDialog::Accepted)
         return;
@@ -66,16 +70,16 @@ void Exporter::exportFilm()
                            : options.format == FilmOptions::Format::Mp4 ? QStringLiteral("mp4")
                                                                         : QStringLiteral("webm");
     if (const QString path = askPath(tr("Export video"), QStringLiteral("video"), filter, ending); !path.isEmpty())
-        film(options, path);
+        film(footage.run, options, path);
 }
 
 // Type grows with the frame, so that it can be read in a small film and is not lost in a large one.
-void Exporter::film(const FilmOptions& options, const QString& path)
+void Exporter::film(std::shared_ptr<const raft::trace::TraceStore> run, const FilmOptions& options, const QString& path)
 {
     const double scale = std::clamp(options.size.height() / designHeight, 0.8, 2.0) * m_themes.theme().scale();
     const ui::Theme theme(options.isLight ? ui::ThemeKind::Light : m_themes.theme().kind(), scale);
-    const auto scene = std::make_shared<ui::exports::FilmScene>(m_session.trace(), m_views.cluster->lookAt(options.size, theme), theme, options);
-    m_film = std::make_unique<ui::exports::Film>(options, [scene](raft::Time time) { return scene->at(time); }, sinkFor(options.format));
+    const auto scene = std::make_shared<ui::exports::FilmScene>(std::move(run), m_views.cluster->lookAt(options.size, theme), theme, options);
+    m_film = std::make_unique<ui::exports::Film>(options, [scene](const ui::exports::Shot& shot) { return scene->at(shot); }, sinkFor(options.format));
     delete m_filmProgress;
     m_filmProgress = new QProgressDialog(tr("Rendering the video…"), tr("Cancel"), 0, wholeFilm, m_window);
     m_filmProgress->setWindowTitle(tr("Export video"));

@@ -4,6 +4,8 @@
 #include "app/window/actions/actions.h"
 #include "app/window/complaint.h"
 #include "app/window/runs/branchcontroller.h"
+#include "app/window/saving/recentfiles.h"
+#include "app/window/saving/runfile.h"
 #include "app/window/scenarios/lessoncontroller.h"
 #include "raftcore/analysis/index/runindex.h"
 #include "raftcore/analysis/why/programruns.h"
@@ -31,7 +33,9 @@ bool looksLikeRecording(const QFileInfo& file)
 {
     if (file.isDir())
         return false;
-    if (!file.isFile() || QDir::match(recordingNames, file.fileName())) // A pipe can be read only once.
+    // A pipe can be read only once.
+    if (!file.isFile()
+        || QDir::match(recordingNames + QStringList(QStringLiteral("*.raftrun")), file.fileName()))
         return true;
     using raft::files::LineReader;
     const auto reader = LineReader::open(file.filePath().toStdString());
@@ -46,10 +50,12 @@ bool looksLikeRecording(const QFileInfo& file)
 
 } // namespace
 
-FileOpener::FileOpener(const WindowContext& context, LessonController& lessons, BranchController& branches)
+FileOpener::FileOpener(const WindowContext& context, LessonController& lessons, BranchController& branches,
+                       RunFile& runFile)
     : m_context(context)
     , m_lessons(lessons)
     , m_branches(branches)
+    , m_runFile(runFile)
     , m_recordings(&context.window)
     , m_logs(&context.window)
 {
@@ -92,9 +98,10 @@ bool FileOpener::eventFilter(QObject* /*watched*/, QEvent* event)
 
 void FileOpener::choose()
 {
-    open(QFileDialog::getOpenFileNames(&m_context.window, tr("Open"), {},
-                                       tr("All files (*);;Recordings (*.raftlog *.raftlog.gz);;Logs (*.log "
-                                          "*.txt *.out);;Lessons, exercises and submissions (*.json)")));
+    open(QFileDialog::getOpenFileNames(
+        &m_context.window, tr("Open"), {},
+        tr("All files (*);;Saved runs (*.raftrun);;Recordings (*.raftlog *.raftlog.gz);;Logs (*.log "
+           "*.txt *.out);;Lessons, exercises and submissions (*.json)")));
 }
 
 void FileOpener::chooseAnotherRun()
@@ -121,8 +128,10 @@ void FileOpener::open(const QStringList& paths)
     QStringList recordings, lessons, logs;
     for (const QString& path : paths) {
         const QFileInfo file(path);
-        if (!file.exists() && path != u"-")
+        if (!file.exists() && path != u"-") {
+            recentfiles::remove(path);
             return refuse(tr("%1 does not exist.").arg(path));
+        }
         if (raft::storage::ClusterDirectory::holdsCluster(path))
             return refuse(tr("%1 holds a saved cluster. To start it, enter it under “Store disks in” in New "
                              "cluster, or use --data.")
@@ -140,6 +149,8 @@ void FileOpener::open(const QStringList& paths)
                 recordings << each.filePath();
         }
     }
+    if (const QFileInfo only(paths.value(0)); paths.size() == 1 && (only.isFile() || only.isDir()))
+        recentfiles::add(paths.front());
     if (recordings.isEmpty() + lessons.isEmpty() + logs.isEmpty() < 2)
         refuse(tr("Recordings, logs and lessons cannot be opened together."));
     else if (!lessons.isEmpty())
@@ -163,6 +174,8 @@ void FileOpener::openLogs(const QStringList& paths)
 
 void FileOpener::openRecordings(const QStringList& paths)
 {
+    if (paths.size() == 1 && isSavedRun(paths.front()))
+        return m_runFile.open(paths.front());
     std::vector<std::string> members;
     for (const QString& path : paths) {
         if (QFileInfo(path).isFile() && raft::trace::isMemberRecording(path.toStdString()))

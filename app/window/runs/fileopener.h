@@ -11,6 +11,7 @@ namespace app {
 
 class BranchController;
 class LessonController;
+class RunFile;
 
 // Opens files from the command line, the Open dialog, and drag and drop. It tells their kinds apart by content, and
 // never starts a program.
@@ -18,7 +19,8 @@ class FileOpener : public QObject {
     Q_OBJECT
 
 public:
-    FileOpener(const WindowContext& context, LessonController& lessons, BranchController& branches);
+    FileOpener(const WindowContext& context, LessonController& lessons, BranchController& branches,
+               RunFile& runFile);
 
     void choose();
     void chooseAnotherRun(); // of the log that is shown
@@ -42,6 +44,7 @@ private:
     const WindowContext& m_context;
     LessonController& m_lessons;
     BranchController& m_branches;
+    RunFile& m_runFile;
     std::shared_ptr<QTemporaryDir> m_merged; // holds the merged recording while it is read
     RecordingOpener m_recordings;
     LogOpener m_logs;

@@ -123,7 +123,7 @@ void Lockstep::undo(BranchId left, raft::Time at)
 {
     const auto right = m_comparison.sharesCommands() ? m_context.keeper.labOf(m_comparison.other()) : nullptr;
     const auto last = right ? lastByHand(*right) : std::nullopt;
-    if (!last || std::chrono::abs(last->at - at) > raft::Duration(1)) // A what-if gives commands 1 µs later.
+    if (!last || last->at != at)
         return;
     m_rightBeforeUndo[left] = m_comparison.other();
     forkRight(last->events, at);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/runs/outcomespanel.h"
 
-#include "app/window/panels.h"
 #include "app/window/runs/clusterkeeper.h"
 #include "app/window/runs/comparison.h"
 #include "app/window/verdict.h"
@@ -63,8 +62,6 @@ OutcomesPanel::OutcomesPanel(const WindowContext& context, const Comparison& com
     }
     connect(&context.themes, &ui::ThemeManager::changed, this, soon);
     connect(&comparison, &Comparison::changed, this, soon);
-    connect(&comparison, &Comparison::begun, this,
-            [this] { m_context.panels.show(QStringLiteral("outcomes")); });
 }
 
 OutcomesPanel::~OutcomesPanel() = default;

@@ -96,15 +96,19 @@ OutsideController::OutsideController(const WindowContext& context, LessonControl
 
     connect(m_showOutput, &QPushButton::toggled, m_output, &QWidget::setVisible);
     connect(m_choice, &QComboBox::activated, this, [this](int row) {
-        show(m_runs[static_cast<std::size_t>(row)]);
-        m_lessons.tellAttempt();
-        review();
+        const auto pick = [this, run = m_runs[static_cast<std::size_t>(row)]] {
+            show(run);
+            m_lessons.tellAttempt();
+            review();
+        };
+        if (!m_context.leaveCluster(pick, false))
+            refresh();
     });
     connect(m_stop, &QPushButton::clicked, this, [this] {
         if (m_isRunning)
             finish(Program::Outcome::Done, tr("The program was stopped."));
         else
-            launch();
+            m_context.leaveCluster([this] { launch(); }, false);
     });
     connect(&context.session, &ui::Session::violated, this, [this] {
         const QString inspector = QStringLiteral("inspector"); // It shows the proof.
@@ -283,7 +287,12 @@ void OutsideController::addRun(std::shared_ptr<raft::outside::OutsideCluster> cl
     connect(run->cluster.get(), &raft::cluster::Cluster::failed, this, fail);
     for (const QString& problem : run->cluster->failures())
         fail(problem);
-    const bool movesOn = !m_shown || showsNewestRun();
+    if (m_runs.empty() && m_options.isVirtual && m_items.empty()
+        && run->cluster->state() != RunState::Running)
+        m_news->setWords(tr("The tests run in virtual time."));
+
+    const bool movesOn =
+        !m_shown || (!m_isReviewed && showsNewestRun() && !m_context.keeper.wouldLoseSomething());
     const auto dull = std::find_if(m_runs.begin(), m_runs.end(), [this](const Run& each) {
         return each != m_shown && each->isJudged() && !each->isBad();
     });
@@ -340,7 +349,7 @@ void OutsideController::finish(Program::Outcome outcome, const QString& text)
     takeRuns();
 }
 
-// Judges the runs that have ended. After the last one, it shows and saves the first that went wrong.
+// Judges the runs that have ended. It shows and saves the first that went wrong.
 void OutsideController::review()
 {
     for (const Run& run : m_runs) {
@@ -349,13 +358,19 @@ void OutsideController::review()
     }
     const bool isOver = !m_isRunning && !m_runs.empty()
         && std::all_of(m_runs.begin(), m_runs.end(), std::mem_fn(&JudgedRun::isJudged));
-    if (isOver && !std::exchange(m_isReviewed, true)) {
-        const auto bad = std::find_if(m_runs.begin(), m_runs.end(), std::mem_fn(&JudgedRun::isBad));
-        if (bad != m_runs.end() && showsNewestRun()) {
+    const auto bad = std::find_if(m_runs.begin(), m_runs.end(), std::mem_fn(&JudgedRun::isBad));
+    // In virtual time, a run has ended when it arrives. Its forks and the other tests go on in the background.
+    const bool isEarly = m_options.isVirtual && m_items.empty() && bad != m_runs.end()
+        && (*bad)->cluster->state() != RunState::Running && (*bad)->isJudged();
+    if ((isOver || isEarly) && !std::exchange(m_isReviewed, true)) {
+        if (bad != m_runs.end() && showsNewestRun()
+            && (*bad == m_shown || !m_context.keeper.wouldLoseSomething())) {
             show(*bad);
             if (!m_lessons.tellAttempt())
                 m_options.isVirtual ? askWhyItFailed(m_context) : askWhy(m_context);
         }
+        if (!isOver)
+            m_news->setWords(tr("A test has failed. Its forks and the other tests go on in the background."));
         if (bad != m_runs.end() || m_hasFailed)
             keep((bad != m_runs.end() ? *bad : m_runs.back())->cluster->trace());
     }

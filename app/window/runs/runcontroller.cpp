@@ -17,8 +17,6 @@
 #include <QFileDialog>
 #include <QGuiApplication>
 #include <QMainWindow>
-#include <QMessageBox>
-#include <QPushButton>
 #include <QSettings>
 
 #include <future>
@@ -69,28 +67,29 @@ void RunController::start(const StartOptions& options, TourBar& tour)
     if (options.rules) { // a saved cluster opens with its own rules
         const auto apply = [this, set = *options.rules, directory = live.directory] {
             if (m_keeper.isLive() && !directory.isEmpty() && m_keeper.liveOptions().directory == directory)
-                applyRuleSet(set);
+                m_keeper.withoutEdits([&] { applyRuleSet(set); });
         };
         connect(&m_keeper, &ClusterKeeper::changed, this, apply, Qt::SingleShotConnection);
     }
     if (startLive(live, options.choosesNodes ? ClusterKeeper::Chosen::Nodes : ClusterKeeper::Chosen::Nothing)
-        && waits) {
+        && waits)
         tour.offerStart(m_context.picture);
-        m_keeper.beginThrowaway();
-    }
 }
 
 void RunController::startUsual()
 {
-    if (std::optional<raft::cluster::LabOptions> lab = m_ownLab) {
-        startLab(*lab, {});
-        return;
-    }
-    raft::cluster::LiveOptions live = m_keeper.liveOptions();
-    live.firstElectionAfter = {};
-    live.startPaused = false;
-    live.rules = raft::rulesOf(m_ruleSet);
-    startLive(live, ClusterKeeper::Chosen::Nothing);
+    const auto start = [this] {
+        if (std::optional<raft::cluster::LabOptions> lab = m_ownLab) {
+            startLab(*lab, {});
+            return;
+        }
+        raft::cluster::LiveOptions live = m_keeper.liveOptions();
+        live.firstElectionAfter = {};
+        live.startPaused = false;
+        live.rules = raft::rulesOf(m_ruleSet);
+        startLive(live, ClusterKeeper::Chosen::Nothing);
+    };
+    m_context.leaveCluster(start, false);
 }
 
 bool RunController::startLive(const raft::cluster::LiveOptions& options, ClusterKeeper::Chosen chosen,
@@ -129,8 +128,8 @@ void RunController::openCluster(const raft::cluster::LiveOptions& options, Clust
             (*created)->moveToThread(thread());
             const std::shared_ptr<raft::cluster::LiveCluster> cluster = std::move(*created);
             return [this, options, chosen, isAgreed, cluster] {
-                leaveCluster([this, options, chosen, cluster] { m_keeper.show(cluster, options, chosen); },
-                             isAgreed);
+                m_context.leaveCluster(
+                    [this, options, chosen, cluster] { m_keeper.show(cluster, options, chosen); }, isAgreed);
             };
         });
 }
@@ -152,11 +151,12 @@ void RunController::openLink(const QString& link)
     if (!run)
         return complain(&m_context.window, Deed::StartLab, run.error());
     m_pageAddress = link.section(u'#', 0, 0).trimmed();
-    leaveCluster([this, run = *run] {
+    const auto start = [this, run = *run] {
         if (startLab(run.options,
                      {raft::cluster::LabCluster::Pace().rate, true, run.end + raft::Duration(1)}))
             m_ownLab->schedule.clear();
-    });
+    };
+    m_context.leaveCluster(start, false);
 }
 
 void RunController::copyLink()
@@ -200,69 +200,42 @@ void RunController::askForCluster(const raft::cluster::LiveOptions& proposed,
     while (!isDone
            && dialog.exec() == QDialog::Accepted) { // who stays after all finds it as it was filled in
         const auto hasFailed = std::make_shared<bool>(false);
-        isDone = leaveCluster([this, hasFailed, isLab = dialog.isLab(), lab = dialog.labOptions(),
-                               live = dialog.options()] {
-                     if (const auto set = raft::ruleSetOf(live.rules))
-                         rememberRuleSet(*set);
-                     const auto askAgain = [this, live] { askForCluster(live, std::nullopt); };
-                     *hasFailed =
-                         isLab ? !startLab(lab, {}) : !startLive(live, ClusterKeeper::Chosen::All, askAgain);
-                 })
-            && !*hasFailed;
+        const auto start = [this, hasFailed, isLab = dialog.isLab(), lab = dialog.labOptions(),
+                            live = dialog.options()] {
+            if (const auto set = raft::ruleSetOf(live.rules))
+                rememberRuleSet(*set);
+            const auto askAgain = [this, live] { askForCluster(live, std::nullopt); };
+            *hasFailed = isLab ? !startLab(lab, {}) : !startLive(live, ClusterKeeper::Chosen::All, askAgain);
+        };
+        isDone = m_context.leaveCluster(start, false) && !*hasFailed;
     }
 }
 
-bool RunController::leaveCluster(Then then, bool isAgreed)
+void RunController::saveCluster()
 {
-    if (isAgreed || !m_keeper.wouldLoseSomething()) {
-        then();
-        return true;
-    }
-    QMessageBox box(QMessageBox::Question, tr("Unsaved cluster"),
-                    tr("This cluster has temporary disks, so its entries will be lost. Save it first?"),
-                    QMessageBox::Cancel, &m_context.window);
-    QPushButton* save = box.addButton(tr("Save…"), QMessageBox::AcceptRole);
-    QPushButton* drop = box.addButton(tr("Do not save"), QMessageBox::DestructiveRole);
-    box.setDefaultButton(save);
-    box.exec();
-    if (box.clickedButton() == save)
-        return saveCluster(std::move(then));
-    if (box.clickedButton() == drop)
-        then();
-    return box.clickedButton() == drop;
-}
-
-bool RunController::saveCluster(Then then)
-{
-    if (m_saving.isBusy()) {
-        m_context.say(tr("The cluster is already being saved."));
-        return false;
-    }
+    if (m_saving.isBusy())
+        return m_context.say(tr("The cluster is already being saved."));
     const auto cluster = m_keeper.liveCluster();
     const QString path =
         QFileDialog::getSaveFileName(&m_context.window, tr("Save cluster to a new directory"), {}, QString(),
                                      nullptr, QFileDialog::DontConfirmOverwrite);
     if (!cluster || path.isEmpty())
-        return false;
+        return;
     m_saving.begin(tr("Save cluster"), tr("Copying the nodes' disks…"),
-                   [this, cluster, path, then = std::move(then)](const BackgroundWork::Progress& progress) {
+                   [this, cluster, path](const BackgroundWork::Progress& progress) {
                        std::promise<raft::Result<raft::Ok>> done;
                        cluster->saveTo(
                            path,
                            [&done](raft::Result<raft::Ok> result) { done.set_value(std::move(result)); },
                            progress);
-                       return BackgroundWork::Finish([this, path, then, saved = done.get_future().get()] {
+                       return BackgroundWork::Finish([this, path, saved = done.get_future().get()] {
                            Q_EMIT directoryChanged(); // a temporary cluster lives there now
-                           if (!saved) {
+                           if (saved)
+                               m_context.say(tr("Saved the cluster to %1.").arg(path));
+                           else
                                complain(&m_context.window, Deed::SaveCluster, saved.error());
-                               return;
-                           }
-                           m_context.say(tr("Saved the cluster to %1.").arg(path));
-                           if (then)
-                               then();
                        });
                    });
-    return true;
 }
 
 void RunController::toggleRecording()

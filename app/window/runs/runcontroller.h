@@ -30,8 +30,7 @@ public:
     void startUsual();                       // a cluster like the last one that the user started
     void rememberRuleSet(raft::RuleSet set); // for new clusters
     void applyRuleSet(raft::RuleSet set);
-    bool leaveCluster(Then then, bool isAgreed = false); // see WindowContext
-    bool saveCluster(Then then = {});                    // false if the user chose no directory
+    void saveCluster(); // copies its disks to a directory
     [[nodiscard]] bool isSaving() const { return m_saving.isBusy(); }
     void toggleRecording();
 

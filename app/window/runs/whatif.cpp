@@ -2,6 +2,7 @@
 #include "app/window/runs/whatif.h"
 
 #include "app/window/runs/clusterkeeper.h"
+#include "raftcore/cluster/lab/changedrun.h"
 #include "raftcore/scenario/keptrun.h"
 #include "raftcore/scenario/runner.h"
 
@@ -13,6 +14,9 @@ namespace command = raft::cluster::command;
 using raft::cluster::Planned;
 
 namespace {
+
+// The step of a command that comes after everything else at its instant. JSON holds this number exactly.
+constexpr std::uint64_t lastStep = std::uint64_t{1} << 52U;
 
 void change(raft::RaftTuning& tuning, const ui::WhatIf& difference)
 {
@@ -50,12 +54,15 @@ RunPlan differing(RunPlan plan, const ui::WhatIf& difference, raft::Time until)
     }
     std::erase_if(plan.schedule, [&](const Planned& each) { return (each.byHand && each.at > until) || each.refused || undoes(each.command, difference); });
     plan.ofPackets = std::erase_if(plan.schedule, [](const Planned& each) { return raft::scenario::isOfOnePacket(each.command); });
+    std::optional<std::pair<raft::Time, std::uint64_t>> before;
     for (Planned& each : plan.schedule) {
         if (auto* tune = std::get_if<command::Tune>(&each.command))
             change(tune->tuning, difference);
-        if (each.step)
-            each.at += raft::Duration(1); // it came behind what happened at that instant: often it was the reason
-        each.step.reset();
+        if (!each.step)
+            continue;
+        // It waits for all that happens at its instant, such as a restart, unless it came together with the previous one.
+        const std::pair place(each.at, *each.step);
+        each.step = std::exchange(before, place) == place ? std::nullopt : std::optional(lastStep);
     }
     return plan;
 }
@@ -75,6 +82,14 @@ raft::Result<RunPlan> planOf(const raft::trace::TraceStore& run, raft::Time unti
     plan.options.schedule.clear();
     std::erase_if(plan.schedule, [until](const Planned& each) { return each.at > until; });
     return plan;
+}
+
+Forker::Make withRule(std::shared_ptr<const raft::trace::TraceStore> run, ui::whatif::Rule rule, std::uint64_t last, raft::Time until)
+{
+    return [run = std::move(run), rule, last, until](const Forker::Progress& progress) {
+        const raft::cluster::RunChange change = raft::cluster::changeOfRule(*run, rule.rule, rule.on, last, progress);
+        return raft::cluster::runChanged(*run, change, {until, monitors(), progress});
+    };
 }
 
 Forker::Make madeOf(RunPlan plan, raft::Time until)

@@ -22,7 +22,10 @@ RunPlan differing(RunPlan plan, const ui::WhatIf& difference, raft::Time until);
 // times. The error says for a person why there is none. Any thread; takes as long as the run in the Lab.
 raft::Result<RunPlan> planOf(const raft::trace::TraceStore& run, raft::Time until, const raft::scenario::Progress& progress = {});
 
-// Runs such a plan up to an instant.
+// Such a run with one rule switched. It is the same, event by event, until that rule first matters.
+Forker::Make withRule(std::shared_ptr<const raft::trace::TraceStore> run, ui::whatif::Rule rule, std::uint64_t last, raft::Time until);
+
+// Runs a plan up to an instant.
 Forker::Make madeOf(RunPlan plan, raft::Time until);
 
 } // namespace app

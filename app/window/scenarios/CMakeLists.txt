@@ -1,10 +1,13 @@
 # SPDX-License-Identifier: MIT
 target_sources(app_window PRIVATE
+  exercisecommands.cpp exercisecommands.h
   exerciseplayer.cpp exerciseplayer.h
   lessoncontroller.cpp lessoncontroller.h
   lessondraft.cpp lessondraft.h
   lessoneditor.cpp lessoneditor.h
+  lessonfilm.cpp lessonfilm.h
   lessonforms.cpp lessonforms.h
+  lessonlogs.cpp lessonlogs.h
   lessonplayer.cpp lessonplayer.h
   lessonauthoring.cpp
   lessonopening.cpp

@@ -3,6 +3,7 @@
 
 #include "app/window/runs/clusterkeeper.h"
 #include "app/window/savepath.h"
+#include "app/window/scenarios/exercisecommands.h"
 #include "app/window/scenarios/scenariocatalog.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/cluster/commands/verbs.h"
@@ -64,23 +65,13 @@ QString settingOf(const raft::scenario::Scenario& exercise, const std::string& s
     return setting;
 }
 
-QString allowedTitles(const raft::scenario::Exercise& exercise)
-{
-    QStringList titles;
-    for (const std::string& word : exercise.allow) {
-        if (const auto* verb = raft::cluster::findVerb(raft::scenario::moveKindNamed(word)))
-            titles << verb->title();
-    }
-    titles.removeDuplicates();
-    return titles.join(QStringLiteral(" · "));
-}
-
 } // namespace
 
 ExercisePlayer::ExercisePlayer(const WindowContext& context, QObject* parent)
     : QObject(parent)
     , m_context(context)
     , m_panel(new ExercisePanel(context.themes, context.belowPicture.parentWidget()))
+    , m_commands(new ExerciseCommands(context))
 {
     context.belowPicture.addWidget(m_panel);
     const auto trigger = [this](const char* id) {
@@ -93,12 +84,15 @@ ExercisePlayer::ExercisePlayer(const WindowContext& context, QObject* parent)
     m_next = m_panel->addButton([] { return tr("Next lesson"); }, [this] { Q_EMIT nextWanted(); });
     ui::setKind(m_edit, "primary");
     connect(&context.session, &ui::Session::opened, this, [this] {
-        m_tracker.reset();
+        forgetRun();
         m_rejection.clear();
     });
     connect(&context.session, &ui::Session::submitted, this, [this](const auto& commands) {
-        if (!std::ranges::all_of(commands, raft::cluster::isOfTheClock))
-            m_rejection.clear(); // The student continues.
+        if (std::ranges::all_of(commands, raft::cluster::isOfTheClock))
+            return;
+        m_rejection.clear(); // The student continues.
+        // A crash must not lose the move, which is in the trace by then.
+        QTimer::singleShot(std::chrono::seconds(1), this, &ExercisePlayer::keepAttempt);
     });
     connect(&context.session, &ui::Session::refreshed, this, &ExercisePlayer::evaluate);
     connect(&context.keeper, &ClusterKeeper::leaving, this, &ExercisePlayer::keepAttempt);
@@ -109,10 +103,11 @@ void ExercisePlayer::begin(raft::course::Assignment assignment, std::unique_ptr<
                            Purpose purpose, raft::course::Answers answers)
 {
     keepAttempt();
-    m_tracker.reset();
+    forgetRun();
     m_assignment = std::move(assignment);
     m_purpose = purpose;
     m_status = {};
+    m_goalWords.assign(m_assignment->exercise().goal.size(), {}); // The status is shown before retranslate().
     m_attempts = {lab->trace()};
     const std::string& path = m_assignment->scenario.path;
     m_file = path.empty() ? raft::files::Reservation() : raft::files::Reservation::forInput(path);
@@ -121,6 +116,13 @@ void ExercisePlayer::begin(raft::course::Assignment assignment, std::unique_ptr<
     if (purpose == Purpose::Solution)
         m_context.session.seekEvent(m_assignment->startEvent);
     retranslate();
+}
+
+void ExercisePlayer::forgetRun()
+{
+    m_tracker.reset();
+    m_lookAhead.cancel();
+    m_failsByWaiting.reset();
 }
 
 void ExercisePlayer::setRejection(const std::string& reason)
@@ -143,7 +145,7 @@ void ExercisePlayer::end()
     if (!isOn())
         return;
     keepAttempt();
-    m_tracker.reset();
+    forgetRun();
     m_assignment.reset();
     m_attempts.clear();
     m_file = {};
@@ -202,6 +204,7 @@ void ExercisePlayer::followBranches()
     if (!m_tracker && isAttempt(tree.find(tree.current())))
         m_tracker.emplace(*m_assignment);
     evaluate();
+    Q_EMIT commandsChanged();
 }
 
 // ------------------------------------------------------------ the goal
@@ -225,7 +228,48 @@ void ExercisePlayer::evaluate()
         session.pause();
     if (m_status.moves != before.moves || m_status.isOverLimit != before.isOverLimit)
         Q_EMIT session.policyChanged();
+    lookAhead();
     showStatus();
+}
+
+void ExercisePlayer::lookAhead()
+{
+    if (!raft::course::awaitsOutcome(m_assignment->exercise(), m_status) || m_failsByWaiting
+        || m_lookAhead.isBusy())
+        return;
+    m_lookAhead.start([this, assignment = *m_assignment, run = m_context.session.trace(),
+                       n = m_status.event](const raft::Job::Context& job) -> raft::Job::Callback {
+        const bool fails = raft::course::failsByWaiting(
+            assignment, raft::course::submissionOf(assignment, *run, n), [&job] { return job.isCanceled(); });
+        return [this, fails] {
+            m_failsByWaiting = fails;
+            showStatus();
+        };
+    });
+}
+
+std::optional<raft::course::DeadEnd> ExercisePlayer::deadEnd() const
+{
+    if (raft::course::awaitsOutcome(m_assignment->exercise(), m_status) && m_failsByWaiting.value_or(false))
+        return raft::course::DeadEnd{raft::course::DeadEnd::Cause::NoMoves};
+    return m_status.deadEnd;
+}
+
+// The preparation has the title for its caption, and the student's moves have headlines.
+Footage ExercisePlayer::footage() const
+{
+    const raft::scenario::Scenario& scenario = m_assignment->scenario;
+    Footage footage{m_context.session.trace(), m_context.session.liveEdge()};
+    const std::uint64_t start = m_assignment->startEvent;
+    const auto& moments = m_assignment->moments;
+    footage.script.stagedUntil = start;
+    footage.script.cards = {
+        {std::min(start, footage.run->firstAtOrAfter(raft::Time(1)) - 1), {}, translated(scenario.title)},
+        {start, m_assignment->startTime, translated(scenario.about),
+         moments.empty() ? QString() : translated(moments.back().caption)}};
+    footage.end = std::max(footage.end, m_assignment->startTime);
+    addLogs(footage, scenario, moments);
+    return footage;
 }
 
 QString ExercisePlayer::translated(const std::string& text) const
@@ -243,12 +287,14 @@ void ExercisePlayer::retranslate()
     for (const auto& [name, node] : m_assignment->names)
         names[name.toString()] = node.toString();
     ExercisePanel::Sheet sheet;
+    m_goalWords.clear();
     for (const raft::scenario::GoalPart& part : m_assignment->exercise().goal) {
         const std::array forms{QStringLiteral("%1"), tr("%1 (at some point)", "a part of a goal"),
                                tr("%1 (the whole time)", "a part of a goal")};
-        sheet.goal << forms.at(static_cast<std::size_t>(part.when))
-                          .arg(part.say.empty() ? wordsOf({part.that, {}, {}}, m_texts, names)
-                                                : translated(part.say));
+        const QString words =
+            part.say.empty() ? wordsOf({part.that, {}, {}}, m_texts, names) : translated(part.say);
+        sheet.goal << forms.at(static_cast<std::size_t>(part.when)).arg(words);
+        m_goalWords.push_back(words.toStdString());
     }
     for (const std::string& hint : m_assignment->exercise().hints)
         sheet.hints << translated(hint);
@@ -256,7 +302,9 @@ void ExercisePlayer::retranslate()
         sheet.questions.push_back(
             toldQuestion(*question, [this](const std::string& text) { return translated(text); }));
     m_panel->setSheet(std::move(sheet));
+    m_commands->setAllowed(m_assignment->exercise().allow);
     evaluate();
+    Q_EMIT commandsChanged();
 }
 
 void ExercisePlayer::showStatus()
@@ -284,14 +332,12 @@ void ExercisePlayer::showStatus()
     } else if (m_status.isSolved) {
         status.message = tr("The goal holds, but this run does not count: %1")
                              .arg(QString::fromStdString(m_grade->reason));
-    } else if (m_status.isOverLimit) {
-        status.message = tr("The run is too long for this exercise. Undo a move, or start over.");
-    } else if (raft::course::isSpoiled(exercise, m_status)) {
-        status.message = tr("A part that must hold the whole time has failed. Undo a move, or start over.");
+    } else if (const auto end = deadEnd()) {
+        status.message = raft::course::wordsOf(*end, m_goalWords, m_status.moves);
     } else {
         status.message = m_purpose == Purpose::Solution
             ? tr("This is the solution. Space plays and pauses it.")
-            : tr("Space runs and pauses the cluster. Allowed: %1").arg(allowedTitles(exercise));
+            : tr("Space runs and pauses the cluster. The toolbar has the commands that you may use.");
         status.kind = "muted";
     }
     m_panel->setStatus(status);

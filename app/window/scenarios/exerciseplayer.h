@@ -3,8 +3,10 @@
 
 #include <QObject>
 
+#include "app/window/scenarios/lessonfilm.h"
 #include "app/window/windowcontext.h"
 #include "raftcore/files/reservation.h"
+#include "raftcore/jobs/job.h"
 #include "raftcore/scenario/texts.h"
 #include "raftcore/teaching/course/submission.h"
 
@@ -15,6 +17,8 @@ class ExercisePanel;
 } // namespace ui::scenarios
 
 namespace app {
+
+class ExerciseCommands;
 
 // Plays an exercise in the window. It keeps no score of its own: everything follows from the trace of the branch
 // that is shown, so undo, forks and looking back need no special care.
@@ -33,6 +37,8 @@ public:
     bool isOn() const { return m_assignment.has_value(); }
     const raft::course::Assignment& assignment() const { return *m_assignment; }
     ui::scenarios::ExercisePanel& panel() { return *m_panel; }
+    ExerciseCommands& commands() { return *m_commands; }
+    [[nodiscard]] Footage footage() const; // of the attempt that is shown
     void retranslate();
 
     QString whyForbidden(const raft::cluster::Command& command) const; // empty if it is allowed
@@ -50,10 +56,14 @@ Q_SIGNALS:
     void ended();
     void completed();
     void nextWanted();
+    void commandsChanged(); // commands() or isShown()
 
 private:
     void followBranches();
     void evaluate();
+    void lookAhead();
+    void forgetRun();
+    [[nodiscard]] std::optional<raft::course::DeadEnd> deadEnd() const; // at the playhead
     void showStatus();
     void restart();
     bool confirmsHandIn(const raft::course::Submission& submission);
@@ -62,6 +72,7 @@ private:
 
     const WindowContext& m_context;
     ui::scenarios::ExercisePanel* m_panel;
+    ExerciseCommands* m_commands;
     QPushButton *m_undo, *m_handIn, *m_next, *m_edit;
     std::optional<raft::course::Assignment> m_assignment;
     std::optional<raft::course::GoalTracker> m_tracker; // of the branch that is shown
@@ -71,7 +82,10 @@ private:
     raft::scenario::Texts m_texts;
     raft::files::Reservation m_file;
     QString m_rejection;
+    std::vector<std::string> m_goalWords;
     Purpose m_purpose = Purpose::Attempt;
+    std::optional<bool> m_failsByWaiting; // the branch that is shown, after the last move of its budget
+    raft::Job m_lookAhead;                // finds that out
 };
 
 } // namespace app

@@ -4,9 +4,11 @@
 #include "app/window/actions/actionbuilder.h"
 #include "app/window/panels.h"
 #include "app/window/presenter.h"
+#include "app/window/runs/clusterkeeper.h"
 #include "app/window/scenarios/exerciseplayer.h"
 #include "app/window/scenarios/lessoneditor.h"
 #include "app/window/scenarios/lessonplayer.h"
+#include "app/window/scenarios/scenariocatalog.h"
 #include "app/window/scenarios/scenariopictures.h"
 #include "app/window/scenarios/syllabus.h"
 #include "ui/actions/actionregistry.h"
@@ -15,14 +17,21 @@
 #include "ui/scenarios/exercisepanel.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
-#include "ui/timeline/transportbar.h"
+#include "ui/why/whyview.h"
 
 #include <QDockWidget>
 #include <QMessageBox>
+#include <QStatusBar>
 
 #include <algorithm>
 
 namespace app {
+
+namespace {
+
+constexpr QLatin1String learnAction("view.workspace.learn");
+
+} // namespace
 
 LessonController::LessonController(const WindowContext& context)
     : QObject(&context.window)
@@ -54,6 +63,14 @@ LessonController::LessonController(const WindowContext& context)
     connect(&m_lesson->panel(), &ui::scenarios::StoryPanel::closeWanted, this, &LessonController::close);
     connect(&m_exercise->panel(), &ui::scenarios::LessonBar::closeWanted, this, &LessonController::close);
     connect(&m_editor->panel(), &ui::scenarios::LessonBar::closeWanted, this, &LessonController::close);
+    connect(&m_lesson->panel(), &ui::scenarios::StoryPanel::endingWanted, this,
+            [this](const QString& variant) { play(Scenario(*playing()), variant, Entry::AtParting); });
+    connect(&m_lesson->panel(), &ui::scenarios::StoryPanel::questionChanged, this, [this] {
+        m_context.window.findChild<ui::WhyView*>()->setWithheld(hasOpenQuestion());
+        Q_EMIT toolbarChanged();
+    });
+    connect(m_exercise, &ExercisePlayer::commandsChanged, this, &LessonController::toolbarChanged);
+    connect(this, &LessonController::changed, this, &LessonController::toolbarChanged);
     makePresenter();
     declarePlayingActions();
     declareAuthoringActions();
@@ -63,16 +80,15 @@ LessonController::~LessonController()
 {
     const QSignalBlocker blocker(m_context.session);
     m_context.session.setCommandPolicy({});
-    m_context.actions.setMenusBrief({});
     delete m_presenter;
 }
 
 void LessonController::makePresenter()
 {
     Presenter::Stage stage;
-    stage.stays = {m_context.panels.dock(QStringLiteral("logs")),
-                   m_context.panels.dock(QStringLiteral("time"))};
-    stage.leaves = {m_context.window.findChild<ui::TransportBar*>()};
+    stage.stays = {m_context.panels.dock(QStringLiteral("time"))};
+    stage.logs = m_context.panels.dock(QStringLiteral("logs"));
+    stage.logsRoom = [this] { return m_logs.room(m_context.themes.theme()).toSize(); };
     stage.picture = &m_context.picture;
     stage.next = [this] { m_lesson->teller().isOn() ? m_lesson->next() : m_context.session.stepForward(); };
     stage.back = [this] { m_lesson->teller().isOn() ? m_lesson->previous() : m_context.session.stepBack(); };
@@ -82,14 +98,25 @@ void LessonController::makePresenter()
     m_presenter = new Presenter(m_context.window, m_context.themes, std::move(stage));
     connect(m_presenter, &Presenter::changed, this, [this] {
         m_lesson->panel().setPresenting(isPresenting());
-        if (isPresenting())
+        if (isPresenting()) {
+            measureLogs();
+            arrangePresenter();
             m_context.picture.setFocus();
+        }
         labelNeighbors();
         m_context.panels.tabs().settleSoon();
         m_context.actions.refresh();
         Q_EMIT changed();
     });
     connect(m_presenter, &Presenter::restored, this, &LessonController::arrangePanels);
+    connect(&m_context.keeper, &ClusterKeeper::leaving, this, [this] {
+        if (playing() == nullptr)
+            m_logs = {};
+    });
+    connect(&m_context.session, &ui::Session::refreshed, this, [this] {
+        if (isPresenting() && m_logs.include(m_context.session.state()))
+            arrangePresenter();
+    });
 }
 
 void LessonController::declarePlayingActions()
@@ -191,6 +218,10 @@ bool LessonController::isOn() const
 {
     return playing() != nullptr || m_editor->isOn();
 }
+bool LessonController::keepsWork() const
+{
+    return m_exercise->isOn() || m_editor->isOn();
+}
 bool LessonController::isPresenting() const
 {
     return m_presenter->isOn();
@@ -198,6 +229,21 @@ bool LessonController::isPresenting() const
 bool LessonController::isGuided() const
 {
     return m_lesson->teller().story().isGuided;
+}
+bool LessonController::hasOpenQuestion() const
+{
+    return m_lesson->panel().hasOpenQuestion();
+}
+ExerciseCommands* LessonController::exerciseCommands() const
+{
+    return m_exercise->isShown() ? &m_exercise->commands() : nullptr;
+}
+Footage LessonController::footage() const
+{
+    if (m_exercise->isShown())
+        return m_exercise->footage();
+    return m_lesson->teller().isOn() ? m_lesson->footage()
+                                     : Footage{m_context.session.trace(), m_context.session.liveEdge()};
 }
 bool LessonController::wantsTimeline() const
 {
@@ -234,12 +280,12 @@ void LessonController::arrange()
         }
     }
     labelNeighbors();
+    measureLogs();
     m_context.session.setCommandPolicy(
         {[this](const auto& command) { return m_exercise->whyForbidden(command); },
          [this](const auto& commands) {
              return m_exercise->rejects(commands) || m_lesson->takeTurn(commands);
          }});
-    m_context.actions.setMenusBrief([this] { return m_exercise->isShown(); });
     arrangePanels();
     m_context.actions.refresh();
     Q_EMIT changed();
@@ -247,6 +293,15 @@ void LessonController::arrange()
 
 void LessonController::labelNeighbors()
 {
+    // In presenter mode, Next leads through the variants.
+    std::vector<ui::scenarios::Variant> endings;
+    if (m_lesson->teller().isOn() && !m_editor->isOn() && !isTellingAttempt() && !isPresenting()) {
+        endings = offerOf(*playing(), {}).variants;
+        endings.front().title = tr("Standard", "the default variant of a lesson");
+        const QString shown = QString::fromStdString(m_lesson->teller().player()->variant());
+        std::erase_if(endings, [&shown](const auto& variant) { return variant.id == shown; });
+    }
+    m_lesson->panel().setEndings(std::move(endings));
     if (m_editor->isOn())
         m_lesson->panel().setNeighbors(false, tr("Back to the editor"));
     else if (isTellingAttempt())
@@ -258,7 +313,7 @@ void LessonController::labelNeighbors()
                                                                                : tr("Next lesson"));
 }
 
-void LessonController::arrangePanels()
+std::vector<QDockWidget*> LessonController::wantedPanels() const
 {
     using Ids = std::vector<std::string>;
     std::vector<QDockWidget*> wanted;
@@ -266,10 +321,57 @@ void LessonController::arrangePanels()
         if (QDockWidget* dock = m_context.panels.dock(QString::fromStdString(id)))
             wanted.push_back(dock);
     }
+    return wanted;
+}
+
+// Logs that a lesson will fill have their room from its start, so that the nodes stay in place.
+void LessonController::measureLogs()
+{
+    const raft::scenario::ScenarioPlayer* player = m_lesson->teller().player();
+    const bool isKnown = isPresenting() && player != nullptr && player->expectedRun();
+    m_logs = isKnown ? LogExtent::of(player->expectedRun(), player->moments()) : LogExtent();
+    m_logs.include(m_context.session.state());
+}
+
+void LessonController::arrangePresenter()
+{
+    std::vector<QDockWidget*> wanted = wantedPanels();
+    if (m_logs.isEmpty())
+        std::erase(wanted, m_context.panels.dock(QStringLiteral("logs")));
     m_presenter->setPanels(wanted);
     m_context.panels.tabs().settleSoon();
+}
+
+// A lesson opens in Learn. When it ends, the workspace that it replaced returns, unless the user has chosen another.
+void LessonController::arrangeWorkspace()
+{
+    ui::ActionRegistry& actions = m_context.actions;
+    const bool wantsLearn = std::exchange(m_wantsLearn, false);
+    if (playing() == nullptr)
+        return leaveWorkspace();
+    if (!wantsLearn || actions.spec(learnAction)->checked())
+        return;
+    for (const QString& id : actions.ids().filter(QStringLiteral("view.workspace."))) {
+        if (actions.spec(id)->checked())
+            m_workspaceBefore = id;
+    }
+    actions.trigger(learnAction);
+}
+
+void LessonController::leaveWorkspace()
+{
+    if (const QString before = std::exchange(m_workspaceBefore, {});
+        !before.isEmpty() && m_context.actions.spec(learnAction)->checked())
+        m_context.actions.trigger(before);
+}
+
+void LessonController::arrangePanels()
+{
+    arrangePresenter();
     if (isPresenting())
         return;
+    arrangeWorkspace();
+    const std::vector<QDockWidget*> wanted = wantedPanels();
     const QByteArray before = m_layoutBefore;
     restorePanels();
     if (isOn()) {
@@ -284,8 +386,9 @@ void LessonController::arrangePanels()
         });
     }
     if (isGuided()) {
-        // A beginner has not met the words in the top bar either.
-        std::vector<QWidget*> all{m_context.window.findChild<QWidget*>(QStringLiteral("topToolBar"))};
+        // A beginner has not met the words in the top bar or the status bar either.
+        std::vector<QWidget*> all{m_context.window.findChild<QWidget*>(QStringLiteral("topToolBar")),
+                                  m_context.window.statusBar()};
         for (const Panels::Panel& panel : m_context.panels.all())
             all.push_back(panel.dock);
         for (QWidget* widget : all) {
@@ -300,32 +403,6 @@ void LessonController::arrangePanels()
         if ((*dock)->isHidden())
             m_openedPanels.push_back(*dock);
         m_context.panels.show((*dock)->objectName());
-    }
-    QTimer::singleShot(0, this, &LessonController::sizePanels); // after Qt has laid them out
-}
-
-// The logs must be high enough to show their terms, and in a low window the timeline gives way to the lesson.
-void LessonController::sizePanels()
-{
-    if (!isOn() || isPresenting())
-        return;
-    const ui::Theme& theme = m_context.themes.theme();
-    QMainWindow& window = m_context.window;
-    QDockWidget* logs = m_context.panels.dock(QStringLiteral("logs"));
-    QDockWidget* timeline = m_context.panels.dock(QStringLiteral("time"));
-    if (window.height() < theme.scaled(850))
-        window.resizeDocks({timeline}, {timeline->minimumSizeHint().height()}, Qt::Vertical);
-    if (window.centralWidget()->width() < theme.scaled(500)) // between panels on both sides
-        window.resizeDocks({logs}, {window.width() / 4}, Qt::Horizontal);
-    const auto rows = static_cast<double>(std::min<std::size_t>(m_context.session.state().nodes.size(), 9));
-    const int lacking = static_cast<int>(theme.scaled(90 + 28 * rows)) - logs->height();
-    for (const Panels::Panel& panel : m_context.panels.all()) {
-        QDockWidget* below = panel.dock;
-        if (lacking > 0 && logs->isVisible() && below->isVisible() && below->x() == logs->x()
-            && below->y() > logs->y())
-            window.resizeDocks({logs, below},
-                               {logs->height() + lacking, std::max(1, below->height() - lacking)},
-                               Qt::Vertical);
     }
 }
 
@@ -372,6 +449,7 @@ bool LessonController::mayClose()
     m_exercise->keepAttempt();
     m_presenter->leave();
     restorePanels();
+    leaveWorkspace();
     return true;
 }
 

@@ -4,6 +4,7 @@
 #include <QObject> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 
 #include "app/window/runs/backgroundwork.h"
+#include "app/window/scenarios/lessonlogs.h"
 #include "app/window/windowcontext.h"
 #include "raftcore/consensus/result.h"
 #include "raftcore/consensus/rulebook.h"
@@ -12,18 +13,22 @@
 #include <memory>
 #include <optional>
 
+class QDockWidget;
+
 namespace raft::scenario {
 struct Scenario;
 } // namespace raft::scenario
 
 namespace app {
 
+class ExerciseCommands;
 class ExercisePlayer;
 class LessonEditor;
 class LessonPlayer;
 class Presenter;
 class ScenarioPictures;
 class Syllabus;
+struct Footage;
 
 // Opens lessons, exercises and courses, and decides which of the players and the editor has the window. GUI thread.
 class LessonController : public QObject {
@@ -44,7 +49,11 @@ public:
     const raft::scenario::Scenario* playing() const; // null if no lesson or exercise is on
     bool isOn() const;
     bool isPresenting() const;
-    bool isGuided() const; // a part of the Introduction
+    bool isGuided() const;                      // a part of the Introduction
+    bool hasOpenQuestion() const;               // Nothing on the screen may answer it.
+    ExerciseCommands* exerciseCommands() const; // for the toolbar; null unless an attempt is shown
+    Footage footage() const; // the run in the window, with what its lesson or exercise adds to a film
+    bool keepsWork() const;  // An exercise keeps its attempt, and the editor asks about its draft.
     bool wantsTimeline() const;
     bool dropsPlanOnFork() const;
     bool returnTo(ui::branches::BranchId branch); // false unless it is the lesson's branch
@@ -55,6 +64,7 @@ public:
 
 Q_SIGNALS:
     void changed();            // isOn(), isPresenting() or wantsTimeline()
+    void toolbarChanged();     // hasOpenQuestion(), exerciseCommands() or isGuided()
     void introductionClosed(); // Its cluster is of no use to anybody.
 
 private:
@@ -73,7 +83,11 @@ private:
     bool isTellingAttempt() const;
     void arrange();
     void arrangePanels();
-    void sizePanels();
+    void arrangeWorkspace();
+    void leaveWorkspace();
+    std::vector<QDockWidget*> wantedPanels() const;
+    void measureLogs();
+    void arrangePresenter();
     void labelNeighbors();
     void close();
 
@@ -107,7 +121,10 @@ private:
     BackgroundWork m_exporting;
     std::vector<QWidget*> m_hiddenPanels, m_openedPanels; // by the lesson
     QByteArray m_layoutBefore;                            // the lesson
-    bool m_isSwitching = false;                           // from one lesson to another
+    QString m_workspaceBefore;                            // its action; empty if that was Learn
+    bool m_wantsLearn = false;                            // A lesson has been opened.
+    LogExtent m_logs;           // of the whole lesson, and of what has been shown since
+    bool m_isSwitching = false; // from one lesson to another
 };
 
 } // namespace app

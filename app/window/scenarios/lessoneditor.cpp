@@ -212,8 +212,9 @@ void LessonEditor::deleteSelected()
 std::optional<RunPlace> LessonEditor::pauseAtPlayhead()
 {
     if (m_context.keeper.lab() != m_lab) {
-        warn(tr("A lesson needs a run that started in the Lab. Choose Lessons › Edit lesson to return to "
-                "yours."));
+        warn(tr(
+            "A lesson needs a run that started in the Lab. Choose File › Lessons › Edit lesson to return to "
+            "yours."));
         return std::nullopt;
     }
     m_context.session.pause();

@@ -119,6 +119,7 @@ void LessonController::prepare(const std::string& title, bool keepsEditor,
         m_context.say({});
         begin();
         m_isSwitching = false;
+        m_wantsLearn = true;
         arrange();
         m_context.picture.setFocus();
     };
@@ -175,27 +176,27 @@ void LessonController::playExercise(const Scenario& scenario, const std::string&
         return;
     m_exercise->keepAttempt();
     const auto kept = isPreview ? std::nullopt : ExercisePlayer::keptAttempt(scenario, *student);
-    prepare(title, isPreview,
-            [this, scenario, student, isPreview, kept](const BackgroundWork::Progress&) -> Prepared {
-                const auto assignment = raft::course::assign(scenario, *student);
-                if (!assignment)
-                    return assignment.error();
-                const bool resumes =
-                    kept && raft::course::grade(scenario, *kept).verdict != raft::course::Verdict::Changed;
-                auto lab = std::make_shared<std::unique_ptr<raft::cluster::Lab>>(
-                    resumes ? raft::course::replay(*assignment, *kept).lab
-                            : raft::course::startLab(*assignment));
-                return BackgroundWork::Finish([this, assignment, lab, isPreview, resumes, kept] {
-                    if (!isPreview)
-                        m_syllabus->enter(assignment->scenario);
-                    m_exercise->begin(*assignment, std::move(*lab),
-                                      isPreview ? ExercisePlayer::Purpose::Preview
-                                                : ExercisePlayer::Purpose::Attempt,
-                                      resumes ? kept->answers : raft::course::Answers());
-                    if (resumes)
-                        m_context.say(tr("This is your last attempt. To discard it, click Start over."));
-                });
+    prepare(
+        title, isPreview,
+        [this, scenario, student, isPreview, kept](const BackgroundWork::Progress&) -> Prepared {
+            const auto assignment = raft::course::assign(scenario, *student);
+            if (!assignment)
+                return assignment.error();
+            const bool resumes =
+                kept && raft::course::grade(scenario, *kept).verdict != raft::course::Verdict::Changed;
+            auto lab = std::make_shared<std::unique_ptr<raft::cluster::Lab>>(
+                resumes ? raft::course::replay(*assignment, *kept).lab : raft::course::startLab(*assignment));
+            return BackgroundWork::Finish([this, assignment, lab, isPreview, resumes, kept] {
+                if (!isPreview)
+                    m_syllabus->enter(assignment->scenario);
+                m_exercise->begin(*assignment, std::move(*lab),
+                                  isPreview ? ExercisePlayer::Purpose::Preview
+                                            : ExercisePlayer::Purpose::Attempt,
+                                  resumes ? kept->answers : raft::course::Answers());
+                if (resumes)
+                    m_context.say(tr("You continue where you stopped. To begin again, click Start over."));
             });
+        });
 }
 
 void LessonController::openSubmission(const QString& path, const QString& exercisePath)

@@ -35,15 +35,16 @@ LessonPlayer::LessonPlayer(const WindowContext& context, QObject* parent)
     connect(&m_teller, &StoryTeller::ended, this, &LessonPlayer::showPosition);
     connect(&m_teller, &StoryTeller::begun, this, [this] {
         m_panel->setStory(m_teller.story());
-        setSpotlight(m_context, moment(), false);
+        showSpotlight();
     });
+    connect(m_panel, &StoryPanel::questionChanged, this, &LessonPlayer::showSpotlight);
     connect(&m_teller, &StoryTeller::retold, this, [this] { m_panel->retell(m_teller.story()); });
     connect(&context.keeper, &ClusterKeeper::branchesChanged, this, &LessonPlayer::followBranches);
 }
 
 LessonPlayer::~LessonPlayer()
 {
-    setSpotlight(m_context, nullptr, false);
+    Spotlight().showIn(m_context);
 }
 
 void LessonPlayer::begin(std::unique_ptr<raft::scenario::ScenarioPlayer> player)
@@ -75,12 +76,48 @@ const raft::scenario::Moment* LessonPlayer::moment() const
     return &m_teller.player()->moments()[static_cast<std::size_t>(caption)];
 }
 
+void LessonPlayer::showSpotlight()
+{
+    const StoryTeller::Position position = m_teller.position();
+    Spotlight spotlight = moment() ? Spotlight::of(*moment()) : Spotlight();
+    if (position.place != StoryPanel::Place::Story || position.caption < 0 || position.isRunning)
+        spotlight.highlight.clear();
+    spotlight.isAsking = m_panel->hasOpenQuestion();
+    spotlight.showIn(m_context);
+}
+
+// The lesson's own run is filmed whole, however far it has been played. A learner's run has the captions up to its fork.
+Footage LessonPlayer::footage() const
+{
+    const raft::scenario::ScenarioPlayer& player = *m_teller.player();
+    Footage footage{m_context.session.trace(), m_context.session.liveEdge()};
+    if (m_teller.story().words <= 1 && !player.scenario().cluster.schedule.empty())
+        return footage; // This is a saved run, whose commands a person gave.
+    std::uint64_t stagedUntil = std::numeric_limits<std::uint64_t>::max();
+    const StoryPanel::Place place = m_teller.position().place;
+    if (place == StoryPanel::Place::OwnRun) {
+        stagedUntil = player.followedTo();
+    } else if (place == StoryPanel::Place::OtherBranch) {
+        const ui::branches::BranchTree& tree = m_context.keeper.branches();
+        const ui::branches::Branch* branch = tree.find(tree.current());
+        for (; branch != nullptr && branch->id != m_branch; branch = tree.find(branch->parent))
+            stagedUntil = std::min(stagedUntil, branch->forkEvent);
+        if (branch == nullptr || stagedUntil == 0)
+            return footage;
+    } else if (player.expectedRun()) {
+        footage = {player.expectedRun(), m_teller.story().captions.back().at};
+    }
+    addCaptions(footage, player, m_teller.story(), stagedUntil);
+    addLogs(footage, player.scenario(), player.moments());
+    return footage;
+}
+
 void LessonPlayer::showPosition()
 {
     const StoryTeller::Position position = m_teller.position();
     const bool isAtCaption = position.place == StoryPanel::Place::Story && position.caption >= 0;
     m_panel->setPosition(position);
-    setSpotlight(m_context, moment(), isAtCaption && !position.isRunning);
+    showSpotlight();
     if (isAtCaption && m_teller.story().captions[static_cast<std::size_t>(position.caption)].isEnd)
         Q_EMIT completed();
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "app/window/scenarios/lessonfilm.h"
 #include "app/window/scenarios/storyteller.h"
 #include "app/window/windowcontext.h"
 #include "ui/branches/branchtree.h"
@@ -19,6 +20,8 @@ public:
     StoryTeller& teller() { return m_teller; }
     ui::scenarios::StoryPanel& panel() { return *m_panel; }
 
+    [[nodiscard]] Footage footage() const; // of the run that is shown, while a lesson is on
+
     void next(); // reveals the answer to an open question first
     void previous();
     bool returnTo(ui::branches::BranchId branch);
@@ -31,6 +34,7 @@ Q_SIGNALS:
 
 private:
     void showPosition();
+    void showSpotlight();
     void followBranches();
     void resume(int step);
     const raft::scenario::Moment* moment() const;

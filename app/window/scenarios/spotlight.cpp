@@ -52,6 +52,20 @@ void keepParts(Picture& picture, const QStringList& parts)
     }
 }
 
+void hideMajorities(Picture& picture)
+{
+    for (NodeShape& node : picture.nodes) {
+        if (std::exchange(node.lacksMajority, false) && !node.paused) {
+            node.words.status = node.words.role;
+            node.words.isTroubled = false;
+        }
+    }
+    for (ui::picture::SideShape& side : picture.sides) {
+        side.label.clear();
+        side.hasMajority = false;
+    }
+}
+
 void drawFirstValue(QPainter& painter, const NodeShape& node, const raft::trace::KeyValues& values,
                     const ui::Theme& theme)
 {
@@ -80,28 +94,45 @@ void drawEmphasis(QPainter& painter, const NodeShape& node, bool isHighlighted, 
 
 } // namespace
 
-void setSpotlight(const WindowContext& context, const raft::scenario::Moment* moment, bool highlights)
+Spotlight Spotlight::of(const raft::scenario::Moment& moment)
 {
-    if (moment == nullptr || (!moment->show && moment->highlight.empty()))
-        return context.picture.setRetouch({}, {});
-    QStringList parts;
-    std::function<void(Picture&)> edit;
-    if (moment->show) {
-        for (const std::string& part : *moment->show)
-            parts << QString::fromStdString(part);
-        edit = [parts](Picture& picture) { keepParts(picture, parts); };
+    Spotlight spotlight{.highlight = moment.highlight};
+    if (moment.show) {
+        spotlight.parts = QStringList();
+        for (const std::string& part : *moment.show)
+            *spotlight.parts << QString::fromStdString(part);
     }
-    const auto nodes = highlights ? moment->highlight : std::vector<raft::NodeId>();
-    context.picture.setRetouch(edit, [&context, parts, nodes](QPainter& painter, const Picture& picture) {
-        painter.setRenderHint(QPainter::Antialiasing);
-        for (const NodeShape& node : picture.nodes) {
-            if (!nodes.empty())
-                drawEmphasis(painter, node, std::ranges::count(nodes, node.id) > 0, context.themes.theme());
-            if (const auto* state = context.session.state().node(node.id);
-                state && parts.contains(QLatin1String("values")))
-                drawFirstValue(painter, node, *state->keyValues, context.themes.theme());
-        }
-    });
+    return spotlight;
+}
+
+void Spotlight::edit(Picture& picture) const
+{
+    if (parts)
+        keepParts(picture, *parts);
+    if (isAsking)
+        hideMajorities(picture);
+}
+
+void Spotlight::draw(QPainter& painter, const Picture& picture, const raft::trace::ClusterState& state,
+                     const ui::Theme& theme) const
+{
+    painter.setRenderHint(QPainter::Antialiasing);
+    for (const NodeShape& node : picture.nodes) {
+        if (!highlight.empty())
+            drawEmphasis(painter, node, std::ranges::count(highlight, node.id) > 0, theme);
+        if (const auto* own = state.node(node.id); own && parts && parts->contains(QLatin1String("values")))
+            drawFirstValue(painter, node, *own->keyValues, theme);
+    }
+}
+
+void Spotlight::showIn(const WindowContext& context) const
+{
+    if (!parts && highlight.empty() && !isAsking)
+        return context.picture.setRetouch({}, {});
+    context.picture.setRetouch([*this](Picture& picture) { edit(picture); },
+                               [*this, &context](QPainter& painter, const Picture& picture) {
+                                   draw(painter, picture, context.session.state(), context.themes.theme());
+                               });
 }
 
 } // namespace app

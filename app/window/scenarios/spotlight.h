@@ -1,16 +1,40 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/trace/clusterstate.h"
+
+#include <QStringList>
+
+#include <optional>
+
+class QPainter;
+
 namespace raft::scenario {
 struct Moment;
 } // namespace raft::scenario
+
+namespace ui {
+class Theme;
+namespace picture {
+struct Picture;
+} // namespace picture
+} // namespace ui
 
 namespace app {
 
 struct WindowContext;
 
-// Reduces the picture to the parts that a caption shows. With `highlights`, it also dims the nodes that the caption is not about.
-// A null moment restores the usual picture.
-void setSpotlight(const WindowContext& context, const raft::scenario::Moment* moment, bool highlights);
+// What a caption does to the picture, in the window and in a film. An empty one leaves the picture as it is.
+struct Spotlight {
+    std::optional<QStringList> parts{};    // the only ones that are shown
+    std::vector<raft::NodeId> highlight{}; // The other nodes are dimmed.
+    bool isAsking = false; // A question is open, so the picture does not say who has a majority.
+
+    static Spotlight of(const raft::scenario::Moment& moment);
+    void edit(ui::picture::Picture& picture) const;
+    void draw(QPainter& painter, const ui::picture::Picture& picture, const raft::trace::ClusterState& state,
+              const ui::Theme& theme) const;
+    void showIn(const WindowContext& context) const;
+};
 
 } // namespace app

@@ -137,7 +137,7 @@ void TourBar::refresh()
     const raft::trace::ClusterState& state = m_session.state();
     if (m_start) {
         m_start->setText(withKey(tr("Start the cluster"), playAction));
-        const bool userActed = !m_isWanted || !state.clients.empty() || !state.faults.empty();
+        const bool userActed = !m_isWanted || !state.clients.empty(); // A fault may only prepare the run.
         if (userActed || m_session.isRunning() || !state.highestTerm.isZero())
             std::exchange(m_start, nullptr)->deleteLater();
         if (userActed)

@@ -5,7 +5,7 @@
 
 #include <QObject>
 
-class QToolBar;
+class QLayout;
 
 namespace app {
 
@@ -13,23 +13,25 @@ class Comparison;
 class LessonController;
 class TourBar;
 
-// Puts the tour under the toolbar, and hides it during lessons, comparisons and presentations.
+// Puts the tour under the toolbar in Learn, and hides it during lessons, comparisons and presentations.
 class TourController : public QObject {
     Q_OBJECT
 
 public:
     TourController(const WindowContext& context, const LessonController& lessons,
-                   const Comparison& comparison);
+                   const Comparison& comparison, QLayout& toolbar);
 
     [[nodiscard]] TourBar& bar() const { return *m_tour; }
-    void refresh();
+    void setInLearn(bool isInLearn);
 
 private:
+    void refresh();
+
     const WindowContext& m_context;
     const LessonController& m_lessons;
     const Comparison& m_comparison;
     TourBar* m_tour;
-    QToolBar* m_stepsBar;
+    bool m_isInLearn = true;
 };
 
 } // namespace app

@@ -6,4 +6,4 @@ raftarium_library(raftcore_check
     logmirror.cpp membershipcheck.cpp messagecheck.cpp observedmonitor.cpp operation.cpp packetledger.cpp
     readcheck.cpp recoverywatch.cpp replymatcher.cpp reporter.cpp requestbook.cpp safetymonitor.cpp seenentries.cpp snapshotcheck.cpp
     standstillwatch.cpp verdict.cpp world.cpp
-  LINK raftcore_trace)
+  LINK raftcore_trace raftcore_observe)

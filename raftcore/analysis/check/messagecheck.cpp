@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/check/messagecheck.h"
 
+#include "raftcore/text/ascii.h"
 #include "raftcore/trace/observe/messages.h"
+#include "raftcore/trace/observe/probed.h"
+#include "raftcore/trace/observe/virtualtime.h"
 
 #include <algorithm>
 
@@ -26,12 +29,40 @@ MessageCheck::MessageCheck(const trace::Header& header)
     , m_hasInbox(!header.knows(trace::Known::Handling))
 { }
 
+bool MessageCheck::canJudge(Property property) const
+{
+    if (property == Property::OneVote || property == Property::Quorum)
+        return m_seesVotes;
+    if (property == Property::VoteCheck || property == Property::Terms)
+        return seesAll();
+    // Only a vote request shows which entries predate the run.
+    const bool needsCommits = property == Property::CommitRule || property == Property::LeaderCompleteness;
+    return m_seesLogs && (m_seesVotes || !m_firstElection.isZero()) && (m_seesCommits || !needsCommits);
+}
+
+void MessageCheck::overlook(const Packet& packet)
+{
+    m_seesVotes = m_seesVotes && !packet.hidesVotes;
+    m_seesLogs = m_seesLogs && !packet.hidesLogs;
+}
+
+// If a follower gets a new entry from requests in which we saw none, we have misread them.
+void MessageCheck::compare(Node& node, const trace::Witnessed& probed)
+{
+    const trace::probed::State state = trace::probed::parseState(probed.text);
+    if (state.commit)
+        node.probedCommit = std::max(node.probedCommit.value_or(Index()), *state.commit);
+    if (state.last && !state.runs.empty() && state.role == Role::Follower && !m_hasReadEntries
+        && !node.pending.empty() && !mayHold(node, {state.last->term, state.last->index}))
+        m_seesLogs = false;
+}
+
 void MessageCheck::report(Property property, std::string_view code, const NodeId& node, Position at,
                           std::vector<std::uint64_t> events,
                           std::vector<std::pair<std::string, std::uint64_t>> numbers)
 {
     const bool isOfVoter = property == Property::OneVote || property == Property::VoteCheck;
-    if (!m_seesAll || (isOfVoter && m_nodes[node].hasForgotten))
+    if (!canJudge(property) || (isOfVoter && m_nodes[node].hasForgotten))
         return;
     events.push_back(m_n);
     m_found->push_back(
@@ -50,7 +81,11 @@ void MessageCheck::observe(const trace::Event& event, std::vector<Breach>& found
         if (auto flight = m_flights.extract(arrival->id))
             delivered(event.node, std::move(flight.mapped()), arrival->id.copies > 0);
         else
-            m_seesAll = false;
+            m_seesVotes = m_seesLogs = false;
+    } else if (const trace::Witnessed* probed = trace::witness::of(event, trace::witness::state)) {
+        compare(m_nodes[event.node], *probed);
+    } else if (trace::witness::of(event, trace::witness::unknownCommit) != nullptr) {
+        m_seesCommits = false;
     } else if (const auto* loss = std::get_if<trace::PacketLost>(&event.body)) {
         m_flights.erase(loss->id);
     } else if (const auto* copy = std::get_if<trace::PacketDuplicated>(&event.body)) {
@@ -107,6 +142,7 @@ void MessageCheck::sent(const NodeId& from, const trace::PacketSent& packet)
         leads(from, packet.to, flight.term);
         flight.round = snapshot->round;
         flight.previous = {snapshot->lastIncludedTerm, snapshot->lastIncludedIndex};
+        flight.hidesLogs = !snapshot->done; // Entries came with it, which the trace does not show.
     } else if (const auto* accepted = std::get_if<EntriesAccepted>(&message)) {
         flight.round = accepted->round;
         answers(packet.to, flight, accepted->matchIndex);
@@ -117,8 +153,14 @@ void MessageCheck::sent(const NodeId& from, const trace::PacketSent& packet)
     } else {
         provesTerm = false; // a denial may repeat the candidate's term without adopting it
         // In a dialect that we can read, an odd message changes nothing unless it arrives.
-        flight.isUnreadable = trace::unrecognizedText(message) != nullptr;
-        m_seesAll = m_seesAll && (!flight.isUnreadable || m_hasReadEntries);
+        if (const std::string* text = trace::unrecognizedText(message)) {
+            const std::string method = toAsciiLower(text->substr(0, text->find(' ')));
+            flight.hidesVotes =
+                !method.starts_with("appendentries") && !method.starts_with("installsnapshot");
+            flight.hidesLogs = !method.starts_with("requestvote");
+        }
+        if (!m_hasReadEntries)
+            overlook(flight);
     }
     if (provesTerm && flight.term > node.floor.value)
         node.floor = {flight.term, m_n};
@@ -134,7 +176,7 @@ void MessageCheck::delivered(const NodeId& to, Packet packet, bool isCopy)
     Node& node = m_nodes[to];
     packet.delivered = m_n;
     packet.floor = node.floor;
-    m_seesAll = m_seesAll && !packet.isUnreadable;
+    overlook(packet);
     if (packet.kind == MessageKind::RequestVote) {
         // A grant may answer any of the candidate's requests of that term.
         Packet& first = node.asked.try_emplace({packet.term, packet.from}, packet).first->second;
@@ -358,7 +400,7 @@ void MessageCheck::appends(const AppendEntries& request, Packet& packet)
         }
         packet.ends.back().index = index;
         if (entry->type == EntryType::Configuration && entry->term >= m_firstElection)
-            m_seesAll = false;
+            m_seesVotes = m_seesLogs = false;
     }
     if (!packet.ends.empty() && showsLog) { // the position in a heartbeat may be unset
         m_hasReadEntries = true;
@@ -373,6 +415,9 @@ void MessageCheck::appends(const AppendEntries& request, Packet& packet)
             node.holds = {packet.ends.back(), m_n};
         }
     }
+    // The field does not hold what the leader has committed, so it proves nothing about that.
+    if (request.leaderCommit > m_nodes[packet.from].probedCommit.value_or(request.leaderCommit))
+        m_seesCommits = false;
     commits(packet.from, request.term, request.leaderCommit);
 }
 
@@ -391,7 +436,7 @@ void MessageCheck::shows(const NodeId& leader, Term term, Position entry)
     // If the terms in a leader's log seem to fall, we may be misreading its indexes.
     if ((span != log.begin() && std::prev(span)->second.last.value >= entry.index)
         || (std::next(span) != log.end() && std::next(span)->second.first.value <= entry.index))
-        m_seesAll = false;
+        m_seesLogs = false;
     const Position committed = m_committed.value;
     const bool excludesIt = (entry.index <= committed.index && entry.term > committed.term)
         || (entry.index >= committed.index && entry.term < committed.term);

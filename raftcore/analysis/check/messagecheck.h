@@ -24,9 +24,12 @@ public:
 
     void observe(const trace::Event& event, std::vector<Breach>& found);
 
-    bool seesAll() const { return m_seesAll; } // no message was unclear, and the members never changed
+    // False once a message that the property depends on was unclear or has disagreed with the probes, or the members
+    // have changed.
+    bool canJudge(trace::Property property) const;
+    bool seesAll() const { return m_seesVotes && m_seesLogs; }
     bool pairsReplies() const { return m_pairsReplies; }
-    bool beganEmpty() const { return m_seesAll && !m_reigns.empty() && m_inherited.isZero(); }
+    bool beganEmpty() const { return seesAll() && !m_reigns.empty() && m_inherited.isZero(); }
 
 private:
     struct Position { // of an entry; ordered by how up to date a log is that ends with it (§5.4.1)
@@ -49,7 +52,7 @@ private:
         Proven<Term> floor{};         // the receiver's, at delivery
         Proven<Term> request{};       // the one that it answers
         Index commit{};
-        bool isUnreadable = false;
+        bool hidesVotes = false, hidesLogs = false; // it is unreadable, and may be about these
     };
     // Replies that told a leader of a higher term, each to a request that was sent after the reply before.
     struct Warning {
@@ -82,6 +85,7 @@ private:
         std::uint64_t started = 0;
         Proven<Position> shortened; // where its newest accepted request ended, if that is before `holds`
         bool hasForgotten = false;  // that was reported, and explains its later mistakes
+        std::optional<Index> probedCommit; // the highest that the probes have read
     };
     struct Reign {
         std::map<NodeId, std::uint64_t> grants;
@@ -96,6 +100,8 @@ private:
 
     void sent(const NodeId& from, const trace::PacketSent& packet);
     void delivered(const NodeId& to, Packet packet, bool isCopy);
+    void compare(Node& node, const trace::Witnessed& probed);
+    void overlook(const Packet& packet);
     void hears(const NodeId& leader, const Packet& reply);
     void grants(const NodeId& voter, const NodeId& candidate, Term term);
     void leads(const NodeId& leader, const NodeId& to, Term term);
@@ -121,7 +127,7 @@ private:
                 std::vector<std::pair<std::string, std::uint64_t>> numbers = {});
 
     std::size_t m_size, m_majority;
-    bool m_seesAll = true, m_pairsReplies;
+    bool m_seesVotes = true, m_seesLogs = true, m_seesCommits = true, m_pairsReplies;
     bool m_hasHints; // a conflictIndex is the program's own, and not our mark of a doubtful reply
     bool m_hasInbox; // delivered messages may wait in a pipe or socket
     bool m_hasReadEntries = false;

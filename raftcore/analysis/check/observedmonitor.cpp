@@ -26,16 +26,18 @@ ObservedMonitor::ObservedMonitor(const trace::Header& header) : m_knowsVotes(hea
 std::vector<Property> ObservedMonitor::judged() const
 {
     std::vector<Property> properties{Property::ElectionSafety};
-    const bool seesAll = m_messages && m_messages->seesAll();
-    if (m_messages ? seesAll : m_knowsVotes)
+    const auto addJudged = [&](std::initializer_list<Property> wanted) {
+        for (const Property property : wanted) {
+            if (m_messages->canJudge(property))
+                properties.push_back(property);
+        }
+    };
+    if (m_messages)
+        addJudged({Property::OneVote, Property::Quorum, Property::CommitRule, Property::LeaderCompleteness});
+    else if (m_knowsVotes)
         properties.push_back(Property::OneVote);
-    if (seesAll)
-        properties.insert(properties.end(),
-                          {Property::Quorum, Property::CommitRule, Property::LeaderCompleteness});
-    if (seesAll && m_messages->pairsReplies())
-        properties.insert(
-            properties.end(),
-            {Property::VoteCheck, Property::Terms, Property::LogMatching, Property::MatchIsTrue});
+    if (m_messages && m_messages->pairsReplies())
+        addJudged({Property::VoteCheck, Property::Terms, Property::LogMatching, Property::MatchIsTrue});
     if (m_applies)
         properties.insert(properties.end(), {Property::StateMachineSafety, Property::Apply});
     if (m_history)

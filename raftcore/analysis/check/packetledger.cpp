@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/check/packetledger.h"
 
+#include <algorithm>
+
 namespace raft::check {
 
 using trace::Property;
@@ -50,12 +52,9 @@ std::optional<PacketLedger::Packet> PacketLedger::finish(NodeIndex receiver, Pac
     }
     const Packet packet = at->second;
     m_inFlight.erase(at);
-    m_past.insert_or_assign(id, packet);
-    m_pastOrder.push_back(id);
-    if (m_pastOrder.size() > mostPast) {
-        m_past.erase(m_pastOrder.front());
-        m_pastOrder.pop_front();
-    }
+    m_past.emplace_back(id, packet);
+    if (m_past.size() > mostPast)
+        m_past.pop_front();
     if (receiver != packet.to)
         complain(id, "wrong-receiver", packet.event, receiver);
     return packet;
@@ -83,13 +82,18 @@ void PacketLedger::on(NodeIndex receiver, const trace::PacketLost& lost)
     finish(receiver, lost.id);
 }
 
+const PacketLedger::Packet* PacketLedger::findPast(PacketId id) const
+{
+    const auto found = std::find_if(m_past.rbegin(), m_past.rend(), [id](const auto& past) { return past.first == id; });
+    return found == m_past.rend() ? nullptr : &found->second;
+}
+
 void PacketLedger::on(const trace::PacketDuplicated& duplicated)
 {
     ++m_copies;
     const auto flying = m_inFlight.find(duplicated.id);
-    const auto past = m_past.find(duplicated.id);
     const Packet* const original = flying != m_inFlight.end() ? &flying->second
-        : past != m_past.end() && duplicated.from             ? &past->second
+        : duplicated.from                                     ? findPast(duplicated.id)
                                                               : nullptr;
     if (original == nullptr)
         complain(duplicated.copy, "copy-of-nothing");

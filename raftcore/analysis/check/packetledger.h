@@ -34,13 +34,14 @@ public:
 private:
     void complain(PacketId id, std::string_view code, std::uint64_t before = 0, NodeIndex node = noNode);
     std::optional<Packet> finish(NodeIndex receiver, PacketId id);
+    const Packet* findPast(PacketId id) const;
 
     static constexpr std::size_t mostPast = 8'192;
 
     World& m_world;
     std::unordered_map<PacketId, Packet> m_inFlight;
-    std::unordered_map<PacketId, Packet> m_past; // the newest that have ended: they may be sent once more …
-    std::deque<PacketId> m_pastOrder;            // … by whom they were
+    // The newest that have ended. They may be sent once more, which is so rare that a search costs less than a map.
+    std::deque<std::pair<PacketId, Packet>> m_past;
     IntervalSet m_numbers; // of all packets ever sent
     std::uint64_t m_sent = 0, m_copies = 0, m_delivered = 0, m_lost = 0;
 };

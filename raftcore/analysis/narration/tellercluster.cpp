@@ -206,6 +206,20 @@ Text Teller::operator()(const CommandGiven& e)
     return deed.isEmpty() ? tr("give a command: %1").arg(text::plain(e.command)) : deed; // of a newer program, perhaps
 }
 
+namespace {
+
+// Restoring one link ends the faults that cut or hold it, and begins new ones for their other links. No command stands between.
+bool isRestOfFault(const TraceStore& store, std::uint64_t n, const Fault& began)
+{
+    if (!std::holds_alternative<fault::Cut>(began) && !std::holds_alternative<fault::Hold>(began))
+        return false;
+    Event before;
+    while (--n > 0 && store.read(n, before) && std::holds_alternative<FaultBegan>(before.body)) { }
+    return std::holds_alternative<FaultHealed>(before.body);
+}
+
+} // namespace
+
 Text Teller::operator()(const FaultBegan& e)
 {
     if (e.id >= firstOutsideFault) {
@@ -231,6 +245,10 @@ Text Teller::operator()(const FaultBegan& e)
     if (wipe && store && isLost(*store, m_event.n, wipe->node)) {
         m_story.subject = text::of(wipe->node);
         return tr("has lost its disk and gets an empty one");
+    }
+    if (store && !e.repeat && isRestOfFault(*store, m_event.n, e.fault)) {
+        m_story.subject = tr("a fault", "a fault ends: …");
+        return tr("remains: %1", "a fault …; what it is").arg(Narrator::fault(e.fault));
     }
     m_story.subject = tr("you");
     if (e.repeat)

@@ -56,7 +56,7 @@ Text Teller::operator()(const raft::trace::Witnessed& e)
         return tr("call %1: a clerk appends %3 to %2").arg(text::of(e.count), text::data(e.detail), command);
     if (e.what == witness::clerkReturn)
         return tr("call %1 returns").arg(text::of(e.count)) + (detail.isEmpty() ? Text() : " " + detail);
-    if (e.what == witness::answer)
+    if (e.what == witness::answer || e.what == witness::turnsAway)
         return tr("answers a request at %1: %2").arg(words, detail);
     if (e.what == witness::item)
         return tr("the exam stages %1").arg(words);
@@ -68,6 +68,8 @@ Text Teller::operator()(const raft::trace::Witnessed& e)
         return tr("the test passes");
     if (e.what == witness::failed)
         return words.isEmpty() ? tr("the test fails") : tr("the test fails: %1").arg(words);
+    if (e.what == witness::panic && e.count != 0)
+        return tr("the program exits: %1").arg(detail);
     if (e.what == witness::panic)
         return tr("the program panics at %1: %2").arg(words, detail);
     if (e.what == witness::race)

@@ -83,11 +83,12 @@ struct Reason {
     Weight weight = Weight::Plain;
     std::optional<Experiment> experiment{};
     std::string lesson{}; // the name of a shipped one
+    bool hasPlace = false; // it names a line of another program, and its event shows that code
     friend bool operator==(const Reason&, const Reason&) = default;
     Text toText() const; // with its citation
 };
 
-// A mistake of another program. The table of observed/cause.h lists the codes.
+// A mistake of another program. The table in raftcore/outside/diagnosis/causes.h lists the codes.
 struct Finding {
     std::string code;
     bool isProven = false; // otherwise it is a likely cause
@@ -109,7 +110,7 @@ struct Answer {
     std::vector<Reason> reasons;
     Text help;    // what a person can do about it; may be empty
     Text limit;   // what the run does not record, and why a cause is only an estimate
-    std::vector<Finding> findings{}; // of Ask::Failure: what is proven, the likely causes in order, what was also found
+    std::vector<Finding> findings{}; // of Ask::Failure: the earliest mistake, what it led to, what was also found
     Text pattern{};                  // the verdict's first sentence, if it names one
     friend bool operator==(const Answer&, const Answer&) = default;
     Text toText() const;

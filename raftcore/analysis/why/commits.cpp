@@ -241,14 +241,15 @@ Text commitAndReplyWords(const Evidence& evidence, Index index, std::uint64_t n)
     return words;
 }
 
-void tellReplacedCommit(const Evidence& evidence, Answer& answer)
+const Violated* tellReplacedCommit(const Evidence& evidence, Answer& answer)
 {
     for (const Property property : {Property::StateMachineSafety, Property::CommitDurable}) {
         const auto& all = evidence.state.violations;
         const auto violated = std::ranges::find(all, property, &Violated::property);
         if (violated != all.end() && tellReplacement(evidence, *violated, answer))
-            return;
+            return &*violated;
     }
+    return nullptr;
 }
 
 } // namespace ui::why

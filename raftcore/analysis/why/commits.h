@@ -18,7 +18,7 @@ Text rivalCommitWords(const Evidence& evidence, const EntryRef& ref);
 // "S3 committed entry 2 at 1.004 s, after a majority acknowledged it.", and when the client got its reply. Empty
 // unless a leader committed the entry at event n.
 Text commitAndReplyWords(const Evidence& evidence, raft::Index index, std::uint64_t n);
-// Begins the answer with a committed entry that another one has replaced, if the run has one.
-void tellReplacedCommit(const Evidence& evidence, Answer& answer);
+// Begins the answer with a committed entry that another one has replaced, if the run has one. Returns that violation.
+const raft::trace::Violated* tellReplacedCommit(const Evidence& evidence, Answer& answer);
 
 } // namespace ui::why

@@ -71,13 +71,16 @@ void tellVote(const Evidence& evidence, const trace::Event& event, const VoteDec
 }
 
 // A broken property: the rules and faults that caused it, the events that broke it, and where.
-void tellViolation(const Evidence& evidence, std::uint64_t n, const Violated& violated, Answer& answer)
+void tellViolation(const Evidence& evidence, std::uint64_t n, const Violated& asked, Answer& answer)
 {
     std::vector<Reason>& reasons = answer.reasons;
-    if (violated.property != Property::Liveness) {
-        tellReplacedCommit(evidence, answer);
+    const Violated* replaced = nullptr;
+    if (asked.property != Property::Liveness) {
+        replaced = tellReplacedCommit(evidence, answer);
         tellViolationCauses(evidence, n, answer);
     }
+    // The steps are about the same entry as the verdict.
+    const Violated& violated = replaced && !asked.index.isZero() && replaced->index != asked.index ? *replaced : asked;
     const bool isRuleOff = rules::isAnyOfSafety(evidence.state.rulesEverOff);
     for (const std::uint64_t cause : violated.events) {
         if (const auto one = evidence.event(cause)) {

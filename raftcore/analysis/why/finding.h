@@ -31,10 +31,12 @@ struct Claim {
     // A string is the program's own text, such as a field's name or a place in its code.
     using Value = std::variant<NodeId, Nodes, Term, Index, Count, Duration, Bytes, Command, std::string>;
 
-    std::string_view kind;
-    Events events; // in the order that its kind describes
+    std::string_view kind; // the English sentence, with its placeholders
+    Events events;         // in the order that its kind describes
     std::vector<Value> values;
     Text text;
+    bool hasPlace = false; // it names a line of the program, and its first event shows that code
+
     friend bool operator==(const Claim&, const Claim&) = default;
 };
 
@@ -43,15 +45,15 @@ Text toText(const Claim::Value& value);
 // A sentence with the types of its placeholders. Calling it makes a claim.
 template <class... Values>
 struct ClaimKind {
-    std::string_view name;
     const char* sentence; // marked with RAFT_TRANSLATE_NOOP("ui::why", …)
+    bool hasPlace = false;
 
     Claim operator()(Events events, const Values&... values) const
     {
         Text text = raft::translate("ui::why", sentence);
         if constexpr (sizeof...(Values) > 0)
             text = text.arg(observed::toText(Claim::Value(values))...);
-        return {name, std::move(events), {Claim::Value(values)...}, std::move(text)};
+        return {sentence, std::move(events), {Claim::Value(values)...}, std::move(text), hasPlace};
     }
 };
 

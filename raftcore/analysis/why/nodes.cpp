@@ -24,6 +24,24 @@ std::uint64_t termRise(const Evidence& evidence, const NodeId& id, Term term)
     });
 }
 
+// For a node that gives no reason. Every term begins with an election, whose first request is in the messages.
+Text originOfTerm(const Evidence& evidence, const NodeId& id, Term term)
+{
+    if (term.isZero())
+        return Tr::tr("Every node begins in term 0, and no election has reached %1 yet.").arg(text::of(id));
+    const auto opensTerm = [term](const trace::Event& event) {
+        const auto* sent = std::get_if<PacketSent>(&event.body);
+        const auto* request = sent != nullptr ? std::get_if<RequestVote>(&sent->msg) : nullptr;
+        return request != nullptr && !request->pre && request->term == term;
+    };
+    const auto first = evidence.event(evidence.first(evidence.all<PacketSent>(), 1, evidence.state.n, opensTerm, "opens " + std::to_string(term.value())));
+    if (!first)
+        return Tr::tr("This run does not show the election that began term %1.").arg(text::of(term));
+    const Text when = text::clock(first->t);
+    return first->node == id ? Tr::tr("%1 started an election for term %2 at %3.").arg(text::of(id), text::of(term), when)
+                             : Tr::tr("%1 started an election for term %2 at %3, and %4 has entered that term too.").arg(text::of(first->node), text::of(term), when, text::of(id));
+}
+
 } // namespace
 
 void answerDown(const Evidence& evidence, const NodeId& id, Answer& answer)
@@ -78,7 +96,9 @@ void answerPaused(const Evidence& evidence, const NodeId& id, Answer& answer)
 void answerTerm(const Evidence& evidence, const NodeId& id, Answer& answer)
 {
     const Term term = evidence.state.node(id)->currentTerm;
-    answer.verdict = Tr::tr("%1 is in term %2.").arg(text::of(id), text::of(term));
+    const auto own = evidence.as<TermChanged>(termRise(evidence, id, term));
+    if (!own || std::holds_alternative<raft::why::Unknown>(own->why))
+        answer.verdict = originOfTerm(evidence, id, term);
     NodeId at = id;
     for (std::size_t hops = 0; hops < 8; ++hops) {
         const std::uint64_t n = termRise(evidence, at, term);

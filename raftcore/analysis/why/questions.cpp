@@ -147,12 +147,16 @@ void askOfProgress(const ClusterState& state, const NodeState& leader, bool isOu
         list.push_back(aboutMemberChange(leader));
 }
 
+Question aboutViolation(std::uint64_t n)
+{
+    return make(Ask::Event, EventRef{n}, Tr::tr("Why was a property violated?"));
+}
+
 // Of the cluster, behind the questions about what is selected.
 void askOfCluster(const ClusterState& state, const TraceStore& store, std::vector<Question>& list)
 {
     if (state.nodes.empty())
         return;
-    const auto aboutViolation = [](std::uint64_t n) { return make(Ask::Event, EventRef{n}, Tr::tr("Why was a property violated?")); };
     const auto late = lateViolation(state, store);
     if (late)
         list.push_back(aboutViolation(*late));
@@ -509,6 +513,13 @@ Explanation explain(const Evidence& evidence, const Subject& subject, const Choi
     if (open)
         told.answer = answerer(*open, evidence);
     return told;
+}
+
+std::optional<Question> aboutSafety(const ClusterState& state, const TraceStore& store)
+{
+    const std::optional<std::uint64_t> first = firstViolation(state, store);
+    const std::optional<std::uint64_t> n = first ? first : lateViolation(state, store);
+    return n ? std::optional(aboutViolation(*n)) : std::nullopt;
 }
 
 std::optional<Question> pressing(const Subject& subject, const ClusterState& state)

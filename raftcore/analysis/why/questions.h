@@ -9,6 +9,8 @@ namespace ui::why {
 std::vector<Question> questionsFor(const Subject& subject, const raft::trace::ClusterState& state, const raft::trace::TraceStore& store);
 // The question behind the toolbar's "S3 can commit" or "Cannot commit".
 Question aboutCommitting(const raft::trace::ClusterState& state);
+// The question behind the toolbar's "violated"; none while every property holds.
+std::optional<Question> aboutSafety(const raft::trace::ClusterState& state, const raft::trace::TraceStore& store);
 // What happened in a range of time: for charts and the timeline.
 Question aboutSpan(const Span& span);
 // Leaves Ask::Failure unanswered. Use answerOrDiagnose() for a run that may be of another program.

@@ -70,7 +70,14 @@ std::uint64_t endOfStartup(const trace::TraceStore& run)
 bool undoes(const Command& given, const RunChange& change)
 {
     const auto* set = std::get_if<command::SetRule>(&given);
-    return set != nullptr && std::ranges::count(change.with, set->rule) > 0;
+    return set != nullptr
+        && std::ranges::count(change.with, set->rule) + std::ranges::count(change.off, set->rule) > 0;
+}
+
+bool isAnyNodeStarting(const Lab& lab)
+{
+    return std::ranges::any_of(lab.core().nodeIds(),
+                               [&](const NodeId& id) { return lab.core().node(id)->opening; });
 }
 
 // Returns the names of the fields that it has set.
@@ -142,7 +149,7 @@ Result<std::unique_ptr<Lab>> runChanged(const trace::TraceStore& run, const RunC
     // At the instant of a command, the counts of queue items and of events tell what came before it.
     const auto runTo = [&](Time time, std::uint64_t taken, std::uint64_t earlier) {
         const auto isEarly = [&] {
-            return lab.core().taken() < taken
+            return lab.core().taken() < taken || (lab.core().taken() != taken && isAnyNodeStarting(lab))
                 || lab.trace()->size() + 1 - lab.trace()->firstAtOrAfter(time) < earlier;
         };
         if (lab.program() != nullptr && !isCancelled) {
@@ -160,6 +167,8 @@ Result<std::unique_ptr<Lab>> runChanged(const trace::TraceStore& run, const RunC
     };
     for (const Rule rule : change.with)
         (void)lab.give(command::SetRule{rule, true, {}});
+    for (const Rule rule : change.off)
+        (void)lab.give(command::SetRule{rule, false, {}});
     if (command::Tune tune; change.timers != TimerChange()) {
         tune.only = setTimers(change.timers, tune.tuning);
         (void)lab.give(tune);
@@ -185,6 +194,32 @@ Result<std::unique_ptr<Lab>> runChanged(const trace::TraceStore& run, const RunC
     if (isCancelled)
         rebuilt.lab.reset();
     return std::move(rebuilt.lab);
+}
+
+RunChange changeOfRule(const trace::TraceStore& run, Rule rule, bool on, std::uint64_t last,
+                       const std::function<bool(double)>& progress)
+{
+    trace::Header header = run.header();
+    const std::string name(toString(rule));
+    std::erase(header.rulesOff, name);
+    if (!on)
+        header.rulesOff.push_back(name);
+    RunChange change{.fork = last, .last = last};
+    (on ? change.with : change.off).push_back(rule);
+    for (const Recorded& each : commandsOf(run, last)) {
+        if (undoes(each.command, change))
+            change.fork = std::min(change.fork, each.n - 1);
+    }
+    Replay replay(header);
+    run.forEach(1, change.fork, [&](const trace::Event& event) {
+        const bool goesOn = !progress || event.n % 4'096 != 0
+            || progress(static_cast<double>(event.n) / static_cast<double>(last));
+        return goesOn && replay.feed(event);
+    });
+    // A Lab takes over between two inputs, so the fork lies before the whole instant of the difference.
+    if (const std::optional<ReplayDifference> difference = replay.finish().difference)
+        change.fork = std::min(change.fork, run.firstAtOrAfter(difference->t) - 1);
+    return change;
 }
 
 Result<std::unique_ptr<Lab>> forkProgram(LabOptions options, const trace::TraceStore& original,

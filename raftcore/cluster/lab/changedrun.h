@@ -20,6 +20,11 @@ struct ChangedRunOptions {
 Result<std::unique_ptr<Lab>> runChanged(const trace::TraceStore& run, const RunChange& change,
                                         ChangedRunOptions options);
 
+// The change that switches a rule just before it first makes a difference to the run's events up to `last`. The
+// changed run thus keeps a live cluster's timing for as long as it can.
+RunChange changeOfRule(const trace::TraceStore& run, Rule rule, bool on, std::uint64_t last,
+                       const std::function<bool(double)>& progress = {});
+
 // As forkLab, for a Lab with a program and all of its commands in `options`. The program may depend on something that
 // the seed does not decide, so each event is compared with the original's. Null means cancelled. Any thread.
 Result<std::unique_ptr<Lab>> forkProgram(LabOptions options, const trace::TraceStore& original,

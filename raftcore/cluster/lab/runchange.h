@@ -20,6 +20,7 @@ struct RunChange {
     std::vector<std::uint64_t> without{}; // `command` events that are left out
     std::vector<Rule> with{};             // rules that are on from the fork on
     TimerChange timers{};                 // likewise
+    std::vector<Rule> off{};              // rules that are off from the fork on
     friend bool operator==(const RunChange&, const RunChange&) = default;
 };
 

@@ -150,6 +150,22 @@ void LiveEngine::startNodes()
 
 // ---------------------------------------------------------------- time
 
+// A late cluster sets its clock back, while earlier packets still wait in the queue. If new ones overtook them, a slow
+// computer would reorder a link, and the leader would send the same entries again just when time is scarce. Other
+// links do not wait, because that would draw out elections.
+Time LiveEngine::arrivalOf(const Item& item)
+{
+    Time* last = nullptr;
+    if (const auto* atSwitch = std::get_if<item::PacketAtNetwork>(&item))
+        last = &m_lastAtSwitch[{atSwitch->from, atSwitch->to}];
+    else if (const auto* atNode = std::get_if<item::PacketAtNode>(&item))
+        last = &m_lastAtNode[{atNode->from, atNode->node}];
+    if (last == nullptr || isPaused())
+        return stamp();
+    *last = std::max(*last, stamp());
+    return *last;
+}
+
 // Something has come in from outside. Nothing reaches a node but from the queue; only what decides a packet's fate
 // or brings a node up does not wait while the clock stands.
 void LiveEngine::post(Item item)
@@ -165,10 +181,12 @@ void LiveEngine::post(Item item)
         noteDisks();
     const bool isOfTheWorld = std::holds_alternative<item::PacketAtNetwork>(item) ||
         std::holds_alternative<item::DiskOpened>(item) || std::holds_alternative<item::DiskBroke>(item);
-    if (isPaused() && isOfTheWorld)
+    if (isPaused() && isOfTheWorld) {
         m_core.handle(std::move(item));
-    else
-        m_core.add(stamp(), std::move(item));
+    } else {
+        const Time arrived = arrivalOf(item);
+        m_core.add(arrived, std::move(item));
+    }
     wakeSoon();
 }
 

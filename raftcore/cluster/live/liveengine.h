@@ -46,6 +46,7 @@ private:
     bool isSettled() const override { return !m_world.isCarrying() && !m_core.isWriting() && !m_core.isOpening(); }
 
     void post(Item item);
+    Time arrivalOf(const Item& item);
     Result<std::unique_ptr<storage::Disk>> makeDisk(const NodeId& node);
     bool replacesDisk(const NodeId& node);
     void replaceDisk(const NodeId& node);
@@ -58,6 +59,7 @@ private:
     Recorder m_recorder;
     LiveWorld m_world;
     ClusterCore m_core;
+    std::map<std::pair<NodeId, NodeId>, Time> m_lastAtSwitch, m_lastAtNode; // the newest arrivals, by sender and receiver
     std::function<void(Result<Ok>)> m_ready; // until the first disks are open
     std::vector<item::DiskOpened> m_firstDisks;
     std::vector<NodeId> m_lostDisks; // likewise

@@ -178,8 +178,30 @@ void LiveWorld::atSwitch(const wire::EnvelopePeek& envelope, std::string_view da
     }
     const MessageKind kind = it->second.kind;
     m_hops.erase(it);
-    m_payloads.insert_or_assign(envelope.id, std::string(datagram));
+    keepPayload(envelope.id, datagram);
     m_handlers.post(item::PacketAtNetwork{envelope.id, envelope.src, envelope.dest, kind});
+}
+
+void LiveWorld::keepPayload(PacketId id, std::string_view datagram)
+{
+    if (m_sparePayloads.empty()) {
+        m_payloads.emplace(id, datagram);
+        return;
+    }
+    auto payload = std::move(m_sparePayloads.back());
+    m_sparePayloads.pop_back();
+    payload.key() = id;
+    payload.mapped().assign(datagram);
+    m_payloads.insert(std::move(payload));
+}
+
+void LiveWorld::forgetPayload(PacketId id)
+{
+    constexpr std::size_t maxSpare = 256;        // a few rounds of the largest cluster
+    constexpr std::size_t maxSpareBytes = 1'024; // or a small packet would hold the memory of a snapshot's chunk
+    auto payload = m_payloads.extract(id);
+    if (payload && payload.mapped().capacity() <= maxSpareBytes && m_sparePayloads.size() < maxSpare)
+        m_sparePayloads.push_back(std::move(payload));
 }
 
 void LiveWorld::copyPacket(PacketId id, PacketId copy)
@@ -223,7 +245,7 @@ void LiveWorld::packetEnded(PacketId id)
     m_hops.erase(id);
     std::erase_if(m_damaged, [id](const auto& damaged) { return damaged.first == id; });
     if (const auto it = m_payloads.find(id); it != m_payloads.end())
-        m_ended.add(id, it->second.size(), [this](PacketId old) { m_payloads.erase(old); });
+        m_ended.add(id, it->second.size(), [this](PacketId old) { forgetPayload(old); });
 }
 
 std::optional<World::Recalled> LiveWorld::recall(PacketId id)

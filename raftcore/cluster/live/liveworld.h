@@ -96,6 +96,8 @@ private:
     void atNode(Server& server, std::string_view datagram, const QHostAddress& host, quint16 port);
     Hop& beginHop(PacketId id, Way way, const NodeId& from, const NodeId& to, bool taken);
     bool endHop(PacketId id, Way way);
+    void keepPayload(PacketId id, std::string_view datagram);
+    void forgetPayload(PacketId id);
 
     QHostAddress m_listen;
     wire::CodecOptions m_codecOptions;
@@ -106,6 +108,7 @@ private:
     std::map<NodeId, Server> m_servers;
     std::unordered_map<PacketId, std::string> m_payloads; // that the switch has in hand, and the newest it had
     EndedPackets m_ended;
+    std::vector<decltype(m_payloads)::node_type> m_sparePayloads; // forgotten ones, whose memory the next packets take
     std::vector<std::pair<PacketId, std::string>> m_damaged; // as they are in the kernel now
     std::unordered_map<PacketId, Hop> m_hops;
     std::deque<std::pair<Wall, PacketId>> m_hopOrder;

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(raftcore_course COLD
   ENGINE
-    authoring.cpp difference.cpp exercise.cpp grading.cpp review.cpp sha256.cpp submission.cpp
+    authoring.cpp deadend.cpp difference.cpp exercise.cpp grading.cpp review.cpp sha256.cpp submission.cpp
   SOURCES
     course.cpp coursefiles.cpp solution.cpp studentid.cpp
   LINK raftcore_scenario raftcore_cluster raftcore_trace Qt6::Core)

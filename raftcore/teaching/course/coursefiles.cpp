@@ -3,6 +3,7 @@
 #include "raftcore/files/errortext.h"
 #include "raftcore/files/input.h"
 #include "raftcore/files/output.h"
+#include "raftcore/platform/paths.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/texts.h"
 #include "raftcore/teaching/course/authoring.h"
@@ -32,7 +33,8 @@ Result<Ok> saveStudentsCopy(const std::string& path, const Scenario& exercise)
     if (const Result<Assignment> assignment = assign(exercise); !assignment)
         return assignment.error();
     std::error_code error;
-    if (path != "-" && fs::is_regular_file(path, error)) {
+    const fs::path file = platform::toPath(path);
+    if (path != "-" && fs::is_regular_file(file, error)) {
         if (const auto old = scenario::load(path); old && !(old->exercise && old->exercise->isForStudents))
             return files::cannotWrite(
                 path,
@@ -40,17 +42,17 @@ Result<Ok> saveStudentsCopy(const std::string& path, const Scenario& exercise)
     }
     const Scenario copy = studentsCopy(exercise);
     if (Result<Ok> saved = scenario::save(path, copy);
-        !saved || !fs::is_regular_file(fs::symlink_status(path, error)))
+        !saved || !fs::is_regular_file(fs::symlink_status(file, error)))
         return saved;
     for (const std::string& language : scenario::languagesBeside(exercise)) {
         const Result<scenario::Texts> texts = scenario::textsBeside(exercise, {language});
         if (!texts)
             return texts.error();
-        const fs::path folder = fs::path(path).parent_path() / language;
-        if (Result<Ok> made = files::makeFolder(folder); !made)
+        const fs::path folder = file.parent_path() / language;
+        if (Result<Ok> made = files::makeFolder(platform::toName(folder)); !made)
             return made;
         if (Result<Ok> saved =
-                files::writeFile(folder / fs::path(path).filename(), scenario::toJson(*texts, copy));
+                files::writeFile(platform::toName(folder / file.filename()), scenario::toJson(*texts, copy));
             !saved)
             return saved;
     }

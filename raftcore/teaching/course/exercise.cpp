@@ -122,15 +122,6 @@ std::vector<const scenario::Question*> questionsOf(const Scenario& exercise)
     return questions;
 }
 
-bool isSpoiled(const scenario::Exercise& exercise, const GoalStatus& status)
-{
-    for (std::size_t i = 0; i < status.parts.size(); ++i) {
-        if (!status.parts[i] && exercise.goal[i].when == scenario::When::Always)
-            return true;
-    }
-    return false;
-}
-
 // The goal is evaluated between instants and before commands, never in the middle of a node's input.
 // There, a leader that is stepping down would briefly seem to lead the new term.
 class GoalTracker::Impl {
@@ -138,6 +129,7 @@ public:
     Impl(const Assignment& assignment, const trace::Header& header)
         : m_assignment(assignment)
         , m_director(m_noSteps, std::string(scenario::standard), header)
+        , m_deadEnds(assignment)
     {
         for (const scenario::GoalPart& part : assignment.exercise().goal)
             m_initial.parts.push_back(part.when == scenario::When::Always);
@@ -197,8 +189,10 @@ private:
     {
         const std::vector<scenario::GoalPart>& goal = m_assignment.exercise().goal;
         for (std::size_t i = 0; i < goal.size(); ++i) {
-            if (hasBegun(i, latest()) && m_watched.insert(i).second)
+            if (hasBegun(i, latest()) && m_watched.insert(i).second) {
                 m_director.watch(goal[i].that);
+                m_deadEnds.watch(i, m_director);
+            }
         }
     }
 
@@ -211,8 +205,10 @@ private:
         status.at = m_director.state().t;
         status.isOverLimit = status.at > m_assignment.startTime + exercise.within
             || status.event > m_assignment.startEvent + mostAttemptEvents;
-        if (status.isOverLimit)
+        if (status.isOverLimit) {
+            status.deadEnd = status.deadEnd.value_or(DeadEnd{DeadEnd::Cause::TooLong});
             return status;
+        }
         for (std::size_t i = 0; i < exercise.goal.size(); ++i) {
             const scenario::GoalPart& part = exercise.goal[i];
             const bool isSettled =
@@ -221,12 +217,15 @@ private:
                 status.parts[i] = m_director.isTrue(part.that);
         }
         status.isSolved = std::find(status.parts.begin(), status.parts.end(), false) == status.parts.end();
+        if (!status.deadEnd)
+            status.deadEnd = m_deadEnds.find(status.parts, m_director);
         return status;
     }
 
     const Assignment& m_assignment;
     Scenario m_noSteps;
     scenario::Director m_director;
+    DeadEndFinder m_deadEnds;
     GoalStatus m_initial;
     std::vector<GoalStatus> m_history;
     std::set<std::size_t> m_watched;

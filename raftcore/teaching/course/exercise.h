@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/scenario/runner.h"
+#include "raftcore/teaching/course/deadend.h"
 
 namespace raft::course {
 
@@ -50,11 +51,9 @@ struct GoalStatus {
     std::uint64_t moves = 0;
     std::uint64_t event = 0; // the last one that counted
     Time at{};
+    std::optional<DeadEnd> deadEnd{}; // of those that need no look ahead; see failsByWaiting()
     friend bool operator==(const GoalStatus&, const GoalStatus&) = default;
 };
-
-// A part that must hold the whole time has failed, so the goal can no longer be reached.
-bool isSpoiled(const scenario::Exercise& exercise, const GoalStatus& status);
 
 // Evaluates the goal over a run, for the window and the grader alike. The assignment must outlive it.
 class GoalTracker {

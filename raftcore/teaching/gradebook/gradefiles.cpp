@@ -2,6 +2,8 @@
 // Finds the submissions in folders and zip files, and who sent them.
 #include "raftcore/files/gzip.h"
 #include "raftcore/files/input.h"
+#include "raftcore/platform/descriptors.h"
+#include "raftcore/platform/paths.h"
 #include "raftcore/teaching/gradebook/archive.h"
 #include "raftcore/teaching/gradebook/gradebook.h"
 #include "raftcore/teaching/gradebook/names.h"
@@ -83,8 +85,8 @@ struct Place {
     Place entry(const std::filesystem::path& file, bool isFolder) const
     {
         Place place = *this;
-        place.path = file.string();
-        place.enter(readingsOf(file.filename().string()), isFolder, path);
+        place.path = platform::toName(file);
+        place.enter(readingsOf(platform::toName(file.filename())), isFolder, path);
         return place;
     }
 
@@ -158,10 +160,10 @@ private:
         noteSender(folder);
         std::error_code error;
         std::error_code ignored;
-        for (std::filesystem::directory_iterator each(folder.path, error), end; each != end;
+        for (std::filesystem::directory_iterator each(platform::toPath(folder.path), error), end; each != end;
              each.increment(error)) {
             const auto isThis = [&](const QString& own) {
-                return equivalent(each->path(), own.toStdString(), ignored);
+                return equivalent(each->path(), platform::toPath(own.toStdString()), ignored);
             };
             const bool isFolder = each->is_directory(ignored) && !each->is_symlink(ignored);
             const Place place = folder.entry(each->path(), isFolder);
@@ -182,7 +184,7 @@ private:
     {
         if (!isArchive(place.path)) {
             std::error_code ignored; // A pipe can be read only once, and gradeFile() does that.
-            const auto text = std::filesystem::is_regular_file(place.path, ignored)
+            const auto text = std::filesystem::is_regular_file(platform::toPath(place.path), ignored)
                 ? files::readText(place.path, maxBytesOf(place))
                 : Error{};
             if (!text || !(addMetadata(place, *text) || addPasted(place, *text)))
@@ -190,7 +192,8 @@ private:
             return;
         }
         // QFile would decode the name, which may be in any encoding.
-        const std::unique_ptr<FILE, int (*)(FILE*)> handle(std::fopen(place.path.c_str(), "rb"), std::fclose);
+        const std::unique_ptr<FILE, int (*)(FILE*)> handle(platform::openStreamForReading(place.path),
+                                                           std::fclose);
         QFile file;
         uchar* bytes = handle && file.open(handle.get(), QIODevice::ReadOnly)
             ? file.map(0, file.size(), QFile::MapPrivateOption)

@@ -41,6 +41,11 @@ public:
              {"exercise", m_staged.assignment ? exerciseOf(*m_staged.assignment) : Value()}});
     }
 
+    [[nodiscard]] std::string wordsOf(const scenario::GoalPart& part) const
+    {
+        return part.say.empty() ? part.that.json : told(part.say);
+    }
+
 private:
     using Names = std::map<std::string, std::string>;
 
@@ -68,7 +73,7 @@ private:
         const scenario::Exercise& exercise = assignment.exercise();
         Values goal;
         for (const scenario::GoalPart& part : exercise.goal) {
-            const std::string words = part.say.empty() ? part.that.json : told(part.say);
+            const std::string words = wordsOf(part);
             goal.emplace_back(part.when == scenario::When::Once ? PageTr::tr("%1 (at some point)").arg(words)
                                   : part.when == scenario::When::Always
                                   ? PageTr::tr("%1 (the whole time)").arg(words)
@@ -81,17 +86,22 @@ private:
         for (const scenario::Question* question : course::questionsOf(m_lesson))
             questions.push_back(questionOf(*question, {}));
         TextList allowed;
+        Values commands;
         for (const std::string& word : exercise.allow) {
-            const cluster::Verb* verb = cluster::findVerb(scenario::moveKindNamed(word));
-            if (const Text title = verb != nullptr ? verb->title() : Text(word);
-                std::ranges::count(allowed, title) == 0)
-                allowed.push_back(title);
+            const std::string kind = scenario::moveKindNamed(word);
+            const cluster::Verb* verb = cluster::findVerb(kind);
+            const Text title = verb != nullptr ? verb->title() : Text(word);
+            if (std::ranges::count(allowed, title) > 0)
+                continue;
+            allowed.push_back(title);
+            commands.push_back(Value::object({{"kind", kind}, {"title", title}}));
         }
         return Value::object({{"goal", goal},
                               {"hints", hints},
                               {"questions", questions},
                               {"moves", exercise.moves},
                               {"allowed", Text::join(allowed, ", ")},
+                              {"commands", commands},
                               {"varies", exercise.seedByStudent},
                               {"event", assignment.startEvent},
                               {"time", assignment.startTime}});
@@ -156,7 +166,12 @@ Result<StagedLesson> stage(const scenario::Scenario& lesson, const scenario::Tex
     if (staged.lab->trace()->size() > mostPageEvents)
         return Error{PageTr::tr("the lesson is too long for a web page; shorten it, or record it "
                                 "and export a range of the recording")};
-    staged.story = StoryWriter(lesson, texts, staged).write(variant);
+    const StoryWriter writer(lesson, texts, staged);
+    staged.story = writer.write(variant);
+    if (lesson.exercise) {
+        for (const scenario::GoalPart& part : lesson.exercise->goal)
+            staged.goal.push_back(writer.wordsOf(part));
+    }
     return staged;
 }
 

@@ -12,7 +12,8 @@ struct StagedLesson {
     std::unique_ptr<cluster::Lab> lab;
     std::vector<scenario::Moment> moments{};
     std::unique_ptr<course::Assignment> assignment{};
-    Value story{}; // the texts and captions, as resources/page/film.js describes them
+    Value story{};                   // the texts and captions, as resources/page/film.js describes them
+    std::vector<std::string> goal{}; // the words of its parts
 
     [[nodiscard]] std::set<std::uint64_t> stops() const;
 };

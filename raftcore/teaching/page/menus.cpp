@@ -4,6 +4,7 @@
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/cluster/commands/verbs.h"
+#include "raftcore/scenario/moves.h"
 
 #include <algorithm>
 #include <charconv>
@@ -160,6 +161,17 @@ std::vector<MenuItem> menuFor(const ui::Subject& subject, const trace::ClusterSt
          std::holds_alternative<std::monostate>(subject) ? state.faults : std::vector<trace::ActiveFault>())
         items.push_back(
             {PageTr::tr("Heal: %1").arg(ui::Narrator::fault(fault.fault)), command::Heal{fault.id}});
+    return items;
+}
+
+std::vector<MenuItem> menuOfKind(std::string_view kind, const trace::ClusterState& state)
+{
+    std::vector<MenuItem> items;
+    for (const trace::NodeState& node : state.nodes) {
+        std::ranges::copy_if(nodeMenu(node, state), std::back_inserter(items), [kind](const MenuItem& item) {
+            return scenario::moveKind(item.command) == kind;
+        });
+    }
     return items;
 }
 

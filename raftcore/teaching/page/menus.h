@@ -16,6 +16,8 @@ struct MenuItem {
 
 // What can be done to a node, a link or a packet. For nothing, it is the healing of each fault.
 std::vector<MenuItem> menuFor(const ui::Subject& subject, const trace::ClusterState& state);
+// The items of all nodes' menus that are this kind of move.
+std::vector<MenuItem> menuOfKind(std::string_view kind, const trace::ClusterState& state);
 
 // A form for each verb whose command passes the test.
 Value forms(const std::function<bool(const cluster::Command&)>& isAllowed);

@@ -145,6 +145,7 @@ private:
         m_run.lab = std::move(lab);
         m_history = std::make_unique<trace::History>(m_run.lab->trace());
         m_tracker = m_run.assignment ? std::make_unique<course::GoalTracker>(*m_run.assignment) : nullptr;
+        m_failsByWaiting.reset();
     }
 
     void begin(StagedLesson run, bool isLesson)
@@ -299,7 +300,10 @@ private:
     Value menu(const Request& request)
     {
         Values items;
-        for (const MenuItem& item : menuFor(request.subject(), stateAt(request))) {
+        const std::string kind = request.text("kind");
+        const trace::ClusterState& state = stateAt(request);
+        for (const MenuItem& item :
+             kind.empty() ? menuFor(request.subject(), state) : menuOfKind(kind, state)) {
             if (allows(item.command, 0))
                 items.push_back(
                     Value::object({{"title", item.title}, {"command", cluster::toJson(item.command)}}));
@@ -356,12 +360,17 @@ private:
     Value goalAt(std::uint64_t n)
     {
         const course::GoalStatus status = m_tracker->statusAt(events(), std::min(n, events().size()));
+        std::optional<course::DeadEnd> deadEnd = status.deadEnd;
+        if (course::awaitsOutcome(m_run.assignment->exercise(), status)) {
+            if (!m_failsByWaiting)
+                m_failsByWaiting = course::failsByWaiting(
+                    *m_run.assignment, course::submissionOf(*m_run.assignment, events(), status.event));
+            if (*m_failsByWaiting)
+                deadEnd = course::DeadEnd{course::DeadEnd::Cause::NoMoves};
+        }
         const Text message = status.isSolved ? PageTr::tr("Solved at %1.").arg(ui::text::clock(status.at))
-            : status.isOverLimit
-            ? PageTr::tr("The run is too long for this exercise. Undo a move, or start over.")
-            : course::isSpoiled(m_run.assignment->exercise(), status)
-            ? PageTr::tr("A part that must hold the whole time has failed. Undo a move, or start over.")
-            : Text();
+            : deadEnd                        ? course::wordsOf(*deadEnd, m_run.goal, status.moves)
+                                             : Text();
         return Value::object({{"parts", Values(status.parts.begin(), status.parts.end())},
                               {"moves", status.moves},
                               {"isSolved", status.isSolved},
@@ -390,6 +399,7 @@ private:
     std::unique_ptr<Camera> m_camera;
     std::unique_ptr<trace::History> m_history;
     std::unique_ptr<course::GoalTracker> m_tracker;
+    std::optional<bool> m_failsByWaiting; // after the last move of the budget
 };
 
 Player::Player() : m_impl(std::make_unique<Impl>()) { }

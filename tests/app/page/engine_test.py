@@ -173,6 +173,18 @@ class Engine(CourseTest):
             self.assert_stays("dialog .primary")  # No node is checked, so the problem appears.
             self.choose("Cancel", "dialog")
 
+    def test_nothing_answers_an_open_question_and_the_end_offers_the_variants(self):
+        self.open(self.course, "lesson=09-figure-8&step=4")
+        self.press("w")
+        self.assertIn("question first", self.find("#answer").text)
+        self.assertNotRegex(self.find("#cluster").text + self.find("#summary").text, "majority|minority|an commit")
+        self.find("#next").click()
+        self.assertIn("majority", self.find("#cluster").text)
+        self.assertNotIn("question first", self.find("#answer").text)
+        self.follow("lesson=09-figure-8&step=6")
+        self.choose("Figure 8 (e)", "#caption")
+        self.wait(lambda: self.find("#variant").get_property("value") == "e")
+
     def test_a_question_and_its_logs_fit_a_phone(self):
         self.resize(390, 780)
         self.open(self.course, "lesson=09-figure-8&step=4")

@@ -19,6 +19,15 @@ LAST_ANSWER_IS_ON_TOP = """const box = [...document.querySelectorAll("#caption i
 const {x, y} = box.getBoundingClientRect();
 return document.elementFromPoint(x + 9, y + 9) === box"""
 
+# The height and width of the picture, and the texts of the task and its commands that are not wholly in view.
+ROOM = """const isInView = element => {
+  const {left, right, top, bottom} = element.getBoundingClientRect();
+  return [top + 2, bottom - 2].every(y => element.contains(document.elementFromPoint((left + right) / 2, y)));
+};
+const needed = [...document.querySelectorAll("#caption .text, .goal li, #verdict, #commands button, #turn button")];
+return [stage.clientHeight, stage.clientWidth, needed.filter(each => each.offsetParent && !each.matches(".unused"))
+  .filter(each => !isInView(each)).map(each => each.textContent)]"""
+
 
 def built_in(name):
     return json.loads(next(RESOURCES.glob(f"exercises/{name}-*.json")).read_text(encoding="utf-8"))
@@ -122,6 +131,43 @@ class Exercises(CourseTest):
         rows = json.loads(self.cli("grade", "e01", "all.zip", "--exercise", "e03", "--exercise", "e06", "--json"))
         self.assertEqual([(row["result"], row["hand_edited"]) for row in rows["submissions"]], [("solved", False)] * 3)
         self.assertEqual(rows["submissions"][0]["answers_right"], 1)
+
+    def test_every_exercise_has_room_on_a_laptop(self):
+        self.open(self.course)
+        for language in ("de", "zh_CN", "en"):
+            self.browser.execute_async_script("speak(arguments[0]).then(arguments[1])", language)
+            for path in sorted(RESOURCES.glob("exercises/*.json")):
+                self.follow(f"lesson={path.stem}")
+                smaller = (0, 0)
+                for width, height in ((1366, 654), (1440, 790), (1920, 970)):
+                    with self.subTest(language=language, exercise=path.stem, width=width):
+                        self.resize(width, height)
+                        high, wide, out_of_view = self.browser.execute_script(ROOM)
+                        self.assertGreaterEqual(high, max(0.55 * height, smaller[0]))
+                        self.assertGreaterEqual(wide, max(0.45 * width, smaller[1]))
+                        self.assertEqual(out_of_view, [])
+                        smaller = (high, wide)
+
+    def test_the_toolbar_has_the_commands_and_a_dead_end_is_told(self):
+        self.resize(1366, 654)
+        self.open(self.course, E01)
+        for node in ("S2", "S3", "S4"):
+            self.assertEqual(self.text("#verdict"), "")
+            self.choose("Kill node", "#commands")
+            self.choose(f"Kill {node}")
+        self.assertRegex(self.text("#verdict"), "can no longer succeed. No moves are left.* Undo a move")
+        self.assertEqual(self.browser.execute_script(ROOM)[2], [])
+        self.find("#undo").click()
+        self.assertEqual(self.text("#verdict"), "")
+
+        self.follow("lesson=e13-overwrite-a-majority")
+        self.choose("Start election", "#commands")
+        self.choose("Start an election on S1")
+        self.play_until(lambda: "entry from term 3" in self.text("#verdict"))
+        self.follow("lesson=e09-get-a-stale-read")
+        self.choose("Send a read", "#commands")
+        self.choose("OK", "dialog")
+        self.assertIn("get x", self.text("#client"))
 
     def test_a_tap_on_any_node_only_opens_its_menu(self):
         self.resize(390, 844)

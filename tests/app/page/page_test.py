@@ -218,6 +218,23 @@ class Page(BrowserTest):
         self.press(Keys.END, Keys.ARROW_RIGHT)
         self.wait(lambda: self.browser.title == list(lessons.values())[1]["title"])
 
+    def test_a_page_links_to_the_manual_only_if_it_has_an_address(self):
+        self.open(self.cli("scenario", "export", "1"))
+        self.assertFalse(self.find("#manual").is_displayed())
+        address = "https://example.org/docs/README.md?a=1&b=2"
+        self.open(self.cli("scenario", "export", "1", "--manual", address))
+        self.assertEqual((self.find("#manual").text, self.find("#manual").get_attribute("href")), ("Manual", address))
+        for wrong in ("docs/README.md", "file:///docs/README.md", "https://"):
+            self.assertIn("needs a web address", self.cli("scenario", "export", "1", "--manual", wrong, fails=True))
+
+    def test_the_header_fits_a_tablet(self):
+        self.browser.execute_cdp_cmd("Emulation.setDeviceMetricsOverride",
+                                     {"width": 768, "height": 1024, "deviceScaleFactor": 1, "mobile": False})
+        self.addCleanup(self.browser.execute_cdp_cmd, "Emulation.clearDeviceMetricsOverride", {})
+        self.open(self.cli("scenario", "export", "figure-8", "--manual", "https://example.org/"))
+        self.assertLess(self.find("header").size["height"], 150)
+        self.assertLess(self.find("#theme").rect["x"], 768 - 40)
+
     def test_without_the_engine_a_page_plays_and_says_how_to_get_the_rest(self):
         (self.folder / "bare/bin").mkdir(parents=True)
         page = self.cli("scenario", "export", "all", program=shutil.copy(CLI, self.folder / "bare/bin"))

@@ -24,5 +24,7 @@ test_needs(app_window_languages raftarium)
 test_needs(app_window_first_steps raftarium)
 
 add_subdirectory(input)
+add_subdirectory(layout)
 add_subdirectory(logs)
 add_subdirectory(scenarios)
+add_subdirectory(saving)

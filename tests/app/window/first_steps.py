@@ -2,20 +2,24 @@
 """Follows the README's first steps in the real program, with real keys and mouse, and checks the recording.
 
 The program starts as it does for a new user: no options, no settings, a live cluster with a random seed.
+Nodes are found on the screen, so no step depends on the layout. At the end, the run survives two crashes and is saved.
 """
 
 import argparse
 import contextlib
+import gzip
 import json
+import signal
 import subprocess
 import tempfile
 import time
 from pathlib import Path
 
-from desktop import Desktop, stop, wait_for
+from desktop import PATIENCE, Desktop, stop, wait_for
 
 NODES = ["S1", "S2", "S3", "S4", "S5"]
 MAIN_WINDOW = "^Live.*Raftarium"
+UNSAVED_WINDOW = r"^Unsaved run\*"
 
 
 class Recording:
@@ -157,6 +161,36 @@ def follow_readme(desktop, folder, hesitation):
     return run
 
 
+def recover_and_save(desktop, folder, program, start, run):
+    def copies():
+        return list(folder.glob(".local/share/Raftarium/raftarium/unsaved/*.raftrun"))
+
+    def events_in(path):
+        return [event for event in map(json.loads, gzip.decompress(path.read_bytes()).splitlines()) if "n" in event]
+
+    last_command = run.find(kind="command")[-1]
+    wait_for("the recovery copy", lambda: any(last_command in events_in(copy) for copy in copies()))
+    for ending in (signal.SIGKILL, signal.SIGTERM):
+        print(f"Reopen after {ending.name}", flush=True)
+        program.send_signal(ending)
+        program.wait()
+        wait_for("the window to go", lambda: not desktop.windows(UNSAVED_WINDOW))
+        program = start()
+        desktop.focus("^Unsaved run[^*]*$")
+        desktop.do("key", "Return")
+        desktop.focus(UNSAVED_WINDOW + ".*Lab")
+
+    print("Save and quit", flush=True)
+    desktop.do("key", "ctrl+s")
+    desktop.focus("^Save run")
+    desktop.do("key", "Return")
+    desktop.focus(r"^run\.raftrun ")
+    desktop.do("key", "ctrl+q")
+    assert program.wait(PATIENCE) == 0 and not copies()
+    count = last_command["n"]
+    assert events_in(folder / "run.raftrun")[:count] == run.lines[1:count + 1]
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program")
@@ -165,14 +199,20 @@ def main():
     with contextlib.ExitStack() as cleanup:
         folder = Path(cleanup.enter_context(tempfile.TemporaryDirectory()))
         desktop = cleanup.enter_context(contextlib.closing(Desktop(folder, "1440x900")))
-        program = subprocess.Popen([Path(arguments.program).resolve()], cwd=folder, env=desktop.environment)
-        cleanup.callback(stop, program)
+
+        def start():
+            started = subprocess.Popen([Path(arguments.program).resolve()], cwd=folder, env=desktop.environment)
+            cleanup.callback(stop, started)
+            return started
+
+        program = start()
         run = follow_readme(desktop, folder, arguments.hesitate)
         entry = next((Path(__file__).resolve().parents[3] / "resources").glob("*.desktop")).read_text(encoding="utf-8")
         window_class = entry.split("StartupWMClass=")[1].split()[0]
         assert desktop.do("search", "--onlyvisible", "--class", f"^{window_class}$", check=False), "wrong window class"
         assert not run.find(kind="violation")
         assert program.poll() is None, "the program ended"
+        recover_and_save(desktop, folder, program, start, run)
 
 
 if __name__ == "__main__":

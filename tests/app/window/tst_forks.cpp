@@ -229,28 +229,19 @@ private Q_SLOTS:
         QVERIFY(ended[1][1].toString().isEmpty());
     }
 
-    // The disks of a temporary cluster go with it, also where it waits behind a fork.
-    void whatWasAppendedLiveIsNotForgottenBehindAFork()
+    void aSaveCoversOnlyTheEditsBeforeItInItsOwnRun()
     {
-        const QTemporaryDir directory; // goes after the cluster
         Stage stage;
-        QVERIFY(stage.startLive());
+        QVERIFY(stage.keeper.startLab({}, {1.0, true, Time(500'000)}));
+        stage.session.submit(command::Step{});
         QVERIFY(!stage.keeper.wouldLoseSomething());
-        for (const ReadMode mode : {ReadMode::ReadIndex, ReadMode::Log}) { // a question changes nothing
-            stage.session.submit(command::ReadState{{}, "you", "get x", mode});
-            QTRY_VERIFY_WITH_TIMEOUT(stage.session.state().client("you") && stage.session.state().client("you")->ok == (mode == ReadMode::Log ? 2 : 1), 20'000);
-        }
-        QVERIFY(!stage.keeper.wouldLoseSomething());
-        QVERIFY(stage.append("set x 1", "client1"));
-        QVERIFY(stage.keeper.wouldLoseSomething());
-        stage.session.seekEvent(1); // before it was appended
-        QVERIFY(stage.keeper.wouldLoseSomething());
-        QVERIFY2(stage.fork(1) != 0, qPrintable(stage.refusal));
-        QVERIFY(stage.keeper.wouldLoseSomething());
-        std::atomic<bool> isSaved{false};
-        stage.keeper.liveCluster()->saveTo(directory.filePath(QStringLiteral("kept")), [&isSaved](const Result<Ok>& saved) { isSaved = bool(saved); });
-        QTRY_VERIFY_WITH_TIMEOUT(isSaved, 20'000);
-        QVERIFY(!stage.keeper.wouldLoseSomething());
+        stage.session.submit(command::KillLeader{});
+        const std::uint64_t saved = stage.keeper.edits();
+        stage.session.bookmarks().add(1, {}, QStringLiteral("while it was written"));
+        QVERIFY(stage.keeper.markSaved(saved) && stage.keeper.wouldLoseSomething());
+        const std::uint64_t late = stage.keeper.edits();
+        QVERIFY(stage.keeper.startLab({}, {}));
+        QVERIFY(!stage.keeper.markSaved(late) && !stage.keeper.wouldLoseSomething());
     }
 };
 

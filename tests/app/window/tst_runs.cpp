@@ -4,6 +4,7 @@
 #include "app/window/mainwindow.h"
 #include "app/window/runs/comparison.h"
 #include "app/window/runs/outcomespanel.h"
+#include "app/window/runstatus.h"
 #include "app/window/scenarios/lessoncontroller.h"
 #include "app/window/startoptions.h"
 #include "app/window/topbar.h"
@@ -21,16 +22,20 @@
 #include "ui/dialogs/whatifdialog.h"
 #include "ui/events/headline.h"
 #include "ui/inspector/inspectorview.h"
+#include "ui/scenarios/storypanel.h"
 #include "ui/why/whyview.h"
 
 #include <QCheckBox>
 #include <QClipboard>
 #include <QDockWidget>
 #include <QLineEdit>
+#include <QMessageBox>
 #include <QMimeData>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QStatusBar>
+
+#include <filesystem>
 
 namespace tst_runs {
 
@@ -50,6 +55,11 @@ QString textIn(const QWidget& widget)
             texts << label->text();
     }
     return texts.join(u'|');
+}
+
+Answers::Answer press(QMessageBox::StandardButton button)
+{
+    return [button](QWidget& dialog) { dynamic_cast<QMessageBox&>(dialog).button(button)->click(); };
 }
 
 bool isUp(const ui::Session& session, const char* node)
@@ -102,6 +112,13 @@ class RunsTest : public QObject {
     app::Comparison& comparison() { return *m_window->findChild<app::Comparison*>(); }
     const ui::Session& right() { return comparison().otherSession(); }
     QString topBar() { return textIn(*m_window->findChild<app::TopBar*>()); }
+    QString verdicts()
+    {
+        QStringList sides;
+        for (const auto* status : comparison().findChildren<app::RunStatus*>())
+            sides << textIn(*status).section(u'|', -1);
+        return sides.join(u'|');
+    }
     QString pathOf(const char* name) { return m_folder.filePath(QString::fromLatin1(name)); }
 
     QString write(const char* name, const std::string& text)
@@ -148,7 +165,8 @@ private Q_SLOTS:
             dynamic_cast<ui::WhatIfDialog&>(dialog).accept();
         }});
         QVERIFY(run("time.whatIf"));
-        EVENTUALLY(topBar().contains(u"SAFETY, LEFT|✓ holds|SAFETY, RIGHT|✕ violated"));
+        EVENTUALLY(verdicts() == u"✓ holds|✕ violated");
+        QVERIFY(!topBar().contains(u"SAFETY") && run("view.dock.outcomes"));
         const auto* table = m_window->findChild<app::OutcomesPanel*>();
         EVENTUALLY(table->item(1, 2) && table->item(1, 2)->text().contains(u"29"));
         QVERIFY(!table->item(1, 1)->text().contains(u"29"));
@@ -164,8 +182,23 @@ private Q_SLOTS:
 
         left().seek(1500ms);
         EVENTUALLY(table->item(1, 2)->text() == table->item(1, 1)->text());
+
+        QVERIFY(run("run.toEnd"));
+        EVENTUALLY(verdicts() == u"✓ holds|✕ violated");
+        for (QLabel* label : comparison().findChildren<QLabel*>()) {
+            if (label->text() == u"✕ violated") {
+                QTest::mouseClick(label, Qt::LeftButton);
+                break;
+            }
+        }
+        EVENTUALLY(verdicts() == u"✕ violated|✓ holds");
+        QVERIFY(m_window->findChild<ui::WhyView*>()->isVisible());
+        raft::trace::Event asked;
+        QVERIFY(left().trace()->read(std::get<ui::EventRef>(left().selected()).n, asked));
+        QVERIFY(std::holds_alternative<raft::trace::Violated>(asked.body));
+        QVERIFY(!whyNot("view.workspace.faults").isEmpty());
         comparison().end();
-        QVERIFY(!topBar().contains(u"RIGHT"));
+        QVERIFY(topBar().contains(u"SAFETY"));
     }
 
     void aRightSideThatIsAheadIsForked()
@@ -204,7 +237,7 @@ private Q_SLOTS:
         QCOMPARE(drop.dropAction(), Qt::CopyAction);
         EVENTUALLY(comparison().isOn());
         QVERIFY(run("run.toEnd"));
-        EVENTUALLY(topBar().contains(u"✓ holds|SAFETY, RIGHT|✕ violated"));
+        EVENTUALLY(verdicts() == u"✓ holds|✕ violated");
     }
 
     void aDamagedTailIsNamed()
@@ -341,6 +374,31 @@ private Q_SLOTS:
         QVERIFY(left().playhead() > raft::Time());
     }
 
+    void aFailedTestIsDiagnosedWhileOthersStillRun()
+    {
+        const std::filesystem::path lab = pathOf("src").toStdString();
+        std::filesystem::copy(RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/golab/lab/src", lab,
+                              std::filesystem::copy_options::recursive);
+        QFile source(pathOf("src/timed/raft.go"));
+        QVERIFY(source.open(QIODevice::ReadOnly));
+        write("src/timed/raft.go", source.readAll().replace("go rf.applier()", "").toStdString());
+        // The second test waits in real time, for longer than this one does.
+        write("src/timed/late_test.go",
+              "package raft\nimport (\"os/exec\"; \"testing\")\n"
+              "func TestEarly(t *testing.T) { TestAgreement(t) }\n"
+              "func TestLate(t *testing.T) { exec.Command(\"sleep\", \"300\").Run() }\n");
+        app::StartOptions options =
+            *parse(QStringLiteral("--tap --virtual -- go test -run TestEarly|TestLate"));
+        options.outside->directory = pathOf("src/timed");
+        m_window->start(options);
+        const auto isDiagnosed = [&] {
+            const auto* why = m_window->findChild<ui::WhyView*>();
+            return why != nullptr && why->toPlainText().contains(u"Likely cause");
+        };
+        QVERIFY(QTest::qWaitFor(isDiagnosed, 240'000)); // Go may have to compile its library.
+        QVERIFY(textIn(*m_window).contains(u"go on in the background"));
+    }
+
     void aProgramThatCrashesIsShownAndKept()
     {
         const QString node =
@@ -367,10 +425,18 @@ private Q_SLOTS:
             m_window->findChild<QWidget*>(QStringLiteral("programBar"))->findChild<QPlainTextEdit*>();
         EVENTUALLY(output->isVisible() && output->toPlainText().contains(u"out of cheese"));
         EVENTUALLY(output->toPlainText().contains(u"Recorded to"));
+        const auto crashed = left().trace();
+        const Answers saving({press(QMessageBox::Save), [this](QWidget& dialog) {
+                                  dialog.findChild<QLineEdit*>()->setText(pathOf("crash"));
+                                  QMetaObject::invokeMethod(&dialog, "accept");
+                              }});
         m_window->open({QStandardPaths::locate(QStandardPaths::AppDataLocation,
                                                QStringLiteral("last-failure.raftlog.gz"))});
         EVENTUALLY(left().isOpen() && !left().hasCluster());
-        QVERIFY(!output->isVisible());
+        QVERIFY(!output->isVisible() && saving.areGiven());
+        m_window->open({pathOf("crash.raftrun")});
+        EVENTUALLY(m_window->windowTitle().startsWith(u"crash.raftrun"));
+        QVERIFY(!left().hasCluster() && left().trace()->size() == crashed->size());
     }
 
     void aFailedItemOfTheExamIsToldAsALesson()
@@ -422,7 +488,7 @@ private Q_SLOTS:
             QList<QRect> places;
             for (const char* id : {"logs", "why", "time", "outcomes"}) {
                 const auto* dock = m_window->findChild<QDockWidget*>(QLatin1String(id));
-                places << (dock->isHidden() ? QRect() : dock->geometry());
+                places << (dock->isHidden() || dock->height() == 0 ? QRect() : dock->geometry());
             }
             return places;
         };
@@ -435,8 +501,11 @@ private Q_SLOTS:
         QVERIFY(right().state().faults.empty() && left().state().leader() == nullptr);
         QVERIFY(textIn(comparison()).contains(u"can commit on the right, without the partition."));
         QVERIFY(m_window->findChild<QDockWidget*>(QStringLiteral("outcomes"))->isHidden());
+        left().seek(500ms);
+        EVENTUALLY(!textIn(comparison()).contains(u"can commit on the right"));
         comparison().end();
         EVENTUALLY(m_window->keeper().branches().size() == 1);
+        QVERIFY(!m_window->isWindowModified());
         QTRY_COMPARE(layout(), before);
         QVERIFY(left().isFollowing() && left().playhead() == 3s);
     }
@@ -457,6 +526,7 @@ private Q_SLOTS:
         };
         EVENTUALLY(goesOnToQuiz());
         QCOMPARE(left().state().n, quiz);
+        m_window->findChild<ui::scenarios::StoryPanel*>()->revealAnswer(); // Until then, Why says nothing.
         m_window->findChild<QDockWidget*>(QStringLiteral("why"))->show();
         m_window->findChild<QDockWidget*>(QStringLiteral("why"))->raise();
         auto* why = m_window->findChild<ui::WhyView*>();
@@ -569,6 +639,7 @@ private Q_SLOTS:
         EVENTUALLY(left().state().faults.size() == 1);
         const auto first = left().trace();
         QVERIFY(run("cluster.copyLink"));
+        const Answers answers({press(QMessageBox::Discard)});
         m_window->open({QGuiApplication::clipboard()->text()});
         QTRY_VERIFY(left().trace() != first);
         QTRY_COMPARE(left().trace()->size(), first->size());

@@ -98,7 +98,7 @@ struct Stage {
     QDockWidget *time = dock("time"), *logs = dock("logs"), *hidden = dock("hidden");
     QString told;
     int shortcuts = 0;
-    app::Presenter presenter{window, themes, {{time}, {}, &window, [this] { told += QLatin1Char('+'); }, [this] { told += QLatin1Char('-'); }, 1}};
+    app::Presenter presenter{window, themes, {{time}, &window, [this] { told += QLatin1Char('+'); }, [this] { told += QLatin1Char('-'); }, 1}};
 };
 
 } // namespace

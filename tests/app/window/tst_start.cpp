@@ -132,7 +132,7 @@ private Q_SLOTS:
         QCOMPARE(first.panels(), "legend logs time");
         QVERIFY(first.run("view.why"));
         QVERIFY(first.run("view.workspace.faults"));
-        QCOMPARE(first.panels(), "clients events faults logs members rules time tuning why");
+        QCOMPARE(first.panels(), "clients events faults logs members packets rules time tuning why");
         QVERIFY(first.run("view.workspace.analyze"));
         first.window.close();
 
@@ -142,42 +142,6 @@ private Q_SLOTS:
         QCOMPARE(second.panels(), "legend logs time why");
         QVERIFY(second.run("view.resetLayout"));
         QCOMPARE(second.panels(), "legend logs time");
-    }
-
-    void theLogsGetTheLegendsRoomOnceItsMarksWereSeen()
-    {
-        Program program(pausedLab);
-        program.window.resize(1440, 900);
-        QVERIFY(program.run("view.resetLayout"));
-        ui::Session& session = program.window.session();
-        auto* logs = program.window.findChild<QDockWidget*>(QStringLiteral("logs"));
-        auto* legend = program.window.findChild<QDockWidget*>(QStringLiteral("legend"));
-        QTRY_VERIFY_WITH_TIMEOUT(session.isOpen(), patience);
-        legend->widget()->hide(); // What happens meanwhile does not count as seen.
-        session.setRate(1);
-        session.play();
-        QTRY_VERIFY_WITH_TIMEOUT(session.state().leader(), patience);
-        QVERIFY(program.run("cluster.append"));
-        QTRY_VERIFY_WITH_TIMEOUT(!session.state().highestCommit.isZero(), patience);
-        QVERIFY(program.run("cluster.killLeader"));
-        QTRY_VERIFY_WITH_TIMEOUT(!session.state().faults.empty() && session.state().leader(), patience);
-        const std::uint64_t whileDown = session.state().n;
-        QVERIFY(program.run("faults.healAll"));
-        QTRY_VERIFY_WITH_TIMEOUT(
-            session.state().faults.empty() && session.state().leader()
-                && std::ranges::all_of(session.state().nodes, &raft::trace::NodeState::up),
-            patience);
-        const std::uint64_t healed = session.state().n;
-        const int height = logs->height();
-
-        // Each state is shown for one frame, and the docks are not refreshed in between.
-        legend->widget()->show();
-        for (const std::uint64_t event : {healed, whileDown, healed}) {
-            QVERIFY(!program.window.tabifiedDockWidgets(logs).contains(legend));
-            session.seekEvent(event);
-        }
-        QVERIFY(program.window.tabifiedDockWidgets(logs).contains(legend));
-        QTRY_COMPARE_GT(logs->height(), height * 3 / 2);
     }
 
     void learnShowsTheTimelineOnceTheUserLooksBack()

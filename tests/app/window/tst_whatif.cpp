@@ -3,6 +3,7 @@
 
 #include "app/window/runs/clusterkeeper.h"
 #include "app/window/runs/whatif.h"
+#include "raftcore/scenario/library.h"
 #include "tests/support/testclass.h"
 #include "ui/branches/firstdecision.h"
 #include "ui/session/session.h"
@@ -162,6 +163,45 @@ private Q_SLOTS:
         const trace::ClusterState& state = history.stateAfter(again->trace()->size());
         QVERIFY(state.leader());
         QCOMPARE(std::count_if(state.nodes.begin(), state.nodes.end(), [](const auto& node) { return !node.up; }), std::ptrdiff_t(1));
+    }
+
+    // A person restarts a node and starts its election without letting the clock run.
+    void commandsOfOnePauseKeepTheirOrder()
+    {
+        const NodeId node("S2");
+        const auto first = original();
+        (void)first->give(command::KillNode{node});
+        for (const cluster::Command& each : {cluster::Command(command::StartNode{node}), cluster::Command(command::PauseNode{node})}) {
+            first->runUntil(end);
+            QVERIFY(first->give(each));
+        }
+        const Time later = end + Duration(10'000);
+        first->runUntil(later);
+        const auto recorded = planOf(*first->trace(), later);
+        QVERIFY(recorded);
+        for (const RunPlan& plan : {RunPlan{first->options(), first->schedule()}, *recorded}) {
+            const auto other = madeOf(differing(plan, ui::whatif::Heartbeat{Duration(20'000)}, later), later)([](double) { return true; });
+            QVERIFY(other);
+            QVERIFY2((*other)->refusals() == 0, (*other)->refusal().c_str());
+            trace::History history((*other)->trace());
+            QVERIFY(history.stateAfter((*other)->trace()->size()).node(node)->paused);
+        }
+    }
+
+    void aRecordingStaysTheSameUntilItsRuleMatters()
+    {
+        const auto figure8 = scenario::run(*scenario::find("figure-8"));
+        const std::shared_ptr<const trace::TraceStore> recording = figure8->lab->trace();
+        const auto without = [&](Rule rule) {
+            return std::move(*withRule(recording, {rule, false}, recording->size(), recording->lastTime())([](double) { return true; }));
+        };
+        const auto violations = [](const cluster::Lab& lab) { return trace::History(lab.trace()).stateAfter(lab.trace()->size()).violationCount; };
+        const auto broken = without(Rule::CommitOwnTermOnly);
+        const auto found = parting(*figure8->lab, *broken);
+        QVERIFY(found && violations(*broken) > 0);
+        QVERIFY(std::holds_alternative<CommitAdvanced>(eventAt(*broken, found->right).body));
+        const auto same = without(Rule::CommitWithinMatch);
+        QVERIFY(!parting(*figure8->lab, *same) && violations(*same) == 0);
     }
 
     // Two runs side by side have no event in common, as far as anybody knows.

@@ -208,7 +208,8 @@ private Q_SLOTS:
         const auto shown = std::find_if(views.begin(), views.end(), [](const ui::ClusterView* view) { return view->isVisible(); });
         QVERIFY(shown != views.end());
         const QSize seen = (*shown)->size();
-        QVERIFY2(seen.width() >= size.width() * 0.35 && seen.height() >= size.height() * 0.35, qPrintable(QStringLiteral("%1×%2").arg(seen.width()).arg(seen.height())));
+        const double share = workspace == u"analyze" ? 0.28 : 0.35; // There, it stands between the clients and the charts.
+        QVERIFY2(seen.width() >= size.width() * share && seen.height() >= size.height() * 0.35, qPrintable(QStringLiteral("%1×%2").arg(seen.width()).arg(seen.height())));
     }
 
     void everyPanelFitsWithTypeOfTwiceTheSize()
@@ -292,7 +293,7 @@ private Q_SLOTS:
         languages.use(QStringLiteral("en"));
     }
 
-    void whatIsSavedOnTheWayOutIsThereAndTheWindowCloses()
+    void aSavedClusterOpensAgainWithItsEntries()
     {
         const QTemporaryDir place;
         const QString path = place.filePath(QStringLiteral("kept"));
@@ -314,7 +315,10 @@ private Q_SLOTS:
             QVERIFY(window.isVisible());
         }
         {
-            const Answers answers({[](QWidget& dialog) { dynamic_cast<QMessageBox&>(dialog).defaultButton()->click(); }, choose(path)});
+            QTRY_VERIFY_WITH_TIMEOUT(window.session().state().nodes.front().keyValues->contains("important"), 20'000);
+            const Answers answers({choose(path), press(QMessageBox::Discard)});
+            QVERIFY(window.actions().trigger(QStringLiteral("cluster.save")));
+            QTRY_VERIFY_WITH_TIMEOUT(says(window, "Saved the cluster"), 60'000);
             window.close();
             QTRY_VERIFY_WITH_TIMEOUT(!window.isVisible(), 60'000);
             QVERIFY(answers.areGiven());
@@ -378,8 +382,6 @@ private Q_SLOTS:
         const Answers answers({press(QMessageBox::Cancel)});
         window.openRecording(QString::fromStdString(path));
         window.session().submit(command::AppendCommand{{}, "you", {"set x 1"}, {}, {}});
-        for (int i = 0; i < 2'000 && !window.keeper().wouldLoseSomething(); ++i)
-            QThread::msleep(10); // the window does not yet hear that the recording is there
         QTRY_VERIFY_WITH_TIMEOUT(answers.areGiven(), 20'000);
         QVERIFY(window.keeper().isLive());
     }

@@ -3,12 +3,13 @@
 // kill_child DIRECTORY RUN
 #include "raftcore/cluster/live/livecluster.h"
 
+#include "raftcore/platform/descriptors.h"
+
 #include <QCoreApplication>
 
 #include <cstdio>
 #include <map>
 
-#include <unistd.h>
 
 using namespace raft;
 
@@ -53,7 +54,7 @@ int main(int argc, char** argv)
             }
             return true;
         });
-        if (!lines.empty() && ::write(STDOUT_FILENO, lines.data(), lines.size()) < 0)
+        if (!lines.empty() && !raft::platform::writeAll(raft::platform::standardOutput, lines))
             QCoreApplication::exit(1);
     });
     for (int k = 0; k < 16; ++k)

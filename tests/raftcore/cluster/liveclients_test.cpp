@@ -5,7 +5,9 @@
 #include "tests/raftcore/cluster/livescene.h"
 #include "tests/support/testclass.h"
 
+#include <map>
 #include <set>
+#include <thread>
 
 namespace liveclients_test {
 
@@ -25,6 +27,7 @@ private Q_SLOTS:
     void aNodeBehindTheLogGetsTheSnapshotInChunksThroughBadWeather();
     void aSnapshotOnRequestSurvivesARestart();
     void timersAndLimitsAreThoseOfEveryNodeAlsoOfThoseThatWerePausedOrDown();
+    void aSlowComputerReordersNoPackets();
 
 private:
     void killTheLeaderBeforeItAnswers(LiveScene& scene, const NodeId& leader, const std::string& text);
@@ -313,6 +316,34 @@ void LiveClientsTest::timersAndLimitsAreThoseOfEveryNodeAlsoOfThoseThatWerePause
         QVERIFY(std::get<RoleChanged>(scene.waiter().match().body).to == Role::Candidate);
     }
     QCOMPARE(scene.violations(), QString());
+}
+
+void LiveClientsTest::aSlowComputerReordersNoPackets()
+{
+    // A request comes every 5 ms and takes 12, so the clock is set back again and again.
+    struct Slowness final : EventObserver {
+        void begin(const trace::Header&) override { }
+        void observe(const trace::Event& event, std::vector<trace::EventBody>&) override
+        {
+            if (std::holds_alternative<trace::Requested>(event.body))
+                std::this_thread::sleep_for(std::chrono::milliseconds(12));
+        }
+    };
+    std::vector<std::unique_ptr<EventObserver>> observers;
+    observers.push_back(std::make_unique<Slowness>());
+    const auto made = LiveCluster::create(fastOptions(5), std::move(observers));
+    QVERIFY(made);
+    TraceWaiter waiter(*made.value());
+    const std::optional<NodeId> leader = waiter.waitForLeader();
+    QVERIFY(leader);
+    made.value()->submit(command::AppendStream{*leader, "stream", 200});
+    std::map<std::pair<NodeId, NodeId>, std::uint64_t> newest;
+    int delivered = 0, overtaken = 0;
+    QVERIFY(waiter.waitForBody<trace::PacketDelivered>([&](const NodeId& to, const trace::PacketDelivered& packet) {
+        overtaken += std::exchange(newest[{packet.from, to}], packet.id.number) > packet.id.number ? 1 : 0;
+        return ++delivered == 300;
+    }));
+    QCOMPARE(overtaken, 0);
 }
 
 RAFTARIUM_TEST(LiveClientsTest, QCoreApplication)

@@ -123,18 +123,16 @@ private Q_SLOTS:
                     .contains(QStringLiteral("Knoten töten")));
     }
 
-    void aContextMenuNamesItsTargetAndItsReasons()
+    void aContextMenuNamesItsTargetAndLeavesOutWhatIsForbidden()
     {
         SampleActions world;
         const std::unique_ptr<QMenu> menu(world.registry.createContextMenu(
             {QStringLiteral("node.kill"), QString(), QStringLiteral("view.dark")},
             {QStringLiteral("S3"), QStringLiteral("S3")}, nullptr));
         const auto entries = menu->actions();
-        QCOMPARE(entries.size(), 3);
-        QCOMPARE(entries.at(0)->text(), QStringLiteral("Kill S3\tS3 is already down."));
-        QVERIFY(!entries.at(0)->isEnabled());
-        QVERIFY(entries.at(1)->isSeparator());
-        QVERIFY(entries.at(2)->isCheckable() && entries.at(2)->isChecked());
+        QCOMPARE(entries.size(), 2);
+        QVERIFY(entries.at(0)->isSeparator());
+        QVERIFY(entries.at(1)->isCheckable() && entries.at(1)->isChecked());
         const std::unique_ptr<QMenu> other(world.registry.createContextMenu(
             {QStringLiteral("node.kill")}, {QStringLiteral("S1"), QStringLiteral("S1")}, nullptr));
         QCOMPARE(other->actions().first()->text(), QStringLiteral("Kill S1\tK"));

@@ -66,15 +66,19 @@ private Q_SLOTS:
         QCOMPARE(second.registry.shortcutText(QStringLiteral("cluster.killLeader")), QStringLiteral("L"));
     }
 
-    void aSettingsFileCannotGiveOneKeyTwice()
+    void theUsersKeyIsTakenFromAnActionThatHasItByDefault()
     {
         QTemporaryDir folder;
         QSettings settings(folder.filePath(QStringLiteral("s.ini")), QSettings::IniFormat);
         settings.setValue(QStringLiteral("shortcuts/cluster.append"), QStringLiteral("L"));
         SampleActions world;
         world.registry.loadShortcuts(settings);
-        QCOMPARE(world.registry.shortcutText(QStringLiteral("cluster.killLeader")), QStringLiteral("L"));
-        QVERIFY(world.registry.shortcuts(QStringLiteral("cluster.append")).isEmpty());
+        QCOMPARE(world.registry.shortcutText(QStringLiteral("cluster.append")), QStringLiteral("L"));
+        QVERIFY(world.registry.shortcuts(QStringLiteral("cluster.killLeader")).isEmpty());
+
+        settings.setValue(QStringLiteral("shortcuts/node.kill"), QStringLiteral("L")); // by hand
+        world.registry.loadShortcuts(settings);
+        QVERIFY(world.registry.shortcuts(QStringLiteral("cluster.append")) != world.registry.shortcuts(QStringLiteral("node.kill")));
     }
 
     void singleKeysActInTheWindowButNotWhileTyping()

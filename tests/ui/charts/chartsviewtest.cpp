@@ -199,7 +199,7 @@ private Q_SLOTS:
         const auto store = test::SampleRun::study().store();
         Session session;
         ChartsView view(session, themes);
-        view.resize(440, 315); // the panel in a window of 1440×900
+        view.resize(576, 405); // in Analyze at 1440×900
         view.show();
         session.open(std::make_shared<test::StillCluster>(store), store);
         QTRY_VERIFY(view.updates() > 0);

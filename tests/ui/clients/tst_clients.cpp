@@ -196,7 +196,6 @@ private Q_SLOTS:
         panel.show();
         QVERIFY(QTest::qWaitForWindowExposed(&panel));
         QVERIFY(panel.history().verdict().contains(QStringLiteral("No requests yet")));
-        panel.showIntervals(true);
         session.open(nullptr, store);
         session.seekEvent(store->size());
         ui::HistoryView& view = panel.history();

@@ -102,6 +102,36 @@ private Q_SLOTS:
         }
     }
 
+    void aWideAndLowPictureKeepsNodesWordsAndVotesApart()
+    {
+        for (const QSizeF size : {QSizeF(950, 400), QSizeF(660, 400), QSizeF(950, 330), QSizeF(1400, 450)}) {
+            for (unsigned nodes = 3; nodes <= 9; ++nodes) {
+                ClusterState state = cluster(nodes);
+                for (NodeState& node : state.nodes) {
+                    node.up = true;
+                    node.role = Role::Candidate;
+                    for (unsigned voter = 1; voter <= nodes; ++voter)
+                        node.votes.push_back({nameOf(voter), VoteStanding::Unknown});
+                }
+                const Picture picture = build(state, lookAt(size));
+                const QByteArray name = QStringLiteral("%1×%2, %3 nodes").arg(size.width()).arg(size.height()).arg(nodes).toUtf8();
+                QVERIFY2(picture.labelled && picture.roles && picture.radius >= size.height() / 20, name);
+                const QPointF reach(picture.radius, picture.radius);
+                for (const NodeShape& node : picture.nodes) {
+                    QVERIFY2(QRectF(QPointF(), size).contains(node.label), name);
+                    for (const NodeShape& other : picture.nodes) {
+                        QVERIFY2(&other == &node || distanceOf(node.center, other.center) > 2.5 * picture.radius, name);
+                        QVERIFY2(!picture.wordsOf(node).intersects({other.center - reach, other.center + reach}), name);
+                    }
+                    for (const VoteMark& vote : node.votes) {
+                        for (const VoteMark& other : node.votes)
+                            QVERIFY2(&vote == &other || distanceOf(vote.center, other.center) >= 2 * voteRadius(node.radius), name);
+                    }
+                }
+            }
+        }
+    }
+
     void largeTypeInALowPictureKeepsTheFirstName()
     {
         Look look = lookAt({780, 315});

@@ -289,9 +289,10 @@ private Q_SLOTS:
         ClusterState state = cluster(3);
         Look look = lookAt({720, 540});
         look.badges = true;
-        QCOMPARE(build(state, look).badges, QStringList{QStringLiteral("Rules: Production")});
+        QVERIFY(build(state, look).badges.isEmpty());
+        state.rulesOff = {"preVote"};
+        QCOMPARE(build(state, look).badges, QStringList{QStringLiteral("PreVote off")});
         state.rulesOff = {"preVote", "checkQuorum", "leaderStickiness"};
-        QCOMPARE(build(state, look).badges, QStringList{QStringLiteral("Rules: Optimized")});
         state.rulesOff.insert(state.rulesOff.end(), {"noOpAtTermStart", "fastBacktracking"});
         QVERIFY(build(state, look).rulesOff.empty());
         state.nodes[1].ownRules[Rule::DurableVote] = false;

@@ -110,7 +110,7 @@ private Q_SLOTS:
             const picture::Picture before = picture::build(history.current(), look);
             look.playhead += Time(tried % 3 == 0 ? 20'000 : 700);
             const picture::Picture after = picture::build(tried % 4 < 2 ? history.current() : history.stateAt(look.playhead), look);
-            const auto region = picture::movedBetween(before, after, themes.theme().size(SizeRole::Packet) + 3);
+            const auto region = picture::movedBetween(before, after, painting);
             if (!region || region->isEmpty())
                 continue;
             ++moved;
@@ -120,6 +120,85 @@ private Q_SLOTS:
             QVERIFY(std::equal(whole.bits(), whole.bits() + whole.sizeInBytes(), patched.bits(), [](int a, int b) { return std::abs(a - b) <= 2; }));
         }
         QVERIFY(moved > 10);
+    }
+
+    // At teaching speed, messages are large and named, entries land, and commits fade.
+    void repaintingWhatMovedInSlowMotionGivesTheWholePicture()
+    {
+        const ThemeManager themes;
+        picture::ClusterPainter painting(themes.theme());
+        const auto run = raft::test::syntheticElection();
+        raft::trace::History history(run);
+        scene::NewsReader news;
+        const QRect all(0, 0, 720, 420);
+        const auto pictureAt = [&](Time time) {
+            const raft::trace::ClusterState& state = history.stateAt(time);
+            picture::Look look;
+            look.size = all.size();
+            look.playhead = time;
+            look.frame = Duration(16);
+            look.isSlow = look.client = true;
+            look.news = news.at(*run, state.n, time, 0.04);
+            return picture::build(state, look);
+        };
+        const auto paint = [&](QImage image, const picture::Picture& shown, const QRegion& region) {
+            QPainter painter(&image);
+            painting.paintParts(painter, region, shown, {}, 1);
+            painter.end();
+            return image;
+        };
+        int named = 0, landing = 0, fading = 0;
+        for (Time time{}; time < run->lastTime(); time += run->lastTime() / 300) {
+            const picture::Picture before = pictureAt(time), after = pictureAt(time + Time(640));
+            const QImage old = paint(QImage(all.size(), QImage::Format_RGB32), before, all);
+            const auto region = picture::movedBetween(before, after, painting);
+            if (!region)
+                continue;
+            named += std::ranges::any_of(after.packets, &picture::PacketShape::isNamed) ? 1 : 0;
+            for (std::size_t i = 0; i < after.nodes.size(); ++i) {
+                landing += after.nodes[i].landing.empty() ? 0 : 1;
+                fading += after.nodes[i].commit == before.nodes[i].commit ? 0 : 1;
+            }
+            const QImage patched = paint(old, after, *region), whole = paint(old, after, all);
+            QVERIFY2(std::equal(whole.bits(), whole.bits() + whole.sizeInBytes(), patched.bits(), [](int a, int b) { return std::abs(a - b) <= 2; }),
+                     qPrintable(QString::number(time.count())));
+        }
+        QVERIFY2(named > 0 && landing > 0 && fading > 0, qPrintable(QStringLiteral("%1 %2 %3").arg(named).arg(landing).arg(fading)));
+    }
+
+    void noLabelOfALostPacketLiesOnAClientsLineOrCard()
+    {
+        using namespace raft::trace;
+        const ThemeManager themes;
+        const picture::ClusterPainter painting(themes.theme());
+        const Header header = raft::test::syntheticElection()->header();
+        std::size_t labels = 0;
+        for (const NodeId& asked : header.nodes) {
+            ClusterState state(header);
+            Requested request;
+            request.client = "you";
+            state.apply({1, Time(), asked, request});
+            for (const NodeId& from : header.nodes) {
+                for (const NodeId& to : header.nodes) {
+                    PacketState packet;
+                    packet.from = from;
+                    packet.to = to;
+                    packet.msg = std::make_shared<const Message>(RequestVote{});
+                    state.ended.push_back({packet, LossCause::Loss, Time(), 1});
+                }
+            }
+            picture::Look look;
+            look.size = {690, 450};
+            look.client = true;
+            const picture::Picture shown = picture::build(state, look);
+            for (const picture::PacketLabel& label : painting.labelsOfPackets(shown, true)) {
+                ++labels;
+                QVERIFY(!label.room.intersects(shown.client));
+                for (int step = 0; step <= 100; ++step)
+                    QVERIFY(!label.room.contains(shown.requests.at(0).line.value().at(step / 100.0)));
+            }
+        }
+        QVERIFY(labels > 25);
     }
 
     void unknownFactsAreNotShownAsKnown()
@@ -167,7 +246,7 @@ private Q_SLOTS:
             views.push_back(std::make_unique<LogsView>(session, themes));
             views.push_back(std::make_unique<EventsView>(session, themes));
             views.push_back(std::make_unique<InspectorView>(session, themes));
-            views.push_back(std::make_unique<FaultsPanel>(session, themes, actions));
+            views.push_back(std::make_unique<FaultsPanel>(session, themes));
             for (const double scale : {1.0, 2.0}) {
                 themes.setFontScale(scale);
                 for (const QSize size : {QSize(320, 300), QSize(720, 540), QSize(1100, 750)}) {
@@ -185,45 +264,20 @@ private Q_SLOTS:
         QVERIFY2(warnings().isEmpty(), qPrintable(warnings().join(QLatin1Char('\n'))));
     }
 
-    void chipsThatWouldTakeTheRoomOfTheEventsFoldIntoAMenu()
+    void theFiltersOfTheEventsAreAMenu()
     {
         ThemeManager themes;
-        themes.applyTo(*qApp);
-        themes.setFontScale(2.0);
         Session session;
         session.open(cluster, trace);
         EventsView view(session, themes);
-        view.setAttribute(Qt::WA_DontShowOnScreen);
-        QToolButton* filters = nullptr;
-        const auto shown = [&](QSize size) {
-            view.resize(size);
-            view.show();
-            view.grab();
-            QList<QToolButton*> chips;
-            for (QToolButton* button : view.findChildren<QToolButton*>()) {
-                if (button->menu())
-                    filters = button;
-                else if (button->isCheckable() && button->isVisible())
-                    chips << button;
-            }
-            return chips;
-        };
-        QCOMPARE(shown({300, 400}).size(), 0);
-        QVERIFY(filters && filters->isVisible());
-        QTRY_VERIFY2(view.list().height() > 200, qPrintable(QString::number(view.list().height())));
-        const QList<QToolButton*> chips = shown({1200, 800});
-        QCOMPARE(chips.size(), 9);
-        QVERIFY(!filters->isVisible());
-        for (const QToolButton* chip : chips) // all of them whole
-            QVERIFY(chip->parentWidget()->rect().contains(chip->geometry()) && chip->height() >= chip->sizeHint().height());
-
-        const bool was = chips.constFirst()->isChecked();
-        Q_EMIT filters->menu()->aboutToShow();
-        QCOMPARE(filters->menu()->actions().size(), 9);
-        QCOMPARE(filters->menu()->actions().constFirst()->isChecked(), was);
-        filters->menu()->actions().constFirst()->trigger();
-        QCOMPARE(chips.constFirst()->isChecked(), !was);
-        themes.setFontScale(1.0);
+        QMenu* menu = view.findChild<QMenu*>();
+        for (const bool isOn : {true, false}) {
+            Q_EMIT menu->aboutToShow();
+            QCOMPARE(menu->actions().size(), 9);
+            QCOMPARE(menu->actions().constFirst()->isChecked(), isOn);
+            menu->actions().constFirst()->trigger();
+            QCOMPARE(view.list().index().filter().has(Category::Elections), !isOn);
+        }
     }
 
     void aRowOfAPacketAndThePacketAreOneThing()
@@ -257,12 +311,11 @@ private Q_SLOTS:
     void docksFitWhereTheyAreNarrow()
     {
         ThemeManager themes;
-        ActionRegistry actions(themes);
         Session session;
         session.open(cluster, trace);
         EventsView events(session, themes);
         QVERIFY2(events.minimumSizeHint().width() <= 300, qPrintable(QString::number(events.minimumSizeHint().width())));
-        FaultsPanel faults(session, themes, actions);
+        FaultsPanel faults(session, themes);
         QVERIFY2(faults.minimumSizeHint().width() <= 210, qPrintable(QString::number(faults.minimumSizeHint().width())));
     }
 

@@ -74,9 +74,35 @@ private Q_SLOTS:
     {
         const FilmOptions options = shortFilm();
         QCOMPARE(framesOf(options), 11);
-        QCOMPARE(instantOf(options, 0), options.from);
-        QCOMPARE(instantOf(options, 1) - instantOf(options, 0), Duration(4'000));
-        QCOMPARE(instantOf(options, 10), options.to);
+        QCOMPARE(shotOf(options, 0).at, options.from);
+        QCOMPARE(shotOf(options, 1).at - shotOf(options, 0).at, Duration(4'000));
+        QCOMPARE(shotOf(options, 10).at, options.to);
+    }
+
+    void theRunStandsStillWhileACardIsRead()
+    {
+        FilmOptions options = shortFilm();
+        const QString sentence = QStringLiteral("S1 is the leader of term 2, and it has replicated index 2 only to S2.");
+        options.script.cards = {{1, Time(50'000), sentence}, // before the range
+                                {2, Time(110'000), sentence},
+                                {3, Time(110'000), QStringLiteral("S1 是任期 2 的领导者。")},
+                                {4, options.to, sentence},
+                                {5, Time(150'000), sentence}};
+        std::map<int, int> held;
+        Time before = options.from;
+        for (std::int64_t frame = 0; frame < framesOf(options); ++frame) {
+            const Shot shot = shotOf(options, frame);
+            QVERIFY(shot.at >= before);
+            before = shot.at;
+            QVERIFY(shot.at >= options.script.cards.at(static_cast<std::size_t>(shot.card)).at);
+            held[shot.isHeld ? shot.card : -1] += 1;
+        }
+        // Subtitles allow 17 letters or 6 Chinese characters a second.
+        QCOMPARE(held.size(), 4U);
+        QCOMPARE(held[-1], 10);
+        QVERIFY(held[1] >= sentence.size() * options.framesASecond / 17 && held[3] == held[1]);
+        QVERIFY(held[2] >= 14 * options.framesASecond / 6);
+        QVERIFY(shotOf(options, framesOf(options) - 1).isHeld);
     }
 
     void theSceneShowsTheClusterAtThatInstant()
@@ -85,17 +111,17 @@ private Q_SLOTS:
         FilmOptions options = shortFilm();
         options.size = {640, 360};
         FilmScene scene(run, {}, Theme(ThemeKind::Light, 0.8), options);
-        const QImage begin = scene.at(Time{}), later = scene.at(run->lastTime() / 2);
+        const QImage begin = scene.at({}), later = scene.at({run->lastTime() / 2});
         QCOMPARE(begin.size(), options.size);
         QVERIFY(begin != later);
-        QVERIFY(scene.at(run->lastTime() / 2) == later); // a function of the instant
+        QVERIFY(scene.at({run->lastTime() / 2}) == later); // a function of the instant
     }
 
     void aGifHasEveryFrameAndTheirTime()
     {
         const QString path = folder.filePath(QStringLiteral("a.gif"));
         const FilmOptions options = shortFilm();
-        Film film(options, [&](Time time) { return wandering(options.size, time); }, std::make_unique<GifSink>());
+        Film film(options, [&](const Shot& shot) { return wandering(options.size, shot.at); }, std::make_unique<GifSink>());
         QSignalSpy finished(&film, &Film::finished), failed(&film, &Film::failed);
         film.start(path);
         QVERIFY(finished.wait(patienceMs));
@@ -104,7 +130,7 @@ private Q_SLOTS:
         QCOMPARE(movie.frameCount(), 11);
         for (int frame = 0; frame < 11; ++frame) {
             QVERIFY(movie.jumpToFrame(frame));
-            const QImage wanted = wandering(options.size, instantOf(options, frame));
+            const QImage wanted = wandering(options.size, shotOf(options, frame).at);
             QCOMPARE(movie.currentImage().convertToFormat(QImage::Format_RGB32), wanted); // few colours: exactly
         }
         QImageReader frames(path); // a movie takes off what it needed itself
@@ -194,7 +220,7 @@ private Q_SLOTS:
     {
         const QString path = folder.filePath(QStringLiteral("a.mp4"));
         const FilmOptions options = shortFilm();
-        Film film(options, [&](Time time) { return wandering(options.size, time); },
+        Film film(options, [&](const Shot& shot) { return wandering(options.size, shot.at); },
                   std::make_unique<FfmpegSink>(program(folder, "for last; do :; done; exec cat > \"$last\""), FfmpegSink::Kind::Mp4));
         QSignalSpy finished(&film, &Film::finished), progressed(&film, &Film::progressed);
         film.start(path);
@@ -208,7 +234,7 @@ private Q_SLOTS:
     {
         const QString path = folder.filePath(QStringLiteral("b.webm"));
         const FilmOptions options = shortFilm();
-        Film film(options, [&](Time time) { return wandering(options.size, time); },
+        Film film(options, [&](const Shot& shot) { return wandering(options.size, shot.at); },
                   std::make_unique<FfmpegSink>(program(folder, "cat > /dev/null; echo Unknown encoder >&2; exit 1"), FfmpegSink::Kind::WebM));
         QSignalSpy failed(&film, &Film::failed);
         film.start(path);
@@ -222,7 +248,7 @@ private Q_SLOTS:
         QFile older(folder.filePath(QStringLiteral("older.mp4")));
         QVERIFY(older.open(QIODevice::WriteOnly) && older.write("older") == 5 && older.flush());
         const FilmOptions options = shortFilm();
-        Film film(options, [&](Time time) { return wandering(options.size, time); },
+        Film film(options, [&](const Shot& shot) { return wandering(options.size, shot.at); },
                   std::make_unique<FfmpegSink>(program(folder, "for last; do :; done; cat > /dev/null; rm \"$last\""), FfmpegSink::Kind::Mp4));
         QSignalSpy failed(&film, &Film::failed);
         film.start(older.fileName());
@@ -240,7 +266,7 @@ private Q_SLOTS:
                                              {"echo Error writing trailer >&2; case \"$*\" in *-xerror*) exit 1; esac", "trailer"}}) {
             const FilmOptions options = shortFilm();
             const QByteArray script = QByteArray("for last; do :; done; cat > \"$last\"; ") + ending;
-            Film film(options, [&](Time time) { return wandering(options.size, time); },
+            Film film(options, [&](const Shot& shot) { return wandering(options.size, shot.at); },
                       std::make_unique<FfmpegSink>(program(folder, script), FfmpegSink::Kind::Mp4));
             QSignalSpy failed(&film, &Film::failed);
             film.start(older.fileName());
@@ -261,7 +287,7 @@ private Q_SLOTS:
                 sink = std::make_unique<GifSink>();
             else
                 sink = std::make_unique<FfmpegSink>(program(folder, "for last; do :; done; exec cat > \"$last\""), FfmpegSink::Kind::Mp4);
-            auto film = std::make_unique<Film>(options, [&](Time time) { return wandering(options.size, time); }, std::move(sink));
+            auto film = std::make_unique<Film>(options, [&](const Shot& shot) { return wandering(options.size, shot.at); }, std::move(sink));
             QSignalSpy progressed(film.get(), &Film::progressed);
             film->start(path);
             QVERIFY(progressed.wait(patienceMs));

@@ -7,9 +7,9 @@
 #include "ui/actions/actionregistry.h"
 #include "ui/actions/focuspolicy.h"
 #include "ui/faults/failures.h"
+#include "ui/faults/activefaults.h"
 #include "ui/faults/faultform.h"
 #include "ui/faults/faultspanel.h"
-#include "ui/faults/hints.h"
 #include "ui/faults/linkmatrix.h"
 #include "ui/faults/presets.h"
 #include "ui/session/session.h"
@@ -125,47 +125,16 @@ private Q_SLOTS:
         }
     }
 
-    void hintsFollowTheCluster()
-    {
-        ClusterState state = clusterOf(5, true);
-        const QString append = ui::hintFor(state, true);
-        QVERIFY(!append.isEmpty());
-        state.highestCommit = Index(4);
-        state.highestTerm = Term(1);
-        const QString kill = ui::hintFor(state, true);
-        QVERIFY(kill != append);
-        QVERIFY(kill.contains(QStringLiteral("S3"))); // the leader's name
-        for (std::size_t i = 0; i < 3; ++i)
-            state.nodes[i].up = false;
-        QVERIFY(ui::hintFor(state, true).contains(QStringLiteral("2")));
-        QVERIFY(ui::hintFor(state, false) != ui::hintFor(state, true));
-    }
-
     void aServerThatWasRemovedAndIsDownIsNothingWrong()
     {
         ClusterState state = clusterOf(5, true);
         for (NodeState& node : state.nodes)
             node.configuration = Configuration::ofVoters({NodeId("S1"), NodeId("S2"), NodeId("S3")});
         state.faults = {{1, fault::Down{NodeId("S5")}, {}, 0}};
-        QVERIFY(ui::wrongNow(state).empty());
+        QVERIFY(wrongNow(state).empty());
         state.faults.push_back({2, fault::Down{NodeId("S2")}, {}, 0});
         state.faults.push_back({3, fault::Cut{{NodeId("S5")}, {}}, {}, 0});
-        QCOMPARE(ui::wrongNow(state).size(), std::size_t(2));
-    }
-
-    void whoeverWasRemovedDoesNotCountForTheMajority()
-    {
-        ClusterState state = clusterOf(5, true);
-        state.highestCommit = Index(4);
-        state.highestTerm = Term(1);
-        const QString healthy = ui::hintFor(state, true);
-        for (NodeState& node : state.nodes)
-            node.configuration = Configuration::ofVoters({NodeId("S1"), NodeId("S2"), NodeId("S3")});
-        state.nodes[3].up = state.nodes[4].up = false; // removed and switched off
-        QCOMPARE(ui::hintFor(state, true), healthy);
-        state.nodes[0].up = state.nodes[1].up = false;
-        const QString lost = ui::hintFor(state, true);
-        QVERIFY2(lost.contains(QStringLiteral("1 of 3")), qPrintable(lost));
+        QCOMPARE(wrongNow(state).size(), std::size_t(2));
     }
 
     void durationsCanBeTypedOverAWordAndWithAUnit()
@@ -260,7 +229,7 @@ private Q_SLOTS:
             if (isBetweenRounds)
                 trace->append(trace->lastTime(), {}, FaultHealed{91});
             Stage stage(trace);
-            ui::FaultsPanel panel(stage.session, stage.themes, stage.actions);
+            ui::ActiveFaults panel(stage.session, stage.themes);
             QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
             QList<QPushButton*> chips = panel.findChildren<QPushButton*>();
             chips.removeIf([](const QPushButton* each) { return !each->accessibleName().contains(QStringLiteral("S2 is paused")); });
@@ -336,8 +305,7 @@ private Q_SLOTS:
         fake->reading = {trace->lastTime(), 1.0, true, false};
         ui::Session session;
         ui::ThemeManager themes;
-        ui::ActionRegistry actions(themes);
-        ui::FaultsPanel panel(session, themes, actions);
+        ui::ActiveFaults panel(session, themes);
         panel.resize(220, 700);
         panel.show(); // a hidden panel does not refresh
         session.open(fake, trace);
@@ -368,8 +336,7 @@ private Q_SLOTS:
         QCOMPARE(failures.size(), std::size_t(1));
         QCOMPARE(failures[0].words, QStringLiteral("S2 has stopped: There is no room left."));
         ui::ThemeManager themes;
-        ui::ActionRegistry actions(themes);
-        ui::FaultsPanel panel(session, themes, actions);
+        ui::ActiveFaults panel(session, themes);
         const QList<QPushButton*> buttons = panel.findChildren<QPushButton*>();
         const auto chip = std::find_if(buttons.begin(), buttons.end(), [](const QPushButton* each) { return each->accessibleName().contains(QStringLiteral("S2 has stopped")); });
         QVERIFY(chip != buttons.end());
@@ -381,7 +348,7 @@ private Q_SLOTS:
     void aSliderBecomesAFault()
     {
         Stage stage(raft::test::syntheticElection());
-        ui::FaultsPanel panel(stage.session, stage.themes, stage.actions);
+        ui::FaultsPanel panel(stage.session, stage.themes);
         QVERIFY(stage.fake->commands.empty()); // showing the world does not change it
         const QList<QSlider*> sliders = panel.findChildren<QSlider*>();
         QCOMPARE(sliders.size(), 4);
@@ -412,7 +379,7 @@ private Q_SLOTS:
         trace->append(trace->lastTime(), {}, FaultBegan{91, fault::Delay{{}, {}, Duration(1'000'000), Duration(500), DelayShape::Normal}});
         trace->append(trace->lastTime(), {}, FaultBegan{92, fault::Loss{{}, {}, 905'000}});
         Stage stage(trace);
-        ui::FaultsPanel panel(stage.session, stage.themes, stage.actions);
+        ui::FaultsPanel panel(stage.session, stage.themes);
         QStringList words;
         for (const QLabel* label : panel.findChildren<QLabel*>())
             words << label->text();

@@ -80,6 +80,36 @@ private Q_SLOTS:
                      qPrintable(name));
     }
 
+    void aMessageOrAVoteShowsItsHandler()
+    {
+        using namespace raft::trace;
+        const auto loaded = loadFile(
+            RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/diagnosis/recordings/none.probed-plain.raftlog.gz");
+        QVERIFY(loaded);
+        const TraceStore& store = *loaded->store;
+        History history(loaded->store);
+        const ClusterState& state = history.stateAfter(1);
+        std::vector<Subject> subjects;
+        Event event;
+        for (std::uint64_t n = 1; store.read(n, event) && subjects.size() < 3; ++n) {
+            const auto* sent = std::get_if<PacketSent>(&event.body);
+            if (sent != nullptr
+                && (subjects.empty() || std::holds_alternative<raft::VoteAccepted>(sent->msg))) {
+                subjects.emplace_back(PacketRef{sent->id});
+                subjects.emplace_back(EventRef{n});
+            }
+        }
+        QCOMPARE(subjects.size(), 4U); // the first request for a vote, and the first vote
+        for (const Subject& subject : subjects) {
+            Facts facts;
+            facts.sections.resize(1);
+            ProbeFacts().addTo(facts, subject, state, store);
+            QVERIFY2(facts.toText().contains("PATH THROUGH YOUR CODE")
+                         && facts.toText().contains("if, else or case"),
+                     qPrintable(facts.toText()));
+        }
+    }
+
     // The follower's log is what the probes read, although its replies claim another.
     void aNodeShowsWhatWasRead()
     {

@@ -35,6 +35,20 @@ class LogsGeometryTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void aLargeClusterHasItsLeadersFirst()
+    {
+        for (const auto& [nodes, first, second] : {std::tuple(9U, "S1", "S2"), {30U, "S5", "S9"}}) {
+            ClusterState state = cluster(nodes);
+            for (const std::size_t leader : {4U, 8U}) {
+                state.nodes[leader].up = true;
+                state.nodes[leader].role = Role::Leader;
+            }
+            const ui::logs::Layout layout = ui::logs::layOut(state, {}, {400, 200}, 0, 0);
+            QCOMPARE(layout.rows[0].node, NodeId(first));
+            QCOMPARE(layout.rows[1].node, NodeId(second));
+        }
+    }
+
     void anOverwrittenEntrySharesItsColumnWithItsSuccessor()
     {
         ClusterState state = cluster(1);

@@ -173,6 +173,18 @@ private Q_SLOTS:
         QCOMPARE(logs::grown(usual, 0, 5, Index(100), {700, 500}), usual);
     }
 
+    void theWidthIsUsedBeforeACommandIsCut()
+    {
+        const ThemeManager themes;
+        const QFontMetricsF metrics(themes.theme().font(FontRole::Small));
+        const QString command = QStringLiteral("set x 10");
+        const double width = metrics.horizontalAdvance(command);
+        const logs::Measures six = logs::grown(logs::measuresOf(themes.theme()), 0, 5, Index(6), {450, 280}, width);
+        QVERIFY(six.hasTwoLines() && six.cellWidth - 4 >= width && logs::contentWidth(Index(6), six) <= 450);
+        QCOMPARE(logs::commandIn(command, metrics, width), command);
+        QCOMPARE(logs::commandIn(command, metrics, width - 1), QStringLiteral("x←10"));
+    }
+
     // A scroll bar and the strip can each make the other necessary.
     void everySizeSettles()
     {

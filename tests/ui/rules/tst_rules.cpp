@@ -27,9 +27,10 @@ private Q_SLOTS:
         trace::ClusterState state;
         for (const Rule rule : rulesOf(RuleSet::Basic).off())
             state.rulesOff.emplace_back(toString(rule));
-        QCOMPARE(ui::rulesets::badges(state).first(), QStringLiteral("Rules: Basic"));
+        QVERIFY(ui::rulesets::badges(state).isEmpty()); // only the box names the rule set
+        state.rulesOff.erase(std::ranges::find(state.rulesOff, toString(Rule::PreVote)));
+        QCOMPARE(ui::rulesets::badges(state), QStringList{QStringLiteral("PreVote on")});
         state.rulesOff.emplace_back(toString(Rule::CommitOwnTermOnly));
-        QCOMPARE(ui::rulesets::badges(state).first(), QStringLiteral("Rules: Basic (changed)"));
         ui::RuleSetBox box;
         box.setRuleSet(ui::rulesets::nearest(state.rules()), !ui::rulesets::inUse(state));
         QCOMPARE(box.currentText(), QStringLiteral("Basic (changed)"));

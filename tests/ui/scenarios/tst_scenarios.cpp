@@ -2,6 +2,7 @@
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
 #include "ui/dialogs/scenariosdialog.h"
+#include "ui/scenarios/chapterlist.h"
 #include "ui/scenarios/gallery.h"
 #include "ui/scenarios/storypanel.h"
 #include "ui/theme/thememanager.h"
@@ -10,6 +11,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QRadioButton>
+#include <QScrollBar>
 #include <QSignalSpy>
 
 using namespace ui::scenarios;
@@ -172,6 +174,37 @@ private Q_SLOTS:
         search->clear();
         QTest::keyClick(gallery, Qt::Key_Return);
         QCOMPARE(dialog.result(), int(QDialog::Accepted));
+    }
+
+    void theListOfChaptersLeadsThroughTheGallery()
+    {
+        const auto course = [] {
+            std::vector<Offer> all(27, offers().front());
+            for (std::size_t i = 0; i < all.size(); ++i) {
+                all[i].id = QString::number(i);
+                all[i].chapter = QStringList{"Elections", "Logs", "Safety"}.at(static_cast<qsizetype>(i / 9));
+                all[i].isDone = i < 11;
+            }
+            return all;
+        };
+        ui::ThemeManager themes;
+        ui::ScenariosDialog dialog(course, {}, themes);
+        dialog.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&dialog));
+        auto* gallery = dialog.findChild<Gallery*>();
+        auto* chapters = dialog.findChild<ChapterList*>();
+        QCOMPARE(chapters->count(), 3);
+        QCOMPARE(chapters->item(0)->text(), QString("Elections ✓"));
+        QCOMPARE(chapters->item(1)->text(), QString("Logs (2/9)"));
+        QTest::mouseClick(chapters->viewport(), Qt::LeftButton, {}, chapters->visualItemRect(chapters->item(1)).center());
+        QCOMPARE(dialog.scenario(), QString("9"));
+        QCOMPARE(gallery->topCard(), 9);
+        gallery->verticalScrollBar()->setValue(0);
+        QCOMPARE(chapters->currentRow(), 0);
+        QTest::keyClick(gallery, Qt::Key_End);
+        QCOMPARE(chapters->currentRow(), 2);
+        dialog.findChild<QLineEdit*>()->setText("Safety");
+        QCOMPARE(chapters->count(), 1);
     }
 
     void aPageUpOrDownTakesTheChoiceAlong()

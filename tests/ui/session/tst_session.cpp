@@ -39,6 +39,19 @@ private Q_SLOTS:
         QCOMPARE(session.state().n, trace->firstAtOrAfter(Time(1'100'001)) - 1);
     }
 
+    void aClockThatIsSetBackTakesNoEventBack()
+    {
+        Session session;
+        session.open(cluster, trace);
+        Time earliest = session.playhead();
+        connect(&session, &Session::frameChanged, this, [&] { earliest = std::min(earliest, session.playhead()); });
+        cluster->reading.now = Time(900'000);
+        QTest::qWait(80); // that nothing moves can only be seen by waiting
+        QCOMPARE(earliest, Time(1'000'000));
+        cluster->reading.paused = true; // then the picture shows where the cluster has really stopped
+        QTRY_COMPARE(session.playhead(), Time(900'000));
+    }
+
     void whatFailedBeforeAnybodyWasConnectedIsStillTold()
     {
         cluster->failedBefore = {QStringLiteral("S2: its disk is damaged")};

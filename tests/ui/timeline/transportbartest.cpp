@@ -10,6 +10,7 @@
 #include "ui/timeline/transportbar.h"
 
 #include <QComboBox>
+#include <QLabel>
 #include <QSignalSpy>
 #include <QTest>
 
@@ -219,29 +220,12 @@ private Q_SLOTS:
                                           QStringLiteral("run.step"), QStringLiteral("run.toEnd")}));
     }
 
-    void theTrueTimingsAndTheInstantAreTold()
+    void theInstantIsTold()
     {
         World world;
-        QTRY_COMPARE(world.bar->timings(), QStringLiteral("election 150–300 ms · heartbeat 50 ms · 41.21 s"));
+        QTRY_COMPARE(world.bar->clockText(), QStringLiteral("41.21 s"));
         world.session.seek(raft::Time(40'000'000));
-        QTRY_VERIFY2(world.bar->timings().endsWith(QStringLiteral("40.00 s, rewound by 1.21 s")), qPrintable(world.bar->timings()));
-    }
-
-    void theTimersAreThoseOfTheInstantThatIsShown()
-    {
-        World world;
-        test::SampleRun run(3);
-        run.waitUntil(1'000);
-        raft::RaftTuning tuning;
-        tuning.heartbeatInterval = raft::Duration(20'000);
-        run.trace->add("S1", raft::trace::AdminGiven{"timeouts", {}, {}, false, tuning});
-        run.waitUntil(2'000);
-        run.heartbeat();
-        world.session.open(nullptr, run.store());
-        world.session.seek(raft::Time(500'000));
-        QTRY_VERIFY2(world.bar->timings().contains(QStringLiteral("heartbeat 50 ms")), qPrintable(world.bar->timings()));
-        world.session.seek(raft::Time(1'500'000));
-        QTRY_VERIFY2(world.bar->timings().contains(QStringLiteral("heartbeat 20 ms")), qPrintable(world.bar->timings()));
+        QTRY_VERIFY2(world.bar->clockText().endsWith(QStringLiteral("40.00 s, rewound by 1.21 s")), qPrintable(world.bar->clockText()));
     }
 
     void aRecordingTellsHowLongItIs()
@@ -249,15 +233,21 @@ private Q_SLOTS:
         World world;
         world.session.open(nullptr, world.store);
         world.session.seek(raft::Time(3'000'000));
-        QTRY_VERIFY2(world.bar->timings().endsWith(QStringLiteral("3.00 of 41.21 s")), qPrintable(world.bar->timings()));
+        QTRY_VERIFY2(world.bar->clockText().endsWith(QStringLiteral("3.00 of 41.21 s")), qPrintable(world.bar->clockText()));
     }
 
     void whereThereIsLittleRoomItIsSaidShorter()
     {
         World world;
-        world.bar->resize(560, 60);
-        QTRY_COMPARE(world.bar->timings(), QStringLiteral("41.21 s"));
-        QVERIFY(world.bar->minimumSizeHint().width() < 560);
+        world.session.seek(raft::Time(40'000'000));
+        const auto says = [&](const char* words) {
+            const auto labels = world.bar->findChildren<QLabel*>();
+            return std::ranges::any_of(labels, [words](const QLabel* label) { return label->text() == QString::fromUtf8(words); });
+        };
+        QTRY_VERIFY(says("40.00 s, rewound by 1.21 s"));
+        world.bar->resize(world.bar->minimumSizeHint());
+        QTRY_VERIFY(says("40.00 s"));
+        QVERIFY(world.bar->width() < 400 && world.bar->slider()->isHidden());
     }
 };
 

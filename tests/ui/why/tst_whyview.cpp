@@ -109,7 +109,7 @@ private Q_SLOTS:
     void thePictureAsksQuietlyWhileNobodyLeads()
     {
         QWidget picture;
-        picture.resize(600, 400);
+        picture.resize(800, 400);
         ui::WhyLink link(*session, &picture);
         QSignalSpy asked(&link, &ui::WhyLink::asked);
         picture.show();

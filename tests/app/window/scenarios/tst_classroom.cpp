@@ -196,8 +196,10 @@ private Q_SLOTS:
             const int wanted = caption;
             EVENTUALLY(room.caption() == wanted && room.session.state().node(raft::NodeId("S2"))->up);
         }
-        for (int i = 0; i < 6; ++i)
+        for (int i = 0; i < 5; ++i)
             QVERIFY(room.choose("scenario.previous"));
+        QVERIFY(
+            room.choose("scenario.previous", {press(QMessageBox::Discard)})); // the learner's own branches
         EVENTUALLY(room.shows("A majority is back"));
     }
 
@@ -319,7 +321,7 @@ private Q_SLOTS:
         }
     }
 
-    // The path of docs/teaching.md.
+    // The path of docs/guide-teach.md.
     void homeworkIsWrittenSolvedGradedAndPublished()
     {
         Classroom room;

@@ -344,6 +344,22 @@ private Q_SLOTS:
         QVERIFY(told.filter(QStringLiteral("you heal")).isEmpty() && told.filter(QStringLiteral("you kill")).isEmpty());
     }
 
+    void restoringOneLinkCutsNoOther()
+    {
+        cluster::Lab lab(cluster::LabOptions{});
+        lab.runUntil(Time(1'000));
+        QVERIFY(lab.give(cluster::command::Inflict{fault::Cut{{NodeId("S1")}, {NodeId("S2"), NodeId("S3")}}}));
+        QVERIFY(lab.give(cluster::command::CutLink{NodeId("S1"), NodeId("S2"), false}));
+        const Narrator narrator({}, [&lab] { return lab.trace().get(); });
+        QStringList subjects;
+        lab.trace()->forEach(1, lab.trace()->size(), [&](const Event& event) {
+            if (std::holds_alternative<FaultBegan>(event.body))
+                subjects << narrator.tell(event).subject;
+            return true;
+        });
+        QCOMPARE(subjects, (QStringList{QStringLiteral("you"), QStringLiteral("a fault")}));
+    }
+
     void onlyTheFirstRoundOfARepeatingFaultIsYours()
     {
         cluster::Lab lab{cluster::LabOptions()};

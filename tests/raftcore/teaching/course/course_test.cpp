@@ -86,6 +86,9 @@ private Q_SLOTS:
     void graderTrustsOnlyTheMoves();
     void replayIsTheStudentsRun();
     void goalPartsHoldAtTheirTimes();
+    void deadEndIsNamed();
+    void deadEndIsCertain_data() { shippedExercise_data(); }
+    void deadEndIsCertain();
     void steppingDownIsNotLeadingTheNewTerm();
     void seedDependsOnTheStudent();
     void seedsUseTheStandardHash();
@@ -268,6 +271,70 @@ void TestCourse::goalPartsHoldAtTheirTimes()
     QCOMPARE(tracker.statusAt(run, run.size()).moves, 2U);
     QCOMPARE(tracker.statusAt(run, assignment.startEvent).parts, atFirst);
     QVERIFY(submissionOf(assignment, run, assignment.startEvent).moves.empty());
+}
+
+void TestCourse::deadEndIsNamed()
+{
+    // What the student is told a second after the last of the commands.
+    const auto told = [](const Scenario& exercise, const std::vector<cluster::Command>& commands) {
+        const Assignment assignment = must(assign(exercise));
+        const Submission made = attempt(assignment, commands);
+        GoalStatus status = replay(assignment, made).status;
+        if (awaitsOutcome(assignment.exercise(), status) && failsByWaiting(assignment, made))
+            status.deadEnd = DeadEnd{DeadEnd::Cause::NoMoves};
+        return status.deadEnd ? QString(wordsOf(*status.deadEnd, {"first", "second", "third"}, status.moves))
+                              : QString();
+    };
+    const auto shipped = [](const char* name) { return must(scenario::find(name)); };
+    QCOMPARE(told(shipped("e02"), {restart("S3"), restart("S4")}),
+             "This attempt can no longer succeed. No moves are left, and waiting will not reach the goal. "
+             "Undo a move, or start over.");
+    QCOMPARE(told(shipped("e02"), {restart("S3")}), "");
+    QVERIFY(told(shipped("e07"), {isolate("S1")}).contains("“second” has failed"));
+    QVERIFY(told(shipped("e12"), {command::AddNode{}, crash("S4")}).contains("needs S4"));
+    QVERIFY(told(shipped("e13"), {timeOut("S1")}).contains("entry from term 3"));
+    QVERIFY(told(shipped("e13"), {timeOut("S5")}).contains("entry from term 2"));
+    QCOMPARE(told(shipped("e13"), {crash("S5"), timeOut("S1")}), ""); // The entry is still on the disk of S5.
+
+    const auto own = [](const std::string& goal, const std::string& more = {}) {
+        return must(exerciseWith(R"("allow": ["kill"], "goal": [)" + goal + "]" + more));
+    };
+    const std::vector<cluster::Command> killLeader{command::KillLeader{}};
+    QVERIFY(told(own(R"({"term": 1}, {"after": "5s"})"), killLeader).contains("“first” has failed"));
+    QVERIFY(told(own(R"({"after": "5s"}, {"not": {"event": "stopped"}})"), killLeader).contains("“second”"));
+    QCOMPARE(told(own(R"({"any": [{"term": 1}, {"leaders": 2}]}, {"after": "5s"})"), killLeader), "");
+    QCOMPARE(told(own(R"({"term": 1, "when": "once"}, {"after": "5s"})"), killLeader), "");
+    QCOMPARE(told(own(R"({"after": "5s"})", R"(, "moves": 1)"), killLeader), ""); // Waiting is enough.
+    QVERIFY(told(own(R"({"leaders": 2})", R"(, "within": "500ms")"), killLeader).contains("too long"));
+}
+
+// Random attempts go on after their dead end, and must never reach the goal. Nor may a solution meet one.
+void TestCourse::deadEndIsCertain()
+{
+    QFETCH(QString, name);
+    const Assignment assignment = must(assign(must(scenario::find(name.toStdString()))));
+    const Replay solved = replay(assignment, must(solve(assignment)));
+    QVERIFY(solved.status.isSolved && !solved.status.deadEnd);
+
+    std::mt19937 random(52); // NOLINT(bugprone-random-generator-seed)
+    constexpr std::array nodes{"S1", "S2", "S3", "S4", "S5"};
+    for (int round = 0; round < 8; ++round) {
+        const auto lab = startLab(assignment);
+        GoalTracker tracker(assignment);
+        GoalStatus status;
+        for (int i = 0; i < 30 && !status.isSolved; ++i) {
+            const char* node = nodes.at(random() % assignment.options.nodes);
+            const std::array<cluster::Command, 7> moves{crash(node),   restart(node), timeOut(node),
+                                                        timeOut(node), isolate(node), command::HealAll{},
+                                                        write7()};
+            if (const auto& move = moves.at(random() % moves.size());
+                scenario::checkMove(assignment.exercise(), move, status.moves))
+                (void)lab->give(move);
+            lab->runUntil(lab->now() + Duration(random() % 120'000));
+            status = tracker.statusAt(*lab->trace(), lab->trace()->size());
+            QVERIFY(!status.isSolved || !status.deadEnd);
+        }
+    }
 }
 
 void TestCourse::steppingDownIsNotLeadingTheNewTerm()

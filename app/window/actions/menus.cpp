@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: MIT
+// The menu bar. Each menu has a few frequent commands at its top, and the rest in submenus.
+#include "app/window/actions/actionbuilder.h"
+#include "app/window/actions/actions.h"
+#include "app/window/runs/fileopener.h"
+#include "app/window/saving/recentfiles.h"
+#include "app/window/saving/runfile.h"
+#include "app/window/tr.h"
+#include "ui/actions/actionregistry.h"
+#include "ui/session/session.h"
+
+#include <QMainWindow>
+#include <QMenuBar>
+
+namespace app {
+
+namespace {
+
+struct MenuLayout {
+    const char* id;
+    const char* title;   // null if the menu is declared elsewhere, together with its actions
+    const char* entries; // as for ActionRegistry::arrange(), with "|" for a separator
+};
+
+// An action that is listed twice belongs to the later menu.
+constexpr MenuLayout menuLayouts[] = {
+    {"", nullptr, "file edit view run cluster help"},
+
+    {"help", nullptr, "lessons.introduction cluster.scenarios help.tour | help.manual * | help.about"},
+
+    {"file", nullptr,
+     "cluster.new cluster.open file/recent cluster.anotherRun | lessons | file.save file.saveAs "
+     "cluster/exports | * | cluster.quit"},
+    {"lessons", nullptr, "lessons.introduction cluster.scenarios"},
+    {"cluster/exports", nullptr, "* | cluster.record cluster.save cluster/export"},
+
+    {"edit", nullptr,
+     "edit.undo edit.redo | cluster.copyLink cluster.openLink | view.palette view.searchEvents "
+     "view.goToIndex * | view.preferences"},
+
+    {"view", nullptr,
+     "view.why | view/workspace view/docks view.resetLayout | view/zoom view/arrangement view/messages | *"},
+    {"view/docks", nullptr, "* | view.nextPanel view.previousPanel"},
+
+    {"run", nullptr,
+     "run.togglePlay run.step run.stepBack run/forward run/back run/speed run/breakpoints | time.fork "
+     "time.whatIf run/branches | * cluster.experiments"},
+    {"run/forward", nullptr, "run.toEnd | *"},
+    {"run/back", nullptr, "run.toStart run.playBackwards | *"},
+    {"run/speed", QT_TRANSLATE_NOOP("app::actions", "Speed"),
+     "run.slower run.faster | run.teachingSpeed run.trueSpeed run.fullSpeed | run.linger"},
+
+    {"cluster", nullptr,
+     "cluster.append cluster.appendStream cluster/read | cluster.killLeader faults.partition faults.healAll "
+     "faults | node cluster/members cluster/rules"},
+    {"cluster/members", QT_TRANSLATE_NOOP("app::actions", "Members"),
+     "members.addNode members.abortChange members.abortTransfer | cluster.forceRecovery"},
+};
+
+void declareFileActions(const WindowContext& context, RunFile& file)
+{
+    const ActionMenu menu(context.actions, "file", QT_TRANSLATE_NOOP("app::actions", "&File"));
+    const Forbidden needsRun = [&context] {
+        return context.session.isOpen() ? std::nullopt : std::optional(Tr::tr("There is no run yet."));
+    };
+    menu.action("file.save", "device-floppy")
+        .words(
+            QT_TRANSLATE_NOOP("app::actions", "Save"),
+            QT_TRANSLATE_NOOP("app::actions",
+                              "Saves the run with its branches and bookmarks, so that you can continue it."))
+        .keys({QKeySequence::Save})
+        .unless(needsRun)
+        .does([&file] { file.save(); });
+    menu.action("file.saveAs")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Save as…"),
+               QT_TRANSLATE_NOOP("app::actions", "Saves the run under a new name."))
+        .unless(needsRun)
+        .does([&file] { file.saveAs(); });
+    menu.action("cluster.quit", "door-exit")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Quit"))
+        .keys({QKeySequence(Qt::CTRL | Qt::Key_Q)}) // QKeySequence::Quit is empty on Windows.
+        .does([&context] { context.window.close(); });
+    ActionMenu(context.actions, "file/recent", QT_TRANSLATE_NOOP("app::actions", "Open recent"))
+        .action("file.clearRecent")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Clear recent files"))
+        .does(&recentfiles::clear);
+}
+
+} // namespace
+
+void makeMenus(const WindowContext& context, RunFile& file, FileOpener& opener)
+{
+    declareFileActions(context, file);
+    for (const MenuLayout& menu : menuLayouts) {
+        if (menu.title != nullptr)
+            context.actions.addCategory(QString::fromLatin1(menu.id), [&menu] { return Tr::tr(menu.title); });
+    }
+    for (const MenuLayout& menu : menuLayouts) {
+        context.actions.arrange(QString::fromLatin1(menu.id),
+                                QString::fromLatin1(menu.entries).remove(u'|').split(u' '));
+    }
+    context.actions.fillMenuBar(context.window.menuBar());
+    recentfiles::showIn(*context.window.menuBar()->findChild<QMenu*>(QStringLiteral("file/recent")),
+                        [&opener](const QString& path) { opener.open({path}); });
+}
+
+} // namespace app

@@ -1,0 +1,272 @@
+// SPDX-License-Identifier: MIT
+#include "app/window/saving/savedrun.h"
+
+#include "raftcore/cluster/commands/commandcodec.h"
+#include "raftcore/files/errortext.h"
+#include "raftcore/files/output.h"
+#include "raftcore/scenario/clustersetup.h"
+#include "raftcore/trace/blake2b.h"
+#include "raftcore/trace/file.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+#include <zlib.h>
+
+#include <array>
+#include <cerrno>
+
+namespace app {
+
+namespace {
+
+using raft::trace::Event;
+using raft::trace::TraceStore;
+
+constexpr std::uint64_t eventsPerBatch = 4'096;
+
+class GzipLines {
+public:
+    explicit GzipLines(raft::files::OutputFile& file) : m_file(file)
+    {
+        constexpr int withGzipFrame = MAX_WBITS + 16, memoryLevel = 8;
+        m_isReady =
+            deflateInit2(&m_gzip, Z_BEST_SPEED, Z_DEFLATED, withGzipFrame, memoryLevel, Z_DEFAULT_STRATEGY)
+            == Z_OK;
+    }
+    ~GzipLines() { deflateEnd(&m_gzip); }
+    Q_DISABLE_COPY_MOVE(GzipLines)
+
+    bool isReady() const { return m_isReady; }
+    void add(std::string line)
+    {
+        line += '\n';
+        compress(line, Z_NO_FLUSH);
+    }
+    void add(const char* name, const QJsonObject& object)
+    {
+        add(QJsonDocument(QJsonObject{{QLatin1String(name), object}})
+                .toJson(QJsonDocument::Compact)
+                .toStdString());
+    }
+    void finish()
+    {
+        std::string nothing;
+        compress(nothing, Z_FINISH);
+    }
+
+private:
+    // The file remembers a failure, and reports it when it is flushed or committed.
+    void compress(std::string& bytes, int flush)
+    {
+        m_gzip.next_in = reinterpret_cast<Bytef*>(bytes.data());
+        m_gzip.avail_in = static_cast<uInt>(bytes.size());
+        do {
+            m_gzip.next_out = reinterpret_cast<Bytef*>(m_block.data());
+            m_gzip.avail_out = static_cast<uInt>(m_block.size());
+            deflate(&m_gzip, flush);
+            (void)m_file.write({m_block.data(), m_block.size() - m_gzip.avail_out});
+        } while (m_gzip.avail_out == 0);
+    }
+
+    raft::files::OutputFile& m_file;
+    z_stream m_gzip{};
+    std::array<char, 16'384> m_block{};
+    bool m_isReady = false;
+};
+
+template <class Number>
+QJsonValue jsonOf(Number number)
+{
+    return static_cast<qint64>(number);
+}
+
+class SavedRunWriter {
+public:
+    SavedRunWriter(const QString& path, raft::files::OutputFile& file, const SavedRun& run, Events events,
+                   const SaveProgress& progress)
+        : m_path(path.toStdString())
+        , m_file(file)
+        , m_lines(file)
+        , m_run(run)
+        , m_events(events)
+        , m_progress(progress)
+    { }
+
+    raft::Result<raft::Ok> write()
+    {
+        if (!m_lines.isReady())
+            return raft::files::cannotWrite(m_path, raft::files::systemReason(ENOMEM));
+        for (const SavedBranch& branch : m_run.branches) {
+            if (!branch.trace->waitUntilLoaded(m_progress))
+                return canceled();
+            m_total += stored(branch);
+        }
+        if (auto written = writeRecording(); !written)
+            return written;
+        QJsonObject run{{QStringLiteral("branches"), jsonOf(m_run.branches.size())},
+                        {QStringLiteral("shown"), jsonOf(m_run.shown)},
+                        {QStringLiteral("compared"), jsonOf(m_run.compared)},
+                        {QStringLiteral("following"), m_run.isFollowing},
+                        {QStringLiteral("playheadUs"), jsonOf(m_run.playhead.count())},
+                        {QStringLiteral("event"), jsonOf(m_run.event)},
+                        {QStringLiteral("rate"), m_run.rate}};
+        if (!m_run.file.isEmpty())
+            run.insert(u"file", m_run.file);
+        m_lines.add("run", run);
+        for (const SavedBranch& branch : m_run.branches) {
+            if (auto written = writeBranch(branch); !written)
+                return written;
+        }
+        m_lines.finish();
+        return m_file.commit();
+    }
+
+private:
+    raft::Error canceled() const
+    {
+        return {raft::files::ErrorText::tr("%1: saving was canceled").arg(m_path)};
+    }
+    const SavedBranch& at(std::size_t place) const { return m_run.branches.at(place - 1); }
+    static std::uint64_t length(const SavedBranch& branch)
+    {
+        return std::min(branch.events, branch.trace->size());
+    }
+    std::uint64_t stored(const SavedBranch& branch) const
+    {
+        return m_events == Events::OnlyNeeded && branch.setup ? 0 : length(branch);
+    }
+
+    raft::Result<raft::Ok> writeEvents(const TraceStore& trace, std::uint64_t first, std::uint64_t last,
+                                       const std::function<void(const Event&)>& write)
+    {
+        for (; first <= last; first += eventsPerBatch) {
+            const std::uint64_t count = std::min(eventsPerBatch, last - first + 1);
+            const std::uint64_t visited = trace.forEach(first, first + count - 1, [&](const Event& event) {
+                write(event);
+                return true;
+            });
+            if (visited != count) {
+                return raft::files::cannotWrite(
+                    m_path,
+                    raft::files::ErrorText::tr("event %1 cannot be read from the temporary file")
+                        .arg(first + visited));
+            }
+            if (auto flushed = m_file.flush(); !flushed)
+                return flushed;
+            m_done += count;
+            if (!m_progress(static_cast<double>(m_done) / static_cast<double>(m_total)))
+                return canceled();
+        }
+        return raft::Ok{};
+    }
+
+    raft::Result<raft::Ok> writeRecording()
+    {
+        const SavedBranch& shown = at(m_run.shown);
+        const std::string header = toJsonLine(shown.trace->header());
+        m_lines.add(std::string(savedRunMark) + std::to_string(savedRunVersion)
+                    + header.substr(header.find(',')));
+        raft::trace::Blake2b64 hash;
+        Event end{1, {}, {}, raft::trace::Ended{}};
+        auto written = writeEvents(*shown.trace, 1, stored(shown), [&](const Event& event) {
+            end.t = event.t;
+            if (std::holds_alternative<raft::trace::Ended>(event.body))
+                return;
+            const std::string line = toJsonLine(event);
+            hash.add(line + '\n');
+            m_lines.add(line);
+            end.n = event.n + 1;
+        });
+        end.body = raft::trace::Ended{hash.value()};
+        m_lines.add(toJsonLine(end));
+        return written;
+    }
+
+    // A branch shares its first events with the leading recording or with its parent, whichever has more of them.
+    raft::Result<raft::Ok> writeBranch(const SavedBranch& branch)
+    {
+        const auto commonWith = [&](const SavedBranch& other) {
+            const std::uint64_t limit = std::min(stored(branch), stored(other));
+            return &other == &branch ? limit : countCommonEvents(*branch.trace, *other.trace, limit);
+        };
+        const std::uint64_t withRecording = commonWith(at(m_run.shown));
+        const std::uint64_t withParent = branch.parent != 0 ? commonWith(at(branch.parent)) : 0;
+        const std::uint64_t shared = std::max(withRecording, withParent);
+        m_done += &branch == &at(m_run.shown) ? 0 : shared;
+
+        QJsonArray bookmarks;
+        for (const SavedBookmark& each : branch.bookmarks) {
+            bookmarks << QJsonObject{{QStringLiteral("name"), each.name},
+                                     {QStringLiteral("event"), jsonOf(each.event)},
+                                     {QStringLiteral("atUs"), jsonOf(each.at.count())}};
+        }
+        QJsonObject about{
+            {QStringLiteral("name"), branch.name},
+            {QStringLiteral("number"), branch.number},
+            {QStringLiteral("parent"), jsonOf(branch.parent)},
+            {QStringLiteral("forkEvent"), jsonOf(branch.forkEvent)},
+            {QStringLiteral("forkUs"), jsonOf(branch.forkAt.count())},
+            {QStringLiteral("bookmarks"), bookmarks},
+            {QStringLiteral("continues"), branch.continues},
+            {QStringLiteral("nowUs"), jsonOf(branch.now.count())},
+            {QStringLiteral("events"), jsonOf(length(branch))},
+            {QStringLiteral("sharedWith"), jsonOf(withParent > withRecording ? branch.parent : 0)},
+            {QStringLiteral("sharedEvents"), jsonOf(shared)},
+            {QStringLiteral("ownEvents"), jsonOf(stored(branch) - shared)}};
+        if (branch.setup)
+            about.insert(u"commands", jsonOf(branch.setup->schedule.size()));
+        m_lines.add("branch", about);
+        if (branch.setup) {
+            std::string cluster = raft::scenario::toJson(*branch.setup);
+            std::erase(cluster, '\n'); // Those inside of strings are escaped.
+            m_lines.add(cluster);
+            for (const raft::cluster::Planned& planned : branch.setup->schedule)
+                m_lines.add(toJson(planned));
+        }
+        m_lines.add(toJsonLine(branch.trace->header()));
+        return writeEvents(*branch.trace, shared + 1, stored(branch),
+                           [this](const Event& event) { m_lines.add(toJsonLine(event)); });
+    }
+
+    std::string m_path;
+    raft::files::OutputFile& m_file;
+    GzipLines m_lines;
+    const SavedRun& m_run;
+    Events m_events;
+    const SaveProgress& m_progress;
+    std::uint64_t m_total = 0, m_done = 0; // events
+};
+
+} // namespace
+
+raft::Result<raft::Ok> writeSavedRun(const QString& path, const SavedRun& run, Events events,
+                                     const SaveProgress& progress)
+{
+    const auto file = raft::files::OutputFile::create(path.toStdString());
+    if (!file)
+        return file.error();
+    return SavedRunWriter(path, **file, run, events, progress).write();
+}
+
+std::uint64_t countCommonEvents(const TraceStore& one, const TraceStore& other, std::uint64_t limit)
+{
+    std::uint64_t common = 0;
+    for (std::uint64_t first = 1; first <= limit && common + 1 == first; first += eventsPerBatch) {
+        std::vector<Event> batch;
+        one.forEach(first, std::min(limit, first + eventsPerBatch - 1), [&batch](const Event& event) {
+            batch.push_back(event);
+            return true;
+        });
+        other.forEach(first, first + batch.size() - 1, [&](const Event& event) {
+            // A file leaves out what says nothing, so events are the same if their lines are.
+            const Event& own = batch[event.n - first];
+            common += event == own || toJsonLine(event) == toJsonLine(own) ? 1U : 0U;
+            return common == event.n;
+        });
+    }
+    return common;
+}
+
+} // namespace app

@@ -1,0 +1,4 @@
+# SPDX-License-Identifier: MIT
+foreach(name room arranging)
+  raftarium_test(app_window_${name} SOURCES tst_${name}.cpp LINK app_window raftarium_translations GUI)
+endforeach()

@@ -1,0 +1,267 @@
+// SPDX-License-Identifier: MIT
+#include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
+
+#include "tests/support/testclass.h"
+#include "tests/ui/accessible/nameless.h"
+#include "ui/manual/manualwindow.h"
+#include "ui/manual/pageview.h"
+#include "ui/theme/thememanager.h"
+
+#include <QApplication>
+#include <QDesktopServices>
+#include <QImageReader>
+#include <QLabel>
+#include <QLineEdit>
+#include <QListWidget>
+#include <QScrollBar>
+#include <QTextBlock>
+
+namespace tst_manual {
+
+using namespace Qt::StringLiterals;
+using ui::manual::ManualWindow;
+using ui::manual::PageView;
+
+namespace {
+
+QList<QTextCharFormat> formatsOf(const PageView& view)
+{
+    QList<QTextCharFormat> formats;
+    for (QTextBlock block = view.document()->begin(); block.isValid(); block = block.next()) {
+        for (const QTextLayout::FormatRange& range : block.textFormats())
+            formats << range.format;
+    }
+    return formats;
+}
+
+QString topLine(const PageView& view)
+{
+    return view.cursorForPosition({30, 16}).block().text();
+}
+
+void click(PageView& view, const QString& words)
+{
+    QTextCursor inside = view.document()->find(words);
+    inside.setPosition(inside.selectionStart() + 1);
+    QTest::mouseClick(view.viewport(), Qt::LeftButton, {}, view.cursorRect(inside).center());
+}
+
+// Translates the notice, and nothing else.
+struct NoticeTranslator : QTranslator {
+    [[nodiscard]] bool isEmpty() const override { return false; }
+    QString translate(const char*, const char* source, const char*, int) const override
+    {
+        return QByteArray(source).contains("only in English") ? u"Nur Englisch"_s : QString();
+    }
+};
+
+} // namespace
+
+class ManualTest : public QObject {
+    Q_OBJECT
+
+    ui::ThemeManager m_themes;
+    QTemporaryDir m_folder;
+    std::unique_ptr<ManualWindow> m_window;
+    QList<QUrl> m_opened;
+
+    void write(const QString& name, const QByteArray& text)
+    {
+        QFile file(m_folder.filePath(name));
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write(text);
+    }
+
+    PageView& view() { return m_window->view(); }
+
+public Q_SLOTS:
+    void openOnDesktop(const QUrl& address) { m_opened << address; }
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        m_themes.applyTo(*qApp);
+        QDesktopServices::setUrlHandler(u"https"_s, this, "openOnDesktop");
+        const QByteArray filler = QByteArray("Some words. ").repeated(30).append("\n\n").repeated(20);
+        write(u"README.md"_s,
+              "# Index\r\n\r\n[Second](long.md#what-if-x_y-1) [Web](https://example.org/a) "
+              "[Gone](gone.md)\r\n\r\n"
+              "<!-- hidden -->\r\n```\r\n<!-- shown -->\r\n```\r\n\r\nA <NAME> stays.\r\n");
+        write(u"long.md"_s,
+              "# Long\n\nneedle\n\n" + filler + "## What if `x_y`?\n\n" + filler + "## What if x_y…\n\n"
+                  + filler + "Needle\n");
+        write(u"picture.md"_s, "![A `wide`\npicture](wide.png)\n");
+        QImage stripes(1280, 200, QImage::Format_RGB32);
+        stripes.fill(Qt::red);
+        for (int x = 0; x < stripes.width(); x += 2) {
+            for (int y = 0; y < stripes.height(); ++y)
+                stripes.setPixelColor(x, y, Qt::blue);
+        }
+        QVERIFY(stripes.save(m_folder.filePath(u"wide.png"_s)));
+    }
+
+    void cleanupTestCase() { QDesktopServices::unsetUrlHandler(u"https"_s); }
+
+    void init()
+    {
+        m_window = std::make_unique<ManualWindow>(m_themes, QDir(m_folder.path()));
+        m_window->resize(900, 600);
+        m_window->show();
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+    }
+
+    void cleanup() { m_window.reset(); }
+
+    void everyPageFitsAndHasItsLinksAndPictures()
+    {
+        const QDir docs = ui::manual::builtInDocs();
+        const QStringList pages = docs.entryList({u"*.md"_s});
+        QVERIFY(pages.contains(u"manual.md"));
+        QCOMPARE(pages, QDir(QStringLiteral(RAFTARIUM_SOURCE_DIR "/docs")).entryList({u"*.md"_s}));
+        ManualWindow window(m_themes);
+        window.resize(1100, 700);
+        window.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&window));
+        PageView& shown = window.view();
+        QStringList links; // Sorted, they load each page only once more.
+        for (const QString& page : pages) {
+            QVERIFY(shown.follow(QUrl(page)));
+            QTest::qWait(0); // The scroll bars are updated later.
+            QVERIFY2(shown.horizontalScrollBar()->maximum() <= shown.document()->documentMargin(),
+                     qPrintable(page));
+            for (const QTextCharFormat& format : formatsOf(shown)) {
+                if (const QString link = format.anchorHref(); !link.isEmpty() && !link.startsWith(u"http"))
+                    links << (link.startsWith(u'#') ? page + link : link);
+                if (!format.isImageFormat())
+                    continue;
+                const QString picture = docs.filePath(format.toImageFormat().name());
+                QVERIFY2(QImageReader(picture).canRead(), qPrintable(picture));
+            }
+        }
+        QVERIFY(links.size() > pages.size());
+        links.sort();
+        links.removeDuplicates();
+        links.removeIf([&](const QString& link) { return shown.follow(QUrl(link)); });
+        QCOMPARE(links.join(u' '), QString());
+    }
+
+    void itStartsAtTheIndexAndHidesComments()
+    {
+        QCOMPARE(view().toPlainText(), u"Index\nSecond Web Gone\n<!-- shown -->\nA <NAME> stays."_s);
+        QCOMPARE(ui::test::namelessControls(*m_window), QStringList());
+    }
+
+    void codeBlocksAndTablesStayApart()
+    {
+        write(u"blocks.md"_s, "```sh\na\nb\n```\n```sh\nc\n```\n\n| d | e |\n|---|---|\n| f | g |\n");
+        QVERIFY(view().follow(QUrl(u"blocks.md"_s)));
+        QCOMPARE(view().toPlainText().trimmed(), u"a\nb\nc\nd\ne\nf\ng"_s);
+        QCOMPARE(view().document()->findBlockByNumber(1).blockFormat().topMargin(), 0);
+        QVERIFY(view().document()->findBlockByNumber(2).blockFormat().topMargin() > 0);
+    }
+
+    void linksLeadToHeadingsAndBack()
+    {
+        QVERIFY(!view().canGoBack());
+        click(view(), u"Second"_s);
+        QCOMPARE(topLine(view()), u"What if x_y…"_s);
+        auto* sections = m_window->findChild<QListWidget*>();
+        QCOMPARE(sections->currentRow(), 2);
+        sections->setCurrentRow(1);
+        QCOMPARE(topLine(view()), u"What if x_y?"_s);
+        view().verticalScrollBar()->setValue(333);
+        QCOMPARE(sections->currentRow(), 0);
+        view().home();
+        QCOMPARE(view().page(), u"README.md"_s);
+        QTest::keyClick(&view(), Qt::Key_Left, Qt::AltModifier);
+        QCOMPARE(view().verticalScrollBar()->value(), 333);
+        view().backward();
+        QCOMPARE(topLine(view()), u"What if x_y…"_s);
+        view().forward();
+        QCOMPARE(view().verticalScrollBar()->value(), 333);
+    }
+
+    void otherLinksLeaveThePageAsItIs()
+    {
+        const QSignalSpy failures(&view(), &PageView::linkFailed);
+        click(view(), u"Web"_s);
+        QCOMPARE(m_opened, QList{QUrl(u"https://example.org/a"_s)});
+        click(view(), u"Gone"_s);
+        QCOMPARE(failures.size(), 1);
+        QVERIFY(!view().follow(QUrl(u"long.md#nowhere"_s)));
+        QCOMPARE(view().page(), u"README.md"_s);
+        QVERIFY(!view().canGoBack());
+    }
+
+    void findGoesRoundThePage()
+    {
+        QVERIFY(view().follow(QUrl(u"long.md"_s)));
+        QTest::keyClick(&view(), Qt::Key_F, Qt::ControlModifier);
+        QTest::keyClicks(m_window->focusWidget(), u"needle"_s);
+        QCOMPARE(view().extraSelections().size(), 2);
+        QTest::keyClick(m_window->focusWidget(), Qt::Key_Return);
+        QCOMPARE(view().currentHeading(), 2);
+        QTest::keyClick(m_window->focusWidget(), Qt::Key_Return);
+        QCOMPARE(view().currentHeading(), 0);
+        QTest::keyClick(m_window->focusWidget(), Qt::Key_Escape);
+        QVERIFY(view().extraSelections().isEmpty() && m_window->isVisible());
+    }
+
+    void aWidePictureShrinksSmoothly()
+    {
+        QVERIFY(view().follow(QUrl(u"picture.md"_s)));
+        QCOMPARE(view().document()->toRawText().count(QChar::ObjectReplacementCharacter), 1);
+        for (const int width : {900, 700}) {
+            m_window->resize(width, 600);
+            const QImage seen = view().viewport()->grab().toImage();
+            QCOMPARE(view().horizontalScrollBar()->maximum(), 0);
+            const QColor stripes = seen.pixelColor(seen.width() - 30, 70);
+            QVERIFY2(stripes.red() > 60 && stripes.blue() > 60 && stripes.green() == 0,
+                     qPrintable(stripes.name()));
+        }
+    }
+
+    void onlyAPageThatIsCutOffScrollsSideways()
+    {
+        write(u"word.md"_s, QByteArray(300, 'x'));
+        QVERIFY(view().follow(QUrl(u"word.md"_s)));
+        QTRY_VERIFY(view().horizontalScrollBar()->isVisible());
+        view().backward();
+        QTRY_VERIFY(!view().horizontalScrollBar()->isVisible());
+    }
+
+    void aNewThemeOrWidthKeepsThePlace()
+    {
+        QVERIFY(view().follow(QUrl(u"long.md#what-if-x_y"_s)));
+        m_window->resize(600, 600);
+        QTest::qWait(0);
+        QCOMPARE(topLine(view()), u"What if x_y?"_s);
+        const int before = formatsOf(view()).last().font().pixelSize();
+        m_themes.setPreference(ui::ThemePreference::Dark);
+        m_themes.setFontScale(1.5);
+        QTest::qWait(0);
+        QCOMPARE(topLine(view()), u"What if x_y?"_s);
+        QCOMPARE(formatsOf(view()).last().font().pixelSize(), before * 3 / 2);
+        QCOMPARE(formatsOf(view()).last().foreground().color(), m_themes.theme().color(ui::ColorRole::Text));
+        m_themes.setFontScale(1);
+    }
+
+    void onlyOtherLanguagesSayThatItIsEnglish()
+    {
+        const auto shows = [this](const QString& words) {
+            return std::ranges::any_of(m_window->findChildren<QLabel*>(), [&](const QLabel* label) {
+                return label->isVisible() && label->text().contains(words);
+            });
+        };
+        QVERIFY(!shows(u"English"_s));
+        NoticeTranslator translator;
+        QCoreApplication::installTranslator(&translator);
+        QTRY_VERIFY(shows(u"Nur Englisch"_s));
+    }
+};
+
+RAFTARIUM_TEST(ManualTest, QApplication)
+
+} // namespace tst_manual
+
+#include "tst_manual.moc"
