@@ -77,7 +77,8 @@ NOT_IN_CONSENSUS = {"condition_variable", "filesystem", "fstream", "future", "io
 NOT_IN_ENGINE = NOT_IN_CONSENSUS | {"barrier", "csignal", "ctime", "latch", "locale"}
 ENGINE_PLATFORM = {"raftcore/platform/mutex.h", "raftcore/platform/spill.h"}
 ENGINE_SOURCES = re.compile(r"\bENGINE\s([^)]*?)\b(?:SOURCES|LINK)\b|\bENGINE\s([^)]*)\)")
-SYSTEM_HEADER = re.compile(r"(sys|linux|mach-o|netinet|arpa)/|(unistd|fcntl|poll|signal|pthread|dirent|dlfcn|spawn|termios)\.h")
+SYSTEM_HEADER = re.compile(r"(sys|linux|mach-o|netinet|arpa)/|(unistd|fcntl|poll|signal|pthread|dirent|dlfcn|spawn|termios)\.h"
+                           r"|(windows|winsock2|io|mmsystem)\.h")
 
 TOP_LEVEL = {"app", "raftcore", "ui", "resources", "tests", "translations", "CMakeLists.txt", "README.md", "LICENSE",
              "run", "test", "docs", "CMakePresets.json"}

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """./run and ./test on machines of all kinds: what they install, what they ask for, and when they are silent.
-dpkg-query, apt-get, sudo and id are played by small scripts; nothing is installed."""
+dpkg-query, apt-get, pacman, sudo and id are played by small scripts; nothing is installed."""
 import os
 import re
 import shutil
@@ -26,6 +26,8 @@ class ScriptsTest(unittest.TestCase):
         (self.top / "resources/debian-packages.txt").write_text(LIST)
         (self.top / "resources/page").mkdir()
         (self.top / "resources/page/debian-packages.txt").write_text("")
+        (self.top / "resources/packaging").mkdir()
+        (self.top / "resources/packaging/debian-packages.txt").write_text("")
         shutil.copytree(TOP / ".ci", self.top / ".ci")
         for name in TOOLS:
             (self.bin / name).symlink_to(shutil.which(name))
@@ -124,9 +126,8 @@ class ScriptsTest(unittest.TestCase):
         self.run_with_clang("--build-only", "14")
         self.assertTrue(self.calls().endswith("recommends cmake ninja-build zlib1g-dev\ncmake\n"), self.calls())
 
-    def test_portable_builds_only_the_command_line_and_packs_it(self):
+    def test_portable_builds_both_programs_and_packs_them(self):
         shutil.copy(TOP / "run", self.top / "run")
-        (self.top / "resources/packaging").mkdir()
         self.play("../resources/packaging/portable.sh", 'echo "$2/archive"')
         self.play("dpkg-query", "for name in cmake ninja-build zlib1g-dev; do echo $name ii; done")
         self.play("cmake", f'echo "cmake $*" >> {self.top}/calls')
@@ -135,7 +136,7 @@ class ScriptsTest(unittest.TestCase):
                               env={"PATH": str(self.bin)}, capture_output=True, check=False)
         self.assertEqual(done.returncode, 0, done.stderr)
         self.assertIn("/build/packages/archive\n", done.stderr)
-        self.assertRegex(self.calls(), "-DRAFTARIUM_WEB=ON\n.* --target raftarium-cli -- --quiet\n$")
+        self.assertRegex(self.calls(), "-DRAFTARIUM_WEB=ON\n.* --target raftarium raftarium-cli .*\n.* portableenvironment ")
 
     def test_an_optional_package_is_installed_where_apt_knows_it(self):
         (self.top / "resources/debian-packages.txt").write_text("cmake\nplugins?\n")
@@ -166,6 +167,51 @@ class ScriptsTest(unittest.TestCase):
         self.assertIn("--parallel 4 ", self.calls())
         self.assertNotIn("apt-get", self.calls())
 
+    def in_msys2(self, *command, missing="", **variables):
+        shutil.copy(TOP / "run", self.top / "run")
+        (self.top / "build/bin").mkdir(parents=True, exist_ok=True)
+        (self.top / "calls").write_text("")
+        self.play("../build/bin/raftarium", 'echo window "$@"')
+        self.play("uname", "echo MINGW64_NT-10.0-26100")
+        self.play("nproc", "echo 1")
+        for name in ("cmake", "ctest"):
+            self.play(name, f'echo "{name} $*" >> {self.top}/calls')
+        variables = {"MSYSTEM": "UCRT64", "MINGW_PACKAGE_PREFIX": "ucrt", "MISSING": missing, **variables}
+        return subprocess.run([str(self.bin / "bash"), *command], cwd=self.top, env={"PATH": str(self.bin), **variables},
+                              text=True, capture_output=True, check=False)
+
+    def play_pacman(self, status=0):
+        """As the real one does, -T prints the names that are missing, and then fails."""
+        self.play("pacman", f'''[ "$1" = -T ] || {{ echo "pacman $*" >> {self.top}/calls; exit {status}; }}
+            for name; do case " $MISSING " in *" $name "*) echo $name; status=127;; esac; done; exit ${{status:-0}}''')
+
+    def test_msys2_installs_what_is_missing_and_shows_the_window(self):
+        self.play_pacman()
+        done = self.in_msys2("./run", "--nodes", "3", missing="ucrt-cc ucrt-qt6-charts ucrt-python")
+        self.assertEqual((done.returncode, done.stdout), (0, "window --or-terminal --nodes 3\n"), done.stderr)
+        self.assertRegex(self.calls(), "^pacman -S --needed --noconfirm ucrt-cc ucrt-qt6-charts\ncmake --preset release")
+        self.assertEqual(self.in_msys2("./run", "--build-only").returncode, 0)
+        self.assertRegex(self.calls(), "^cmake ")
+
+    def test_msys2_runs_the_tests_after_a_plain_build(self):
+        self.play_pacman()
+        self.assertEqual(self.in_msys2(".ci/msys2", missing="ucrt-python").returncode, 0)
+        self.assertRegex(self.calls(), "ucrt-python\ncmake --preset release\ncmake --build .*\nctest --preset release\n$")
+
+    def test_msys2_says_what_to_do_where_it_cannot_build(self):
+        def refusal(*arguments, **variables):
+            done = self.in_msys2("./run", *arguments, **variables)
+            self.assertEqual(done.returncode, 1)
+            self.assertNotIn("cmake", self.calls())
+            return done.stderr
+
+        self.assertIn("Install MSYS2", refusal(MSYSTEM="MINGW64"))  # Git Bash
+        self.play_pacman(status=1)
+        self.assertIn('Open "MSYS2 UCRT64"', refusal(MSYSTEM="MSYS", MINGW_PACKAGE_PREFIX=""))
+        self.assertIn("pacman -Suy", refusal(missing="ucrt-cc"))
+        for option in ("--web", "--packages", "--portable"):
+            self.assertIn("WSL", refusal(option))
+
     def test_help_installs_and_builds_nothing(self):
         for script in ("run", "test"):
             for option in ("--help", "-h"):
@@ -189,7 +235,8 @@ class ScriptsTest(unittest.TestCase):
     def test_each_kind_of_test_installs_only_its_own_packages_and_ci_installs_all(self):
         shutil.copy(TOP / "test", self.top / "test")
         for folder, package in (("tests", "product"), (".ci", "linter"), ("tests/packaging", "lintian"),
-                                ("resources/packaging", "cpack"), ("tests/support", "sanitizer")):
+                                ("resources/packaging", "cpack"), ("tests/support", "sanitizer"),
+                                ("tests/windows", "wine")):
             (self.top / folder).mkdir(exist_ok=True)
             (self.top / folder / "debian-packages.txt").write_text(package + "\n")
         self.play("dpkg-query", "for name in cmake ninja-build zlib1g-dev; do echo $name ii; done")
@@ -200,8 +247,9 @@ class ScriptsTest(unittest.TestCase):
         for command, packages, preset in (
                 (["test"], "product", "release"), (["test", "--lint"], "linter", "release-lint"),
                 (["test", "--packaging"], "lintian cpack", "release-packaging"),
-                ([".ci/run"], "product linter lintian cpack", "release-ci"),
-                (["test", "--all"], "product linter lintian cpack sanitizer", "release-long")):
+                (["test", "--windows"], "wine", "release-windows"),
+                ([".ci/run"], "product linter lintian cpack wine", "release-ci"),
+                (["test", "--all"], "product linter lintian cpack wine sanitizer", "release-long")):
             (self.top / "calls").write_text("")
             subprocess.run([str(self.bin / "bash"), *command], cwd=self.top, env={"PATH": str(self.bin)},
                            capture_output=True, check=True)

@@ -22,9 +22,9 @@ class Workflows(unittest.TestCase):
             (self.place / name).write_text('#!/bin/sh\nprintf "%s\\n" "$@"\n')
             (self.place / name).chmod(0o755)
 
-    def script(self, name, *arguments, code=0):
+    def script(self, name, *arguments, code=0, **variables):
         done = subprocess.run([SOURCE / ".ci" / name, *arguments], cwd=self.place, encoding="utf-8", check=False,
-                              env={**os.environ, "PATH": f"{self.place}:{os.environ['PATH']}"},
+                              env={**os.environ, "PATH": f"{self.place}:{os.environ['PATH']}", **variables},
                               stdin=subprocess.DEVNULL, capture_output=True)
         self.assertEqual(done.returncode, code, done.stdout[-4000:] + done.stderr[-4000:])
         return done
@@ -42,19 +42,33 @@ class Workflows(unittest.TestCase):
         self.script("smoke", self.place, code=127)
 
     def test_the_site_has_the_course_and_needs_the_engine(self):
-        self.script("site", BIN, "my site")
-        self.assertIn("<html", (self.place / "my site/index.html").read_text(encoding="utf-8"))
+        self.script("site", BIN, "my site", GITHUB_REPOSITORY="")
+        page = (self.place / "my site/index.html").read_text(encoding="utf-8")
+        self.assertIn("<html", page)
+        self.assertIn('"manual":""', page)
         self.assertIn("./run --web", self.script("site", "elsewhere", "my site", code=1).stderr)
 
-    def test_homebrew_installs_the_libraries(self):
-        self.assertLessEqual({"install", "qt", "libzip", "rapidjson"}, set(self.script("homebrew").stdout.split()))
+    def test_the_published_site_links_to_the_docs_of_its_commit(self):
+        self.script("site", BIN, "site", GITHUB_SERVER_URL="https://example.org", GITHUB_REPOSITORY="a/b",
+                    GITHUB_SHA="c0ffee")
+        self.assertIn('"manual":"https://example.org/a/b/blob/c0ffee/docs/README.md"',
+                      (self.place / "site/index.html").read_text(encoding="utf-8"))
 
-    def test_a_release_is_a_draft_whose_tag_is_the_version(self):
-        files = ["./raftarium-cli-1.2.3-linux-x86_64.tar.gz", "./raftarium_1.2.3_amd64.deb"]
+    def test_homebrew_installs_the_libraries(self):
+        words = set(self.script("homebrew", "librsvg").stdout.split())
+        self.assertLessEqual({"install", "libzip", "rapidjson", "librsvg"}, words)
+        self.assertEqual({word for word in words if word.startswith("qt")},
+                         {"qtbase", "qtsvg", "qtcharts", "qttools", "qttranslations"})
+
+    def test_a_release_is_a_complete_draft_whose_tag_is_the_version(self):
+        files = ["./raftarium-1.2.3-linux-x86_64.tar.gz", "./raftarium-cli-1.2.3-linux-x86_64.tar.gz",
+                 "./raftarium-1.2.3-windows-x86_64.zip", "./raftarium-1.2.3-macos-arm64.zip",
+                 *(f"./{name}_1.2.3_amd64.deb" for name in ("raftarium", "raftarium-cli", "libraftarium-dev"))]
         for name in files:
+            self.assertIn(name, self.script("release", "v1.2.3", ".", code=1).stderr)
             (self.place / name).touch()
         words = self.script("release", "v1.2.3", ".").stdout.splitlines()
-        self.assertEqual((words[:3], words[-3:]), (["release", "create", "--draft"], ["v1.2.3", *files]))
+        self.assertEqual((words[:3], words[-8:]), (["release", "create", "--draft"], ["v1.2.3", *files]))
         self.assertEqual(self.script("release", "v1.2.4", ".", code=1).stdout, "")
 
 

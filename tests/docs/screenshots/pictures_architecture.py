@@ -1,0 +1,75 @@
+# SPDX-License-Identifier: MIT
+"""The two diagrams of docs/architecture.md, drawn by Graphviz."""
+
+STYLE = """
+    graph [fontname=Inter, fontsize=12, dpi=192, pad=0.2, nodesep=0.45, ranksep=0.4, newrank=true, compound=true,
+           style=rounded, color="#9aa3af", fontcolor="#4b5563", labeljust=l]
+    node [fontname=Inter, fontsize=11, shape=box, style="rounded,filled", color="#6b7280", margin="0.16,0.08"]
+    edge [fontname=Inter, fontsize=11, color="#4b5563", arrowsize=0.7]
+"""
+CLUSTER, TRACE, READER, FRONT = "#dbeafe", "#fde68a", "#dcfce7", "#f3f4f6"
+
+
+def box(name, color, title, detail):
+    return f'{name} [fillcolor="{color}", label=<<b>{title}</b><br/>{detail}>]\n'
+
+
+def draw(studio, name, boxes, arrows):
+    (studio.folder / "diagram.dot").write_text(f"digraph {{{STYLE}{''.join(boxes)}{arrows}}}", encoding="utf-8")
+    studio.shell("dot -Tpng diagram.dot -o diagram.png")
+    # Drawing it larger first spaces the letters evenly. With an alpha channel, black text can turn transparent.
+    studio.keep(name, "diagram.png", "-alpha", "off", "-resize", "50%")
+
+
+def scene_architecture_parts(studio):
+    draw(studio, "architecture-parts", [
+        box("user", FRONT, "Window, command line, scenario", "give commands to a Cluster"),
+        box("core", CLUSTER, "ClusterCore", "scheduler, faults, clients"),
+        box("nodes", CLUSTER, "Nodes", "Raft and a state machine"),
+        box("live", CLUSTER, "Live", "UDP, SQLite"),
+        box("lab", CLUSTER, "The Lab", "memory, virtual time"),
+        box("other", CLUSTER, "Another program", "with its own nodes"),
+        box("trace", TRACE, "Trace", "every event, in order"),
+        box("state", READER, "State", "at the playhead"),
+        box("index", READER, "Index", "of the whole run"),
+        box("monitor", READER, "Safety monitor", "adds violations"),
+        box("files", READER, "Recordings", "and text exports"),
+        box("views", FRONT, "Views, narration, Why", "never ask a node"),
+    ], """
+        user -> core [label="  commands", weight=9]
+        subgraph cluster_worlds { label="One of three worlds"; live; lab; other }
+        { rank=same; nodes -> core [dir=both]; core -> lab [dir=both, minlen=2, lhead=cluster_worlds] }
+        live -> lab -> other [style=invis, weight=9]
+        core -> trace [label="  events", weight=9]
+        trace -> { state index files }
+        trace -> monitor [dir=both]
+        { state index } -> views
+    """)
+
+
+def scene_architecture_request(studio):
+    draw(studio, "architecture-request", [
+        box("give", FRONT, "1. Session", "The user appends “set x 3”."),
+        box("request", CLUSTER, "2. ClusterCore", "A client sends the request."),
+        box("append", CLUSTER, "3. The leader’s Raft", "appends an entry."),
+        box("disk", CLUSTER, "4a. The leader’s disk", "makes it durable."),
+        box("send", CLUSTER, "4b. Network", "carries AppendEntries."),
+        box("follow", CLUSTER, "5. Each follower", "stores it, and then replies."),
+        box("commit", CLUSTER, "6. The leader’s Raft", "commits it once a majority has it."),
+        box("apply", CLUSTER, "7. The leader’s Replica", "applies it, and answers the client."),
+        box("trace", TRACE, "Trace", "gets the events<br/>of steps 2 to 7."),
+        box("views", FRONT, "8. Views", "draw them when the<br/>playhead gets there."),
+    ], """
+        subgraph cluster_steps {
+            label="Cluster"
+            request -> append -> { disk send }
+            { rank=same; disk; send }
+            send -> follow
+            { disk follow } -> commit -> apply
+        }
+        give -> request [label="  command"]
+        { rank=same; give; views }
+        { rank=same; request; trace }
+        request -> trace [ltail=cluster_steps, minlen=2, headlabel=events, labelangle=-20, labeldistance=3]
+        views -> trace [dir=back]
+    """)

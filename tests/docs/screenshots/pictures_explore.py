@@ -1,0 +1,268 @@
+# SPDX-License-Identifier: MIT
+"""The pictures of the README, the manual and the guide "Explore Raft"."""
+
+import subprocess
+import time
+
+from studio import wait_for
+
+from first_steps import Recording  # studio has put its folder on the path
+
+ABOVE_TIMELINE = (0, 80, 858, 460)  # the picture and its caption, in the workspace Learn
+LOGS = (860, 80, 420, 292)
+PAUSED_LAB = ("--lab", "--seed", 1, "--rules", "basic", "--paused")
+
+
+def give(studio, *commands):
+    """Type commands into the palette. This does not wait for a calm screen, so it suits a running cluster too."""
+    for command in commands:
+        for action in (("key", "ctrl+k"), ("type", command), ("key", "Return")):
+            studio.desktop.do(*action)
+            time.sleep(0.6)
+
+
+def open_dialog(studio, key, title):
+    """Return the dialog's left, top, width and height."""
+    studio.desktop.do("key", key)
+    studio.focus(title)
+    return area_of(studio, title)
+
+
+def area_of(studio, title):
+    lines = studio.desktop.do("getwindowgeometry", "--shell", studio.desktop.windows(title)[0]).split()
+    return [int(line.partition("=")[2]) for line in lines[1:5]]
+
+
+def confirm(studio):
+    studio.desktop.do("key", "Return")
+    time.sleep(1)
+    studio.desktop.focus("Raftarium$")
+
+
+def choose_lab(studio):
+    area = open_dialog(studio, "ctrl+n", "^New cluster")
+    studio.click(area[0] + 212, area[1] + 27)
+    studio.desktop.do("mousemove", 700, 15)
+    return area
+
+
+def watch(studio, name):
+    """Record the run, so that a scene can wait for what a reader waits for."""
+    path = studio.folder / name
+    open_dialog(studio, "ctrl+r", "^Record to")
+    studio.desktop.do("type", path)
+    confirm(studio)
+    wait_for("the recording", path.exists)
+    return Recording(path)
+
+
+def take_marks(studio, **areas):
+    """Crop single marks for the manual's key to the picture."""
+    for name, area in areas.items():
+        studio.take("mark-" + name.replace("_", "-"), area)
+
+
+def partition_leader(studio):
+    open_dialog(studio, "p", "^Partition")
+    confirm(studio)
+    studio.key("shift+l")
+
+
+def scene_readme(studio):
+    for theme in ("light", "dark"):
+        studio.start("--seed", 1, "--rules", "basic", "--paused", theme=theme)
+        studio.desktop.do("mousemove", 700, 15)
+        studio.key("shift+l")
+        for _ in range(2):
+            give(studio, "append s4")
+            studio.key("c")
+        partition_leader(studio)
+        give(studio, "append s4", "append leader")
+        studio.key("c")
+        studio.take(f"window-{theme}")
+
+
+def scene_explore(studio):
+    """Follows the guide from a first start to its end, and fails if the guide does not lead to its result."""
+    studio.start(tour=True)
+    studio.click(1262, 102)  # closes the tour
+    explore_partition(studio)
+    build_figure_8(studio)
+    turn_rule_off(studio)
+
+
+def explore_partition(studio):
+    studio.take("explore-new-cluster", choose_lab(studio))
+    confirm(studio)
+    run = watch(studio, "first.raftlog")
+    run.leader()
+    studio.key("space", "ctrl+r", "shift+e", *"mmmmm")
+    studio.take("explore-election", (0, 80, 858, 490))
+    studio.key("shift+l")
+    give(studio, "append s4")
+    studio.key("c")
+    studio.take("explore-commit", ABOVE_TIMELINE)
+    take_marks(studio, accepted=(392, 348, 70, 46))
+    partition_leader(studio)
+    give(studio, "append s4", "append s1")
+    studio.key("c")
+    studio.take("explore-partition", ABOVE_TIMELINE)
+    take_marks(studio, minority=(185, 298, 116, 34), majority=(495, 240, 118, 34))
+    studio.key("w")
+    time.sleep(2)  # Why checks its causes in the background.
+    studio.take("explore-why", (860, 306, 420, 390))
+    studio.key("Escape", "h", *"m" * 12)
+    studio.take("explore-healed", ABOVE_TIMELINE)
+
+
+def build_figure_8(studio):
+    """The cluster plays as it does for a reader, so the times in the later pictures vary."""
+    def elect(node, term):
+        give(studio, f"start election {node}")
+        run.expect(kind="role", node=node, to="leader", term=term)
+
+    def lose(node, term):
+        give(studio, f"start election {node}")
+        run.expect(kind="vote", candidate=node, term=term, granted=False)
+
+    def take_logs(name):
+        time.sleep(4)  # A reader looks at the logs, while the last replies arrive.
+        studio.keep(name, f"xwd:{studio.desktop.screen_file}", "-crop", "{2}x{3}+{0}+{1}".format(*LOGS), "+repage")
+
+    give(studio, "reset layout")
+    area = choose_lab(studio)
+    studio.desktop.do("type", "\t\t\t50000\t60000\t")
+    studio.take("explore-long-timeouts", (*area[:3], 205))
+    left, top, width, height = open_dialog(studio, "Return", "^Unsaved run$")
+    studio.click(left + width // 2, top + height - 26)  # Discard
+    studio.desktop.do("mousemove", 700, 15)
+    studio.desktop.focus("Raftarium$")
+    run = watch(studio, "second.raftlog")
+    run.expect(kind="role", node="S4", to="leader", term=1)
+    give(studio, "append s4")
+    for node in ("S1", "S2", "S3", "S5"):
+        run.expect(kind="commit", node=node)
+    elect("S1", 2)
+
+    give(studio, "partition s1 s2", "append s1")
+    run.expect(kind="append", node="S2", index=2)
+    take_logs("explore-figure-8-a")
+
+    give(studio, "kill s1")
+    elect("S5", 3)
+    give(studio, "isolate s5", "append s5")
+    run.expect(kind="append", node="S5", index=2)
+    take_logs("explore-figure-8-b")
+
+    give(studio, "kill s5", "heal all", "partition s4 s5")
+    lose("S1", 3)
+    elect("S1", 4)
+    run.expect(kind="append", node="S3", index=2)
+    take_logs("explore-figure-8-c")
+
+    give(studio, "kill s1", "heal all")
+    lose("S5", 4)
+    elect("S5", 5)
+    for node in ("S1", "S2", "S3"):
+        run.expect(kind="truncate", node=node)
+    time.sleep(8)  # Playback lingers on the overwrite.
+    take_logs("explore-figure-8-d")
+    studio.key("space", "ctrl+r")
+
+
+def turn_rule_off(studio):
+    def check():
+        return subprocess.run(["raftarium-cli", "trace", "check", studio.folder / "figure8.raftrun"], check=False,
+                              env=studio.desktop.environment, stdout=subprocess.PIPE, text=True).stdout
+
+    open_dialog(studio, "ctrl+s", "^Save run")
+    studio.desktop.do("type", "figure8")
+    confirm(studio)
+    wait_for("the saved run", (studio.folder / "figure8.raftrun").exists)
+    assert "Every property held." in check()
+
+    area = open_dialog(studio, "ctrl+shift+d", "^What if")
+    studio.key("space")
+    studio.desktop.do("type", "Commit only c")
+    studio.key("Return")
+    studio.take("explore-what-if", area)
+    confirm(studio)
+    time.sleep(2)
+    studio.take("explore-comparison")
+    studio.click(945, 94)  # Outcomes
+    studio.take("panel-outcomes", (858, 80, 422, 400))
+    studio.click(1256, 94)  # closes that panel
+    studio.click(1219, 94)  # swaps the two branches
+    studio.key("w")
+    time.sleep(2)
+    studio.take("explore-violation", (858, 80, 422, 630))
+    studio.key("ctrl+s")
+    wait_for("the violation in the saved run", lambda: "VIOLATION: Leader Completeness" in check())
+
+
+def scene_marks(studio):
+    studio.start(*PAUSED_LAB)
+    studio.desktop.do("mousemove", 700, 15)
+    studio.key("shift+l", "a", "c", "a", "period", "period", "period")
+    take_marks(studio, follower=(371, 102, 184, 124), leader=(145, 466, 211, 136), append_entries=(352, 538, 100, 60),
+               heartbeat=(420, 445, 80, 42), request=(455, 358, 90, 50), just_committed=(148, 545, 90, 52))
+    take_marks(studio, committed=(870, 507, 28, 24), uncommitted=(1074, 507, 28, 24),  # from the legend
+               not_durable=(870, 534, 28, 24), overwritten=(1074, 534, 28, 24))
+    give(studio, "pause s2", "kill s3", "fsync s5 400ms", "cut s1 s3", "cut s2 -> s5", "hold from s1 to s5",
+         "loss 30% s1 s2", "transfer s5")
+    studio.key("period")
+    take_marks(studio, down=(500, 485, 175, 120), paused=(580, 250, 180, 120), warning=(100, 275, 58, 65),
+               transfer=(180, 226, 70, 40), held=(283, 205, 60, 40), one_way=(385, 275, 110, 28),
+               faulty_link=(510, 195, 70, 50), cut=(452, 335, 80, 42))
+
+    studio.start(*PAUSED_LAB)
+    studio.key("shift+l")
+    give(studio, "kill s2", "kill s3", "append s4")
+    studio.key("c")
+    give(studio, "restart s2", "restart s3", "delay 30ms from s3 to s1", "cut s4 s2", "cut s4 s3", "start election s3")
+    studio.key(*"mmmm")
+    take_marks(studio, request_vote=(458, 228, 112, 42), denied=(422, 470, 58, 50), granted=(525, 458, 65, 32),
+               rejected=(198, 356, 60, 46), lost=(388, 546, 80, 44), no_majority=(145, 460, 215, 142),
+               client=(6, 116, 209, 56))
+    studio.key(*"mm")
+    take_marks(studio, candidate=(495, 480, 238, 125))
+    give(studio, "add node")
+    take_marks(studio, non_member=(55, 202, 220, 116))
+
+
+def scene_panels(studio):
+    def take_tabs(area, y, **tabs):
+        for name, x in tabs.items():
+            studio.click(x, y)
+            studio.desktop.do("mousemove", 700, 15)
+            studio.take(f"panel-{name}", area)
+
+    studio.start(*PAUSED_LAB)
+    studio.desktop.do("mousemove", 700, 15)
+    studio.key("shift+l", "a", "c", "a", "c")
+    give(studio, "set y 1")
+    studio.key("c")
+    give(studio, "partition s4 s5", "append s4")
+    studio.key("shift+l")
+    give(studio, "append leader")
+    studio.key("c")
+    give(studio, "append leader")
+    studio.key("c")
+    give(studio, "local read s4", "append leader")
+    studio.key("period")
+    studio.take("panel-logs", LOGS)
+    studio.take("panel-legend", (860, 376, 420, 310))
+    studio.key("alt+2")
+    studio.take("workspace-faults")
+    take_tabs((0, 80, 268, 630), 94, faults=28, members=92, rules=157, timers=210)
+    take_tabs((858, 258, 422, 452), 272, events=890, packets=1002, clients=1066, why=946)
+    studio.take("panel-timeline", (270, 586, 586, 124))
+    studio.key("alt+3")
+    studio.take("panel-charts", (768, 80, 512, 354))
+    studio.take("panel-space-time", (0, 435, 1280, 275))
+    take_tabs((0, 80, 332, 354), 94, state=140, inspector=205)
+    studio.key("ctrl+k")
+    studio.desktop.do("type", "cut s1 -> s2")
+    studio.take("palette", (322, 78, 636, 158))
+    studio.key("Escape", "alt+1", "ctrl+p")
+    studio.take("panel-raft-on-a-page", (858, 304, 422, 408))

@@ -1,0 +1,127 @@
+# SPDX-License-Identifier: MIT
+"""The pictures of guide-teach.md. The page also needs Chromium, and a Python that has Debian's python3-selenium."""
+
+import os
+import shutil
+
+from studio import ROOT, wait_for
+
+# The guide's test cannot click, so it takes the files that these scenes save in the editor and on the page.
+HOMEWORK = ROOT / "tests/docs/homework"
+EDITOR = (0, 79, 857, 510)  # the cluster and the editor below it
+
+
+def scene_teach_lecture(studio):
+    studio.start("--scenario", "stale-leader")
+    studio.key("F5", "Right")
+    studio.take("teach-question")
+    studio.key("Right", "Right", "Right", "Right")
+    studio.take("teach-two-leaders")
+
+
+def fill(studio, *texts):
+    studio.desktop.do("type", "\t".join(texts))
+
+
+def open_dialog(studio, x, title):
+    """Click a button of the editor, and return the area of its dialog."""
+    studio.click(x, 526)
+    studio.focus(title)
+    lines = studio.desktop.do("getwindowgeometry", "--shell", studio.desktop.windows(title)[0]).split()
+    geometry = dict(line.split("=") for line in lines)
+    return [int(geometry[name]) for name in ("X", "Y", "WIDTH", "HEIGHT")]
+
+
+def accept(studio):
+    studio.key("Return")
+    studio.focus()
+
+
+def scene_teach_exercise(studio):
+    studio.shell("mkdir course")
+    studio.start("--rules", "basic", "--seed", "1")
+    studio.find_action("New lesson")
+    studio.key("shift+l")
+    studio.click(332, 560)  # Student starts here
+    studio.key("4", "t", "shift+l")
+    studio.take("teach-solution", EDITOR)
+
+    area = open_dialog(studio, 443, "^Goal")
+    studio.click(700, 498)
+    studio.key("Up")  # The budget is one move.
+    studio.click(431, 217)  # S4 is the leader.
+    studio.take("teach-goal", area)
+    accept(studio)
+
+    area = open_dialog(studio, 194, "^Question")
+    fill(studio, "How many votes does S4 need, including its own?")
+    for y, answer in ((252, "Two"), (288, "Three"), (324, "Five")):
+        studio.click(480, y)
+        fill(studio, answer)
+    studio.click(901, 288)  # Correct
+    studio.take("teach-answers", area)
+    accept(studio)
+
+    open_dialog(studio, 660, "^Lesson details")
+    fill(studio, "Homework 1", "Make S4 the leader with one move.")
+    accept(studio)
+    open_dialog(studio, 815, "^Save lesson")
+    studio.key("ctrl+a")
+    fill(studio, str(studio.folder / "course/week1.json"))
+    accept(studio)
+    shutil.copy(studio.folder / "course/week1.json", HOMEWORK)
+
+
+def open_browser(folder):
+    from selenium import webdriver  # The other scenes run without it.
+    from selenium.webdriver.chrome.service import Service
+
+    options = webdriver.ChromeOptions()
+    options.binary_location = shutil.which("chromium")
+    for flag in ("--headless", "--disable-gpu", "--no-first-run", "--disable-background-networking", "--lang=en",
+                 "--disable-component-update", "--force-prefers-reduced-motion", "--hide-scrollbars"):
+        options.add_argument(flag)
+    if os.geteuid() == 0:
+        options.add_argument("--no-sandbox")
+    options.add_experimental_option("prefs", {"download.default_directory": str(folder),
+                                              "profile.default_content_setting_values.automatic_downloads": 1})
+    browser = webdriver.Chrome(service=Service(shutil.which("chromedriver")), options=options)
+    browser.implicitly_wait(20)
+    browser.execute_cdp_cmd("Emulation.setDeviceMetricsOverride",
+                            {"width": 1100, "height": 700, "deviceScaleFactor": 1, "mobile": False})
+    return browser
+
+
+def scene_teach_page(studio):
+    studio.shell('mkdir course && cp "$RAFTARIUM/tests/docs/homework/week1.json" course && '
+                 "raftarium-cli scenario export course -o course.html")
+    downloads = studio.folder / "downloads"
+    with open_browser(downloads) as browser:
+        def find(selector):
+            return browser.find_element("css selector", selector)
+
+        def click(element, words):
+            browser.find_element("xpath", f"//{element}[contains(., '{words}')]").click()
+
+        def take(name):
+            browser.save_screenshot(str(studio.folder / "page.png"))
+            studio.keep(name, "page.png")
+
+        def hand_in(student, name):
+            find("#hand-in").click()
+            find("#student").clear()
+            find("#student").send_keys(student + "\n")
+            shutil.move(wait_for("the download", lambda: next(downloads.glob("*.json"), None)), HOMEWORK / name)
+            click("dialog//button", "Close")
+
+        browser.get((studio.folder / "course.html").as_uri())
+        click("label", "Three")
+        take("teach-page")
+        hand_in("1001", "student-a.json")
+
+        click("*[@id='commands']//button", "Start election")
+        click("*[@id='menu']//button", "Start an election on S4")
+        while not find("#verdict").text:
+            find("#forward").click()
+        take("teach-solved")
+        hand_in("1002", "student-b.json")
