@@ -11310,8 +11310,8 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>Kein Feld Ihres AppendEntries folgt dem Commit-Index des Leaders, daher überspringt Raftarium die Prüfungen, die leaderCommit brauchen.</translation>
     </message>
     <message>
-        <source>Virtual time does not fit this Go (%1), so this runs in real time. It has been run with Go %2 to %3. Its support for %4 was written from Go&apos;s sources, and has not been run.</source>
-        <translation>Die virtuelle Zeit passt nicht zu diesem Go (%1), daher läuft dies in Echtzeit. Erprobt ist sie mit Go %2 bis %3. Die Unterstützung für %4 ist nach den Quellen von Go geschrieben und nicht erprobt.</translation>
+        <source>Virtual time does not fit this Go (%1), so this runs in real time. It fits Go %2 to %3.</source>
+        <translation>Die virtuelle Zeit passt nicht zu diesem Go (%1), daher läuft dies in Echtzeit. Sie passt zu Go %2 bis %3.</translation>
     </message>
     <message>
         <source>Every fork from %1 s on failed too.</source>

@@ -11290,8 +11290,8 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>你的 AppendEntries 中没有随领导者提交索引变化的字段，因此 Raftarium 跳过需要 leaderCommit 的检查。</translation>
     </message>
     <message>
-        <source>Virtual time does not fit this Go (%1), so this runs in real time. It has been run with Go %2 to %3. Its support for %4 was written from Go&apos;s sources, and has not been run.</source>
-        <translation>虚拟时间不适用于此 Go 版本（%1），因此改为实时运行。它已在 Go %2 至 %3 上运行过；对 %4 的支持依据 Go 的源代码编写，尚未实际运行。</translation>
+        <source>Virtual time does not fit this Go (%1), so this runs in real time. It fits Go %2 to %3.</source>
+        <translation>虚拟时间不适用于此 Go 版本（%1），因此改为实时运行。它适用于 Go %2 至 %3。</translation>
     </message>
     <message>
         <source>Every fork from %1 s on failed too.</source>

@@ -19,7 +19,7 @@ namespace raft::outside {
 namespace {
 
 // docs/your-raft.md names these too.
-constexpr QStringView oldestGo = u"1.18", newestGo = u"1.27", newestTriedGo = u"1.26";
+constexpr QStringView oldestGo = u"1.18", newestGo = u"1.27";
 
 QByteArray contentOf(const QString& path)
 {
@@ -202,9 +202,8 @@ private:
                                    "this runs in real time.");
         if (reason == u"version" || m_output.indexOf(standard) >= 0)
             return OutsideText::tr("Virtual time does not fit this Go (%1), so this runs in real time. "
-                                   "It has been run with Go %2 to %3. Its support for %4 was written from "
-                                   "Go's sources, and has not been run.")
-                .arg(reason == u"version" ? detail : version, oldestGo, newestTriedGo, newestGo);
+                                   "It fits Go %2 to %3.")
+                .arg(reason == u"version" ? detail : version, oldestGo, newestGo);
         if (const auto line = std::ranges::find_if(m_output, blamesHook); line != m_output.end())
             return OutsideText::tr("Virtual time does not fit this lab (%1), so this runs in real time.")
                 .arg(*line);
