@@ -8613,6 +8613,10 @@ Am Ende jedes Laufs wird eine zufällige Mehrheit entstört. Sie muss einen Lead
         <translation>Läufe: %1, fehlgeschlagen: %2.</translation>
     </message>
     <message>
+        <source>Failed tests, by cause:</source>
+        <translation>Fehlgeschlagene Tests nach Ursache:</translation>
+    </message>
+    <message>
         <source>Gives the same answer as Why in the window. By default, it is about the cluster at the end of the run. For a lab&apos;s test or another program, it is the diagnosis. Each step cites its event. Use - to read standard input.
 Exit code: 0 = answered, 2 = invalid arguments, 3 = the recording cannot be read.</source>
         <translation>Gibt dieselbe Antwort wie „Warum“ im Fenster. Ohne Optionen geht es um den Cluster am Ende des Laufs. Beim Test eines Labs oder bei einem anderen Programm ist die Antwort die Diagnose. Jeder Schritt nennt sein Ereignis. Mit - wird die Standardeingabe gelesen.
@@ -11262,8 +11266,8 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>Dieser Fehlschlag hat sich mit Seed %1 nicht wiederholt. Vielleicht iteriert das Lab über eine Map mit Zeigern als Schlüsseln oder liest echte Eingaben.</translation>
     </message>
     <message>
-        <source>It also failed in all %1 other schedules that were tried.</source>
-        <translation>Der Test schlug auch in allen %1 anderen versuchten Abläufen fehl.</translation>
+        <source>It also failed with all %1 other seeds that were tried.</source>
+        <translation>Der Test schlug auch mit allen %1 anderen versuchten Seeds fehl.</translation>
     </message>
     <message>
         <source>Repeat it: %1</source>
@@ -24469,8 +24473,8 @@ ab %2</translation>
         <translation>%1 (%2) kehrte in Zeile %3 zurück.</translation>
     </message>
     <message>
-        <source>%1 (%2) answered for %3.</source>
-        <translation>Für %3 antwortete %1 (%2).</translation>
+        <source>%3 handled that request in %1 (%2).</source>
+        <translation>%3 bearbeitete diese Anfrage in %1 (%2).</translation>
     </message>
     <message>
         <source>%1 (%2) dealt with the reply of %3.</source>
@@ -24589,8 +24593,8 @@ ab %2</translation>
         <translation>scheitert das Programm nicht auf diese Weise</translation>
     </message>
     <message>
-        <source>the follower does not compare prevLogTerm with the term of its entry at prevLogIndex (Figure 2, AppendEntries rule 2).</source>
-        <translation>Der Follower vergleicht prevLogTerm nicht mit dem Term seines Eintrags bei prevLogIndex (Abbildung 2, AppendEntries-Regel 2).</translation>
+        <source>the follower does not compare prevLogTerm with the term of its entry at prevLogIndex. It must do so for a heartbeat too (Figure 2, AppendEntries rule 2).</source>
+        <translation>Der Follower vergleicht prevLogTerm nicht mit dem Term seines Eintrags bei prevLogIndex. Das muss er auch bei einem Heartbeat tun (Abbildung 2, AppendEntries-Regel 2).</translation>
     </message>
     <message>
         <source>Make does not return. Nobody reads applyCh until it has, so send and wait only in goroutines.</source>
@@ -25047,8 +25051,8 @@ ab %2</translation>
         <translation>%1 gab einen Snapshot für Index %2 weiter. Snapshot() hatte diese Daten für Index %3 erhalten.</translation>
     </message>
     <message>
-        <source>This run does not show your variables. With tap --virtual, Raftarium checks each of their changes.</source>
-        <translation>Dieser Lauf zeigt Ihre Variablen nicht. Mit tap --virtual prüft Raftarium jede ihrer Änderungen.</translation>
+        <source>This run does not show your variables. Raftarium reads them only in your own tests, under tap --virtual.</source>
+        <translation>Dieser Lauf zeigt Ihre Variablen nicht. Raftarium liest sie nur in Ihren eigenen Tests, unter tap --virtual.</translation>
     </message>
     <message>
         <source>currentTerm falls. Adopt the term of a request or reply only if it is higher (Figure 2, All Servers).</source>

@@ -8600,6 +8600,10 @@ Each run ends by healing a random majority, which must elect a leader, commit, c
         <translation>运行次数：%1，失败：%2。</translation>
     </message>
     <message>
+        <source>Failed tests, by cause:</source>
+        <translation>失败的测试（按原因分组）：</translation>
+    </message>
+    <message>
         <source>Gives the same answer as Why in the window. By default, it is about the cluster at the end of the run. For a lab&apos;s test or another program, it is the diagnosis. Each step cites its event. Use - to read standard input.
 Exit code: 0 = answered, 2 = invalid arguments, 3 = the recording cannot be read.</source>
         <translation>给出与窗口中“为什么”相同的回答。默认解释运行结束时的集群；对于课程实验的测试或其他程序，则给出诊断。每一步都注明对应的事件。用 - 表示读取标准输入。
@@ -11242,8 +11246,8 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>此失败在种子 %1 下未能重现。实验代码可能遍历了以指针为键的 map，或读取了真实输入。</translation>
     </message>
     <message>
-        <source>It also failed in all %1 other schedules that were tried.</source>
-        <translation>在尝试过的其他 %1 种调度下，它也都失败了。</translation>
+        <source>It also failed with all %1 other seeds that were tried.</source>
+        <translation>换用其他 %1 个种子时，它也都失败了。</translation>
     </message>
     <message>
         <source>Repeat it: %1</source>
@@ -24414,8 +24418,8 @@ since %2</source>
         <translation>%1（%2）在第 %3 行返回。</translation>
     </message>
     <message>
-        <source>%1 (%2) answered for %3.</source>
-        <translation>%3 的回复来自 %1（%2）。</translation>
+        <source>%3 handled that request in %1 (%2).</source>
+        <translation>%3 在 %1（%2）中处理了该请求。</translation>
     </message>
     <message>
         <source>%1 (%2) dealt with the reply of %3.</source>
@@ -24534,8 +24538,8 @@ since %2</source>
         <translation>程序不会以这种方式失败</translation>
     </message>
     <message>
-        <source>the follower does not compare prevLogTerm with the term of its entry at prevLogIndex (Figure 2, AppendEntries rule 2).</source>
-        <translation>跟随者没有把 prevLogTerm 与自己 prevLogIndex 处条目的任期作比较（图 2，AppendEntries 规则 2）。</translation>
+        <source>the follower does not compare prevLogTerm with the term of its entry at prevLogIndex. It must do so for a heartbeat too (Figure 2, AppendEntries rule 2).</source>
+        <translation>跟随者没有把 prevLogTerm 与自己 prevLogIndex 处条目的任期作比较。对心跳也必须比较（图 2，AppendEntries 规则 2）。</translation>
     </message>
     <message>
         <source>Make does not return. Nobody reads applyCh until it has, so send and wait only in goroutines.</source>
@@ -24992,8 +24996,8 @@ since %2</source>
         <translation>%1 把一个快照作为索引 %2 的快照传出。Snapshot() 收到这份数据时对应的是索引 %3。</translation>
     </message>
     <message>
-        <source>This run does not show your variables. With tap --virtual, Raftarium checks each of their changes.</source>
-        <translation>此运行不显示你的变量。使用 tap --virtual 时，Raftarium 会检查它们的每一次变化。</translation>
+        <source>This run does not show your variables. Raftarium reads them only in your own tests, under tap --virtual.</source>
+        <translation>此运行不显示你的变量。只有用 tap --virtual 运行你自己的测试时，Raftarium 才会读取它们。</translation>
     </message>
     <message>
         <source>currentTerm falls. Adopt the term of a request or reply only if it is higher (Figure 2, All Servers).</source>

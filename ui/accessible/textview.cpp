@@ -79,10 +79,11 @@ void TextView::rebuild()
             writer.insertText(QStringLiteral("\t"));
         } else {
             const double indent = line.mark.isEmpty() ? 0 : theme.scaled(18);
+            const double hang = line.hang * QFontMetricsF(theme.font(line.font)).horizontalAdvance(u'0');
             QTextBlockFormat block;
             block.setTopMargin(theme.scaled(line.gap));
-            block.setLeftMargin(indent);
-            block.setTextIndent(-indent);
+            block.setLeftMargin(indent + hang);
+            block.setTextIndent(-indent - hang);
             QList<Tab> tabs{indent > 0 ? Tab(indent, QTextOption::LeftTab)
                                        : Tab(whole, QTextOption::RightTab)};
             if (isShort)

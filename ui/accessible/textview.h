@@ -30,6 +30,7 @@ public:
         bool isLink = false;
         bool isWide = false;                 // it never shares its row
         std::optional<std::uint64_t> term{}; // whose color replaces `color`
+        int hang = 0;                        // its wrapped rest is indented by this many digits
     };
 
     TextView(ThemeManager& themes, QWidget* parent);

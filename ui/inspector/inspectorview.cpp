@@ -120,6 +120,7 @@ void InspectorView::lay()
                 const bool hasRun = fact.code == Fact::Code::Ran;
                 lines.push_back({fact.label, FontRole::MonoSmall, hasRun ? ColorRole::Text : ColorRole::TextFaint, 0, {},
                                  hasRun ? QStringLiteral("▶") : QStringLiteral(" "), hasRun ? tr("ran: %1", "a line of code").arg(words) : words, false, true});
+                lines.back().hang = 5; // to keep the column of line numbers free
                 continue;
             }
             const bool isLink = fact.event != 0 || fact.source.line != 0 || fact.choosesFolder;

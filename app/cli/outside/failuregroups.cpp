@@ -47,6 +47,8 @@ void FailureGroups::printTable(Terminal& terminal, std::uint64_t runs, std::uint
 {
     terminal.line({});
     terminal.line(Tr::tr("Runs: %1, failed: %2.").arg(runs).arg(failed));
+    if (!m_groups.empty()) // One run can fail in several tests.
+        terminal.line(Tr::tr("Failed tests, by cause:"));
     qsizetype width = 0;
     for (const Group& group : m_groups)
         width = std::max(width, group.code.size());

@@ -348,7 +348,8 @@ inline constexpr auto causes = std::to_array<Cause>({
           "16-heartbeat-check",
           RAFT_TRANSLATE_NOOP("ui::why",
                               "the follower does not compare prevLogTerm with the term of its entry at "
-                              "prevLogIndex (Figure 2, AppendEntries rule 2).")),
+                              "prevLogIndex. It must do so for a heartbeat too (Figure 2, AppendEntries "
+                              "rule 2).")),
     Cause("conflict-not-deleted", Part::Log, Origin::Message, Variable::Log, paper("5.3"),
           Rule::TruncateOnConflictOnly, "07-figure-7",
           RAFT_TRANSLATE_NOOP("ui::why",

@@ -14,7 +14,7 @@ inline constexpr ClaimKind<std::string, std::string, std::string> ranWithout{
 inline constexpr ClaimKind<std::string, std::string, std::string> returnedAt{
     RAFT_TRANSLATE_NOOP("ui::why", "%1 (%2) returned at line %3."), true};
 inline constexpr ClaimKind<std::string, std::string, NodeId> answered{
-    RAFT_TRANSLATE_NOOP("ui::why", "%1 (%2) answered for %3."), true};
+    RAFT_TRANSLATE_NOOP("ui::why", "%3 handled that request in %1 (%2)."), true};
 inline constexpr ClaimKind<std::string, std::string, NodeId> tookReply{
     RAFT_TRANSLATE_NOOP("ui::why", "%1 (%2) dealt with the reply of %3."), true};
 inline constexpr ClaimKind<std::string, std::string, NodeId> restarted{

@@ -158,8 +158,8 @@ Text missingVariables(const Inquiry& inquiry)
     const StateHistory& history = StateHistory::of(inquiry);
     if (history.fields == nullptr && inquiry.all(witness::seed).empty() && inquiry.hasFailed()
         && inquiry.evidence.run.knows(raft::trace::Known::Applies))
-        return Tr::tr("This run does not show your variables. With tap --virtual, Raftarium checks each of "
-                      "their changes.");
+        return Tr::tr("This run does not show your variables. Raftarium reads them only in your own tests, "
+                      "under tap --virtual.");
     const bool hasSnapshots = !inquiry.all(witness::snapshot).empty();
     const auto isMissing = [&](Variable variable) {
         return history.nameOf(variable).empty() && (variable != Variable::Snapshot || hasSnapshots);

@@ -116,7 +116,7 @@ QStringList replayLines(const Options& options, const TestRun& failed, bool fail
                     .arg(failed.trial.seed)};
     QStringList lines;
     if (failsUnderAnySchedule)
-        lines << OutsideText::tr("It also failed in all %1 other schedules that were tried.")
+        lines << OutsideText::tr("It also failed with all %1 other seeds that were tried.")
                      .arg(forksPerMoment);
     lines << OutsideText::tr("Repeat it: %1").arg(repeatCommand(options, failed.trial));
     if (failed.store)

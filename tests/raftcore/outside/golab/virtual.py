@@ -94,7 +94,7 @@ class Seeds(VirtualCase):
                 cfg.rafts[leader].Start(104)
                 time.Sleep(time.Second)
             }""")
-        self.assertIn("also failed in all 4 other schedules", self.tap(1, "TestBlind").stdout)
+        self.assertIn("also failed with all 4 other seeds", self.tap(1, "TestBlind").stdout)
 
     def test_a_failure_that_does_not_repeat_gets_no_command(self):
         self.plant([(GET_STATE, GET_STATE + 'if os.Mkdir("once", 0700) == nil { panic("once") };'),
