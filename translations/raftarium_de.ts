@@ -24617,8 +24617,8 @@ ab %2</translation>
         <translation>Das RequestVote von %1 nennt keinen letzten Eintrag, als wäre sein Log leer.</translation>
     </message>
     <message>
-        <source>The leader %1 sent a request whose prevLogIndex and prevLogTerm name no entry.</source>
-        <translation>Der Leader %1 sendete eine Anfrage, deren prevLogIndex und prevLogTerm keinen Eintrag bezeichnen.</translation>
+        <source>The leader %1 sent a request that names no previous entry.</source>
+        <translation>Der Leader %1 sendete eine Anfrage, die keinen vorigen Eintrag nennt.</translation>
     </message>
     <message>
         <source>When the program ended, %1 was handling a snapshot up to index %2.</source>

@@ -24562,8 +24562,8 @@ since %2</source>
         <translation>%1 的 RequestVote 没有指明最后一个条目，就像其日志为空一样。</translation>
     </message>
     <message>
-        <source>The leader %1 sent a request whose prevLogIndex and prevLogTerm name no entry.</source>
-        <translation>领导者 %1 发送的请求中，prevLogIndex 和 prevLogTerm 不指向任何条目。</translation>
+        <source>The leader %1 sent a request that names no previous entry.</source>
+        <translation>领导者 %1 发送的请求没有指明前一个条目。</translation>
     </message>
     <message>
         <source>When the program ended, %1 was handling a snapshot up to index %2.</source>

@@ -23,8 +23,11 @@ Suspected examineUnreadable(const Inquiry& inquiry)
     Detection detection{unreadable->from,
                         {says::sentUnreadable({unreadable->at.n}, unreadable->from, unreadable->message)}};
     if (entries.find(R"("Term":0})") != std::string::npos
-        || entries.find(R"("Term":0,)") != std::string::npos)
-        return {{"entry-without-term", detection}};
+        || entries.find(R"("Term":0,)") != std::string::npos) {
+        // No Start() has made the empty entry with which many labs begin their log.
+        const bool isPlaceholder = entries.substr(0, entries.find('}')).find(":null") != std::string::npos;
+        return {{isPlaceholder ? Code("entries-do-not-fit") : Code("entry-without-term"), detection}};
+    }
     if (inquiry.lastRpc(
             [&](const Rpc& rpc) { return rpc.hasEntries() && rpc.isAccepted && rpc.sent < unreadable->at; })
         == nullptr)

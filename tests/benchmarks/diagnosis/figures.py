@@ -3,11 +3,12 @@
 """Computes the figures of the diagnosis from a scored list of failing commits. Usage: figures.py [CSV]
 
 commits.csv lists commits of public MIT 6.824 and 6.5840 labs on GitHub. The credit for each bug and its repair belongs
-to the authors of the repository in its row; none of their code is here. They were scored before any rule was tuned
-on them. Some rules have been since, so a new figure needs new commits.
+to the authors of the repository in its row; none of their code is here. They were scored once, and the three untrue
+sentences were mended afterward. tuning.csv lists the commits that the rules were tuned on. A new figure needs
+repositories that are in neither file.
 
     repository, directory   where the Raft is
-    commit, fix             the failing commit, and its child that repairs it
+    commit, fix             the failing commit, and a later one that repairs it
     test, seed, go          the test that fails in virtual time, with which seed, and the version of Go
     message, after_fix      what the tester says at the two commits; empty if the lab ends the program itself
     cause, place            the mistake, and the file and function that the fix changes; model-labelled from its diff

@@ -48,7 +48,7 @@ func tapContains(node ast.Node, line int) bool {
 	return tapLineOf(node.Pos()) <= line && line <= tapLineOf(node.End())
 }
 
-// tapLockCall returns "mu" for rf.mu.Lock() and rf.mu.Unlock(), and "" for anything that neither locks nor unlocks.
+// tapLockCall returns one name for rf.mu.Lock() and rf.mu.Unlock(), and "" for what neither locks nor unlocks.
 func tapLockCall(node ast.Node) (name string, locks bool) {
 	if statement, ok := node.(*ast.ExprStmt); ok {
 		node = statement.X
@@ -61,11 +61,18 @@ func tapLockCall(node ast.Node) (name string, locks bool) {
 	if !ok || !tapLocking.MatchString(method.Sel.Name) {
 		return "", false
 	}
-	name = "itself"
-	if field, ok := method.X.(*ast.SelectorExpr); ok {
-		name = field.Sel.Name
+	return "itself" + tapFieldPath(method.X), tapLocking.FindStringSubmatch(method.Sel.Name)[1] == ""
+}
+
+// tapFieldPath returns ".conds[].L" for rf.conds[peer].L. It leaves out the variable, which each function names anew.
+func tapFieldPath(expression ast.Expr) string {
+	switch e := expression.(type) {
+	case *ast.SelectorExpr:
+		return tapFieldPath(e.X) + "." + e.Sel.Name
+	case *ast.IndexExpr:
+		return tapFieldPath(e.X) + "[]"
 	}
-	return name, tapLocking.FindStringSubmatch(method.Sel.Name)[1] == ""
+	return ""
 }
 
 func (held tapHeld) clone() tapHeld {

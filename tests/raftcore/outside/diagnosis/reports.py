@@ -12,9 +12,10 @@ from variants import GO_BUGS, patched
 
 
 class Reports(Case):
-    def plant(self, name):
+    def plant(self, name, *more):
         source = shutil.copytree(HERE / "golab/lab/src", self.root / name / "src") / "timed/raft.go"
-        source.write_text(patched(source.read_text(), GO_BUGS[name][1]))
+        known = GO_BUGS[name][1] if name in GO_BUGS else []
+        source.write_text(patched(source.read_text(), known + list(more)))
         self.cwd = source.parent
 
     def findings(self, recording):
@@ -43,6 +44,18 @@ class Reports(Case):
         output = self.cli(1, "tap", "--", "go", "test", "-timeout", "6s", "-run", "TestAgreement").stdout
         self.assertRegex(output, r"raft\.go:\d+, GetState")
         self.assertLess(len(output.splitlines()), 60)
+
+    def test_two_locks_with_one_field_name_are_not_the_same(self):
+        self.plant("return-without-unlock",
+                   ("applyCond *sync.Cond", "applyCond *sync.Cond\ntimer struct{ mu sync.Mutex }"),
+                   ("func (rf *Raft) ticker() {", "func (rf *Raft) ticker() {\nrf.timer.mu.Lock()"))
+        output = self.cli(1, "tap", "--virtual", "--seed", "1", "--", "go", "test", "-run", "TestAgreement").stdout
+        self.assertIn("Likely cause: a path leaves a function or a loop without unlocking", output)
+
+    def test_start_is_not_blamed_for_the_placeholder_of_a_log(self):
+        self.plant("placeholder-sent", ("rf.log[prev+1-rf.base:]", "rf.log[prev-rf.base:]"))
+        output = self.cli(1, "tap", "--virtual", "--seed", "1", "--", "go", "test", "-run", "TestAgreement").stdout
+        self.assertIn("Likely cause: the entries of a request do not fit", output)
 
     def test_repeated_runs_are_grouped(self):
         self.plant("timer-never-fires")
