@@ -4,7 +4,7 @@ name: Go
 on:
   push:
     branches: [main]
-    paths: ['raftcore/outside/**', 'tests/raftcore/outside/**', '.github/workflows/go.yml']
+    paths: ['raftcore/outside/**', 'tests/raftcore/outside/**', '.ci/go', '.github/workflows/go.yml']
   schedule:
     - cron: '17 4 * * 1'
   workflow_dispatch:
@@ -29,5 +29,4 @@ jobs:
           go-version: ${{ matrix.go }}
           check-latest: true
           cache: false
-      - run: for tests in virtual lockstep probes; do python3 -m "golab.$tests" ../../../build/bin/raftarium-cli; done
-        working-directory: tests/raftcore/outside
+      - run: .ci/go build/bin

@@ -292,16 +292,18 @@ private Q_SLOTS:
     void theStepsOfAViolationAreAboutTheEntryOfItsVerdict()
     {
         // Figure 8, but first S5 commits entry 1 of an earlier term, which does no harm.
-        const Ending run(
-            u"--rules basic --off commitOwnTermOnly --election 60s-120s --delay 10ms --time-out S1@100ms "
-            "--write a@200ms,node=S1 --partition S1,S2|S3,S4,S5@215ms --write b@220ms,node=S1 --kill "
-            "S1@300ms "
-            "--time-out S5@310ms --isolate S5@400ms --write c@401ms,node=S5 --heal-at 450ms --kill S5@450ms "
-            "--time-out S1@500ms --time-out S1@600ms --kill S1@900ms --restart S5@910ms --time-out S5@950ms "
-            "--time-out S5@1050ms"_qs,
-            2s);
-        QCOMPARE(run.state.violations.front().index, Index(1));
-        const QString told = run.answer().toText();
+        std::unique_ptr<cluster::Lab> lab;
+        record(u"--rules basic --off commitOwnTermOnly --election 60s-120s --delay 10ms --time-out S1@100ms "
+               "--write a@200ms,node=S1 --partition S1,S2|S3,S4,S5@215ms --write b@220ms,node=S1 "
+               "--kill S1@300ms --time-out S5@310ms --isolate S5@400ms --write c@401ms,node=S5 "
+               "--heal-at 450ms --kill S5@450ms --time-out S1@500ms --time-out S1@600ms --kill S1@900ms "
+               "--restart S5@910ms --time-out S5@950ms --time-out S5@1050ms"_qs,
+               2s, lab, false, scenario::monitors());
+        QVERIFY(!QTest::currentTestFailed());
+        const trace::ClusterState state = trace::History(lab->trace()).stateAt(2s);
+        QVERIFY(!state.violations.empty());
+        QCOMPARE(state.violations.front().index, Index(1));
+        const QString told = firstAnswer(*lab->trace(), ui::indexOf(*lab->trace()), state, 2s).toText();
         QVERIFY2(told.contains(u"The violation is at index 2") && !told.contains(u"entry 1"),
                  qPrintable(told));
     }
