@@ -8,7 +8,7 @@ import shutil
 import unittest
 
 from case import HERE, Case
-from variants import GO_BUGS, patched
+from variants import GO_BUGS, after, patched
 
 
 class Reports(Case):
@@ -53,7 +53,10 @@ class Reports(Case):
         self.assertIn("Likely cause: a path leaves a function or a loop without unlocking", output)
 
     def test_start_is_not_blamed_for_the_placeholder_of_a_log(self):
-        self.plant("placeholder-sent", ("rf.log[prev+1-rf.base:]", "rf.log[prev+1-rf.base-peer/3:]"))
+        self.plant("placeholder-sent", after("rf.log[prev+1-rf.base:]...)", """
+            if len(entries) > 0 && prev > 0 {
+                entries = append([]LogEntry{}, rf.log...)
+            }"""))
         output = self.cli(1, "tap", "--virtual", "--seed", "1", "--", "go", "test", "-run", "TestAgreement").stdout
         self.assertIn("Likely cause: the entries of a request do not fit", output)
 
