@@ -27,6 +27,14 @@ const QLineEdit* editorOf(const QWidget& control)
     return line && !line->isReadOnly() ? line : nullptr;
 }
 
+// A spin box ignores a digit that is typed into a word such as "No budget", so the digit replaces that word.
+void prepareForDigit(QWidget& control, const QKeyEvent& key)
+{
+    auto* spin = qobject_cast<QAbstractSpinBox*>(&control);
+    if (spin && key.text().size() == 1 && key.text().front().isDigit() && spin->text() == spin->specialValueText())
+        spin->selectAll();
+}
+
 } // namespace
 
 FocusPolicy::FocusPolicy(QWidget& window, QWidget& home) : QObject(&window), m_home(&home)
@@ -50,6 +58,7 @@ bool FocusPolicy::eventFilter(QObject* watched, QEvent* event)
     const QEvent::Type type = event->type();
     if (type == QEvent::ShortcutOverride || type == QEvent::KeyPress) {
         m_lastInputWasKey = true;
+        prepareForDigit(widget, *static_cast<QKeyEvent*>(event));
         return governs(&widget) && filterKey(widget, *static_cast<QKeyEvent*>(event));
     }
     if (type == QEvent::MouseButtonPress)

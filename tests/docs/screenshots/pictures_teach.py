@@ -54,8 +54,8 @@ def scene_teach_exercise(studio):
     accept(studio)
 
     area = open_dialog(studio, 194, "^Question")
-    fill(studio, "How many votes does S4 need, including its own?")
-    for y, answer in ((252, "Two"), (288, "Three"), (324, "Five")):
+    fill(studio, "How many of the five nodes may crash without stopping the cluster?")
+    for y, answer in ((252, "One"), (288, "Two"), (324, "Three")):
         studio.click(480, y)
         fill(studio, answer)
     studio.click(901, 288)  # Correct
@@ -115,7 +115,7 @@ def scene_teach_page(studio):
             click("dialog//button", "Close")
 
         browser.get((studio.folder / "course.html").as_uri())
-        click("label", "Three")
+        click("label", "Two")
         take("teach-page")
         hand_in("1001", "student-a.json")
 

@@ -166,6 +166,15 @@ private Q_SLOTS:
         }
     }
 
+    void aDigitReplacesTheWordInASpinBox()
+    {
+        QSpinBox box;
+        box.setSpecialValueText(QStringLiteral("No budget"));
+        QTest::keyClick(&box, Qt::Key_End);
+        QTest::keyClicks(&box, QStringLiteral("12"));
+        QCOMPARE(box.value(), 12);
+    }
+
     void noControlMovesWhenItIsUsed_data()
     {
         QTest::addColumn<QString>("panel");
