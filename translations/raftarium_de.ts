@@ -23049,8 +23049,8 @@ ab %2</translation>
         <translation>Heartbeats werden zu oft gesendet, oder einer Schleife fehlt die Pause.</translation>
     </message>
     <message>
-        <source>nextIndex is not decremented after a rejection (Figure 2, Leaders).</source>
-        <translation>nextIndex wird nach einer Ablehnung nicht gesenkt (Abbildung 2, Leader).</translation>
+        <source>nextIndex is not decremented after a rejection (Figure 2, Leaders). If the follower sends a conflict hint, check that too.</source>
+        <translation>nextIndex wird nach einer Ablehnung nicht gesenkt (Abbildung 2, Leader). Falls der Follower einen Konflikthinweis sendet, prüfen Sie auch diesen.</translation>
     </message>
     <message>
         <source>nextIndex falls too slowly. Skip a whole term with each rejection, and retry at once.</source>
@@ -24509,8 +24509,8 @@ ab %2</translation>
         <translation>%1 verweigerte %2 beim Eintritt in Term %3 die Stimme und behielt seine frühere Stimme für %4.</translation>
     </message>
     <message>
-        <source>%1 accepted prevLogIndex %2 with prevLogTerm %3, although its log had no such entry.</source>
-        <translation>%1 akzeptierte prevLogIndex %2 mit prevLogTerm %3, obwohl sein Log keinen solchen Eintrag hatte.</translation>
+        <source>%1 accepted prevLogIndex %2 with prevLogTerm %3, although its log had no entry of that term there.</source>
+        <translation>%1 akzeptierte prevLogIndex %2 mit prevLogTerm %3, obwohl sein Log dort keinen Eintrag dieses Terms hatte.</translation>
     </message>
     <message>
         <source>%1 accepted entry %2 of term %3, but kept an entry of term %4 at that index.</source>

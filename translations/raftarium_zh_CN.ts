@@ -22999,8 +22999,8 @@ since %2</source>
         <translation>心跳过于频繁，或某个循环中没有休眠。</translation>
     </message>
     <message>
-        <source>nextIndex is not decremented after a rejection (Figure 2, Leaders).</source>
-        <translation>被拒绝后没有减小 nextIndex（图 2，领导者）。</translation>
+        <source>nextIndex is not decremented after a rejection (Figure 2, Leaders). If the follower sends a conflict hint, check that too.</source>
+        <translation>被拒绝后没有减小 nextIndex（图 2，领导者）。如果跟随者会发送冲突提示，也请检查该提示。</translation>
     </message>
     <message>
         <source>nextIndex falls too slowly. Skip a whole term with each rejection, and retry at once.</source>
@@ -24454,8 +24454,8 @@ since %2</source>
         <translation>%1 进入任期 %3 时拒绝投票给 %2，并保留了之前投给 %4 的票。</translation>
     </message>
     <message>
-        <source>%1 accepted prevLogIndex %2 with prevLogTerm %3, although its log had no such entry.</source>
-        <translation>%1 接受了 prevLogIndex %2 和 prevLogTerm %3，但它的日志中没有这个条目。</translation>
+        <source>%1 accepted prevLogIndex %2 with prevLogTerm %3, although its log had no entry of that term there.</source>
+        <translation>%1 接受了 prevLogIndex %2 和 prevLogTerm %3，但它的日志在该位置没有这个任期的条目。</translation>
     </message>
     <message>
         <source>%1 accepted entry %2 of term %3, but kept an entry of term %4 at that index.</source>

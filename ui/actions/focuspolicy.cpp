@@ -31,7 +31,8 @@ const QLineEdit* editorOf(const QWidget& control)
 void prepareForDigit(QWidget& control, const QKeyEvent& key)
 {
     auto* spin = qobject_cast<QAbstractSpinBox*>(&control);
-    if (spin && key.text().size() == 1 && key.text().front().isDigit() && spin->text() == spin->specialValueText())
+    if (spin && key.text().size() == 1 && key.text().front().isDigit()
+        && spin->text() == spin->specialValueText())
         spin->selectAll();
 }
 

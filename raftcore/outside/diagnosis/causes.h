@@ -438,7 +438,8 @@ inline constexpr auto causes = std::to_array<Cause>({
     Cause("nextindex-not-lowered", Part::Progress, Origin::Reply, Variable::Next, paper("5.3"),
           Rule::LogMatchingCheck, "07-figure-7",
           RAFT_TRANSLATE_NOOP("ui::why",
-                              "nextIndex is not decremented after a rejection (Figure 2, Leaders).")),
+                              "nextIndex is not decremented after a rejection (Figure 2, Leaders). If the "
+                              "follower sends a conflict hint, check that too.")),
     Cause("nextindex-stuck", Part::Progress, Origin::Hint, Variable::Next, paper("5.3"),
           Rule::FastBacktracking, "08-faster-backtracking",
           RAFT_TRANSLATE_NOOP(

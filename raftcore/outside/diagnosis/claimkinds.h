@@ -110,8 +110,8 @@ inline constexpr ClaimKind<NodeId, Term> reportedTerm{
 
 inline constexpr ClaimKind<NodeId, Index, Term> sentPrevious{
     RAFT_TRANSLATE_NOOP("ui::why", "The leader %1 sent prevLogIndex %2 with prevLogTerm %3.")};
-inline constexpr ClaimKind<NodeId> sentNoPrevious{RAFT_TRANSLATE_NOOP(
-    "ui::why", "The leader %1 sent a request that names no previous entry.")};
+inline constexpr ClaimKind<NodeId> sentNoPrevious{
+    RAFT_TRANSLATE_NOOP("ui::why", "The leader %1 sent a request that names no previous entry.")};
 inline constexpr ClaimKind<Index, Term> noSuchEntry{
     RAFT_TRANSLATE_NOOP("ui::why", "No node ever started or sent an entry with index %1 and term %2.")};
 inline constexpr ClaimKind<NodeId, Command, Index> sentCommand{

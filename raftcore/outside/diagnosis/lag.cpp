@@ -236,6 +236,16 @@ Suspected examineRetries(const Inquiry& inquiry, const Repair& repair)
                 says::acknowledged({stored->answered.n}, last.to, stored->last.index, stored->last.term));
         return {{"rejects-matching-request", detection}};
     }
+    // The follower has confirmed this very entry to a heartbeat, so the leader need not go back any further.
+    const Rpc* heartbeat = inquiry.lastRpc([&](const Rpc& rpc) {
+        return rpc.kind == Rpc::Kind::Append && rpc.to == last.to && rpc.term == last.term && rpc.isAccepted
+            && rpc.last == last.previous && !rpc.hasEntries() && rpc.answered < last.sent;
+    });
+    if (heartbeat != nullptr && last.hasEntries())
+        return {{"prevlogterm-not-compared",
+                 {last.to,
+                  {says::acknowledged({heartbeat->answered.n}, last.to, index, last.previous.term),
+                   toldRejection(last), retried}}}};
     const Sighting* snapshot = inquiry.snapshotOf(last.from, last.sent);
     if (const auto unsent = findUnsentSnapshot(inquiry, repair, last);
         unsent && index <= snapshot->index.next())

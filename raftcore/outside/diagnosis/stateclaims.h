@@ -40,7 +40,8 @@ inline constexpr ClaimKind<NodeId, NodeId> deniedFreeVote{
     RAFT_TRANSLATE_NOOP("ui::why", "%1 denied %2 its vote, although its votedFor was empty.")};
 inline constexpr ClaimKind<NodeId, NodeId> granted{RAFT_TRANSLATE_NOOP("ui::why", "%1 voted for %2.")};
 inline constexpr ClaimKind<NodeId, Index, Term> acceptedWithoutPrevious{RAFT_TRANSLATE_NOOP(
-    "ui::why", "%1 accepted prevLogIndex %2 with prevLogTerm %3, although its log had no such entry.")};
+    "ui::why",
+    "%1 accepted prevLogIndex %2 with prevLogTerm %3, although its log had no entry of that term there.")};
 inline constexpr ClaimKind<NodeId, Index, Term, Term> keptConflict{RAFT_TRANSLATE_NOOP(
     "ui::why", "%1 accepted entry %2 of term %3, but kept an entry of term %4 at that index.")};
 inline constexpr ClaimKind<NodeId, Index, Term> didNotStore{RAFT_TRANSLATE_NOOP(

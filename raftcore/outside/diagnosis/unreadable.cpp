@@ -28,9 +28,12 @@ Suspected examineUnreadable(const Inquiry& inquiry)
         const bool isPlaceholder = entries.substr(0, entries.find('}')).find(":null") != std::string::npos;
         return {{isPlaceholder ? Code("entries-do-not-fit") : Code("entry-without-term"), detection}};
     }
-    if (inquiry.lastRpc(
-            [&](const Rpc& rpc) { return rpc.hasEntries() && rpc.isAccepted && rpc.sent < unreadable->at; })
-        == nullptr)
+    // Where we had to guess which field is prevLogIndex, it may be our guess that does not fit.
+    const bool namesPrevious = raft::toAsciiLower(unreadable->message).find("\"pre") != std::string::npos;
+    const auto wasRead = [&](const Rpc& rpc) {
+        return rpc.hasEntries() && rpc.isAccepted && rpc.sent < unreadable->at;
+    };
+    if (!namesPrevious || inquiry.lastRpc(wasRead) == nullptr)
         return std::nullopt;
     detection.bearing = asideIf(!inquiry.ledger.hasDeliveredUnreadable);
     return {{"entries-do-not-fit", detection}};

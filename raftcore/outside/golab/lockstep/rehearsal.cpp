@@ -272,13 +272,24 @@ Reading readRequests(const std::vector<QJsonObject>& lines, const Options& optio
 // Then entries and commit indexes have reached the followers somehow.
 bool haveAllApplied(const std::vector<QJsonObject>& lines)
 {
-    std::set<int> nodes;
+    std::set<int> nodes, leaders;
+    std::size_t byLeaders = 0, byFollowers = 0;
     for (const QJsonObject& line : lines) {
-        if (line[u"what"].toString().toStdString() == trace::witness::apply
-            && line[u"text"].toString().startsWith(u"set x "))
-            nodes.insert(line[u"from"].toInt());
+        const int node = line[u"from"].toInt();
+        const std::string what = line[u"what"].toString().toStdString();
+        const QString text = line[u"text"].toString();
+        if (what == trace::witness::state) {
+            if (trace::probed::parseState(text.toStdString()).role == Role::Leader)
+                leaders.insert(node);
+            else
+                leaders.erase(node);
+        } else if (what == trace::witness::apply && text.startsWith(u"set x ")) {
+            nodes.insert(node);
+            ++(leaders.contains(node) ? byLeaders : byFollowers);
+        }
     }
-    return std::ssize(nodes) == rehearsingNodes;
+    // Each node may lead in its turn and apply only then, or just after it has stepped down.
+    return 4 * byFollowers > byLeaders && std::ssize(nodes) == rehearsingNodes;
 }
 
 } // namespace

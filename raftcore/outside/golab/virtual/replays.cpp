@@ -116,8 +116,8 @@ QStringList replayLines(const Options& options, const TestRun& failed, bool fail
                     .arg(failed.trial.seed)};
     QStringList lines;
     if (failsUnderAnySchedule)
-        lines << OutsideText::tr("It also failed with all %1 other seeds that were tried.")
-                     .arg(forksPerMoment);
+        lines
+            << OutsideText::tr("It also failed with all %1 other seeds that were tried.").arg(forksPerMoment);
     lines << OutsideText::tr("Repeat it: %1").arg(repeatCommand(options, failed.trial));
     if (failed.store)
         lines << OutsideText::tr("Watch it: %1")

@@ -4,11 +4,14 @@
 Usage: python3 -m diagnosis.reports CLI [TEST…]
 """
 import json
+import re
 import shutil
 import unittest
 
 from case import HERE, Case
 from variants import GO_BUGS, after, patched
+
+UNCHECKED_HEARTBEAT = ("if prev > rf.base &&", "if len(entries) > 0 && prev > rf.base &&")
 
 
 class Reports(Case):
@@ -59,6 +62,28 @@ class Reports(Case):
             }"""))
         output = self.cli(1, "tap", "--virtual", "--seed", "1", "--", "go", "test", "-run", "TestAgreement").stdout
         self.assertIn("Likely cause: the entries of a request do not fit", output)
+
+    def rename(self, **names):
+        source = self.cwd / "raft.go"
+        source.write_text(re.sub(r"\w+", lambda word: names.get(word[0], word[0]), source.read_text()))
+
+    def test_a_field_in_lower_case_is_named(self):
+        self.plant("lower-case")
+        self.rename(LeaderCommit="leaderCommit")
+        output = self.cli(1, "tap", "--virtual", "--seed", "1", "--", "go", "test", "-run", "TestAgreement").stdout
+        self.assertIn("That message has no field LeaderCommit", output)
+
+    def test_a_wrong_guess_about_a_field_blames_no_request(self):
+        self.plant("renamed", UNCHECKED_HEARTBEAT)
+        self.rename(nextIndex="sendFrom", PrevLogIndex="After", PrevLogTerm="AfterEpoch", LeaderCommit="Safe",
+                    commitIndex="durable", currentTerm="epoch", Success="Fine")
+        output = self.cli(1, "tap", "--virtual", "--seed", "1", "--", "go", "test", "-run", "TestRejoin").stdout
+        self.assertNotIn("the entries of a request do not fit", output)
+
+    def test_the_leader_is_not_blamed_for_an_unchecked_heartbeat(self):
+        self.plant("unchecked-heartbeat", UNCHECKED_HEARTBEAT)
+        output = self.cli(1, "exam", "--only", "25").stdout
+        self.assertIn("Likely cause: the follower does not compare prevLogTerm", output)
 
     def test_repeated_runs_are_grouped(self):
         self.plant("timer-never-fires")
