@@ -23,8 +23,11 @@ TextView::TextView(ThemeManager& themes, QWidget* parent) : QTextBrowser(parent)
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setStyleSheet(QStringLiteral("QTextBrowser { background: transparent; border-width: 2px; padding: 0; }"
                                  "QTextBrowser:!focus { border-color: transparent; }"));
-    connect(this, &QTextBrowser::anchorClicked, this,
-            [this](const QUrl& link) { activate(link.path().toInt()); });
+    connect(this, &QTextBrowser::anchorClicked, this, [this](const QUrl& link) {
+        // Qt has selected the link. After a new layout, that selection would cover some other text.
+        setTextCursor(rangeOf(textCursor().anchor(), textCursor().anchor()));
+        activate(link.path().toInt());
+    });
     connect(&themes, &ThemeManager::changed, this, &TextView::rebuild);
 }
 

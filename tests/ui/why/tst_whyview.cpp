@@ -63,6 +63,7 @@ private Q_SLOTS:
         QCOMPARE(session->state().n, answer.reasons.front().event);
         QCOMPARE(session->selected(), answer.reasons.front().subject);
         QVERIFY(view->isKept());
+        QVERIFY(!view->textCursor().hasSelection());
         QCOMPARE(view->answer(), answer); // it stays to be read on
         QTest::keyClick(view.get(), Qt::Key_Escape);
         QVERIFY(!view->isKept());
