@@ -43,7 +43,7 @@ void eraseStatus()
 void put(std::string_view bytes)
 {
     if (elsewhere)
-        return elsewhere(QString::fromUtf8(bytes.data(), std::ssize(bytes)));
+        return elsewhere(QString::fromStdString(std::string(bytes)));
     const std::lock_guard lock(screen);
     if (showsStatus && isTerminal())
         eraseStatus();

@@ -27,7 +27,7 @@ public:
     enum class Reach : std::uint8_t { ProcessGroup, AllDescendants };
 
     explicit Supervision(Reach reach = Reach::AllDescendants);
-    ~Supervision();
+    ~Supervision(); // NOLINT(performance-trivially-destructible): it is trivial only on Windows
     Supervision(const Supervision&) = delete;
     Supervision& operator=(const Supervision&) = delete;
 

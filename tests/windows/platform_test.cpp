@@ -315,7 +315,7 @@ void bothReportsOfUndeliveredDatagramsAreSwitchedOff()
     static DWORD refused = 0;
     const Injection windows(
         nullptr, "WSAIoctl",
-        +[](SOCKET, DWORD code, void* in, DWORD size, void*, DWORD, DWORD* returned, void*, void*) {
+        +[](SOCKET, DWORD code, void* in, DWORD size, void*, DWORD, const DWORD* returned, void*, void*) {
             if (code == refused || size != sizeof(BOOL) || returned == nullptr)
                 return SOCKET_ERROR;
             if (*static_cast<BOOL*>(in) == FALSE)
@@ -401,8 +401,10 @@ void ctrlCAndAPipeWithoutAReaderInterrupt()
     const Injection sleep(nullptr, "Sleep", +[](DWORD) { ++pauses; });
     pauses = 0;
     onInterrupt([] { ++interrupts; });
-    REQUIRE(routine(CTRL_C_EVENT) && routine(CTRL_BREAK_EVENT) && interrupts == 2 && pauses == 0);
-    REQUIRE(routine(CTRL_CLOSE_EVENT) && interrupts == 3 && pauses == 1); // To return would end the process.
+    REQUIRE(routine != nullptr && routine(CTRL_C_EVENT) && routine(CTRL_BREAK_EVENT) && interrupts == 2
+            && pauses == 0);
+    // To return from this one would end the process.
+    REQUIRE(routine != nullptr && routine(CTRL_CLOSE_EVENT) && interrupts == 3 && pauses == 1);
     std::array<int, 2> ends{};
     REQUIRE(_pipe(ends.data(), 4'096, _O_BINARY) == 0 && isPipe(ends[1]) && !isTerminal(ends[1]));
     closeDescriptor(ends[0]);

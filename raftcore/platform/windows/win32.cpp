@@ -77,9 +77,8 @@ int errnoOf(DWORD error)
 std::wstring wide(std::string_view utf8)
 {
     std::wstring text(utf8.size(), L'\0');
-    const int size = static_cast<int>(utf8.size());
-    text.resize(
-        static_cast<std::size_t>(MultiByteToWideChar(CP_UTF8, 0, utf8.data(), size, text.data(), size)));
+    text.resize(static_cast<std::size_t>(MultiByteToWideChar(
+        CP_UTF8, 0, utf8.data(), static_cast<int>(utf8.size()), text.data(), static_cast<int>(text.size()))));
     return text;
 }
 

@@ -182,7 +182,8 @@ TestRun TestRunner::run(const Trial& trial, const IsCanceled& isCanceled) const
             recorder.read(line);
     };
     command.onLine = [&](QByteArrayView line) {
-        if (mayStayUnread && (heldBytes += line.size()) <= maxHeldBytes)
+        heldBytes += line.size();
+        if (mayStayUnread && heldBytes <= maxHeldBytes)
             return held.append(line.toByteArray());
         readHeld();
         recorder.read(line);

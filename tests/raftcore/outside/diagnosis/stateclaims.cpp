@@ -289,15 +289,16 @@ void addRequestVerifiers(Verifiers& v)
     v.add(reads::committedWithFew,
           [](Run run, E e, NodeId node, Index index, Term term, const Nodes& holders) {
               const Variables leader(run, e.at(0), node);
+              const auto isListedIfItHolds = [&](const NodeId& each) {
+                  std::uint64_t n = e[0];
+                  while (n > 0 && run.seen(n, "state", each) == nullptr)
+                      --n;
+                  const Variables state(run, n, each);
+                  return (state.termAt(index) == term || state.snapshot() >= index)
+                      == (std::ranges::count(holders, each) > 0);
+              };
               return leader.commit() == index && leader.termAt(index) == term
-                  && std::ranges::all_of(run.nodes, [&](const NodeId& each) {
-                         std::uint64_t n = e[0];
-                         while (n > 0 && run.seen(n, "state", each) == nullptr)
-                             --n;
-                         const Variables state(run, n, each);
-                         return (state.termAt(index) == term || state.snapshot() >= index)
-                             == (std::ranges::count(holders, each) > 0);
-                     });
+                  && std::ranges::all_of(run.nodes, isListedIfItHolds);
           });
     v.add(reads::committedOldEntry, [](Run run, E e, NodeId node, Term own, Index index, Term term) {
         const Variables leader(run, e.at(0), node);
