@@ -12,8 +12,7 @@ function byId(id) {
 /**
  * What app/page puts into the page: a course or a recording, and perhaps the engine. All three are packed.
  * @type {{course?: string, recording?: string, engine?: string, catalogs: Record<string, string>, language: string,
- *     manual: string,
- *         labels: Record<string, string>}}
+ *         manual: string, labels: Record<string, string>}}
  */
 const page = JSON.parse(byId("data").textContent || "");
 const labels = page.labels;
