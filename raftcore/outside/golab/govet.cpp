@@ -23,6 +23,7 @@ skip() { : >"${list%.cfg}.out"; exit; }
 # Go passes this flag for its own library, if -vet names no checks. Reading that library takes seconds, and the usual
 # checks know its printing functions by name. Go plans that vet gets its types that way too, so untried versions read it.
 case "$2 $GOVERSION." in "-unsafeptr=false go1.1"[6-9][!0-9]* | "-unsafeptr=false go1.2"[0-7][!0-9]*) skip ;; esac
+command -v awk >/dev/null || skip # A bare container can lack it, which must not fail the lab.
 awk '
     /^\t"Dir": "/ { folder = substr($0, index($0, ": ") + 2); sub(/",$/, "/", folder) }
     /^\t"/ { isSource = /^\t"GoFiles"/ }
