@@ -4,6 +4,7 @@
 #include "raftcore/outside/golab/laboverlay.h"
 
 #include <QFile>
+#include <QStandardPaths>
 
 namespace raft::outside {
 
@@ -23,7 +24,6 @@ skip() { : >"${list%.cfg}.out"; exit; }
 # Go passes this flag for its own library, if -vet names no checks. Reading that library takes seconds, and the usual
 # checks know its printing functions by name. Go plans that vet gets its types that way too, so untried versions read it.
 case "$2 $GOVERSION." in "-unsafeptr=false go1.1"[6-9][!0-9]* | "-unsafeptr=false go1.2"[0-7][!0-9]*) skip ;; esac
-command -v awk >/dev/null || skip # A bare container can lack it, which must not fail the lab.
 awk '
     /^\t"Dir": "/ { folder = substr($0, index($0, ": ") + 2); sub(/",$/, "/", folder) }
     /^\t"/ { isSource = /^\t"GoFiles"/ }
@@ -45,6 +45,12 @@ esac
 Result<QString> prepareVet(const QString& folder, const QStringList& usersWords)
 {
     if (usersWords.join(u' ').contains(u"-toolexec")) // Go takes only one, and vet fails without ours.
+        return QStringLiteral("-vet=off");
+    // Our shim uses package net, which Go 1.19 can give to vet only with a C compiler. The lab itself needs none.
+    const auto lacks = [](const char* name) {
+        return QStandardPaths::findExecutable(QLatin1String(name)).isEmpty();
+    };
+    if (lacks("awk") || (lacks("gcc") && lacks("clang")))
         return QStringLiteral("-vet=off");
     const QString script = folder + QStringLiteral("/start-tool");
     if (const Result<Ok> written = writeScratchFile(script, toolStarter); !written)
