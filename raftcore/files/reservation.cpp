@@ -4,6 +4,7 @@
 #include "raftcore/files/errortext.h"
 #include "raftcore/platform/location.h"
 #include "raftcore/platform/paths.h"
+#include "raftcore/text/ascii.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -38,11 +39,7 @@ struct Reservation::Entry {
         }
         // Where letter case does not count, a new "S9.DB" would be the disk of S9.
         const std::string name = output.path.substr(output.path.rfind('/') + 1);
-        std::string lowered = name;
-        std::ranges::transform(name, lowered.begin(), [](char c) {
-            return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-        });
-        return isOutputFile(name) || isOutputFile(lowered);
+        return isOutputFile(name) || isOutputFile(toAsciiLower(name));
     }
 
     std::string reason() const

@@ -14,6 +14,9 @@ namespace raft::trace {
 
 // Files: `.raftlog` (NDJSON) and `.raftlog.gz` (the same, gzipped), as docs/trace-format.md says.
 
+// The first line of a saved run begins with this, followed by the version of that format.
+inline constexpr std::string_view savedRunMark = R"({"raftlog":1,"savedRun":)";
+
 std::string toJsonLine(const Header& header); // without the line break
 std::string toJsonLine(const Event& event);
 std::string toJson(const EventBody& body); // pretty enough for a details pane

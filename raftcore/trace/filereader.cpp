@@ -89,7 +89,7 @@ Result<Ok> Reading::open(Header& header)
     if (!read)
         return at(read.error().message);
     header = std::move(*read);
-    m_isSavedRun = line.starts_with(R"({"raftlog":1,"savedRun":)");
+    m_isSavedRun = line.starts_with(savedRunMark);
     return Ok{};
 }
 

@@ -17,7 +17,7 @@ namespace ui::logs {
 // The logs as plain data: one row a node, cells aligned on the global index. Only what is visible is laid out, so a
 // log of a million entries costs no more than a short one. Lengths in pixels.
 
-inline constexpr std::size_t fewRows = 9; // so many are always in sight
+inline constexpr std::size_t fewRows = 9; // Up to this many rows are always visible.
 
 struct Measures {
     double labelWidth = 52;

@@ -51,8 +51,6 @@ struct SavedRun {
 using SaveProgress = std::function<bool(double)>;
 
 inline constexpr int savedRunVersion = 1;
-// The first line begins with this, followed by the version.
-inline constexpr std::string_view savedRunMark = R"({"raftlog":1,"savedRun":)";
 
 // OnlyNeeded leaves out the events of branches that have a setup. That is quick however long they are, but only the
 // same release is sure to repeat them.

@@ -21,6 +21,7 @@ namespace app {
 namespace {
 
 using raft::files::LineReader;
+using raft::trace::savedRunMark;
 using raft::trace::TraceStore;
 
 // A member that is missing or is no count reads as 0.

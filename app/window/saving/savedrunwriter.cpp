@@ -166,7 +166,7 @@ private:
     {
         const SavedBranch& shown = at(m_run.shown);
         const std::string header = toJsonLine(shown.trace->header());
-        m_lines.add(std::string(savedRunMark) + std::to_string(savedRunVersion)
+        m_lines.add(std::string(raft::trace::savedRunMark) + std::to_string(savedRunVersion)
                     + header.substr(header.find(',')));
         raft::trace::Blake2b64 hash;
         Event end{1, {}, {}, raft::trace::Ended{}};

@@ -27,7 +27,7 @@ Reason reasonFor(const observed::Claim& claim)
             .hasPlace = claim.hasPlace};
 }
 
-// Only the first finding is told with all its evidence and its lesson. Any other has one claim and its place at most.
+// Only the first finding shows all its evidence and its lesson. Any other has one claim and its place at most.
 void tellFinding(const Evidence& evidence, const Finding& finding, bool isFirst, Answer& answer)
 {
     constexpr std::size_t maxProofs = 4;
@@ -153,7 +153,7 @@ void answerFailure(const Evidence& evidence, Answer& answer)
     Memory own;
     Memory& memory = evidence.memory != nullptr ? *evidence.memory : own;
     const observed::Inquiry inquiry(evidence, readAhead(memory, evidence.store, evidence.state.n));
-    if (inquiry.latest("own-error") != nullptr) { // see raftcore/outside/golab/ownerror.h
+    if (inquiry.latest(raft::trace::witness::ownError) != nullptr) {
         answer.verdict = Tr::tr("An error in Raftarium's own code ended this run, so it has no diagnosis.");
         return;
     }

@@ -13,7 +13,7 @@ struct StepRule {
     const char* text = nullptr; // in place of its row's, where the probes know more than the messages
 };
 
-// Of several rules that one step breaks, the first is told.
+// If one step breaks several rules, the diagnosis reports the first.
 constexpr auto stepRules = std::to_array<StepRule>({
     {"state-not-persisted", checkChangesArePersisted},
     {"state-lost-in-restart", checkStateIsRestored},

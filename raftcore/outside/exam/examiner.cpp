@@ -4,7 +4,6 @@
 #include "raftcore/cluster/undisturbed.h"
 #include "raftcore/outside/exam/endedcluster.h"
 #include "raftcore/outside/exam/tr.h"
-#include "raftcore/outside/golab/ownerror.h"
 #include "raftcore/trace/observe/messages.h"
 #include "raftcore/trace/observe/witness.h"
 
@@ -133,7 +132,7 @@ void Examiner::note(const trace::Event& event)
         if (m_isRealTime && flight != before.inFlight.end() && flight->second.where == PacketPlace::Link)
             m_lateness = std::max(m_lateness, event.t - flight->second.due.value_or(event.t));
     } else if (const auto* seen = std::get_if<trace::Witnessed>(&event.body)) {
-        if (seen->what == outside::ownErrorWitness)
+        if (seen->what == witness::ownError)
             m_ownError = seen->text;
         m_hasBrokenDown = m_hasBrokenDown || seen->what == witness::failed || seen->what == witness::panic;
         m_hasShownSnapshot = m_hasShownSnapshot || (seen->what == witness::persist && seen->detail != "0");

@@ -3,12 +3,7 @@
 
 #include <QString>
 
-#include <string_view>
-
 namespace raft::outside {
-
-// Witnessed::what of a run that an error of ours has ended. Such a run has no verdict.
-constexpr std::string_view ownErrorWitness = "own-error";
 
 // Finds a panic of Raftarium's own Go code in what a lab prints. A panic belongs to the innermost function on its
 // stack that is not part of Go's library.

@@ -5,6 +5,7 @@
 #include "raftcore/outside/golab/ownerror.h"
 #include "raftcore/outside/golab/tapreader.h"
 #include "raftcore/outside/host/tr.h"
+#include "raftcore/trace/observe/witness.h"
 
 #include <QFile>
 #include <QJsonDocument>
@@ -121,7 +122,8 @@ private:
         m_ownError.read(line);
         if (std::optional<trace::Witnessed> fact = m_output.read(line).fact) {
             if (!m_ownError.error().isEmpty())
-                fact = {.what = std::string(ownErrorWitness), .text = m_ownError.error().toStdString()};
+                fact = {.what = std::string(trace::witness::ownError),
+                        .text = m_ownError.error().toStdString()};
             m_host.setTime(Time::max());
             m_host.witness(NodeId(), std::move(*fact));
         }

@@ -49,7 +49,7 @@ bool sendDatagram(int socket, std::string_view bytes, const Destination& to)
 
 bool ignoreUndelivered(int /*socket*/)
 {
-    return true; // Only a connected socket is told.
+    return true; // Only a connected socket gets such errors.
 }
 
 std::size_t grantedBufferBytes(std::size_t reported)

@@ -16,6 +16,7 @@ constexpr std::string_view holds = "holds", waits = "waits", leaks = "leaks";
 // How the test went.
 constexpr std::string_view passed = "passed", failed = "failed", panic = "panic", race = "race";
 constexpr std::string_view stall = "stall";
+constexpr std::string_view ownError = "own-error"; // An error of ours ended the run, so it has no verdict.
 // The scenario of an exam's item, and each of its captions.
 constexpr std::string_view item = "item", step = "step";
 

@@ -87,7 +87,7 @@ void LockstepWorld::end(const PilotLink::Report& report)
     }
     if (!m_link.ownError().isEmpty()) {
         m_failure = m_link.ownError().toStdString();
-        witness({}, {.what = std::string(ownErrorWitness), .text = m_failure});
+        witness({}, {.what = std::string(trace::witness::ownError), .text = m_failure});
         m_hasEnded = true;
         return;
     }
