@@ -15,6 +15,10 @@
 #include <map>
 #include <memory>
 
+namespace raft::scenario {
+struct SavedRun;
+}
+
 namespace ui {
 class Session;
 }
@@ -22,9 +26,9 @@ class Session;
 namespace app {
 
 using raft::scenario::monitors;
+using raft::scenario::SavedRun;
 
 struct ResumedRun;
-struct SavedRun;
 
 // Keeps the cluster that the window shows, and the other branches of its run: starts and closes them, opens recordings,
 // records, saves. A branch that is not shown waits. GUI thread.

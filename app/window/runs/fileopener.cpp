@@ -174,7 +174,7 @@ void FileOpener::openLogs(const QStringList& paths)
 
 void FileOpener::openRecordings(const QStringList& paths)
 {
-    if (paths.size() == 1 && isSavedRun(paths.front()))
+    if (paths.size() == 1 && raft::scenario::isSavedRun(paths.front()))
         return m_runFile.open(paths.front());
     std::vector<std::string> members;
     for (const QString& path : paths) {

@@ -4,7 +4,6 @@ raftarium_library(app_window_saving COLD
     recentfiles.cpp recentfiles.h
     recoverycopy.cpp recoverycopy.h
     resumedrun.cpp resumedrun.h
-    savedrun.h savedrunreader.cpp savedrunwriter.cpp
-  LINK raftcore_cluster raftcore_jobs raftcore_scenario ui_theme ZLIB::ZLIB Qt6::Widgets)
+  LINK raftcore_cluster raftcore_jobs raftcore_saved raftcore_scenario ui_theme Qt6::Widgets)
 target_sources(app_window PRIVATE runfile.cpp runfile.h)
 target_link_libraries(app_window PUBLIC app_window_saving)

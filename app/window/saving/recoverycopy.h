@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "app/window/saving/savedrun.h"
 #include "raftcore/jobs/job.h"
+#include "raftcore/scenario/saved/savedrun.h"
 
 #include <QLockFile>
 #include <QTimer>
 
 namespace app {
+
+using raft::scenario::Events;
+using raft::scenario::SavedBranch;
+using raft::scenario::SavedRun;
 
 // Keeps a copy of a window's unsaved run in a folder that all windows share, so that a crash does not lose it.
 // A window locks its copy. A copy without a lock, or whose locking process is gone, was left behind. GUI thread.

@@ -5,9 +5,18 @@
 #include "raftcore/files/errortext.h"
 #include "raftcore/scenario/monitorobserver.h"
 
+#include <QCoreApplication>
+
 namespace app {
 
 namespace {
+
+using raft::scenario::countCommonEvents;
+using raft::scenario::readSavedRun;
+
+struct SavedRunTr {
+    Q_DECLARE_TR_FUNCTIONS(app::SavedRun)
+};
 
 std::unique_ptr<raft::cluster::Lab> repeated(const SavedBranch& branch, const SaveProgress& progress)
 {

@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "app/window/saving/savedrun.h"
+#include "raftcore/scenario/saved/savedrun.h"
 #include "raftcore/trace/history.h"
 
 namespace app {
+
+using raft::scenario::SavedBookmark;
+using raft::scenario::SavedBranch;
+using raft::scenario::SavedRun;
+using raft::scenario::SaveProgress;
 
 // A saved run whose branches are ready to go on.
 struct ResumedRun {

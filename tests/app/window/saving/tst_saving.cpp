@@ -34,7 +34,7 @@ namespace command = raft::cluster::command;
 
 namespace {
 
-const app::SaveProgress goOn = [](double) { return true; };
+const raft::scenario::SaveProgress goOn = [](double) { return true; };
 
 Answers::Answer press(QMessageBox::StandardButton button)
 {
@@ -51,7 +51,7 @@ Answers::Answer type(const QString& path)
 
 bool beginsWith(const TraceStore& run, const TraceStore& start)
 {
-    return start.size() > 0 && app::countCommonEvents(run, start, start.size()) == start.size();
+    return start.size() > 0 && raft::scenario::countCommonEvents(run, start, start.size()) == start.size();
 }
 
 struct Window : app::MainWindow {
@@ -111,10 +111,10 @@ class SavingTest : public QObject {
         options.seed = 7;
         return m_window->startLab(options, {1.0, true, 1s}) && m_window->pass(1ms);
     }
-    static app::SavedRun runOf(const raft::cluster::Lab& lab)
+    static raft::scenario::SavedRun runOf(const raft::cluster::Lab& lab)
     {
-        app::SavedRun run;
-        app::SavedBranch& branch = run.branches.emplace_back();
+        raft::scenario::SavedRun run;
+        raft::scenario::SavedBranch& branch = run.branches.emplace_back();
         branch.trace = lab.trace();
         branch.events = lab.trace()->size();
         branch.continues = true;
@@ -241,7 +241,7 @@ private Q_SLOTS:
         const std::uint64_t seen = live->size();
         for (const char* name : {"live.raftrun", "live again.raftrun"}) {
             QVERIFY(m_window->saveAs(pathOf(name)) && m_window->reopen(pathOf(name)));
-            QCOMPARE(app::countCommonEvents(*m_window->session().trace(), *live, seen), seen);
+            QCOMPARE(raft::scenario::countCommonEvents(*m_window->session().trace(), *live, seen), seen);
             QVERIFY(m_window->keeper().isLab() && m_window->pass(2s));
             const raft::Term term = m_window->session().state().leader()->currentTerm;
             QVERIFY(m_window->run("node.timeOut",
@@ -296,7 +296,8 @@ private Q_SLOTS:
             QVERIFY2(played, lessons[i].name.c_str());
             raft::cluster::Lab lab(played->options, app::monitors());
             lab.runUntil(played->report.end / 2);
-            QVERIFY(app::writeSavedRun(pathOf("lesson.raftrun"), runOf(lab), app::Events::All, goOn));
+            QVERIFY(raft::scenario::writeSavedRun(pathOf("lesson.raftrun"), runOf(lab),
+                                                  raft::scenario::Events::All, goOn));
             const auto resumed = app::resumeRun(pathOf("lesson.raftrun"), goOn);
             QVERIFY2(resumed && resumed->branches[0].lab && !resumed->branches[0].lab->isRebuilt(),
                      lessons[i].name.c_str());
@@ -311,9 +312,10 @@ private Q_SLOTS:
     {
         raft::cluster::Lab lab(raft::cluster::LabOptions{}, app::monitors());
         lab.runUntil(1s);
-        app::SavedRun run = runOf(lab);
+        raft::scenario::SavedRun run = runOf(lab);
         ++run.branches[0].setup->seed;
-        QVERIFY(app::writeSavedRun(pathOf("other.raftrun"), run, app::Events::All, goOn));
+        QVERIFY(
+            raft::scenario::writeSavedRun(pathOf("other.raftrun"), run, raft::scenario::Events::All, goOn));
         auto resumed = app::resumeRun(pathOf("other.raftrun"), goOn);
         QVERIFY(resumed->problem.isEmpty() && beginsWith(*resumed->branches[0].lab->trace(), *lab.trace()));
 
@@ -323,7 +325,8 @@ private Q_SLOTS:
         lab.trace()->forEach(1, lab.trace()->size(),
                              [&](const auto& event) { return foreign->append(event) > 0; });
         run.branches[0].trace = foreign;
-        QVERIFY(app::writeSavedRun(pathOf("other.raftrun"), run, app::Events::All, goOn));
+        QVERIFY(
+            raft::scenario::writeSavedRun(pathOf("other.raftrun"), run, raft::scenario::Events::All, goOn));
         QVERIFY(m_window->reopen(pathOf("other.raftrun")) && !m_window->session().hasCluster());
         QCOMPARE(m_window->session().trace()->hash(), foreign->hash());
         QVERIFY(!m_window->windowTitle().contains(u"other.raftrun")); // Ctrl+S asks for another name.
@@ -338,7 +341,7 @@ private Q_SLOTS:
         const auto errorOf = [this](const QByteArray& changed) {
             const bool isWritten =
                 bool(raft::files::writeFile(pathOf("changed").toStdString(), changed.toStdString()));
-            const auto read = app::readSavedRun(pathOf("changed"), goOn);
+            const auto read = raft::scenario::readSavedRun(pathOf("changed"), goOn);
             return !isWritten || read ? QString() : QString::fromStdString(read.error().message);
         };
         const auto with = [&text](const char* old, const char* other) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "app/window/saving/savedrun.h"
+#include "raftcore/scenario/saved/savedrun.h"
 
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/files/errortext.h"
@@ -17,18 +17,18 @@
 #include <array>
 #include <cerrno>
 
-namespace app {
+namespace raft::scenario {
 
 namespace {
 
-using raft::trace::Event;
-using raft::trace::TraceStore;
+using trace::Event;
+using trace::TraceStore;
 
 constexpr std::uint64_t eventsPerBatch = 4'096;
 
 class GzipLines {
 public:
-    explicit GzipLines(raft::files::OutputFile& file) : m_file(file)
+    explicit GzipLines(files::OutputFile& file) : m_file(file)
     {
         constexpr int withGzipFrame = MAX_WBITS + 16, memoryLevel = 8;
         m_isReady =
@@ -70,7 +70,7 @@ private:
         } while (m_gzip.avail_out == 0);
     }
 
-    raft::files::OutputFile& m_file;
+    files::OutputFile& m_file;
     z_stream m_gzip{};
     std::array<char, 16'384> m_block{};
     bool m_isReady = false;
@@ -84,7 +84,7 @@ QJsonValue jsonOf(Number number)
 
 class SavedRunWriter {
 public:
-    SavedRunWriter(const QString& path, raft::files::OutputFile& file, const SavedRun& run, Events events,
+    SavedRunWriter(const QString& path, files::OutputFile& file, const SavedRun& run, Events events,
                    const SaveProgress& progress)
         : m_path(path.toStdString())
         , m_file(file)
@@ -94,10 +94,10 @@ public:
         , m_progress(progress)
     { }
 
-    raft::Result<raft::Ok> write()
+    Result<Ok> write()
     {
         if (!m_lines.isReady())
-            return raft::files::cannotWrite(m_path, raft::files::systemReason(ENOMEM));
+            return files::cannotWrite(m_path, files::systemReason(ENOMEM));
         for (const SavedBranch& branch : m_run.branches) {
             if (!branch.trace->waitUntilLoaded(m_progress))
                 return canceled();
@@ -114,6 +114,8 @@ public:
                         {QStringLiteral("rate"), m_run.rate}};
         if (!m_run.file.isEmpty())
             run.insert(u"file", m_run.file);
+        if (!m_run.activity.isEmpty())
+            run.insert(u"activity", QString::fromUtf8(m_run.activity));
         m_lines.add("run", run);
         for (const SavedBranch& branch : m_run.branches) {
             if (auto written = writeBranch(branch); !written)
@@ -124,10 +126,7 @@ public:
     }
 
 private:
-    raft::Error canceled() const
-    {
-        return {raft::files::ErrorText::tr("%1: saving was canceled").arg(m_path)};
-    }
+    Error canceled() const { return {files::ErrorText::tr("%1: saving was canceled").arg(m_path)}; }
     const SavedBranch& at(std::size_t place) const { return m_run.branches.at(place - 1); }
     static std::uint64_t length(const SavedBranch& branch)
     {
@@ -138,8 +137,8 @@ private:
         return m_events == Events::OnlyNeeded && branch.setup ? 0 : length(branch);
     }
 
-    raft::Result<raft::Ok> writeEvents(const TraceStore& trace, std::uint64_t first, std::uint64_t last,
-                                       const std::function<void(const Event&)>& write)
+    Result<Ok> writeEvents(const TraceStore& trace, std::uint64_t first, std::uint64_t last,
+                           const std::function<void(const Event&)>& write)
     {
         for (; first <= last; first += eventsPerBatch) {
             const std::uint64_t count = std::min(eventsPerBatch, last - first + 1);
@@ -148,9 +147,9 @@ private:
                 return true;
             });
             if (visited != count) {
-                return raft::files::cannotWrite(
+                return files::cannotWrite(
                     m_path,
-                    raft::files::ErrorText::tr("event %1 cannot be read from the temporary file")
+                    files::ErrorText::tr("event %1 cannot be read from the temporary file")
                         .arg(first + visited));
             }
             if (auto flushed = m_file.flush(); !flushed)
@@ -159,33 +158,33 @@ private:
             if (!m_progress(static_cast<double>(m_done) / static_cast<double>(m_total)))
                 return canceled();
         }
-        return raft::Ok{};
+        return Ok{};
     }
 
-    raft::Result<raft::Ok> writeRecording()
+    Result<Ok> writeRecording()
     {
         const SavedBranch& shown = at(m_run.shown);
         const std::string header = toJsonLine(shown.trace->header());
-        m_lines.add(std::string(raft::trace::savedRunMark) + std::to_string(savedRunVersion)
+        m_lines.add(std::string(trace::savedRunMark) + std::to_string(savedRunVersion)
                     + header.substr(header.find(',')));
-        raft::trace::Blake2b64 hash;
-        Event end{1, {}, {}, raft::trace::Ended{}};
+        trace::Blake2b64 hash;
+        Event end{1, {}, {}, trace::Ended{}};
         auto written = writeEvents(*shown.trace, 1, stored(shown), [&](const Event& event) {
             end.t = event.t;
-            if (std::holds_alternative<raft::trace::Ended>(event.body))
+            if (std::holds_alternative<trace::Ended>(event.body))
                 return;
             const std::string line = toJsonLine(event);
             hash.add(line + '\n');
             m_lines.add(line);
             end.n = event.n + 1;
         });
-        end.body = raft::trace::Ended{hash.value()};
+        end.body = trace::Ended{hash.value()};
         m_lines.add(toJsonLine(end));
         return written;
     }
 
     // A branch shares its first events with the leading recording or with its parent, whichever has more of them.
-    raft::Result<raft::Ok> writeBranch(const SavedBranch& branch)
+    Result<Ok> writeBranch(const SavedBranch& branch)
     {
         const auto commonWith = [&](const SavedBranch& other) {
             const std::uint64_t limit = std::min(stored(branch), stored(other));
@@ -219,10 +218,10 @@ private:
             about.insert(u"commands", jsonOf(branch.setup->schedule.size()));
         m_lines.add("branch", about);
         if (branch.setup) {
-            std::string cluster = raft::scenario::toJson(*branch.setup);
+            std::string cluster = scenario::toJson(*branch.setup);
             std::erase(cluster, '\n'); // Those inside of strings are escaped.
             m_lines.add(cluster);
-            for (const raft::cluster::Planned& planned : branch.setup->schedule)
+            for (const cluster::Planned& planned : branch.setup->schedule)
                 m_lines.add(toJson(planned));
         }
         m_lines.add(toJsonLine(branch.trace->header()));
@@ -231,7 +230,7 @@ private:
     }
 
     std::string m_path;
-    raft::files::OutputFile& m_file;
+    files::OutputFile& m_file;
     GzipLines m_lines;
     const SavedRun& m_run;
     Events m_events;
@@ -241,10 +240,10 @@ private:
 
 } // namespace
 
-raft::Result<raft::Ok> writeSavedRun(const QString& path, const SavedRun& run, Events events,
-                                     const SaveProgress& progress)
+Result<Ok> writeSavedRun(const QString& path, const SavedRun& run, Events events,
+                         const SaveProgress& progress)
 {
-    const auto file = raft::files::OutputFile::create(path.toStdString());
+    const auto file = files::OutputFile::create(path.toStdString());
     if (!file)
         return file.error();
     return SavedRunWriter(path, **file, run, events, progress).write();
@@ -269,4 +268,4 @@ std::uint64_t countCommonEvents(const TraceStore& one, const TraceStore& other, 
     return common;
 }
 
-} // namespace app
+} // namespace raft::scenario

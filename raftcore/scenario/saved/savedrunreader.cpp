@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "app/window/saving/savedrun.h"
+#include "raftcore/scenario/saved/savedrun.h"
 
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/files/errortext.h"
@@ -16,13 +16,13 @@
 #include <algorithm>
 #include <charconv>
 
-namespace app {
+namespace raft::scenario {
 
 namespace {
 
-using raft::files::LineReader;
-using raft::trace::savedRunMark;
-using raft::trace::TraceStore;
+using files::LineReader;
+using trace::savedRunMark;
+using trace::TraceStore;
 
 // A member that is missing or is no count reads as 0.
 std::uint64_t countIn(const QJsonObject& object, const char* name)
@@ -32,9 +32,9 @@ std::uint64_t countIn(const QJsonObject& object, const char* name)
         std::clamp(object.value(QLatin1String(name)).toInteger(), qint64{0}, largest));
 }
 
-raft::Time timeIn(const QJsonObject& object, const char* name)
+Time timeIn(const QJsonObject& object, const char* name)
 {
-    return raft::Time(static_cast<std::int64_t>(countIn(object, name)));
+    return Time(static_cast<std::int64_t>(countIn(object, name)));
 }
 
 // Each step returns false after a failure, and m_error says why.
@@ -46,7 +46,7 @@ public:
         , m_progress(progress)
     { }
 
-    raft::Result<SavedRun> read()
+    Result<SavedRun> read()
     {
         QJsonObject about;
         if (!readRecording() || !readObject("run", about))
@@ -59,6 +59,7 @@ public:
         m_run.event = countIn(about, "event");
         m_run.rate = about.value(u"rate").toDouble(1);
         m_run.file = about.value(u"file").toString();
+        m_run.activity = about.value(u"activity").toString().toUtf8();
         if (!require(m_run.shown != 0 && m_run.shown <= count && m_run.compared <= count))
             return m_error;
         while (m_run.branches.size() < count) {
@@ -74,23 +75,23 @@ public:
 private:
     bool fail(const std::string& what)
     {
-        m_error = {raft::files::ErrorText::tr("%1, line %2: %3").arg(m_path, m_lines.number(), what)};
+        m_error = {files::ErrorText::tr("%1, line %2: %3").arg(m_path, m_lines.number(), what)};
         return false;
     }
     bool require(bool holds)
     {
-        return holds || fail(SavedRunTr::tr("the saved run is damaged or incomplete").toStdString());
+        return holds || fail(files::ErrorText::tr("the saved run is damaged or incomplete"));
     }
     bool failAsNewer()
     {
-        return fail(SavedRunTr::tr("this run was saved by a newer release of Raftarium").toStdString());
+        return fail(files::ErrorText::tr("this run was saved by a newer release of Raftarium"));
     }
 
     bool nextLine()
     {
         constexpr std::uint64_t linesPerReport = 4'096;
         if (m_lines.number() % linesPerReport == 0 && !m_progress(m_lines.progress())) {
-            m_error = {raft::files::ErrorText::tr("%1: loading was canceled").arg(m_path)};
+            m_error = {files::ErrorText::tr("%1: loading was canceled").arg(m_path)};
             return false;
         }
         const LineReader::Next next = m_lines.next(m_line);
@@ -108,7 +109,7 @@ private:
 
     bool takeHeader(std::shared_ptr<TraceStore>& trace)
     {
-        auto header = raft::trace::headerFromJson(m_line);
+        auto header = trace::headerFromJson(m_line);
         if (!header)
             return fail(header.error().message);
         trace = std::make_shared<TraceStore>(std::move(*header));
@@ -119,8 +120,8 @@ private:
     {
         if (!nextLine())
             return false;
-        if (!raft::trace::quickEventFromJson(m_line, m_event)) {
-            auto read = raft::trace::lineFromJson(m_line);
+        if (!trace::quickEventFromJson(m_line, m_event)) {
+            auto read = trace::lineFromJson(m_line);
             if (!read)
                 return fail(read.error().message);
             if (!read->unknown.empty()) // Saving the run again would lose that event.
@@ -146,27 +147,27 @@ private:
         do {
             if (!readEvent(*m_recording))
                 return false;
-        } while (!std::holds_alternative<raft::trace::Ended>(m_event.body));
+        } while (!std::holds_alternative<trace::Ended>(m_event.body));
         return true;
     }
 
     // A setup that cannot be used is no failure, because the events are enough to continue the branch.
-    bool readSetup(std::uint64_t commands, std::optional<raft::cluster::LabOptions>& setup)
+    bool readSetup(std::uint64_t commands, std::optional<cluster::LabOptions>& setup)
     {
         if (!nextLine())
             return false;
-        const auto cluster = raft::trace::JsonLines::parse(m_line);
+        const auto cluster = trace::JsonLines::parse(m_line);
         std::string list = "[";
         for (std::uint64_t i = 0; i < commands; ++i) {
             if (!nextLine())
                 return false;
-            if (list.size() <= raft::files::limit::scheduleBytes)
+            if (list.size() <= files::limit::scheduleBytes)
                 list.append(i == 0 ? "" : ",").append(m_line);
         }
-        auto schedule = raft::cluster::scheduleFromJson(list + ']');
-        raft::cluster::LabOptions options;
-        if (cluster && schedule && raft::scenario::readCluster(*cluster, cluster->root(), options)
-            && raft::cluster::checkLab(options)) {
+        auto schedule = cluster::scheduleFromJson(list + ']');
+        cluster::LabOptions options;
+        if (cluster && schedule && scenario::readCluster(*cluster, cluster->root(), options)
+            && cluster::checkLab(options)) {
             options.schedule = std::move(*schedule);
             setup = std::move(options);
         }
@@ -207,7 +208,7 @@ private:
         std::shared_ptr<TraceStore> trace;
         if (!nextLine() || !takeHeader(trace))
             return false;
-        base.forEach(1, shared, [&trace](const raft::trace::Event& event) {
+        base.forEach(1, shared, [&trace](const trace::Event& event) {
             trace->append(event);
             return true;
         });
@@ -226,15 +227,15 @@ private:
     LineReader& m_lines;
     const SaveProgress& m_progress;
     std::string_view m_line;
-    raft::trace::Event m_event;
+    trace::Event m_event;
     std::shared_ptr<TraceStore> m_recording;
     SavedRun m_run;
-    raft::Error m_error;
+    Error m_error;
 };
 
 } // namespace
 
-raft::Result<SavedRun> readSavedRun(const QString& path, const SaveProgress& progress)
+Result<SavedRun> readSavedRun(const QString& path, const SaveProgress& progress)
 {
     const auto lines = LineReader::open(path.toStdString());
     if (!lines)
@@ -251,4 +252,4 @@ bool isSavedRun(const QString& path)
     return lines && (*lines)->next(line) == LineReader::Next::Line && line.starts_with(savedRunMark);
 }
 
-} // namespace app
+} // namespace raft::scenario

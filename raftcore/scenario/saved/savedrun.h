@@ -3,20 +3,16 @@
 
 #include "raftcore/cluster/lab/lab.h"
 
-#include <QCoreApplication>
+#include <QByteArray>
 #include <QString>
 
 // A saved run (.raftrun) has every branch of a run, and what the window showed. It begins with an ordinary recording of
 // the branch shown, so whatever reads recordings reads that branch. docs/trace-format.md describes the rest.
-namespace app {
-
-struct SavedRunTr {
-    Q_DECLARE_TR_FUNCTIONS(app::SavedRun)
-};
+namespace raft::scenario {
 
 struct SavedBookmark {
     std::uint64_t event = 0;
-    raft::Time at{};
+    Time at{};
     QString name;
 };
 
@@ -26,14 +22,14 @@ struct SavedBranch {
     int number = 0;         // as in ui::branches::Branch
     std::size_t parent = 0; // It comes earlier in the list. Only the first branch has none.
     std::uint64_t forkEvent = 0;
-    raft::Time forkAt{};
+    Time forkAt{};
     std::vector<SavedBookmark> bookmarks;
 
-    std::shared_ptr<const raft::trace::TraceStore> trace;
+    std::shared_ptr<const trace::TraceStore> trace;
     std::uint64_t events = 0; // The trace may grow further, and has none if Events::OnlyNeeded left them out.
     bool continues = false;   // Our own nodes ran it. Otherwise it is a recording.
-    raft::Time now{};         // where their clock stood
-    std::optional<raft::cluster::LabOptions> setup; // with the whole schedule, if they repeat the branch
+    Time now{};               // where their clock stood
+    std::optional<cluster::LabOptions> setup; // with the whole schedule, if they repeat the branch
 };
 
 struct SavedRun {
@@ -41,10 +37,13 @@ struct SavedRun {
     std::size_t shown = 1;
     std::size_t compared = 0;
     bool isFollowing = false; // Otherwise the playhead is in the past.
-    raft::Time playhead{};
+    Time playhead{};
     std::uint64_t event = 0; // The playhead stands right after it; 0 if it stands between events.
     double rate = 1;
     QString file; // only in a recovery copy: where the user last saved this run
+    QByteArray
+        activity; // The window's JSON object about a lesson or the like, or empty. It comes back byte for byte.
+    QString remark; // The reader says here what was damaged or left out. It is empty for a whole file.
 };
 
 // It gets 0 … 1, and cancels the work by returning false.
@@ -57,13 +56,13 @@ inline constexpr int savedRunVersion = 1;
 enum class Events : std::uint8_t { All, OnlyNeeded };
 
 // An older file is replaced only when the new one is complete. Any thread, while the traces grow.
-raft::Result<raft::Ok> writeSavedRun(const QString& path, const SavedRun& run, Events events,
-                                     const SaveProgress& progress);
-raft::Result<SavedRun> readSavedRun(const QString& path, const SaveProgress& progress);
+Result<Ok> writeSavedRun(const QString& path, const SavedRun& run, Events events,
+                         const SaveProgress& progress);
+Result<SavedRun> readSavedRun(const QString& path, const SaveProgress& progress);
 bool isSavedRun(const QString& path); // judging by its first line; never for a pipe
 
 // How many of their first `limit` events two traces have in common.
-std::uint64_t countCommonEvents(const raft::trace::TraceStore& one, const raft::trace::TraceStore& other,
+std::uint64_t countCommonEvents(const trace::TraceStore& one, const trace::TraceStore& other,
                                 std::uint64_t limit);
 
-} // namespace app
+} // namespace raft::scenario
