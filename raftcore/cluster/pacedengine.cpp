@@ -82,7 +82,7 @@ void PacedEngine::pumpStep()
             return;
         if (m_hit && stops())
             return;
-        if (m_stepReached || !nextTime())
+        if (m_stepReached || !nextTime() || *nextTime() > m_stepEnd)
             return finishStep();
         m_holds = !mayGoOn();
         if (m_holds)
@@ -110,45 +110,10 @@ void PacedEngine::finishStep()
 void PacedEngine::watch(const trace::Event& event)
 {
     m_grown = true;
-    // A term is new when nobody has been in it: the others only follow whoever began it.
-    const auto* term = std::get_if<TermChanged>(&event.body);
-    const bool isNewTerm = term && term->to > m_highestTerm;
-    if (isNewTerm)
-        m_highestTerm = term->to;
-    const auto* advanced = std::get_if<CommitAdvanced>(&event.body);
-    const bool isNewCommit = advanced && advanced->to > m_highestCommit;
-    if (isNewCommit)
-        m_highestCommit = advanced->to;
+    if (m_goal.isReachedBy(event, m_step.value_or(command::Step::Until::Input)))
+        m_stepReached = true;
     if (m_breakpoints.watchesEvents() && !m_hit && (m_step || !isPaused()))
         m_hit = m_breakpoints.after(event, [this](PacketId id) { return factsOf(id); });
-    if (!m_step)
-        return;
-    switch (*m_step) {
-    case command::Step::Until::Input:
-        return;
-    case command::Step::Until::Delivery:
-        m_stepReached = m_stepReached || std::holds_alternative<trace::PacketDelivered>(event.body);
-        return;
-    case command::Step::Until::Election:
-    case command::Step::Until::Leader:
-        if (const auto* role = std::get_if<RoleChanged>(&event.body)) {
-            const bool isElection = *m_step == command::Step::Until::Election;
-            m_stepReached = m_stepReached || role->to == (isElection ? Role::Candidate : Role::Leader);
-        }
-        return;
-    case command::Step::Until::Commit:
-        // By the leader: the others only hear of it. Another program gives no reasons, so its first node to commit counts.
-        if (const auto* commit = std::get_if<CommitAdvanced>(&event.body))
-            m_stepReached = m_stepReached || std::holds_alternative<why::QuorumReached>(commit->why)
-                || (std::holds_alternative<why::Unknown>(commit->why) && isNewCommit);
-        return;
-    case command::Step::Until::Term:
-        m_stepReached = m_stepReached || isNewTerm;
-        return;
-    case command::Step::Until::Violation:
-        m_stepReached = m_stepReached || std::holds_alternative<trace::Violated>(event.body);
-        return;
-    }
 }
 
 // ---------------------------------------------------------------- breakpoints
@@ -288,7 +253,7 @@ Result<Ok> PacedEngine::executeTime(const Command& command)
                           },
                           [this](const command::Step& of) -> Result<Ok> {
                               pauseClock();
-                              beginStep(of.until);
+                              beginStep(of);
                               return Ok{};
                           },
                           [](const auto&) -> Result<Ok> { return Ok{}; },
@@ -316,9 +281,10 @@ void PacedEngine::resumeClock()
     publish(true);
 }
 
-void PacedEngine::beginStep(command::Step::Until until)
+void PacedEngine::beginStep(const command::Step& step)
 {
-    m_step = until;
+    m_step = step.until;
+    m_stepEnd = step.within > Duration::zero() ? now() + std::min(step.within, Time::max() - now()) : Time::max();
     m_stepReached = false;
     m_stepWaitSince = WallDriver::now();
     publish(true);

@@ -6,6 +6,7 @@
 #include "raftcore/cluster/commands/command.h"
 #include "raftcore/cluster/live/walldriver.h"
 #include "raftcore/cluster/publishedclock.h"
+#include "raftcore/cluster/stepgoal.h"
 #include "raftcore/consensus/result.h"
 #include "raftcore/trace/event.h"
 
@@ -54,7 +55,7 @@ protected:
     Time stamp(); // the instant of what comes in from outside
     void wakeSoon() { m_driver.wakeSoon(); }
     void watch(const trace::Event& event); // each one that was recorded
-    void noteTerm(Term term) { m_highestTerm = std::max(m_highestTerm, term); } // of a node that has lived before
+    void noteTerm(Term term) { m_goal.noteTerm(term); } // of a node that has lived before
     void publish(bool changed);
     void resumeClock();
     void catchUp(); // before what comes in from outside: the clock, but not beyond what is due
@@ -67,7 +68,7 @@ private:
     void announceGrowth();
     Result<Ok> executeTime(const Command& command);
     void pauseClock();
-    void beginStep(command::Step::Until until);
+    void beginStep(const command::Step& step);
     void finishStep();
     void takeBreakpoints();
     bool stops(); // a breakpoint says so: time stands then
@@ -79,8 +80,8 @@ private:
     PacedClock m_paced;
     WallDriver m_driver;
     std::optional<command::Step::Until> m_step;
-    Term m_highestTerm; // that anybody has been in
-    Index m_highestCommit; // since this engine began
+    Time m_stepEnd{}; // The step handles nothing that is due later.
+    StepGoal m_goal;
     bool m_holds = false;              // waits for who looks at it
     bool m_stepReached = false;
     bool m_startsNode = false; // by a command, while paused

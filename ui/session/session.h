@@ -23,6 +23,7 @@ class RunIndex;
 namespace ui {
 
 class IndexedHistory;
+class Stepper;
 
 // The one object that views share: the trace, the playhead, the state of the cluster at the playhead, what is
 // selected and hovered, and the way to give commands. GUI thread.
@@ -150,6 +151,7 @@ Q_SIGNALS:
     void hoverChanged();
     void commandsWhileRewound(const std::vector<raft::cluster::Command>& commands);
     void commandRefused(const QString& reason);
+    void stepGivenUp(const QString& answer); // why the event that a step was to reach does not come
     void clusterFailed(const QString& reason);
     void violated(); // the number of violations in the trace grew
 
@@ -161,6 +163,7 @@ private:
     void onRefresh();
     void readClock();
     bool controlsTime() const { return !m_cluster || m_cluster->controlsTime(); }
+    void deliver(const std::vector<raft::cluster::Command>& commands); // when it is their turn
     void steerPicture(const raft::cluster::Command& command);
     void showEvent(std::uint64_t n);
     std::uint64_t eventAt(raft::Time time) const;
@@ -176,6 +179,7 @@ private:
     std::shared_ptr<raft::cluster::Cluster> m_cluster;
     std::shared_ptr<const raft::trace::TraceStore> m_trace;
     std::unique_ptr<IndexedHistory> m_history;
+    std::shared_ptr<Stepper> m_stepper; // only for a cluster that controls its time
     Judgement m_judgement;
     CommandPolicy m_policy;
     Bookmarks m_bookmarks;

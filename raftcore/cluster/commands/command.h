@@ -133,6 +133,7 @@ struct Resume {};
 struct Step {                           // while paused (pauses if running): goes on until this has happened
     enum class Until : std::uint8_t { Input, Delivery, Election, Leader, Commit, Term, Violation };
     Until until = Until::Input;         // Election = a candidacy begins; Leader = one is elected; Term = a new one begins
+    Duration within{};                  // It gives up after so much cluster time; 0 = never. Files do not store it.
 };
 
 } // namespace command

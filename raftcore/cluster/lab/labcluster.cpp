@@ -229,6 +229,8 @@ void LabCluster::submit(Command command)
         Qt::QueuedConnection);
 }
 
+void LabCluster::waitForCommands() const { m_impl->callAndWait([] { }); }
+
 std::vector<Planned> LabCluster::schedule() const
 {
     std::vector<Planned> schedule;

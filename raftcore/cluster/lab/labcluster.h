@@ -29,6 +29,7 @@ public:
     std::shared_ptr<const trace::TraceStore> trace() const override;
     ClockReading clock() const override;
     void submit(Command command) override;
+    void waitForCommands() const override;
     // Any thread: while it is paused, goes on up to this instant, as fast as possible, and stands there.
     void runTo(Time time);
     // Once this was called, the Lab waits where it is `lead` events ahead of it.
