@@ -61,6 +61,7 @@ public:
         }
         return false;
     }
+    const std::map<Slot, Item>& items() const { return m_items; }
     std::size_t size() const { return m_items.size(); }
     bool isEmpty() const { return m_items.empty(); }
 

@@ -73,6 +73,10 @@ public:
     raft::Time expectedEnd() const;
 
     void setCommandPolicy(CommandPolicy policy); // outlasts open() and close()
+    // Makes observers like those of the clusters, so that a step can look ahead in a fork. It outlasts open() and close().
+    using MakeObservers = std::function<std::vector<std::unique_ptr<raft::cluster::EventObserver>>()>;
+    void setObservers(MakeObservers make) { m_makeObservers = std::move(make); }
+    void asOneAction(const std::function<void()>& act); // All that `act` submits makes one call of submitAll().
     QString unsupported(const raft::cluster::Command& command) const; // why the cluster or the policy refuses it, or empty
 
     // What every view draws: the state after the last event at or before the playhead. Never null once open.
@@ -182,6 +186,8 @@ private:
     std::shared_ptr<Stepper> m_stepper; // only for a cluster that controls its time
     Judgement m_judgement;
     CommandPolicy m_policy;
+    MakeObservers m_makeObservers;
+    std::vector<raft::cluster::Command>* m_gathered = nullptr; // during asOneAction()
     Bookmarks m_bookmarks;
     TimeMarks m_timeMarks;
     raft::cluster::ClockReading m_clock;

@@ -24,8 +24,23 @@ QString Session::unsupported(const cluster::Command& command) const
     return reason.isEmpty() && m_policy.forbids ? m_policy.forbids(command) : reason;
 }
 
+void Session::asOneAction(const std::function<void()>& act)
+{
+    std::vector<cluster::Command> commands;
+    auto* const outer = std::exchange(m_gathered, &commands);
+    act();
+    m_gathered = outer;
+    submitAll(commands);
+}
+
 void Session::submitAll(const std::vector<cluster::Command>& commands)
 {
+    // The clock's commands are no part of an action, and may come from a timer while the action shows a dialog.
+    const bool aboutTime = std::all_of(commands.begin(), commands.end(), &cluster::isOfTheClock);
+    if (m_gathered && !aboutTime) {
+        m_gathered->insert(m_gathered->end(), commands.begin(), commands.end());
+        return;
+    }
     if (commands.empty())
         return;
     if (!m_cluster) {
@@ -39,7 +54,6 @@ void Session::submitAll(const std::vector<cluster::Command>& commands)
             return;
         }
     }
-    const bool aboutTime = std::all_of(commands.begin(), commands.end(), &cluster::isOfTheClock);
     // A copy, because it may replace the policy.
     if (const auto intercepts = m_policy.intercepts; !aboutTime && intercepts && intercepts(commands))
         return;
