@@ -250,7 +250,7 @@ private:
             require(!text.isEmpty(), Tr::tr("%1= needs a name").arg(keyOf(parameter)));
             return parameter.setText(made, text.toStdString());
         case Kind::Switch:
-            return set(choose(text, {QStringLiteral("off"), QStringLiteral("on")}, "the state of a rule"));
+            return set(choose(text, {QStringLiteral("off"), QStringLiteral("on")}, parameter.choiceNoun));
         case Kind::Rule:
             return set(take(parseRule(text)));
         case Kind::Session:

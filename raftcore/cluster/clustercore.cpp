@@ -395,6 +395,8 @@ void ClusterCore::bringUp(const NodeId& id, DiskContents contents)
     m_network.setPaused(id, node.slowness > Duration::zero());
     node.replica.emplace(replicaOptions(id), std::move(contents.restored), drawFor(id, node.incarnation),
                          std::make_unique<KeyValueMachine>());
+    if (node.isPinnedAtReset && node.pinnedTimeout->has_value())
+        node.replica->redrawElectionTimeout();
     node.replica->start(node.localNow(), node);
 }
 

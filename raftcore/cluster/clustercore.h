@@ -34,6 +34,7 @@ struct CoreOptions {
     std::function<std::optional<Duration>(const NodeId& node, Incarnation incarnation, std::uint64_t n)> recordedDraw;
     std::set<NodeId> newcomers;   // nodes that were added later: they know of no members but from their log
     bool latePackets = false;     // as in ClusterOptions
+    bool electionsByHand = false; // see command::ElectionsByHand
 };
 
 // A cluster without a clock of its own, sockets and files: the nodes, the network and the one queue of all that
@@ -94,6 +95,7 @@ public:
     const FaultList& faults() const { return m_faults; }
     const RaftTuning& tuning() const { return m_options.replica.raft; } // of all nodes, as they are now …
     const RuleBook& rules() const { return m_rules; }                   // … and the rules
+    bool areElectionsByHand() const { return m_options.electionsByHand; }
     const std::vector<NodeId>& nodeIds() const { return m_network.nodes(); }
     const ServerNode* node(const NodeId& id) const;
 
@@ -183,6 +185,7 @@ private:
     Result<Ok> tune(const command::Tune& command);
     void tuneNode(ServerNode& node, const RaftTuning& wanted);
     Result<Ok> setRule(const command::SetRule& command);
+    Result<Ok> setElectionsByHand(bool on);
 
     Result<ServerNode*> find(const NodeId& id);
     ServerNode& at(const NodeId& id);

@@ -66,6 +66,7 @@ trace::Header headerOf(trace::Mode mode, const ClusterOptions& options, std::vec
     header.recoveryFrom = options.legacyRecovery ? 0 : 1;
     header.revisedFrom = options.legacyBehavior ? 0 : 1;
     header.latePackets = options.latePackets;
+    header.electionsByHand = options.electionsByHand;
     header.noAbstentions = options.noAbstentions;
     for (const Rule rule : options.rules.off())
         header.rulesOff.emplace_back(toString(rule));
@@ -80,6 +81,7 @@ CoreOptions coreOptionsOf(const ClusterOptions& options, const Configuration& bo
     core.link = LinkConditions{options.delay, options.jitter, 0, 0};
     core.diskLatency = options.diskLatency;
     core.latePackets = options.latePackets;
+    core.electionsByHand = options.electionsByHand;
     RaftOptions& raft = core.replica.raft;
     raft.bootstrap = bootstrap;
     for (const NodeId& id : nodes) {

@@ -25,6 +25,7 @@ struct ClusterOptions : RaftTuning { // timers and limits of all nodes
     bool legacyRecovery = false; // unsafe; see RaftOptions
     bool legacyBehavior = false; // see RaftOptions
     bool latePackets = false;    // packets sent by or to a disk that was wiped since are delivered, not dropped
+    bool electionsByHand = false; // at the beginning; see command::ElectionsByHand
 };
 
 // Whether a cluster can be made of them; the error is for a person.

@@ -116,7 +116,11 @@ Result<Ok> ClusterCore::pinTimeout(const command::PinTimeout& command)
     if (!isSensible(command.timeout))
         return text::badTimeout();
     record(command.node, trace::AdminGiven{"pin-timeout", {}, {}, false, {}});
-    *found.value()->pinnedTimeout = command.timeout;
+    ServerNode& node = *found.value();
+    *node.pinnedTimeout = command.timeout;
+    node.isPinnedAtReset = command.atReset;
+    if (command.atReset && node.replica)
+        node.replica->redrawElectionTimeout();
     return Ok{};
 }
 

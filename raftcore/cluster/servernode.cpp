@@ -66,6 +66,16 @@ void ServerNode::setTimer(Timer timer, std::optional<Time> deadline)
 {
     if (crash)
         return;
+    forgetExpiry(timer);
+    if (timer == Timer::Election && deadline)
+        m_electionTimeout = *deadline - localNow();
+    m_deadlines[static_cast<std::size_t>(timer)] = deadline;
+    arm(timer);
+    m_core.record(m_id, trace::TimerSet{timer, deadline ? std::optional(clock.whenShown(*deadline)) : std::nullopt});
+}
+
+void ServerNode::forgetExpiry(Timer timer)
+{
     if (timer == Timer::Election)
         electionRanOut = false;
     // Run out already, and not handled: what changed during a pause sets timers before it is the backlog's turn.
@@ -75,9 +85,17 @@ void ServerNode::setTimer(Timer timer, std::optional<Time> deadline)
     };
     std::erase_if(line, isOfBefore);
     std::erase_if(backlog, isOfBefore);
-    m_deadlines[static_cast<std::size_t>(timer)] = deadline;
-    arm(timer);
-    m_core.record(m_id, trace::TimerSet{timer, deadline ? std::optional(clock.whenShown(*deadline)) : std::nullopt});
+}
+
+void ServerNode::followElectionSwitch()
+{
+    if (m_core.areElectionsByHand()) {
+        forgetExpiry(Timer::Election);
+        arm(Timer::Election);
+    } else if (m_waitsForHand) {
+        // The old deadlines may all have passed. If they counted, all nodes would time out at once and split the vote.
+        setTimer(Timer::Election, localNow() + m_electionTimeout);
+    }
 }
 
 bool ServerNode::isSet(Timer timer) const
@@ -86,7 +104,7 @@ bool ServerNode::isSet(Timer timer) const
         const auto* due = std::get_if<item::TimerDue>(&item);
         return due != nullptr && due->timer == timer;
     });
-    return timers[static_cast<std::size_t>(timer)] || isInLine || (timer == Timer::Election && electionRanOut);
+    return timers[static_cast<std::size_t>(timer)] || isInLine || (timer == Timer::Election && (electionRanOut || m_waitsForHand));
 }
 
 void ServerNode::arm(Timer timer)
@@ -95,7 +113,13 @@ void ServerNode::arm(Timer timer)
     if (slot)
         m_core.queue().cancel(*slot);
     slot.reset();
-    if (const auto& deadline = m_deadlines[static_cast<std::size_t>(timer)])
+    const auto& deadline = m_deadlines[static_cast<std::size_t>(timer)];
+    if (timer == Timer::Election) {
+        m_waitsForHand = deadline && m_core.areElectionsByHand();
+        if (m_waitsForHand)
+            return;
+    }
+    if (deadline)
         slot = m_core.queue().add(std::max(clock.whenShown(*deadline), m_core.now()), item::TimerDue{m_id, timer});
 }
 
@@ -209,6 +233,7 @@ void ServerNode::clearVolatile()
     turn.reset();
     line.clear();
     electionRanOut = false;
+    m_waitsForHand = false;
     diskFails = false;
     replica.reset();
     observed.reset();

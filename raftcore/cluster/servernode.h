@@ -68,6 +68,7 @@ public:
     LocalClock clock;
     bool electionRanOut = false; // while it was held
     std::shared_ptr<std::optional<Duration>> pinnedTimeout = std::make_shared<std::optional<Duration>>();
+    bool isPinnedAtReset = false; // as in command::PinTimeout
     // It came to a point at which it crashes: nothing that the rest of this input does happens.
     std::optional<trace::CrashPoint> crash;
     // While it is slow:
@@ -95,10 +96,12 @@ public:
     void settingsChanged() { missedSettings = missedSettings || paused; } // timers, limits or rules
     bool comesTo(trace::CrashPoint point); // and crashes there, when it was told to
     std::vector<std::pair<std::string, std::uint64_t>> takeUnanswered() { return std::exchange(m_unanswered, {}); }
+    void followElectionSwitch(); // stops or restarts its election timer (command::ElectionsByHand)
     void tellTimers(); // as they are now, on the cluster's clock
 
 private:
     void noteWrite(const Persist& persist);
+    void forgetExpiry(Timer timer);
     void arm(Timer timer);
     void armRequests();
 
@@ -107,6 +110,8 @@ private:
     std::array<std::optional<Time>, 4> m_deadlines; // by Timer, on its own clock
     std::optional<Time> m_requestDeadline;          // likewise
     std::optional<Time> m_leaseUntil;               // likewise
+    Duration m_electionTimeout{};                   // the length of the election timer that was set last
+    bool m_waitsForHand = false;                    // its election timer is set, but does not run
     std::vector<std::pair<std::string, std::uint64_t>> m_unanswered; // by the input in which it crashed
 };
 

@@ -52,6 +52,17 @@ Result<Ok> ClusterCore::setRule(const command::SetRule& command)
     return Ok{};
 }
 
+Result<Ok> ClusterCore::setElectionsByHand(bool on)
+{
+    m_options.electionsByHand = on;
+    record(NodeId(), trace::AdminGiven::ofElections(on));
+    for (const auto& [id, node] : m_nodes) {
+        if (node->isRunning())
+            node->followElectionSwitch();
+    }
+    return Ok{};
+}
+
 Result<Ok> ClusterCore::tune(const command::Tune& command)
 {
     const bool isForAll = command.node.isEmpty();
@@ -92,6 +103,7 @@ void ClusterCore::tuneNode(ServerNode& node, const RaftTuning& wanted)
 // Gives a node the settings that changed while it was paused.
 void ClusterCore::tellWhatChanged(ServerNode& node)
 {
+    node.followElectionSwitch();
     if (std::exchange(node.missedSettings, false))
         node.replica->loseLease(node.localNow(), node); // the others may have voted by other rules meanwhile
     const RaftOptions wanted = replicaOptions(node.id()).raft;

@@ -339,7 +339,8 @@ void Raft::armElectionTimer(Step& step)
     if (m_mustDraw) {
         m_mustDraw = false;
         ++m_draws;
-        const bool isRandom = m_draw && m_options.rules.isOn(Rule::RandomTimeouts);
+        const bool isRandom = m_draw && (m_isDrawForced || m_options.rules.isOn(Rule::RandomTimeouts));
+        m_isDrawForced = false;
         m_electionTimeout = isRandom ? m_draw(m_draws, m_options.electionTimeoutMin, m_options.electionTimeoutMax)
                                      : m_options.electionTimeoutMin;
         step.out.emplace_back(

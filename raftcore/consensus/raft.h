@@ -224,6 +224,8 @@ public:
     // For a host that splits a message that exceeds a datagram: a batch may then have more than `maxAppendBytes`.
     void allowLargeBatches(bool areAllowed) { m_allowsLargeBatches = areAllowed; }
     bool allowsLargeBatches() const { return m_allowsLargeBatches; }
+    // The next reset of the election timer asks DrawElectionTimeout for its length, even without Rule::RandomTimeouts.
+    void redrawElectionTimeout() { m_mustDraw = m_isDrawForced = true; }
     void endLegacyRecovery() { m_options.legacyRecovery = false; }
     void endLegacyBehavior() { m_options.legacyBehavior = false; }
     void endStaleRounds() { m_options.repeatsStaleRounds = false; }
@@ -538,6 +540,7 @@ private:
 
     std::uint64_t m_draws = 0;
     bool m_mustDraw = true; // a new timeout before the election timer is armed again
+    bool m_isDrawForced = false; // see redrawElectionTimeout()
     Duration m_electionTimeout{};
     Time m_electionArmedAt{};
 

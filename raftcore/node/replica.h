@@ -68,6 +68,7 @@ public:
     void setNoOpData(std::string data) { m_raft.setNoOpData(std::move(data)); }
     void snapshotMade(Time now, SnapshotPtr snapshot, ReplicaHost& host); // see ReplicaHost::makeSnapshot
     void allowLargeBatches(bool areAllowed) { m_raft.allowLargeBatches(areAllowed); }
+    void redrawElectionTimeout() { m_raft.redrawElectionTimeout(); }
     void endLegacyRecovery() { m_raft.endLegacyRecovery(); }
     void endLegacyBehavior() { m_raft.endLegacyBehavior(); }
     void endStaleRounds() { m_raft.endStaleRounds(); }

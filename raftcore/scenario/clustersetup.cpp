@@ -63,7 +63,7 @@ public:
     {
         if (!m_object.IsObject())
             return m_lines.error(m_object, {}, ErrorText::tr("“cluster” should be an object"));
-        std::vector<std::string_view> names{"nodes", "seed", "rules", "paper", "off", "on", "disks", "maxAppendBytes", "latePackets"};
+        std::vector<std::string_view> names{"nodes", "seed", "rules", "paper", "off", "on", "disks", "maxAppendBytes", "latePackets", "electionsByHand"};
         for (const NamedTime& each : timesOf(m_out))
             names.push_back(each.name);
         for (const NamedLimit& each : limitsOf(m_out))
@@ -81,10 +81,8 @@ public:
         m_out.maxAppendBytes = static_cast<std::size_t>(appendBytes);
         for (const NamedTime& each : timesOf(m_out))
             time(each.name, each.value);
-        if (const Json* late = trace::find(m_object, "latePackets"); late != nullptr && late->IsBool())
-            m_out.latePackets = late->GetBool();
-        else if (late != nullptr)
-            fail("latePackets", ErrorText::tr("should be true or false"));
+        flag("latePackets", m_out.latePackets);
+        flag("electionsByHand", m_out.electionsByHand);
         readRules();
         readDisks();
         if (m_error)
@@ -99,6 +97,14 @@ private:
     {
         if (!m_error)
             m_error = m_lines.error(object ? *object : m_object, member, what);
+    }
+
+    void flag(std::string_view name, bool& out)
+    {
+        if (const Json* json = trace::find(m_object, name); json != nullptr && json->IsBool())
+            out = json->GetBool();
+        else if (json != nullptr)
+            fail(name, ErrorText::tr("should be true or false"));
     }
 
     void number(std::string_view name, std::uint64_t& out, std::uint64_t most)
@@ -318,6 +324,8 @@ std::string toJson(const LabOptions& given)
         out.member("maxAppendBytes", std::uint64_t{options.maxAppendBytes});
     if (options.latePackets)
         out.member("latePackets", true);
+    if (options.electionsByHand)
+        out.member("electionsByHand", true);
     std::vector<Rule> on;
     for (const RuleInfo& info : allRules()) {
         if (options.rules.isOn(info.rule) && !info.onByDefault)

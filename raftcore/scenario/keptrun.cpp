@@ -82,6 +82,7 @@ Result<cluster::LabOptions> optionsOf(const trace::Header& header)
     options.requestTimeout = header.requestTimeout;
     options.maxAppendBytes = static_cast<std::size_t>(header.maxAppendBytes);
     options.latePackets = header.latePackets;
+    options.electionsByHand = header.electionsByHand;
     options.seed = header.seed;
     for (const std::string& name : header.rulesOff) {
         if (const auto rule = ruleFromString(name))

@@ -77,7 +77,7 @@ bool holds(const Fault& fault, const NodeId& from, const NodeId& to)
 }
 
 ClusterState::ClusterState(const Header& header)
-    : rulesOff(header.rulesOff), rulesEverOff(header.rulesOff), tuning(header.tuning())
+    : rulesOff(header.rulesOff), rulesEverOff(header.rulesOff), tuning(header.tuning()), electionsByHand(header.electionsByHand)
 {
     for (const NodeId& id : header.nodes) {
         if (nodes.size() < maxNodes && !node(id)) {
@@ -271,6 +271,13 @@ void Fold::on(const FaultHealed& event)
 {
     std::erase_if(m_state.repeating, [&](const ActiveFault& last) { return last.repeat->id == event.id; });
     std::erase_if(m_state.faults, [&](const ActiveFault& active) { return active.id == event.id; });
+}
+
+void Fold::on(const AdminGiven& event)
+{
+    m_state.electionsByHand = event.electionsByHand().value_or(m_state.electionsByHand);
+    if (NodeState* me = known(m_event.node))
+        on(*me, event);
 }
 
 void Fold::on(const RuleSwitched& event)

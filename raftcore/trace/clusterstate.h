@@ -288,6 +288,7 @@ public:
     std::vector<std::string> rulesEverOff; // now, or at any time before
     std::vector<std::string> rulesOn; // rules that are off by default, and were switched on
     RaftTuning tuning;   // timers and limits as they are now
+    bool electionsByHand = false; // Nodes still set their election timers, but the timers do not run.
     std::vector<ClientView> clients;   // in the order in which they were first heard of; bounded to 64
     std::vector<SessionView> sessions; // open ones, by id; those that a snapshot brought are not among them
     PacketCounts packets; // of the whole cluster

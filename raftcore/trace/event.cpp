@@ -41,6 +41,18 @@ constexpr std::array<std::string_view, 25> properties{"election safety",
 
 } // namespace
 
+AdminGiven AdminGiven::ofElections(bool areByHand)
+{
+    return {areByHand ? "elections-by-hand" : "elections-by-timer", {}, {}, false, {}};
+}
+
+std::optional<bool> AdminGiven::electionsByHand() const
+{
+    if (what == "elections-by-hand")
+        return true;
+    return what == "elections-by-timer" ? std::optional(false) : std::nullopt;
+}
+
 std::string_view kindOf(const EventBody& body)
 {
     return visitSealed([](const auto& value) { return std::decay_t<decltype(value)>::kind; }, body);

@@ -308,7 +308,7 @@ struct Responded {
 
 // ------------------------------------------------------------ the world
 
-struct AdminGiven { // a person's command to a node
+struct AdminGiven { // a person's command to a node, or to all of them
     static constexpr std::string_view kind = "admin";
     // "campaign": its election timer was fired by hand; "transfer" (`to`), "abort-transfer", "change-members"
     // (`configuration`, `joint`), "abort-change", "snapshot", "forget-leader", "timeouts" (`tuning`), "added" (the
@@ -318,6 +318,9 @@ struct AdminGiven { // a person's command to a node
     std::optional<Configuration> configuration; // change-members: the target
     bool joint = false;                         // change-members
     std::optional<RaftTuning> tuning;           // timeouts
+    // The switch "Elections by hand". Its events have no node.
+    static AdminGiven ofElections(bool areByHand);
+    std::optional<bool> electionsByHand() const; // none: the event is about something else
     template <class T = AdminGiven>
     static constexpr auto fields()
     {

@@ -50,6 +50,7 @@ struct Header : RaftTuning {
     bool latePackets = false;   // packets that cross a wipe were delivered
     std::optional<KnownFacts> known;  // none: all facts, or only terms and roles for Mode::Imported
     std::vector<std::string> sources; // the log files that events were read from (Event::source)
+    bool electionsByHand = false;     // at the beginning; an `admin` event changes it
 
     bool knows(Known fact) const
     {

@@ -132,6 +132,7 @@ Result<Header> headerFromJson(std::string_view line)
     if (find(document, "freshRoundsFrom"))
         in.member(document, "freshRoundsFrom", header.freshRoundsFrom);
     in.member(document, "latePackets", header.latePackets);
+    in.member(document, "electionsByHand", header.electionsByHand);
     in.member(document, "noAbstentions", header.noAbstentions);
     in.member(document, "rulesOff", header.rulesOff);
     readKnown(in, document, header);

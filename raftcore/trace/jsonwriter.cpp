@@ -105,6 +105,8 @@ std::string toJsonLine(const Header& header)
         out.member("freshRoundsFrom", header.freshRoundsFrom);
     if (header.latePackets)
         out.member("latePackets", true);
+    if (header.electionsByHand)
+        out.member("electionsByHand", true);
     if (header.noAbstentions)
         out.member("noAbstentions", true);
     if (header.known) {

@@ -74,7 +74,7 @@ void choosePin(const WindowContext& context, const raft::NodeId& node)
     const int ms = QInputDialog::getInt(&context.window, Tr::tr("Next election timeout"), Tr::tr("Next election timeout of %1, in milliseconds:").arg(ui::text::of(node)),
                                         std::max(1, proposed), 1, longest, 10, &isMeant);
     if (isMeant)
-        context.session.submit(command::PinTimeout{node, std::chrono::milliseconds(ms)});
+        context.session.submit(command::PinTimeout{node, std::chrono::milliseconds(ms), true});
 }
 
 void declareClusterActions(const WindowContext& context, RunController& runs, const WindowDeeds& deeds)

@@ -30,7 +30,7 @@ bool leavesTheWorldAlone(std::string_view word)
 
 RecoveryWatch::RecoveryWatch(const trace::Header& header)
     : m_liveness(header), m_tuning(header.tuning()), m_delay(header.delay + header.jitter), m_diskLatency(header.diskLatency),
-      m_isLive(header.mode == trace::Mode::Live), m_canJudge(header.knows(trace::Known::Faults) && header.knows(trace::Known::Timers))
+      m_electionsByHand(header.electionsByHand), m_isLive(header.mode == trace::Mode::Live), m_canJudge(header.knows(trace::Known::Faults) && header.knows(trace::Known::Timers))
 {
 }
 
@@ -106,6 +106,7 @@ void RecoveryWatch::follow(const trace::Event& event)
                        m_liveness.disturbed();
                    },
                    [&](const trace::AdminGiven& admin) {
+                       m_electionsByHand = admin.electionsByHand().value_or(m_electionsByHand);
                        const bool isOwn = admin.what == "node-timeouts";
                        if (isOwn && admin.tuning)
                            m_ownTimers.insert(event.node);
@@ -145,7 +146,7 @@ bool RecoveryWatch::isFair() const
 {
     const Duration broadcast = 2 * m_delay + m_diskLatency;
     return 3 * broadcast <= m_tuning.electionTimeoutMin && broadcast <= m_tuning.electionTimeoutMax - m_tuning.electionTimeoutMin
-        && 2 * m_tuning.heartbeatInterval <= m_tuning.electionTimeoutMin && m_ownTimers.empty();
+        && 2 * m_tuning.heartbeatInterval <= m_tuning.electionTimeoutMin && m_ownTimers.empty() && !m_electionsByHand;
 }
 
 bool RecoveryWatch::isDiskSlow(Time now) const

@@ -185,6 +185,7 @@ const std::map<std::string_view, Sentence> sentences{
          return x.node().isEmpty() ? Narrator::tr("force recovery from the most up-to-date log, losing any committed entries that it lacks", "you …")
                                    : Narrator::tr("force recovery from the log of %1, losing any committed entries that it lacks", "you …").arg(x.name());
      }},
+    {"elections-by-hand", [](const Given& x) { return x.isOn() ? Narrator::tr("turn on elections by hand", "you …") : Narrator::tr("turn off elections by hand", "you …"); }},
     {"tune", tuning},
     {"rule", switching},
     {"note", [](const Given& x) { return Narrator::tr("note: %1").arg(text::plain(x.value<std::string>("text"))); }},

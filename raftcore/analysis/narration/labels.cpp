@@ -65,7 +65,9 @@ std::optional<MarkKind> markOf(const Event& event)
                            [](const raft::ConfigurationTaken& e) -> Result {
                                return e.index.isZero() ? std::nullopt : Result(MarkKind::Members);
                            },
-                           [](const AdminGiven&) -> Result { return MarkKind::ByHand; },
+                           [&](const AdminGiven&) -> Result {
+                               return event.node.isEmpty() ? std::nullopt : Result(MarkKind::ByHand);
+                           },
                            [](const auto&) -> Result { return std::nullopt; },
                        },
                        event.body);

@@ -165,6 +165,10 @@ Text Teller::operator()(const Responded& e)
 
 Text Teller::operator()(const AdminGiven& e)
 {
+    if (const std::optional<bool> areByHand = e.electionsByHand()) {
+        m_story.subject = tr("you");
+        return *areByHand ? tr("turn on elections by hand", "you …") : tr("turn off elections by hand", "you …");
+    }
     if (e.what == "campaign")
         return tr("has its election timer triggered manually");
     if (e.what == "pin-timeout")

@@ -25,8 +25,9 @@ struct KillLeader {};                   // the leader of the highest term at tha
 struct PauseNode { NodeId node; };      // traced as a fault::Pause until resumed
 struct ResumeNode { NodeId node; };
 struct TimeOutNode { NodeId node; };    // fires its election timer now
-// The next election timeout that the node draws, when it comes up or its role changes, is this one.
-struct PinTimeout { NodeId node; Duration timeout{}; };
+// The next election timeout that the node draws is this one. A node draws when it comes up, and when its term or role
+// has changed. With `atReset`, it draws at the next reset of its timer, for example at the next heartbeat.
+struct PinTimeout { NodeId node; Duration timeout{}; bool atReset = false; };
 
 // The world. A fault lasts until it is healed. Setting Delay, Loss or Duplicate again for the same links replaces
 // the former one. Down and Pause are given through here only with `lasts` or `every`. After a Wipe or RollBack,
@@ -123,6 +124,9 @@ struct Tune {                           // timers and limits
     std::vector<std::string> only{};    // the fields to set, as RaftTuning::fields() names them; empty = all
 };
 struct SetRule { Rule rule = Rule::NoOpAtTermStart; bool on = true; NodeId node{}; }; // empty = all nodes
+// While it is on, no election timer expires, except by TimeOutNode. All other timers run. It is not a fault, so
+// HealAll leaves it on. When it is turned off, every election timer starts from the beginning.
+struct ElectionsByHand { bool on = true; };
 struct Note { std::string text; };
 
 // Time.
@@ -146,7 +150,8 @@ struct Command : std::variant<
     command::ConfigureClient, command::RetryRequest, command::GiveUp, command::AddNode,
     command::ChangeMembers, command::AbortChange, command::Transfer, command::AbortTransfer,
     command::TakeSnapshot, command::ForgetLeader, command::Tune, command::SetRule,
-    command::Note, command::SetRate, command::Pause, command::Resume, command::Step, command::ForceRecovery> {
+    command::Note, command::SetRate, command::Pause, command::Resume, command::Step, command::ForceRecovery,
+    command::ElectionsByHand> {
     RAFT_SEALED_VARIANT(Command)
     // Not compared; said aloud, because Qt's metatypes ask whether they could be.
     friend bool operator==(const Command&, const Command&) = delete;

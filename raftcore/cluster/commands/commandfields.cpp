@@ -14,7 +14,7 @@ CommandShape describe(command::ResumeNode& c) { return {"resume-node", 1, {{"nod
 CommandShape describe(command::TimeOutNode& c) { return {"time-out", 1, {{"node", &c.node}}}; }
 CommandShape describe(command::PinTimeout& c)
 {
-    return {"pin-timeout", 2, {{"node", &c.node}, {"timeoutUs", &c.timeout}}};
+    return {"pin-timeout", 2, {{"node", &c.node}, {"timeoutUs", &c.timeout}, {"atReset", &c.atReset}}};
 }
 CommandShape describe(command::Inflict& c)
 {
@@ -81,6 +81,7 @@ CommandShape describe(command::Tune& c)
     return {"tune", 1, {{"tuning", &c.tuning}, {"node", &c.node}, {"only", &c.only}}};
 }
 CommandShape describe(command::SetRule& c) { return {"rule", 2, {{"rule", &c.rule}, {"on", &c.on}, {"node", &c.node}}}; }
+CommandShape describe(command::ElectionsByHand& c) { return {"elections-by-hand", 0, {{"on", &c.on}}}; }
 CommandShape describe(command::Note& c) { return {"note", 1, {{"text", &c.text}}}; }
 CommandShape describe(command::SetRate& c) { return {"rate", 1, {{"rate", &c.rate}}}; }
 CommandShape describe(command::Pause&) { return {"pause"}; }

@@ -38,6 +38,7 @@ LabOptions labOptionsOf(const trace::Header& header)
     options.legacyRecovery = header.recoveryFrom != 1;
     options.legacyBehavior = header.revisedFrom != 1;
     options.latePackets = header.latePackets;
+    options.electionsByHand = header.electionsByHand;
     for (const std::string& name : header.rulesOff) {
         if (const auto rule = ruleFromString(name))
             options.rules.set(*rule, false);

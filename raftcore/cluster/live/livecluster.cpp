@@ -91,6 +91,7 @@ Result<std::unique_ptr<LiveCluster>> LiveCluster::create(LiveOptions options,
         takeSettings(impl->directory->manifest().settings, options);
         QJsonObject settings = impl->directory->manifest().settings;
         keepSettings(options, options.rules, settings);
+        keepElectionsByHand(options.electionsByHand, settings);
         if (settings != impl->directory->manifest().settings) { // a rule more is off
             if (const auto kept = impl->directory->update(nodes, std::move(settings)); !kept)
                 return kept.error();

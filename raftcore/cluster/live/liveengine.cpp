@@ -202,7 +202,7 @@ Result<Ok> LiveEngine::carryOut(const Command& command)
 bool LiveEngine::isKept(const Command& command)
 {
     return std::holds_alternative<command::Tune>(command) || std::holds_alternative<command::SetRule>(command)
-        || std::holds_alternative<command::ChangeMembers>(command);
+        || std::holds_alternative<command::ChangeMembers>(command) || std::holds_alternative<command::ElectionsByHand>(command);
 }
 
 void LiveEngine::noteDisks()
@@ -219,6 +219,7 @@ void LiveEngine::keep()
     QJsonObject settings = manifest.settings;
     keepSettings(m_core.tuning(), m_core.rules(), settings);
     keepNodeSettings(m_core, settings);
+    keepElectionsByHand(m_core.areElectionsByHand(), settings);
     if (!m_core.allowsAbstentions())
         keepNoAbstentions(settings);
     if (const auto kept = m_parts.directory->update(manifest.nodes, std::move(settings)); !kept)

@@ -15,6 +15,7 @@ QString textOf(std::string_view name)
 const QString nodeSettingsKey = QStringLiteral("nodeSettings");
 const QString rulesKey = QStringLiteral("rules");
 const QString foundersKey = QStringLiteral("founders");
+const QString electionsByHandKey = QStringLiteral("electionsByHand");
 const QString noAbstentionsKey = QStringLiteral("noAbstentions");
 
 } // namespace
@@ -42,6 +43,14 @@ void keepSettings(const RaftTuning& tuning, const RuleBook& rules, QJsonObject& 
 void keepNoAbstentions(QJsonObject& settings)
 {
     settings[noAbstentionsKey] = true;
+}
+
+void keepElectionsByHand(bool on, QJsonObject& settings)
+{
+    if (on)
+        settings[electionsByHandKey] = true;
+    else
+        settings.remove(electionsByHandKey);
 }
 
 QJsonObject settingsOf(const RaftTuning& tuning, const RuleBook& rules, const std::vector<NodeId>& founders)
@@ -118,6 +127,7 @@ void takeSettings(const QJsonObject& settings, ClusterOptions& options)
     if (checkOptions(found))
         options = found;
     options.noAbstentions = settings.value(noAbstentionsKey).toBool();
+    options.electionsByHand = settings.value(electionsByHandKey).toBool(options.electionsByHand);
 }
 
 // Older directories name none: then all nodes are founders.

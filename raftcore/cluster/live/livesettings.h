@@ -12,6 +12,7 @@ namespace raft::cluster {
 QJsonObject settingsOf(const RaftTuning& tuning, const RuleBook& rules, const std::vector<NodeId>& founders);
 void keepSettings(const RaftTuning& tuning, const RuleBook& rules, QJsonObject& settings); // the founders stay
 void keepNoAbstentions(QJsonObject& settings); // see RaftOptions::mayAbstain
+void keepElectionsByHand(bool on, QJsonObject& settings);
 
 // The rules and timers that single nodes have of their own, and the commands that give them back.
 void keepNodeSettings(const ClusterCore& core, QJsonObject& settings);
