@@ -35,6 +35,14 @@ public:
     virtual ClockReading clock() const = 0;                             // any thread; wait-free
     // Any thread. Carried out on the cluster thread, in the order of the calls.
     virtual void submit(Command command) = 0;
+    // Any thread. Our own clusters carry them out at one instant, and record them as one action (Command::action).
+    virtual void submitAction(const std::vector<Command>& commands)
+    {
+        for (const Command& command : commands)
+            submit(command);
+    }
+    // Any thread but the cluster's. In our own clusters, all submitted commands are in the trace when it returns.
+    virtual void waitForCommands() const { }
     // Any thread: whoever looks at the trace has come to event n. A cluster that can wait does not run far ahead of them.
     virtual void watched(std::uint64_t n) { Q_UNUSED(n) }
     // A name for the window's title and where its disks are; any thread.

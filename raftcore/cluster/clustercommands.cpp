@@ -55,18 +55,21 @@ Result<Ok> ClusterCore::carryOut(const Command& command, bool mayWait)
         const Result<Ok> forced = carryOutResolved(named, mayWait);
         if (!forced)
             return forced;
-        for (const Command& each : wipes) // Each is recorded as a command, so a replay does not derive them again.
+        for (Command& each : wipes) { // Each is recorded as a command, so a replay does not derive them again.
+            each.action = command.action;
             (void)carryOutResolved(each, mayWait);
+        }
         return forced;
     }
     // A fault is recorded with its selectors, because it repeats and is healed by them.
     if (std::holds_alternative<command::Inflict>(named) || std::holds_alternative<command::HealSame>(named) || followsLeader(named))
         return carryOutResolved(named, mayWait);
-    const Result<std::vector<Command>> commands = resolveSelectors(named);
+    Result<std::vector<Command>> commands = resolveSelectors(named);
     if (!commands)
         return commands.error();
     Result<Ok> result = Error{}; // it is refused only if it is refused for every node
-    for (const Command& each : *commands) {
+    for (Command& each : *commands) {
+        each.action = command.action;
         if (Result<Ok> done = carryOutResolved(each, mayWait); !result)
             result = std::move(done);
     }

@@ -216,16 +216,23 @@ void PacedEngine::catchUp()
 
 void PacedEngine::execute(const Command& command)
 {
+    executeAll({command});
+}
+
+void PacedEngine::executeAll(const std::vector<Command>& commands)
+{
     takeBreakpoints();
     catchUp();
-    Result<Ok> done = executeTime(command);
-    if (done)
-        done = carryOut(command);
-    m_startsNode = m_startsNode || (!isOfTheClock(command) && isOpening());
-    if (m_hit)
-        stops();
-    if (!done)
-        m_signalled.refused(QString::fromStdString(done.error().message));
+    for (const Command& command : commands) {
+        Result<Ok> done = executeTime(command);
+        if (done)
+            done = carryOut(command);
+        m_startsNode = m_startsNode || (!isOfTheClock(command) && isOpening());
+        if (m_hit)
+            stops();
+        if (!done)
+            m_signalled.refused(QString::fromStdString(done.error().message));
+    }
     m_driver.wakeSoon();
 }
 

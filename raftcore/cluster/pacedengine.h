@@ -29,6 +29,7 @@ public:
     };
 
     void execute(const Command& command);
+    void executeAll(const std::vector<Command>& commands); // at one instant
     void watchFor(BreakpointDesk* desk) { m_desk = desk; } // outlives it
 
 protected:

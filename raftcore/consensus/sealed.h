@@ -112,10 +112,12 @@ decltype(auto) visitSealed(Visitor&& visitor, Variant& variant)
     ~Name();
 
 // Copies and assignments reuse the move constructor, because each defaulted member costs thousands of instantiations.
-#define RAFT_SEALED_VARIANT_MEMBERS(Name)                                                                            \
+// `copyRest` copies the members that the struct adds to the variant from `other`.
+#define RAFT_SEALED_VARIANT_MEMBERS(Name) RAFT_SEALED_VARIANT_MEMBERS_WITH(Name, (void)0)
+#define RAFT_SEALED_VARIANT_MEMBERS_WITH(Name, copyRest)                                                             \
     Name::Name(raft::sealed::Movable movable) { raft::sealed::moveInto(*this, movable); }                            \
     Name::Name() = default;                                                                                          \
-    Name::Name(const Name& other) : Name(visitSealed([](const auto& value) { return Name(value); }, other)) { }       \
+    Name::Name(const Name& other) : Name(visitSealed([](const auto& value) { return Name(value); }, other)) { copyRest; } \
     [[gnu::noinline]] Name::Name(Name&&) noexcept = default;                                                         \
     Name& Name::operator=(const Name& other) { return *this = Name(other); }                                         \
     Name& Name::operator=(Name&& other) noexcept                                                                     \

@@ -69,7 +69,7 @@ void RulesPanel::applyRuleSet(raft::RuleSet set, const raft::NodeId& node)
     std::vector<raft::cluster::Command> commands;
     for (const raft::RuleInfo& info : raft::allRules()) {
         if (now.isOn(info.rule) != wanted.isOn(info.rule) || exceptions.contains(info.rule))
-            commands.emplace_back(raft::cluster::command::SetRule{info.rule, wanted.isOn(info.rule), node});
+            commands.emplace_back(raft::cluster::command::SetRule{info.rule, wanted.isOn(info.rule), node, std::string(raft::toString(set))});
     }
     if (!commands.empty())
         m_session.submitAll(commands);

@@ -53,6 +53,12 @@ void Bookmarks::inherit(const std::shared_ptr<const raft::trace::TraceStore>& fr
     runOf(to)->list = std::move(common);
 }
 
+std::vector<Bookmark> Bookmarks::listOf(const std::shared_ptr<const raft::trace::TraceStore>& trace) const
+{
+    const auto found = std::ranges::find(m_runs, trace, [](const Run& run) { return run.trace.lock(); });
+    return trace == m_trace ? m_list : found != m_runs.end() ? found->list : std::vector<Bookmark>();
+}
+
 const Bookmark* Bookmarks::find(std::uint64_t id) const
 {
     const auto found = std::find_if(m_list.begin(), m_list.end(), [id](const Bookmark& b) { return b.id == id; });

@@ -34,6 +34,7 @@ public:
                  std::uint64_t lastCommon);
 
     const std::vector<Bookmark>& list() const { return m_list; }
+    std::vector<Bookmark> listOf(const std::shared_ptr<const raft::trace::TraceStore>& trace) const; // shown or not
     const Bookmark* find(std::uint64_t id) const;
     // The nearest strictly behind or before this place; null where there is none.
     const Bookmark* next(raft::Time at, std::uint64_t event) const;

@@ -69,6 +69,7 @@ void Session::submitNow(const std::vector<cluster::Command>& commands)
     if (!m_cluster)
         return;
     endLingering(); // The user has moved on.
+    std::vector<cluster::Command> action;
     for (const cluster::Command& command : commands) {
         if (const auto* speed = std::get_if<cluster::command::SetRate>(&command); speed && m_usualRate)
             m_usualRate = speed->rate;
@@ -78,10 +79,11 @@ void Session::submitNow(const std::vector<cluster::Command>& commands)
             wake();
         }
         if (controlsTime() || !cluster::isOfTheClock(command))
-            m_cluster->submit(command);
+            action.push_back(command);
         else
             steerPicture(command);
     }
+    m_cluster->submitAction(action);
     Q_EMIT submitted(commands);
 }
 

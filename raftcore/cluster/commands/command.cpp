@@ -1,9 +1,31 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/cluster/commands/command.h"
 
+#include "raftcore/cluster/commands/commandfields.h"
+#include "raftcore/cluster/packets/selectors.h"
+
+#include <algorithm>
+
 namespace raft::cluster {
 
-RAFT_SEALED_VARIANT_MEMBERS(Command)
+RAFT_SEALED_VARIANT_MEMBERS_WITH(Command, action = other.action)
+
+std::vector<Command> asOneAction(std::vector<Command> commands, std::uint64_t number)
+{
+    // "kill followers" is recorded once for each follower, and a forced recovery is followed by its wipes.
+    const auto mayMultiply = [](Command& given) {
+        const auto isGroup = [](const CommandField& field) {
+            const NodeId* node = field.as<NodeId>();
+            return node != nullptr && isSelector(*node) && !isRoleSelector(*node);
+        };
+        return std::holds_alternative<command::ForceRecovery>(given) || std::ranges::any_of(shapeOf(given).fields, isGroup);
+    };
+    if (std::ssize(commands) - std::ranges::count_if(commands, isOfTheClock) > 1 || std::ranges::any_of(commands, mayMultiply)) {
+        for (Command& each : commands)
+            each.action = number;
+    }
+    return commands;
+}
 
 std::optional<trace::Fault> faultBegunBy(const Command& command)
 {

@@ -123,7 +123,12 @@ struct Tune {                           // timers and limits
     NodeId node{};                      // empty = all nodes
     std::vector<std::string> only{};    // the fields to set, as RaftTuning::fields() names them; empty = all
 };
-struct SetRule { Rule rule = Rule::NoOpAtTermStart; bool on = true; NodeId node{}; }; // empty = all nodes
+struct SetRule {
+    Rule rule = Rule::NoOpAtTermStart;
+    bool on = true;
+    NodeId node{};                      // empty = all nodes
+    std::string ruleSet{};              // for narration only: the rule set that the user chose, if this is a part of it
+};
 // While it is on, no election timer expires, except by TimeOutNode. All other timers run. It is not a fault, so
 // HealAll leaves it on. When it is turned off, every election timer starts from the beginning.
 struct ElectionsByHand { bool on = true; };
@@ -156,7 +161,14 @@ struct Command : std::variant<
     // Not compared; said aloud, because Qt's metatypes ask whether they could be.
     friend bool operator==(const Command&, const Command&) = delete;
     friend bool operator<(const Command&, const Command&) = delete;
+
+    // Commands that follow each other at one instant with the same number are one action of the user, which is narrated
+    // and undone as a whole. A command with 0 is an action by itself.
+    std::uint64_t action = 0;
 };
+
+// Gives the commands that number, unless they are sure to be recorded as a single command.
+std::vector<Command> asOneAction(std::vector<Command> commands, std::uint64_t number);
 
 // The fault that a command begins, also for KillNode, KillLeader, PauseNode, CutLink and HoldLink.
 std::optional<trace::Fault> faultBegunBy(const Command& command);

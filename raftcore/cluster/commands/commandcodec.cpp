@@ -51,6 +51,8 @@ void writeCommand(trace::JsonOut& out, Command given)
         };
         std::visit(write, shape.fields[k].pointer);
     }
+    if (given.action != 0)
+        out.member("action", given.action);
 }
 
 template <class Before>
@@ -254,6 +256,8 @@ Result<Command> commandFromJson(const JsonLines& lines, const Json& object, cons
     if (!object.IsObject())
         return lines.error(object, {}, files::ErrorText::tr("a command should be an object such as %1").arg(R"({"do":"kill","node":"S1"})"));
     in.required(object, "do", word);
+    std::uint64_t action = 0;
+    in.lenient([&] { in.member(object, "action", action); });
     if (!in.isFine())
         return lines.error(in);
     const auto blank = std::find_if(blankCommands().begin(), blankCommands().end(), [&](const Command& each) { return wordOf(each) == word; });
@@ -266,6 +270,8 @@ Result<Command> commandFromJson(const JsonLines& lines, const Json& object, cons
     const bool beginsFault = faultBegunBy(command).has_value();
     std::vector<std::string_view> names = known;
     names.push_back("do");
+    if (trace::find(object, "action") != nullptr) // Only the window writes it, so no error message suggests it.
+        names.push_back("action");
     names = withNamesOf(shape.fields, std::move(names));
     for (const std::string_view name : timingNames) {
         if (beginsFault && std::find(names.begin(), names.end(), name) == names.end())
@@ -279,7 +285,10 @@ Result<Command> commandFromJson(const JsonLines& lines, const Json& object, cons
     }
     if (verb != nullptr && !node.isEmpty())
         verb->parameters.begin()->setNodes(command, {node});
-    return beginsFault ? readTiming(lines, object, std::move(command)) : Result<Command>(std::move(command));
+    Result<Command> read = beginsFault ? readTiming(lines, object, std::move(command)) : Result<Command>(std::move(command));
+    if (read)
+        read->action = action;
+    return read;
 }
 
 Result<Command> commandFromTrace(std::string_view json)

@@ -80,7 +80,10 @@ CommandShape describe(command::Tune& c)
 {
     return {"tune", 1, {{"tuning", &c.tuning}, {"node", &c.node}, {"only", &c.only}}};
 }
-CommandShape describe(command::SetRule& c) { return {"rule", 2, {{"rule", &c.rule}, {"on", &c.on}, {"node", &c.node}}}; }
+CommandShape describe(command::SetRule& c)
+{
+    return {"rule", 2, {{"rule", &c.rule}, {"on", &c.on}, {"node", &c.node}, {"ruleSet", &c.ruleSet}}};
+}
 CommandShape describe(command::ElectionsByHand& c) { return {"elections-by-hand", 0, {{"on", &c.on}}}; }
 CommandShape describe(command::Note& c) { return {"note", 1, {{"text", &c.text}}}; }
 CommandShape describe(command::SetRate& c) { return {"rate", 1, {{"rate", &c.rate}}}; }

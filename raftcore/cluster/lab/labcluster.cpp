@@ -229,6 +229,20 @@ void LabCluster::submit(Command command)
         Qt::QueuedConnection);
 }
 
+void LabCluster::submitAction(const std::vector<Command>& commands)
+{
+    const auto execute = [this, commands] {
+        if (m_impl->engine)
+            m_impl->engine->executeAll(asOneAction(commands, m_impl->store->size() + 1));
+    };
+    QMetaObject::invokeMethod(&m_impl->context, execute, Qt::QueuedConnection);
+}
+
+void LabCluster::waitForCommands() const
+{
+    m_impl->callAndWait([] { });
+}
+
 void LabCluster::waitForCommands() const { m_impl->callAndWait([] { }); }
 
 std::vector<Planned> LabCluster::schedule() const

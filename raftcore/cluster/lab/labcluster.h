@@ -29,6 +29,8 @@ public:
     std::shared_ptr<const trace::TraceStore> trace() const override;
     ClockReading clock() const override;
     void submit(Command command) override;
+    void submitAction(const std::vector<Command>& commands) override;
+    void waitForCommands() const override;
     void waitForCommands() const override;
     // Any thread: while it is paused, goes on up to this instant, as fast as possible, and stands there.
     void runTo(Time time);

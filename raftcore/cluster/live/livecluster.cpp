@@ -221,6 +221,22 @@ void LiveCluster::submit(Command command)
         Qt::QueuedConnection);
 }
 
+void LiveCluster::submitAction(const std::vector<Command>& commands)
+{
+    const auto execute = [this, commands] {
+        if (m_impl->engine)
+            m_impl->engine->executeAll(asOneAction(commands, m_impl->store->size() + 1));
+    };
+    QMetaObject::invokeMethod(&m_impl->context, execute, Qt::QueuedConnection);
+}
+
+void LiveCluster::waitForCommands() const
+{
+    std::promise<void> done;
+    QMetaObject::invokeMethod(&m_impl->context, [&done] { done.set_value(); }, Qt::QueuedConnection);
+    done.get_future().wait();
+}
+
 void LiveCluster::saveTo(const QString& path, std::function<void(Result<Ok>)> done, Progress progress)
 {
     QMetaObject::invokeMethod(

@@ -39,6 +39,8 @@ public:
     std::shared_ptr<const trace::TraceStore> trace() const override;
     ClockReading clock() const override;
     void submit(Command command) override;
+    void submitAction(const std::vector<Command>& commands) override;
+    void waitForCommands() const override;
     void waitForCommands() const override;
     QString directory() const override;
     bool isTemporary() const; // its directory goes with it, unless it is saved; any thread
