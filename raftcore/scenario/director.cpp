@@ -11,9 +11,28 @@ namespace raft::scenario {
 
 using files::ErrorText;
 
+namespace {
+
+// Settings, streams and most faults can be given to nodes that are down, so that the nodes start under them.
+bool worksBeforeStart(const cluster::Command& given)
+{
+    using namespace cluster::command;
+    if (const auto fault = cluster::faultBegunBy(given))
+        return !std::holds_alternative<trace::fault::Down>(*fault) && !std::holds_alternative<trace::fault::Pause>(*fault);
+    if (const auto* client = std::get_if<ConfigureClient>(&given))
+        return !client->session;
+    const auto isAnyOf = [&given]<class... Kinds>() { return (std::holds_alternative<Kinds>(given) || ...); };
+    return cluster::isOfTheClock(given)
+        || isAnyOf.operator()<cluster::command::Tune, SetRule, ElectionsByHand, PinTimeout, Note, AppendStream, AddNode, Heal, HealSame, CutLink, HoldLink>();
+}
+
+} // namespace
+
 Director::Director(const Scenario& scenario, std::string variant, const trace::Header& header)
     : m_scenario(scenario), m_variant(std::move(variant)), m_state(header)
 {
+    if (header.knows(trace::Known::Inputs)) // Another program's nodes appear only when they first act.
+        m_unstarted.insert(header.nodes.begin(), header.nodes.end());
     for (const Step& step : m_scenario.steps) {
         if (!isIn(step.in, m_variant))
             continue;
@@ -45,6 +64,8 @@ void Director::watch(const Condition& condition)
 
 void Director::observe(const trace::Event& event)
 {
+    if (std::holds_alternative<trace::Started>(event.body) || std::holds_alternative<trace::Stopped>(event.body))
+        m_unstarted.erase(event.node);
     m_elections.observe(event);
     const std::string_view kind = trace::kindOf(event.body);
     if (!m_isDone && kind == m_scenario.steps[m_step].before && (!m_before || m_before->first != event.t))
@@ -125,8 +146,25 @@ bool Director::advance(raft::Time now)
         }
         return false;
     }
+    if (awaitsStart(step) && now < m_stepBegan + step.within)
+        return false;
     reach(step, now);
     return true;
+}
+
+// A step that waits for an event has chosen its moment itself.
+bool Director::awaitsStart(const Step& step) const
+{
+    if (m_unstarted.empty())
+        return false;
+    bool awaitsEvent = false;
+    if (step.until)
+        visitConditions(*step.until, [&](const Condition& part) { awaitsEvent = awaitsEvent || part.kind == Condition::Kind::Event; });
+    const auto isUnresolved = [this](const auto& named) { return !resolve(named.second, m_state, m_names); };
+    const auto needsNodes = [&](const cluster::Command& given) {
+        return !worksBeforeStart(given) || (step.as.empty() && !withNodes(given, m_state, m_names));
+    };
+    return !awaitsEvent && (std::ranges::any_of(step.as, isUnresolved) || std::ranges::any_of(step.commands, needsNodes));
 }
 
 namespace {

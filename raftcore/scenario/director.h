@@ -65,6 +65,7 @@ private:
     };
 
     void enterStep();
+    bool awaitsStart(const Step& step) const;
     void prepareCommands(const Step& step);
     void reach(const Step& step, raft::Time now);
     Result<cluster::Command> withNodesOf(const cluster::Command& command);
@@ -80,6 +81,7 @@ private:
     trace::ClusterState m_state;
     ElectionRecord m_elections;
     Names m_names;
+    std::set<NodeId> m_unstarted; // of the first nodes, those that have not yet come up or failed to
     std::vector<Counter> m_counters;
     std::unordered_map<const Condition*, std::size_t> m_counterOf;
     std::optional<std::vector<std::string>> m_show;
