@@ -46,11 +46,11 @@ namespace {
 
 constexpr int usualWidth = 1440, usualHeight = 900;
 
-// Empty if they are unknown. A lesson that starts each election itself sets the timeouts to a minute, which says nothing about Raft.
+// Empty if they are unknown.
 QString timersText(const ui::Session& session)
 {
     const raft::RaftTuning& timers = session.state().tuning;
-    if (!session.header().knows(raft::trace::Known::Timers) || (session.header().mode == raft::trace::Mode::Lab && timers.electionTimeoutMin >= std::chrono::minutes(1)))
+    if (!session.header().knows(raft::trace::Known::Timers))
         return {};
     return MainWindow::tr("election %1 to %2 · heartbeat %3")
         .arg(ui::text::duration(timers.electionTimeoutMin), ui::text::duration(timers.electionTimeoutMax), ui::text::duration(timers.heartbeatInterval));

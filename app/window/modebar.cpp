@@ -7,6 +7,7 @@
 #include "ui/session/session.h"
 #include "ui/theme/kind.h"
 
+#include <QCheckBox>
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -18,9 +19,16 @@
 
 namespace app {
 
+namespace {
+
+constexpr int switchIndent = 12;
+
+} // namespace
+
 ModeBar::ModeBar(ui::Session& session, ui::ActionRegistry& actions, QMenuBar& menus)
     : QWidget(&menus)
     , m_menus(menus)
+    , m_elections(new QCheckBox(this))
     , m_caption(new QLabel(tr("Rules"), this))
     , m_rules(new ui::RuleSetBox(this))
 {
@@ -34,6 +42,9 @@ ModeBar::ModeBar(ui::Session& session, ui::ActionRegistry& actions, QMenuBar& me
         ui::setKind(button, "chip");
         row->addWidget(button);
     }
+    row->addSpacing(switchIndent);
+    row->addWidget(m_elections);
+    connectElections(actions);
     m_rules->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored); // It is as high as the buttons.
     ui::setKind(m_caption, "muted");
     m_caption->setIndent(16);
@@ -57,6 +68,27 @@ ModeBar::ModeBar(ui::Session& session, ui::ActionRegistry& actions, QMenuBar& me
     menus.installEventFilter(this);
 }
 
+// The box shows the state at the playhead, so a click changes it only if the cluster takes the command.
+void ModeBar::connectElections(ui::ActionRegistry& actions)
+{
+    const QString id = QStringLiteral("cluster.electionsByHand");
+    const auto follow = [this, &actions, id] {
+        const QAction* action = actions.action(id);
+        m_elections->setChecked(action->isChecked());
+        m_elections->setEnabled(action->isEnabled());
+        m_elections->setToolTip(action->toolTip());
+        m_elections->setText(actions.title(id));
+    };
+    m_elections->setObjectName(QStringLiteral("electionsByHand"));
+    m_elections->setFocusPolicy(Qt::TabFocus); // After a click, Space still plays and pauses.
+    connect(actions.action(id), &QAction::changed, this, follow);
+    connect(m_elections, &QCheckBox::clicked, this, [&actions, id, follow] {
+        actions.trigger(id);
+        follow();
+    });
+    follow();
+}
+
 QString ModeBar::actionFor(raft::RuleSet set)
 {
     return QStringLiteral("cluster.rules.") + QString::fromUtf8(raft::toString(set));
@@ -65,7 +97,7 @@ QString ModeBar::actionFor(raft::RuleSet set)
 void ModeBar::fit()
 {
     constexpr int padding = 22; // of a menu's title
-    int room = m_menus.width() - layout()->contentsMargins().right();
+    int room = m_menus.width() - layout()->contentsMargins().right() - switchIndent;
     for (const QAction* menu : m_menus.actions())
         room -= m_menus.fontMetrics().size(Qt::TextShowMnemonic, menu->text()).width() + padding;
     const auto fits = [&](const QWidget* widget) {
@@ -73,6 +105,7 @@ void ModeBar::fit()
     };
     // The caption gives way first, then the rule set, which the picture and the Cluster menu have too.
     setVisible(std::ranges::all_of(findChildren<QToolButton*>(Qt::FindDirectChildrenOnly), fits));
+    m_elections->setVisible(m_knowsRules && fits(m_elections));
     m_rules->setVisible(m_knowsRules && fits(m_rules));
     m_caption->setVisible(m_knowsRules && fits(m_caption));
     if (!isHidden() && width() != sizeHint().width())

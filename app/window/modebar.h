@@ -5,6 +5,7 @@
 
 #include "raftcore/consensus/ruleset.h"
 
+class QCheckBox;
 class QLabel;
 class QMenuBar;
 
@@ -16,7 +17,8 @@ class Session;
 
 namespace app {
 
-// The choice of workspace and rule set, at the end of the menu bar. It hides when the menus need the room.
+// The workspace, the switch "Elections by hand" and the rule set, at the end of the menu bar. They hide when
+// the menus need the room.
 class ModeBar : public QWidget {
     Q_OBJECT
 
@@ -29,9 +31,11 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
+    void connectElections(ui::ActionRegistry& actions);
     void fit();
 
     QMenuBar& m_menus;
+    QCheckBox* m_elections;
     QLabel* m_caption;
     ui::RuleSetBox* m_rules;
     bool m_knowsRules = false;

@@ -237,7 +237,11 @@ const COMMANDS = {
 function followPointer(player, down) {
   if (down.button !== 0 && down.button !== 2) return;
   const [stage, line] = [byId("stage").getBoundingClientRect(), byId("line")];
-  const target = down.target instanceof Element ? down.target.closest("[data-node], [data-packet]") : null;
+  // A message that passes over a ring must not take its click.
+  const ring = down.button === 0 && player.isChangeable() &&
+    document.elementsFromPoint(down.clientX, down.clientY).find(each => each.closest(".ring"));
+  const pressed = ring || down.target;
+  const target = pressed instanceof Element ? pressed.closest("[data-node], [data-packet]") : null;
   /** @type {(event: PointerEvent) => boolean} */
   const isDrag = event => Math.hypot(event.clientX - down.clientX, event.clientY - down.clientY) > 24;
   /** @type {(event?: PointerEvent) => void} */
@@ -252,6 +256,7 @@ function followPointer(player, down) {
     sketch();
     if (up.type === "pointercancel") return;
     isAfterTap = up.pointerType !== "mouse";
+    if (!isDrag(up) && ring && target) return player.give({do: "time-out", node: target.getAttribute("data-node")});
     if (!isDrag(up)) return player.selectElement(target);
     if (!player.isChangeable()) return;
     const nodes = [...document.querySelectorAll(".node")].map(node => {

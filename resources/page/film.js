@@ -10,7 +10,7 @@
  *
  * @typedef {object} FilmNode
  * @property {string} name
- * @property {Track} state CSS classes, status, term, votes, values, role, tally
+ * @property {Track} state CSS classes, status, term, votes, values, role, tally, and 1 if its ring is a button
  * @property {Track} facts votedFor, lastApplied, and then each follower with its nextIndex and matchIndex
  * @property {Track} timer length (0 if it is not set), start
  * @property {Track} log first, last, committed and durable index
@@ -32,7 +32,7 @@
  *     shows its index, term and 1 if committed, and then pairs of the time since sending and the percentage of the way
  * @property {number[][]} open the packets that are in flight at the end
  * @property {Track} summary leader, term, commit index, violations, and whether the cluster can commit
- *     (0 yes, 1 no, 2 unknown) with its headline and reason
+ *     (0 yes, 1 no, 2 unknown) with its headline and reason, and 1 while elections are by hand
  * @property {Track} faults description, and then the two ends of each cut link
  * @property {Track} sides the number of nodes and their places, and then for each side of a partition its label,
  *     1 for a majority, its size and its nodes

@@ -314,6 +314,10 @@ function connectControls() {
       if (player) action(player);
     };
   }
+  byId("by-hand").onchange = () => {
+    if (!byId("by-hand").matches(":focus-visible")) byId("by-hand").blur(); // After a click, Space plays.
+    if (player) player.switchElections();
+  };
   byId("summary").onclick = event => {
     if (!player || !(event.target instanceof HTMLButtonElement)) return;
     player.select({}, null);

@@ -218,6 +218,13 @@ function drawNews(view, node, {side, x, size, pitch, cells, logTop}) {
   return marks;
 }
 
+/** While elections are by hand, this takes the place of a node's timer. */
+function drawRingButton() {
+  return svg("g", {class: "ring"}, svg("title", {}, labels.aboutRingButton),
+    svg("circle", {class: "reach", r: RADIUS + 3}), svg("circle", {class: "dots", r: RADIUS, pathLength: 28}),
+    svg("circle", {class: "sign", cy: -RADIUS, r: 8}), svg("path", {d: `M-3 ${-RADIUS - 4}l7.5 4-7.5 4z`}));
+}
+
 /**
  * @param {View} view
  * @param {FilmNode} node
@@ -225,7 +232,7 @@ function drawNews(view, node, {side, x, size, pitch, cells, logTop}) {
  * @param {Label} label
  */
 function drawNode({film, frame, highlight, selected, shows, isAsking}, node, place, label) {
-  const [look, , term, votes] = rowAt(node.state, frame);
+  const [look, , term, votes, , , , hasRingButton] = rowAt(node.state, frame);
   if (look === undefined) return "";
   const isDown = film.texts[look] === "down";
   const hasRole = shows("roles") || isDown;
@@ -238,11 +245,11 @@ function drawNode({film, frame, highlight, selected, shows, isAsking}, node, pla
   if (highlight.includes(node.name) || (selected.node === node.name && !selected.to))
     group.append(svg("circle", {class: "halo", r: RADIUS + 9}));
   group.append(svg("circle", {class: "back", r: RADIUS}, svg("title", {}, labels.aboutTimer)),
-    svg("circle", {class: "disc", r: RADIUS - 8}));
+    svg("circle", {class: "disc", r: RADIUS - 8}), hasRingButton ? drawRingButton() : "");
   if (group.classList.contains("leader"))
     group.append(svg("path", {class: "crown", d: "M-14-46l-4-17 11 7 7-12 7 12 11-7-4 17z"}));
   if (isDown) group.append(svg("path", {class: "cross", d: "M-22-22l11 11M22-22l-11 11M-22 22l11-11M22 22l-11-11"}));
-  if (shows("votes")) group.append(svg("text", {class: "votes", y: -55}, film.texts[votes]));
+  if (shows("votes")) group.append(svg("text", {class: "votes", y: -58}, film.texts[votes]));
   group.append(svg("g", {class: `label ${label.side}`},
     ...label.lines.map(([name, text], i) => svg("text", {class: name, x: label.x, y: label.top + 18 * i}, text))),
   ...label.cells.map(cell => drawCell(cell, cell, label.size, shows("terms"))));

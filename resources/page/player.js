@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: MIT
 // The playhead of one run, and what is shown for it.
 /* global COMMANDS, Picture, button, byId, countWhile, drawAnswer, drawInspector, drawMarks, drawPanels, engine, extend,
-   filled, go, hideMenu, html, kept, keyMomentIn, labels, notify, questionParts, remember, seconds, sequelOf, showMenu,
-   visit */
+   filled, go, hideMenu, html, kept, keyMomentIn, labels, notify, questionParts, remember, rowAt, seconds, sequelOf,
+   showMenu, visit */
 /* exported Player */
 "use strict";
 
 const scrubber = /** @type {HTMLInputElement} */ (byId("scrub"));
 const speedBox = /** @type {HTMLSelectElement} */ (byId("speed"));
+const byHandBox = /** @type {HTMLInputElement} */ (byId("by-hand"));
 const picture = new Picture(byId("cluster"), byId("motion"));
 
 /**
@@ -68,7 +69,10 @@ class Player {
 
   /** @param {string} verb */
   allows(verb) {
-    return this.verbs.has(verb) || (verb === "rule" && !this.story.exercise);
+    const {exercise} = this.story;
+    if (verb === "elections-by-hand")
+      return this.isChangeable() && (!exercise || exercise.commands.some(({kind}) => kind === verb));
+    return this.verbs.has(verb) || (verb === "rule" && !exercise);
   }
 
   /**
@@ -100,6 +104,22 @@ class Player {
   /** @param {object} command as in a schedule */
   give(command) {
     return this.report(this.change("give", {command: JSON.stringify(command)}));
+  }
+
+  areElectionsByHand() {
+    return rowAt(this.film.summary, this.frame)[7] === 1;
+  }
+
+  switchElections() {
+    this.give({do: "elections-by-hand", on: !this.areElectionsByHand()});
+    this.draw(true);
+  }
+
+  /** @param {View} view */
+  drawElectionSwitch(view) {
+    Object.assign(byHandBox, {checked: this.areElectionsByHand(), disabled: !this.allows("elections-by-hand")});
+    Object.assign(byId("elections"),
+      {title: labels.aboutByHand, hidden: !byHandBox.checked && (byHandBox.disabled || !view.shows("timers"))});
   }
 
   /** @param {number} time */
@@ -357,8 +377,7 @@ class Player {
     const variant = story.variants.find(each => each.id === story.variant);
     /** @type {HTMLElement[]} */
     const parts = exercise ? exercise.parts
-      : isOwn ? [html("p", "text", this.headline(labels.begin)),
-        html("p", "why", lesson ? labels.ownRun : labels.freeHelp)]
+      : isOwn ? [html("p", "text", this.headline(labels.begin)), html("p", "why", lesson ? "" : labels.freeHelp)]
         : [html("p", "text", caption ? this.dated(caption.text, caption.time) : story.about || story.title),
           html("p", "why", caption ? caption.why : variant && variant.about || "")];
     if (caption && caption.question)
@@ -376,11 +395,13 @@ class Player {
     if (step !== this.drawn.step) byId("story").scrollTop = 0;
     byId("position").textContent = caption && !exercise ? filled(labels.position, step + 1, captions.length) : "";
     // A question has room for its feedback from the start, so that its answers stay where they are.
-    byId("story").className = exercise || (caption && caption.question) ? "tall" : lesson ? "" : "short";
+    byId("story").className = exercise || (caption && caption.question) ? "tall"
+      : !lesson ? "short" : isOwn ? "narration" : "";
     byId("previous").classList.toggle("unused", this.isLive);
     if (lesson) {
       byId("next").textContent = isOwn ? labels.resume : isOver ? sequelOf(lesson, story).label
         : this.hidesAnswer() ? labels.reveal : caption && caption.action || labels.next;
+      byId("next").title = isOwn ? labels.ownRun : "";
     }
   }
 
@@ -418,6 +439,7 @@ class Player {
       this.drawStory();
     if (hasChanged) {
       drawPanels(view, hasNews);
+      this.drawElectionSwitch(view);
       byId("inspector-panel").hidden = !view.shows("everything");
       if (hasNews || this.selected.node)
         drawInspector(view, Boolean(this.animation), (subject, opener) => this.select(subject, opener));

@@ -27,9 +27,16 @@ double distanceOf(QPointF a, QPointF b)
 
 void ClusterView::hoverAt(QPointF point)
 {
-    const Subject subject = m_picture.subjectAt(point);
+    hoverRing(m_gesture == Gesture::None ? m_picture.ringButtonAt(point) : raft::NodeId());
+    const Subject subject = m_hoveredRing.isEmpty() ? m_picture.subjectAt(point) : Subject();
     m_session.hover(subject);
-    setCursor(std::holds_alternative<std::monostate>(subject) ? Qt::ArrowCursor : Qt::PointingHandCursor);
+    setCursor(std::holds_alternative<std::monostate>(subject) && m_hoveredRing.isEmpty() ? Qt::ArrowCursor : Qt::PointingHandCursor);
+}
+
+void ClusterView::hoverRing(const raft::NodeId& node)
+{
+    if (std::exchange(m_hoveredRing, node) != node)
+        update();
 }
 
 // The middle button, or Ctrl, moves the whole picture: plain drags mean the cluster.
@@ -43,6 +50,11 @@ void ClusterView::mousePressEvent(QMouseEvent* event)
     if (pans) {
         m_gesture = Gesture::Pan;
         setCursor(Qt::ClosedHandCursor);
+        return;
+    }
+    if (const raft::NodeId owner = m_picture.ringButtonAt(m_pressedAt); !owner.isEmpty()) { // A passing packet must not take the click.
+        m_gesture = Gesture::PressedRing;
+        m_gestureNode = owner;
         return;
     }
     const Subject subject = m_picture.subjectAt(m_pressedAt);
@@ -67,6 +79,7 @@ void ClusterView::mouseMoveEvent(QMouseEvent* event)
     constexpr double slop = 6;
     switch (m_gesture) {
     case Gesture::None: hoverAt(m_pointer); return;
+    case Gesture::PressedRing:
     case Gesture::PressedNode:
         if (distanceOf(m_pointer, m_pressedAt) <= slop)
             break;
@@ -106,6 +119,8 @@ void ClusterView::mouseReleaseEvent(QMouseEvent* event)
         unsetCursor();
     if (gesture == Gesture::Link)
         finishLink(event->position());
+    else if (gesture == Gesture::PressedRing)
+        m_session.submit(command::TimeOutNode{m_gestureNode});
     else if (gesture == Gesture::Crown)
         finishCrown(event->position());
     else if (gesture == Gesture::Line)
@@ -161,7 +176,7 @@ void ClusterView::finishCrown(QPointF point)
 
 void ClusterView::mouseDoubleClickEvent(QMouseEvent* event)
 {
-    if (event->button() == Qt::LeftButton)
+    if (event->button() == Qt::LeftButton && m_picture.ringButtonAt(event->position()).isEmpty())
         Q_EMIT opened(m_picture.subjectAt(event->position()));
 }
 
@@ -182,6 +197,7 @@ void ClusterView::wheelEvent(QWheelEvent* event)
 
 void ClusterView::leaveEvent(QEvent*)
 {
+    hoverRing({});
     m_session.hover({});
 }
 

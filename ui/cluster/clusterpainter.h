@@ -132,6 +132,7 @@ private:
     void drawKeptBody(QPainter& painter, const NodeShape& node); // stamps the track and the body, drawn once per look
     void drawBody(QPainter& painter, const NodeShape& node) const;
     void drawTrack(QPainter& painter, const NodeShape& node) const;
+    void drawRingButton(QPainter& painter, const NodeShape& node) const;
     void drawTimer(QPainter& painter, const NodeShape& node, Stamps* stamps = nullptr) const;
     void stampVotes(QPainter& painter, const NodeShape& node);
     void drawVotes(QPainter& painter, const NodeShape& node) const;

@@ -306,6 +306,8 @@ picture::Picture ClusterView::rebuild()
         m_badges = hasBadges ? rulesets::badges(m_session.state()) : QStringList();
     picture::Picture before = std::exchange(m_picture, picture::build(m_session.state(), look));
     m_picture.badges = m_badges + m_picture.badges;
+    for (picture::NodeShape& node : m_picture.nodes)
+        node.isRingHovered = node.hasRingButton && node.id == m_hoveredRing;
     if (m_edit)
         m_edit(m_picture);
     return before;

@@ -100,7 +100,7 @@ protected:
     bool event(QEvent* event) override;
 
 private:
-    enum class Gesture : std::uint8_t { None, PressedNode, PressedCrown, Crown, Link, Move, Line, Pan, KeyMove };
+    enum class Gesture : std::uint8_t { None, PressedNode, PressedRing, PressedCrown, Crown, Link, Move, Line, Pan, KeyMove };
     struct Standing { // what places follow from, beside the layout
         std::size_t nodes = 0;
         std::vector<picture::Datacentre> datacentres;
@@ -130,6 +130,7 @@ private:
     QRect rectOfChosen() const;
     std::optional<raft::NodeId> nodeOf(int item) const;
     void hoverAt(QPointF point);
+    void hoverRing(const raft::NodeId& node);
     void finishLine();
     void finishLink(QPointF point);
     void finishCrown(QPointF point);
@@ -168,7 +169,7 @@ private:
     QPushButton* m_fit;
     const ClusterView* m_original = nullptr;
     Gesture m_gesture = Gesture::None;
-    raft::NodeId m_gestureNode, m_linksOf;
+    raft::NodeId m_gestureNode, m_linksOf, m_hoveredRing;
     QPointF m_pressedAt;
     QPointF m_pointer;
     QPolygonF m_line;

@@ -8,6 +8,7 @@
 #include "ui/rules/rulesets.h"
 #include "ui/session/standing.h"
 #include "ui/session/session.h"
+#include "ui/theme/thememanager.h"
 
 #include <algorithm>
 
@@ -54,7 +55,7 @@ QString ClusterView::explainMark(QPointF point) const
         if (node.timerLeft && std::abs(QLineF(node.center, point).length() - node.radius * 1.06) < node.radius * 0.1)
             return scene::aboutTimer();
     }
-    return {};
+    return m_picture.ringButtonAt(point).isEmpty() ? QString() : QString(scene::aboutRingButton());
 }
 
 QString ClusterView::describeNode(const raft::NodeId& id) const
@@ -116,7 +117,9 @@ QString ClusterView::describeNode(const raft::NodeId& id) const
     }
     if (!header.knows(Known::Timers))
         lines << tr("Its timers are unknown.");
-    if (node->electionTimer) {
+    if (scene::hasRingButton(m_session.state(), *node))
+        lines << scene::aboutRingButton();
+    if (node->electionTimer && !m_session.state().electionsByHand) {
         lines << tr("Its election timer expires in %1.")
                      .arg(text::duration(std::max(raft::Duration::zero(), node->electionTimer->deadline - m_session.playhead())));
     }

@@ -125,13 +125,15 @@ void ClusterPainter::drawKeptBody(QPainter& painter, const NodeShape& node)
     if (m_shapesOnly) {
         drawTrack(painter, node);
         drawBody(painter, node);
+        drawRingButton(painter, node);
         return;
     }
     const auto quarter = [](double value) { return static_cast<quint64>((value - std::floor(value)) * 4) & 3U; };
     const quint64 key = (node.term.value() << 28U) | (static_cast<quint64>(std::lround(node.radius * 4)) << 9U) | (quarter(node.center.x()) << 7U)
                         | (quarter(node.center.y()) << 5U) | (static_cast<quint64>(node.role) << 2U) | (node.up ? 2U : 0U) | (node.paused ? 1U : 0U)
                         | (node.voter ? 0U : quint64{1} << 62U) | (node.isTermKnown ? 0U : quint64{1} << 61U)
-                        | (node.showsTerm ? 0U : quint64{1} << 60U);
+                        | (node.showsTerm ? 0U : quint64{1} << 60U) | (node.hasRingButton ? quint64{1} << 59U : 0U)
+                        | (node.isRingHovered ? quint64{1} << 58U : 0U);
     const double reach = std::ceil(node.radius * 1.25) + 1;
     const QPointF corner(std::floor(node.center.x()) - reach, std::floor(node.center.y()) - reach);
     auto kept = m_bodies.constFind(key);
@@ -148,6 +150,7 @@ void ClusterPainter::drawKeptBody(QPainter& painter, const NodeShape& node)
         shape.center = node.center - corner;
         drawTrack(inner, shape);
         drawBody(inner, shape);
+        drawRingButton(inner, shape);
         inner.end();
         kept = m_bodies.insert(key, pixmap);
     }
@@ -212,7 +215,8 @@ void ClusterPainter::drawTrack(QPainter& painter, const NodeShape& node) const
     const double r = node.radius * 1.06;
     painter.setBrush(Qt::NoBrush);
     painter.setPen(QPen(m_theme.color(ColorRole::Track), std::max(2.0, node.radius * 0.085)));
-    painter.drawEllipse(node.center, r, r);
+    if (!node.hasRingButton)
+        painter.drawEllipse(node.center, r, r);
 }
 
 // … and the ring that drains in it, clockwise from the top: what is left until the node would start an election.
@@ -228,6 +232,31 @@ void ClusterPainter::drawTimer(QPainter& painter, const NodeShape& node, Stamps*
     painter.setPen(QPen(m_theme.termColor(node.term.value()), width, Qt::SolidLine, Qt::RoundCap));
     const int span = static_cast<int>(std::lround(*node.timerLeft * 360 * 16));
     painter.drawArc(QRectF(node.center.x() - r, node.center.y() - r, 2 * r, 2 * r), 90 * 16, -span);
+}
+
+// A ring of dots cannot be mistaken for a timer that is full. The sign at its top shows that it can be clicked.
+void ClusterPainter::drawRingButton(QPainter& painter, const NodeShape& node) const
+{
+    if (!node.hasRingButton)
+        return;
+    const double r = node.radius * 1.06;
+    const double width = std::max(2.0, node.radius * 0.085);
+    const QColor color = m_theme.color(node.isRingHovered ? ColorRole::Accent : ColorRole::TextMuted);
+    if (node.isRingHovered) {
+        painter.setBrush(Qt::NoBrush);
+        painter.setPen(QPen(color, width * 1.6));
+        painter.drawEllipse(node.center, r, r);
+    }
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(color);
+    constexpr int dots = 28;
+    for (int i = 2; i < dots - 1; ++i)
+        painter.drawEllipse(node.center + QLineF::fromPolar(r, 90 + 360.0 * i / dots).p2(), width * 0.4, width * 0.4);
+    const QPointF top = node.center - QPointF(0, r);
+    const double sign = node.radius * 0.19;
+    painter.drawEllipse(top, sign, sign);
+    painter.setBrush(m_theme.color(ColorRole::Canvas));
+    painter.drawPolygon(QPolygonF{{top + QPointF(-0.35, -0.5) * sign, top + QPointF(0.55, 0) * sign, top + QPointF(-0.35, 0.5) * sign}});
 }
 
 void ClusterPainter::stampVotes(QPainter& painter, const NodeShape& node)

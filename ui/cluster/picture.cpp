@@ -34,7 +34,7 @@ double lengthOf(QPointF v)
     return std::hypot(v.x(), v.y());
 }
 
-NodeShape shapeOf(const NodeState& node, const Configuration& members, const Look& look)
+NodeShape shapeOf(const ClusterState& state, const NodeState& node, const Configuration& members, const Look& look)
 {
     NodeShape shape;
     shape.id = node.id;
@@ -53,7 +53,8 @@ NodeShape shapeOf(const NodeState& node, const Configuration& members, const Loo
     }
     if (node.incoming && node.incoming->total > 0)
         shape.received = std::clamp(static_cast<double>(node.incoming->offset) / static_cast<double>(node.incoming->total), 0.0, 1.0);
-    if (node.up && node.electionTimer) {
+    shape.hasRingButton = scene::hasRingButton(state, node);
+    if (node.up && node.electionTimer && !state.electionsByHand) {
         const double whole = static_cast<double>((node.electionTimer->deadline - node.electionTimer->setAt).count());
         const double left = static_cast<double>((node.electionTimer->deadline - look.playhead).count());
         shape.timerLeft = whole <= 0 ? 0.0 : std::clamp(left / whole, 0.0, 1.0);
@@ -208,6 +209,18 @@ bool Picture::isOnBody(const NodeShape& shape, QPointF point) const
     return lengthOf(shape.center - point) <= shape.radius * 1.12 || crownOf(shape).contains(point);
 }
 
+// The ring is thin, so the gap inside it and as much room outside it count too. The disc still selects the node.
+NodeId Picture::ringButtonAt(QPointF point) const
+{
+    constexpr double inner = 0.88, outer = 1.26; // in radii
+    for (const NodeShape& shape : nodes) {
+        const double distance = lengthOf(shape.center - point);
+        if (shape.hasRingButton && distance >= shape.radius * inner && distance <= shape.radius * outer)
+            return shape.id;
+    }
+    return {};
+}
+
 Subject Picture::subjectAt(QPointF point) const
 {
     constexpr double packetReach = 9;
@@ -290,7 +303,7 @@ void addNodes(Picture& picture, const ClusterState& state, const Placement& plac
     const Configuration members = known ? *known : Configuration();
     picture.nodes.reserve(state.nodes.size());
     for (std::size_t i = 0; i < state.nodes.size(); ++i) {
-        NodeShape shape = shapeOf(state.nodes[i], members, look);
+        NodeShape shape = shapeOf(state, state.nodes[i], members, look);
         shape.radius = placement.radius;
         shape.isImpaired = shape.up && !shape.paused && std::any_of(state.faults.begin(), state.faults.end(), [&](const auto& active) {
             return trace::targetOf(active.fault) == shape.id && !std::holds_alternative<trace::fault::HoldTimer>(active.fault);

@@ -72,6 +72,8 @@ struct NodeShape {
     scene::NodeLabel words;
     std::optional<double> timerLeft; // share of the election timer that is left, 0 … 1; none = not armed
     std::optional<raft::Duration> timerRest; // the same as cluster time
+    bool hasRingButton = false;      // in place of the timer (scene::hasRingButton)
+    bool isRingHovered = false;
     std::vector<VoteMark> votes;     // while a candidate
     std::vector<Cell> log;           // the last few entries
     std::uint64_t hiddenEntries = 0; // how many stand before them
@@ -213,6 +215,7 @@ struct Picture {
     QRectF crownOf(const NodeShape& node) const;
     QRectF wordsOf(const NodeShape& node) const; // the part of its label that its name, role and log usually fill
     bool isOnBody(const NodeShape& node, QPointF point) const; // its disc or crown, not its label
+    raft::NodeId ringButtonAt(QPointF point) const; // whose it is; empty if there is none
     bool isInView(QPointF point, double reach) const;
     // What is under the point: a packet before a node before a link; nothing is monostate. A flow is its link.
     Subject subjectAt(QPointF point) const;

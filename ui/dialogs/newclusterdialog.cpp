@@ -318,6 +318,7 @@ raft::cluster::LiveOptions NewClusterDialog::options() const
     options.diskLatency = milliseconds(m_diskLatency->value());
     options.directory = m_keep->isChecked() ? m_directory->text().trimmed() : QString();
     options.startPaused = false;
+    options.electionsByHand = false;
     options.seed = 0;
     return options;
 }

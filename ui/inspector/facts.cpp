@@ -80,7 +80,7 @@ Section persistentOf(const NodeState& node)
              {Tr::tr("disk ID"), asText(node.disk.id)}}};
 }
 
-Section volatileOf(const NodeState& node, Time playhead)
+Section volatileOf(const NodeState& node, Time playhead, bool electionsByHand)
 {
     return {Tr::tr("IN MEMORY"),
             {{Tr::tr("currentTerm"), text::of(node.currentTerm)},
@@ -89,7 +89,7 @@ Section volatileOf(const NodeState& node, Time playhead)
              {Tr::tr("lastApplied"), text::of(node.lastApplied)},
              {Tr::tr("last entry"), indexAndTerm(node.log.lastIndex(), node.log.lastTerm())},
              {Tr::tr("leader"), orNobody(node.leader)},
-             {Tr::tr("election timer"), timerText(node.electionTimer, playhead)},
+             {Tr::tr("election timer"), electionsByHand && node.electionTimer ? Tr::tr("stopped: elections by hand") : timerText(node.electionTimer, playhead)},
              {Tr::tr("heartbeat timer"), timerText(node.heartbeatTimer, playhead)}}};
 }
 
@@ -459,7 +459,7 @@ Facts factsOfNode(const NodeState& node, const ClusterState& state, Time playhea
     if (Section own = ownSettingsOf(node, state.tuning); !own.facts.empty())
         facts.sections.push_back(std::move(own));
     if (node.up)
-        facts.sections.push_back(volatileOf(node, playhead));
+        facts.sections.push_back(volatileOf(node, playhead, state.electionsByHand));
     facts.sections.push_back(persistentOf(node));
     if (node.up && (node.role == Role::Candidate || node.role == Role::PreCandidate))
         facts.sections.push_back(votesOf(node));

@@ -2,6 +2,7 @@
 #include "app/window/actions/actions.h"
 
 #include "app/window/actions/actionbuilder.h"
+#include "app/window/actions/verbactions.h"
 #include "app/window/experiments/experimentsdialog.h"
 #include "app/window/modebar.h"
 #include "app/window/runs/clusterkeeper.h"
@@ -150,6 +151,9 @@ void declareClusterActions(const WindowContext& context, RunController& runs, co
             return session.state().leader() ? std::nullopt : std::optional(Tr::tr("There is no leader right now."));
         })
         .does([&session] { session.submit(command::KillLeader{}); });
+    VerbMenu{context.actions, session, "cluster"}.action("elections-by-hand")
+        .checkedIf([&session] { return session.state().electionsByHand; })
+        .does([&session] { session.submit(command::ElectionsByHand{!session.state().electionsByHand}); });
 }
 
 } // namespace app

@@ -51,6 +51,7 @@ VerbPlace placeOf(const raft::cluster::Verb& verb)
         {"wipe", {"node.wipe", MoreFaults, "trash"}},
         {"time-out", {"node.timeOut", NodeProcess, "hourglass", "T"}},
         {"pin-timeout", {"node.pinTimeout", Custom, "pin"}},
+        {"elections-by-hand", {"cluster.electionsByHand", Custom, "hand-stop"}},
         {"heal-all", {"faults.healAll", Custom, "bandage", "H", true}},
         {"stream", {"cluster.appendStream"}},
         {"append", {"cluster.append"}},

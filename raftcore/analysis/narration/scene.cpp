@@ -136,6 +136,16 @@ Text aboutTimer()
     return SceneTr::tr("This ring is the election timer. When it runs out, the node starts an election.");
 }
 
+bool hasRingButton(const raft::trace::ClusterState& state, const raft::trace::NodeState& node)
+{
+    return state.electionsByHand && node.up && !node.paused && node.electionTimer;
+}
+
+Text aboutRingButton()
+{
+    return SceneTr::tr("Elections are by hand. Click this node's ring to start its election.");
+}
+
 bool isRoutine(const raft::Message& message)
 {
     if (const auto* reply = std::get_if<raft::EntriesAccepted>(&message))

@@ -42,6 +42,10 @@ Text aboutOverwritten(raft::Index index, const raft::Entry& entry);
 Text aboutNextIndex();
 Text aboutTimer();
 
+// While elections are by hand, the ring of a node that could start an election is a button instead of a timer.
+bool hasRingButton(const raft::trace::ClusterState& state, const raft::trace::NodeState& node);
+Text aboutRingButton();
+
 // A caption is in the present tense. Once the playhead is further past it than this, it also says when that was.
 inline constexpr raft::Duration captionStaysCurrent{1'000'000};
 Text datedCaption(); // with %1 for the time and %2 for the caption

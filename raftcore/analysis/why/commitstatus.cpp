@@ -2,6 +2,7 @@
 #include "raftcore/analysis/why/commitstatus.h"
 
 #include "raftcore/analysis/index/commitcheck.h"
+#include "raftcore/analysis/why/byhand.h"
 #include "raftcore/analysis/why/leader.h"
 #include "raftcore/analysis/why/replication.h"
 
@@ -96,6 +97,8 @@ Text whyNoLeaderBriefly(const ClusterState& state)
     };
     if (std::ranges::none_of(state.nodes, isViable))
         return Tr::tr("no majority anywhere");
+    if (awaitsElectionByHand(state))
+        return Tr::tr("no leader: click a ring");
     return std::ranges::any_of(state.nodes, isCampaigning) ? Tr::tr("election under way")
                                                            : Tr::tr("no leader");
 }
@@ -135,7 +138,7 @@ CommitStatus statusOf(const raft::index::CommitWait& wait)
 bool isStartingUp(const ClusterState& state)
 {
     // This leaves time for an election and for one split vote.
-    return state.faults.empty() && state.highestTerm <= Term(1)
+    return !state.electionsByHand && state.faults.empty() && state.highestTerm <= Term(1)
         && state.t < 3 * state.tuning.electionTimeoutMax;
 }
 

@@ -165,7 +165,7 @@ Text toleratedWords(const Evidence& evidence, const ActiveFault& fault, const No
         return Tr::tr("%1 is a slow leader, but it stays in office, because no follower has timed out.")
             .arg(who);
     if (!isFastClock(fault.fault, node->id) || node == &leader || !leader.configuration.isVoter(node->id)
-        || blockOf(state, leader.id, node->id) != nullptr
+        || blockOf(state, leader.id, node->id) != nullptr || state.electionsByHand
         || faultOf<fault::HoldTimer>(state, node->id) != nullptr)
         return {};
     return (hasCampaignedSince(evidence, node->id, fault.event)

@@ -167,11 +167,14 @@ Goal electionGoal(const Evidence& evidence)
     return [&state = evidence.state](const Conditions& conditions) {
         Estimate best;
         for (const NodeState& node : state.nodes) {
-            if (!mayStartElection(node) || (conditions.isTimerHeld(node) && !isCampaigning(node)))
+            const bool isHeld = !state.electionsByHand && conditions.isTimerHeld(node);
+            if (!mayStartElection(node) || (isHeld && !isCampaigning(node)))
                 continue;
             const Wait takes = electionWait(state, conditions, node);
-            if (const Estimate own{takes, conditions.shortestTimeout(node), &node};
-                own.strain() < best.strain())
+            // No timeout ends an election by hand. The limit is finite only so that candidates can be compared.
+            constexpr Wait unlimited = std::chrono::hours(24);
+            const Wait allowed = state.electionsByHand ? unlimited : conditions.shortestTimeout(node);
+            if (const Estimate own{takes, allowed, &node}; own.strain() < best.strain())
                 best = own;
         }
         return best;

@@ -5,6 +5,7 @@
 #include "raftcore/analysis/narration/reasons.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/trace/leadership.h"
+#include "raftcore/analysis/why/byhand.h"
 #include "raftcore/analysis/why/campaign.h"
 #include "raftcore/analysis/why/causes.h"
 #include "raftcore/analysis/why/claims.h"
@@ -84,6 +85,8 @@ void tellHold(const Evidence& evidence, const NodeState& leader, Answer& answer)
                       lastingSymptom(evidence, Symptom::Kind::CannotCommit), answer);
         tellMinority(evidence, leader, answer);
         reasons.push_back({Tr::tr("An entry is committed only when a majority has stored it and acknowledged it."), cite::paper("5.3"), 0, NodeRef{leader.id}, {}, Weight::Plain});
+    } else if (state.electionsByHand && isNewest) {
+        addOnce(reasons, byHandReason(evidence));
     } else if (!deaf.empty() && isNewest) {
         reasons.push_back({Tr::tr("%1 may time out unless a heartbeat arrives in time.").arg(nodesInRows(deaf)), cite::paper("5.2"), 0, NodeRef{deaf.front()}, {},
                            Weight::Blocks});
@@ -240,6 +243,8 @@ void answerNoLeaderHere(const Evidence& evidence, const NodeId& id, Answer& answ
         tellBallots(evidence, *campaign, answer.reasons);
         if (node.currentTerm > leader->currentTerm)
             tellRulesOff(evidence, lastingSymptom(evidence, Symptom::Kind::TermAhead, id), {Rule::PreVote}, evidence.last(evidence.all(raft::index::Milestone::Leader, leader->id)), answer);
+    } else if (state.electionsByHand) {
+        addOnce(answer.reasons, byHandReason(evidence));
     } else if (const ActiveFault* hold = faultOf<fault::HoldTimer>(state, id)) {
         addOnce(answer.reasons, faultReason(*hold));
     } else if (node.electionTimer) {

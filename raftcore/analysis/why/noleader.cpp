@@ -2,6 +2,7 @@
 #include "raftcore/analysis/why/noleader.h"
 
 #include "raftcore/analysis/narration/text.h"
+#include "raftcore/analysis/why/byhand.h"
 #include "raftcore/analysis/why/campaign.h"
 #include "raftcore/analysis/why/causes.h"
 #include "raftcore/analysis/why/claims.h"
@@ -272,7 +273,7 @@ void tellHopeless(const ClusterState& state, const NodeId& candidate, Answer& an
             && blockOf(state, voter.id, candidate) != nullptr
             && blockOf(state, candidate, voter.id) == nullptr;
     };
-    if (std::ranges::none_of(state.nodes, votedInVain)) {
+    if (state.electionsByHand || std::ranges::none_of(state.nodes, votedInVain)) {
         beginWith(answer,
                   Tr::tr("%1 cannot win, because it does not reach a majority.").arg(text::of(candidate)));
         return;
@@ -293,7 +294,7 @@ bool tellElection(const Evidence& evidence, Answer& answer)
     const bool hasRivals = tellRivals(evidence, answer);
     if (!hasRivals && campaign && isOpen)
         answer.verdict = campaignWords(evidence, *campaign);
-    else if (!hasRivals)
+    else if (!hasRivals && !evidence.state.electionsByHand)
         answer.verdict =
             Tr::tr("No election is in progress: the nodes are waiting for an election timer to expire.");
     if (!campaign || (!isOpen && campaign->began < lastElected(evidence)))
@@ -367,6 +368,14 @@ void answerNoLeader(const Evidence& evidence, Answer& answer)
         return;
     }
     const bool isElecting = tellElection(evidence, answer);
+    if (state.electionsByHand) {
+        beginWith(answer,
+                  awaitsElectionByHand(state)
+                      ? Tr::tr("Elections are by hand, and the cluster is waiting for you to start one.")
+                      : Tr::tr("An election is under way."));
+        tellElectionsByHand(evidence, answer);
+        return;
+    }
     // A healthy cluster rarely needs more than this, even with a split vote.
     const Time overdue = evidence.playhead - 3 * state.tuning.electionTimeoutMax;
     const bool hasFailed = !state.leader() && evidence.timeOf(since) < overdue;

@@ -5,6 +5,7 @@
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/trace/leadership.h"
 #include "raftcore/analysis/why/backoff.h"
+#include "raftcore/analysis/why/byhand.h"
 #include "raftcore/analysis/why/commitstatus.h"
 #include "raftcore/analysis/why/entries.h"
 #include "raftcore/analysis/why/events.h"
@@ -491,6 +492,10 @@ Answer answerTo(const Question& question, const Evidence& evidence)
     case Ask::MemberChange: if (node) answerMemberChange(evidence, *state, answer); break;
     case Ask::Span: answerSpan(evidence, question.span, answer); break;
     case Ask::Failure: break;
+    }
+    for (const Ask ask : {Ask::NoLeader, Ask::NoLeaderHere, Ask::Leads, Ask::CannotCommit, Ask::CommitsNothing}) {
+        if (question.ask == ask) // The majority may be waiting for an election while a stale leader is still there.
+            tellElectionsByHand(evidence, answer);
     }
     dropRepeats(answer);
     // A comparison that proves nothing is an offer, and comes last.

@@ -111,7 +111,8 @@ bool tellRivals(const Evidence& evidence, Answer& answer)
                 : Tr::tr("Each voter has only one vote per term, and too few are left for "
                          "any candidate to win. A new election must decide."),
          cite::paper("5.2"), 0, NodeRef{candidates.front()}, Rule::OneVoteATerm, Reason::Weight::Blocks});
-    tellCollisions(evidence, candidates.front(), answer);
+    if (!state.electionsByHand)
+        tellCollisions(evidence, candidates.front(), answer);
     return true;
 }
 

@@ -235,7 +235,8 @@ private:
             m_nodes[event.node].changedFrom = {};
         m_concernsAll = m_concernsAll
             || is.operator()<FaultBegan, FaultHealed, Started, Stopped, RoleChanged, TermChanged,
-                             ConfigurationTaken, trace::Paused, trace::Resumed, trace::RuleSwitched>();
+                             ConfigurationTaken, trace::Paused, trace::Resumed, trace::RuleSwitched,
+                             trace::AdminGiven>();
         m_hasClientNews = m_hasClientNews || is.operator()<Requested, Responded>();
         m_touched.insert(event.node);
     }
@@ -257,11 +258,11 @@ private:
         if (std::exchange(m_hasClientNews, false))
             shootClient();
         const NodeState* leader = leaderInForce(m_state);
-        m_summary.set(frame(),
-                      {leader != nullptr ? placeOf(leader->id) : -1,
-                       ifKnown(Known::Terms, m_state.highestTerm.value()),
-                       ifKnown(Known::Commits, m_state.highestCommit.value()), whole(m_state.violationCount),
-                       m_commitStatus[0], m_commitStatus[1], m_commitStatus[2]});
+        m_summary.set(
+            frame(),
+            {leader != nullptr ? placeOf(leader->id) : -1, ifKnown(Known::Terms, m_state.highestTerm.value()),
+             ifKnown(Known::Commits, m_state.highestCommit.value()), whole(m_state.violationCount),
+             m_commitStatus[0], m_commitStatus[1], m_commitStatus[2], m_state.electionsByHand ? 1 : 0});
         m_times.push_back(m_now.count() - (m_shotAt.empty() ? 0 : m_shotAt.back()));
         m_shotAt.push_back(m_now.count());
         m_events.push_back(whole(m_state.n - std::exchange(m_shotEvent, m_state.n)));
@@ -410,11 +411,11 @@ private:
                     votes.append(vote.standing == trace::VoteStanding::Refused ? "×" : "○");
             }
         }
-        tracks.state.set(frame(),
-                         {textOf(look), textOf(label.status), ifKnown(Known::Terms, node.currentTerm.value()),
-                          textOf(votes),
-                          textOf(node.up && knows(Known::StateMachine) ? valuesOf(node) : Text()),
-                          textOf(label.role), textOf(label.tally)});
+        tracks.state.set(
+            frame(),
+            {textOf(look), textOf(label.status), ifKnown(Known::Terms, node.currentTerm.value()),
+             textOf(votes), textOf(node.up && knows(Known::StateMachine) ? valuesOf(node) : Text()),
+             textOf(label.role), textOf(label.tally), ui::scene::hasRingButton(m_state, node) ? 1 : 0});
         Row facts{!knows(Known::Votes) ? -1 : textOf(node.votedFor ? ui::text::of(*node.votedFor) : Text()),
                   ifKnown(Known::StateMachine, node.lastApplied.value())};
         for (const trace::ProgressView& peer : node.up&& node.role == Role::Leader && knows(Known::Progress)
@@ -425,7 +426,7 @@ private:
         tracks.facts.set(frame(), facts);
         const auto& timer = node.electionTimer;
         tracks.timer.set(frame(),
-                         timer && node.up && !node.paused
+                         timer && node.up && !node.paused && !m_state.electionsByHand
                              ? Row{(timer->deadline - timer->setAt).count(), timer->setAt.count()}
                              : Row{0, 0});
         const Index durable = knows(Known::Disks) ? node.durableIndex : node.log.lastIndex();

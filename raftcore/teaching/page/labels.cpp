@@ -2,11 +2,13 @@
 #include "raftcore/teaching/page/labels.h"
 
 #include "raftcore/analysis/narration/scene.h"
+#include "raftcore/cluster/commands/verbs.h"
 
 namespace raft::page {
 
 Value labels()
 {
+    const cluster::Verb& byHand = cluster::verbOf(cluster::command::ElectionsByHand{});
     return Value::object({
         {"leader", PageTr::tr("Leader")},
         {"term", PageTr::tr("Term")},
@@ -18,6 +20,9 @@ Value labels()
         {"justCommitted", ui::scene::committedWord()},
         {"aboutNextIndex", ui::scene::aboutNextIndex()},
         {"aboutTimer", ui::scene::aboutTimer()},
+        {"aboutRingButton", ui::scene::aboutRingButton()},
+        {"byHand", byHand.title()},
+        {"aboutByHand", byHand.help()},
         {"volatile", PageTr::tr("Not yet on disk")},
         {"violations", PageTr::tr("Violations")},
         {"cluster", PageTr::tr("Cluster")},
