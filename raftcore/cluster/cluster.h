@@ -57,8 +57,6 @@ public:
     virtual bool controlsTime() const { return true; }
     // The end of what a node's process wrote to its standard error; empty for our own nodes. Any thread.
     virtual QString output(const NodeId& /*node*/) const { return {}; }
-    // Waits until the commands submitted so far are carried out, if it controls its time. Any thread but the cluster's.
-    virtual void waitForCommands() const { }
 
 Q_SIGNALS:
     void grown();        // the trace has new events; at most once every 8 ms, so it can be connected to a view

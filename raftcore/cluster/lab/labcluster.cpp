@@ -243,8 +243,6 @@ void LabCluster::waitForCommands() const
     m_impl->callAndWait([] { });
 }
 
-void LabCluster::waitForCommands() const { m_impl->callAndWait([] { }); }
-
 std::vector<Planned> LabCluster::schedule() const
 {
     std::vector<Planned> schedule;

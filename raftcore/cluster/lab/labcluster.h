@@ -31,7 +31,6 @@ public:
     void submit(Command command) override;
     void submitAction(const std::vector<Command>& commands) override;
     void waitForCommands() const override;
-    void waitForCommands() const override;
     // Any thread: while it is paused, goes on up to this instant, as fast as possible, and stands there.
     void runTo(Time time);
     // Once this was called, the Lab waits where it is `lead` events ahead of it.

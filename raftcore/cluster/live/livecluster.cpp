@@ -203,13 +203,6 @@ QString LiveCluster::directory() const
 
 bool LiveCluster::isTemporary() const { return m_impl->directory && m_impl->directory->isTemporary(); }
 
-void LiveCluster::waitForCommands() const
-{
-    std::promise<void> done;
-    QMetaObject::invokeMethod(&m_impl->context, [&done] { done.set_value(); }, Qt::QueuedConnection);
-    done.get_future().wait();
-}
-
 void LiveCluster::submit(Command command)
 {
     QMetaObject::invokeMethod(

@@ -41,7 +41,6 @@ public:
     void submit(Command command) override;
     void submitAction(const std::vector<Command>& commands) override;
     void waitForCommands() const override;
-    void waitForCommands() const override;
     QString directory() const override;
     bool isTemporary() const; // its directory goes with it, unless it is saved; any thread
     Refusals refusals() const override;
