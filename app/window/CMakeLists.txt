@@ -2,11 +2,13 @@
 # All of the window but main(), so that a test can build it too.
 raftarium_library(app_window COLD
   SOURCES
+    activity.h
     bookmarkcontroller.cpp bookmarkcontroller.h
     commitbutton.cpp commitbutton.h
     complaint.cpp complaint.h
     defaultlayout.cpp defaultlayout.h
     docktabs.cpp docktabs.h
+    document.cpp document.h
     earlierlayout.cpp earlierlayout.h
     endsignals.cpp endsignals.h
     languages.cpp languages.h
@@ -42,8 +44,8 @@ raftarium_library(app_window COLD
     runs/outcomespanel.cpp runs/outcomespanel.h
     runs/outsidecontroller.cpp runs/outsidecontroller.h
     runs/recordingjudge.cpp runs/recordingjudge.h
-    runs/recordingopener.cpp runs/recordingopener.h
     runs/runcontroller.cpp runs/runcontroller.h
+    runs/undo.cpp runs/undo.h
     runs/whatif.cpp runs/whatif.h
     tour/tourcontroller.cpp tour/tourcontroller.h
   LINK app_page app_support app_window_tour ui_actions ui_alight ui_branches ui_charts ui_clients ui_cluster ui_dialogs ui_events ui_export ui_faults ui_inspector ui_logs ui_machines ui_manual ui_members raftcore_narration ui_packets

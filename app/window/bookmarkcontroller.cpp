@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/bookmarkcontroller.h"
 
+#include "app/window/document.h"
+#include "app/window/runs/undo.h"
 #include "raftcore/analysis/narration/labels.h"
 #include "raftcore/analysis/narration/narrator.h"
 #include "ui/dialogs/bookmarksdialog.h"
@@ -11,6 +13,39 @@
 #include <QMenu>
 
 namespace app {
+
+BookmarkController::BookmarkController(const WindowContext& context)
+    : m_context(context)
+    , m_session(context.session)
+{
+    QObject::connect(&m_session.bookmarks(), &ui::Bookmarks::changed, &m_receiver,
+                     [this] { recordChange(); });
+}
+
+void BookmarkController::recordChange()
+{
+    const std::vector<ui::Bookmark> before = std::exchange(m_listed, m_session.bookmarks().list());
+    const raft::trace::TraceStore* run = m_session.trace().get();
+    if (std::exchange(m_listedRun, run) != run || run == nullptr) // These are another branch's.
+        return;
+    const auto restore = [this](const std::vector<ui::Bookmark>& wanted) {
+        while (!m_listed.empty())
+            m_session.bookmarks().remove(m_listed.back().id);
+        for (const ui::Bookmark& each : wanted) {
+            if (each.event <= m_session.trace()->size())
+                m_session.bookmarks().add(each.event, each.at, each.name);
+        }
+    };
+    const auto words = [growth = std::ssize(m_listed) - std::ssize(before)] {
+        return growth > 0 ? tr("You add a bookmark")
+            : growth < 0  ? tr("You delete a bookmark")
+                          : tr("You rename a bookmark");
+    };
+    const ui::branches::BranchTree& tree = m_context.keeper.branches();
+    m_context.undo.record({words, std::bind_front(restore, before), std::bind_front(restore, m_listed),
+                           [&tree, branch = tree.current()] { return tree.current() == branch; }});
+    m_context.document.noteEdit();
+}
 
 // Named after what has just happened there, where that says something.
 void BookmarkController::add()

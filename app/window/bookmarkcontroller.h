@@ -2,6 +2,7 @@
 #pragma once
 
 #include "app/window/windowcontext.h"
+#include "ui/session/bookmarks.h"
 
 #include <QCoreApplication>
 #include <QPoint>
@@ -13,8 +14,7 @@ class BookmarkController {
     Q_DECLARE_TR_FUNCTIONS(app::BookmarkController)
 
 public:
-    explicit BookmarkController(const WindowContext& context) : m_context(context), m_session(context.session)
-    { }
+    explicit BookmarkController(const WindowContext& context);
 
     void add();
     void step(bool forward);
@@ -22,10 +22,14 @@ public:
     void showMenu(std::uint64_t id, QPoint global);
 
 private:
+    void recordChange();
     void goTo(std::uint64_t id);
 
     const WindowContext& m_context;
     ui::Session& m_session;
+    const raft::trace::TraceStore* m_listedRun = nullptr; // only compared
+    std::vector<ui::Bookmark> m_listed;
+    QObject m_receiver;
 };
 
 } // namespace app

@@ -3,7 +3,6 @@
 #include "app/window/endsignals.h"
 #include "app/window/languages.h"
 #include "app/window/mainwindow.h"
-#include "app/window/saving/runfile.h"
 #include "app/window/startoptions.h"
 #include "raftcore/outside/host/child.h"
 #include "raftcore/platform/process.h"
@@ -187,7 +186,7 @@ int main(int argc, char** argv)
         if (wanted.isValid() && !window.isMaximized() && !window.isFullScreen())
             window.resize(wanted);
         window.start(*options);
-        window.runFile().startRecovery();
+        window.document().startRecovery();
     });
     return QApplication::exec();
 }

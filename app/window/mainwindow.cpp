@@ -4,6 +4,7 @@
 #include "app/window/actions/actions.h"
 #include "app/window/bookmarkcontroller.h"
 #include "app/window/modebar.h"
+#include "app/window/presenter.h"
 #include "app/window/runs/branchcontroller.h"
 #include "app/window/runs/comparison.h"
 #include "app/window/runs/exporter.h"
@@ -11,7 +12,6 @@
 #include "app/window/runs/outsidecontroller.h"
 #include "app/window/runs/runcontroller.h"
 #include "app/window/runstatus.h"
-#include "app/window/saving/runfile.h"
 #include "app/window/scenarios/exercisecommands.h"
 #include "app/window/scenarios/lessoncontroller.h"
 #include "app/window/startoptions.h"
@@ -59,20 +59,16 @@ QString timersText(const ui::Session& session)
 } // namespace
 
 MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* parent)
-    : QMainWindow(parent), m_themes(themes), m_actions(themes), m_keeper(m_session), m_preparing(this), m_panels(*this, m_actions),
+    : QMainWindow(parent), m_themes(themes), m_actions(themes), m_document(&m_context, m_session, this), m_keeper(m_document.keeper()),
+      m_panels(*this, m_actions),
       m_status(new StatusLine(statusBar(), themes, this)), m_exporter(new Exporter(m_session, themes, this)), m_center(new QWidget),
-      m_context{*this, m_session, themes, m_actions, m_keeper, m_panels, *new ui::ClusterView(m_session, themes, m_actions, m_center),
-                *new QVBoxLayout, m_preparing,
+      m_context{*this, m_session, themes, m_actions, m_document, m_keeper, m_undo, m_panels, *new ui::ClusterView(m_session, themes, m_actions, m_center),
+                *new QVBoxLayout, *new Comparison(m_session, themes, m_actions, m_keeper, m_center),
                 [this](const QString& words) { m_status->say(words, StatusLine::Message::Done); },
-                [this](const QString& words) { m_status->say(words, StatusLine::Message::Problem); },
-                [this] {
-                    m_preparing.giveUp();
-                    m_opener->giveUp();
-                    m_branches->giveUp();
-                },
-                [this](std::function<void()> then, bool isAgreed) { return m_runFile->leave(std::move(then), isAgreed); }},
+                [this](const QString& words) { m_status->say(words, StatusLine::Message::Problem); }},
+      m_undo(m_context),
       m_runs(std::make_unique<RunController>(m_context)),
-      m_branches(std::make_unique<BranchController>(m_context, *new Comparison(m_session, themes, m_actions, m_keeper, m_center))),
+      m_branches(std::make_unique<BranchController>(m_context)),
       m_bookmarks(std::make_unique<BookmarkController>(m_context))
 {
     setWindowTitle(QStringLiteral("Raftarium"));
@@ -85,7 +81,7 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     const WindowDeeds deeds = makeDeeds();
     declareClusterActions(m_context, *m_runs, deeds);
     declareExportActions(m_actions, m_session, *m_exporter);
-    declareEditActions(m_context, *m_branches);
+    declareEditActions(m_context);
     declareNodeActions(m_actions, m_session, deeds);
     declareMemberActions(m_actions, m_session);
     declareFaultActions(m_actions, m_session, deeds);
@@ -99,12 +95,11 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     m_branches->setLessons(m_lessons.get());
     m_exporter->setLessons(m_lessons.get());
     m_outside = std::make_unique<OutsideController>(m_context, *m_lessons);
-    m_runFile = std::make_unique<RunFile>(m_context, m_branches->comparison(), *m_lessons);
-    m_opener = std::make_unique<FileOpener>(m_context, *m_lessons, *m_branches, *m_runFile);
+    m_opener = std::make_unique<FileOpener>(m_context, *m_lessons, *m_branches);
     connect(m_opener.get(), &FileOpener::recordingShown, findChild<ui::InspectorView*>(), &ui::InspectorView::addSourceFolder);
     declareHelpActions(m_context, deeds);
-    m_tour = std::make_unique<TourController>(m_context, *m_lessons, m_branches->comparison(), *m_topBar->parentWidget()->layout());
-    m_workspaces = std::make_unique<Workspaces>(m_context, *m_lessons, m_branches->comparison(), *m_timeline, *m_logs);
+    m_tour = std::make_unique<TourController>(m_context, *m_topBar->parentWidget()->layout());
+    m_workspaces = std::make_unique<Workspaces>(m_context, m_lessons->presenter(), *m_topBar->parentWidget()->parentWidget(), *m_timeline, *m_logs);
     connect(m_workspaces.get(), &Workspaces::shown, m_tour.get(), [this](Workspace workspace) { m_tour->setInLearn(workspace == Workspace::Learn); });
     connect(m_branches.get(), &BranchController::demonstrationBegins, m_workspaces.get(), &Workspaces::beginDemonstration);
     connect(m_branches.get(), &BranchController::demonstrationEnded, m_workspaces.get(), &Workspaces::endDemonstration);
@@ -118,7 +113,7 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     connect(&m_tour->bar(), &TourBar::finished, m_workspaces.get(), &Workspaces::revealTimeline);
     makePalette(m_context, languages, *m_lessons);
     new ui::FocusPolicy(*this, m_context.picture);
-    makeMenus(m_context, *m_runFile, *m_opener);
+    makeMenus(m_context, *m_opener);
     new ModeBar(m_session, m_actions, *menuBar());
     m_actions.attachTo(this);
     connectStatus();
@@ -129,8 +124,8 @@ MainWindow::~MainWindow()
 {
     // Closing the run notifies views and actions, so it must happen while the controllers exist.
     m_keeper.disconnect(m_runs.get());
-    m_context.giveUpWork();
-    m_keeper.close();
+    m_document.close();
+    m_document.disconnect();
     m_keeper.disconnect();
     m_session.disconnect();
 }
@@ -144,7 +139,7 @@ WindowDeeds MainWindow::makeDeeds()
     deeds.copyLink = [this] { m_runs->copyLink(); };
     deeds.append = [this] { m_topBar->append(); };
     deeds.partition = [this] { choosePartition(m_context); };
-    deeds.resetLayout = [this] { m_workspaces->defaultLayout(); };
+    deeds.resetLayout = [this] { m_workspaces->reset(); };
     deeds.saveLayout = [this] { saveLayout(); };
     deeds.appendAt = [this](const raft::NodeId& node) { m_topBar->appendAt(node); };
     deeds.pinTimeout = [this](const raft::NodeId& node) { choosePin(m_context, node); };
@@ -171,7 +166,7 @@ void MainWindow::start(const StartOptions& options)
         m_runs->start(options, m_tour->bar());
 }
 
-bool MainWindow::startLive(const raft::cluster::LiveOptions& options, ClusterKeeper::Chosen chosen, std::function<void()> ifNot)
+bool MainWindow::startLive(const raft::cluster::LiveOptions& options, RunController::Chosen chosen, std::function<void()> ifNot)
 {
     return m_runs->startLive(options, chosen, std::move(ifNot));
 }
@@ -185,7 +180,6 @@ void MainWindow::open(const QStringList& paths)
         m_opener->open(paths);
 }
 
-void MainWindow::openRecording(const QString& path) { m_opener->openRecording(path); }
 void MainWindow::openScenario(const QString& nameOrPath, const QString& variant) { m_lessons->openScenario(nameOrPath, variant); }
 
 // ------------------------------------------------------------ title and status line
@@ -261,9 +255,9 @@ void MainWindow::showRulesOff()
     const std::vector<std::string> off = ui::rulesets::neededRulesOff(m_session.state());
     const QString kind = kindOfRun();
     if (!off.empty())
-        m_runFile->showTitle(tr("%n rules off · %1", "kind of cluster", static_cast<int>(off.size())).arg(kind));
+        m_document.showTitle(tr("%n rules off · %1", "kind of cluster", static_cast<int>(off.size())).arg(kind));
     else
-        m_runFile->showTitle(kind);
+        m_document.showTitle(kind);
     if (m_told != std::pair(m_session.state().nodes.size(), m_session.state().tuning))
         refreshStatus();
 }
@@ -302,6 +296,7 @@ void MainWindow::changeEvent(QEvent* event)
 {
     if (event->type() == QEvent::LanguageChange) {
         m_lessons->retranslate();
+        m_undo.refresh();
         m_outside->refresh();
         m_status->retranslate();
         refreshStatus();
@@ -351,21 +346,14 @@ void MainWindow::closeEvent(QCloseEvent* event)
         m_context.say(tr("An export is in progress. Wait for it or cancel it before you close the window."));
         return;
     }
-    if (!m_mayClose && (m_keeper.wouldLoseSomething() || m_runFile->isSaving())) {
+    if (m_document.hasUnsavedWork() || m_document.isSaving()) {
         event->ignore();
-        m_runFile->leave([this] {
-            m_mayClose = true;
-            QMetaObject::invokeMethod(this, &QWidget::close, Qt::QueuedConnection); // this event is not over yet
-        }, false);
+        m_document.abandon([this] { QMetaObject::invokeMethod(this, &QWidget::close, Qt::QueuedConnection); }); // this event is not over yet
         return;
     }
-    if (!m_lessons->mayClose()) {
-        m_mayClose = false;
-        event->ignore();
-        return;
-    }
+    m_lessons->presenter().leave();
     saveLayout();
-    m_keeper.close(); // a recording that is not complete is told of while there is somebody to read it
+    m_document.close(); // a recording that is not complete is told of while there is somebody to read it
     event->accept();
 }
 

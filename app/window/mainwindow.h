@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "app/window/document.h"
 #include "app/window/languages.h"
 #include "app/window/panels.h"
-#include "app/window/runs/backgroundwork.h"
-#include "app/window/runs/clusterkeeper.h"
+#include "app/window/runs/runcontroller.h"
+#include "app/window/runs/undo.h"
 #include "app/window/statusline.h"
 #include "app/window/windowcontext.h"
 #include "raftcore/consensus/ruleset.h"
@@ -28,8 +29,6 @@ class Exporter;
 class FileOpener;
 class LessonController;
 class OutsideController;
-class RunController;
-class RunFile;
 class TopBar;
 class TourController;
 class Workspaces;
@@ -48,14 +47,13 @@ public:
     ui::Session& session() { return m_session; }
     ui::ActionRegistry& actions() { return m_actions; }
     LessonController& lessons() { return *m_lessons; }
-    RunFile& runFile() { return *m_runFile; }
+    Document& document() { return m_document; }
 
     void start(const StartOptions& options); // what the command line asks for
-    bool startLive(const raft::cluster::LiveOptions& options, ClusterKeeper::Chosen chosen = ClusterKeeper::Chosen::All,
+    bool startLive(const raft::cluster::LiveOptions& options, RunController::Chosen chosen = RunController::Chosen::All,
                    std::function<void()> ifNot = {}); // see RunController
     bool startLab(const raft::cluster::LabOptions& options, const raft::cluster::LabCluster::Pace& pace);
     void open(const QStringList& paths); // see FileOpener
-    void openRecording(const QString& path);
     // One that comes with the program, by its name or number, or a file; empty variant: the standard one.
     void openScenario(const QString& nameOrPath, const QString& variant);
     void restoreLayout(); // as the person left it
@@ -83,19 +81,19 @@ private:
     ui::ThemeManager& m_themes;
     ui::Session m_session;
     ui::ActionRegistry m_actions;
-    ClusterKeeper m_keeper;
-    BackgroundWork m_preparing;
+    Document m_document;
+    ClusterKeeper& m_keeper;
     Panels m_panels;
     StatusLine* m_status;
     Exporter* m_exporter;
     QWidget* m_center;
     WindowContext m_context;
+    Undo m_undo;
     std::unique_ptr<RunController> m_runs;
     std::unique_ptr<BranchController> m_branches;
     std::unique_ptr<BookmarkController> m_bookmarks;
     std::unique_ptr<LessonController> m_lessons;
     std::unique_ptr<OutsideController> m_outside;
-    std::unique_ptr<RunFile> m_runFile;
     std::unique_ptr<FileOpener> m_opener;
     std::unique_ptr<TourController> m_tour;
     std::unique_ptr<Workspaces> m_workspaces;
@@ -107,7 +105,6 @@ private:
     ui::RequestWatch m_requests;
     QTimer m_refusals; // now and then: strangers' datagrams are no events
     std::pair<std::size_t, raft::RaftTuning> m_told; // in the status line: how many nodes, and their timers
-    bool m_mayClose = false; // the person was asked
 };
 
 } // namespace app

@@ -14,10 +14,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QMainWindow>
-#include <QMenuBar>
 #include <QScreen>
-#include <QStatusBar>
-#include <QToolBar>
 #include <QWindow>
 
 #include <algorithm>
@@ -53,17 +50,9 @@ void Presenter::enter()
     m_isOn = true;
     m_geometry = m_window.saveGeometry();
     m_place = m_window.geometry();
-    m_state = m_window.saveState(m_stage.layoutVersion);
     m_fontScale = m_themes.fontScale();
     m_focus = m_window.focusWidget();
-    m_hidden.clear();
-    for (QWidget* widget : std::initializer_list<QWidget*>{m_window.menuBar(), m_window.statusBar()}) {
-        if (!widget->isHidden())
-            m_hidden.emplace_back(widget);
-        widget->hide();
-    }
-    for (QToolBar* bar : m_window.findChildren<QToolBar*>(QString(), Qt::FindDirectChildrenOnly))
-        bar->hide();
+    Q_EMIT entering();
     for (QWidget* caption : m_stage.captions) {
         const bool isShown = !caption->isHidden();
         caption->setParent(&m_window);
@@ -144,29 +133,12 @@ void Presenter::leave()
         caption->setVisible(isShown);
     }
     placeCaptions();
-    for (const QPointer<QWidget>& widget : m_hidden) {
-        if (widget)
-            widget->show();
-    }
     m_window.restoreGeometry(m_geometry);
     if (!m_window.isFullScreen() && !m_window.isMaximized())
         m_window.setGeometry(m_place); // else it is moved down where a title bar might not fit
-    restoreDocks();
-    // Likewise here: the docks' sizes are those of its former size.
-    QTimer::singleShot(0, this, &Presenter::restoreDocks);
-    QTimer::singleShot(soon, this, [this] {
-        restoreDocks();
-        Q_EMIT restored();
-    });
+    Q_EMIT changed();
     if (m_focus)
         m_focus->setFocus();
-    Q_EMIT changed();
-}
-
-void Presenter::restoreDocks()
-{
-    if (!m_isOn)
-        m_window.restoreState(m_state, m_stage.layoutVersion);
 }
 
 void Presenter::setBlack(bool black)

@@ -22,8 +22,8 @@ class ThemeManager;
 
 namespace app {
 
-// Before a class: the whole screen, large type, nothing but what is to be seen, and the keys of a clicker. Everything is as
-// it was when it is left.
+// Before a class: the whole screen, large type, nothing but what is to be seen, and the keys of a clicker. Workspaces hides
+// the bars meanwhile, and brings the panels back afterward.
 class Presenter : public QObject {
     Q_OBJECT
 
@@ -32,7 +32,6 @@ public:
         std::vector<QDockWidget*> stays; // those that are seen
         QWidget* picture = nullptr;   // in whose corner the keys are told for a moment
         std::function<void()> next, back; // a step, or a caption
-        int layoutVersion = 0;        // of the window's state
         std::vector<QWidget*> captions{}; // the visible one spans the bottom of the screen
         QBoxLayout* home = nullptr;       // where they are otherwise
         QDockWidget* logs = nullptr;
@@ -50,8 +49,8 @@ public:
     void setBlack(bool black); // as if the projector were off
 
 Q_SIGNALS:
+    void entering(); // isOn() is true, but the window is still as it was
     void changed(); // it was entered or left
-    void restored(); // the panels are back where they were
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -63,7 +62,6 @@ private:
     void perform(Deed deed);
     void showPanels();
     void placeCaptions();
-    void restoreDocks();
     void giveRoom(); // to the panels that stay: large type needs more of it
     void place();
     void scaleType(QSize screen);
@@ -74,10 +72,9 @@ private:
     QPointer<QWidget> m_black;
     QPointer<QLabel> m_hint; // the keys, for a moment
     QTimer m_hintTimer;
-    QByteArray m_geometry, m_state;
+    QByteArray m_geometry;
     QRect m_place;
     double m_fontScale = 1;
-    std::vector<QPointer<QWidget>> m_hidden; // what was seen before, and no layout remembers
     QPointer<QWidget> m_focus;
     bool m_isOn = false;
 };

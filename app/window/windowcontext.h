@@ -17,9 +17,11 @@ class ThemeManager;
 
 namespace app {
 
-class BackgroundWork;
 class ClusterKeeper;
+class Comparison;
+class Document;
 class Panels;
+class Undo;
 
 // What the window shares with its controllers. It outlives them. GUI thread.
 struct WindowContext {
@@ -27,18 +29,16 @@ struct WindowContext {
     ui::Session& session;
     ui::ThemeManager& themes;
     ui::ActionRegistry& actions;
-    ClusterKeeper& keeper;
+    Document& document;
+    ClusterKeeper& keeper; // the document's
+    Undo& undo;
     Panels& panels;
     ui::ClusterView& picture;
-    QBoxLayout& belowPicture;  // between the picture and the headline
-    BackgroundWork& preparing; // makes the run that will replace the current one
+    QBoxLayout& belowPicture; // between the picture and the headline
+    Comparison& comparison;
 
     std::function<void(const QString&)> say;  // in the status line
     std::function<void(const QString&)> warn; // likewise, as a problem
-    std::function<void()> giveUpWork;         // stops whatever is being opened, prepared or forked
-    // Calls `then`, after offering to save unsaved work (unless `isAgreed`). False: the user stays.
-    // Whatever replaces the run goes through this.
-    std::function<bool(std::function<void()> then, bool isAgreed)> leaveCluster;
 };
 
 } // namespace app

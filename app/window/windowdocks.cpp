@@ -89,11 +89,7 @@ void MainWindow::makeCenter()
             headline->setLingers(!headline->lingers());
             QSettings().setValue(lingers, headline->lingers());
         });
-    connect(comparison, &Comparison::changed, headline, [this, comparison, headline] {
-        m_topBar->setStatusShown(!comparison->isOn());
-        if (m_lessons && !m_lessons->isOn()) // The headline would tell only of the left picture.
-            headline->setHidden(comparison->isOn());
-    });
+    connect(comparison, &Comparison::changed, this, [this, comparison] { m_topBar->setStatusShown(!comparison->isOn()); });
     setCentralWidget(m_center);
     m_status->addControls(new ui::TransportBar(m_session, m_themes, m_actions, this));
 }

@@ -2,19 +2,21 @@
 #include "app/window/workspaces.h"
 
 #include "app/window/actions/actionbuilder.h"
+#include "app/window/document.h"
 #include "app/window/earlierlayout.h"
-#include "app/window/runs/clusterkeeper.h"
+#include "app/window/presenter.h"
 #include "app/window/runs/comparison.h"
-#include "app/window/scenarios/lessoncontroller.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 #include "ui/timeline/timelineview.h"
 
-#include <QLayout>
+#include <QCoreApplication>
+#include <QMenuBar>
 #include <QMouseEvent>
 #include <QSettings>
+#include <QStatusBar>
 
 #include <algorithm>
 #include <utility>
@@ -43,12 +45,12 @@ QString idOf(Workspace workspace)
 
 } // namespace
 
-Workspaces::Workspaces(const WindowContext& context, LessonController& lessons, const Comparison& comparison,
+Workspaces::Workspaces(const WindowContext& context, const Presenter& presenter, QWidget& toolbar,
                        ui::TimelineView& timeline, const ui::LogsView& logs)
     : m_context(context)
     , m_window(context.window)
-    , m_lessons(lessons)
-    , m_comparison(comparison)
+    , m_presenter(presenter)
+    , m_toolbar(toolbar)
     , m_timeline(timeline)
     , m_default(context, logs)
 {
@@ -65,9 +67,11 @@ Workspaces::Workspaces(const WindowContext& context, LessonController& lessons, 
     connect(&context.keeper, &ClusterKeeper::leaving, this, [this] { m_needsTimeline = false; });
     connect(&context.keeper, &ClusterKeeper::branchesChanged, this, &Workspaces::updateTimeline);
     connect(&context.session, &ui::Session::transportChanged, this, &Workspaces::updateTimeline);
-    connect(&comparison, &Comparison::changed, this, &Workspaces::followComparison);
-    connect(&lessons, &LessonController::changed, this, &Workspaces::followComparison);
-    defaultLayout();
+    connect(&context.comparison, &Comparison::changed, this, &Workspaces::followMode);
+    connect(&presenter, &Presenter::entering, this, &Workspaces::followMode);
+    connect(&presenter, &Presenter::changed, this, &Workspaces::followMode);
+    connect(&context.document, &Document::changed, this, &Workspaces::followActivity);
+    arrange();
 }
 
 void Workspaces::declareWorkspaces()
@@ -78,11 +82,11 @@ void Workspaces::declareWorkspaces()
         menu.action(QStringLiteral("view.workspace.") + idOf(workspace))
             .words(title, description)
             .keys({QKeySequence(Qt::ALT | key)})
-            .checkedIf([this, workspace] { return m_workspace == workspace; })
+            .checkedIf([this, workspace] { return shownWorkspace() == workspace; })
             .unless([this] {
-                return m_lessons.isPresenting() ? std::optional(tr("Leave presenter mode first."))
-                    : m_comparison.isOn()       ? std::optional(tr("Close the comparison first."))
-                                                : std::nullopt;
+                return m_presenter.isOn()         ? std::optional(tr("Leave presenter mode first."))
+                    : m_context.comparison.isOn() ? std::optional(tr("Close the comparison first."))
+                                                  : std::nullopt;
             })
             .does([this, workspace] { showWorkspace(workspace); });
     };
@@ -126,27 +130,69 @@ void Workspaces::revealTimeline()
     updateTimeline();
 }
 
+Workspace Workspaces::shownWorkspace() const
+{
+    return m_wanted.panels && !m_hasChosen ? Workspace::Learn : m_workspace;
+}
+
 void Workspaces::showWorkspace(Workspace workspace)
 {
-    if (workspace == m_workspace)
+    if (workspace == shownWorkspace())
         return;
     save();
     m_workspace = workspace;
-    applyLayout(QSettings().value(layoutSettings + idOf(workspace)).toByteArray());
+    m_hasChosen = true;
+    m_inActivity.reset();
+    arrange();
+}
+
+void Workspaces::followActivity()
+{
+    WantedLayout wanted = m_context.document.activity().wantedLayout();
+    const bool staysUsers = !m_wanted.isTemporary && !wanted.isTemporary;
+    takeUsersChanges();
+    m_wanted = std::move(wanted);
+    m_hasChosen = false;
+    m_inActivity.reset();
+    m_needsTimeline = false;
+    staysUsers ? updateTimeline() : arrange();
+}
+
+void Workspaces::followMode()
+{
+    const Mode mode = m_presenter.isOn() ? Mode::Presenting
+        : m_context.comparison.isOn()    ? Mode::Comparing
+                                         : Mode::Usual;
+    if (mode == m_mode)
+        return;
+    takeUsersChanges();
+    if (mode == Mode::Presenting)
+        m_sizeAfterPresenting = m_window.size();
+    m_mode = mode;
+    arrange();
+}
+
+// The user edits a layout in the window itself, so it is read from there before the window shows another one.
+void Workspaces::takeUsersChanges()
+{
+    if (m_mode != Mode::Usual)
+        return;
+    m_sizeAfterPresenting = {};
+    (m_wanted.isTemporary ? m_inActivity.emplace()
+                          : m_layouts[m_workspace]) = {m_window.saveState(Panels::layoutVersion), m_resized};
 }
 
 void Workspaces::save()
 {
-    if (m_isInLesson) // The lesson has the layout from before both.
-        m_beforeComparison.clear();
-    m_lessons.restorePanels();
+    takeUsersChanges();
     QSettings settings;
-    const QByteArray state =
-        m_beforeComparison.isEmpty() ? m_window.saveState(Panels::layoutVersion) : m_beforeComparison;
     settings.setValue(workspaceSetting, idOf(m_workspace));
-    settings.setValue(currentLayoutSetting, state);
-    settings.setValue(layoutSettings + idOf(m_workspace), state);
-    settings.setValue(resizedSettings + idOf(m_workspace), m_resized.toInt());
+    settings.setValue(currentLayoutSetting, m_layouts[m_workspace].state);
+    for (const auto& [workspace, layout] : m_layouts) {
+        settings.setValue(layoutSettings + idOf(workspace), layout.state);
+        if (layout.resized)
+            settings.setValue(resizedSettings + idOf(workspace), layout.resized->toInt());
+    }
 }
 
 void Workspaces::restore()
@@ -154,46 +200,51 @@ void Workspaces::restore()
     const QSettings settings;
     // A layout that names no workspace grew out of one like Faults.
     m_workspace = settings.contains(currentLayoutSetting) ? Workspace::Faults : Workspace::Learn;
-    for (const Workspace workspace : {Workspace::Learn, Workspace::Analyze}) {
+    for (const Workspace workspace : {Workspace::Learn, Workspace::Faults, Workspace::Analyze}) {
         if (settings.value(workspaceSetting).toString() == idOf(workspace))
             m_workspace = workspace;
+        const QVariant resized = settings.value(resizedSettings + idOf(workspace));
+        m_layouts[workspace] = {settings.value(layoutSettings + idOf(workspace)).toByteArray(),
+                                resized.isValid() ? std::optional(Qt::Orientations::fromInt(resized.toUInt()))
+                                                  : std::nullopt};
     }
-    applyLayout(settings.value(currentLayoutSetting).toByteArray());
+    m_layouts[m_workspace].state = settings.value(currentLayoutSetting).toByteArray();
+    arrange();
 }
 
-void Workspaces::applyLayout(const QByteArray& state)
+void Workspaces::reset()
 {
-    const QVariant resized = QSettings().value(resizedSettings + idOf(m_workspace));
-    const std::optional<QStringList> extras = resized.isValid()
-        ? std::nullopt
-        : extrasOfEarlierDefault(state, m_workspace, m_window.size(), m_context.themes.theme().scale());
-    for (const Panels::Panel& panel : m_context.panels.all()) // The layout may not mention all.
-        panel.dock->hide();
-    if (extras || !m_window.restoreState(state, Panels::layoutVersion)) {
-        defaultLayout(extras.value_or(QStringList()));
-        return;
-    }
-    m_resized =
-        resized.isValid() ? Qt::Orientations::fromInt(resized.toUInt()) : Qt::Horizontal | Qt::Vertical;
-    m_beforeComparison.clear();
-    for (const Panels::Panel& panel : m_context.panels.all()) { // Newer panels may have no place in it.
-        if (m_window.dockWidgetArea(panel.dock) == Qt::NoDockWidgetArea && !panel.dock->isFloating())
-            m_window.addDockWidget(Qt::RightDockWidgetArea, panel.dock);
-    }
-    settle();
+    m_layouts[shownWorkspace()] = {};
+    m_inActivity.reset();
+    arrange();
 }
 
-void Workspaces::defaultLayout(const QStringList& extraPanels)
+void Workspaces::arrange()
 {
-    m_resized = {};
-    m_beforeComparison.clear();
-    m_default.apply(m_workspace, extraPanels);
-    settle();
-}
-
-void Workspaces::settle()
-{
-    Q_EMIT shown(m_workspace);
+    const bool isPresenting = m_mode == Mode::Presenting; // The Presenter places its own panels.
+    const bool isInLearn = shownWorkspace() == Workspace::Learn;
+    const bool hidesTheRest = m_wanted.hidesTheRest && isInLearn;
+    m_window.menuBar()->setHidden(isPresenting);
+    m_window.statusBar()->setHidden(isPresenting || hidesTheRest);
+    Q_EMIT shown(shownWorkspace());
+    updateTimeline();
+    if (!isPresenting) {
+        apply(m_inActivity.value_or(m_layouts[shownWorkspace()]));
+        const QStringList wanted =
+            isInLearn && !m_inActivity ? m_wanted.panels.value_or(QStringList()) : QStringList();
+        for (const Panels::Panel& panel : m_context.panels.all()) {
+            if (m_mode == Mode::Comparing && !panel.dock->isFloating()) // Two pictures need the whole width.
+                panel.dock->setVisible(panel.dock == m_context.panels.dock("time"));
+            else if (hidesTheRest && !m_inActivity)
+                panel.dock->hide();
+        }
+        // Of panels that share a place, the first ends up in front.
+        for (auto id = wanted.rbegin(); m_mode == Mode::Usual && id != wanted.rend(); ++id)
+            m_context.panels.show(*id);
+        if (m_window.size() == m_sizeAfterPresenting)
+            m_sizeAfterPresenting = {};
+    }
+    m_toolbar.setHidden(isPresenting || hidesTheRest);
     fit();
     m_fitSoon.start(); // Qt creates the tabs with the next layout.
     m_context.picture.setFocus();
@@ -201,28 +252,26 @@ void Workspaces::settle()
     m_context.actions.refresh();
 }
 
-// Two pictures need the whole width, so a comparison closes all panels but the timeline until it ends.
-void Workspaces::followComparison()
+void Workspaces::apply(const Layout& layout)
 {
-    if (std::exchange(m_isInLesson, m_lessons.isOn()) != m_lessons.isOn())
-        m_beforeComparison.clear(); // The lesson has opened or closed panels of its own.
-    if (!m_lessons.isPresenting()
-        && std::exchange(m_isComparing, m_comparison.isOn()) != m_comparison.isOn()) {
-        if (m_isComparing) {
-            m_beforeComparison = m_window.saveState(Panels::layoutVersion);
-            for (const Panels::Panel& panel : m_context.panels.all()) {
-                if (!panel.dock->isFloating())
-                    panel.dock->setVisible(panel.dock == m_context.panels.dock("time"));
-            }
-        } else if (!m_beforeComparison.isEmpty()) {
-            m_window.centralWidget()
-                ->layout()
-                ->activate(); // Otherwise it still asks for two pictures' width.
-            m_window.restoreState(std::exchange(m_beforeComparison, {}), Panels::layoutVersion);
-        }
-        settle();
+    const std::optional<QStringList> extras = layout.resized
+        ? std::nullopt
+        : extrasOfEarlierDefault(layout.state, shownWorkspace(), m_window.size(),
+                                 m_context.themes.theme().scale());
+    for (const Panels::Panel& panel : m_context.panels.all()) // The layout may not mention all.
+        panel.dock->hide();
+    // What has just been hidden, such as a second picture, would still ask for its room.
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+    if (extras || !m_window.restoreState(layout.state, Panels::layoutVersion)) {
+        m_resized = {};
+        m_default.apply(shownWorkspace(), extras.value_or(QStringList()));
+        return;
     }
-    updateTimeline();
+    m_resized = layout.resized.value_or(Qt::Horizontal | Qt::Vertical);
+    for (const Panels::Panel& panel : m_context.panels.all()) { // Newer panels may have no place in it.
+        if (m_window.dockWidgetArea(panel.dock) == Qt::NoDockWidgetArea && !panel.dock->isFloating())
+            m_window.addDockWidget(Qt::RightDockWidgetArea, panel.dock);
+    }
 }
 
 void Workspaces::beginDemonstration()
@@ -242,21 +291,26 @@ void Workspaces::updateTimeline()
 {
     const ui::Session& session = m_context.session;
     m_needsTimeline |=
-        session.isOpen() && !m_lessons.isOn() && (!session.hasCluster() || !session.isFollowing());
-    const bool isShown = m_workspace != Workspace::Learn || m_needsTimeline || m_context.keeper.hasOutside()
-        || m_lessons.wantsTimeline() || m_context.keeper.branches().size() > 1;
+        session.isOpen() && !m_wanted.isTemporary && (!session.hasCluster() || !session.isFollowing());
+    constexpr int tall = 760; // In a lower window, a lesson's picture needs the room.
+    const bool isWanted = m_wanted.timeline == WantedLayout::Timeline::Always
+        || (m_wanted.timeline == WantedLayout::Timeline::IfThereIsRoom && m_window.height() >= tall);
+    const bool isShown = shownWorkspace() != Workspace::Learn || m_needsTimeline || isWanted
+        || m_presenter.isOn() || m_context.keeper.branches().size() > 1;
     const QDockWidget* diagram = m_context.panels.dock("spacetime");
     m_timeline.setVisible(isShown);
-    m_timeline.setRowsShown(m_isComparing || diagram->isHidden() || diagram->isFloating()
+    m_timeline.setRowsShown(m_mode == Mode::Comparing || diagram->isHidden() || diagram->isFloating()
                             || DockTabs::isBehind(*diagram));
     m_timeline.parentWidget()->setMaximumHeight(isShown ? QWIDGETSIZE_MAX : 0);
 }
 
 void Workspaces::fit()
 {
+    if (m_mode != Mode::Presenting && m_window.size() == m_sizeAfterPresenting)
+        return arrange();
     updateTimeline();
-    if (!m_lessons.isPresenting() && !m_beforeDrag)
-        m_default.fit(m_workspace, (Qt::Horizontal | Qt::Vertical) & ~m_resized);
+    if (!m_presenter.isOn() && !m_beforeDrag)
+        m_default.fit(shownWorkspace(), (Qt::Horizontal | Qt::Vertical) & ~m_resized);
 }
 
 QList<QSize> Workspaces::panelSizes() const
@@ -278,7 +332,7 @@ bool Workspaces::eventFilter(QObject* watched, QEvent* event)
     } else if (event->type() == QEvent::MouseButtonRelease && m_beforeDrag) {
         const QList<QSize> before = *std::exchange(m_beforeDrag, std::nullopt), after = panelSizes();
         const auto hasChanged = [&](int (QSize::*length)() const) {
-            return !m_lessons.isPresenting() && !std::ranges::equal(before, after, {}, length, length);
+            return !m_presenter.isOn() && !std::ranges::equal(before, after, {}, length, length);
         };
         if (hasChanged(&QSize::width))
             m_resized |= Qt::Horizontal;

@@ -359,7 +359,7 @@ void ActionRegistry::updateTexts(Item& item)
 {
     const QString name = title(item.spec.id);
     const QString about = description(item.spec.id);
-    item.action->setText(name);
+    item.action->setText(item.spec.menuTitle ? item.spec.menuTitle() : name);
     item.action->setIconText(name);
     item.action->setStatusTip(item.reason ? *item.reason : about);
     const QString keys = shortcutText(item.spec.id);

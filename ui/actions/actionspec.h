@@ -48,6 +48,7 @@ struct ActionSpec {
     bool inMenus = true;
     bool inPalette = true;
     QString englishTitle = {}; ///< the palette also finds it in other languages
+    std::function<QString()> menuTitle{}; // replaces the title in menus, but the palette does not search it
 };
 
 } // namespace ui

@@ -74,6 +74,7 @@ void BranchTree::remove(BranchId id)
     for (Branch& child : m_branches) {
         if (child.parent != id)
             continue;
+        child.commandedAt.reset(); // That place is in the branch that goes.
         if (heir == 0) { // the first one goes: the oldest of its children stands for it
             heir = child.id;
             common = child.forkEvent;
@@ -92,6 +93,29 @@ void BranchTree::remove(BranchId id)
     std::erase_if(m_branches, [id](const Branch& b) { return b.id == id; });
     if (m_current == id)
         m_current = heir;
+}
+
+void BranchTree::rewind(BranchId id, std::uint64_t common, Time at, std::shared_ptr<const TraceStore> trace)
+{
+    held(id)->trace = std::move(trace);
+    for (Branch& branch : m_branches) {
+        if ((branch.id == id || branch.parent == id) && branch.forkEvent > common) {
+            branch.forkEvent = common;
+            branch.forkAt = at;
+            branch.commandedAt.reset();
+        }
+    }
+}
+
+void BranchTree::returnTo(BranchTree earlier)
+{
+    earlier.m_last = m_last;
+    *this = std::move(earlier);
+}
+
+void BranchTree::setCommandedAt(BranchId id, std::uint64_t event, Time at)
+{
+    held(id)->commandedAt = {event, at};
 }
 
 void BranchTree::setCurrent(BranchId id)
@@ -139,12 +163,13 @@ std::uint64_t BranchTree::lastCommon(BranchId a, BranchId b) const
         ++same;
     if (same == 0)
         return 0;
-    // Both stay with the last branch that they share until the first of them leaves it.
+    // Both stay with the last branch that they share until the first of them leaves it. A branch may leave its
+    // parent before the point where that one began.
     const Branch& shared = *find(left[same - 1]);
     std::uint64_t common = shared.trace ? shared.trace->size() : 0;
     for (const std::vector<BranchId>& way : {left, right}) {
-        if (same < way.size())
-            common = std::min(common, find(way[same])->forkEvent);
+        for (std::size_t depth = same; depth < way.size(); ++depth)
+            common = std::min(common, find(way[depth])->forkEvent);
     }
     return common;
 }

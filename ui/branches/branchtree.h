@@ -23,6 +23,8 @@ struct Branch {
     raft::Time forkAt{};
     std::shared_ptr<const raft::trace::TraceStore> trace;
     int number = 0; // of a branch that was not named by hand: "Branch 2"
+    // If a command made this branch, because the user gave it in the past: the event and the time at the playhead.
+    std::optional<std::pair<std::uint64_t, raft::Time>> commandedAt{};
 };
 
 // A row of the tree: a branch, and how deep it stands.
@@ -43,6 +45,10 @@ public:
     void rename(BranchId id, const QString& name); // an empty name is none
     // Its children become those of its parent; of the first one's children, the oldest takes its place.
     void remove(BranchId id);
+    // The branch now has another trace, which has only the events up to `common` of the former one.
+    void rewind(BranchId id, std::uint64_t common, raft::Time at, std::shared_ptr<const raft::trace::TraceStore> trace);
+    void returnTo(BranchTree earlier); // No id that was used since then is used again.
+    void setCommandedAt(BranchId id, std::uint64_t event, raft::Time at);
     void setCurrent(BranchId id);
 
     bool isEmpty() const { return m_branches.empty(); }

@@ -119,7 +119,9 @@ void ExercisePanel::addQuestion(std::size_t index)
         row->addWidget(new AnswerLabel(*choice), 1);
         static_cast<QBoxLayout*>(column->layout())->insertLayout(i + 1, row);
         connect(choice, &QRadioButton::clicked, this, [this, index, i, feedback, question] {
-            m_answers[index] = static_cast<std::size_t>(i);
+            if (const auto chosen = static_cast<std::size_t>(i);
+                std::exchange(m_answers[index], chosen) != chosen)
+                Q_EMIT answered();
             const QString why = question.explanations.value(i);
             feedback->setText(i == question.right
                                   ? tr("Correct. %1", "the explanation")

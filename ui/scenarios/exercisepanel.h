@@ -34,6 +34,9 @@ public:
     const Answers& answers() const { return m_answers; }
     void showQuestions(bool areShown);
 
+Q_SIGNALS:
+    void answered(); // The user has changed an answer.
+
 protected:
     void resizeEvent(QResizeEvent* event) override;
 

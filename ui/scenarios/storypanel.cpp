@@ -181,7 +181,6 @@ void StoryPanel::setStory(Story story)
     m_story = std::move(story);
     m_position = {};
     m_asked = m_chosen = -1;
-    showTitle();
     tell();
 }
 
@@ -189,12 +188,13 @@ void StoryPanel::retell(Story story)
 {
     m_story = std::move(story);
     m_asked = -1; // the answers are put up anew
-    showTitle();
     tell();
 }
 
 void StoryPanel::showTitle()
 {
+    if (m_position.place != Place::Story) // The narration takes the caption's place then.
+        return m_title->setText(captionWords());
     m_title->setText(m_story.variant.isEmpty() ? m_story.title : tr("%1 · %2", "a scenario, its variant").arg(m_story.title, m_story.variant));
 }
 
@@ -286,7 +286,7 @@ QString StoryPanel::countWords() const
 QString StoryPanel::captionWords() const
 {
     if (m_position.place == Place::OtherBranch)
-        return tr("You are experimenting on your own. Click Next to continue the lesson.");
+        return tr("You are experimenting on your own.");
     if (m_position.place == Place::OwnRun)
         return tr("You changed the run, so the captions no longer apply.");
     const Caption* caption = present();
@@ -317,6 +317,8 @@ void StoryPanel::tell()
 {
     const bool isStory = m_position.place == Place::Story;
     const bool isLast = m_position.caption + 1 >= static_cast<int>(m_story.captions.size());
+    showTitle();
+    m_scroll->setVisible(isStory);
     m_count->setText(countWords());
     const bool isOpen = hasOpenQuestion();
     const bool leaves = isStory && isLast && !isOpen;

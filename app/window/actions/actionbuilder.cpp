@@ -30,6 +30,12 @@ ActionBuilder& ActionBuilder::title(std::function<QString()> title)
     return *this;
 }
 
+ActionBuilder& ActionBuilder::menuTitle(std::function<QString()> title)
+{
+    m_spec.menuTitle = std::move(title);
+    return *this;
+}
+
 ActionBuilder& ActionBuilder::englishTitle(const char* title)
 {
     m_spec.englishTitle = QString::fromUtf8(title);

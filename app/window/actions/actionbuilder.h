@@ -22,6 +22,7 @@ public:
 
     ActionBuilder& words(const char* title, const char* description = nullptr);
     ActionBuilder& title(std::function<QString()> title);
+    ActionBuilder& menuTitle(std::function<QString()> title);
     ActionBuilder& englishTitle(const char* title);
     ActionBuilder& description(std::function<QString()> description);
     ActionBuilder& titleFor(const char* title); // "Kill %1": the action is done to a target

@@ -22,7 +22,6 @@ class FileOpener;
 class Languages;
 class LessonController;
 class RunController;
-class RunFile;
 struct WindowContext;
 
 // What actions ask of views and controllers that are made after them.
@@ -45,12 +44,12 @@ void declareMemberActions(ui::ActionRegistry& registry, ui::Session& session);
 void declareReadActions(ui::ActionRegistry& registry, ui::Session& session);
 void declareFaultActions(ui::ActionRegistry& registry, ui::Session& session, const WindowDeeds& deeds);
 void declareRunActions(ui::ActionRegistry& registry, ui::Session& session, std::function<std::optional<QString>()> noViolation);
-void declareEditActions(const WindowContext& context, BranchController& branches);
+void declareEditActions(const WindowContext& context);
 void declareTimeActions(const WindowContext& context, BranchController& branches, BookmarkController& bookmarks);
 void declareViewActions(const WindowContext& context, Languages& languages, const WindowDeeds& deeds);
 void declarePictureActions(const WindowContext& context);
 void declareHelpActions(const WindowContext& context, const WindowDeeds& deeds);
-void makeMenus(const WindowContext& context, RunFile& file, FileOpener& opener); // after all of those
+void makeMenus(const WindowContext& context, FileOpener& opener); // after all of those
 void makePalette(const WindowContext& context, Languages& languages, LessonController& controller);
 
 } // namespace app

@@ -2,9 +2,9 @@
 // The menu bar. Each menu has a few frequent commands at its top, and the rest in submenus.
 #include "app/window/actions/actionbuilder.h"
 #include "app/window/actions/actions.h"
+#include "app/window/document.h"
 #include "app/window/runs/fileopener.h"
 #include "app/window/saving/recentfiles.h"
-#include "app/window/saving/runfile.h"
 #include "app/window/tr.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/session/session.h"
@@ -57,25 +57,25 @@ constexpr MenuLayout menuLayouts[] = {
      "members.addNode members.abortChange members.abortTransfer | cluster.forceRecovery"},
 };
 
-void declareFileActions(const WindowContext& context, RunFile& file)
+void declareFileActions(const WindowContext& context)
 {
     const ActionMenu menu(context.actions, "file", QT_TRANSLATE_NOOP("app::actions", "&File"));
     const Forbidden needsRun = [&context] {
         return context.session.isOpen() ? std::nullopt : std::optional(Tr::tr("There is no run yet."));
     };
     menu.action("file.save", "device-floppy")
-        .words(
-            QT_TRANSLATE_NOOP("app::actions", "Save"),
-            QT_TRANSLATE_NOOP("app::actions",
-                              "Saves the run with its branches and bookmarks, so that you can continue it."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Save"),
+               QT_TRANSLATE_NOOP(
+                   "app::actions",
+                   "Saves the run with its branches and bookmarks. In the editor, it saves the lesson."))
         .keys({QKeySequence::Save})
         .unless(needsRun)
-        .does([&file] { file.save(); });
+        .does([&context] { context.document.save(); });
     menu.action("file.saveAs")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Save as…"),
+        .words(QT_TRANSLATE_NOOP("app::actions", "Save run as…"),
                QT_TRANSLATE_NOOP("app::actions", "Saves the run under a new name."))
         .unless(needsRun)
-        .does([&file] { file.saveAs(); });
+        .does([&context] { context.document.saveRunAs(); });
     menu.action("cluster.quit", "door-exit")
         .words(QT_TRANSLATE_NOOP("app::actions", "Quit"))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_Q)}) // QKeySequence::Quit is empty on Windows.
@@ -88,9 +88,9 @@ void declareFileActions(const WindowContext& context, RunFile& file)
 
 } // namespace
 
-void makeMenus(const WindowContext& context, RunFile& file, FileOpener& opener)
+void makeMenus(const WindowContext& context, FileOpener& opener)
 {
-    declareFileActions(context, file);
+    declareFileActions(context);
     for (const MenuLayout& menu : menuLayouts) {
         if (menu.title != nullptr)
             context.actions.addCategory(QString::fromLatin1(menu.id), [&menu] { return Tr::tr(menu.title); });

@@ -5,9 +5,10 @@
 #include "app/window/bookmarkcontroller.h"
 #include "app/window/runs/branchcontroller.h"
 #include "app/window/runs/comparison.h"
+#include "app/window/runs/undo.h"
 #include "app/window/tr.h"
-#include "ui/cluster/clusterview.h"
 #include "ui/session/session.h"
+#include "ui/theme/plaintext.h"
 
 namespace app {
 
@@ -81,20 +82,31 @@ void declareBookmarks(const ActionMenu& menu, ui::Session& session, BookmarkCont
 
 } // namespace
 
-void declareEditActions(const WindowContext& context, BranchController& branches)
+void declareEditActions(const WindowContext& context)
 {
     const ActionMenu menu(context.actions, "edit", QT_TRANSLATE_NOOP("app::actions", "&Edit"));
-    const Forbidden nothing = needs([&] { return context.keeper.isLab() || context.picture.movedAt() > 0; }, QT_TRANSLATE_NOOP("app::actions", "Commands can only be undone in the Lab."));
+    Undo& undo = context.undo;
+    const auto named = [](const QString& title, const QString& words) {
+        constexpr qsizetype longest = 60; // characters, so that the menu fits a small window
+        const QString shown = words.size() > longest ? QString(words.left(longest - 1) + u'…') : words;
+        return words.isEmpty() ? title : Tr::tr("%1 “%2”", "Undo or Redo, an action").arg(title, ui::withoutMnemonic(shown));
+    };
     menu.action("edit.undo", "arrow-back-up")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Undo"), QT_TRANSLATE_NOOP("app::actions", "Undoes your last command by forking the run, or moves a dragged node back."))
+        .words(QT_TRANSLATE_NOOP("app::actions", "Undo"), QT_TRANSLATE_NOOP("app::actions", "Takes back your last action, and returns to the moment before it."))
+        .menuTitle([&undo, named] { return named(Tr::tr("Undo"), undo.nextUndo()); })
         .keys({QKeySequence::Undo})
-        .unless(nothing)
-        .does([&] { branches.undo(); });
+        .unless([&]() -> std::optional<QString> {
+            if (!undo.nextUndo().isEmpty())
+                return std::nullopt;
+            return context.keeper.hasOutside() && !context.keeper.isLab() ? Tr::tr("This run of another program cannot be taken back.") : Tr::tr("There is nothing to undo.");
+        })
+        .does([&] { undo.undo(); });
     menu.action("edit.redo", "refresh")
         .words(QT_TRANSLATE_NOOP("app::actions", "Redo"), QT_TRANSLATE_NOOP("app::actions", "Restores what you last undid."))
+        .menuTitle([&undo, named] { return named(Tr::tr("Redo"), undo.nextRedo()); })
         .keys({QKeySequence::Redo})
-        .unless(needs([&] { return context.keeper.canRedo() || context.picture.canMoveAgain(); }, QT_TRANSLATE_NOOP("app::actions", "There is nothing to redo.")))
-        .does([&] { branches.redo(); });
+        .unless(needs([&] { return undo.canRedo(); }, QT_TRANSLATE_NOOP("app::actions", "There is nothing to redo.")))
+        .does([&] { undo.redo(); });
 }
 
 void declareTimeActions(const WindowContext& context, BranchController& branches, BookmarkController& bookmarks)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/runs/branchcontroller.h"
 
+#include "app/window/document.h"
 #include "app/window/runs/comparison.h"
 #include "app/window/runs/whatif.h"
 #include "app/window/scenarios/lessoncontroller.h"
@@ -25,12 +26,12 @@ namespace app {
 namespace cluster = raft::cluster;
 using ui::branches::BranchId;
 
-BranchController::BranchController(const WindowContext& context, Comparison& comparison)
+BranchController::BranchController(const WindowContext& context)
     : m_context(context)
     , m_session(context.session)
     , m_keeper(context.keeper)
-    , m_comparison(comparison)
-    , m_lockstep(context, comparison)
+    , m_comparison(context.comparison)
+    , m_lockstep(context, context.comparison)
     , m_forker(&context.window)
     , m_opener(&context.window)
 {
@@ -42,15 +43,9 @@ BranchController::BranchController(const WindowContext& context, Comparison& com
             endVisit();
     };
     // Queued, because the comparison also changes while the keeper is in the middle of changing branches.
-    connect(&comparison, &Comparison::changed, this, noticeEnd, Qt::QueuedConnection);
-    connect(&context.picture, &ui::ClusterView::moved, this,
-            [this] { m_movedIn.push_back(m_keeper.branches().current()); });
-}
-
-void BranchController::giveUp()
-{
-    m_forker.giveUp();
-    m_opener.giveUp();
+    connect(&m_comparison, &Comparison::changed, this, noticeEnd, Qt::QueuedConnection);
+    connect(&context.document, &Document::replacing, &m_forker, &Forker::giveUp);
+    connect(&context.document, &Document::replacing, &m_opener, &BackgroundWork::giveUp);
 }
 
 std::optional<QString> BranchController::noFork() const
@@ -79,10 +74,11 @@ void BranchController::forkHere(const std::vector<cluster::Command>& commands)
         return;
     }
     if (const auto toDo = m_toDoInFork.lock(); toDo && !commands.empty()) {
-        toDo->insert(toDo->end(), commands.begin(), commands.end());
+        toDo->push_back(commands);
         return;
     }
-    const auto toDo = std::make_shared<std::vector<cluster::Command>>(commands);
+    const auto toDo =
+        std::make_shared<std::vector<std::vector<cluster::Command>>>(commands.empty() ? 0 : 1, commands);
     m_toDoInFork = toDo;
     // Between two events the clock of the fork goes on to the instant that is looked at.
     const raft::trace::ClusterState& state = m_session.state();
@@ -90,19 +86,24 @@ void BranchController::forkHere(const std::vector<cluster::Command>& commands)
     // What is done to a run that was running goes on running.
     const bool isPaused = commands.empty() || (m_session.isClusterPaused() && !m_session.isWaiting());
     const QString at = ui::text::clock(playhead);
-    const bool dropsPlan = m_lessons->dropsPlanOnFork();
     const BranchId from = m_keeper.branches().current();
     const QString recordedTo = m_keeper.recordingPath();
-    forkAfter(
-        state.n, {m_session.rate(), isPaused, playhead > state.t ? playhead : raft::Time{}},
-        [this, toDo, at, from, recordedTo](BranchId id) {
-            m_session.submitNow(*toDo);
-            QStringList words{wordsOfFork(from, id, at)};
-            if (!recordedTo.isEmpty())
-                words << tr("Stopped recording to %1.").arg(recordedTo);
-            m_context.say(words.join(QLatin1Char(' ')));
-        },
-        dropsPlan);
+    const cluster::LabCluster::Pace pace{m_session.rate(), isPaused,
+                                         playhead > state.t ? playhead : raft::Time{}};
+    const ForkPlan plan{m_keeper.lab(), m_session.trace(), state.n, state.t, m_lessons->dropsPlanOnFork()};
+    pauseForFork();
+    make(Forker::madeBy(plan), Deed::Fork,
+         [=, this, n = plan.n, isForCommand = !commands.empty()](Forked forked) {
+             const BranchId id = m_keeper.adopt(std::move(forked.lab), std::move(forked.history), pace);
+             if (isForCommand)
+                 m_keeper.setCommandedAt(id, n, playhead);
+             for (const std::vector<cluster::Command>& action : *toDo)
+                 m_session.submitNow(action);
+             QStringList words{wordsOfFork(from, id, at)};
+             if (!recordedTo.isEmpty())
+                 words << tr("Stopped recording to %1.").arg(recordedTo);
+             m_context.say(words.join(QLatin1Char(' ')));
+         });
 }
 
 // What becomes of what was shown, too.
@@ -119,16 +120,6 @@ QString BranchController::wordsOfFork(BranchId from, BranchId to, const QString&
     return tr("%1 starts at %2 in the Lab. The recording is kept as the branch “%3”.",
               "a branch, an instant, a branch")
         .arg(name, at, former);
-}
-
-void BranchController::forkAfter(std::uint64_t n, cluster::LabCluster::Pace pace,
-                                 std::function<void(BranchId)> done, bool dropsPlan)
-{
-    pauseForFork();
-    const ForkPlan plan{m_keeper.lab(), m_session.trace(), n, m_session.state().t, dropsPlan};
-    make(Forker::madeBy(plan), Deed::Fork, [this, pace, done = std::move(done)](Forked forked) {
-        done(m_keeper.adopt(std::move(forked.lab), std::move(forked.history), pace));
-    });
 }
 
 void BranchController::make(Forker::Make lab, Deed deed, std::function<void(Forked)> done)
@@ -154,57 +145,6 @@ void BranchController::goOnWithoutFork()
 {
     if (std::exchange(m_goesOnWithoutFork, false) && m_session.isFollowing())
         m_session.play();
-}
-
-// So long the run was when nodes were moved last; in another branch, as far as that one is the same run.
-std::uint64_t BranchController::movedAt() const
-{
-    const std::uint64_t events = m_context.picture.movedAt();
-    const BranchId shown = m_keeper.branches().current();
-    return events == 0 || m_movedIn.back() == shown
-        ? events
-        : std::min(events, m_keeper.branches().lastCommon(m_movedIn.back(), shown));
-}
-
-// The newest thing that the person did: to the run, or to where its nodes stand in the picture.
-void BranchController::undo()
-{
-    const auto last = m_keeper.lastIntervention();
-    if (m_context.picture.movedAt() > 0 && (!last || movedAt() > last->events)) {
-        m_context.picture.moveBack();
-        m_movedIn.resize(m_movedIn.size() - 2); // the way back was a move, too
-        m_hasMovedBack = true;
-        m_context.say(tr("Moved the nodes back."));
-        return;
-    }
-    if (!last) {
-        m_context.say(tr("There is nothing to undo in this run."));
-        return;
-    }
-    const BranchId from = m_keeper.branches().current();
-    const QString at = ui::text::clock(last->at);
-    const bool isPaused = m_session.isClusterPaused() && !m_session.isWaiting();
-    forkAfter(
-        last->events, {m_session.rate(), isPaused, last->at}, [this, from, at, time = last->at](BranchId) {
-            m_lockstep.undo(from, time);
-            m_keeper.noteUndone(from);
-            m_hasMovedBack = false;
-            m_context.say(
-                tr("Undid your command at %1. Redo returns to the original branch.", "an instant").arg(at));
-        });
-}
-
-// What was undone last comes first.
-void BranchController::redo()
-{
-    if (!m_context.picture.canMoveAgain() || (m_keeper.canRedo() && !m_hasMovedBack)) {
-        m_keeper.redo();
-        m_lockstep.redo();
-        m_context.say(tr("Redid your command."));
-        return;
-    }
-    m_context.picture.moveAgain();
-    m_context.say(tr("Moved the nodes again."));
 }
 
 // A command belongs to the present. The person may be looking at the past, or at a scenario: a Lab forks there.
@@ -268,6 +208,9 @@ void BranchController::removeBranch(BranchId id)
     const auto* branch = m_keeper.branches().find(id);
     if (!branch || m_keeper.branches().size() < 2)
         return;
+    if (m_lessons->isDraft(id))
+        return m_context.warn(
+            tr("Your lesson is made from this branch. Show another branch, or close the editor first."));
     const QString question = m_keeper.isLive(id)
         ? tr("Delete the branch “%1”? This also closes the live cluster.").arg(branch->name)
         : tr("Delete the branch “%1”?").arg(branch->name);
@@ -476,11 +419,17 @@ void BranchController::compareWithRecording()
 
 void BranchController::compareWithFile(const QString& path)
 {
-    m_opener.open(path, [this, path](raft::Result<Recording> recording) {
-        if (!recording)
-            return complain(&m_context.window, Deed::OpenRecording, recording.error());
-        m_comparison.compareWith(m_keeper.addBeside(std::move(*recording), QFileInfo(path).fileName()));
-    });
+    const QString name = QFileInfo(path).fileName();
+    m_opener.begin(tr("Compare with a recording"), tr("Reading %1…").arg(name),
+                   [this, path, name](const BackgroundWork::Progress& progress) {
+                       return
+                           [this, name,
+                            read = std::make_shared<raft::Result<Recording>>(loadRecording(path, progress))] {
+                               if (!*read)
+                                   return complain(&m_context.window, Deed::OpenRecording, read->error());
+                               m_comparison.compareWith(m_keeper.addBeside(std::move(**read), name));
+                           };
+                   });
 }
 
 } // namespace app

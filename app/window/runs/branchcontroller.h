@@ -5,7 +5,6 @@
 #include "app/window/runs/clusterkeeper.h"
 #include "app/window/runs/forker.h"
 #include "app/window/runs/lockstep.h"
-#include "app/window/runs/recordingopener.h"
 #include "app/window/windowcontext.h"
 #include "raftcore/analysis/why/answer.h"
 #include "ui/dialogs/whatifdialog.h"
@@ -16,22 +15,19 @@ class Comparison;
 class LessonController;
 struct RunPlan;
 
-// Forks the run, undoes commands by forking, moves between branches and chooses the ones to compare.
+// Forks the run, moves between branches and chooses the ones to compare.
 class BranchController : public QObject {
     Q_OBJECT
 
 public:
     using BranchId = ui::branches::BranchId;
 
-    BranchController(const WindowContext& context, Comparison& comparison);
+    explicit BranchController(const WindowContext& context);
     void setLessons(LessonController* lessons) { m_lessons = lessons; }
 
     [[nodiscard]] std::optional<QString> noFork() const; // the reason, if the run cannot be forked
     [[nodiscard]] std::optional<QString> noWhatIf() const;
     void forkHere(const std::vector<raft::cluster::Command>& commands = {}); // and gives them to the fork
-    void giveUp();
-    void undo();
-    void redo();
 
     void goToBranch(BranchId id);
     void stepBranch(int by);
@@ -66,10 +62,7 @@ private:
     void pauseForFork();
     void goOnWithoutFork();
     void make(Forker::Make lab, Deed deed, std::function<void(Forked)> done);
-    void forkAfter(std::uint64_t n, raft::cluster::LabCluster::Pace pace, std::function<void(BranchId)> done,
-                   bool dropsPlan = false);
     [[nodiscard]] QString wordsOfFork(BranchId from, BranchId to, const QString& at) const;
-    [[nodiscard]] std::uint64_t movedAt() const;
     void askAboutThePast(const std::vector<raft::cluster::Command>& commands);
     [[nodiscard]] BranchId usualPartner() const;
     void runBeside(const RunPlan& plan, const ui::WhatIf& difference, raft::Time until,
@@ -84,12 +77,11 @@ private:
     LessonController* m_lessons = nullptr;
     Lockstep m_lockstep;
     Forker m_forker;
-    RecordingOpener m_opener;
+    BackgroundWork m_opener;
     bool m_goesOnWithoutFork = false; // the cluster was running when the fork began
-    std::weak_ptr<std::vector<raft::cluster::Command>> m_toDoInFork; // for the fork that is being made
-    std::vector<BranchId> m_movedIn; // where each move of nodes in the picture happened
+    std::weak_ptr<std::vector<std::vector<raft::cluster::Command>>>
+        m_toDoInFork; // actions for the fork that is being made
     std::optional<Visit> m_visit;
-    bool m_hasMovedBack = false; // the last undo was of such a move
 };
 
 } // namespace app

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/runs/clusterkeeper.h"
 
-#include "app/window/saving/resumedrun.h"
 #include "raftcore/cluster/clock.h"
 #include "ui/session/session.h"
 
-#include <QDir>
 #include <QScopedValueRollback>
 
 #include <algorithm>
@@ -29,13 +27,10 @@ ClusterKeeper::ClusterKeeper(ui::Session& session, QObject* parent) : QObject(pa
             Q_EMIT m_session.commandRefused(remark);
     });
     connect(&m_session, &ui::Session::submitted, this, [this](const std::vector<raft::cluster::Command>& commands) {
-        if (!std::ranges::all_of(commands, raft::cluster::isOfTheClock))
-            noteEdit();
-    });
-    connect(&m_session.bookmarks(), &ui::Bookmarks::changed, this, [this] {
-        const raft::trace::TraceStore* shown = m_session.trace().get();
-        if (std::exchange(m_markedTrace, shown) == shown && shown) // Otherwise they are another branch's.
-            countEdit(); // An attempt at an exercise is kept without its bookmarks.
+        if (std::ranges::all_of(commands, raft::cluster::isOfTheClock))
+            return;
+        m_session.cluster()->waitForCommands(); // Those who keep or undo them read them from the trace.
+        noteEdit();
     });
 }
 
@@ -76,86 +71,30 @@ void ClusterKeeper::close()
     m_session.close();
     m_courses.clear(); // the nodes stop; the traces get their last events
     m_branches.clear();
-    m_undone.clear();
-    m_savedEdits = ++m_edits;
+    m_histories.clear();
     Q_EMIT closed();
-    Q_EMIT editsChanged();
     stopRecording();
 }
 
-void ClusterKeeper::letGoOf(const QString& directory)
+void ClusterKeeper::open(NewRun run)
 {
-    const bool isInUse = std::any_of(m_courses.begin(), m_courses.end(), [&directory](const auto& course) {
-        return course.second.live && QDir(course.second.live->directory()) == QDir(directory);
-    });
-    if (!isInUse || directory.isEmpty())
-        return;
-    const std::shared_ptr<const raft::trace::TraceStore> past = m_session.trace();
-    std::unique_ptr<raft::trace::History> history = m_session.takeHistory();
-    close();
-    if (!past)
-        return;
-    m_courses[m_branches.addRoot(tr("Recording"), past)].history = std::move(history);
+    Q_ASSERT(m_branches.isEmpty());
+    auto* recording = std::get_if<Recording>(&run.source);
+    if (recording) {
+        m_courses[m_branches.addRoot(run.name, recording->trace.store)].file = recording->file;
+        m_histories[m_branches.current()] = std::move(recording->history);
+    } else if (auto* made = std::get_if<std::unique_ptr<raft::cluster::Lab>>(&run.source)) {
+        const std::shared_ptr<LabCluster> cluster = LabCluster::adopt(std::move(*made), run.pace);
+        m_courses[m_branches.addRoot(tr("First run"), cluster->trace())].lab = cluster;
+    } else if (const auto* cluster = std::get_if<std::shared_ptr<raft::cluster::Cluster>>(&run.source)) {
+        const auto ours = std::dynamic_pointer_cast<LiveCluster>(*cluster);
+        m_courses[m_branches.addRoot(ours ? tr("Live") : run.name, (*cluster)->trace())] = {ours, nullptr, {}, ours ? nullptr : *cluster};
+    } else {
+        restore(std::get<ResumedRun>(std::move(run.source)));
+    }
     openBranch(m_branches.current());
-    m_session.follow();
-}
-
-Result<Ok> ClusterKeeper::startLive(const raft::cluster::LiveOptions& options, Chosen chosen)
-{
-    letGoOf(options.directory);
-    auto created = LiveCluster::create(options, monitors());
-    if (!created)
-        return created.error();
-    show(std::move(*created), options, chosen);
-    return Ok{};
-}
-
-void ClusterKeeper::show(std::shared_ptr<LiveCluster> cluster, const raft::cluster::LiveOptions& asked, Chosen chosen)
-{
-    close();
-    m_options = cluster->options(); // a new one is proposed like this one …
-    m_options.seed = asked.seed;    // … but for its coins
-    m_courses[m_branches.addRoot(tr("Live"), cluster->trace())].live = cluster;
-    openBranch(m_branches.current());
-    const raft::cluster::LiveOptions& taken = cluster->options();
-    const bool hasOtherNodes = chosen != Chosen::Nothing && taken.nodes != asked.nodes;
-    if (hasOtherNodes || (chosen == Chosen::All && static_cast<const raft::RaftTuning&>(taken) != static_cast<const raft::RaftTuning&>(asked)))
-        Q_EMIT m_session.commandRefused(
-            tr("The cluster in %1 was opened with its saved nodes, timers and limits instead of the ones you chose.")
-                .arg(asked.directory));
-}
-
-Result<Ok> ClusterKeeper::startLab(const raft::cluster::LabOptions& options, const LabCluster::Pace& pace)
-{
-    if (const Result<Ok> sound = raft::cluster::checkLab(options); !sound)
-        return sound.error();
-    show(std::make_unique<raft::cluster::Lab>(options, monitors()), pace);
-    return Ok{};
-}
-
-void ClusterKeeper::show(std::unique_ptr<raft::cluster::Lab> lab, const LabCluster::Pace& pace)
-{
-    const std::shared_ptr<LabCluster> cluster = LabCluster::adopt(std::move(lab), pace);
-    close();
-    m_labOptions = cluster->options();
-    m_courses[m_branches.addRoot(tr("First run"), cluster->trace())].lab = cluster;
-    openBranch(m_branches.current());
-}
-
-void ClusterKeeper::show(Recording recording, const QString& name)
-{
-    close();
-    m_courses[m_branches.addRoot(name, recording.trace.store)] = {nullptr, nullptr, std::move(recording.history), recording.file};
-    openBranch(m_branches.current());
-    if (!recording.trace.remark.empty())
-        Q_EMIT m_session.commandRefused(QString::fromStdString(recording.trace.remark));
-}
-
-void ClusterKeeper::showOutside(const std::shared_ptr<raft::cluster::Cluster>& cluster, const QString& name)
-{
-    close();
-    m_courses[m_branches.addRoot(name, cluster->trace())].outside = cluster;
-    openBranch(m_branches.current());
+    if (recording && !recording->trace.remark.empty())
+        Q_EMIT m_session.commandRefused(QString::fromStdString(recording->trace.remark));
 }
 
 bool ClusterKeeper::hasOutside() const
@@ -184,37 +123,20 @@ std::shared_ptr<LiveCluster> ClusterKeeper::liveCluster() const
 
 void ClusterKeeper::noteEdit()
 {
-    if (!m_ignoresEdits || !m_ignoresEdits())
-        countEdit();
-}
-
-void ClusterKeeper::countEdit()
-{
-    ++m_edits;
-    Q_EMIT editsChanged();
+    if (!m_ignoresEdits)
+        Q_EMIT edited();
 }
 
 void ClusterKeeper::withoutEdits(const std::function<void()>& change)
 {
-    const QScopedValueRollback<std::function<bool()>> ignoring(m_ignoresEdits, [] { return true; });
+    const QScopedValueRollback ignoring(m_ignoresEdits, true);
     change();
-}
-
-bool ClusterKeeper::markSaved(std::uint64_t edits)
-{
-    if (edits < m_savedEdits)
-        return false;
-    m_savedEdits = edits;
-    Q_EMIT editsChanged();
-    return true;
 }
 
 SavedRun ClusterKeeper::snapshot(BranchId compared) const
 {
     std::map<BranchId, std::size_t> places;
     SavedRun run;
-    ui::Bookmarks& bookmarks = m_session.bookmarks();
-    const QSignalBlocker unnoticed(bookmarks); // They list one branch at a time.
     for (const ui::branches::Branch& branch : m_branches.all()) {
         const Course& course = m_courses.at(branch.id);
         SavedBranch& saved = run.branches.emplace_back();
@@ -224,8 +146,7 @@ SavedRun ClusterKeeper::snapshot(BranchId compared) const
         saved.parent = places[branch.parent];
         saved.forkEvent = branch.forkEvent;
         saved.forkAt = branch.forkAt;
-        bookmarks.open(branch.trace);
-        for (const ui::Bookmark& each : bookmarks.list())
+        for (const ui::Bookmark& each : m_session.bookmarks().listOf(branch.trace))
             saved.bookmarks.push_back({each.event, each.at, each.name});
         saved.continues = (course.live || course.lab) && !course.isOutside();
         if (saved.continues && course.lab) {
@@ -240,33 +161,29 @@ SavedRun ClusterKeeper::snapshot(BranchId compared) const
         saved.trace = branch.trace;
         saved.events = branch.trace->loading().isDone ? branch.trace->size() : ~std::uint64_t{0};
     }
-    bookmarks.open(m_session.trace());
     run.shown = places[m_branches.current()];
     run.compared = places[compared];
     return run;
 }
 
-ClusterKeeper::BranchId ClusterKeeper::show(ResumedRun run)
+void ClusterKeeper::restore(ResumedRun run)
 {
-    close();
     const LabCluster::Pace pace{std::clamp(run.saved.rate, raft::cluster::PacedClock::slowest, LabCluster::fastest), true, {}};
     std::vector<BranchId> ids{0}; // by place
     for (std::size_t i = 0; i < run.branches.size(); ++i) {
         const SavedBranch& saved = run.saved.branches[i];
-        Course course{nullptr, nullptr, std::move(run.branches[i].history)};
+        Course course;
         if (run.branches[i].lab)
             course.lab = LabCluster::adopt(std::move(run.branches[i].lab), pace);
         const auto trace = course.lab ? course.lab->trace() : saved.trace;
         ids.push_back(m_branches.restore({0, saved.name, ids[saved.parent], saved.forkEvent, saved.forkAt, trace, saved.number}));
         m_courses[ids.back()] = std::move(course);
+        m_histories[ids.back()] = std::move(run.branches[i].history);
         m_session.bookmarks().open(trace);
         for (const SavedBookmark& each : saved.bookmarks)
             m_session.bookmarks().add(each.event, each.at, each.name);
     }
-    if (const auto shown = labOf(ids[run.saved.shown]))
-        m_labOptions = shown->options();
-    openBranch(ids[run.saved.shown]);
-    return ids[run.saved.compared];
+    m_branches.setCurrent(ids[run.saved.shown]);
 }
 
 // ------------------------------------------------------------ branches
@@ -275,12 +192,11 @@ ClusterKeeper::BranchId ClusterKeeper::show(ResumedRun run)
 void ClusterKeeper::keepCurrent()
 {
     Q_EMIT leaving();
-    const auto found = m_courses.find(m_branches.current());
-    if (found == m_courses.end())
+    if (!current())
         return;
     if (m_session.cluster() && m_session.cluster()->controlsTime())
         m_session.cluster()->submit(raft::cluster::command::Pause{});
-    found->second.history = m_session.takeHistory();
+    m_histories[m_branches.current()] = m_session.takeHistory();
     stopRecording();
 }
 
@@ -292,7 +208,7 @@ void ClusterKeeper::openBranch(BranchId id)
     if (course.lab)
         cluster = course.lab;
     const auto trace = m_branches.find(id)->trace;
-    m_session.open(cluster, trace, std::move(course.history));
+    m_session.open(cluster, trace, std::move(m_histories[id]));
     if (!cluster) {
         if (!m_judge.isAbout(trace.get()))
             m_judge.judge(trace);
@@ -335,19 +251,18 @@ void ClusterKeeper::removeBranch(BranchId id)
         Q_EMIT leaving();
     m_branches.remove(id);
     m_courses.erase(id);
-    std::erase(m_undone, id);
-    noteEdit();
+    m_histories.erase(id);
     if (isShown)
         openBranch(m_branches.current());
     else
         Q_EMIT branchesChanged();
+    noteEdit();
 }
 
 ClusterKeeper::BranchId ClusterKeeper::adopt(std::unique_ptr<raft::cluster::Lab> lab, std::unique_ptr<raft::trace::History> history,
                                              const LabCluster::Pace& pace)
 {
     const BranchId id = addFork(m_branches.current(), std::move(lab), std::move(history), pace);
-    m_labOptions = labOf(id)->options();
     keepCurrent();
     openBranch(id);
     return id;
@@ -363,16 +278,19 @@ ClusterKeeper::BranchId ClusterKeeper::addFork(BranchId parent, std::unique_ptr<
     std::shared_ptr<LabCluster> cluster = LabCluster::adopt(std::move(lab), pace);
     m_session.bookmarks().inherit(past, cluster->trace(), lastCommon);
     const BranchId id = m_branches.add(parent, lastCommon, forkAt, cluster->trace());
-    m_courses[id] = Course{nullptr, cluster, std::move(history)};
+    m_courses[id] = Course{nullptr, cluster};
+    m_histories[id] = std::move(history);
     noteEdit();
     return id;
 }
 
-ClusterKeeper::BranchId ClusterKeeper::add(Course course, const std::shared_ptr<const raft::trace::TraceStore>& trace, const QString& name)
+ClusterKeeper::BranchId ClusterKeeper::add(Course course, std::unique_ptr<raft::trace::History> history,
+                                           const std::shared_ptr<const raft::trace::TraceStore>& trace, const QString& name)
 {
     const BranchId id = m_branches.add(m_branches.current(), 0, {}, trace);
     m_branches.rename(id, name);
     m_courses[id] = std::move(course);
+    m_histories[id] = std::move(history);
     Q_EMIT branchesChanged();
     return id;
 }
@@ -381,57 +299,66 @@ ClusterKeeper::BranchId ClusterKeeper::addBeside(std::unique_ptr<raft::cluster::
                                                  const QString& name)
 {
     std::shared_ptr<LabCluster> cluster = LabCluster::adopt(std::move(lab), {rate, true, {}});
+    const BranchId id = add({nullptr, cluster}, std::move(history), cluster->trace(), name);
     noteEdit();
-    return add({nullptr, cluster, std::move(history)}, cluster->trace(), name);
+    return id;
 }
 
 ClusterKeeper::BranchId ClusterKeeper::addBeside(Recording recording, const QString& name)
 {
-    return add({nullptr, nullptr, std::move(recording.history), recording.file}, recording.trace.store, name);
+    return add({nullptr, nullptr, recording.file}, std::move(recording.history), recording.trace.store, name);
 }
 
 std::unique_ptr<raft::trace::History> ClusterKeeper::lendHistory(BranchId id)
 {
-    const auto found = m_courses.find(id);
-    return found == m_courses.end() || id == m_branches.current() ? nullptr : std::move(found->second.history);
+    return std::move(m_histories[id]);
 }
 
 void ClusterKeeper::giveBack(BranchId id, std::unique_ptr<raft::trace::History> history)
 {
-    if (const auto found = m_courses.find(id); found != m_courses.end() && id != m_branches.current())
-        found->second.history = std::move(history);
+    if (m_courses.contains(id) && id != m_branches.current())
+        m_histories[id] = std::move(history);
 }
 
 // ------------------------------------------------------------ undo
 
-std::optional<raft::cluster::Planned> ClusterKeeper::lastIntervention() const
+void ClusterKeeper::rewind(BranchId id, Forked past, const LabCluster::Pace& pace)
 {
-    const std::shared_ptr<LabCluster> shown = lab();
-    if (!shown)
-        return std::nullopt;
-    const std::vector<raft::cluster::Planned> schedule = shown->schedule();
-    const auto last = std::find_if(schedule.rbegin(), schedule.rend(), [](const raft::cluster::Planned& each) { return each.byHand && !each.refused; });
-    return last == schedule.rend() ? std::nullopt : std::optional(*last);
-}
-
-void ClusterKeeper::noteUndone(BranchId from)
-{
-    m_undone.push_back(from);
-}
-
-bool ClusterKeeper::canRedo() const
-{
-    return !m_undone.empty() && m_undone.back() != m_branches.current();
-}
-
-void ClusterKeeper::redo()
-{
-    if (!canRedo())
+    if (isLive(id)) {
+        Q_ASSERT(id == m_branches.current());
+        adopt(std::move(past.lab), std::move(past.history), pace);
         return;
-    const BranchId back = m_undone.back();
-    m_undone.pop_back();
-    showBranch(back);
-    m_session.follow();
+    }
+    const bool isShown = id == m_branches.current();
+    if (isShown)
+        keepCurrent();
+    else
+        Q_EMIT leaving();
+    const auto trace = past.lab->trace();
+    m_session.bookmarks().inherit(m_branches.find(id)->trace, trace, trace->size());
+    m_branches.rewind(id, trace->size(), std::max(past.lab->now(), pace.from), trace);
+    m_courses[id] = Course{nullptr, LabCluster::adopt(std::move(past.lab), pace)};
+    m_histories[id] = std::move(past.history);
+    if (isShown)
+        openBranch(id);
+    else
+        Q_EMIT branchesChanged();
+    noteEdit();
+}
+
+std::function<void()> ClusterKeeper::wayBack()
+{
+    return [this, tree = m_branches, courses = m_courses] {
+        keepCurrent();
+        std::erase_if(m_histories, [&](const auto& each) {
+            const ui::branches::Branch* branch = tree.find(each.first);
+            return !each.second || !branch || &each.second->store() != branch->trace.get();
+        });
+        m_branches.returnTo(tree);
+        m_courses = courses;
+        openBranch(m_branches.current());
+        noteEdit();
+    };
 }
 
 // ------------------------------------------------------------ files

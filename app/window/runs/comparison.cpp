@@ -2,6 +2,7 @@
 #include "app/window/runs/comparison.h"
 
 #include "app/window/statusline.h"
+#include "raftcore/analysis/narration/keymoments.h"
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/text.h"
 #include "ui/actions/actionregistry.h"
@@ -35,7 +36,7 @@ QString sentence(const raft::trace::TraceStore& store, std::uint64_t n, raft::Ti
         return app::Comparison::tr("no such event");
     // What came of a command says more, where it is a fault: who it was that led, for one.
     if (raft::trace::Event next; std::holds_alternative<raft::trace::CommandGiven>(event.body) && store.read(n + 1, next)
-        && std::holds_alternative<raft::trace::FaultBegan>(next.body))
+        && std::holds_alternative<raft::trace::FaultBegan>(next.body) && ui::captionFor(n + 1, n + 1, store) != n)
         event = std::move(next);
     const ui::Story story = ui::Narrator({}, [&store] { return &store; }).tell(event);
     const QString told = app::Comparison::tr("%1 %2", "who, what").arg(story.subject, story.sentence);
@@ -184,12 +185,9 @@ void Comparison::compareWith(BranchId other)
 {
     if (other == m_keeper.branches().current() || !m_keeper.branches().find(other))
         return;
-    const bool wasOn = isOn() && !isDemonstration();
     m_sentence.clear();
     giveBack();
     begin(other);
-    if (!wasOn)
-        Q_EMIT begun();
 }
 
 void Comparison::demonstrate(BranchId other, const QString& sentence)

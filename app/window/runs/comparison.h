@@ -60,7 +60,6 @@ public:
     void goToDifference();
 
 Q_SIGNALS:
-    void begun(); // not for a demonstration
     void changed(); // begun, ended, or the difference was found
     void whyWanted(app::RunStatus::Topic topic); // about the run on the left
 

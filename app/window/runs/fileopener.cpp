@@ -3,9 +3,9 @@
 
 #include "app/window/actions/actions.h"
 #include "app/window/complaint.h"
+#include "app/window/document.h"
 #include "app/window/runs/branchcontroller.h"
 #include "app/window/saving/recentfiles.h"
-#include "app/window/saving/runfile.h"
 #include "app/window/scenarios/lessoncontroller.h"
 #include "raftcore/analysis/index/runindex.h"
 #include "raftcore/analysis/why/programruns.h"
@@ -50,18 +50,16 @@ bool looksLikeRecording(const QFileInfo& file)
 
 } // namespace
 
-FileOpener::FileOpener(const WindowContext& context, LessonController& lessons, BranchController& branches,
-                       RunFile& runFile)
+FileOpener::FileOpener(const WindowContext& context, LessonController& lessons, BranchController& branches)
     : m_context(context)
     , m_lessons(lessons)
     , m_branches(branches)
-    , m_runFile(runFile)
-    , m_recordings(&context.window)
     , m_logs(&context.window)
 {
     context.window.setAcceptDrops(true);
     context.window.installEventFilter(this);
     connect(&context.session, &ui::Session::readingFinished, this, &FileOpener::showFailure);
+    connect(&context.document, &Document::replacing, this, [this] { m_logs.giveUp(); });
 }
 
 // The recording of a test that failed or broke a rule opens at its diagnosis, unless the user has moved on while it
@@ -112,12 +110,6 @@ void FileOpener::chooseAnotherRun()
     openLogs(paths);
 }
 
-void FileOpener::giveUp()
-{
-    m_recordings.giveUp();
-    m_logs.giveUp();
-}
-
 void FileOpener::refuse(const QString& reason)
 {
     complain(&m_context.window, Deed::OpenFiles, raft::Error{reason.toStdString()});
@@ -158,66 +150,51 @@ void FileOpener::open(const QStringList& paths)
     else if (!logs.isEmpty())
         openLogs(logs);
     else if (!recordings.isEmpty())
-        m_context.leaveCluster([this, recordings] { openRecordings(recordings); }, false);
+        openRecordings(recordings);
 }
 
 void FileOpener::openLogs(const QStringList& paths)
 {
-    m_context.giveUpWork();
+    m_context.document.giveUpReplacing();
     m_logs.open(paths, [this](Recording recording, const QString& title) {
-        const auto show = [this, title, read = std::make_shared<Recording>(std::move(recording))] {
-            m_context.keeper.show(std::move(*read), title);
-        };
-        m_context.leaveCluster(show, false);
+        m_context.document.replace({{std::move(recording), title}});
     });
 }
 
 void FileOpener::openRecordings(const QStringList& paths)
 {
     if (paths.size() == 1 && raft::scenario::isSavedRun(paths.front()))
-        return m_runFile.open(paths.front());
+        return m_context.document.open(paths.front());
     std::vector<std::string> members;
     for (const QString& path : paths) {
         if (QFileInfo(path).isFile() && raft::trace::isMemberRecording(path.toStdString()))
             members.push_back(path.toStdString());
     }
-    if (members.empty() && paths.size() <= 2)
-        return openRecording(paths.front(), paths.value(1));
-    if (std::ssize(members) != paths.size())
+    if (members.empty() ? paths.size() > 2 : std::ssize(members) != paths.size())
         return refuse(tr("These recordings are not all from members of one cluster. Open one run, or two to "
                          "compare them."));
-    m_context.giveUpWork();
-    const auto merge = [this, members](const BackgroundWork::Progress&) {
-        const auto folder = std::make_shared<QTemporaryDir>();
-        const QString path = folder->filePath(QStringLiteral("members.raftlog"));
-        return [this, folder, path, merged = raft::trace::mergeRecordings(members, path.toStdString())] {
-            if (!merged)
-                return complain(&m_context.window, Deed::OpenFiles, merged.error());
-            m_merged = folder;
-            openRecording(path);
-        };
+    const auto folder = members.empty() ? nullptr : std::make_shared<QTemporaryDir>();
+    const QString path = folder ? folder->filePath(QStringLiteral("members.raftlog")) : paths.front();
+    const QString name = QFileInfo(path).fileName();
+    const auto shown = [this, folder, path, beside = folder ? QString() : paths.value(1)] {
+        m_merged = folder;
+        Q_EMIT recordingShown(QFileInfo(path).absolutePath());
+        beside.isEmpty() ? showFailure() : m_branches.compareWithFile(beside);
     };
-    m_context.preparing.begin(tr("Open"), tr("Merging the members' recordings…"), merge);
-}
-
-void FileOpener::openRecording(const QString& path, const QString& beside)
-{
-    m_context.giveUpWork();
-    const bool isAgreed =
-        m_context.keeper.wouldLoseSomething(); // Only entries appended from now on need a question.
-    m_recordings.open(path, [this, path, beside, isAgreed](raft::Result<Recording> recording) {
+    const auto read = [members, path, name,
+                       shown](const Document::Progress& progress) -> raft::Result<Opening> {
+        if (!members.empty()) {
+            if (const auto merged = raft::trace::mergeRecordings(members, path.toStdString()); !merged)
+                return merged.error();
+        }
+        auto recording = loadRecording(path, progress);
         if (!recording)
-            return complain(&m_context.window, Deed::OpenRecording, recording.error());
-        const auto show = [this, path, beside, read = std::make_shared<Recording>(std::move(*recording))] {
-            m_context.keeper.show(std::move(*read), QFileInfo(path).fileName());
-            Q_EMIT recordingShown(QFileInfo(path).absolutePath());
-            if (!beside.isEmpty())
-                m_branches.compareWithFile(beside);
-            else
-                showFailure();
-        };
-        m_context.leaveCluster(show, isAgreed);
-    });
+            return recording.error();
+        return Opening{.run = {std::move(*recording), name}, .then = shown};
+    };
+    m_context.document.replace(folder ? Deed::OpenFiles : Deed::OpenRecording,
+                               folder ? tr("Merging the members' recordings…") : tr("Reading %1…").arg(name),
+                               read);
 }
 
 } // namespace app

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "app/window/logs/logopener.h"
-#include "app/window/runs/recordingopener.h"
 #include "app/window/windowcontext.h"
 
 class QTemporaryDir;
@@ -11,7 +10,6 @@ namespace app {
 
 class BranchController;
 class LessonController;
-class RunFile;
 
 // Opens files from the command line, the Open dialog, and drag and drop. It tells their kinds apart by content, and
 // never starts a program.
@@ -19,15 +17,11 @@ class FileOpener : public QObject {
     Q_OBJECT
 
 public:
-    FileOpener(const WindowContext& context, LessonController& lessons, BranchController& branches,
-               RunFile& runFile);
+    FileOpener(const WindowContext& context, LessonController& lessons, BranchController& branches);
 
     void choose();
     void chooseAnotherRun(); // of the log that is shown
     void open(const QStringList& paths);
-    void openRecording(const QString& path,
-                       const QString& beside = {}); // does not ask about the current cluster
-    void giveUp();
 
 Q_SIGNALS:
     void recordingShown(const QString& folder);
@@ -44,9 +38,7 @@ private:
     const WindowContext& m_context;
     LessonController& m_lessons;
     BranchController& m_branches;
-    RunFile& m_runFile;
     std::shared_ptr<QTemporaryDir> m_merged; // holds the merged recording while it is read
-    RecordingOpener m_recordings;
     LogOpener m_logs;
 };
 

@@ -18,25 +18,6 @@ namespace {
 constexpr double shareOfRun = 0.7; // of the work; walking the trace is the rest
 constexpr std::uint64_t portion = 20'000;
 
-raft::Result<Forked> run(const Forker::Make& make, const Forker::Progress& progress)
-{
-    auto lab = make([&progress](double share) { return progress(share * shareOfRun); });
-    if (!lab)
-        return lab.error();
-    if (!*lab)
-        return Forked{};
-    Forked forked{std::move(*lab), nullptr};
-    forked.history = std::make_unique<raft::trace::History>(forked.lab->trace());
-    const std::uint64_t size = forked.lab->trace()->size();
-    bool goesOn = true;
-    for (std::uint64_t n = 0; n < size && goesOn;) {
-        n = std::min(size, n + portion);
-        forked.history->stateAfter(n);
-        goesOn = progress(shareOfRun + (1 - shareOfRun) * static_cast<double>(n) / static_cast<double>(size));
-    }
-    return forked;
-}
-
 using Made = raft::Result<std::unique_ptr<cluster::Lab>>;
 
 Made rebuilt(const raft::trace::TraceStore& trace, std::uint64_t n, const Forker::Progress& progress)
@@ -59,6 +40,25 @@ Made withoutPlan(const ForkPlan& plan, const Forker::Progress& progress)
 }
 
 } // namespace
+
+raft::Result<Forked> Forker::run(const Make& make, const Progress& progress)
+{
+    auto lab = make([&progress](double share) { return progress(share * shareOfRun); });
+    if (!lab)
+        return lab.error();
+    if (!*lab)
+        return Forked{};
+    Forked forked{std::move(*lab), nullptr};
+    forked.history = std::make_unique<raft::trace::History>(forked.lab->trace());
+    const std::uint64_t size = forked.lab->trace()->size();
+    bool goesOn = true;
+    for (std::uint64_t n = 0; n < size && goesOn;) {
+        n = std::min(size, n + portion);
+        forked.history->stateAfter(n);
+        goesOn = progress(shareOfRun + (1 - shareOfRun) * static_cast<double>(n) / static_cast<double>(size));
+    }
+    return forked;
+}
 
 Forker::Forker(QWidget* window) : QObject(window), m_work(window)
 {

@@ -38,6 +38,7 @@ public:
     // A Lab runs again from its seed. Of all else the nodes are made again from what the trace says that they were given;
     // where it does not say enough, the error tells a person why.
     static Make madeBy(ForkPlan plan);
+    static raft::Result<Forked> run(const Make& make, const Progress& progress); // on the caller's thread
     void giveUp() { m_work.giveUp(); }
     bool isBusy() const { return m_work.isBusy(); }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/runs/labplay.h"
 
-#include "app/window/runs/clusterkeeper.h"
+#include "app/window/document.h"
 #include "raftcore/outside/golab/lockstep/lockstep.h"
 #include "raftcore/outside/golab/virtual/labbuild.h"
 
@@ -15,8 +15,8 @@ struct LabPlay::Hints {
     QStringList texts;
 };
 
-LabPlay::LabPlay(ClusterKeeper& keeper, const raft::outside::Options& options)
-    : m_keeper(keeper)
+LabPlay::LabPlay(Document& document, const raft::outside::Options& options)
+    : m_document(document)
     , m_hints(std::make_shared<Hints>())
 {
     constexpr int lookMs = 250; // A program may flood its output.
@@ -53,7 +53,7 @@ raft::Job::Callback LabPlay::build(const raft::outside::Options& options, const 
     (*lab)->runUntil(longestSilence, [&] { return !core.network().inFlight().empty() || isCanceled(); });
     return [this, lab] {
         const std::uint64_t seed = (*lab)->options().seed;
-        m_keeper.show(std::move(*lab), {.rate = rate});
+        m_document.replace({{std::move(*lab), {}, {.rate = rate}}});
         m_timer.start();
         Q_EMIT began(seed);
     };
@@ -61,7 +61,7 @@ raft::Job::Callback LabPlay::build(const raft::outside::Options& options, const 
 
 void LabPlay::look()
 {
-    const auto lab = m_keeper.lab();
+    const auto lab = m_document.keeper().lab();
     if (const QString output = lab ? lab->output({}) : m_output; std::exchange(m_output, output) != output)
         Q_EMIT outputChanged(output);
     std::unique_lock lock(m_hints->mutex);

@@ -11,15 +11,15 @@
 
 namespace app {
 
-class ClusterKeeper;
+class Document;
 
 // Builds a course lab's Raft for virtual time, and shows it as a Lab. From then on it follows the branch that is shown.
 class LabPlay : public QObject {
     Q_OBJECT
 
 public:
-    // Returns at once. The destructor cancels a build, and leaves the Lab to the keeper.
-    LabPlay(ClusterKeeper& keeper, const raft::outside::Options& options);
+    // Returns at once. The destructor cancels a build, and leaves the Lab to the document.
+    LabPlay(Document& document, const raft::outside::Options& options);
 
 Q_SIGNALS:
     // One of these three follows.
@@ -36,7 +36,7 @@ private:
     raft::Job::Callback build(const raft::outside::Options& options, const raft::Job::Context& job);
     void look();
 
-    ClusterKeeper& m_keeper;
+    Document& m_document;
     std::shared_ptr<Hints> m_hints;
     QTimer m_timer;
     qsizetype m_toldHints = 0;

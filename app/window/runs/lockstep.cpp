@@ -45,7 +45,6 @@ Lockstep::Lockstep(const WindowContext& context, Comparison& comparison)
     connect(&context.session, &ui::Session::submitted, this, &Lockstep::repeat);
     connect(&context.keeper, &ClusterKeeper::leaving, this, &Lockstep::giveUp);
     connect(&m_forker, &Forker::cancelled, this, &Lockstep::giveUp);
-    connect(&comparison, &Comparison::begun, this, [this] { m_rightBeforeUndo.clear(); });
 }
 
 void Lockstep::giveUp()
@@ -64,15 +63,18 @@ void Lockstep::repeat(const std::vector<Command>& commands)
     const auto left = m_context.keeper.lab();
     const auto given = left ? lastByHand(*left) : std::nullopt;
     const raft::Time at = given ? given->at : m_context.session.cluster()->clock().now;
+    std::vector<Command> action;
     for (const Command& each : commands) {
         if (raft::cluster::isOfTheClock(each))
             continue;
         if (auto same = forAnotherRun(each, m_context.session.state()))
-            m_pending.emplace_back(at, std::move(*same));
+            action.push_back(std::move(*same));
         else
             m_context.warn(tr("The command reached only the left side, because the right side has different "
                               "packets and faults."));
     }
+    if (!action.empty())
+        m_pending.emplace_back(at, std::move(action));
     if (m_pending.empty() || m_forker.isBusy())
         return;
     const auto right = m_context.keeper.labOf(m_comparison.other());
@@ -90,9 +92,9 @@ void Lockstep::deliver(raft::cluster::LabCluster& lab)
     m_refusals = connect(&lab, &raft::cluster::Cluster::commandRefused, this, [this](const QString& reason) {
         m_context.warn(tr("On the right: %1").arg(reason));
     });
-    for (auto& [at, given] : std::exchange(m_pending, {})) {
+    for (const auto& [at, action] : std::exchange(m_pending, {})) {
         lab.runTo(at);
-        lab.submit(std::move(given));
+        lab.submitAction(action);
     }
 }
 
@@ -117,23 +119,6 @@ void Lockstep::forkRight(std::uint64_t n, raft::Time at)
         m_comparison.compareWith(id);
         keeper.renameBranch(id, keeper.branches().find(right)->name + u'′');
     });
-}
-
-void Lockstep::undo(BranchId left, raft::Time at)
-{
-    const auto right = m_comparison.sharesCommands() ? m_context.keeper.labOf(m_comparison.other()) : nullptr;
-    const auto last = right ? lastByHand(*right) : std::nullopt;
-    if (!last || last->at != at)
-        return;
-    m_rightBeforeUndo[left] = m_comparison.other();
-    forkRight(last->events, at);
-}
-
-void Lockstep::redo()
-{
-    const auto found = m_rightBeforeUndo.find(m_context.keeper.branches().current());
-    if (found != m_rightBeforeUndo.end() && m_comparison.isOn())
-        m_comparison.compareWith(found->second);
 }
 
 } // namespace app

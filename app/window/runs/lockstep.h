@@ -5,8 +5,6 @@
 #include "app/window/windowcontext.h"
 #include "ui/branches/branchtree.h"
 
-#include <map>
-
 namespace app {
 
 class Comparison;
@@ -21,9 +19,6 @@ public:
 
     Lockstep(const WindowContext& context, Comparison& comparison);
 
-    void undo(BranchId left, raft::Time at); // The command that `left` got at that time was undone.
-    void redo();
-
 private:
     void repeat(const std::vector<raft::cluster::Command>& commands);
     void forkRight(std::uint64_t n, raft::Time at);
@@ -33,8 +28,7 @@ private:
     const WindowContext& m_context;
     Comparison& m_comparison;
     Forker m_forker;
-    std::vector<std::pair<raft::Time, raft::cluster::Command>> m_pending;
-    std::map<BranchId, BranchId> m_rightBeforeUndo; // by left branch
+    std::vector<std::pair<raft::Time, std::vector<raft::cluster::Command>>> m_pending; // actions
     QMetaObject::Connection m_refusals;
 };
 

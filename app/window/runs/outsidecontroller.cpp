@@ -2,8 +2,8 @@
 #include "app/window/runs/outsidecontroller.h"
 
 #include "app/window/actions/actions.h"
+#include "app/window/document.h"
 #include "app/window/panels.h"
-#include "app/window/runs/clusterkeeper.h"
 #include "app/window/scenarios/lessoncontroller.h"
 #include "app/window/statusline.h"
 #include "app/window/topbar.h"
@@ -96,19 +96,17 @@ OutsideController::OutsideController(const WindowContext& context, LessonControl
 
     connect(m_showOutput, &QPushButton::toggled, m_output, &QWidget::setVisible);
     connect(m_choice, &QComboBox::activated, this, [this](int row) {
-        const auto pick = [this, run = m_runs[static_cast<std::size_t>(row)]] {
-            show(run);
+        show(m_runs[static_cast<std::size_t>(row)], [this] {
             m_lessons.tellAttempt();
             review();
-        };
-        if (!m_context.leaveCluster(pick, false))
-            refresh();
+        });
+        refresh();
     });
     connect(m_stop, &QPushButton::clicked, this, [this] {
         if (m_isRunning)
             finish(Program::Outcome::Done, tr("The program was stopped."));
         else
-            m_context.leaveCluster([this] { launch(); }, false);
+            m_context.document.abandon([this] { launch(); });
     });
     connect(&context.session, &ui::Session::violated, this, [this] {
         const QString inspector = QStringLiteral("inspector"); // It shows the proof.
@@ -120,10 +118,14 @@ OutsideController::OutsideController(const WindowContext& context, LessonControl
     connect(&context.keeper, &ClusterKeeper::branchesChanged, this, [this] {
         if (m_context.keeper.hasOutside())
             tellOfLab();
-        else if (m_items.empty())
+        else if (&m_context.document.activity() == this) // Its branch was deleted.
+            m_context.document.setActivity(nullptr);
+    });
+    connect(&context.document, &Document::changed, this, [this] {
+        if (!m_context.keeper.hasOutside())
             leave();
-        else // A lesson begins only after its cluster.
-            QMetaObject::invokeMethod(this, &OutsideController::leave, Qt::QueuedConnection);
+        else if (m_context.document.isFreeRun())
+            m_context.document.setActivity(this);
     });
     refresh();
 }
@@ -134,7 +136,7 @@ void OutsideController::leave()
     const auto isPlayed = [lesson](const raft::exam::Item& item) {
         return lesson != nullptr && lesson->title == item.scenario.title;
     };
-    if (m_context.keeper.hasOutside() || std::ranges::any_of(m_items, isPlayed))
+    if (std::ranges::any_of(m_items, isPlayed))
         return refresh();
     m_isInLab = m_isRunning = false;
     m_play.reset();
@@ -179,7 +181,7 @@ void OutsideController::launch()
 
 void OutsideController::launchInLab()
 {
-    m_play = std::make_unique<LabPlay>(m_context.keeper, m_options);
+    m_play = std::make_unique<LabPlay>(m_context.document, m_options);
     connect(m_play.get(), &LabPlay::noticed, this, &OutsideController::notice);
     connect(m_play.get(), &LabPlay::outputChanged, this, [this](const QString& output) {
         m_unprinted.clear();
@@ -292,7 +294,7 @@ void OutsideController::addRun(std::shared_ptr<raft::outside::OutsideCluster> cl
         m_news->setWords(tr("The tests run in virtual time."));
 
     const bool movesOn =
-        !m_shown || (!m_isReviewed && showsNewestRun() && !m_context.keeper.wouldLoseSomething());
+        (!m_shown || (!m_isReviewed && showsNewestRun())) && !m_context.document.hasUnsavedWork();
     const auto dull = std::find_if(m_runs.begin(), m_runs.end(), [this](const Run& each) {
         return each != m_shown && each->isJudged() && !each->isBad();
     });
@@ -303,10 +305,16 @@ void OutsideController::addRun(std::shared_ptr<raft::outside::OutsideCluster> cl
         show(run);
 }
 
-void OutsideController::show(const Run& run)
+void OutsideController::show(const Run& run, const std::function<void()>& then)
 {
-    if (std::exchange(m_shown, run) != run || !m_context.keeper.hasOutside())
-        m_context.keeper.showOutside(run->cluster, run->cluster->title());
+    const auto begin = [this, run] {
+        m_shown = run;
+        return this;
+    };
+    if (m_shown != run || !m_context.keeper.hasOutside())
+        m_context.document.replace({{run->cluster, run->cluster->title()}, begin, then});
+    else if (then)
+        then();
 }
 
 void OutsideController::print(const QString& text)
@@ -364,10 +372,11 @@ void OutsideController::review()
         && (*bad)->cluster->state() != RunState::Running && (*bad)->isJudged();
     if ((isOver || isEarly) && !std::exchange(m_isReviewed, true)) {
         if (bad != m_runs.end() && showsNewestRun()
-            && (*bad == m_shown || !m_context.keeper.wouldLoseSomething())) {
-            show(*bad);
-            if (!m_lessons.tellAttempt())
-                m_options.isVirtual ? askWhyItFailed(m_context) : askWhy(m_context);
+            && (*bad == m_shown || !m_context.document.hasUnsavedWork())) {
+            show(*bad, [this] {
+                if (!m_lessons.tellAttempt())
+                    m_options.isVirtual ? askWhyItFailed(m_context) : askWhy(m_context);
+            });
         }
         if (!isOver)
             m_news->setWords(tr("A test has failed. Its forks and the other tests go on in the background."));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "app/window/runs/backgroundwork.h"
+#include "app/window/activity.h"
 #include "app/window/runs/labplay.h"
 #include "app/window/windowcontext.h"
 #include "raftcore/outside/exam/exam.h"
@@ -17,7 +17,7 @@ class LessonController;
 
 // Runs another program's Raft. A bar under the picture lists its runs and shows its output. The program ends when the
 // window shows something else, unless that is an item of its exam on our own nodes.
-class OutsideController : public QObject {
+class OutsideController : public QObject, public Activity {
     Q_OBJECT
 
 public:
@@ -26,6 +26,10 @@ public:
     // With items, the program takes that exam.
     void start(const raft::outside::Options& options, std::vector<raft::exam::Item> items = {});
     void refresh();
+    [[nodiscard]] WantedLayout wantedLayout() const override
+    {
+        return {.timeline = WantedLayout::Timeline::Always};
+    }
 
 private:
     struct JudgedRun;
@@ -41,7 +45,7 @@ private:
     void notice(const QString& hint);
     void takeRuns();
     void addRun(std::shared_ptr<raft::outside::OutsideCluster> cluster);
-    void show(const Run& run);
+    void show(const Run& run, const std::function<void()>& then = {});
     void print(const QString& text);
     void report(const QString& problem, bool isDiagnosed);
     void finish(raft::outside::Program::Outcome outcome, const QString& text);

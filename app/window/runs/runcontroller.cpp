@@ -66,83 +66,87 @@ void RunController::start(const StartOptions& options, TourBar& tour)
     live.startPaused |= waits;
     if (options.rules) { // a saved cluster opens with its own rules
         const auto apply = [this, set = *options.rules, directory = live.directory] {
-            if (m_keeper.isLive() && !directory.isEmpty() && m_keeper.liveOptions().directory == directory)
+            if (m_keeper.isLive() && !directory.isEmpty()
+                && m_keeper.liveCluster()->options().directory == directory)
                 m_keeper.withoutEdits([&] { applyRuleSet(set); });
         };
         connect(&m_keeper, &ClusterKeeper::changed, this, apply, Qt::SingleShotConnection);
     }
-    if (startLive(live, options.choosesNodes ? ClusterKeeper::Chosen::Nodes : ClusterKeeper::Chosen::Nothing)
-        && waits)
+    if (startLive(live, options.choosesNodes ? Chosen::Nodes : Chosen::Nothing) && waits)
         tour.offerStart(m_context.picture);
 }
 
 void RunController::startUsual()
 {
-    const auto start = [this] {
-        if (std::optional<raft::cluster::LabOptions> lab = m_ownLab) {
-            startLab(*lab, {});
-            return;
-        }
-        raft::cluster::LiveOptions live = m_keeper.liveOptions();
-        live.firstElectionAfter = {};
-        live.startPaused = false;
-        live.rules = raft::rulesOf(m_ruleSet);
-        startLive(live, ClusterKeeper::Chosen::Nothing);
-    };
-    m_context.leaveCluster(start, false);
+    raft::cluster::LiveOptions live = m_ownLive;
+    live.firstElectionAfter = {};
+    live.startPaused = false;
+    live.rules = raft::rulesOf(m_ruleSet);
+    m_ownLab ? startLab(*m_ownLab, {}) : startLive(live, Chosen::Nothing);
 }
 
-bool RunController::startLive(const raft::cluster::LiveOptions& options, ClusterKeeper::Chosen chosen,
-                              Then ifNot)
+bool RunController::startLive(const raft::cluster::LiveOptions& options, Chosen chosen, Then ifNot)
 {
-    m_context.say({}); // of a former one
-    m_context.giveUpWork();
-    m_ownLab.reset();
-    if (!options.directory.isEmpty() && raft::storage::ClusterDirectory::holdsCluster(options.directory)) {
-        raft::cluster::LiveOptions saved = options;
-        saved.rules = {}; // the directory lists only the rules that differ from the defaults
-        return openCluster(saved, chosen, std::move(ifNot)), true; // its logs may be long
+    // The cluster in the window must let go of its directory first. Its past is shown meanwhile.
+    if (m_keeper.liveCluster() && !options.directory.isEmpty()
+        && QDir(m_keeper.liveCluster()->directory()) == QDir(options.directory)) {
+        Recording past{
+            {std::const_pointer_cast<raft::trace::TraceStore>(m_context.session.trace()), false, {}},
+            nullptr};
+        return m_context.document.replace({.run = {std::move(past), tr("Recording")}, .then = [=, this] {
+                                               m_context.session.follow();
+                                               startLive(options, chosen, ifNot);
+                                           }});
     }
-    if (const auto started = m_keeper.startLive(options, chosen); !started)
-        return complain(&m_context.window, Deed::StartCluster, started.error()), false;
-    return true;
+    const bool isSaved =
+        !options.directory.isEmpty() && raft::storage::ClusterDirectory::holdsCluster(options.directory);
+    raft::cluster::LiveOptions asked = options;
+    if (isSaved) // The directory lists only the rules that differ from the defaults.
+        asked.rules = {};
+    const auto prepare = [this, asked, chosen](const Document::Progress& progress) -> raft::Result<Opening> {
+        auto created = raft::cluster::LiveCluster::create(asked, monitors(), progress);
+        if (!created)
+            return created.error();
+        (*created)->moveToThread(thread());
+        return openingOf(std::move(*created), asked, chosen);
+    };
+    if (!isSaved)
+        return m_context.document.replace(Deed::StartCluster, {}, prepare);
+    return m_context.document.replace(Deed::StartCluster,
+                                      tr("Reading the logs in %1…").arg(QDir(options.directory).dirName()),
+                                      prepare, ifNot);
 }
 
-void RunController::openCluster(const raft::cluster::LiveOptions& options, ClusterKeeper::Chosen chosen,
-                                Then ifNot)
+Opening RunController::openingOf(const std::shared_ptr<raft::cluster::LiveCluster>& cluster,
+                                 const raft::cluster::LiveOptions& asked, Chosen chosen)
 {
-    m_keeper.letGoOf(options.directory);
-    const bool isAgreed = m_keeper.wouldLoseSomething(); // who was asked once is not asked again
-    m_context.preparing.begin(
-        tr("Open cluster"), tr("Reading the logs in %1…").arg(QDir(options.directory).dirName()),
-        [this, options, chosen, isAgreed,
-         ifNot = std::move(ifNot)](const BackgroundWork::Progress& progress) -> BackgroundWork::Finish {
-            auto created = raft::cluster::LiveCluster::create(options, monitors(), progress);
-            if (!created) {
-                return [this, why = created.error(), ifNot] {
-                    complain(&m_context.window, Deed::StartCluster, why);
-                    if (ifNot)
-                        ifNot();
-                };
-            }
-            (*created)->moveToThread(thread());
-            const std::shared_ptr<raft::cluster::LiveCluster> cluster = std::move(*created);
-            return [this, options, chosen, isAgreed, cluster] {
-                m_context.leaveCluster(
-                    [this, options, chosen, cluster] { m_keeper.show(cluster, options, chosen); }, isAgreed);
-            };
-        });
+    const auto remember = [this, taken = cluster->options(), asked, chosen] {
+        m_ownLab.reset();
+        m_ownLive = taken;
+        m_ownLive.seed = asked.seed;
+        const bool hasOtherTimers =
+            static_cast<const raft::RaftTuning&>(taken) != static_cast<const raft::RaftTuning&>(asked);
+        if ((chosen != Chosen::Nothing && taken.nodes != asked.nodes)
+            || (chosen == Chosen::All && hasOtherTimers))
+            m_context.warn(tr("The cluster in %1 was opened with its saved nodes, timers and limits instead "
+                              "of the ones you chose.")
+                               .arg(asked.directory));
+    };
+    return {.run = {cluster}, .then = remember, .isNewCluster = true};
 }
 
 bool RunController::startLab(const raft::cluster::LabOptions& options,
                              const raft::cluster::LabCluster::Pace& pace)
 {
-    m_context.say({});
-    m_context.giveUpWork();
-    if (const auto started = m_keeper.startLab(options, pace); !started)
-        return complain(&m_context.window, Deed::StartLab, started.error()), false;
-    m_ownLab = options;
-    return true;
+    return m_context.document.replace(
+        Deed::StartLab, {}, [this, options, pace](const Document::Progress&) -> raft::Result<Opening> {
+            if (const auto sound = raft::cluster::checkLab(options); !sound)
+                return sound.error();
+            m_ownLab = options;
+            m_ownLab->schedule.clear();
+            return Opening{.run = {std::make_unique<raft::cluster::Lab>(options, monitors()), {}, pace},
+                           .isNewCluster = options.schedule.empty()};
+        });
 }
 
 void RunController::openLink(const QString& link)
@@ -151,12 +155,7 @@ void RunController::openLink(const QString& link)
     if (!run)
         return complain(&m_context.window, Deed::StartLab, run.error());
     m_pageAddress = link.section(u'#', 0, 0).trimmed();
-    const auto start = [this, run = *run] {
-        if (startLab(run.options,
-                     {raft::cluster::LabCluster::Pace().rate, true, run.end + raft::Duration(1)}))
-            m_ownLab->schedule.clear();
-    };
-    m_context.leaveCluster(start, false);
+    startLab(run->options, {.paused = true, .from = run->end + raft::Duration(1)});
 }
 
 void RunController::copyLink()
@@ -179,7 +178,7 @@ void RunController::copyLink()
 
 void RunController::newCluster()
 {
-    raft::cluster::LiveOptions former = m_keeper.liveOptions();
+    raft::cluster::LiveOptions former = m_ownLive;
     if (m_ownLab) {
         const raft::cluster::LiveOptions live = former;
         static_cast<raft::cluster::ClusterOptions&>(former) = *m_ownLab;
@@ -199,15 +198,11 @@ void RunController::askForCluster(const raft::cluster::LiveOptions& proposed,
     bool isDone = false;
     while (!isDone
            && dialog.exec() == QDialog::Accepted) { // who stays after all finds it as it was filled in
-        const auto hasFailed = std::make_shared<bool>(false);
-        const auto start = [this, hasFailed, isLab = dialog.isLab(), lab = dialog.labOptions(),
-                            live = dialog.options()] {
-            if (const auto set = raft::ruleSetOf(live.rules))
-                rememberRuleSet(*set);
-            const auto askAgain = [this, live] { askForCluster(live, std::nullopt); };
-            *hasFailed = isLab ? !startLab(lab, {}) : !startLive(live, ClusterKeeper::Chosen::All, askAgain);
-        };
-        isDone = m_context.leaveCluster(start, false) && !*hasFailed;
+        const raft::cluster::LiveOptions live = dialog.options();
+        const auto askAgain = [this, live] { askForCluster(live, std::nullopt); };
+        isDone = dialog.isLab() ? startLab(dialog.labOptions(), {}) : startLive(live, Chosen::All, askAgain);
+        if (const auto set = raft::ruleSetOf(live.rules); set && isDone)
+            rememberRuleSet(*set);
     }
 }
 

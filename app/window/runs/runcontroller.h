@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "app/window/runs/backgroundwork.h"
-#include "app/window/runs/clusterkeeper.h"
-#include "app/window/windowcontext.h"
+#include "app/window/document.h"
 #include "raftcore/consensus/ruleset.h"
 
 namespace app {
@@ -17,12 +15,14 @@ class RunController : public QObject {
 
 public:
     using Then = std::function<void()>;
+    // Which of the options the user has chosen. A saved cluster keeps its own, and the user is told if they differ.
+    enum class Chosen : std::uint8_t { Nothing, Nodes, All };
 
     explicit RunController(const WindowContext& context);
 
     void start(const StartOptions& options, TourBar& tour);
-    // False if it failed and the user was told. A saved cluster opens in the background, and calls `ifNot` if that fails.
-    bool startLive(const raft::cluster::LiveOptions& options, ClusterKeeper::Chosen chosen, Then ifNot = {});
+    // False if the user stays, or if it failed. A saved cluster opens in the background, and calls `ifNot` if that fails.
+    bool startLive(const raft::cluster::LiveOptions& options, Chosen chosen, Then ifNot = {});
     bool startLab(const raft::cluster::LabOptions& options, const raft::cluster::LabCluster::Pace& pace);
     void newCluster();
     void openLink(const QString& link); // see raftcore/teaching/page/runlink.h
@@ -39,14 +39,17 @@ Q_SIGNALS:
 
 private:
     void askForCluster(const raft::cluster::LiveOptions& proposed, std::optional<std::uint64_t> seedOfLab);
-    void openCluster(const raft::cluster::LiveOptions& options, ClusterKeeper::Chosen chosen, Then ifNot);
+    Opening openingOf(const std::shared_ptr<raft::cluster::LiveCluster>& cluster,
+                      const raft::cluster::LiveOptions& asked, Chosen chosen);
     void recordingEnded(const QString& path, const QString& problem);
 
     const WindowContext& m_context;
     ClusterKeeper& m_keeper;
     BackgroundWork m_saving;
     QString m_pageAddress = QStringLiteral("raft.html"); // from the last link that was opened
-    std::optional<raft::cluster::LabOptions> m_ownLab; // if that one was in the Lab; a lesson's never counts
+    raft::cluster::LiveOptions m_ownLive;                // of the last live cluster that the user started
+    std::optional<raft::cluster::LabOptions>
+        m_ownLab; // if the last cluster was in the Lab; a lesson's never counts
     raft::RuleSet m_ruleSet = raft::RuleSet::Basic;
 };
 

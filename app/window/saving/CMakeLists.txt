@@ -5,5 +5,5 @@ raftarium_library(app_window_saving COLD
     recoverycopy.cpp recoverycopy.h
     resumedrun.cpp resumedrun.h
   LINK raftcore_cluster raftcore_jobs raftcore_saved raftcore_scenario ui_theme Qt6::Widgets)
-target_sources(app_window PRIVATE runfile.cpp runfile.h)
+target_sources(app_window PRIVATE documentfile.cpp)
 target_link_libraries(app_window PUBLIC app_window_saving)

@@ -2,8 +2,9 @@
 target_sources(app_window PRIVATE
   exercisecommands.cpp exercisecommands.h
   exerciseplayer.cpp exerciseplayer.h
+  lessonactivity.cpp lessonactivity.h
   lessoncontroller.cpp lessoncontroller.h
-  lessondraft.cpp lessondraft.h
+  lessondraft.cpp lessondraft.h lessondraftstate.cpp
   lessoneditor.cpp lessoneditor.h
   lessonfilm.cpp lessonfilm.h
   lessonforms.cpp lessonforms.h

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/scenarios/exerciseplayer.h"
 
-#include "app/window/runs/clusterkeeper.h"
+#include "app/window/document.h"
+#include "app/window/runs/undo.h"
 #include "app/window/savepath.h"
 #include "app/window/scenarios/exercisecommands.h"
+#include "app/window/scenarios/lessonactivity.h"
 #include "app/window/scenarios/scenariocatalog.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/cluster/commands/verbs.h"
@@ -73,6 +75,7 @@ ExercisePlayer::ExercisePlayer(const WindowContext& context, QObject* parent)
     , m_panel(new ExercisePanel(context.themes, context.belowPicture.parentWidget()))
     , m_commands(new ExerciseCommands(context))
 {
+    context.document.addKind(QStringLiteral("exercise"), *this);
     context.belowPicture.addWidget(m_panel);
     const auto trigger = [this](const char* id) {
         return [this, id] { m_context.actions.trigger(QLatin1String(id)); };
@@ -87,35 +90,77 @@ ExercisePlayer::ExercisePlayer(const WindowContext& context, QObject* parent)
         forgetRun();
         m_rejection.clear();
     });
-    connect(&context.session, &ui::Session::submitted, this, [this](const auto& commands) {
-        if (std::ranges::all_of(commands, raft::cluster::isOfTheClock))
-            return;
-        m_rejection.clear(); // The student continues.
-        // A crash must not lose the move, which is in the trace by then.
-        QTimer::singleShot(std::chrono::seconds(1), this, &ExercisePlayer::keepAttempt);
-    });
+    connect(m_panel, &ExercisePanel::answered, &context.document, &Document::noteEdit);
     connect(&context.session, &ui::Session::refreshed, this, &ExercisePlayer::evaluate);
     connect(&context.keeper, &ClusterKeeper::leaving, this, &ExercisePlayer::keepAttempt);
     connect(&context.keeper, &ClusterKeeper::branchesChanged, this, &ExercisePlayer::followBranches);
 }
 
-void ExercisePlayer::begin(raft::course::Assignment assignment, std::unique_ptr<raft::cluster::Lab> lab,
+void ExercisePlayer::begin(raft::course::Assignment assignment, ui::branches::BranchId branch,
                            Purpose purpose, raft::course::Answers answers)
 {
-    keepAttempt();
-    forgetRun();
+    Q_ASSERT(!isOn());
     m_assignment = std::move(assignment);
     m_purpose = purpose;
     m_status = {};
     m_goalWords.assign(m_assignment->exercise().goal.size(), {}); // The status is shown before retranslate().
-    m_attempts = {lab->trace()};
+    m_attempts = {branch};
     const std::string& path = m_assignment->scenario.path;
     m_file = path.empty() ? raft::files::Reservation() : raft::files::Reservation::forInput(path);
     m_panel->reset(std::move(answers));
-    m_context.keeper.show(std::move(lab), {.paused = true});
+    followBranches();
     if (purpose == Purpose::Solution)
         m_context.session.seekEvent(m_assignment->startEvent);
     retranslate();
+}
+
+WantedLayout ExercisePlayer::wantedLayout() const
+{
+    return layoutOf(m_assignment->scenario, WantedLayout::Timeline::Always);
+}
+
+// It has the students' copy, so that a saved run gives no solution away. The moves are in the run.
+QJsonObject ExercisePlayer::state() const
+{
+    const auto start = raft::course::submissionOf(
+        *m_assignment, *m_context.keeper.branches().find(m_attempts.front())->trace, 0, m_panel->answers());
+    return {{QStringLiteral("kind"), QStringLiteral("exercise")},
+            {QStringLiteral("file"), referenceTo(m_assignment->scenario.path)},
+            {QStringLiteral("submission"), QString::fromStdString(toJson(start))}};
+}
+
+// It goes on as a submission does, because it must not replace the attempt in the settings.
+raft::Result<BackgroundWork::Finish> ExercisePlayer::prepareToResume(
+    const QJsonObject& state, const ResumedRun& run, const BackgroundWork::Progress& /*progress*/)
+{
+    const auto start = raft::course::submissionFromJson(state[u"submission"].toString().toStdString());
+    if (const auto fits = start ? checkRunsFromSeed(run) : start.error(); !fits)
+        return fits.error();
+    const auto assignment =
+        raft::course::assignFor(*start, fileReferredToBy(state[u"file"]).value_or(start->exercise),
+                                raft::course::normalizedId(start->student));
+    if (!assignment)
+        return assignment.error();
+    return BackgroundWork::Finish([this, assignment, answers = start->answers] {
+        begin(*assignment, m_context.keeper.branches().all().front().id, Purpose::Submission, answers);
+    });
+}
+
+void ExercisePlayer::followEdit()
+{
+    m_rejection.clear(); // The student continues.
+    m_kept = 0;
+    keepAttempt();
+}
+
+// A submission ends where the goal is reached, so it lacks any later commands.
+void ExercisePlayer::noteKept(const raft::course::Submission& attempt)
+{
+    m_kept = m_context.keeper.branches().current();
+    for (const raft::cluster::Planned& each : m_context.keeper.lab()->schedule()) {
+        if (each.byHand && !each.refused && each.events >= attempt.events)
+            m_kept = 0;
+    }
 }
 
 void ExercisePlayer::forgetRun()
@@ -133,11 +178,16 @@ void ExercisePlayer::setRejection(const std::string& reason)
 
 void ExercisePlayer::restart()
 {
-    const bool wasAttempt = m_purpose == Purpose::Attempt;
-    const Purpose purpose = m_purpose == Purpose::Solution ? Purpose::Attempt : m_purpose;
-    begin(*m_assignment, raft::course::startLab(*m_assignment), purpose, m_panel->answers());
-    if (wasAttempt)
+    if (!isShown())
+        m_context.keeper.showBranch(m_attempts.back());
+    m_context.undo.startOver(raft::course::startLab(*m_assignment));
+    if (m_purpose == Purpose::Attempt)
         QSettings().remove(settingOf(m_assignment->scenario, m_assignment->student));
+    if (m_purpose == Purpose::Solution)
+        m_purpose = &m_context.document.activity() == this ? Purpose::Attempt : Purpose::Preview;
+    keepAttempt();
+    showStatus();
+    m_context.document.refresh();
 }
 
 void ExercisePlayer::end()
@@ -155,7 +205,7 @@ void ExercisePlayer::end()
 void ExercisePlayer::keepAttempt()
 {
     const auto run = m_context.session.trace();
-    if (!isShown() || m_purpose != Purpose::Attempt || std::ranges::count(m_attempts, run) == 0)
+    if (!isShown() || m_purpose != Purpose::Attempt || !run)
         return;
     const auto attempt = raft::course::submissionOf(*m_assignment, *run, run->size(), m_panel->answers());
     const QString setting = settingOf(m_assignment->scenario, m_assignment->student);
@@ -168,6 +218,7 @@ void ExercisePlayer::keepAttempt()
         QSettings().remove(setting);
     else
         QSettings().setValue(setting, QString::fromStdString(raft::course::toJson(attempt)));
+    noteKept(attempt);
 }
 
 std::optional<raft::course::Submission> ExercisePlayer::keptAttempt(const raft::scenario::Scenario& exercise,
@@ -189,19 +240,19 @@ bool ExercisePlayer::isShown() const
 void ExercisePlayer::followBranches()
 {
     const ui::branches::BranchTree& tree = m_context.keeper.branches();
-    const auto isAttempt = [this](const ui::branches::Branch* branch) {
-        return branch && std::ranges::count(m_attempts, branch->trace) > 0;
+    const auto isAttempt = [this](ui::branches::BranchId id) {
+        return std::ranges::count(m_attempts, id) > 0;
     };
-    decltype(m_attempts) attempts;
+    std::erase_if(m_attempts, [&tree](ui::branches::BranchId id) { return tree.find(id) == nullptr; });
     for (const ui::branches::Branch& branch : tree.all()) {
-        if (isAttempt(&branch) || (branch.forkEvent > 0 && isAttempt(tree.find(branch.parent))))
-            attempts.push_back(branch.trace);
+        if (!isAttempt(branch.id) && branch.forkEvent > 0 && isAttempt(branch.parent)
+            && m_context.keeper.labOf(branch.id))
+            m_attempts.push_back(branch.id);
     }
-    m_attempts = std::move(attempts);
     if (m_attempts.empty())
         return end();
     m_grade.reset();
-    if (!m_tracker && isAttempt(tree.find(tree.current())))
+    if (!m_tracker && isAttempt(tree.current()))
         m_tracker.emplace(*m_assignment);
     evaluate();
     Q_EMIT commandsChanged();
@@ -383,7 +434,6 @@ bool ExercisePlayer::rejects(const std::vector<raft::cluster::Command>& commands
     if (!isShown())
         return false;
     const ui::Session& session = m_context.session;
-    (void)m_context.keeper.lab()->schedule(); // waits for earlier commands, which count against the budget
     const std::uint64_t n = session.isFollowing() ? session.trace()->size() : session.state().n;
     if (n < m_assignment->startEvent || session.playhead() < m_assignment->startTime) {
         m_context.warn(tr("The exercise starts at %1. Move the playhead past that point first.")
@@ -442,7 +492,7 @@ bool ExercisePlayer::confirmsHandIn(const raft::course::Submission& submission)
 void ExercisePlayer::handIn()
 {
     m_context.session.pause();
-    (void)m_context.keeper.lab()->schedule(); // waits for the pause
+    m_context.keeper.lab()->waitForCommands();
     const auto run = m_context.session.trace();
     raft::course::Submission submission =
         raft::course::submissionOf(*m_assignment, *run, run->size(), m_panel->answers());
@@ -460,12 +510,17 @@ void ExercisePlayer::handIn()
                                      {QStringLiteral(".json")});
     if (path.isEmpty())
         return;
-    if (const auto written = raft::files::writeFile(path.toStdString(), raft::course::toJson(submission)))
-        m_context.say(tr("Saved %1. Send this file to your lecturer.").arg(path));
-    else
+    if (const auto written = raft::files::writeFile(path.toStdString(), raft::course::toJson(submission));
+        !written) {
         QMessageBox::warning(
             &m_context.window, tr("Hand in"),
             tr("The submission was not saved: %1").arg(QString::fromStdString(written.error().message)));
+        return;
+    }
+    m_context.say(tr("Saved %1. Send this file to your lecturer.").arg(path));
+    if (m_context.session.trace() == run)
+        noteKept(submission);
+    m_context.document.refresh();
 }
 
 } // namespace app

@@ -3,6 +3,7 @@
 
 #include <QObject>
 
+#include "app/window/activity.h"
 #include "app/window/scenarios/lessonfilm.h"
 #include "app/window/windowcontext.h"
 #include "raftcore/files/reservation.h"
@@ -22,7 +23,7 @@ class ExerciseCommands;
 
 // Plays an exercise in the window. It keeps no score of its own: everything follows from the trace of the branch
 // that is shown, so undo, forks and looking back need no special care.
-class ExercisePlayer : public QObject {
+class ExercisePlayer : public QObject, public Activity {
     Q_OBJECT
 
 public:
@@ -30,10 +31,21 @@ public:
 
     ExercisePlayer(const WindowContext& context, QObject* parent);
 
-    void begin(raft::course::Assignment assignment, std::unique_ptr<raft::cluster::Lab> lab, Purpose purpose,
-               raft::course::Answers answers = {});
+    [[nodiscard]] WantedLayout wantedLayout() const override;
+    [[nodiscard]] QJsonObject state() const override;
+    raft::Result<BackgroundWork::Finish> prepareToResume(const QJsonObject& state, const ResumedRun& run,
+                                                         const BackgroundWork::Progress& progress) override;
+    void end() override;
+    void followEdit() override;
+    [[nodiscard]] bool keepsCommandsOf(ui::branches::BranchId branch) const override
+    {
+        return branch == m_kept;
+    }
+
+    // That branch and its forks are the attempts.
+    void begin(raft::course::Assignment assignment, ui::branches::BranchId branch, Purpose purpose,
+               raft::course::Answers answers);
     void setRejection(const std::string& reason); // why the submission that is shown does not count as solved
-    void end();
     bool isOn() const { return m_assignment.has_value(); }
     const raft::course::Assignment& assignment() const { return *m_assignment; }
     ui::scenarios::ExercisePanel& panel() { return *m_panel; }
@@ -66,6 +78,7 @@ private:
     [[nodiscard]] std::optional<raft::course::DeadEnd> deadEnd() const; // at the playhead
     void showStatus();
     void restart();
+    void noteKept(const raft::course::Submission& attempt);
     bool confirmsHandIn(const raft::course::Submission& submission);
     QString whyForbidden(const raft::cluster::Command& command, const raft::course::GoalStatus& status) const;
     QString translated(const std::string& text) const;
@@ -77,8 +90,9 @@ private:
     std::optional<raft::course::Assignment> m_assignment;
     std::optional<raft::course::GoalTracker> m_tracker; // of the branch that is shown
     std::optional<raft::course::Grade> m_grade;         // of that branch, once the goal holds
-    std::vector<std::shared_ptr<const raft::trace::TraceStore>> m_attempts; // the first run and its forks
-    raft::course::GoalStatus m_status;                                      // at the playhead
+    std::vector<ui::branches::BranchId> m_attempts;
+    ui::branches::BranchId m_kept = 0; // whose moves are all in the settings, or in a file that was handed in
+    raft::course::GoalStatus m_status; // at the playhead
     raft::scenario::Texts m_texts;
     raft::files::Reservation m_file;
     QString m_rejection;

@@ -3,7 +3,6 @@
 #include "app/page/page.h"
 #include "app/window/actions/actionbuilder.h"
 #include "app/window/complaint.h"
-#include "app/window/runs/clusterkeeper.h"
 #include "app/window/savepath.h"
 #include "app/window/scenarios/exerciseplayer.h"
 #include "app/window/scenarios/lessoncontroller.h"
@@ -20,6 +19,8 @@
 
 #include <QMainWindow>
 #include <QMessageBox>
+
+#include <algorithm>
 
 namespace app {
 
@@ -98,40 +99,36 @@ void LessonController::declareAuthoringActions()
 
 void LessonController::editNew()
 {
-    prepare(tr("New lesson").toStdString(), false, [this](const BackgroundWork::Progress&) {
-        return BackgroundWork::Finish([this] {
-            raft::cluster::LabOptions options;
-            options.rules = raft::rulesOf(raft::RuleSet::Basic);
-            options.seed = 4; // S1 becomes the first leader.
-            m_context.keeper.show(std::make_unique<raft::cluster::Lab>(options, monitors()),
-                                  {.paused = true});
-            m_editor->begin({});
-        });
-    });
+    raft::cluster::LabOptions options;
+    options.rules = raft::rulesOf(raft::RuleSet::Basic);
+    options.seed = 4; // S1 becomes the first leader.
+    m_context.document.replace({{std::make_unique<raft::cluster::Lab>(options, monitors())}, [this] {
+                                    m_editor->begin({}, m_context.keeper.branches().current());
+                                    return m_editor;
+                                }});
 }
 
 void LessonController::edit()
 {
-    if (m_editor->isOn()) {
-        m_context.leaveCluster([this] { m_editor->resume(); }, false);
-        return;
-    }
+    if (m_editor->isOn())
+        return m_editor->returnToDraft();
     prepare(playing()->title, false,
             [this, lesson = *playing()](const BackgroundWork::Progress& progress) -> Prepared {
                 const auto opened = std::make_shared<OpenedDraft>(lesson, progress);
                 if (!opened->lab)
                     return opened->lab.error();
-                return BackgroundWork::Finish([this, opened] {
-                    m_context.keeper.show(std::move(*opened->lab), {.paused = true});
-                    m_editor->begin(std::move(opened->draft));
-                });
+                return Opening{{std::move(*opened->lab)}, [this, opened] {
+                                   m_editor->begin(std::move(opened->draft),
+                                                   m_context.keeper.branches().current());
+                                   return m_editor;
+                               }};
             });
 }
 
-// The lesson gets a branch of its own, so that a live cluster or a recording stays open.
+// The editor needs a Lab in which every command is the author's. Any other run stays, and the lesson gets a new branch.
 void LessonController::editRun()
 {
-    m_context.giveUpWork();
+    m_context.document.giveUpReplacing();
     m_context.session.pause();
     const auto work = [this, lab = m_context.keeper.lab(), run = m_context.session.trace()](
                           const BackgroundWork::Progress& progress) -> BackgroundWork::Finish {
@@ -144,17 +141,19 @@ void LessonController::editRun()
             ? raft::scenario::keepLab(lab->options(), lab->schedule(), *run, caption)
             : raft::scenario::keepRun(*run, caption);
         const auto opened = kept ? std::make_shared<OpenedDraft>(kept->scenario, progress) : nullptr;
-        return [this, kept, opened] {
+        return [this, kept, opened, lab] {
             if (!kept || !opened->lab)
                 return complain(&m_context.window, Deed::KeepAsScenario,
                                 kept ? opened->lab.error() : kept.error());
-            m_lesson->teller().end();
-            m_exercise->end();
-            m_context.keeper.showBranch(m_context.keeper.addBeside(std::move(*opened->lab), nullptr,
-                                                                   m_context.session.rate(), tr("Lesson")));
+            m_context.document.setActivity(nullptr);
+            if (!kept->isExact || m_context.keeper.lab() != lab
+                || !std::ranges::all_of(lab->schedule(), &raft::cluster::Planned::byHand))
+                m_context.keeper.showBranch(m_context.keeper.addBeside(
+                    std::move(*opened->lab), nullptr, m_context.session.rate(), tr("Lesson")));
             opened->draft.detachFromScript();
-            m_editor->begin(std::move(opened->draft));
-            arrange();
+            m_editor->begin(std::move(opened->draft), m_context.keeper.branches().current(),
+                            m_context.document.hasUnsavedWork());
+            m_context.document.setActivity(m_editor);
             if (!kept->isExact)
                 m_context.say(
                     tr("Your commands were repeated in the Lab, so details of the run may differ."));
@@ -163,7 +162,7 @@ void LessonController::editRun()
                             kept->leftOut);
         };
     };
-    m_context.preparing.begin(tr("New lesson"), tr("Replaying the run…"), work);
+    m_preparing.begin(tr("New lesson"), tr("Replaying the run…"), work);
 }
 
 void LessonController::exportPage(bool isCourse)

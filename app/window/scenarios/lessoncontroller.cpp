@@ -4,7 +4,7 @@
 #include "app/window/actions/actionbuilder.h"
 #include "app/window/panels.h"
 #include "app/window/presenter.h"
-#include "app/window/runs/clusterkeeper.h"
+#include "app/window/runs/comparison.h"
 #include "app/window/scenarios/exerciseplayer.h"
 #include "app/window/scenarios/lessoneditor.h"
 #include "app/window/scenarios/lessonplayer.h"
@@ -21,17 +21,10 @@
 
 #include <QDockWidget>
 #include <QMessageBox>
-#include <QStatusBar>
 
 #include <algorithm>
 
 namespace app {
-
-namespace {
-
-constexpr QLatin1String learnAction("view.workspace.learn");
-
-} // namespace
 
 LessonController::LessonController(const WindowContext& context)
     : QObject(&context.window)
@@ -41,6 +34,7 @@ LessonController::LessonController(const WindowContext& context)
     , m_exercise(new ExercisePlayer(context, this))
     , m_editor(new LessonEditor(context, this))
     , m_exporting(&context.window)
+    , m_preparing(&context.window)
 {
     const auto complete = [this] {
         if (isTellingAttempt() && !m_lesson->teller().story().passed)
@@ -53,9 +47,20 @@ LessonController::LessonController(const WindowContext& context)
     connect(m_lesson, &LessonPlayer::nextLessonWanted, this, [this] { goToNeighbor(1); });
     connect(m_lesson, &LessonPlayer::previousLessonWanted, this, [this] { goToNeighbor(-1); });
     connect(m_exercise, &ExercisePlayer::nextWanted, this, [this] { goToNeighbor(1); });
-    connect(&m_lesson->teller(), &StoryTeller::ended, this, &LessonController::arrange);
-    connect(m_exercise, &ExercisePlayer::ended, this, &LessonController::arrange);
-    connect(m_editor, &LessonEditor::resumed, this, &LessonController::arrange);
+    const auto followEnd = [this](const Activity* player) { // It ends by itself when its branch is deleted.
+        if (&m_context.document.activity() == player)
+            m_context.document.setActivity(nullptr);
+    };
+    connect(&m_lesson->teller(), &StoryTeller::ended, this, [this, followEnd] { followEnd(m_lesson); });
+    connect(m_exercise, &ExercisePlayer::ended, this, [this, followEnd] { followEnd(m_exercise); });
+    connect(&m_lesson->teller(), &StoryTeller::begun, this, [this] {
+        if (!m_editor->isOn() && !isTellingAttempt())
+            m_syllabus->enter(*playing());
+    });
+    connect(&m_lesson->teller(), &StoryTeller::moved, this, &LessonController::showBars);
+    connect(&context.comparison, &Comparison::changed, this, &LessonController::showBars);
+    connect(&context.document, &Document::changed, this, &LessonController::arrange);
+    connect(&context.document, &Document::replacing, &m_preparing, &BackgroundWork::giveUp);
     connect(m_editor, &LessonEditor::previewWanted, this, [this] {
         if (const auto lesson = m_editor->lesson())
             play(*lesson, {}, Entry::Preview);
@@ -92,7 +97,6 @@ void LessonController::makePresenter()
     stage.picture = &m_context.picture;
     stage.next = [this] { m_lesson->teller().isOn() ? m_lesson->next() : m_context.session.stepForward(); };
     stage.back = [this] { m_lesson->teller().isOn() ? m_lesson->previous() : m_context.session.stepBack(); };
-    stage.layoutVersion = Panels::layoutVersion;
     stage.captions = {&m_lesson->panel(), &m_exercise->panel(), &m_editor->panel()};
     stage.home = &m_context.belowPicture;
     m_presenter = new Presenter(m_context.window, m_context.themes, std::move(stage));
@@ -108,7 +112,6 @@ void LessonController::makePresenter()
         m_context.actions.refresh();
         Q_EMIT changed();
     });
-    connect(m_presenter, &Presenter::restored, this, &LessonController::arrangePanels);
     connect(&m_context.keeper, &ClusterKeeper::leaving, this, [this] {
         if (playing() == nullptr)
             m_logs = {};
@@ -218,10 +221,6 @@ bool LessonController::isOn() const
 {
     return playing() != nullptr || m_editor->isOn();
 }
-bool LessonController::keepsWork() const
-{
-    return m_exercise->isOn() || m_editor->isOn();
-}
 bool LessonController::isPresenting() const
 {
     return m_presenter->isOn();
@@ -245,11 +244,9 @@ Footage LessonController::footage() const
     return m_lesson->teller().isOn() ? m_lesson->footage()
                                      : Footage{m_context.session.trace(), m_context.session.liveEdge()};
 }
-bool LessonController::wantsTimeline() const
+bool LessonController::isDraft(ui::branches::BranchId branch) const
 {
-    constexpr int tall = 760; // In a lower window, a lesson's picture needs the room.
-    return isPresenting()
-        || (isOn() && (m_editor->isOn() || m_exercise->isOn() || m_context.window.height() >= tall));
+    return m_editor->isDraft(branch);
 }
 bool LessonController::dropsPlanOnFork() const
 {
@@ -264,12 +261,14 @@ std::optional<QString> LessonController::noViolation() const
     return m_lesson->teller().noViolation();
 }
 
-void LessonController::arrange()
+void LessonController::showBars()
 {
-    if (m_isSwitching)
-        return;
+    // In a comparison, the headline would tell only of the left picture.
+    const bool isExperimenting =
+        m_lesson->teller().position().place != ui::scenarios::StoryPanel::Place::Story;
+    const bool narrates = (!isOn() || isExperimenting) && !m_context.comparison.isOn();
     const std::array<std::pair<QWidget*, bool>, 4> bars{
-        {{m_context.window.findChild<ui::Headline*>(), !isOn()},
+        {{m_context.window.findChild<ui::Headline*>(), narrates},
          {&m_lesson->panel(), m_lesson->teller().isOn()},
          {&m_exercise->panel(), m_exercise->isOn()},
          {&m_editor->panel(), m_editor->isOn() && !playing()}}};
@@ -279,6 +278,12 @@ void LessonController::arrange()
                 bar->setVisible(shows);
         }
     }
+}
+
+void LessonController::arrange()
+{
+    m_preparing.giveUp();
+    showBars();
     labelNeighbors();
     measureLogs();
     m_context.session.setCommandPolicy(
@@ -286,7 +291,7 @@ void LessonController::arrange()
          [this](const auto& commands) {
              return m_exercise->rejects(commands) || m_lesson->takeTurn(commands);
          }});
-    arrangePanels();
+    arrangePresenter();
     m_context.actions.refresh();
     Q_EMIT changed();
 }
@@ -313,17 +318,6 @@ void LessonController::labelNeighbors()
                                                                                : tr("Next lesson"));
 }
 
-std::vector<QDockWidget*> LessonController::wantedPanels() const
-{
-    using Ids = std::vector<std::string>;
-    std::vector<QDockWidget*> wanted;
-    for (const std::string& id : playing() ? playing()->panels.value_or(Ids{"logs"}) : Ids{"logs", "time"}) {
-        if (QDockWidget* dock = m_context.panels.dock(QString::fromStdString(id)))
-            wanted.push_back(dock);
-    }
-    return wanted;
-}
-
 // Logs that a lesson will fill have their room from its start, so that the nodes stay in place.
 void LessonController::measureLogs()
 {
@@ -335,85 +329,14 @@ void LessonController::measureLogs()
 
 void LessonController::arrangePresenter()
 {
-    std::vector<QDockWidget*> wanted = wantedPanels();
-    if (m_logs.isEmpty())
-        std::erase(wanted, m_context.panels.dock(QStringLiteral("logs")));
+    const QStringList usual{QStringLiteral("logs"), QStringLiteral("time")};
+    std::vector<QDockWidget*> wanted;
+    for (const QString& id : m_context.document.activity().wantedLayout().panels.value_or(usual)) {
+        if (id != u"logs" || !m_logs.isEmpty())
+            wanted.push_back(m_context.panels.dock(id));
+    }
     m_presenter->setPanels(wanted);
     m_context.panels.tabs().settleSoon();
-}
-
-// A lesson opens in Learn. When it ends, the workspace that it replaced returns, unless the user has chosen another.
-void LessonController::arrangeWorkspace()
-{
-    ui::ActionRegistry& actions = m_context.actions;
-    const bool wantsLearn = std::exchange(m_wantsLearn, false);
-    if (playing() == nullptr)
-        return leaveWorkspace();
-    if (!wantsLearn || actions.spec(learnAction)->checked())
-        return;
-    for (const QString& id : actions.ids().filter(QStringLiteral("view.workspace."))) {
-        if (actions.spec(id)->checked())
-            m_workspaceBefore = id;
-    }
-    actions.trigger(learnAction);
-}
-
-void LessonController::leaveWorkspace()
-{
-    if (const QString before = std::exchange(m_workspaceBefore, {});
-        !before.isEmpty() && m_context.actions.spec(learnAction)->checked())
-        m_context.actions.trigger(before);
-}
-
-void LessonController::arrangePanels()
-{
-    arrangePresenter();
-    if (isPresenting())
-        return;
-    arrangeWorkspace();
-    const std::vector<QDockWidget*> wanted = wantedPanels();
-    const QByteArray before = m_layoutBefore;
-    restorePanels();
-    if (isOn()) {
-        m_layoutBefore = before.isEmpty() ? m_context.window.saveState(Panels::layoutVersion) : before;
-    } else if (!before.isEmpty()) { // The sizes fit only once the timeline has given up its room.
-        QTimer::singleShot(0, this, [this, before] {
-            if (isOn() || isPresenting())
-                return;
-            m_context.window.restoreState(before, Panels::layoutVersion);
-            m_context.panels.tabs().settleSoon();
-            Q_EMIT changed();
-        });
-    }
-    if (isGuided()) {
-        // A beginner has not met the words in the top bar or the status bar either.
-        std::vector<QWidget*> all{m_context.window.findChild<QWidget*>(QStringLiteral("topToolBar")),
-                                  m_context.window.statusBar()};
-        for (const Panels::Panel& panel : m_context.panels.all())
-            all.push_back(panel.dock);
-        for (QWidget* widget : all) {
-            if (!widget->isHidden() && std::count(wanted.begin(), wanted.end(), widget) == 0) {
-                m_hiddenPanels.push_back(widget);
-                widget->hide();
-            }
-        }
-    }
-    // Of panels that share a place, the first ends up in front.
-    for (auto dock = wanted.rbegin(); playing() && dock != wanted.rend(); ++dock) {
-        if ((*dock)->isHidden())
-            m_openedPanels.push_back(*dock);
-        m_context.panels.show((*dock)->objectName());
-    }
-}
-
-void LessonController::restorePanels()
-{
-    for (QWidget* widget : std::exchange(m_openedPanels, {}))
-        widget->hide();
-    for (QWidget* widget : std::exchange(m_hiddenPanels, {}))
-        widget->show();
-    if (const QByteArray before = std::exchange(m_layoutBefore, {}); !before.isEmpty() && !isPresenting())
-        m_context.window.restoreState(before, Panels::layoutVersion);
 }
 
 void LessonController::retranslate()
@@ -430,27 +353,13 @@ void LessonController::retranslate()
 void LessonController::close()
 {
     if (m_editor->isOn() && playing())
-        return m_editor->resume();
-    if (!m_editor->mayEnd())
+        return m_editor->returnToDraft();
+    if (!m_context.document.mayEndActivity())
         return;
     const bool wasGuided = isGuided();
-    m_editor->end();
-    m_lesson->teller().end();
-    m_exercise->end();
+    m_context.document.setActivity(nullptr);
     if (wasGuided)
         Q_EMIT introductionClosed();
-    arrange();
-}
-
-bool LessonController::mayClose()
-{
-    if (!m_editor->mayEnd())
-        return false;
-    m_exercise->keepAttempt();
-    m_presenter->leave();
-    restorePanels();
-    leaveWorkspace();
-    return true;
 }
 
 } // namespace app

@@ -3,7 +3,7 @@
 
 #include <QObject> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 
-#include "app/window/runs/backgroundwork.h"
+#include "app/window/document.h"
 #include "app/window/scenarios/lessonlogs.h"
 #include "app/window/windowcontext.h"
 #include "raftcore/consensus/result.h"
@@ -12,8 +12,6 @@
 
 #include <memory>
 #include <optional>
-
-class QDockWidget;
 
 namespace raft::scenario {
 struct Scenario;
@@ -30,7 +28,7 @@ class ScenarioPictures;
 class Syllabus;
 struct Footage;
 
-// Opens lessons, exercises and courses, and decides which of the players and the editor has the window. GUI thread.
+// Opens lessons, exercises and courses, and shows the bar of the player or the editor that is on. GUI thread.
 class LessonController : public QObject {
     Q_OBJECT
 
@@ -53,23 +51,21 @@ public:
     bool hasOpenQuestion() const;               // Nothing on the screen may answer it.
     ExerciseCommands* exerciseCommands() const; // for the toolbar; null unless an attempt is shown
     Footage footage() const; // the run in the window, with what its lesson or exercise adds to a film
-    bool keepsWork() const;  // An exercise keeps its attempt, and the editor asks about its draft.
-    bool wantsTimeline() const;
     bool dropsPlanOnFork() const;
     bool returnTo(ui::branches::BranchId branch); // false unless it is the lesson's branch
     std::optional<QString> noViolation() const;   // why the lesson has no violation to go to
-    void restorePanels();                         // as they were before the lesson
     void retranslate();
-    bool mayClose(); // asks about unsaved work, and leaves presenter mode
+    bool isDraft(ui::branches::BranchId branch) const;
+    Presenter& presenter() const { return *m_presenter; }
 
 Q_SIGNALS:
-    void changed();            // isOn(), isPresenting() or wantsTimeline()
+    void changed();            // isOn() or isPresenting()
     void toolbarChanged();     // hasOpenQuestion(), exerciseCommands() or isGuided()
     void introductionClosed(); // Its cluster is of no use to anybody.
 
 private:
     using Scenario = raft::scenario::Scenario;
-    using Prepared = raft::Result<BackgroundWork::Finish>;
+    using Prepared = raft::Result<Opening>;
     enum class Entry : std::uint8_t {
         AtStart,
         AtEnd,
@@ -82,18 +78,14 @@ private:
     void makePresenter();
     bool isTellingAttempt() const;
     void arrange();
-    void arrangePanels();
-    void arrangeWorkspace();
-    void leaveWorkspace();
-    std::vector<QDockWidget*> wantedPanels() const;
+    void showBars();
     void measureLogs();
     void arrangePresenter();
     void labelNeighbors();
     void close();
 
-    // Runs `work` in the background, and what it returns in place of the current cluster.
-    void prepare(const std::string& title, bool keepsEditor,
-                 std::function<Prepared(const BackgroundWork::Progress&)> work);
+    // Runs `work` in the background. What it returns replaces the document, or becomes the editor's preview.
+    void prepare(const std::string& title, bool isPreview, const Document::Prepare& work);
     void play(const Scenario& scenario, const QString& variant, Entry entry);
     void playExercise(const Scenario& scenario, const std::string& title, bool isPreview);
     void openSubmission(const QString& path, const QString& exercisePath);
@@ -119,12 +111,8 @@ private:
     Presenter* m_presenter = nullptr;
     ScenarioPictures* m_pictures = nullptr; // once the gallery was opened
     BackgroundWork m_exporting;
-    std::vector<QWidget*> m_hiddenPanels, m_openedPanels; // by the lesson
-    QByteArray m_layoutBefore;                            // the lesson
-    QString m_workspaceBefore;                            // its action; empty if that was Learn
-    bool m_wantsLearn = false;                            // A lesson has been opened.
+    BackgroundWork m_preparing; // a branch for the editor
     LogExtent m_logs;           // of the whole lesson, and of what has been shown since
-    bool m_isSwitching = false; // from one lesson to another
 };
 
 } // namespace app

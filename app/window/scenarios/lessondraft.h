@@ -3,6 +3,8 @@
 
 #include "raftcore/scenario/runner.h"
 
+#include <QJsonObject>
+
 namespace app {
 
 // A point in a run. If a fork or an undo changes the run before it, only its time still counts.
@@ -36,6 +38,10 @@ public:
     // Takes the lesson apart. The Lab is at the end of its run, including an exercise's solution, and each command can be undone.
     raft::Result<std::unique_ptr<raft::cluster::Lab>> open(raft::scenario::Scenario opened,
                                                            const raft::scenario::Progress& progress);
+
+    // For saved runs and recovery copies. Unlike a scenario file, this also holds a draft that is incomplete.
+    QJsonObject state(const raft::trace::TraceStore& run) const;
+    raft::Result<raft::Ok> restore(const QJsonObject& state, const raft::trace::TraceStore& run);
 
     void detachFromScript(); // for a generated lesson: only its run and its captions are kept
 

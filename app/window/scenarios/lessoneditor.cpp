@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/scenarios/lessoneditor.h"
 
-#include "app/window/runs/clusterkeeper.h"
+#include "app/window/document.h"
+#include "app/window/runs/comparison.h"
+#include "app/window/runs/undo.h"
 #include "app/window/savepath.h"
+#include "app/window/scenarios/lessonactivity.h"
 #include "app/window/scenarios/lessonforms.h"
 #include "app/window/scenarios/scenariocatalog.h"
 #include "raftcore/analysis/narration/text.h"
@@ -32,6 +35,7 @@ LessonEditor::LessonEditor(const WindowContext& context, QObject* parent)
     , m_list(new QListWidget(m_panel))
     , m_checking(&context.window)
 {
+    context.document.addKind(QStringLiteral("editor"), *this);
     context.belowPicture.addWidget(m_panel);
     m_panel->setObjectName(QStringLiteral("lessonEditor"));
     m_panel->setBody(m_list);
@@ -45,72 +49,158 @@ LessonEditor::LessonEditor(const WindowContext& context, QObject* parent)
     m_delete = m_panel->addButton([] { return tr("Delete"); }, [this] { deleteSelected(); });
     m_panel->addButton([] { return tr("Details…"); }, [this] { editDetails(); });
     m_panel->addButton([] { return tr("Preview"); }, [this] { Q_EMIT previewWanted(); });
-    ui::setKind(m_panel->addButton([] { return tr("Save"); }, [this] { save(false); }), "primary");
+    ui::setKind(m_panel->addButton([] { return tr("Save"); }, [this] { m_context.document.save(); }),
+                "primary");
     m_handOut = m_panel->addButton([] { return tr("Save students' copy…"); }, [this] { saveForStudents(); });
     connect(m_list, &QListWidget::currentRowChanged, this, &LessonEditor::seekSelected);
     connect(m_list, &QListWidget::itemClicked, this, &LessonEditor::seekSelected);
     connect(m_list, &QListWidget::itemActivated, this, &LessonEditor::editSelected, Qt::QueuedConnection);
-    connect(&context.keeper, &ClusterKeeper::changed, this, &LessonEditor::followLab);
+    connect(&context.keeper, &ClusterKeeper::branchesChanged, this, &LessonEditor::followLab);
+    const auto noticeEndOfPreview = [this] {
+        const ui::branches::BranchTree& tree = m_context.keeper.branches();
+        if (m_preview != nullptr && (!isPreview(tree.current()) || tree.find(m_firstPreview) == nullptr))
+            returnToDraft();
+    };
+    connect(&context.keeper, &ClusterKeeper::branchesChanged, this, noticeEndOfPreview, Qt::QueuedConnection);
     connect(&context.themes, &ui::ThemeManager::changed, this, &LessonEditor::refresh);
     refresh();
 }
 
-void LessonEditor::begin(LessonDraft draft)
+void LessonEditor::begin(LessonDraft draft, ui::branches::BranchId branch, bool isModified)
 {
-    end();
     m_draft = std::move(draft);
-    m_lab = m_context.keeper.lab();
+    m_branch = branch;
+    m_lab = m_context.keeper.labOf(branch);
     std::string& path = m_draft.lesson.path;
     if (path.starts_with(':')) // A shipped lesson is saved under a new name.
         path.clear();
     if (!path.empty())
         m_file = raft::files::Reservation::forInput(path);
-    m_saved = raft::scenario::toJson(built());
+    m_isModified = isModified;
+    m_saved = isModified ? std::string() : raft::scenario::toJson(built());
     refresh();
 }
 
 void LessonEditor::end()
 {
+    endPreview();
     m_lab.reset();
     m_file = {};
-    m_isSuspended = m_hasLostScript = false;
+    m_isModified = m_hasLostScript = false;
+    ++m_draftNumber;
 }
 
-bool LessonEditor::mayEnd()
+WantedLayout LessonEditor::wantedLayout() const
 {
-    if (!isOn() || raft::scenario::toJson(built()) == m_saved)
-        return true;
-    const auto answer = QMessageBox::question(
-        &m_context.window, tr("Lesson editor"), tr("Save the changes to your lesson?"),
-        QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, QMessageBox::Save);
-    return answer == QMessageBox::Discard || (answer == QMessageBox::Save && save(false));
+    return m_preview != nullptr
+        ? m_preview->wantedLayout()
+        : WantedLayout{.isTemporary = true, .timeline = WantedLayout::Timeline::Always};
 }
 
-void LessonEditor::resume()
+QString LessonEditor::ownFileName() const
 {
-    m_context.giveUpWork();
-    m_context.preparing.begin(tr("Lesson editor"), tr("Replaying the run…"),
-                              [this, original = m_lab](const BackgroundWork::Progress& progress) {
-                                  auto lab = std::make_shared<std::unique_ptr<raft::cluster::Lab>>(
-                                      original->fork(original->trace()->size(), monitors(), progress));
-                                  return [this, lab, clock = original->clock()] {
-                                      if (!*lab || !isOn())
-                                          return;
-                                      m_isSuspended = false;
-                                      m_context.keeper.show(std::move(*lab), {clock.rate, true, clock.now});
-                                      Q_EMIT resumed();
-                                  };
-                              });
+    return m_draft.lesson.path.empty() ? tr("New lesson")
+                                       : QFileInfo(QString::fromStdString(m_draft.lesson.path)).fileName();
+}
+
+void LessonEditor::followEdit()
+{
+    if (m_firstPreview == 0)
+        m_isModified = raft::scenario::toJson(built()) != m_saved;
+}
+
+QJsonObject LessonEditor::state() const
+{
+    const std::vector<ui::branches::Branch>& all = m_context.keeper.branches().all();
+    return {{QStringLiteral("kind"), QStringLiteral("editor")},
+            {QStringLiteral("draft"), m_draft.state(*m_lab->trace())},
+            {QStringLiteral("branch"),
+             qint64{std::ranges::find(all, m_branch, &ui::branches::Branch::id) - all.begin()}},
+            {QStringLiteral("modified"), m_isModified}};
+}
+
+raft::Result<BackgroundWork::Finish> LessonEditor::prepareToResume(
+    const QJsonObject& state, const ResumedRun& run, const BackgroundWork::Progress& /*progress*/)
+{
+    const auto place = static_cast<std::size_t>(state[u"branch"].toInteger());
+    LessonDraft draft;
+    auto read = checkRunsFromSeed(run, place);
+    if (read)
+        read = draft.restore(state[u"draft"].toObject(), *run.branches[place].lab->trace());
+    if (!read)
+        return read.error();
+    return BackgroundWork::Finish([this, draft, place, isModified = state[u"modified"].toBool()] {
+        const ui::branches::BranchId branch = m_context.keeper.branches().all()[place].id;
+        m_context.keeper.showBranch(branch);
+        begin(draft, branch, isModified || draft.lesson.path.empty());
+    });
+}
+
+void LessonEditor::preview(Opening opening)
+{
+    ClusterKeeper& keeper = m_context.keeper;
+    m_context.comparison.end();
+    endPreview();
+    keeper.withoutEdits([&] {
+        m_firstPreview =
+            keeper.addBeside(std::get<std::unique_ptr<raft::cluster::Lab>>(std::move(opening.run.source)),
+                             nullptr, opening.run.pace.rate, tr("Preview"));
+    });
+    keeper.showBranch(m_firstPreview);
+    m_context.session.follow();
+    if (!opening.run.pace.paused)
+        m_context.session.play();
+    m_context.say({});
+    m_preview = opening.begin();
+    m_context.document.setActivity(this);
+}
+
+void LessonEditor::endPreview()
+{
+    if (m_preview == nullptr)
+        return;
+    std::exchange(m_preview, nullptr)->end();
+    ClusterKeeper& keeper = m_context.keeper;
+    keeper.showBranch(m_branch);
+    m_context.session.follow();
+    keeper.withoutEdits([&] {
+        while (isPreview(keeper.branches().all().back().id))
+            keeper.removeBranch(keeper.branches().all().back().id);
+    });
+    m_firstPreview = 0;
+}
+
+void LessonEditor::returnToDraft()
+{
+    endPreview();
+    m_context.keeper.showBranch(m_branch);
+    m_context.document.setActivity(this);
 }
 
 void LessonEditor::followLab()
 {
-    const auto shown = m_context.keeper.lab();
-    if (!isOn() || shown == m_lab)
+    if (!isOn())
         return;
-    m_lab->submit(raft::cluster::command::Pause{});
-    if (shown && !shown->isRebuilt() && !m_isSuspended)
-        m_lab = shown;
+    const ClusterKeeper& keeper = m_context.keeper;
+    if (keeper.isLab() && !keeper.lab()->isRebuilt() && !keeper.isProgramInLab() && m_firstPreview == 0)
+        m_branch = keeper.branches().current();
+    Q_ASSERT(keeper.labOf(m_branch)); // The user cannot delete it.
+    if (const auto lab = keeper.labOf(m_branch); std::exchange(m_lab, lab) != lab)
+        m_context.document.noteEdit(); // The lesson has other commands now.
+}
+
+void LessonEditor::change(const char* words, LessonDraft draft)
+{
+    const auto take = [this](LessonDraft taken) {
+        taken.lesson.path = m_draft.lesson.path;
+        m_draft = std::move(taken);
+        refresh();
+        m_context.document.noteEdit();
+    };
+    m_context.undo.record(
+        {[words] { return tr(words); }, std::bind_front(take, m_draft), std::bind_front(take, draft),
+         [this, number = m_draftNumber] { return number == m_draftNumber && m_preview == nullptr; }});
+    take(std::move(draft));
 }
 
 void LessonEditor::warn(const QString& text)
@@ -188,23 +278,25 @@ void LessonEditor::seekSelected()
 void LessonEditor::editSelected()
 {
     const int row = selectedRow();
+    LessonDraft edited = m_draft;
     if (row == GoalRow)
         editGoal();
     else if (row >= 0
-             && LessonForms::editNote(m_context, m_draft.notes[static_cast<std::size_t>(row)].step, true))
-        refresh();
+             && LessonForms::editNote(m_context, edited.notes[static_cast<std::size_t>(row)].step, true))
+        change(QT_TR_NOOP("You edit a caption or question"), edited);
 }
 
 void LessonEditor::deleteSelected()
 {
     const int row = selectedRow();
+    LessonDraft edited = m_draft;
     if (row >= 0)
-        m_draft.notes.erase(m_draft.notes.begin() + row);
+        edited.notes.erase(edited.notes.begin() + row);
     else if (row == StartRow)
-        m_draft.start.reset();
+        edited.start.reset();
     else if (row == GoalRow)
-        m_draft.exercise.goal.clear();
-    refresh();
+        edited.exercise.goal.clear();
+    change(QT_TR_NOOP("You delete a part of the lesson"), edited);
 }
 
 // ------------------------------------------------------------ at the playhead
@@ -238,23 +330,25 @@ void LessonEditor::addNote(bool withQuestion)
                        "under Goal."));
     if (!LessonForms::editNote(m_context, note.step, withQuestion))
         return;
+    LessonDraft edited = m_draft;
     // A question appears under the caption at its place, if there is one.
     const auto caption =
-        std::find_if(m_draft.notes.rbegin(), m_draft.notes.rend(), [&place](const LessonDraft::Note& each) {
+        std::find_if(edited.notes.rbegin(), edited.notes.rend(), [&place](const LessonDraft::Note& each) {
             return each.place.event.n == place->event.n && !each.step.ask;
         });
-    if (withQuestion && !m_draft.start && caption != m_draft.notes.rend())
+    if (withQuestion && !edited.start && caption != edited.notes.rend())
         caption->step.ask = note.step.ask;
     else
-        m_draft.add(std::move(note));
-    refresh();
+        edited.add(std::move(note));
+    change(withQuestion ? QT_TR_NOOP("You add a question") : QT_TR_NOOP("You add a caption"), edited);
 }
 
 void LessonEditor::setStart()
 {
-    if (const auto place = pauseAtPlayhead())
-        m_draft.start = place;
-    refresh();
+    LessonDraft edited = m_draft;
+    edited.start = pauseAtPlayhead();
+    if (edited.start)
+        change(QT_TR_NOOP("You set where the student starts"), edited);
 }
 
 void LessonEditor::editGoal()
@@ -270,14 +364,13 @@ void LessonEditor::editGoal()
         edited.exercise.allow.push_back(raft::scenario::moveKind(planned.command));
     if (!LessonForms::editGoal(m_context, edited.exercise, edited.start->eventIn(*m_lab->trace())))
         return;
-    m_draft = std::move(edited);
-    refresh();
+    change(QT_TR_NOOP("You edit the goal"), edited);
 }
 
 void LessonEditor::editDetails()
 {
-    if (LessonForms::editDetails(m_context, m_draft.lesson))
-        refresh();
+    if (LessonDraft edited = m_draft; LessonForms::editDetails(m_context, edited.lesson))
+        change(QT_TR_NOOP("You edit the details"), edited);
 }
 
 // ------------------------------------------------------------ files
@@ -371,7 +464,9 @@ bool LessonEditor::save(bool asksForName)
     if (written) {
         m_draft.lesson.path = path.toStdString();
         m_saved = raft::scenario::toJson(built());
+        m_isModified = false;
         m_hasLostScript = losesScript;
+        m_context.document.refresh();
         m_context.say(tr("Saved %1.").arg(path));
         check(*saved, path);
     } else {

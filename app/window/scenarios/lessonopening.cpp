@@ -3,7 +3,6 @@
 #include "app/window/scenarios/lessoncontroller.h"
 
 #include "app/window/complaint.h"
-#include "app/window/runs/clusterkeeper.h"
 #include "app/window/scenarios/exerciseplayer.h"
 #include "app/window/scenarios/lessoneditor.h"
 #include "app/window/scenarios/lessonplayer.h"
@@ -13,7 +12,6 @@
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/outside/exam/items.h"
 #include "raftcore/scenario/library.h"
-#include "ui/cluster/clusterview.h"
 #include "ui/dialogs/scenariosdialog.h"
 #include "ui/scenarios/exercisepanel.h"
 #include "ui/session/session.h"
@@ -39,6 +37,16 @@ int lastSharedCaption(const raft::scenario::ScenarioPlayer& player)
     const auto shared = std::ranges::count_if(
         player.moments(), [&](const auto& moment) { return std::cmp_less(moment.step, parting); });
     return std::max(0, static_cast<int>(shared) - 1);
+}
+
+Opening openingOfExercise(const WindowContext& context, ExercisePlayer* player,
+                          const raft::course::Assignment& assignment, std::unique_ptr<raft::cluster::Lab> lab,
+                          ExercisePlayer::Purpose purpose, const raft::course::Answers& answers)
+{
+    return {{std::move(lab)}, [=, &context] {
+                player->begin(assignment, context.keeper.branches().current(), purpose, answers);
+                return player;
+            }};
 }
 
 } // namespace
@@ -94,7 +102,7 @@ void LessonController::openLesson(raft::Rule rule, bool without)
 bool LessonController::tellAttempt()
 {
     auto attempt = raft::exam::performanceIn(*m_context.session.trace());
-    if (!attempt || m_editor->isOn())
+    if (!attempt || m_editor->isOn() || m_exercise->isOn())
         return false;
     if (attempt->proof && !attempt->report.passed()) {
         const ui::Story story = ui::Narrator().tell(*attempt->proof);
@@ -104,40 +112,23 @@ bool LessonController::tellAttempt()
     m_lesson->teller().begin(raft::scenario::ScenarioPlayer::forFinishedRun(std::move(attempt->scenario),
                                                                             std::move(attempt->report)),
                              nullptr);
-    arrange();
+    m_context.document.setActivity(m_lesson);
     return true;
 }
 
-void LessonController::prepare(const std::string& title, bool keepsEditor,
-                               std::function<Prepared(const BackgroundWork::Progress&)> work)
+void LessonController::prepare(const std::string& title, bool isPreview, const Document::Prepare& work)
 {
-    if (!keepsEditor && !m_editor->mayEnd())
+    const QString label = tr("Preparing “%1”…").arg(QString::fromStdString(title));
+    if (!isPreview) {
+        m_context.document.replace(Deed::OpenScenario, label, work);
         return;
-    const auto switchTo = [this, keepsEditor](const BackgroundWork::Finish& begin) {
-        m_isSwitching = true;
-        keepsEditor ? m_editor->suspend() : m_editor->end();
-        m_context.say({});
-        begin();
-        m_isSwitching = false;
-        m_wantsLearn = true;
-        arrange();
-        m_context.picture.setFocus();
-    };
-    const auto start = [this, title, switchTo, job = std::move(work)] {
-        m_context.giveUpWork();
-        const bool isAgreed = m_context.keeper.wouldLoseSomething(); // The user is not asked twice.
-        const auto finish = [this, switchTo, isAgreed](const Prepared& prepared) {
-            if (prepared)
-                m_context.leaveCluster(std::bind_front(switchTo, *prepared), isAgreed);
-            else
-                complain(&m_context.window, Deed::OpenScenario, prepared.error());
+    }
+    m_preparing.begin(tr("Scenario"), label, [this, work](const BackgroundWork::Progress& progress) {
+        return [this, prepared = std::make_shared<Prepared>(work(progress))] {
+            *prepared ? m_editor->preview(std::move(**prepared))
+                      : complain(&m_context.window, Deed::OpenScenario, prepared->error());
         };
-        m_context.preparing.begin(tr("Scenario"), tr("Preparing “%1”…").arg(QString::fromStdString(title)),
-                                  [job, finish](const BackgroundWork::Progress& progress) {
-                                      return std::bind_front(finish, job(progress));
-                                  });
-    };
-    m_context.leaveCluster(start, false);
+    });
 }
 
 void LessonController::play(const Scenario& scenario, const QString& variant, Entry entry)
@@ -156,16 +147,19 @@ void LessonController::play(const Scenario& scenario, const QString& variant, En
                 if (!made)
                     return made.error();
                 (*made)->moveToThread(qApp->thread());
-                return BackgroundWork::Finish(
+                NewRun run{std::make_unique<raft::cluster::Lab>((*made)->options(), monitors()),
+                           {},
+                           {.rate = paceFor((*made)->report().end)}};
+                return Opening{
+                    std::move(run),
                     [this, entry, player = std::make_shared<decltype(made)>(std::move(made))] {
-                        if (entry != Entry::Preview)
-                            m_syllabus->enter((**player)->scenario());
-                        m_lesson->begin(std::move(**player));
+                        m_lesson->begin(std::move(**player), m_context.keeper.branches().current());
                         if (entry == Entry::AtParting)
                             m_lesson->teller().skipTo(lastSharedCaption(*m_lesson->teller().player()));
                         if (entry == Entry::AtEnd)
                             m_lesson->teller().skipTo(m_lesson->teller().story().words - 1);
-                    });
+                        return m_lesson;
+                    }};
             });
 }
 
@@ -184,67 +178,63 @@ void LessonController::playExercise(const Scenario& scenario, const std::string&
                 return assignment.error();
             const bool resumes =
                 kept && raft::course::grade(scenario, *kept).verdict != raft::course::Verdict::Changed;
-            auto lab = std::make_shared<std::unique_ptr<raft::cluster::Lab>>(
-                resumes ? raft::course::replay(*assignment, *kept).lab : raft::course::startLab(*assignment));
-            return BackgroundWork::Finish([this, assignment, lab, isPreview, resumes, kept] {
+            Opening opening = openingOfExercise(
+                m_context, m_exercise, *assignment,
+                resumes ? raft::course::replay(*assignment, *kept).lab : raft::course::startLab(*assignment),
+                isPreview ? ExercisePlayer::Purpose::Preview : ExercisePlayer::Purpose::Attempt,
+                resumes ? kept->answers : raft::course::Answers());
+            opening.begin = [this, scenario, isPreview, resumes, begin = opening.begin] {
                 if (!isPreview)
-                    m_syllabus->enter(assignment->scenario);
-                m_exercise->begin(*assignment, std::move(*lab),
-                                  isPreview ? ExercisePlayer::Purpose::Preview
-                                            : ExercisePlayer::Purpose::Attempt,
-                                  resumes ? kept->answers : raft::course::Answers());
+                    m_syllabus->enter(scenario);
                 if (resumes)
                     m_context.say(tr("You continue where you stopped. To begin again, click Start over."));
-            });
+                return begin();
+            };
+            return opening;
         });
 }
 
 void LessonController::openSubmission(const QString& path, const QString& exercisePath)
 {
-    prepare(QFileInfo(path).fileName().toStdString(), false,
-            [this, path, exercisePath](const BackgroundWork::Progress&) -> Prepared {
-                const auto submission = raft::course::loadSubmission(path.toStdString());
-                if (!submission)
-                    return submission.error();
-                const auto exercise = exercisePath.isEmpty()
-                    ? submission->exercise
-                    : raft::scenario::find(exercisePath.toStdString());
-                const std::string id = raft::course::normalizedId(submission->student);
-                const auto assignment =
-                    exercise ? raft::course::assignFor(*submission, *exercise, id) : exercise.error();
-                if (!assignment)
-                    return assignment.error();
-                auto replayed =
-                    std::make_shared<raft::course::Replay>(raft::course::replay(*assignment, *submission));
-                const std::string reason = raft::course::grade(*exercise, *submission).reason;
-                return BackgroundWork::Finish(
-                    [this, assignment, replayed, reason, exercisePath, answers = submission->answers] {
-                        m_exercise->begin(*assignment, std::move(replayed->lab),
-                                          ExercisePlayer::Purpose::Submission, answers);
-                        if (!reason.empty())
-                            m_exercise->setRejection(reason);
-                        if (exercisePath.isEmpty())
-                            m_context.say(tr("This uses the student's copy of the exercise. To check against "
-                                             "yours, open both files together."));
-                    });
-            });
+    prepare(
+        QFileInfo(path).fileName().toStdString(), false,
+        [this, path, exercisePath](const BackgroundWork::Progress&) -> Prepared {
+            const auto submission = raft::course::loadSubmission(path.toStdString());
+            if (!submission)
+                return submission.error();
+            const auto exercise = exercisePath.isEmpty() ? submission->exercise
+                                                         : raft::scenario::find(exercisePath.toStdString());
+            const std::string id = raft::course::normalizedId(submission->student);
+            const auto assignment =
+                exercise ? raft::course::assignFor(*submission, *exercise, id) : exercise.error();
+            if (!assignment)
+                return assignment.error();
+            Opening opening = openingOfExercise(m_context, m_exercise, *assignment,
+                                                raft::course::replay(*assignment, *submission).lab,
+                                                ExercisePlayer::Purpose::Submission, submission->answers);
+            opening.then = [this, exercisePath, reason = raft::course::grade(*exercise, *submission).reason] {
+                m_exercise->setRejection(reason);
+                if (exercisePath.isEmpty())
+                    m_context.say(tr("This uses the student's copy of the exercise. To check against yours, "
+                                     "open both files together."));
+            };
+            return opening;
+        });
 }
 
 // It falls back to the author's seed, because a solution need not work for a student's.
 void LessonController::showSolution()
 {
     prepare(playing()->title, m_editor->isOn(),
-            [this, own = m_exercise->assignment()](const BackgroundWork::Progress&) -> Prepared {
+            [this, own = m_exercise->assignment(),
+             answers = m_exercise->panel().answers()](const BackgroundWork::Progress&) -> Prepared {
                 const auto assignment = raft::course::solve(own) ? own : raft::course::assign(own.scenario);
                 const auto solution = assignment ? raft::course::solve(*assignment) : assignment.error();
                 if (!solution)
                     return solution.error();
-                auto replayed =
-                    std::make_shared<raft::course::Replay>(raft::course::replay(*assignment, *solution));
-                return BackgroundWork::Finish([this, assignment, replayed] {
-                    m_exercise->begin(*assignment, std::move(replayed->lab),
-                                      ExercisePlayer::Purpose::Solution, m_exercise->panel().answers());
-                });
+                return openingOfExercise(m_context, m_exercise, *assignment,
+                                         raft::course::replay(*assignment, *solution).lab,
+                                         ExercisePlayer::Purpose::Solution, answers);
             });
 }
 
@@ -276,7 +266,7 @@ void LessonController::goToNeighbor(int step)
     const QString id = m_editor->isOn() ? QString() : m_syllabus->neighbor(step, isPresenting());
     if (id.isEmpty()) {
         if (step > 0)
-            m_editor->isOn() ? m_editor->resume() : showGallery();
+            m_editor->isOn() ? m_editor->returnToDraft() : showGallery();
     } else if (const auto scenario = raft::scenario::find(id.toStdString())) {
         const QString variant =
             step < 0 && isPresenting() ? QString::fromStdString(scenario->variantNames().back()) : QString();

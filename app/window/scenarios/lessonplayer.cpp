@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/scenarios/lessonplayer.h"
 
-#include "app/window/complaint.h"
-#include "app/window/runs/clusterkeeper.h"
+#include "app/window/document.h"
+#include "app/window/scenarios/lessonactivity.h"
 #include "app/window/scenarios/scenariocatalog.h"
 #include "app/window/scenarios/spotlight.h"
 #include "raftcore/scenario/moves.h"
@@ -23,6 +23,7 @@ LessonPlayer::LessonPlayer(const WindowContext& context, QObject* parent)
     , m_teller(context.session, this)
     , m_panel(new StoryPanel(context.themes, context.belowPicture.parentWidget()))
 {
+    context.document.addKind(QStringLiteral("lesson"), *this);
     m_panel->hide();
     context.belowPicture.addWidget(m_panel);
     connect(m_panel, &StoryPanel::nextWanted, this, &LessonPlayer::next);
@@ -47,15 +48,50 @@ LessonPlayer::~LessonPlayer()
     Spotlight().showIn(m_context);
 }
 
-void LessonPlayer::begin(std::unique_ptr<raft::scenario::ScenarioPlayer> player)
+void LessonPlayer::begin(std::unique_ptr<raft::scenario::ScenarioPlayer> player,
+                         ui::branches::BranchId branch, std::optional<int> continuesAt)
 {
-    m_teller.end();
-    if (const auto started =
-            m_context.keeper.startLab(player->options(), {paceFor(player->report().end), false, {}});
-        !started)
-        return complain(&m_context.window, Deed::StartLab, started.error());
-    m_branch = m_context.keeper.branches().current();
-    m_teller.begin(std::move(player), m_context.keeper.lab());
+    m_branch = branch;
+    m_teller.begin(std::move(player), m_context.keeper.labOf(branch), continuesAt);
+}
+
+WantedLayout LessonPlayer::wantedLayout() const
+{
+    WantedLayout wanted = layoutOf(m_teller.player()->scenario(), WantedLayout::Timeline::IfThereIsRoom);
+    wanted.hidesTheRest = m_teller.story().isGuided; // A beginner has not met those words yet.
+    return wanted;
+}
+
+QJsonObject LessonPlayer::state() const
+{
+    if (m_teller.lab() == nullptr) // An attempt at an exam is told from its recording.
+        return {};
+    const raft::scenario::ScenarioPlayer& player = *m_teller.player();
+    return {{QStringLiteral("kind"), QStringLiteral("lesson")},
+            {QStringLiteral("file"), referenceTo(player.scenario().path)},
+            {QStringLiteral("scenario"), QString::fromStdString(toJson(player.scenario()))},
+            {QStringLiteral("variant"), QString::fromStdString(player.variant())},
+            {QStringLiteral("caption"), m_teller.position().caption}};
+}
+
+raft::Result<BackgroundWork::Finish> LessonPlayer::prepareToResume(const QJsonObject& state,
+                                                                   const ResumedRun& run,
+                                                                   const BackgroundWork::Progress& progress)
+{
+    auto lesson = raft::scenario::fromJson(state[u"scenario"].toString().toStdString());
+    if (const auto fits = lesson ? checkRunsFromSeed(run) : lesson.error(); !fits)
+        return fits.error();
+    if (const auto file = fileReferredToBy(state[u"file"])) // The translations lie beside it.
+        lesson->path = file->path;
+    auto made = raft::scenario::ScenarioPlayer::prepare(*lesson, state[u"variant"].toString().toStdString(),
+                                                        progress);
+    if (!made)
+        return made.error();
+    (*made)->moveToThread(thread());
+    return BackgroundWork::Finish([this, caption = state[u"caption"].toInt(),
+                                   player = std::make_shared<decltype(made)>(std::move(made))] {
+        begin(std::move(**player), m_context.keeper.branches().all().front().id, caption);
+    });
 }
 
 void LessonPlayer::followBranches()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "app/window/activity.h"
 #include "app/window/scenarios/lessonfilm.h"
 #include "app/window/scenarios/storyteller.h"
 #include "app/window/windowcontext.h"
@@ -9,14 +10,22 @@
 namespace app {
 
 // Plays a lesson in the window: its panel, the spotlight, the learner's turns, and the way back from the learner's own branches.
-class LessonPlayer : public QObject {
+class LessonPlayer : public QObject, public Activity {
     Q_OBJECT
 
 public:
     LessonPlayer(const WindowContext& context, QObject* parent);
     ~LessonPlayer() override;
 
-    void begin(std::unique_ptr<raft::scenario::ScenarioPlayer> player);
+    [[nodiscard]] WantedLayout wantedLayout() const override;
+    [[nodiscard]] QJsonObject state() const override;
+    raft::Result<BackgroundWork::Finish> prepareToResume(const QJsonObject& state, const ResumedRun& run,
+                                                         const BackgroundWork::Progress& progress) override;
+    void end() override { m_teller.end(); }
+
+    // The branch is a Lab with the player's options.
+    void begin(std::unique_ptr<raft::scenario::ScenarioPlayer> player, ui::branches::BranchId branch,
+               std::optional<int> continuesAt = {});
     StoryTeller& teller() { return m_teller; }
     ui::scenarios::StoryPanel& panel() { return *m_panel; }
 

@@ -53,7 +53,8 @@ std::optional<QString> StoryTeller::noViolation() const
     return isKnown && now >= m_lastViolation ? std::optional(tr("The rest of this scenario has no violation.")) : std::nullopt;
 }
 
-void StoryTeller::begin(std::unique_ptr<raft::scenario::ScenarioPlayer> player, std::shared_ptr<raft::cluster::LabCluster> lab)
+void StoryTeller::begin(std::unique_ptr<raft::scenario::ScenarioPlayer> player, std::shared_ptr<raft::cluster::LabCluster> lab,
+                        std::optional<int> continuesAt)
 {
     end();
     m_story = storyOf(*player);
@@ -62,7 +63,9 @@ void StoryTeller::begin(std::unique_ptr<raft::scenario::ScenarioPlayer> player, 
     m_player = std::move(player);
     m_lab = std::move(lab);
     m_run = m_lab ? m_lab->trace() : m_session.trace();
-    m_reached = m_wanted = m_pinned = -1;
+    m_wanted = -1;
+    m_reached = m_pinned = std::clamp(continuesAt.value_or(-1), -1, static_cast<int>(m_story.captions.size()) - 1);
+    m_pinnedAt = m_session.playhead();
     m_hasLeft = m_willStand = m_wantsToPlay = m_arrives = false;
     m_lastViolation = m_player->lastViolation();
     connect(m_player.get(), &raft::scenario::ScenarioPlayer::leftScript, this, [this] {
@@ -80,7 +83,7 @@ void StoryTeller::begin(std::unique_ptr<raft::scenario::ScenarioPlayer> player, 
     Q_EMIT begun();
     m_told = {};
     look();
-    if (isOfOneInstant(m_player->scenario()) || m_story.isGuided || !m_lab)
+    if (!continuesAt && (isOfOneInstant(m_player->scenario()) || m_story.isGuided || !m_lab))
         skipTo(0);
 }
 

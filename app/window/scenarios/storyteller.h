@@ -28,8 +28,9 @@ public:
     ~StoryTeller() override;
 
     // The Lab was made of the player's options, and is what the session shows, or will. Without a Lab, the player
-    // tells of the finished run that the session shows.
-    void begin(std::unique_ptr<raft::scenario::ScenarioPlayer> player, std::shared_ptr<raft::cluster::LabCluster> lab);
+    // tells of the finished run that the session shows. With `continuesAt`, the playhead stays, and that is its caption.
+    void begin(std::unique_ptr<raft::scenario::ScenarioPlayer> player, std::shared_ptr<raft::cluster::LabCluster> lab,
+               std::optional<int> continuesAt = {});
     void end();
     void retell(); // in another language
     bool isOn() const { return m_player != nullptr; }

@@ -76,6 +76,10 @@ TourBar::TourBar(ui::Session& session, ui::ThemeManager& themes, ui::ActionRegis
     connect(&m_session, &ui::Session::opened, this, [this] {
         delete std::exchange(m_start, nullptr);
         m_tour = {};
+        for (const auto& [event, tour] : m_reached) {
+            if (raft::trace::Event same; m_session.trace()->read(event.n, same) && same == event)
+                m_tour = tour;
+        }
         m_showsEnding = false;
         refresh();
         Q_EMIT changed();
@@ -97,6 +101,7 @@ void TourBar::setWanted(bool wanted)
     m_isWanted = wanted;
     m_showsEnding = m_showsEnding && !wanted;
     m_tour = {};
+    forgetProgress();
     QSettings().setValue(tourSetting, wanted ? 0 : tourIsOver);
     refresh();
     Q_EMIT changed();
@@ -152,8 +157,11 @@ void TourBar::refresh()
     }
     if (!isOn())
         return;
+    const Tour::Step before = m_tour.step();
     if (m_session.isFollowing())
         m_tour.observe(state);
+    if (raft::trace::Event last; m_tour.step() != before && m_session.trace()->read(state.n, last))
+        m_reached.emplace_back(last, m_tour);
     if (m_tour.step() == Tour::Step::Pause && !m_session.isRunning()) {
         m_showsEnding = true;
         setWanted(false);

@@ -26,6 +26,7 @@ public:
             QWidget* parent = nullptr);
 
     [[nodiscard]] bool isWanted() const { return m_isWanted; }
+    void forgetProgress() { m_reached.clear(); }
     void setWanted(bool wanted);     // Starts from the first step.
     [[nodiscard]] bool isOn() const; // It is wanted, and there is a cluster for it.
     [[nodiscard]] bool showsEnding() const { return m_showsEnding && !m_isSuspended; }
@@ -55,6 +56,8 @@ private:
     ui::ThemeManager& m_themes;
     ui::ActionRegistry& m_actions;
     Tour m_tour;
+    // Each step with the event at which it began, so that the tour follows Undo, Redo and forks.
+    std::vector<std::pair<raft::trace::Event, Tour>> m_reached;
     bool m_isWanted;
     bool m_isSuspended = false;
     bool m_showsEnding = false; // until the user closes it or opens another run

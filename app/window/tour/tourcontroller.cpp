@@ -2,8 +2,8 @@
 #include "app/window/tour/tourcontroller.h"
 
 #include "app/window/actions/actionbuilder.h"
+#include "app/window/document.h"
 #include "app/window/runs/comparison.h"
-#include "app/window/scenarios/lessoncontroller.h"
 #include "app/window/tour/tourbar.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
@@ -13,11 +13,8 @@
 
 namespace app {
 
-TourController::TourController(const WindowContext& context, const LessonController& lessons,
-                               const Comparison& comparison, QLayout& toolbar)
+TourController::TourController(const WindowContext& context, QLayout& toolbar)
     : m_context(context)
-    , m_lessons(lessons)
-    , m_comparison(comparison)
     , m_tour(new TourBar(context.session, context.themes, context.actions, &context.window))
 {
     m_tour->setObjectName(QStringLiteral("firstSteps"));
@@ -28,9 +25,9 @@ TourController::TourController(const WindowContext& context, const LessonControl
                QT_TRANSLATE_NOOP("app::actions",
                                  "Guides you through the first steps: an election, a crash and a partition."))
         .unless([this]() -> std::optional<QString> {
-            if (m_lessons.isOn())
+            if (!m_context.document.isFreeRun() && !m_context.keeper.hasOutside())
                 return tr("End the lesson first.");
-            if (m_comparison.isOn())
+            if (m_context.comparison.isOn())
                 return tr("End the comparison first.");
             if (m_context.session.hasCluster()
                 && !m_context.session.header().knows(raft::trace::Known::Inputs))
@@ -39,11 +36,18 @@ TourController::TourController(const WindowContext& context, const LessonControl
         })
         .does([this] {
             m_context.actions.trigger(QStringLiteral("view.workspace.learn"));
+            m_isAskedFor = true;
+            refresh();
             m_tour->setWanted(true);
         });
     connect(&m_context.themes, &ui::ThemeManager::changed, this, &TourController::refresh);
-    connect(&lessons, &LessonController::changed, this, &TourController::refresh);
-    connect(&comparison, &Comparison::changed, this, &TourController::refresh);
+    connect(&context.document, &Document::changed, this, &TourController::refresh);
+    connect(&context.keeper, &ClusterKeeper::closed, this, [this] {
+        m_isAskedFor = false;
+        m_tour->setSuspended(true); // until it is known what the next run is
+        m_tour->forgetProgress();
+    });
+    connect(&context.comparison, &Comparison::changed, this, &TourController::refresh);
     refresh();
 }
 
@@ -57,7 +61,9 @@ void TourController::setInLearn(bool isInLearn)
 void TourController::refresh()
 {
     const bool hasRoom = m_context.window.height() >= 440 * m_context.themes.theme().scaled(1);
-    m_tour->setSuspended(m_lessons.isOn() || m_comparison.isOn());
+    const Document& document = m_context.document;
+    m_tour->setSuspended(!document.isFreeRun() || !(document.isNewCluster() || m_isAskedFor)
+                         || m_context.comparison.isOn());
     m_tour->setVisible((m_tour->isOn() || m_tour->showsEnding()) && hasRoom && m_isInLearn);
 }
 

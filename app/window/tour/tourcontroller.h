@@ -9,17 +9,14 @@ class QLayout;
 
 namespace app {
 
-class Comparison;
-class LessonController;
 class TourBar;
 
-// Puts the tour under the toolbar in Learn, and hides it during lessons, comparisons and presentations.
+// Puts the tour under the toolbar in Learn. It follows a new cluster, or the run in which the user has asked for it.
 class TourController : public QObject {
     Q_OBJECT
 
 public:
-    TourController(const WindowContext& context, const LessonController& lessons,
-                   const Comparison& comparison, QLayout& toolbar);
+    TourController(const WindowContext& context, QLayout& toolbar);
 
     [[nodiscard]] TourBar& bar() const { return *m_tour; }
     void setInLearn(bool isInLearn);
@@ -28,9 +25,8 @@ private:
     void refresh();
 
     const WindowContext& m_context;
-    const LessonController& m_lessons;
-    const Comparison& m_comparison;
     TourBar* m_tour;
+    bool m_isAskedFor = false; // in this document
     bool m_isInLearn = true;
 };
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/narration/keymoments.h"
 
+#include "raftcore/analysis/narration/useraction.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -54,8 +56,16 @@ std::uint64_t captionFor(std::uint64_t headline, std::uint64_t last, const raft:
 {
     constexpr std::uint64_t reach = 64; // One step of a node rarely has more events.
     raft::trace::Event told;
-    if (!trace.read(headline, told) || told.node.isEmpty()
-        || std::holds_alternative<raft::trace::Violated>(told.body))
+    if (!trace.read(headline, told))
+        return headline;
+    if (raft::index::EventClass{told.body.index()}
+            .is<raft::trace::FaultBegan, raft::trace::FaultHealed, raft::trace::RuleSwitched,
+                raft::trace::AdminGiven, raft::trace::Stopped, raft::trace::Started, raft::trace::Paused,
+                raft::trace::Resumed, raft::trace::Requested>()) {
+        if (const auto action = userActionAt(trace, headline); action && action->isCompound)
+            return action->first;
+    }
+    if (told.node.isEmpty() || std::holds_alternative<raft::trace::Violated>(told.body))
         return headline;
     std::uint64_t caption = headline;
     trace.forEach(headline > reach ? headline - reach : 1, std::min(last, headline + reach),

@@ -27,7 +27,8 @@ std::uint64_t nextKeyMoment(std::uint64_t seen, const raft::trace::ClusterState&
                             const raft::trace::TraceStore& trace, const raft::index::RunIndex& index);
 
 // One message can depose a leader, overwrite its entry and have its client rejected, all at the same instant. The picture
-// then shows the overwrite, and so should the caption. Returns that event, up to `last`, or else `headline`.
+// then shows the overwrite, and so should the caption. Likewise, an action of the user with several effects is told as a
+// whole, by its first command. Returns that event, up to `last`, or else `headline`.
 std::uint64_t captionFor(std::uint64_t headline, std::uint64_t last, const raft::trace::TraceStore& trace);
 
 std::chrono::milliseconds readingTime(const Text& sentence);

@@ -2,6 +2,7 @@
 #include "raftcore/analysis/narration/teller.h"
 
 #include "raftcore/analysis/narration/commandtext.h"
+#include "raftcore/analysis/narration/useraction.h"
 #include "raftcore/trace/observe/messages.h"
 #include "raftcore/analysis/narration/violationtext.h"
 #include "raftcore/analysis/narration/reasons.h"
@@ -206,7 +207,8 @@ Text Teller::operator()(const AdminGiven& e)
 Text Teller::operator()(const CommandGiven& e)
 {
     m_story.subject = tr("you");
-    const Text deed = deedOf(e.command, run(), m_event.n);
+    const auto action = run() ? userActionAt(*run(), m_event.n) : std::nullopt;
+    const Text deed = action && action->first == m_event.n ? action->words : deedOf(e.command, run(), m_event.n);
     return deed.isEmpty() ? tr("give a command: %1").arg(text::plain(e.command)) : deed; // of a newer program, perhaps
 }
 

@@ -2,12 +2,14 @@
 """Follows the README's first steps in the real program, with real keys and mouse, and checks the recording.
 
 The program starts as it does for a new user: no options, no settings, a live cluster with a random seed.
-Nodes are found on the screen, so no step depends on the layout. At the end, the run survives two crashes and is saved.
+Nodes are found on the screen, so no step depends on the layout. At the end, each command is undone and redone, and the
+run survives two crashes and is saved.
 """
 
 import argparse
 import contextlib
 import gzip
+import itertools
 import json
 import signal
 import subprocess
@@ -161,15 +163,35 @@ def follow_readme(desktop, folder, hesitation):
     return run
 
 
+def copies_in(folder):
+    return list(folder.glob(".local/share/Raftarium/raftarium/unsaved/*.raftrun"))
+
+
+def events_in(path):
+    """The events of the branch that was shown, with which a saved run begins."""
+    lines = map(json.loads, gzip.decompress(path.read_bytes()).splitlines()[1:])
+    return list(itertools.takewhile(lambda event: event["kind"] != "end", lines))
+
+
+def undo_and_redo(desktop, folder, run):
+    def expect_commands(wanted):
+        wait_for(f"{len(wanted)} commands", lambda: any(
+            [event for event in events_in(copy) if event["kind"] == "command"] == wanted for copy in copies_in(folder)))
+
+    commands = run.find(kind="command")
+    assert len(commands) == 7, commands
+    for left in reversed(range(len(commands))):
+        print("Undo", commands[left]["command"], flush=True)
+        desktop.do("key", "ctrl+z")
+        expect_commands(commands[:left])
+    desktop.focus(UNSAVED_WINDOW + ".*Lab, forked from a live run")
+    desktop.do("key", *["ctrl+shift+z"] * len(commands))
+    desktop.focus(UNSAVED_WINDOW + ".* Live")
+    expect_commands(commands)
+
+
 def recover_and_save(desktop, folder, program, start, run):
-    def copies():
-        return list(folder.glob(".local/share/Raftarium/raftarium/unsaved/*.raftrun"))
-
-    def events_in(path):
-        return [event for event in map(json.loads, gzip.decompress(path.read_bytes()).splitlines()) if "n" in event]
-
     last_command = run.find(kind="command")[-1]
-    wait_for("the recovery copy", lambda: any(last_command in events_in(copy) for copy in copies()))
     for ending in (signal.SIGKILL, signal.SIGTERM):
         print(f"Reopen after {ending.name}", flush=True)
         program.send_signal(ending)
@@ -186,7 +208,7 @@ def recover_and_save(desktop, folder, program, start, run):
     desktop.do("key", "Return")
     desktop.focus(r"^run\.raftrun ")
     desktop.do("key", "ctrl+q")
-    assert program.wait(PATIENCE) == 0 and not copies()
+    assert program.wait(PATIENCE) == 0 and not copies_in(folder)
     count = last_command["n"]
     assert events_in(folder / "run.raftrun")[:count] == run.lines[1:count + 1]
 
@@ -212,6 +234,7 @@ def main():
         assert desktop.do("search", "--onlyvisible", "--class", f"^{window_class}$", check=False), "wrong window class"
         assert not run.find(kind="violation")
         assert program.poll() is None, "the program ended"
+        undo_and_redo(desktop, folder, run)
         recover_and_save(desktop, folder, program, start, run)
 
 

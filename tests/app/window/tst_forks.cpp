@@ -44,7 +44,10 @@ cluster::LiveOptions quick()
 struct Stage {
     bool startLive()
     {
-        return keeper.startLive(quick()) && QTest::qWaitFor([this] { return session.state().leader() != nullptr; }, 20'000);
+        auto live = cluster::LiveCluster::create(quick(), app::monitors());
+        if (live)
+            keeper.open({std::shared_ptr<cluster::Cluster>(std::move(*live))});
+        return live && QTest::qWaitFor([this] { return session.state().leader() != nullptr; }, 20'000);
     }
     bool append(const std::string& entry, const std::string& client = "you")
     {
@@ -141,13 +144,11 @@ private Q_SLOTS:
         Stage stage;
         QVERIFY(stage.startLive());
         QVERIFY2(stage.fork(stage.session.state().n) != 0, qPrintable(stage.refusal));
-        QVERIFY(!stage.keeper.lastIntervention());
+        const std::uint64_t before = stage.session.trace()->size();
         const auto victim = stage.session.state().nodes.front().id;
         stage.session.submitNow({command::KillNode{victim}});
         QTRY_VERIFY(!stage.session.state().node(victim)->up);
-        const auto last = stage.keeper.lastIntervention();
-        QVERIFY(last.has_value());
-        QVERIFY2(stage.fork(last->events) != 0, qPrintable(stage.refusal));
+        QVERIFY2(stage.fork(before) != 0, qPrintable(stage.refusal));
         QTRY_VERIFY(stage.session.state().node(victim)->up);
         QCOMPARE(stage.keeper.branches().size(), std::size_t(3));
     }
@@ -159,7 +160,7 @@ private Q_SLOTS:
         cluster::Lab original(options);
         original.runUntil(Time(1'000'000));
         Stage stage;
-        stage.keeper.show({{original.trace(), false, {}}, std::make_unique<trace::History>(original.trace())});
+        stage.keeper.open({app::Recording{{original.trace(), false, {}}, std::make_unique<trace::History>(original.trace())}});
         const std::uint64_t n = original.trace()->size() / 2;
         stage.session.seekEvent(n);
         const auto root = stage.keeper.branches().current();
@@ -177,18 +178,6 @@ private Q_SLOTS:
         QCOMPARE(stage.session.trace().get(), static_cast<const trace::TraceStore*>(original.trace().get()));
     }
 
-    void aNewClusterMayHaveTheDirectoryOfTheFormerOne()
-    {
-        const QTemporaryDir place;
-        Stage stage;
-        cluster::LiveOptions options = quick();
-        options.directory = place.filePath(QStringLiteral("run"));
-        QVERIFY(stage.keeper.startLive(options));
-        options.directory = QDir().relativeFilePath(options.directory) + QLatin1Char('/');
-        const auto again = stage.keeper.startLive(options);
-        QVERIFY2(again, again ? "" : again.error().message.c_str());
-    }
-
     void whyThereIsNoForkIsSaid()
     {
         trace::Header header;
@@ -198,7 +187,7 @@ private Q_SLOTS:
         const auto store = std::make_shared<trace::TraceStore>(header);
         store->append(Time(1), NodeId("S1"), trace::EventBody{TermChanged{}});
         Stage stage;
-        stage.keeper.show({{store, false, {}}, std::make_unique<trace::History>(store)});
+        stage.keeper.open({app::Recording{{store, false, {}}, std::make_unique<trace::History>(store)}});
         QCOMPARE(stage.fork(1), 0U);
         QVERIFY(!stage.refusal.isEmpty());
         QCOMPARE(stage.keeper.branches().size(), std::size_t(1));
@@ -227,21 +216,6 @@ private Q_SLOTS:
         stage.keeper.close(); // the recording ends with the cluster, and is complete
         QCOMPARE(ended.count(), 2);
         QVERIFY(ended[1][1].toString().isEmpty());
-    }
-
-    void aSaveCoversOnlyTheEditsBeforeItInItsOwnRun()
-    {
-        Stage stage;
-        QVERIFY(stage.keeper.startLab({}, {1.0, true, Time(500'000)}));
-        stage.session.submit(command::Step{});
-        QVERIFY(!stage.keeper.wouldLoseSomething());
-        stage.session.submit(command::KillLeader{});
-        const std::uint64_t saved = stage.keeper.edits();
-        stage.session.bookmarks().add(1, {}, QStringLiteral("while it was written"));
-        QVERIFY(stage.keeper.markSaved(saved) && stage.keeper.wouldLoseSomething());
-        const std::uint64_t late = stage.keeper.edits();
-        QVERIFY(stage.keeper.startLab({}, {}));
-        QVERIFY(!stage.keeper.markSaved(late) && !stage.keeper.wouldLoseSomething());
     }
 };
 

@@ -209,7 +209,7 @@ private Q_SLOTS:
     {
         ui::Session session;
         ClusterKeeper keeper(session);
-        QVERIFY(keeper.startLab({}, {1.0, true, Time(500'000)}));
+        keeper.open({std::make_unique<cluster::Lab>(cluster::LabOptions()), {}, {1.0, true, Time(500'000)}});
         const auto shown = keeper.branches().current();
         auto lab = original();
         const auto trace = lab->trace();

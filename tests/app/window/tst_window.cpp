@@ -306,7 +306,7 @@ private Q_SLOTS:
         options.rate = 1;
         window.startLive(options);
         window.session().submit(command::AppendCommand{{}, "client1", {"set important 42"}, {}, {}});
-        QTRY_VERIFY_WITH_TIMEOUT(window.keeper().wouldLoseSomething(), 20'000);
+        QTRY_VERIFY_WITH_TIMEOUT(window.document().hasUnsavedWork(), 20'000);
 
         {
             const Answers answers({press(QMessageBox::Cancel)});
@@ -332,7 +332,7 @@ private Q_SLOTS:
         QVERIFY(!another.keeper().isLive());
         QTRY_VERIFY_WITH_TIMEOUT(another.keeper().isLive(), 20'000);
         QTRY_VERIFY_WITH_TIMEOUT(!another.session().state().nodes.empty() && another.session().state().nodes.front().keyValues->contains("important"), 20'000);
-        another.keeper().close();
+        another.document().close();
 
         // Where that fails, who asked for it is told and asked again.
         QFile manifest(path + QStringLiteral("/cluster.json"));
@@ -340,7 +340,7 @@ private Q_SLOTS:
         manifest.close();
         const Answers told({press(QMessageBox::Ok)});
         bool isAskedAgain = false;
-        QVERIFY(another.startLive(options, app::ClusterKeeper::Chosen::All, [&isAskedAgain] { isAskedAgain = true; }));
+        QVERIFY(another.startLive(options, app::RunController::Chosen::All, [&isAskedAgain] { isAskedAgain = true; }));
         QTRY_VERIFY_WITH_TIMEOUT(isAskedAgain, 20'000);
         QVERIFY(told.areGiven());
         QVERIFY(!another.keeper().isLive());
@@ -380,7 +380,7 @@ private Q_SLOTS:
         QVERIFY(window.startLive(options));
         QTRY_VERIFY_WITH_TIMEOUT(window.session().state().leader(), 20'000);
         const Answers answers({press(QMessageBox::Cancel)});
-        window.openRecording(QString::fromStdString(path));
+        window.open({QString::fromStdString(path)});
         window.session().submit(command::AppendCommand{{}, "you", {"set x 1"}, {}, {}});
         QTRY_VERIFY_WITH_TIMEOUT(answers.areGiven(), 20'000);
         QVERIFY(window.keeper().isLive());
@@ -514,7 +514,7 @@ private Q_SLOTS:
         LabWindow lab;
         const ui::Session& session = lab.window.session();
         lab.window.openScenario(QStringLiteral("9"), {});
-        QTRY_VERIFY(lab.window.keeper().labOptions().name.starts_with("Figure 8") && session.state().n > 0);
+        QTRY_VERIFY(lab.window.keeper().lab()->options().name.starts_with("Figure 8") && session.state().n > 0);
         const auto story = lab.window.keeper().lab();
         lab.window.session().submit(command::KillNode{raft::NodeId("S3")});
         QTRY_COMPARE(lab.window.keeper().branches().size(), std::size_t(2));
@@ -549,7 +549,7 @@ private Q_SLOTS:
         QTRY_VERIFY(says(*lab.window.statusBar(), words));
         QVERIFY(lab.does("run.togglePlay"));
         QTRY_VERIFY(!says(*lab.window.statusBar(), words));
-        lab.window.keeper().close();
+        lab.window.document().close();
         lab.window.actions().refresh();
         QVERIFY(lab.window.actions().reason(QStringLiteral("cluster.record"))); // there is nothing
     }

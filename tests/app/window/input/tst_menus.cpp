@@ -161,8 +161,8 @@ private Q_SLOTS:
         QVERIFY(entries.contains("node.kill") && !entries.contains("node.start")
                 && entries.contains("read.local"));
         entries["read.local"]->trigger();
-        const auto read =
-            std::get<raft::cluster::command::ReadState>(m_lab.window.keeper().lastIntervention()->command);
+        const auto read = std::get<raft::cluster::command::ReadState>(
+            m_lab.window.keeper().lab()->schedule().back().command);
         QVERIFY(read.node == raft::NodeId("S2") && read.query == "get color"
                 && read.mode == raft::ReadMode::Local);
         menu->close();

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: MIT
+#include <QAbstractButton>
+#include <QMessageBox>
 #include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
 
 #include "app/window/earlierlayout.h"
 #include "app/window/runs/comparison.h"
+#include "tests/app/window/answers.h"
 #include "tests/app/window/layout/shownwindow.h"
 #include "tests/support/testclass.h"
 #include "ui/timeline/timelineview.h"
@@ -225,8 +228,10 @@ private Q_SLOTS:
         ShownWindow::settle();
         QCOMPARE(placesIn(shown), before);
         QVERIFY(shown.run("time.compare") && !shown.run("view.workspace.learn"));
-        shown.window.keeper().markSaved(shown.window.keeper().edits());
+        const Answers discard(
+            {[](QWidget& box) { dynamic_cast<QMessageBox&>(box).button(QMessageBox::Discard)->click(); }});
         shown.window.close(); // What is saved meanwhile is the layout from before.
+        QTRY_VERIFY(!shown.window.isVisible());
         ShownWindow again(usualSize);
         QVERIFY(!again.dock("faults").isHidden());
     }

@@ -5,7 +5,6 @@
 #include "app/window/runs/comparison.h"
 #include "app/window/saving/recentfiles.h"
 #include "app/window/saving/resumedrun.h"
-#include "app/window/saving/runfile.h"
 #include "app/window/scenarios/lessoncontroller.h"
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/files/input.h"
@@ -13,7 +12,7 @@
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/runner.h"
 #include "raftcore/teaching/page/runlink.h"
-#include "tests/app/window/answers.h"
+#include "tests/app/window/saving/savingwindow.h"
 #include "tests/support/testclass.h"
 
 #include <QComboBox>
@@ -25,75 +24,13 @@
 
 namespace tst_saving {
 
+using namespace saving;
 using namespace std::chrono_literals;
 using raft::NodeId;
 using raft::trace::TraceStore;
 namespace command = raft::cluster::command;
 
-#define EVENTUALLY(condition) QVERIFY2(QTest::qWaitFor([&] { return bool(condition); }, 30'000), #condition)
-
-namespace {
-
 const raft::scenario::SaveProgress goOn = [](double) { return true; };
-
-Answers::Answer press(QMessageBox::StandardButton button)
-{
-    return [button](QWidget& dialog) { dynamic_cast<QMessageBox&>(dialog).button(button)->click(); };
-}
-
-Answers::Answer type(const QString& path)
-{
-    return [path](QWidget& dialog) {
-        dialog.findChild<QLineEdit*>()->setText(path);
-        QMetaObject::invokeMethod(&dialog, "accept");
-    };
-}
-
-bool beginsWith(const TraceStore& run, const TraceStore& start)
-{
-    return start.size() > 0 && raft::scenario::countCommonEvents(run, start, start.size()) == start.size();
-}
-
-struct Window : app::MainWindow {
-    Window(ui::ThemeManager& themes, app::Languages& languages) : MainWindow(themes, languages) { show(); }
-
-    bool run(const char* action, const char* node = nullptr)
-    {
-        return actions().trigger(QString::fromLatin1(action),
-                                 node ? QVariant(QString::fromLatin1(node)) : QVariant());
-    }
-    // Lets a paused Lab run for so long, and waits for the picture.
-    bool pass(raft::Duration time)
-    {
-        (void)keeper().lab()->schedule();
-        const raft::Time end = keeper().lab()->clock().now + time;
-        keeper().lab()->runTo(end);
-        (void)keeper().lab()->schedule();
-        return QTest::qWaitFor([&] { return session().state().n == session().trace()->size(); }, 30'000);
-    }
-    bool saveAs(const QString& path)
-    {
-        const Answers answers({type(path)});
-        return run("file.saveAs") && QTest::qWaitFor([this] { return !runFile().isSaving(); }, 30'000)
-            && answers.areGiven() && !isWindowModified();
-    }
-    bool reopen(const QString& path)
-    {
-        const QSignalSpy opened(&session(), &ui::Session::opened);
-        open({path});
-        return QTest::qWaitFor([&] { return !opened.isEmpty(); }, 30'000);
-    }
-    QStringList branchNames()
-    {
-        QStringList names;
-        for (const ui::branches::Branch& branch : keeper().branches().all())
-            names << branch.name;
-        return names;
-    }
-    app::Comparison& comparison() { return *findChild<app::Comparison*>(); }
-};
-
-} // namespace
 
 class SavingTest : public QObject {
     Q_OBJECT
@@ -124,15 +61,7 @@ class SavingTest : public QObject {
     }
 
 private Q_SLOTS:
-    void initTestCase()
-    {
-        qputenv("XDG_DATA_HOME", m_folder.path().toLocal8Bit());
-        QCoreApplication::setOrganizationName(QStringLiteral("Raftarium tests"));
-        QCoreApplication::setAttribute(Qt::AA_DontUseNativeDialogs);
-        QGuiApplication::setQuitOnLastWindowClosed(false);
-        QSettings::setDefaultFormat(QSettings::IniFormat);
-        QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, m_folder.path());
-    }
+    void initTestCase() { keepSettingsIn(m_folder); }
     void init() { startAnew(); }
     void cleanup() { m_window.reset(); }
 
@@ -416,7 +345,7 @@ private Q_SLOTS:
         }
         const Answers answers({press(QMessageBox::Discard)});
         QVERIFY(m_window->reopen(pathOf("kept.raftrun")) && answers.areGiven());
-        QVERIFY(!m_window->keeper().lastIntervention() && !m_window->isWindowModified());
+        QVERIFY(!m_window->canUndo() && !m_window->isWindowModified());
     }
 
     void aFailedSaveIsReportedAndKeepsTheRun()
@@ -437,7 +366,7 @@ private Q_SLOTS:
         QVERIFY(file.open(QIODevice::Append)
                 && file.setFileTime(QDateTime::currentDateTime().addSecs(5), QFile::FileModificationTime));
         const Answers answers({press(QMessageBox::No), &QWidget::close});
-        QVERIFY(m_window->run("file.save") && answers.areGiven() && !m_window->runFile().isSaving());
+        QVERIFY(m_window->run("file.save") && answers.areGiven() && !m_window->document().isSaving());
     }
 
     void unsavedWorkIsOfferedOnceItsWindowIsGone()
@@ -445,13 +374,13 @@ private Q_SLOTS:
         const QDir copies(QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation)
                           + QStringLiteral("/unsaved"));
         const auto count = [&copies] { return copies.entryList({QStringLiteral("*.raftrun")}).size(); };
-        m_window->runFile().startRecovery();
+        m_window->document().startRecovery();
         QVERIFY(startLab() && m_window->run("node.kill", "S2") && m_window->pass(1s));
         const auto lost = m_window->session().trace();
         EVENTUALLY(count() == 1);
         {
             Window second(m_themes, m_languages);
-            second.runFile().startRecovery();
+            second.document().startRecovery();
             QVERIFY(!second.findChild<QMessageBox*>());
         }
         QCOMPARE(count(), 1);
@@ -459,10 +388,10 @@ private Q_SLOTS:
         const QString copy = copies.entryInfoList({QStringLiteral("*.raftrun")}).front().filePath();
         QVERIFY(QFile::copy(copy, copies.filePath(QStringLiteral("crashed.raftrun"))));
         startAnew();
-        m_window->runFile().startRecovery();
+        m_window->document().startRecovery();
         m_window->findChild<QMessageBox*>()->defaultButton()->click();
         EVENTUALLY(m_window->isWindowModified());
-        QVERIFY(m_window->keeper().lastIntervention() && beginsWith(*lost, *m_window->session().trace()));
+        QVERIFY(m_window->canUndo() && beginsWith(*lost, *m_window->session().trace()));
         QVERIFY(m_window->saveAs(pathOf("rescued.raftrun")));
         QCOMPARE(count(), 0);
     }

@@ -1,17 +1,15 @@
 // SPDX-License-Identifier: MIT
-#include "app/window/saving/runfile.h"
+// Saving, opening and recovering the document.
+#include "app/window/document.h"
 
-#include "app/window/complaint.h"
-#include "app/window/runs/clusterkeeper.h"
 #include "app/window/runs/comparison.h"
 #include "app/window/savepath.h"
 #include "app/window/saving/recentfiles.h"
 #include "app/window/saving/resumedrun.h"
-#include "app/window/scenarios/lessoncontroller.h"
 #include "ui/session/session.h"
-#include "ui/theme/plaintext.h"
 
 #include <QFileInfo>
+#include <QJsonDocument>
 #include <QMainWindow>
 #include <QMessageBox>
 #include <QPushButton>
@@ -19,75 +17,51 @@
 
 namespace app {
 
-RunFile::RunFile(const WindowContext& context, Comparison& comparison, const LessonController& lessons)
-    : m_context(context)
-    , m_comparison(comparison)
-    , m_saving(&context.window)
-{
-    context.keeper.ignoreEditsWhile([this, &lessons] { return m_path.isEmpty() && lessons.keepsWork(); });
-    connect(&context.keeper, &ClusterKeeper::editsChanged, this, &RunFile::followEdits);
-    connect(&context.keeper, &ClusterKeeper::closed, this, [this] { setFile({}); });
-    connect(&m_saving, &BackgroundWork::cancelled, this, [this] {
-        m_afterSaving = {};
-        setFile(m_path);
-        m_context.warn(tr("The run was not saved."));
-    });
-}
-
-RunFile::~RunFile()
-{
-    m_context.keeper.ignoreEditsWhile({});
-}
-
-void RunFile::showTitle(const QString& kindOfRun)
-{
-    m_kindOfRun = kindOfRun;
-    const bool isModified = m_context.keeper.wouldLoseSomething();
-    const QString name = m_path.isEmpty() ? tr("Unsaved run") : QFileInfo(m_path).fileName();
-    m_context.window.setWindowTitle(
-        m_path.isEmpty() && !isModified
-            ? kindOfRun
-            : QStringLiteral("%1[*] – %2").arg(ui::plainWindowTitle(name), kindOfRun));
-    m_context.window.setWindowModified(isModified);
-}
-
-void RunFile::setFile(const QString& path)
+void Document::setFile(const QString& path)
 {
     m_path = path.isEmpty() ? path : QFileInfo(path).absoluteFilePath();
     m_fileTime = QFileInfo(m_path).lastModified();
     m_file = path.isEmpty() ? raft::files::Reservation()
                             : raft::files::Reservation::forInput(m_path.toStdString());
-    showTitle(m_kindOfRun);
-}
-
-void RunFile::followEdits()
-{
-    showTitle(m_kindOfRun);
-    if (m_recovery)
-        m_context.keeper.wouldLoseSomething() ? m_recovery->update() : m_recovery->remove();
+    refresh();
 }
 
 // ------------------------------------------------------------ saving
 
-SavedRun RunFile::snapshot() const
+SavedRun Document::snapshot() const
 {
     const ui::Session& session = m_context.session;
-    SavedRun run = m_context.keeper.snapshot(m_comparison.other());
+    SavedRun run = m_keeper.snapshot(m_context.comparison.other());
     run.isFollowing = session.isFollowing();
     run.playhead = session.playhead();
     run.event = session.state().t == session.playhead() ? session.state().n : 0;
     run.rate = session.rate();
+    if (const QJsonObject state = m_activity->state(); !state.isEmpty())
+        run.activity = QJsonDocument(state).toJson(QJsonDocument::Compact);
     return run;
 }
 
-bool RunFile::save(Then then)
+void Document::save()
+{
+    const bool hasOwnFile = !m_activity->ownFileName().isEmpty();
+    if (hasOwnFile && !m_activity->saveOwnFile())
+        return;
+    if (!hasOwnFile || !m_path.isEmpty())
+        saveRun();
+    else if (hasUnsavedWork())
+        m_context.say(
+            tr("Saved %1. To keep the other branches and the bookmarks too, choose File › Save run as.")
+                .arg(m_activity->ownFileName()));
+}
+
+bool Document::saveRun(Then then)
 {
     if (isSaving()) {
-        m_afterSaving = [this, then] { save(then); };
+        m_afterSaving = [this, then] { saveRun(then); };
         return true;
     }
     if (m_path.isEmpty())
-        return saveAs(std::move(then));
+        return saveRunAs(std::move(then));
     if (const QFileInfo file(m_path); file.exists() && file.lastModified() != m_fileTime) {
         QMessageBox box(QMessageBox::Warning, tr("Save run"),
                         tr("“%1” was changed outside this window. Replace it?").arg(file.fileName()),
@@ -95,16 +69,16 @@ bool RunFile::save(Then then)
         box.setTextFormat(Qt::PlainText);
         box.setDefaultButton(QMessageBox::No);
         if (box.exec() != QMessageBox::Yes)
-            return saveAs(std::move(then));
+            return saveRunAs(std::move(then));
     }
     write(m_path, std::move(then));
     return true;
 }
 
-bool RunFile::saveAs(Then then)
+bool Document::saveRunAs(Then then)
 {
     if (isSaving()) {
-        m_afterSaving = [this, then] { saveAs(then); };
+        m_afterSaving = [this, then] { saveRunAs(then); };
         return true;
     }
     const QString path = askSavePath(&m_context.window, tr("Save run"),
@@ -115,19 +89,19 @@ bool RunFile::saveAs(Then then)
     return !path.isEmpty();
 }
 
-void RunFile::write(const QString& path, Then then)
+void Document::write(const QString& path, Then then)
 {
     m_file = {};
     const auto finish = [this, path, next = std::move(then),
-                         edits = m_context.keeper.edits()](const raft::Result<raft::Ok>& written) {
+                         edits = m_edits](const raft::Result<raft::Ok>& written) {
         const Then afterSaving = std::exchange(m_afterSaving, {});
         if (!written) {
             if (!m_path.isEmpty())
                 m_file = raft::files::Reservation::forInput(m_path.toStdString());
             return complain(&m_context.window, Deed::SaveRun, written.error());
         }
-        if (m_context.keeper.markSaved(edits))
-            setFile(path);
+        m_savedEdits = edits;
+        setFile(path);
         recentfiles::add(path);
         m_context.say(tr("Saved the run to %1.").arg(path));
         if (const Then& last = afterSaving ? afterSaving : next)
@@ -139,76 +113,63 @@ void RunFile::write(const QString& path, Then then)
                    });
 }
 
-bool RunFile::leave(const Then& then, bool isAgreed)
-{
-    // The user may change the run while it is written, so the question comes again afterward if needed.
-    const auto again = [this, then, isAgreed] { leave(then, isAgreed); };
-    if (isSaving()) {
-        m_afterSaving = again;
-        return true;
-    }
-    if (!isAgreed && m_context.keeper.wouldLoseSomething()) {
-        QMessageBox box(QMessageBox::Warning, tr("Unsaved run"),
-                        m_path.isEmpty() ? tr("Save this run?")
-                                         : tr("Save the changes to “%1”?").arg(QFileInfo(m_path).fileName()),
-                        QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, &m_context.window);
-        box.setTextFormat(Qt::PlainText);
-        box.setInformativeText(tr("Otherwise, your unsaved commands, branches and bookmarks will be lost."));
-        box.button(QMessageBox::Discard)->setText(tr("Discard")); // Some desktops say "Close without saving".
-        box.setDefaultButton(QMessageBox::Save);
-        const int answer = box.exec();
-        if (answer != QMessageBox::Discard)
-            return answer == QMessageBox::Save && save(again);
-    }
-    then();
-    return true;
-}
-
 // ------------------------------------------------------------ opening
 
-void RunFile::open(const QString& path)
+void Document::read(const QString& path, const Claim& copy)
 {
-    read(path, nullptr);
+    replace(Deed::OpenRun, tr("Replaying the run…"),
+            [this, path, copy](const Progress& progress) -> raft::Result<Opening> {
+                auto run = resumeRun(path, progress);
+                if (!run)
+                    return run.error();
+                const QJsonObject state = QJsonDocument::fromJson(run->saved.activity).object();
+                const auto kind = m_kinds.find(state.value(u"kind").toString());
+                Activity* activity = kind != m_kinds.end() ? kind->second : &m_freeRun;
+                const auto resume = kind != m_kinds.end() || state.isEmpty()
+                    ? activity->prepareToResume(state, *run, progress)
+                    : raft::Error{tr("this release does not know its kind").toStdString()};
+                QStringList problems{run->saved.remark, run->problem};
+                if (!resume)
+                    problems << tr("The run opens without its lesson: %1")
+                                    .arg(QString::fromStdString(resume.error().message));
+                const SavedRun saved = run->saved;
+                const auto begin = [this, saved, resume, activity]() -> Activity* {
+                    restoreView(saved);
+                    if (resume)
+                        (*resume)();
+                    return resume ? activity : nullptr;
+                };
+                return Opening{{std::move(*run)}, begin, [=, this] {
+                                   adoptFile(saved, problems.join(u' ').trimmed(), path, copy);
+                               }};
+            });
 }
 
-void RunFile::read(const QString& path, const Claim& copy)
+void Document::restoreView(const SavedRun& saved)
 {
-    m_context.giveUpWork();
-    const bool isAgreed = m_context.keeper.wouldLoseSomething(); // The user has been asked already.
-    const auto work = [this, path, copy, isAgreed](const BackgroundWork::Progress& progress) {
-        return [this, path, copy, isAgreed,
-                run = std::make_shared<raft::Result<ResumedRun>>(resumeRun(path, progress))] {
-            if (!*run)
-                return complain(&m_context.window, Deed::OpenRun, run->error());
-            leave([this, path, copy, run] { show(std::move(**run), path, copy); }, isAgreed);
-        };
-    };
-    m_context.preparing.begin(tr("Open"), tr("Replaying the run…"), work);
-}
-
-void RunFile::show(ResumedRun run, const QString& path, const Claim& copy)
-{
-    const SavedRun saved = run.saved;
-    const QString problem = run.problem;
     ui::Session& session = m_context.session;
-    const ui::branches::BranchId compared = m_context.keeper.show(std::move(run));
     if (!session.hasCluster())
         session.setRate(std::clamp(saved.rate, 0.001, raft::cluster::LabCluster::fastest));
     if (!saved.isFollowing || !session.hasCluster())
         saved.event != 0 ? session.seekEvent(saved.event) : session.seek(saved.playhead);
-    m_comparison.compareWith(compared);
+    if (saved.compared != 0)
+        m_context.comparison.compareWith(m_keeper.branches().all().at(saved.compared - 1).id);
+}
 
+void Document::adoptFile(const SavedRun& saved, const QString& problem, const QString& path,
+                         const Claim& copy)
+{
     // Ctrl+S must not replace a file that has more than the window could take from it, or that was saved after the crash.
     const QString file = copy ? saved.file : path;
     const bool isNewer = copy && QFileInfo(file).lastModified() > QFileInfo(path).lastModified();
     setFile(problem.isEmpty() && !isNewer ? file : QString());
     if (copy && m_recovery) {
         m_recovery->adopt(copy);
-        m_context.keeper.noteEdit();
+        noteEdit();
     }
     if (!problem.isEmpty())
         m_context.warn(problem);
-    else if (!session.isLab())
+    else if (!m_context.session.isLab())
         m_context.say({});
     else if (saved.branches.at(saved.shown - 1).trace->header().mode == raft::trace::Mode::Live)
         m_context.say(tr("This run was live, and continues in the Lab. Press Space to go on."));
@@ -218,7 +179,7 @@ void RunFile::show(ResumedRun run, const QString& path, const Claim& copy)
 
 // ------------------------------------------------------------ after a crash
 
-void RunFile::startRecovery()
+void Document::startRecovery()
 {
     const auto copied = [this] {
         SavedRun run = snapshot();
@@ -234,7 +195,7 @@ void RunFile::startRecovery()
         copied, failed);
     // A window that the user closed has no run left. So here, a signal or a logout is ending the program.
     connect(QCoreApplication::instance(), &QCoreApplication::aboutToQuit, this, [this] {
-        if (const auto recovery = std::move(m_recovery); recovery && m_context.keeper.wouldLoseSomething())
+        if (const auto recovery = std::move(m_recovery); recovery && hasUnsavedWork())
             recovery->leaveBehind();
     });
     if (const Claim copy = m_recovery->claimLeftCopy())
@@ -242,7 +203,7 @@ void RunFile::startRecovery()
 }
 
 // It does not block, so that what the command line asked for goes on behind it.
-void RunFile::offer(const Claim& copy)
+void Document::offer(const Claim& copy)
 {
     auto* box = new QMessageBox(QMessageBox::Question, tr("Unsaved run"),
                                 tr("Raftarium ended before your last run was saved. Reopen it?"),
@@ -255,12 +216,9 @@ void RunFile::offer(const Claim& copy)
     QPushButton* discard = box->addButton(tr("Discard"), QMessageBox::DestructiveRole);
     box->setEscapeButton(box->addButton(tr("Later"), QMessageBox::RejectRole));
     box->setDefaultButton(reopen);
-    connect(reopen, &QPushButton::clicked, this,
-            [this, copy] { leave([this, copy] { read(copy->path, copy); }, false); });
+    connect(reopen, &QPushButton::clicked, this, [this, copy] { read(copy->path, copy); });
     connect(discard, &QPushButton::clicked, this, [copy] { QFile::remove(copy->path); });
     box->open();
 }
 
 } // namespace app
-
-#include "moc_runfile.cpp" // NOLINT(bugprone-suspicious-include)

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/analysis/narration/text.h"
+#include "raftcore/trace/store.h"
+
+namespace ui {
+
+// What the user did with one key, click or query. It may take several commands (see Command::action).
+struct UserAction {
+    std::uint64_t first = 0; // the event of its first command
+    raft::Time at{};
+    Text words;              // They follow "you": "cut the link between S1 and S2".
+    bool isCompound = false; // None of its effects tells all of it.
+};
+
+// The action of the last command up to event n, if that command is of the same instant.
+std::optional<UserAction> userActionAt(const raft::trace::TraceStore& run, std::uint64_t n);
+
+} // namespace ui

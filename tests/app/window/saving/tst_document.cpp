@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: MIT
+#include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
+
+#include "app/window/scenarios/lessoncontroller.h"
+#include "app/window/scenarios/lessondraft.h"
+#include "raftcore/scenario/library.h"
+#include "tests/app/window/saving/savingwindow.h"
+#include "tests/support/testclass.h"
+#include "ui/scenarios/storypanel.h"
+
+#include <QListWidget>
+#include <QMenuBar>
+#include <QStatusBar>
+
+namespace tst_document {
+
+using namespace saving;
+using namespace std::chrono_literals;
+
+class DocumentTest : public QObject {
+    Q_OBJECT
+
+    static bool addCaption(const Fixture& app)
+    {
+        const Answers answers({[](QWidget& dialog) {
+            QTest::keyClicks(dialog.focusWidget(), QStringLiteral("Watch S1."));
+            QMetaObject::invokeMethod(&dialog, "accept");
+        }});
+        return app->click("Add caption…") && answers.areGiven();
+    }
+    static bool listsCaption(const Fixture& app)
+    {
+        const auto* list =
+            app->findChild<QWidget*>(QStringLiteral("lessonEditor"))->findChild<QListWidget*>();
+        return list->isVisible() && list->item(0)->text().endsWith(u"Watch S1.");
+    }
+    static QStringList openParts(const Fixture& app)
+    {
+        QStringList parts;
+        for (const QWidget* part : app->findChildren<QWidget*>(Qt::FindDirectChildrenOnly)) {
+            if (!part->isHidden()
+                && (part->inherits("QDockWidget") || part->inherits("QToolBar") || part == app->menuBar()
+                    || part == app->statusBar()))
+                parts << QString::fromLatin1(part->metaObject()->className()) + part->objectName();
+        }
+        parts.sort();
+        return parts;
+    }
+
+private Q_SLOTS:
+    void aDraftIsUnsavedWorkThatSurvivesACrashAndIsSavedAsALesson()
+    {
+        Fixture app;
+        app->document().startRecovery();
+        QVERIFY(app->run("lessons.new") && app->pass(1s) && !app->isWindowModified());
+        QVERIFY(addCaption(app) && app->isWindowModified());
+        QVERIFY(app->run("edit.undo") && !listsCaption(app) && app->run("edit.redo") && listsCaption(app));
+        const QDir copies(QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation)
+                          + QStringLiteral("/unsaved"));
+        const auto found = [&] { return copies.entryInfoList({QStringLiteral("*.raftrun")}); };
+        EVENTUALLY(!found().isEmpty());
+        QVERIFY(QFile::copy(found().front().filePath(), copies.filePath(QStringLiteral("crashed.raftrun"))));
+        app.restart();
+        app->document().startRecovery();
+        app->findChild<QMessageBox*>()->defaultButton()->click();
+        EVENTUALLY(listsCaption(app) && app->isWindowModified());
+
+        const Answers answers({type(QStringLiteral("A title")), type(app.path("lesson.json"))});
+        QVERIFY(app->run("file.save") && answers.areGiven() && !app->isWindowModified() && found().isEmpty());
+        const auto lesson = raft::scenario::load(app.path("lesson.json").toStdString());
+        QVERIFY(lesson && lesson->steps.front().caption == "Watch S1.");
+    }
+
+    void theDraftOfEveryShippedLessonComesBackWhole()
+    {
+        for (const auto* list : {&raft::scenario::shipped(), &raft::scenario::shippedExercises()}) {
+            for (const raft::scenario::Shipped& each : *list) {
+                app::LessonDraft draft, restored;
+                const auto opened = draft.open(*raft::scenario::find(each.name), {});
+                QVERIFY(opened);
+                const raft::cluster::Lab& lab = **opened;
+                const auto read = restored.restore(draft.state(*lab.trace()), *lab.trace());
+                QVERIFY2(read, read ? "" : (each.name + ": " + read.error().message).c_str());
+                QCOMPARE(restored.lesson.path, draft.lesson.path);
+                for (const auto& commands : {lab.schedule(), app::LessonDraft::Schedule()}) {
+                    QCOMPARE(toJson(restored.build(lab.options(), commands, *lab.trace())),
+                             toJson(draft.build(lab.options(), commands, *lab.trace())));
+                }
+            }
+        }
+    }
+
+    void anotherRunAsksForTheDraftAndEndsTheEditor()
+    {
+        const Fixture app;
+        QVERIFY(app->startPausedLab() && app->saveAs(app.path("other.raftrun")));
+        QVERIFY(app->run("lessons.new") && app->run("node.kill", "S2"));
+        const Answers answers({press(QMessageBox::Cancel), press(QMessageBox::Discard)});
+        app->open({app.path("other.raftrun")});
+        QVERIFY(app->lessons().isOn() && app->canUndo());
+        QVERIFY(app->reopen(app.path("other.raftrun")) && answers.areGiven() && !app->lessons().isOn());
+    }
+
+    void aPreviewKeepsTheBranchesAndBookmarks()
+    {
+        const Fixture app;
+        QVERIFY(app->run("lessons.new") && app->pass(1s) && addCaption(app) && app->run("time.bookmark")
+                && app->run("time.fork"));
+        EVENTUALLY(app->branchNames().size() == 2);
+        const auto run = app->session().trace();
+        const Answers answers({type(QStringLiteral("A title"))});
+        QVERIFY(app->click("Preview"));
+        EVENTUALLY(app->lessons().playing());
+        QVERIFY(app->run("scenario.end") && listsCaption(app) && app->session().trace() == run);
+        QVERIFY(app->branchNames().size() == 2 && app->session().bookmarks().list().size() == 1);
+    }
+
+    void aMoveInASubmissionIsUnsavedAndReopensWithItsExercise()
+    {
+        const Fixture app;
+        QVERIFY(app->reopen(QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/docs/homework/student-a.json"))
+                && !app->isWindowModified());
+        app->session().submit(raft::cluster::command::TimeOutNode{raft::NodeId("S4")});
+        QVERIFY(app->isWindowModified() && app->saveAs(app.path("homework.raftrun"))
+                && app->startPausedLab());
+        QVERIFY(app->reopen(app.path("homework.raftrun")) && app->lessons().exerciseCommands()
+                && app->canUndo());
+    }
+
+    void aSavedLessonReopensAtItsCaptionWithoutTheTour()
+    {
+        Fixture app;
+        const auto story = [&] { return app->findChild<ui::scenarios::StoryPanel*>(); };
+        const auto isAt = [&](std::size_t caption) {
+            return story()->isVisible() && story()->caption() == story()->story().captions[caption].text
+                && !app->session().isRunning();
+        };
+        QVERIFY(app->openLesson(QStringLiteral("figure-8")));
+        for (std::size_t caption = 0; caption < 4; ++caption) {
+            EVENTUALLY(isAt(caption));
+            const QString path = app.folder.filePath(QStringLiteral("%1.raftrun").arg(caption));
+            QVERIFY(app->saveAs(path));
+            app.restart();
+            QVERIFY(app->reopen(path) && isAt(caption));
+            story()->revealAnswer();
+            QVERIFY(app->run("scenario.next"));
+        }
+        QVERIFY(app->run("scenario.end")
+                && !app->findChild<QWidget*>(QStringLiteral("firstSteps"))->isVisible());
+    }
+
+    void theUsersLayoutOutlastsEveryModeAndARestart()
+    {
+        Fixture app;
+        QVERIFY(app->startPausedLab() && app->run("view.workspace.faults") && app->run("view.dock.charts"));
+        const QStringList own = openParts(app);
+        QVERIFY(app->run("view.presenter") && app->menuBar()->isHidden() && app->statusBar()->isHidden()
+                && app->run("view.presenter"));
+        QCOMPARE(openParts(app), own);
+        QVERIFY(app->run("time.fork"));
+        EVENTUALLY(app->run("time.compare"));
+        const Answers answers({press(QMessageBox::Discard)});
+        QVERIFY(app->openLesson(QStringLiteral("e01-choose-the-leader")) && app->run("view.dock.events"));
+        const QStringList inExercise = openParts(app);
+        QVERIFY(inExercise != own && app->run("view.presenter") && app->run("view.presenter"));
+        QCOMPARE(openParts(app), inExercise);
+        QVERIFY(app->run("scenario.end"));
+        QCOMPARE(openParts(app), own);
+        QVERIFY(app->openLesson(QStringLiteral("00-intro-1-one-server")) && app->run("view.presenter")
+                && app->close());
+        app.restart();
+        QCOMPARE(openParts(app), own);
+    }
+
+    void aSaveOrAnAnswerCoversOnlyTheEditsBeforeIt()
+    {
+        const Fixture app;
+        QVERIFY(app->startPausedLab() && app->run("run.step") && !app->isWindowModified()
+                && app->saveAs(app.path("run.raftrun")));
+        QVERIFY(app->run("file.save") && app->run("time.bookmark"));
+        EVENTUALLY(!app->document().isSaving());
+        QVERIFY(app->isWindowModified());
+        const Answers answers({press(QMessageBox::Discard), press(QMessageBox::Cancel)});
+        app->open({app.path("run.raftrun")});
+        app->session().submit(raft::cluster::command::KillLeader{});
+        EVENTUALLY(answers.areGiven());
+        QVERIFY(app->isWindowModified() && app->canUndo());
+    }
+
+    void aNewClusterMayHaveTheDirectoryOfTheFormerOne()
+    {
+        const Fixture app;
+        raft::cluster::LiveOptions options;
+        options.directory = app.path("cluster");
+        QVERIFY(app->startLive(options));
+        const auto former = app->session().trace();
+        options.directory = QDir().relativeFilePath(options.directory) + u'/';
+        const Answers none({});
+        QVERIFY(app->startLive(options));
+        EVENTUALLY(app->keeper().isLive() && app->session().trace() != former);
+        QVERIFY(none.areGiven());
+    }
+};
+
+RAFTARIUM_TEST(DocumentTest, QApplication)
+
+} // namespace tst_document
+
+#include "tst_document.moc"

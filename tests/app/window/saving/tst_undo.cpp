@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: MIT
+#include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
+
+#include "tests/app/window/saving/savingwindow.h"
+#include "tests/support/testclass.h"
+#include "ui/events/headline.h"
+#include "ui/scenarios/storypanel.h"
+
+namespace tst_undo {
+
+using namespace saving;
+using namespace std::chrono_literals;
+using raft::NodeId;
+namespace command = raft::cluster::command;
+
+class UndoTest : public QObject {
+    Q_OBJECT
+
+    static QString undoText(const Fixture& app)
+    {
+        return app->actions().action(QStringLiteral("edit.undo"))->text();
+    }
+
+private Q_SLOTS:
+    void eachActionIsToldAndUndoneAsAWhole_data()
+    {
+        QTest::addColumn<bool>("isLive");
+        QTest::addColumn<bool>("isReopened");
+        QTest::newRow("lab") << false << false;
+        QTest::newRow("live") << true << false;
+        QTest::newRow("reopened lab") << false << true;
+        QTest::newRow("reopened live") << true << true;
+    }
+    void eachActionIsToldAndUndoneAsAWhole()
+    {
+        QFETCH(const bool, isLive);
+        QFETCH(const bool, isReopened);
+        const Fixture app;
+        raft::cluster::LiveOptions live;
+        live.startPaused = true;
+        live.rules = raft::rulesOf(raft::RuleSet::Basic);
+        QVERIFY(isLive ? app->startLive(live) : app->startPausedLab());
+        QVERIFY(app->hasCaughtUp() && !app->canUndo());
+        ui::Session& session = app->session();
+        const NodeId one("S1"), two("S2");
+        const std::vector<std::pair<const char*, std::function<void()>>> actions{
+            {"You cut the link between S1 and S2",
+             [&] { session.submitAll({command::CutLink{one, two}, command::CutLink{two, one}}); }},
+            {"You choose the rule set “Production”", [&] { app->run("cluster.rules.production"); }},
+            {"You heal all faults", [&] { app->run("faults.healAll"); }},
+            {"You pause S1 and pause S2",
+             [&] { session.submitAll({command::PauseNode{one}, command::PauseNode{two}}); }},
+            {"You kill S1 and give 4 more commands",
+             [&] { session.submit(command::KillNode{NodeId("all")}); }}};
+        std::vector<std::uint64_t> before;
+        for (const auto& [words, act] : actions) {
+            before.push_back(session.trace()->size());
+            act();
+            QTRY_COMPARE(app->findChild<ui::Headline*>()->sentence(), QString::fromUtf8(words) + u'.');
+        }
+        QVERIFY(!isReopened
+                || (app->saveAs(app.path("run.raftrun")) && app->reopen(app.path("run.raftrun"))));
+        const auto whole = session.trace();
+        for (std::size_t i = actions.size(); i-- > 0;) {
+            QCOMPARE(undoText(app), QStringLiteral("Undo “%1”").arg(QString::fromUtf8(actions[i].first)));
+            QVERIFY(app->run("edit.undo") && session.isLab() && beginsWith(*whole, *session.trace()));
+            QCOMPARE(session.trace()->size(), before[i]);
+            QCOMPARE(app->branchNames().size(), isLive && !isReopened ? 2 : 1);
+        }
+        QVERIFY(!app->canUndo());
+        for (std::size_t i = 0; i < actions.size(); ++i)
+            QVERIFY(app->run("edit.redo"));
+        QVERIFY(session.trace() == whole && app->branchNames().size() == 1 && !app->run("edit.redo"));
+    }
+
+    void aComparisonDivergesAtTheEarliestUndoneAction()
+    {
+        const Fixture app;
+        QVERIFY(app->startPausedLab() && app->run("node.kill", "S1") && app->pass(1s));
+        QVERIFY(app->run("node.kill", "S2") && app->pass(1s) && app->run("time.fork"));
+        EVENTUALLY(app->branchNames().size() == 2);
+        QVERIFY(app->run("time.compare") && app->run("edit.undo") && app->run("edit.undo") && app->pass(2s));
+        EVENTUALLY(app->comparison().parted());
+        QCOMPARE(*app->comparison().parted(), raft::Time(1s));
+        EVENTUALLY(
+            !app->comparison().otherSession().state().node(NodeId("S2"))->up); // The parent is as it was.
+    }
+
+    void aBranchMayLeaveItsParentBeforeThatBegan()
+    {
+        const Fixture app;
+        QVERIFY(app->startPausedLab());
+        ui::branches::BranchTree tree;
+        const auto root = tree.addRoot({}, app->session().trace());
+        QCOMPARE(tree.lastCommon(root, tree.add(tree.add(root, 50, {}, nullptr), 20, {}, nullptr)), 20U);
+    }
+
+    void undosOfALongRunWaitForEachOther()
+    {
+        const Fixture app;
+        QVERIFY(app->startPausedLab() && app->pass(120s));
+        const std::uint64_t before = app->session().trace()->size();
+        QVERIFY(app->run("node.kill", "S1") && app->run("node.kill", "S2"));
+        QVERIFY(app->run("edit.undo") && app->run("edit.undo"));
+        QVERIFY(app->session().trace()->size() > before); // The window has not waited.
+        EVENTUALLY(app->session().trace()->size() == before);
+    }
+
+    void aBookmarkIsUndoneInItsTurn()
+    {
+        const Fixture app;
+        QVERIFY(app->startPausedLab() && app->run("node.kill", "S1") && app->run("time.bookmark")
+                && app->run("node.kill", "S2"));
+        QVERIFY(app->run("edit.undo"));
+        QCOMPARE(undoText(app), QStringLiteral("Undo “You add a bookmark”"));
+        QVERIFY(app->run("edit.undo") && app->session().bookmarks().list().empty());
+        QCOMPARE(undoText(app), QStringLiteral("Undo “You kill S1”"));
+        QVERIFY(app->run("edit.redo") && app->session().bookmarks().list().size() == 1);
+        QVERIFY(app->run("node.kill", "S4") && !app->run("edit.redo"));
+    }
+
+    void anExperimentInALessonIsNarratedAndUndoReturnsToTheCaption()
+    {
+        const Fixture app;
+        QVERIFY(app->openLesson(QStringLiteral("figure-8")));
+        const auto& story = *app->findChild<ui::scenarios::StoryPanel*>();
+        EVENTUALLY(story.caption() == story.story().captions.front().text && !app->session().isRunning());
+        const QString caption = story.caption();
+        QVERIFY(!app->canUndo() && app->run("node.kill", "S3"));
+        EVENTUALLY(app->findChild<ui::Headline*>()->isVisible() && story.height() < 60);
+        QVERIFY(app->run("edit.undo") && app->branchNames().size() == 1);
+        QCOMPARE(story.caption(), caption);
+    }
+
+    void redoBringsBackTheMovesAfterStartingOver()
+    {
+        const Fixture app;
+        QVERIFY(app->openLesson(QStringLiteral("e01-choose-the-leader")));
+        app->session().submit(command::TimeOutNode{NodeId("S2")});
+        const auto attempt = app->session().trace();
+        QVERIFY(app->canUndo() && app->click("Start over") && !app->canUndo());
+        QVERIFY(app->run("edit.redo") && app->session().trace() == attempt && !app->isWindowModified());
+    }
+};
+
+RAFTARIUM_TEST(UndoTest, QApplication)
+
+} // namespace tst_undo
+
+#include "tst_undo.moc"
