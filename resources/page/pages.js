@@ -314,6 +314,7 @@ function connectControls() {
       if (player) action(player);
     };
   }
+  byId("elections").onpointerdown = event => event.stopPropagation(); // It lies on the picture.
   byId("by-hand").onchange = () => {
     if (!byId("by-hand").matches(":focus-visible")) byId("by-hand").blur(); // After a click, Space plays.
     if (player) player.switchElections();
