@@ -2,9 +2,9 @@
 #include "app/window/runs/comparison.h"
 
 #include "app/window/statusline.h"
-#include "raftcore/analysis/narration/keymoments.h"
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/text.h"
+#include "raftcore/analysis/narration/useraction.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/branches/statedifference.h"
 #include "ui/cluster/clusterview.h"
@@ -36,7 +36,7 @@ QString sentence(const raft::trace::TraceStore& store, std::uint64_t n, raft::Ti
         return app::Comparison::tr("no such event");
     // What came of a command says more, where it is a fault: who it was that led, for one.
     if (raft::trace::Event next; std::holds_alternative<raft::trace::CommandGiven>(event.body) && store.read(n + 1, next)
-        && std::holds_alternative<raft::trace::FaultBegan>(next.body) && ui::captionFor(n + 1, n + 1, store) != n)
+        && std::holds_alternative<raft::trace::FaultBegan>(next.body) && ui::wholeActionOf(next, store) == 0)
         event = std::move(next);
     const ui::Story story = ui::Narrator({}, [&store] { return &store; }).tell(event);
     const QString told = app::Comparison::tr("%1 %2", "who, what").arg(story.subject, story.sentence);

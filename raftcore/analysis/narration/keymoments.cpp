@@ -58,13 +58,8 @@ std::uint64_t captionFor(std::uint64_t headline, std::uint64_t last, const raft:
     raft::trace::Event told;
     if (!trace.read(headline, told))
         return headline;
-    if (raft::index::EventClass{told.body.index()}
-            .is<raft::trace::FaultBegan, raft::trace::FaultHealed, raft::trace::RuleSwitched,
-                raft::trace::AdminGiven, raft::trace::Stopped, raft::trace::Started, raft::trace::Paused,
-                raft::trace::Resumed, raft::trace::Requested>()) {
-        if (const auto action = userActionAt(trace, headline); action && action->isCompound)
-            return action->first;
-    }
+    if (const std::uint64_t action = wholeActionOf(told, trace))
+        return action;
     if (told.node.isEmpty() || std::holds_alternative<raft::trace::Violated>(told.body))
         return headline;
     std::uint64_t caption = headline;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/narration/useraction.h"
 
+#include "raftcore/analysis/index/runindex.h"
 #include "raftcore/analysis/narration/commandtext.h"
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/scene.h"
@@ -113,6 +114,14 @@ std::optional<UserAction> userActionAt(const raft::trace::TraceStore& run, std::
     return UserAction{first.event, asked.t, wordsOfAction(commands, run),
                       commands.size() > 1 || first.healedFaults > 1
                           || !first.field<std::string>("ruleSet").empty()};
+}
+
+std::uint64_t wholeActionOf(const raft::trace::Event& effect, const raft::trace::TraceStore& run)
+{
+    using namespace raft::trace;
+    const bool isDirect = raft::index::EventClass{effect.body.index()}.is<FaultBegan, FaultHealed, RuleSwitched, AdminGiven, Stopped, Started, Paused, Resumed, Requested>();
+    const auto action = isDirect ? userActionAt(run, effect.n) : std::nullopt;
+    return action && action->isCompound ? action->first : 0;
 }
 
 } // namespace ui

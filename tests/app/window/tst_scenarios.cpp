@@ -77,7 +77,6 @@ struct Stage {
         window.menuBar()->addMenu(QStringLiteral("Menu"));
         window.statusBar()->showMessage(QStringLiteral("fine"));
         window.show();
-        hidden->hide();
         centre->setFocus();
         auto* b = new QShortcut(QKeySequence(Qt::Key_B), &window);
         QObject::connect(b, &QShortcut::activated, &window, [this] { ++shortcuts; });

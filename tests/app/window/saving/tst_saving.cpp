@@ -130,8 +130,9 @@ private Q_SLOTS:
     void branchesBookmarksAndThePlayheadComeBackAndTheRunGoesOnAlike()
     {
         QVERIFY(startLab() && m_window->run("time.bookmark") && m_window->run("cluster.killLeader"));
-        QVERIFY(m_window->pass(1s) && m_window->run("edit.undo"));
+        QVERIFY(m_window->pass(1s) && m_window->run("time.fork"));
         EVENTUALLY(m_window->branchNames().size() == 2);
+        QVERIFY(m_window->run("edit.undo"));
         QVERIFY(m_window->pass(1ms) && m_window->run("node.isolate", "S2") && m_window->pass(1s));
         m_window->keeper().renameBranch(m_window->keeper().branches().all().front().id,
                                         QStringLiteral("杀 \"S3\""));
@@ -305,7 +306,7 @@ private Q_SLOTS:
         QVERIFY(m_window->run("node.kill", "S4"));
         EVENTUALLY(m_window->isWindowModified() && !m_window->session().state().node(NodeId("S4"))->up);
         QVERIFY(m_window->saveAs(pathOf("taken.raftrun")) && m_window->reopen(pathOf("taken.raftrun")));
-        QVERIFY(!m_window->lessons().isOn() && m_window->branchNames().size() == 2 && m_window->pass(1ms));
+        QVERIFY(m_window->lessons().isOn() && m_window->branchNames().size() == 2 && m_window->pass(1ms));
         QVERIFY(!m_window->session().state().node(NodeId("S4"))->up);
 
         QVERIFY(m_window->reopen(
