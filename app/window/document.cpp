@@ -50,6 +50,8 @@ bool Document::hasUnsavedWork() const
 
 void Document::refresh()
 {
+    if (!hasUnsavedWork()) // What the activity has kept stays safe when it ends.
+        m_savedEdits = m_edits;
     showTitle(m_kindOfRun);
     if (m_recovery)
         hasUnsavedWork() ? m_recovery->update() : m_recovery->remove();
@@ -182,11 +184,8 @@ void Document::close()
 
 void Document::setActivity(Activity* activity)
 {
-    if (Activity* next = activity != nullptr ? activity : &m_freeRun; next != m_activity) {
-        if (!hasUnsavedWork()) // What the former activity has kept stays safe without it.
-            m_savedEdits = m_edits;
+    if (Activity* next = activity != nullptr ? activity : &m_freeRun; next != m_activity)
         std::exchange(m_activity, next)->end();
-    }
     refresh();
     Q_EMIT changed();
 }

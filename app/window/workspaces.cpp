@@ -43,6 +43,14 @@ QString idOf(Workspace workspace)
     return {};
 }
 
+// What has just been hidden, such as a second picture, asks for its room until the layouts around it have run.
+void finishPendingLayouts()
+{
+    constexpr int levels = 3; // A view tells its panel, the panel its dock, and the dock the window.
+    for (int level = 0; level < levels; ++level)
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+}
+
 } // namespace
 
 Workspaces::Workspaces(const WindowContext& context, const Presenter& presenter, QWidget& toolbar,
@@ -64,7 +72,6 @@ Workspaces::Workspaces(const WindowContext& context, const Presenter& presenter,
             != m_context.session.state().nodes.size())
             m_fitSoon.start();
     });
-    connect(&context.keeper, &ClusterKeeper::leaving, this, [this] { m_needsTimeline = false; });
     connect(&context.keeper, &ClusterKeeper::branchesChanged, this, &Workspaces::updateTimeline);
     connect(&context.session, &ui::Session::transportChanged, this, &Workspaces::updateTimeline);
     connect(&context.comparison, &Comparison::changed, this, &Workspaces::followMode);
@@ -245,6 +252,8 @@ void Workspaces::arrange()
             m_sizeAfterPresenting = {};
     }
     m_toolbar.setHidden(isPresenting || hidesTheRest);
+    updateTimeline();
+    finishPendingLayouts();
     fit();
     m_fitSoon.start(); // Qt creates the tabs with the next layout.
     m_context.picture.setFocus();
@@ -260,8 +269,7 @@ void Workspaces::apply(const Layout& layout)
                                  m_context.themes.theme().scale());
     for (const Panels::Panel& panel : m_context.panels.all()) // The layout may not mention all.
         panel.dock->hide();
-    // What has just been hidden, such as a second picture, would still ask for its room.
-    QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+    finishPendingLayouts();
     if (extras || !m_window.restoreState(layout.state, Panels::layoutVersion)) {
         m_resized = {};
         m_default.apply(shownWorkspace(), extras.value_or(QStringList()));

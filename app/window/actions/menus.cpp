@@ -72,7 +72,7 @@ void declareFileActions(const WindowContext& context)
         .unless(needsRun)
         .does([&context] { context.document.save(); });
     menu.action("file.saveAs")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Save run as…"),
+        .words(QT_TRANSLATE_NOOP("app::actions", "Save as…"),
                QT_TRANSLATE_NOOP("app::actions", "Saves the run under a new name."))
         .unless(needsRun)
         .does([&context] { context.document.saveRunAs(); });

@@ -3,6 +3,7 @@
 
 #include "app/window/document.h"
 #include "app/window/runs/comparison.h"
+#include "app/window/runs/undo.h"
 #include "app/window/runs/whatif.h"
 #include "app/window/scenarios/lessoncontroller.h"
 #include "raftcore/analysis/narration/text.h"
@@ -196,11 +197,17 @@ void BranchController::renameBranch(BranchId id)
     const auto* branch = m_keeper.branches().find(id);
     if (!branch)
         return;
+    const QString former = branch->name;
     bool isMeant = false;
     const QString name = QInputDialog::getText(&m_context.window, tr("Rename branch"), tr("Name"),
-                                               QLineEdit::Normal, branch->name, &isMeant);
-    if (isMeant)
-        m_keeper.renameBranch(id, name);
+                                               QLineEdit::Normal, former, &isMeant);
+    if (!isMeant || name.trimmed().isEmpty() || name == former)
+        return;
+    const auto rename = [this, id](const QString& to) { m_keeper.renameBranch(id, to); };
+    m_context.undo.record({[] { return tr("You rename a branch"); }, std::bind_front(rename, former),
+                           std::bind_front(rename, name),
+                           [this, id] { return m_keeper.branches().find(id) != nullptr; }});
+    rename(name);
 }
 
 void BranchController::removeBranch(BranchId id)

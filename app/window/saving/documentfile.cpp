@@ -49,9 +49,8 @@ void Document::save()
     if (!hasOwnFile || !m_path.isEmpty())
         saveRun();
     else if (hasUnsavedWork())
-        m_context.say(
-            tr("Saved %1. To keep the other branches and the bookmarks too, choose File › Save run as.")
-                .arg(m_activity->ownFileName()));
+        m_context.say(tr("Saved %1. To keep the other branches and the bookmarks too, choose File › Save as…")
+                          .arg(m_activity->ownFileName()));
 }
 
 bool Document::saveRun(Then then)

@@ -105,8 +105,7 @@ QString LessonEditor::ownFileName() const
 
 void LessonEditor::followEdit()
 {
-    if (m_firstPreview == 0)
-        m_isModified = raft::scenario::toJson(built()) != m_saved;
+    m_isModified = raft::scenario::toJson(built()) != m_saved;
 }
 
 QJsonObject LessonEditor::state() const

@@ -119,7 +119,9 @@ std::optional<UserAction> userActionAt(const raft::trace::TraceStore& run, std::
 std::uint64_t wholeActionOf(const raft::trace::Event& effect, const raft::trace::TraceStore& run)
 {
     using namespace raft::trace;
-    const bool isDirect = raft::index::EventClass{effect.body.index()}.is<FaultBegan, FaultHealed, RuleSwitched, AdminGiven, Stopped, Started, Paused, Resumed, Requested>();
+    const bool isDirect = raft::index::EventClass{effect.body.index()}
+                              .is<FaultBegan, FaultHealed, RuleSwitched, AdminGiven, Stopped, Started, Paused,
+                                  Resumed, Requested>();
     const auto action = isDirect ? userActionAt(run, effect.n) : std::nullopt;
     return action && action->isCompound ? action->first : 0;
 }

@@ -331,14 +331,18 @@ private:
         const bool isPacket = std::holds_alternative<trace::PacketDelivered>(event.body)
             || std::holds_alternative<trace::PacketSent>(event.body)
             || std::holds_alternative<trace::PacketLost>(event.body);
-        const auto action = std::holds_alternative<trace::CommandGiven>(event.body) ? ui::userActionAt(m_run, event.n) : std::nullopt;
+        const auto action = std::holds_alternative<trace::CommandGiven>(event.body)
+            ? ui::userActionAt(m_run, event.n)
+            : std::nullopt;
         const bool tellsAction = action && action->isCompound && action->first == event.n;
         if (isPacket || (m_narrator.weightOf(event) == ui::Weight::Detail && !tellsAction))
             return;
         const ui::Story story = m_narrator.tell(event);
         const bool isAlarm = std::holds_alternative<trace::Violated>(event.body);
         // The picture shows an overwrite, so nothing else of that instant becomes the headline.
-        const bool isHeadline = tellsAction || (story.weight == ui::Weight::Headline && m_overwriteFrame != frame() && ui::wholeActionOf(event, m_run) == 0);
+        const bool isHeadline = tellsAction
+            || (story.weight == ui::Weight::Headline && m_overwriteFrame != frame()
+                && ui::wholeActionOf(event, m_run) == 0);
         m_sentences.add(frame(),
                         {textOf(story.subject), textOf(story.sentence),
                          isAlarm          ? 2

@@ -358,8 +358,10 @@ private Q_SLOTS:
         QVERIFY(run("view.dock.why"));
         EVENTUALLY(m_window->findChild<ui::WhyView*>()->toPlainText().contains(u"Checked in the Lab"));
 
+        QVERIFY(run("time.fork"));
+        EVENTUALLY(m_window->keeper().lab() != original && !isUp(left(), "S0"));
         QVERIFY(run("edit.undo"));
-        EVENTUALLY(m_window->keeper().lab() != original && isUp(left(), "S0") && isUp(left(), "S2"));
+        EVENTUALLY(isUp(left(), "S0") && isUp(left(), "S2"));
         QVERIFY(m_window->keeper().isProgramInLab());
         QVERIFY(run("time.compare"));
         EVENTUALLY(comparison().isOn() && !isUp(right(), "S0"));

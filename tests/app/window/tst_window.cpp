@@ -443,7 +443,7 @@ private Q_SLOTS:
         QTRY_COMPARE(lab.commands(), 2);
         for (const int left : {1, 0}) {
             QVERIFY(lab.does("edit.undo"));
-            QTRY_COMPARE(branches(), std::size_t(4 - left));
+            QCOMPARE(branches(), std::size_t(1 + left)); // The fork goes with the command that made it.
             QCOMPARE(lab.commands(), left);
             QVERIFY(lab.picture->movedAt() > 0);
         }
@@ -452,7 +452,7 @@ private Q_SLOTS:
         lab.append("set x 3");
         QTRY_COMPARE(lab.commands(), 1);
         QVERIFY(lab.does("edit.undo"));
-        QTRY_COMPARE(branches(), std::size_t(5));
+        QCOMPARE(branches(), std::size_t(1));
         QVERIFY(lab.does("edit.redo")); // what was undone last
         QCOMPARE(lab.commands(), 1);
         QCOMPARE(lab.picture->movedAt(), std::uint64_t(0));
@@ -480,9 +480,10 @@ private Q_SLOTS:
         QTRY_VERIFY(lab.window.session().state().leader());
         lab.window.session().submit(command::Inflict{raft::trace::fault::Partition{{}, {{raft::NodeId("S1"), raft::NodeId("S2")}, {raft::NodeId("S3"), raft::NodeId("S4"), raft::NodeId("S5")}}}, {}});
         QTRY_COMPARE(lab.commands(), 1);
-        QVERIFY(lab.does("edit.undo"));
+        QTRY_COMPARE(lab.window.session().state().n, lab.window.session().trace()->size());
+        QVERIFY(lab.does("time.fork"));
         QTRY_COMPARE(lab.window.keeper().branches().size(), std::size_t(2));
-        QVERIFY(lab.does("time.compare"));
+        QVERIFY(lab.does("edit.undo") && lab.does("time.compare"));
         const auto* comparison = lab.window.findChild<app::Comparison*>();
         QTRY_VERIFY(says(*comparison, "The same so far. Only on the right: you partition the cluster"));
         QVERIFY(lab.does("time.previousBranch"));

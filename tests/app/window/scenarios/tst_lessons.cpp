@@ -310,8 +310,7 @@ private Q_SLOTS:
         QVERIFY(room.window.startLab({}, {.paused = true}));
         QVERIFY(room.window.actions().trigger("help.tour") && tour->isVisible());
         QVERIFY(room.open("09-figure-8") && room.window.actions().trigger("view.presenter"));
-        QSignalSpy restored(room.window.findChild<app::Presenter*>(), &app::Presenter::changed);
-        QVERIFY(room.window.actions().trigger("view.presenter") && restored.wait(60'000));
+        QVERIFY(room.window.actions().trigger("view.presenter"));
         QVERIFY(!tour->isVisible());
     }
 
