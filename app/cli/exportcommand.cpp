@@ -10,7 +10,7 @@
 #include "app/support/units.h"
 #include "raftcore/analysis/export/formats.h"
 #include "raftcore/files/output.h"
-#include "raftcore/trace/file.h"
+#include "raftcore/scenario/saved/savedrun.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -76,9 +76,9 @@ raft::Result<raft::trace::ExportRange> rangeOf(const QString& from, const QStrin
 raft::Result<std::unique_ptr<raft::trace::EventSource>> sourceOf(const QString& file)
 {
     const std::string path = file.toStdString();
-    if (const auto location = raft::platform::Location::ofInput(path); location.isRegularFile() && location.descriptor < 0)
+    if (const auto location = raft::platform::Location::ofInput(path); location.isRegularFile() && location.descriptor < 0 && !raft::scenario::isSavedRun(file))
         return std::unique_ptr<raft::trace::EventSource>(new raft::trace::FileSource(path));
-    auto loaded = raft::trace::loadFile(path);
+    auto loaded = raft::scenario::loadRun(file);
     if (!loaded)
         return loaded.error();
     if (!loaded->remark.empty())
@@ -89,7 +89,7 @@ raft::Result<std::unique_ptr<raft::trace::EventSource>> sourceOf(const QString& 
 int exportPage(const QString& file, const raft::trace::ExportRange& range, const std::string& out)
 {
     app::Progress progress(ExportTr::tr("Exporting"));
-    const auto loaded = raft::trace::loadFile(file.toStdString(), progress.callback());
+    const auto loaded = raft::scenario::loadRun(file, progress.callback());
     if (!loaded)
         return failed(loaded.error());
     if (!loaded->remark.empty())

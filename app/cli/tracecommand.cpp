@@ -12,7 +12,7 @@
 #include "raftcore/analysis/index/indexer.h"
 #include "raftcore/analysis/narration/violationtext.h"
 #include "raftcore/analysis/narration/text.h"
-#include "raftcore/trace/file.h"
+#include "raftcore/scenario/saved/savedrun.h"
 
 #include <QCoreApplication>
 
@@ -58,8 +58,27 @@ struct Survey {
     raft::check::Verdict verdict;
     raft::index::RunIndex run;
     std::unique_ptr<raft::trace::TraceStore> events; // of another program's run, to quote as proof
+    std::vector<raft::scenario::SavedBranch> otherBranches; // of a saved run
 };
 enum class Sought : std::uint8_t { Verdict, Index, Both };
+
+// Like streamFile(), but it judges a saved run as the window does.
+raft::Result<std::string> streamRun(const QString& path, std::vector<raft::scenario::SavedBranch>& otherBranches,
+                                    const std::function<void(const raft::trace::Header&)>& onHeader,
+                                    const std::function<bool(const raft::trace::Event&)>& onEvent)
+{
+    if (!raft::scenario::isSavedRun(path))
+        return raft::trace::streamFile(path.toStdString(), onHeader, onEvent);
+    auto run = raft::scenario::readSavedRun(path, {});
+    if (!run)
+        return run.error();
+    const raft::trace::LoadedTrace shown = shownRecording(*run);
+    onHeader(shown.store->header());
+    shown.store->forEach(1, shown.store->size(), onEvent);
+    otherBranches = std::move(run->branches);
+    otherBranches.erase(otherBranches.begin() + static_cast<std::ptrdiff_t>(run->shown - 1));
+    return shown.remark;
+}
 
 // Prints the reason if it fails.
 std::optional<Survey> survey(const QString& path, Sought wanted)
@@ -68,8 +87,8 @@ std::optional<Survey> survey(const QString& path, Sought wanted)
     std::optional<raft::check::TraceChecker> checker;
     std::optional<raft::index::Indexer> indexer;
     app::Progress progress(TraceTr::tr("Reading events"));
-    const auto remark = raft::trace::streamFile(
-        path.toStdString(),
+    const auto remark = streamRun(
+        path, found.otherBranches,
         [&](const raft::trace::Header& header) {
             found.header = header;
             if (wanted != Sought::Index)
@@ -112,6 +131,19 @@ void tellProof(const raft::trace::Violated& violated, const raft::trace::TraceSt
         if (raft::trace::Event event; events.read(n, event))
             printLine(QStringLiteral("    ") + ui::proofText(events.header(), event));
     }
+}
+
+void tellOtherBranch(const raft::scenario::SavedBranch& branch)
+{
+    raft::check::TraceChecker checker(branch.trace->header());
+    branch.trace->forEach(1, branch.trace->size(), [&checker](const raft::trace::Event& event) {
+        checker.observe(event);
+        return true;
+    });
+    checker.conclude();
+    const raft::check::Verdict verdict = checker.verdict();
+    printLine(TraceTr::tr("Other branch “%1”: events: %2, violations: %3")
+                  .arg(branch.name, ui::text::of(branch.trace->size()), ui::text::of(verdict.violations.size() + verdict.suppressed)));
 }
 
 int check(const app::CommandLine& command)
@@ -158,6 +190,8 @@ int check(const app::CommandLine& command)
         printLine(TraceTr::tr("No bug: an assumption was broken. Every violation follows from a fault outside Raft's fault model."));
     else
         printLine(TraceTr::tr("%n violations.", nullptr, static_cast<int>(verdict->violations.size() - verdict->excused())));
+    for (const raft::scenario::SavedBranch& branch : found->otherBranches)
+        tellOtherBranch(branch);
     return verdict->hasBug() ? 1 : 0;
 }
 
@@ -208,11 +242,22 @@ int compareRuns(const app::CommandLine& command)
     return 0;
 }
 
+raft::Result<raft::cluster::ReplayReport> replayRun(const QString& path)
+{
+    if (!raft::scenario::isSavedRun(path))
+        return raft::cluster::replayFile(path.toStdString());
+    const auto shown = raft::scenario::loadRun(path);
+    if (!shown)
+        return shown.error();
+    printLine(QString::fromStdString(shown->remark));
+    return raft::cluster::replayStore(*shown->store);
+}
+
 int replay(const app::CommandLine& command)
 {
     const QString path = command.words().first();
     using Verdict = raft::cluster::ReplayReport::Verdict;
-    const auto report = raft::cluster::replayFile(path.toStdString());
+    const auto report = replayRun(path);
     if (!report) {
         Terminal::problem(QString::fromStdString(report.error().message));
         return 3;

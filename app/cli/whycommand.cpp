@@ -11,7 +11,7 @@
 #include "raftcore/analysis/why/questions.h"
 #include "raftcore/cluster/packets/selectors.h"
 #include "raftcore/outside/diagnosis/failure.h"
-#include "raftcore/trace/file.h"
+#include "raftcore/scenario/saved/savedrun.h"
 #include "raftcore/trace/history.h"
 
 #include <QFileInfo>
@@ -108,7 +108,7 @@ raft::Result<ui::Subject> subjectOf(const WhyArguments& arguments, const raft::t
 raft::Result<raft::trace::LoadedTrace> readRecording(const QString& path)
 {
     app::Progress progress(Tr::tr("Reading events"));
-    return raft::trace::loadFile(path.toStdString(), progress.callback());
+    return raft::scenario::loadRun(path, progress.callback());
 }
 
 raft::Result<raft::Ok> explain(const WhyArguments& arguments,

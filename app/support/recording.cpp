@@ -2,6 +2,7 @@
 #include "app/support/recording.h"
 
 #include "raftcore/files/errortext.h"
+#include "raftcore/scenario/saved/savedrun.h"
 
 #include <algorithm>
 
@@ -20,7 +21,8 @@ constexpr std::uint64_t portion = 50'000;
 Result<Recording> loadRecording(const QString& path, const std::function<bool(double)>& progress)
 {
     const auto goesOn = [&progress](double share) { return !progress || progress(share); };
-    auto loaded = raft::trace::openFile(path.toStdString(), [&](double share) { return goesOn(share * shareOfReading); });
+    const auto reads = [&](double share) { return goesOn(share * shareOfReading); };
+    auto loaded = raft::scenario::isSavedRun(path) ? raft::scenario::loadRun(path, reads) : raft::trace::openFile(path.toStdString(), reads);
     if (!loaded)
         return loaded.error();
     Recording recording{std::move(*loaded), nullptr, raft::files::Reservation::forInput(path.toStdString())};

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/cluster/lab/lab.h"
+#include "raftcore/trace/file.h"
 
 #include <QByteArray>
 #include <QString>
@@ -58,9 +59,17 @@ enum class Events : std::uint8_t { All, OnlyNeeded };
 // An older file is replaced only when the new one is complete. Any thread, while the traces grow.
 Result<Ok> writeSavedRun(const QString& path, const SavedRun& run, Events events,
                          const SaveProgress& progress);
+// Of a damaged file, it gives the whole branches and what is left of the one shown. It fails if that is nothing.
 Result<SavedRun> readSavedRun(const QString& path, const SaveProgress& progress);
-bool isSavedRun(const QString& path); // judging by its first line; never for a pipe
+bool isSavedRun(const QString& path); // judging by its name or its first line; never for a pipe
 
+trace::LoadedTrace shownRecording(
+    const SavedRun& run); // the branch shown, with an `end` and the run's remark
+// Reads a recording, or that branch of a saved run.
+Result<trace::LoadedTrace> loadRun(const QString& path, const SaveProgress& progress = {});
+
+std::shared_ptr<trace::TraceStore> copyEvents(const trace::TraceStore& from, std::uint64_t count,
+                                              trace::Header header);
 // How many of their first `limit` events two traces have in common.
 std::uint64_t countCommonEvents(const trace::TraceStore& one, const trace::TraceStore& other,
                                 std::uint64_t limit);

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "raftcore/scenario/saved/savedrun.h"
+#include "raftcore/scenario/saved/savedparts.h"
 
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/files/errortext.h"
+#include "raftcore/files/limits.h"
 #include "raftcore/files/output.h"
 #include "raftcore/scenario/clustersetup.h"
 #include "raftcore/trace/blake2b.h"
@@ -43,12 +44,6 @@ public:
     {
         line += '\n';
         compress(line, Z_NO_FLUSH);
-    }
-    void add(const char* name, const QJsonObject& object)
-    {
-        add(QJsonDocument(QJsonObject{{QLatin1String(name), object}})
-                .toJson(QJsonDocument::Compact)
-                .toStdString());
     }
     void finish()
     {
@@ -101,7 +96,7 @@ public:
         for (const SavedBranch& branch : m_run.branches) {
             if (!branch.trace->waitUntilLoaded(m_progress))
                 return canceled();
-            m_total += stored(branch);
+            m_total += 2 * stored(branch); // They are hashed first, and then written.
         }
         if (auto written = writeRecording(); !written)
             return written;
@@ -116,7 +111,8 @@ public:
             run.insert(u"file", m_run.file);
         if (!m_run.activity.isEmpty())
             run.insert(u"activity", QString::fromUtf8(m_run.activity));
-        m_lines.add("run", run);
+        if (auto written = writePart("run", run, [](const AddLine&) { return Ok{}; }); !written)
+            return written;
         for (const SavedBranch& branch : m_run.branches) {
             if (auto written = writeBranch(branch); !written)
                 return written;
@@ -161,6 +157,31 @@ private:
         return Ok{};
     }
 
+    using AddLine = std::function<void(const std::string&)>;
+
+    // The hash stands in the part's first line, where release 0.5.0 ignores it. So `addRest` runs twice.
+    Result<Ok> writePart(const char* name, const QJsonObject& about,
+                         const std::function<Result<Ok>(const AddLine&)>& addRest)
+    {
+        std::string first = QJsonDocument(QJsonObject{{QLatin1String(name), about}})
+                                .toJson(QJsonDocument::Compact)
+                                .toStdString();
+        first.pop_back(); // the closing brace
+        trace::Blake2b64 hash;
+        hash.add(first);
+        if (auto hashed = addRest([&hash](const std::string& line) { hash.add(line + '\n'); }); !hashed)
+            return hashed;
+        first.append(partHashMark)
+            .append(QByteArray::number(qulonglong{hash.value()}, 16).rightJustified(16, '0').toStdString())
+            .append("\"}");
+        if (first.size() > files::limit::recordingLineBytes) // No reader would take it.
+            return files::cannotWrite(m_path,
+                                      files::ErrorText::tr("the line is longer than %1")
+                                          .arg(files::sizeText(files::limit::recordingLineBytes)));
+        m_lines.add(std::move(first));
+        return addRest([this](const std::string& line) { m_lines.add(line); });
+    }
+
     Result<Ok> writeRecording()
     {
         const SavedBranch& shown = at(m_run.shown);
@@ -193,7 +214,7 @@ private:
         const std::uint64_t withRecording = commonWith(at(m_run.shown));
         const std::uint64_t withParent = branch.parent != 0 ? commonWith(at(branch.parent)) : 0;
         const std::uint64_t shared = std::max(withRecording, withParent);
-        m_done += &branch == &at(m_run.shown) ? 0 : shared;
+        m_done += &branch == &at(m_run.shown) ? shared : 2 * shared;
 
         QJsonArray bookmarks;
         for (const SavedBookmark& each : branch.bookmarks) {
@@ -202,6 +223,7 @@ private:
                                      {QStringLiteral("atUs"), jsonOf(each.at.count())}};
         }
         QJsonObject about{
+            {QStringLiteral("place"), jsonOf(&branch - m_run.branches.data() + 1)},
             {QStringLiteral("name"), branch.name},
             {QStringLiteral("number"), branch.number},
             {QStringLiteral("parent"), jsonOf(branch.parent)},
@@ -216,17 +238,18 @@ private:
             {QStringLiteral("ownEvents"), jsonOf(stored(branch) - shared)}};
         if (branch.setup)
             about.insert(u"commands", jsonOf(branch.setup->schedule.size()));
-        m_lines.add("branch", about);
-        if (branch.setup) {
-            std::string cluster = scenario::toJson(*branch.setup);
-            std::erase(cluster, '\n'); // Those inside of strings are escaped.
-            m_lines.add(cluster);
-            for (const cluster::Planned& planned : branch.setup->schedule)
-                m_lines.add(toJson(planned));
-        }
-        m_lines.add(toJsonLine(branch.trace->header()));
-        return writeEvents(*branch.trace, shared + 1, stored(branch),
-                           [this](const Event& event) { m_lines.add(toJsonLine(event)); });
+        return writePart("branch", about, [&](const AddLine& add) {
+            if (branch.setup) {
+                std::string cluster = scenario::toJson(*branch.setup);
+                std::erase(cluster, '\n'); // Those inside of strings are escaped.
+                add(cluster);
+                for (const cluster::Planned& planned : branch.setup->schedule)
+                    add(toJson(planned));
+            }
+            add(toJsonLine(branch.trace->header()));
+            return writeEvents(*branch.trace, shared + 1, stored(branch),
+                               [&add](const Event& event) { add(toJsonLine(event)); });
+        });
     }
 
     std::string m_path;

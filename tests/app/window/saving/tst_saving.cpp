@@ -262,7 +262,7 @@ private Q_SLOTS:
         QVERIFY(!m_window->windowTitle().contains(u"other.raftrun")); // Ctrl+S asks for another name.
     }
 
-    void aFileOfTheFirstVersionOpensAndADamagedOneIsRefused()
+    void aFileOfTheFirstVersionOpensAndItsDamageIsReported()
     {
         const std::string sample = RAFTARIUM_SOURCE_DIR "/tests/app/window/saving/version-1.raftrun";
         const auto resumed = app::resumeRun(QString::fromStdString(sample), goOn);
@@ -272,7 +272,9 @@ private Q_SLOTS:
             const bool isWritten =
                 bool(raft::files::writeFile(pathOf("changed").toStdString(), changed.toStdString()));
             const auto read = raft::scenario::readSavedRun(pathOf("changed"), goOn);
-            return !isWritten || read ? QString() : QString::fromStdString(read.error().message);
+            return !isWritten ? QString()
+                : read        ? read->remark
+                              : QString::fromStdString(read.error().message);
         };
         const auto with = [&text](const char* old, const char* other) {
             return QByteArray(text).replace(old, other);
