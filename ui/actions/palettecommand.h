@@ -54,8 +54,11 @@ struct PaletteCommand {
     bool isSwitch = false;     // takes "on" and "off"
     bool checked = false;
     bool harmful = false;
-    int bias = 0;                                  // added to its score; a matching word is worth 20
-    std::optional<QRegularExpression> textPattern; // it is offered only for queries that match
+    bool switchesRule = false;
+    int bias = 0; // added to its score; a matching word is worth 20
+    // It is offered only for queries that match. The last group is the text, and a group `node` may name a node.
+    // A query that also matches a group `verb` can mean nothing else.
+    std::optional<QRegularExpression> textPattern;
     std::function<PaletteOffer(const PaletteArguments&)> offer;
     std::function<std::optional<QString>()> unavailable = {}; // why no choice of nodes can enable it
 };

@@ -43,8 +43,8 @@ QString titleWithArguments(const PaletteCommand& command, const PaletteArguments
 
 QList<int> matchedPositions(const QString& query, const PaletteRow& row)
 {
-    if (row.isGuess)
-        return fuzzyMatch(query, row.title).value_or(FuzzyMatch()).positions;
+    if (const auto letters = row.isGuess ? fuzzyMatch(query, row.title) : std::nullopt)
+        return letters->positions;
     QList<int> positions;
     for (const QString& word : query.split(QLatin1Char(' '))) {
         const qsizetype start = word.size() > 1 ? row.title.indexOf(word, 0, Qt::CaseInsensitive) : -1;
@@ -108,7 +108,9 @@ PaletteRow PaletteModel::rowOf(const PaletteMatch& match, const QString& typed) 
     row.icon = command.icon;
     row.harmful = command.harmful;
     row.checked = command.checked;
-    row.isGuess = match.fit == PaletteMatch::Fit::Guess;
+    // A part of a name is not enough to do harm: "append 5 entries" fits "Crash S5: after appending entries" that well.
+    const bool needsName = ((command.harmful && !heals) || command.switchesRule) && m_continued.id != command.id;
+    row.isGuess = match.fit < (needsName ? PaletteMatch::Fit::Exact : PaletteMatch::Fit::Partial) && !m_query.isEmpty();
     row.completion = typed;
     if (row.proposal.isEmpty() && !lacksNode(match))
         row.run = offer.run;

@@ -82,6 +82,25 @@ std::optional<PaletteMatch> lastGuess(const QString& query, const QStringList& w
     return std::nullopt;
 }
 
+std::optional<PaletteMatch> matchText(const QString& query, const QStringList& nodes,
+                                      const PaletteCommand& command, const PaletteCatalog& catalog)
+{
+    const QRegularExpressionMatch parts = command.textPattern->match(query.simplified());
+    if (!parts.hasMatch())
+        return std::nullopt;
+    const bool isNamed = !parts.captured(u"verb").isEmpty();
+    PaletteMatch match{
+        &command, {}, isNamed ? Fit::Exact : Fit::Partial, isNamed ? -lastResort : command.bias};
+    if (const QString node = parts.captured(u"node"); !node.isEmpty()) {
+        // The last reading takes every word for a node that can be one.
+        match.arguments = PaletteQuery(node, nodes, catalog).readingsFor(command).back().arguments;
+        if (match.arguments.sides.isEmpty())
+            match.arguments.emptySelector = node;
+    }
+    match.arguments.text = parts.captured(parts.lastCapturedIndex());
+    return match;
+}
+
 // If the command that the user clearly named is disabled, a weaker reading must not take its place: a second
 // "cut s1 s2" is no request to isolate both nodes.
 void keepOnlyBestExact(std::vector<PaletteMatch>& matches)
@@ -122,7 +141,7 @@ const PaletteSearch::Word& PaletteSearch::wordOf(const QString& text) const
                        "add inject simulate introduce cause trigger force give get put take "
                        "increase decrease reduce raise lower more less "
                        "high big huge very lots again just should would like try test node network cluster "
-                       "raft mode der die das den von zu"));
+                       "raft mode der die das den von zu festlegen"));
     const auto [place, isNew] = m_words.try_emplace(text);
     Word& word = place->second;
     if (isNew) {
@@ -274,10 +293,8 @@ std::vector<PaletteMatch> PaletteSearch::find(const QString& query, const QStrin
     for (std::size_t index = 0; index < m_entries.size(); ++index) {
         const PaletteCommand& command = m_catalog.commands[index];
         if (command.textPattern) {
-            PaletteMatch match{&command, {}, Fit::Partial, command.bias};
-            match.arguments.text = command.textPattern->match(query).captured(1);
-            if (!match.arguments.text.isEmpty())
-                found.push_back(std::move(match));
+            if (auto match = matchText(query, nodes, command, m_catalog))
+                found.push_back(std::move(*match));
         } else if (query.isEmpty()) {
             found.push_back({&command, {}, Fit::Partial, 0});
         } else if (const auto match = bestMatch(parsed, index)) {

@@ -136,11 +136,13 @@ void FaultsPanel::makeKnob(Knob& knob, QGridLayout* grid, int most, std::functio
 template <class T>
 void FaultsPanel::mendAll()
 {
+    std::vector<raft::cluster::Command> commands;
     for (const raft::trace::ActiveFault& active : m_session.state().faults) {
         const auto* found = std::get_if<T>(&active.fault);
         if (found && found->from.empty() && found->to.empty())
-            m_session.submit(command::Heal{active.id});
+            commands.emplace_back(command::Heal{active.id});
     }
+    m_session.submitAll(commands);
 }
 
 // A slider back at the cluster's own value takes the fault away.

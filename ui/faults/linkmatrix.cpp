@@ -152,7 +152,8 @@ void LinkMatrix::paintEvent(QPaintEvent*)
             if (from == to)
                 continue;
             const raft::NodeId &a = state.nodes[from].id, &b = state.nodes[to].id;
-            const LinkState link = faults.effectOn(a, b).state;
+            const bool isPainted = std::ranges::count(m_painted, Cell{from, to}) > 0;
+            const LinkState link = !isPainted ? faults.effectOn(a, b).state : *m_painting ? LinkState::Blocked : LinkState::Working;
             const QRectF rect = rectOf({from, to});
             const QColor line = theme.color(link == LinkState::Working ? ColorRole::Good : ColorRole::Fault);
             const bool hot = (hovered && hovered->from == a && hovered->to == b) || (hasFocus() && m_cursor == Cell{from, to});
@@ -191,28 +192,34 @@ void LinkMatrix::mousePressEvent(QMouseEvent* event)
     m_cursor = *cell;
     const bool hold = event->modifiers().testFlag(Qt::ControlModifier);
     const auto& nodes = m_session.state().nodes;
-    if (!hold)
-        m_painting = !m_session.state().isCut(nodes[cell->from].id, nodes[cell->to].id);
-    m_last = cell;
-    toggle(*cell, hold);
+    if (hold)
+        return toggle(*cell, true);
+    m_painting = !m_session.state().isCut(nodes[cell->from].id, nodes[cell->to].id);
+    m_painted = {*cell};
+    update();
 }
 
 void LinkMatrix::mouseMoveEvent(QMouseEvent* event)
 {
     const auto cell = cellAt(event->position());
     hoverCell(cell);
-    if (!m_painting || !cell || cell == m_last)
+    if (!m_painting || !cell || std::ranges::count(m_painted, *cell) > 0)
         return;
-    m_last = cell;
-    const auto& nodes = m_session.state().nodes;
-    if (m_session.state().isCut(nodes[cell->from].id, nodes[cell->to].id) != *m_painting)
-        m_session.submit(command::CutLink{nodes[cell->from].id, nodes[cell->to].id, *m_painting});
+    m_painted.push_back(*cell);
+    update();
 }
 
 void LinkMatrix::mouseReleaseEvent(QMouseEvent*)
 {
-    m_painting.reset();
-    m_last.reset();
+    const bool cuts = std::exchange(m_painting, std::nullopt).value_or(false);
+    const auto& nodes = m_session.state().nodes;
+    std::vector<raft::cluster::Command> commands;
+    for (const auto [from, to] : std::exchange(m_painted, {})) {
+        if (std::max(from, to) < nodes.size() && m_session.state().isCut(nodes[from].id, nodes[to].id) != cuts)
+            commands.emplace_back(command::CutLink{nodes[from].id, nodes[to].id, cuts});
+    }
+    update();
+    m_session.submitAll(commands);
 }
 
 void LinkMatrix::keyPressEvent(QKeyEvent* event)

@@ -63,7 +63,7 @@ private:
     Session& m_session;
     ThemeManager& m_themes;
     std::optional<bool> m_painting; // what a drag sets the cells to: cut or mended
-    std::optional<Cell> m_last;     // of the drag
+    std::vector<Cell> m_painted;    // They change together when the drag ends, so that it is one action.
     Cell m_cursor{0, 1};            // of the keyboard
 };
 

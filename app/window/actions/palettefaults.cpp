@@ -226,7 +226,7 @@ Result<Commands> onLinks(const ui::Session& session, const Verb& verb, PaletteAr
 void addLinkFault(const PaletteSection& section, ui::Session& session, const Verb& verb)
 {
     PaletteCommand& entry = section.add(QString::fromStdString(placeOf(verb).id), verb.title(), verb.help());
-    entry.phrases << QString::fromUtf8(verb.texts.title)
+    entry.phrases << QString::fromUtf8(verb.texts.title) << QString::fromUtf8(verb.name)
                   << QString::fromUtf8(verb.name) + QStringLiteral(" link");
     entry.unavailable = needsSupport(session, verb.suggestion());
     entry.asksForValue = verb.amount() != nullptr;

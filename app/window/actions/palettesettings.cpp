@@ -43,7 +43,7 @@ void addRule(const PaletteSection& section, ui::Session& session, raft::Rule rul
         section.add(QStringLiteral("rule.") + name, ui::rules::title(rule), ui::rules::what(rule));
     entry.phrases << name;
     entry.nodes = PaletteCommand::Nodes::Optional;
-    entry.isSwitch = true;
+    entry.isSwitch = entry.switchesRule = true;
     entry.checked = session.state().rules().isOn(rule);
     const auto submit = submitting(
         session, [&session, rule](const PaletteArguments& given, const Amounts&) -> Result<Commands> {
@@ -164,21 +164,58 @@ void addSpeed(const PaletteSection& section, ui::Session& session)
     };
 }
 
+Commands appending(const PaletteArguments& given, const std::vector<std::string>& entries)
+{
+    Commands commands;
+    for (const NodeId& node : scopeOf(given)) {
+        command::AppendCommand append;
+        append.node = node;
+        append.entries = entries;
+        commands.emplace_back(std::move(append));
+    }
+    return commands;
+}
+
+void addSeveralEntries(const PaletteSection& section, ui::Session& session)
+{
+    static constexpr std::uint64_t maxEntries = 100; // A stream is the way to send more.
+    PaletteCommand& entry = section.add(
+        "client.writeSeveral", QT_TRANSLATE_NOOP("app::actions", "Append several entries"),
+        QT_TRANSLATE_NOOP("app::actions", "Sends “set x 1”, “set x 2” and so on in one request."));
+    entry.nodes = PaletteCommand::Nodes::Optional;
+    entry.defaults << QStringLiteral("5");
+    entry.asksForValue = true;
+    entry.bias = -2; // Without a number, the toolbar's command is meant.
+    entry.offer =
+        submitting(session, [](const PaletteArguments& given, const Amounts& amounts) -> Result<Commands> {
+            if (amounts[0] < 1 || amounts[0] > maxEntries)
+                return refusal(Tr::tr("You can append 1 to %1 entries at once.").arg(maxEntries));
+            std::vector<std::string> entries;
+            for (std::uint64_t value = 1; value <= amounts[0]; ++value)
+                entries.push_back("set x " + std::to_string(value));
+            return appending(given, entries);
+        });
+}
+
 void addRequests(const PaletteSection& section, ui::Session& session)
 {
     constexpr int afterAllOthers = -100; // "set delay 50" is not meant as an entry
     const auto matching = [](const char* pattern) {
         return QRegularExpression(QString::fromLatin1(pattern));
     };
-    PaletteCommand& write = section.add("client.write", QT_TRANSLATE_NOOP("app::actions", "Append"),
-                                        QT_TRANSLATE_NOOP("app::actions", "Sends this command to any node."));
-    write.textPattern = matching(R"(^(?i:append |write |propose )?(set \S+ \S+|del \S+|cas \S+ \S+ \S+)$)");
+    PaletteCommand& write = section.add(
+        "client.write", QT_TRANSLATE_NOOP("app::actions", "Append"),
+        QT_TRANSLATE_NOOP("app::actions", "Sends this command to the node that you name, or to any node."));
+    // "set y 7", "append s1 set y 7", "write to the leader: del y"
+    write.textPattern = matching(
+        R"(^(?i:(?<verb>append|write|propose) (?:(?:(?:at|to|on|the|node) )*(?<node>[^\s:]+):? )??)?)"
+        R"((set \S+ \S+|del \S+|cas \S+ \S+ \S+)$)");
+    write.nodes = PaletteCommand::Nodes::Optional;
     write.bias = afterAllOthers;
     write.offer = submitting(session, [](const PaletteArguments& given, const Amounts&) {
-        command::AppendCommand append;
-        append.entries = {given.text.toStdString()};
-        return Commands{append};
+        return appending(given, {given.text.toStdString()});
     });
+    addSeveralEntries(section, session);
     PaletteCommand& read = section.add(
         "client.read", QT_TRANSLATE_NOOP("app::actions", "Read key"),
         QT_TRANSLATE_NOOP("app::actions",

@@ -148,6 +148,19 @@ void replaceToggles(PaletteCatalog& catalog, ui::Session& session, const ui::Act
     }
 }
 
+// "kill s1 s2" triggers a node's action twice, but the user has acted once.
+void joinActionsOnNodes(PaletteCatalog& catalog, ui::Session& session)
+{
+    for (PaletteCommand& entry : catalog.commands) {
+        entry.offer = [&session, each = entry.offer](const PaletteArguments& given) {
+            ui::PaletteOffer offer = each(given);
+            if (given.nodes().size() > 1)
+                offer.run = [&session, run = offer.run] { session.asOneAction(run); };
+            return offer;
+        };
+    }
+}
+
 } // namespace
 
 void makePalette(const WindowContext& context, Languages& languages, LessonController& controller)
@@ -167,6 +180,7 @@ void makePalette(const WindowContext& context, Languages& languages, LessonContr
     palette->model()->setExtension([&, editPacketRule,
                                     lessons = LessonsByLanguage()](PaletteCatalog& catalog) mutable {
         catalog.select = [&context](const QString& word) { return nodesSelectedBy(word, context.session); };
+        joinActionsOnNodes(catalog, context.session);
         replaceToggles(catalog, context.session, context.actions);
         addFaultCommands(catalog, context.session, context.actions);
         PaletteSection{catalog, context.actions.categoryTitle(QStringLiteral("faults")), "filter"}

@@ -67,7 +67,7 @@ constexpr std::pair<const char*, const char*> phrasesById[] = {
     {"cluster.openLink", "paste|open url|address"},
     {"cluster.copyLink", "share, share|copy url|address|run"},
     {"file.save", "save|backup, save run|state|session|work|file|branches"},
-    {"file.saveAs", "save copy, rename run|file"},
+    {"file.saveAs", "save as, save copy, rename run|file"},
     {"cluster.save", "save|backup|copy disk|directory"},
     {"cluster.record", "record|raftlog, save|start|export recording|trace|raftlog, record run"},
     {"cluster.exportPicture",
@@ -91,6 +91,9 @@ constexpr std::pair<const char*, const char*> phrasesById[] = {
     {"cluster.rules.production", "production, default|production|etcd|reset rules"},
     {"cluster.quit", "close window|program|app"},
     {"node.append", "append|write|propose|request|send node"},
+    {"client.writeSeveral",
+     "append|add|write|propose|send|submit|commit|replicate entries|commands|values|requests|writes|times, "
+     "append|add|write log|new entries"},
     {"read.log", "log read"},
     {"read.readIndex", "linearizable|quorum read"},
     {"read.local", "follower|dirty|serializable read"},

@@ -131,7 +131,7 @@ Verb::Table Verb::linkFaults()
                         {"leavePpm", Kind::Share, "leave", RAFT_TR_NOOP("Burst end probability"), 200'000},
                         {"ppm", Kind::Share, "loss", RAFT_TR_NOOP("Loss in a burst"), 1'000'000}},
          .preset = []() -> Command { return command::Inflict{fault::Burst{{}, {}, 0, 200'000}}; },
-         .synonyms = "burst|bursty, bursty loss, burst packet loss, gilbert elliott"},
+         .synonyms = "burst|bursty, burst|bursty loss, burst packet loss, gilbert elliott"},
         {.name = "duplicate", .group = Links,
          .texts = {RAFT_TR_NOOP("Duplicate packets"), nullptr,
                    RAFT_TR_NOOP("Duplicates each packet with this probability. A duplicate can be duplicated again.")},
@@ -152,7 +152,7 @@ Verb::Table Verb::linkFaults()
                    RAFT_TR_NOOP("Flips bits in packets. The receiver finds a wrong checksum and drops the packet.")},
          .option = {"corrupt", "1%"},
          .parameters = {from, to, {"ppm", Kind::Share, "", RAFT_TR_NOOP("Probability"), 50'000}},
-         .synonyms = "corrupt|checksum|bitflip, bit flip|error"},
+         .synonyms = "corrupt|bitflip, bad checksum, bit flip|error"},
         {.name = "rate-limit", .group = Links,
          .texts = {RAFT_TR_NOOP("Limit bandwidth"), nullptr,
                    RAFT_TR_NOOP("Queues the packets that exceed the rate, and drops them when the queue is full.")},
@@ -244,7 +244,7 @@ Verb::Table Verb::nodeFaults()
                    RAFT_TR_NOOP("Makes a node slow to handle each message and timer.")},
          .option = {"slow-node", "S2=20ms@1s"},
          .parameters = {target, {"latencyUs", Kind::Time, "=", RAFT_TR_NOOP("Time per input"), 20'000}},
-         .synonyms = "slow|overload|busy node|cpu, straggler|cpu|overload, gray|grey failure, processing delay, "
+         .synonyms = "slow|overload|busy node|cpu, straggler|overload, gray|grey failure, processing delay, "
                      "slower|degraded node"},
         {.name = "hold-timer", .group = Clocks,
          .texts = {RAFT_TR_NOOP("Hold election timer"), RAFT_TR_NOOP("Hold the election timer of %1"),
@@ -274,14 +274,14 @@ Verb::Table Verb::nodeFaults()
          .parameters = {target, {"offsetUs", Kind::SignedTime, "=", RAFT_TR_NOOP("Offset"), 2'000'000},
                         {.field = "behind", .kind = Kind::Choice, .key = nullptr, .label = RAFT_TR_NOOP("Direction"),
                          .choices = [] { return std::vector<std::string_view>{"ahead", "behind"}; }}},
-         .synonyms = "skew|ntp|clock, clock|time skew|offset|jump|shift|ahead|wrong, desync|unsync|behind clock, "
+         .synonyms = "skew|ntp, clock|time skew|offset|jump|shift|ahead|wrong, desync|unsync|behind clock, "
                      "clock out sync"},
         {.name = "slow-disk", .group = Disks,
          .texts = {RAFT_TR_NOOP("Slow down disk"), RAFT_TR_NOOP("Slow down the disk of %1"),
                    RAFT_TR_NOOP("Makes every fsync take at least this long.")},
          .option = {"disk-slow", "S2=40ms@1s"},
          .parameters = {target, {"latencyUs", Kind::Time, "=", RAFT_TR_NOOP("Time per write"), 40'000}},
-         .synonyms = "fsync|disk, slow|delay disk|fsync|write|io|sync|flush, slower|degraded|throttle|speed disk, "
+         .synonyms = "fsync, slow|delay disk|fsync|write|io|sync|flush, slower|degraded|throttle|speed disk, "
                      "slow i o"},
         {.name = "stall-disk", .group = Disks,
          .texts = {RAFT_TR_NOOP("Stall disk"), RAFT_TR_NOOP("Stall the disk of %1"),
@@ -337,7 +337,7 @@ Verb::Table Verb::nodeFaults()
          .manual = "With for=1s, it restarts a second later.", .option = {"wipe", "S2@3s"},
          .parameters = {target},
          .synonyms = "wipe|amnesia, wipe|loss|remove|replace|clear|reset|format disk|data, wipe state|log, forget "
-                     "state|everything, loss state|log, empty|new disk"},
+                     "state|everything, loss state|log, empty|new disk, format node"},
     };
     // clang-format on
     return rows;

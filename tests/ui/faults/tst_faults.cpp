@@ -281,6 +281,13 @@ private Q_SLOTS:
         const std::size_t before = fake->commands.size();
         QTest::mouseClick(&matrix, Qt::LeftButton, {}, matrix.rectOf({2, 2}).center().toPoint()); // no link to oneself
         QCOMPARE(fake->commands.size(), before);
+
+        std::vector<std::size_t> actions; // A drag is one.
+        connect(&session, &ui::Session::submitted, this, [&actions](const auto& commands) { actions.push_back(commands.size()); });
+        QTest::mousePress(&matrix, Qt::LeftButton, {}, matrix.rectOf({1, 3}).center().toPoint());
+        QTest::mouseMove(&matrix, matrix.rectOf({1, 4}).center().toPoint());
+        QTest::mouseRelease(&matrix, Qt::LeftButton, {}, matrix.rectOf({1, 4}).center().toPoint());
+        QCOMPARE(actions, std::vector<std::size_t>{2});
         QTest::keyClick(&matrix, Qt::Key_Return);
         QVERIFY(fake->last<command::CutLink>());
         QTest::keyClick(&matrix, Qt::Key_Left); // past the diagonal

@@ -13,6 +13,8 @@
 #include <QLineEdit>
 #include <QMenu>
 
+#include <random>
+
 namespace tst_palette {
 
 namespace fault = raft::trace::fault;
@@ -271,6 +273,69 @@ private Q_SLOTS:
         m_lab->window.open(
             {QStringLiteral(RAFTARIUM_SOURCE_DIR "/resources/exercises/e01-choose-the-leader.json")});
         QVERIFY(LabWindow::eventually([&] { return entries() == QStringList{"node.kill"}; }));
+    }
+
+    // None of these words names a fault, but most are a part of a fault's name, or begin a word of it.
+    void aQueryNeverInjectsAFaultThatItDoesNotName()
+    {
+        const QStringList words =
+            QStringLiteral("append entries entry write vote commit apply snapshot log term check leader "
+                           "election timer clock disk link packet message network node state data reply send "
+                           "after before durable "
+                           "show set add read start up next time over fire st de pa")
+                .split(u' ');
+        const QStringList arguments{"", "5", "s2", "s1 s2", "leader", "s4 20ms"};
+        QStringList queries;
+        for (const QString& word : words) {
+            for (const QString& argument : arguments)
+                queries << word + u' ' + argument;
+        }
+        for (unsigned seed = 0; seed < 400; ++seed) {
+            std::mt19937 random(seed);
+            const auto any = [&random](const QStringList& list) {
+                return list[static_cast<qsizetype>(random()) % list.size()];
+            };
+            queries << QStringList{any(words), any(arguments), any(words),
+                                   seed % 3 == 0 ? any(words) : QString()}
+                           .join(u' ');
+        }
+        m_lab->window.session().select(ui::NodeRef{NodeId("S1")});
+        QStringList injected;
+        int offered = 0;
+        for (const QString& query : queries) {
+            const ui::PaletteRow row = first(query);
+            offered += row.harmful ? 1 : 0;
+            if (row.harmful && !row.isGuess)
+                injected << query + " runs " + row.title;
+        }
+        QVERIFY2(injected.isEmpty(), qPrintable(injected.join('\n')));
+        QVERIFY(offered > 100);
+
+        QVERIFY(!enter("isol s2")); // It is offered, and the user may choose it.
+        LabWindow::press(Qt::Key_Down);
+        LabWindow::press(Qt::Key_Return);
+        QTRY_VERIFY(m_lab->state().isCut(NodeId("S2"), NodeId("S1")));
+    }
+
+    void aRowIsOneAction()
+    {
+        std::vector<app::Commands> actions;
+        m_lab->window.session().setCommandPolicy({{}, [&actions](const app::Commands& commands) {
+                                                      actions.push_back(commands);
+                                                      return true;
+                                                  }});
+        for (const char* query :
+             {"kill s1 s2", "pause followers", "cut s1 s2", "snapshot all", "start election s1 s2",
+              "append s1 s2", "wipe s1 s2", "prevote off s1 s2", "local read s1 s2", "basic rules"}) {
+            QVERIFY2(enter(query) && actions.size() == 1 && actions.front().size() > 1, query);
+            actions.clear();
+        }
+        QVERIFY(enter("append s1 set y 7") && enter("append 5 entries"));
+        QVERIFY(!enter("append s9 set y 7") && !enter("append 0 entries"));
+        const auto& one = std::get<raft::cluster::command::AppendCommand>(actions.at(0).front());
+        QVERIFY(one.node == NodeId("S1") && one.entries == std::vector<std::string>{"set y 7"});
+        QCOMPARE(std::get<raft::cluster::command::AppendCommand>(actions.at(1).front()).entries.size(),
+                 std::size_t{5});
     }
 
     void returnAsksForMissingArguments()
