@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/document.h"
 
-#include "ui/session/session.h"
+#include "ui/session/stepper.h"
 #include "ui/theme/plaintext.h"
 
 #include <QFileInfo>
@@ -89,6 +89,7 @@ int Document::askToSave(bool endsRun)
 
 bool Document::offerToSave(const std::function<bool()>& then)
 {
+    ui::endStep(m_context.session);
     // The user may change the run while it is written, so the question comes again afterward if needed.
     const auto again = [this, then] { return offerToSave(then); };
     if (isSaving()) {

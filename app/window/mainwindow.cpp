@@ -190,15 +190,14 @@ void MainWindow::connectStatus()
     m_refusals.start(lookForRefusals);
     connect(&m_refusals, &QTimer::timeout, this, &MainWindow::refreshRefusals);
     connect(&m_refusals, &QTimer::timeout, &m_keeper, &ClusterKeeper::watchRecording);
-    const auto isStepping = [this] { return m_session.isFollowing() && m_session.isClusterPaused() && m_session.isRunning(); };
-    const auto wayOut = [] { return tr("The cluster is running until the next such event. Space stops it."); };
-    connect(&m_refusals, &QTimer::timeout, this, [this, isStepping, wayOut] {
-        if (isStepping()) // what it goes to may never come
-            m_context.say(wayOut());
-    });
-    connect(&m_session, &ui::Session::transportChanged, this, [this, isStepping, wayOut] {
-        if (!isStepping() && m_status->said() == wayOut())
-            m_context.say({});
+    m_session.setObservers(monitors);
+    connect(&m_session, &ui::Session::stepGivenUp, this, [this](const QString& answer) {
+        m_context.say(answer);
+        const auto retract = [this, answer] { // The next command may make it untrue.
+            if (m_status->said() == answer)
+                m_context.say({});
+        };
+        connect(&m_session, &ui::Session::submitted, this, retract, Qt::SingleShotConnection);
     });
     connect(&m_session, &ui::Session::refreshed, &m_actions, &ui::ActionRegistry::refresh);
     connect(&m_session, &ui::Session::transportChanged, &m_actions, &ui::ActionRegistry::refresh);

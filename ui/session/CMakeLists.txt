@@ -10,6 +10,7 @@ raftarium_library(ui_session
     session.h
     sessioncommands.cpp
     sessiontravel.cpp
+    stepper.cpp
     timemarks.cpp
     timemarks.h
     waypoints.cpp

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "ui/session/session.h"
 
+#include "raftcore/cluster/breakpointdesk.h"
 #include "raftcore/cluster/clock.h"
 #include "raftcore/cluster/lab/labcluster.h"
 #include "ui/session/indexedhistory.h"
+#include "ui/session/stepper.h"
 
 #include <algorithm>
 
@@ -64,6 +66,8 @@ void Session::open(std::shared_ptr<cluster::Cluster> source, std::shared_ptr<con
         connect(m_cluster.get(), &cluster::Cluster::clockChanged, this, &Session::onClockChanged);
         connect(m_cluster.get(), &cluster::Cluster::commandRefused, this, &Session::commandRefused);
         connect(m_cluster.get(), &cluster::Cluster::failed, this, &Session::clusterFailed);
+        if (controlsTime() && cluster::BreakpointDesk::of(m_cluster.get()))
+            m_stepper = std::make_shared<Stepper>(*this, Stepper::Hooks{std::bind_front(&Session::deliver, this), m_makeObservers});
         m_clock = m_cluster->clock();
         m_following = true;
     } else {
@@ -86,6 +90,8 @@ void Session::open(std::shared_ptr<cluster::Cluster> source, std::shared_ptr<con
 
 void Session::close()
 {
+    if (const auto stepper = std::exchange(m_stepper, {}))
+        stepper->stop();
     endLingering();
     m_usualRate.reset();
     if (m_cluster)
@@ -187,7 +193,7 @@ raft::Duration Session::clusterTimeFor(std::chrono::milliseconds wall) const
 
 bool Session::isRunning() const
 {
-    return m_following ? (m_cluster && (!m_clock.paused || m_clock.stepping)) : m_playing;
+    return m_following ? (m_cluster && (!m_clock.paused || m_clock.stepping || (m_stepper && m_stepper->isBusy()))) : m_playing;
 }
 
 std::optional<raft::NodeId> Session::selectedNode() const

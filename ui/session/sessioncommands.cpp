@@ -3,6 +3,7 @@
 #include "ui/session/session.h"
 
 #include "raftcore/cluster/clock.h"
+#include "ui/session/stepper.h"
 
 #include <algorithm>
 
@@ -65,6 +66,11 @@ void Session::submitAll(const std::vector<cluster::Command>& commands)
 }
 
 void Session::submitNow(const std::vector<cluster::Command>& commands)
+{
+    m_stepper ? m_stepper->submit(commands) : deliver(commands);
+}
+
+void Session::deliver(const std::vector<cluster::Command>& commands)
 {
     if (!m_cluster)
         return;

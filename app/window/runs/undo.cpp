@@ -6,6 +6,7 @@
 #include "raftcore/analysis/index/runindex.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/cluster/clusterview.h"
+#include "ui/session/stepper.h"
 
 #include <QMainWindow>
 #include <QScopedValueRollback>
@@ -136,6 +137,7 @@ QString Undo::nextRedo() const
 
 void Undo::undo()
 {
+    ui::endStep(m_context.session);
     if (m_replaying.isBusy()) {
         ++m_waitingUndos;
     } else if (const Change* newer = newerChange()) {

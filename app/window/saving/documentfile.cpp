@@ -6,7 +6,7 @@
 #include "app/window/savepath.h"
 #include "app/window/saving/recentfiles.h"
 #include "app/window/saving/resumedrun.h"
-#include "ui/session/session.h"
+#include "ui/session/stepper.h"
 
 #include <QFileInfo>
 #include <QJsonDocument>
@@ -43,6 +43,7 @@ SavedRun Document::snapshot() const
 
 void Document::save()
 {
+    ui::endStep(m_context.session);
     const bool hasOwnFile = !m_activity->ownFileName().isEmpty();
     if (hasOwnFile && !m_activity->saveOwnFile())
         return;

@@ -3,6 +3,6 @@ raftarium_library(raftcore_why COLD
   ENGINE
     backoff.cpp blame.cpp byhand.cpp campaign.cpp causes.cpp claims.cpp commits.cpp commitstatus.cpp conditions.cpp contrast.cpp
     disruptions.cpp ending.cpp entries.cpp estimate.cpp events.cpp evidence.cpp faults.cpp faultwords.cpp finding.cpp leader.cpp
-    memberchange.cpp nodes.cpp noleader.cpp proof.cpp programruns.cpp questions.cpp recovery.cpp replication.cpp requests.cpp
+    memberchange.cpp nodes.cpp noleader.cpp outlook.cpp proof.cpp programruns.cpp questions.cpp recovery.cpp replication.cpp requests.cpp
     span.cpp splitvote.cpp symptom.cpp timers.cpp unseating.cpp
   LINK raftcore_observe raftcore_check raftcore_narration raftcore_cluster raftcore_network raftcore_index)

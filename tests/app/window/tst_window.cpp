@@ -541,15 +541,14 @@ private Q_SLOTS:
         QTRY_VERIFY2(whyNot().startsWith(QStringLiteral("Another change is in progress")), qPrintable(whyNot()));
     }
 
-    void howAStepIsStoppedIsSaidWhileItGoesOn()
+    void aStepThatIsGivenUpSaysWhy()
     {
         LabWindow lab;
-        const char* const words = "Space stops it.";
+        const char* const words = "No property will be violated, because";
         QTRY_VERIFY(lab.window.session().state().leader());
         QVERIFY(lab.does("run.stepViolation"));
         QTRY_VERIFY(says(*lab.window.statusBar(), words));
-        QVERIFY(lab.does("run.togglePlay"));
-        QTRY_VERIFY(!says(*lab.window.statusBar(), words));
+        QVERIFY(lab.does("cluster.append") && !says(*lab.window.statusBar(), words));
         lab.window.document().close();
         lab.window.actions().refresh();
         QVERIFY(lab.window.actions().reason(QStringLiteral("cluster.record"))); // there is nothing

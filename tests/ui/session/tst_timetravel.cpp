@@ -169,8 +169,10 @@ private Q_SLOTS:
         session.follow();
         QTRY_VERIFY(!lab->clock().paused);
         QVERIFY(!session.isWaiting());
+        session.submit(command::Pause{});
+        QTRY_VERIFY(lab->clock().paused && session.isClusterPaused());
         session.stepForwardTo(Waypoint::Violation); // none comes
-        QTRY_VERIFY(session.isClusterPaused() && session.isRunning());
+        QVERIFY(session.isRunning());
         session.seek(Time(100'000));
         QTRY_VERIFY(!lab->clock().stepping);
         QVERIFY(!session.isWaiting());
