@@ -301,10 +301,11 @@ void Workspaces::updateTimeline()
     m_needsTimeline |=
         session.isOpen() && !m_wanted.isTemporary && (!session.hasCluster() || !session.isFollowing());
     constexpr int tall = 760; // In a lower window, a lesson's picture needs the room.
-    const bool isWanted = m_wanted.timeline == WantedLayout::Timeline::Always
-        || (m_wanted.timeline == WantedLayout::Timeline::IfThereIsRoom && m_window.height() >= tall);
-    const bool isShown = shownWorkspace() != Workspace::Learn || m_needsTimeline || isWanted
-        || m_presenter.isOn() || m_context.keeper.branches().size() > 1;
+    const bool isWanted = m_wanted.timeline == WantedLayout::Timeline::IfThereIsRoom
+        ? m_window.height() >= tall
+        : m_wanted.timeline == WantedLayout::Timeline::Always || m_context.keeper.branches().size() > 1;
+    const bool isShown =
+        shownWorkspace() != Workspace::Learn || m_needsTimeline || isWanted || m_mode != Mode::Usual;
     const QDockWidget* diagram = m_context.panels.dock("spacetime");
     m_timeline.setVisible(isShown);
     m_timeline.setRowsShown(m_mode == Mode::Comparing || diagram->isHidden() || diagram->isFloating()

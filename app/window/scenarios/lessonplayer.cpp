@@ -62,6 +62,13 @@ WantedLayout LessonPlayer::wantedLayout() const
     return wanted;
 }
 
+// The lesson's own branch holds no work, unless a comparison has passed a command to it.
+bool LessonPlayer::keepsCommandsOf(ui::branches::BranchId branch) const
+{
+    return m_teller.lab() != nullptr && branch == m_branch && m_context.keeper.branches().size() == 1
+        && std::ranges::none_of(m_teller.lab()->schedule(), &raft::cluster::Planned::byHand);
+}
+
 QJsonObject LessonPlayer::state() const
 {
     if (m_teller.lab() == nullptr) // An attempt at an exam is told from its recording.

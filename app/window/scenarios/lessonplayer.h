@@ -21,6 +21,7 @@ public:
     [[nodiscard]] QJsonObject state() const override;
     raft::Result<BackgroundWork::Finish> prepareToResume(const QJsonObject& state, const ResumedRun& run,
                                                          const BackgroundWork::Progress& progress) override;
+    [[nodiscard]] bool keepsCommandsOf(ui::branches::BranchId branch) const override;
     void end() override { m_teller.end(); }
 
     // The branch is a Lab with the player's options.

@@ -130,6 +130,7 @@ private Q_SLOTS:
         EVENTUALLY(app->findChild<ui::Headline*>()->isVisible() && story.height() < 60);
         QVERIFY(app->run("edit.undo") && app->branchNames().size() == 1);
         QCOMPARE(story.caption(), caption);
+        QVERIFY(!app->isWindowModified());
     }
 
     void redoBringsBackTheMovesAfterStartingOver()
