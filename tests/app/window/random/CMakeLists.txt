@@ -1,0 +1,12 @@
+# SPDX-License-Identifier: MIT
+# It replaces the system's clock and reads /proc. ThreadSanitizer has a thread of its own, which forbids fork().
+if(NOT CMAKE_SYSTEM_NAME STREQUAL Linux OR RAFTARIUM_SANITIZE MATCHES thread)
+  return()
+endif()
+raftarium_test(app_window_random SOURCES main.cpp chooser.cpp dialogs.cpp observation.cpp oracle.cpp user.cpp virtualtime.cpp
+  LINK app_window GUI TIMEOUT 900)
+set_target_properties(app_window_random PROPERTIES UNITY_BUILD ${RAFTARIUM_UNITY})
+
+add_test(NAME app_window_random_scripts COMMAND app_window_random ${CMAKE_CURRENT_SOURCE_DIR}/scripts)
+set_tests_properties(app_window_random_scripts PROPERTIES TIMEOUT 900)
+test_needs(app_window_random_scripts app_window_random)

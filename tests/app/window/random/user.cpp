@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: MIT
+#include "tests/app/window/random/user.h"
+
+#include "app/window/saving/runfile.h"
+#include "app/window/startoptions.h"
+#include "raftcore/cluster/commands/commandcodec.h"
+#include "tests/app/window/random/observation.h"
+#include "ui/actions/commandpalette.h"
+#include "ui/cluster/clusterview.h"
+
+#include <QtWidgets>
+
+namespace randomuser {
+
+using namespace std::chrono_literals;
+
+constexpr auto frameTime = 19ms; // A cluster gives away time that comes in jumps of more than 20 ms.
+
+User::User(VirtualTimeApplication& application) : m_application(application)
+{
+    m_themes.setMotion(ui::MotionPreference::Reduced);
+    m_themes.applyTo(application);
+    makeWindow();
+}
+
+void User::makeWindow()
+{
+    m_window.reset();
+    m_themes.setFontScale(1); // Presenter mode may have been on.
+    m_window = std::make_unique<app::MainWindow>(m_themes, m_languages);
+    m_window->restoreLayout();
+    m_window->show();
+    QObject::connect(&m_window->session(), &ui::Session::submitted, [this](const std::vector<raft::cluster::Command>& commands) {
+        for (const raft::cluster::Command& command : commands) {
+            if (!isOfTheClock(command))
+                m_outcome.commands << QString::fromStdString(raft::cluster::toJson(command));
+            m_outcome.injectedFault |= faultBegunBy(command).has_value();
+        }
+    });
+    QObject::connect(&m_window->actions(), &ui::ActionRegistry::triggered, [this](const QString& id) { m_outcome.actions << id; });
+    QObject::connect(m_window->findChild<ui::ClusterView*>(), &ui::ClusterView::moved, [this] { m_outcome.movedNodes = true; });
+    showFrames(0);
+}
+
+// As main() does. A live cluster comes first in any case, because later ones take their seed from it.
+void User::start(const QString& kind, uint seed)
+{
+    app::StartOptions options;
+    options.cluster.seed = options.lab.seed = seed;
+    options.cluster.startPaused = true;
+    options.cluster.durable = false; // Real disks finish their writes in any order.
+    m_window->start(options);
+    options.isLab = kind == u"lab";
+    if (kind == u"program") { // Its nodes only come up. Timers of their own would run in real time.
+        options.outside.emplace();
+        options.outside->seed = seed;
+        options.outside->hasDisks = true;
+        options.outside->command = {u"sed"_s, u"-nuE"_s, uR"(s/.*"node_id":("n.").*/{"src":\1,"dest":"c0","body":{"type":"init_ok","in_reply_to":1}}/p)"_s};
+    }
+    if (kind != u"live")
+        m_window->start(options);
+    m_window->runFile().startRecovery();
+}
+
+// The next window finds the disk as it is now, whatever this one's destructors do.
+void User::crash()
+{
+    const auto files = readFiles(u".."_s);
+    m_window.reset();
+    QSettings().sync();
+    for (const QString& folder : {u"../config"_s, u"../data"_s})
+        QDir(folder).removeRecursively();
+    for (const auto& [path, contents] : files.asKeyValueRange()) {
+        QDir().mkpath(QFileInfo(path).path());
+        if (QFile file(path); file.open(QIODevice::NewOnly))
+            file.write(contents);
+    }
+}
+
+Outcome User::take(const Step& step, const Answerer& answerer)
+{
+    m_outcome = {};
+    m_application.answer = [this, answerer](QWidget& dialog) {
+        const Reply reply = giveAnswer(dialog, answerer(dialog));
+        m_outcome.replies << reply;
+    };
+    m_outcome.wasPossible = perform(step.verb(), step.argument());
+    if (m_window)
+        rest();
+    if (!m_window || !m_window->isVisible()) {
+        m_outcome.restarted = true;
+        makeWindow();
+        start(u"live"_s, 1);
+        rest();
+    }
+    QSettings().sync();
+    return m_outcome;
+}
+
+bool User::perform(const QString& verb, const QString& argument)
+{
+    const QString first = argument.section(u' ', 0, 0), second = argument.section(u' ', 1);
+    if (verb == u"do" && m_window->actions().spec(first) != nullptr)
+        return second.isEmpty() ? m_window->actions().trigger(first) : m_window->actions().trigger(first, second);
+    if (verb == u"type")
+        return type(argument);
+    if (verb == u"wait")
+        return wait(std::chrono::milliseconds(first.toInt()));
+    if (verb == u"see")
+        return visibleText(*m_window).contains(argument) || Observation(*m_window).commands.values().join(u' ').contains(argument);
+    if (verb == u"start") {
+        start(first, second.toUInt());
+    } else if (verb == u"lesson") {
+        m_window->openScenario(first, second);
+    } else if (verb == u"open" && QFile::exists(argument)) {
+        m_window->open({QDir().absoluteFilePath(argument)});
+    } else if (verb == u"next") {
+        for (int i = 0; i < first.toInt() && m_window->actions().trigger(u"scenario.next"_s); ++i)
+            showFrames(1);
+    } else if (verb == u"crash") {
+        crash();
+    } else if (auto* button = verb == u"click" ? buttons(*m_window).value(argument) : nullptr) {
+        button->click();
+    } else if (auto* list = m_window->findChild<QWidget*>(u"lessonEditor"_s)->findChild<QListWidget*>(); verb == u"row" && list->isVisible()) {
+        list->setCurrentRow(first.toInt());
+    } else {
+        return false;
+    }
+    return true;
+}
+
+QMap<QString, QAbstractButton*> User::buttons(const QWidget& area) const
+{
+    QMap<QString, QAbstractButton*> found;
+    for (QAbstractButton* button : area.findChildren<QAbstractButton*>()) {
+        if (button->isVisible() && button->isEnabled() && !button->objectName().startsWith(u"qt_") && button->mapTo(button->window(), QPoint()).x() >= 0)
+            found[labelOf(*button)] = button;
+    }
+    found.remove({});
+    return found;
+}
+
+bool User::type(const QString& query)
+{
+    auto* palette = m_window->findChild<ui::CommandPalette*>();
+    palette->open(query);
+    QKeyEvent key(QEvent::KeyPress, Qt::Key_Return, {});
+    QCoreApplication::sendEvent(palette->field(), &key);
+    return true;
+}
+
+// Lets so much cluster time pass, and leaves the run paused.
+bool User::wait(std::chrono::milliseconds time)
+{
+    ui::Session& session = m_window->session();
+    if (const auto lab = m_window->keeper().lab(); lab && session.isFollowing()) { // This needs no frames.
+        session.pause();
+        showFrames(0);
+        lab->runTo(lab->clock().now + time);
+    } else {
+        const double rate = session.rate();
+        session.setRate(1);
+        session.play();
+        showFrames(static_cast<int>(time / frameTime));
+        session.pause();
+        session.setRate(rate);
+    }
+    showFrames(0);
+    if (session.isFollowing())
+        session.follow();
+    return true;
+}
+
+void User::showFrames(int count)
+{
+    m_application.pass(0ms);
+    for (int i = 0; i < count; ++i)
+        m_application.pass(frameTime);
+}
+
+// The picture trails the cluster by two frames, the panels follow it, and unsaved work is copied within a second.
+void User::rest()
+{
+    if (auto* palette = m_window->findChild<ui::CommandPalette*>(); palette->isVisible())
+        palette->close();
+    showFrames(3);
+    do
+        m_application.pass(1'100ms);
+    while (m_window->session().isReading());
+}
+
+} // namespace randomuser
