@@ -35,7 +35,7 @@ void ClientCheck::on(const NodeMirror& node, const trace::Responded& response)
         m_reads.answered(node, response, request.committed, request.event);
     if (m_world.isBlind)
         return; // what is chosen is not known
-    if (response.index > m_world.chosen.last())
+    if (response.index > std::max(m_world.chosen.last(), request.op == trace::ClientOp::Append ? Index() : m_world.committedBeforeTrace))
         m_world.report({.property = Property::Acknowledged, .code = "acknowledged-not-chosen", .nodes = {node.id},
                         .index = response.index, .term = node.term, .events = {request.event, m_world.n},
                         .numbers = {{"serial", response.serial},

@@ -70,6 +70,8 @@ void LifeCheck::on(NodeMirror& node, const trace::Started& started)
             adopt(node, started);
         }
     }
+    if (!node.known)
+        m_world.committedBeforeTrace = std::max({m_world.committedBeforeTrace, started.commitIndex, started.snapshotIndex});
     node.known = true;
     node.up = true;
     node.paused = false;

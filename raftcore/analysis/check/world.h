@@ -112,6 +112,7 @@ public:
     SeenEntries seen;
     // Entries were committed whose beginnings this trace has not seen: what is chosen is not known any more.
     bool isBlind = false;
+    Index committedBeforeTrace; // by the disks with which the run began; `chosen` gets these entries only with the next commit
     Reporter reporter;
     Assumptions assumptions;
 
