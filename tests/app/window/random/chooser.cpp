@@ -80,9 +80,7 @@ QString Chooser::draw(Kind kind, User& user, const Oracle& oracle)
 QString Chooser::enabledAction(ui::ActionRegistry& actions, const QString& pattern)
 {
     // The first three take many seconds, the manual has links to the web, and scripts need the English labels.
-    static const QRegularExpression avoided(u"cluster.(exportFilm|experiments)|lessons.exportCourse|help.manual|view.preferences"
-        "|run.(until|step[MTEV])" // TEMP
-        ""_s);
+    static const QRegularExpression avoided(u"cluster.(exportFilm|experiments)|lessons.exportCourse|help.manual|view.preferences"_s);
     QStringList ids = actions.ids().filter(QRegularExpression(QRegularExpression::anchoredPattern(pattern)));
     const QList<ui::ActionTarget> targets = actions.targets();
     while (!ids.isEmpty()) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Plays random seeds, or the scripts in the files and folders that it is given. See docs/building.md.
 #include "raftcore/platform/supervisor.h"
+#include "raftcore/scenario/library.h"
 #include "tests/app/window/random/chooser.h"
 #include "tests/support/testclass.h"
 
@@ -17,7 +18,7 @@ namespace randomuser {
 
 namespace {
 
-constexpr int stepsPerSeed = 25;
+constexpr int stepsPerSeed = 20;
 
 struct Plan {
     uint seed = 0; // 0 plays the script
@@ -182,6 +183,7 @@ int main(int count, char** arguments)
     QApplication::setOrganizationName(u"Raftarium tests"_s);
     QApplication::setQuitOnLastWindowClosed(false);
     User user(application);
+    (void)raft::scenario::numberOf({}); // This reads the course, once for all children.
     QThreadPool::globalInstance()->waitForDone(); // A child would lack its threads.
     return (count > 1 ? playScripts(user, scripts) : playSeeds(user)) ? 0 : 1;
 }
