@@ -183,7 +183,7 @@ int main(int count, char** arguments)
     QApplication::setOrganizationName(u"Raftarium tests"_s);
     QApplication::setQuitOnLastWindowClosed(false);
     User user(application);
-    (void)raft::scenario::numberOf({}); // This reads the course, once for all children.
+    (void)raft::scenario::find("1"); // The first scenario takes longest to read.
     QThreadPool::globalInstance()->waitForDone(); // A child would lack its threads.
     return (count > 1 ? playScripts(user, scripts) : playSeeds(user)) ? 0 : 1;
 }

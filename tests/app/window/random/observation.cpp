@@ -96,7 +96,8 @@ Observation::Observation(app::MainWindow& window)
     , isModified(window.isWindowModified())
     , isRunning(window.session().isRunning())
     , isFollowing(window.session().isFollowing())
-    , trace(window.session().trace())
+    , isLive(window.keeper().isLive())
+, trace(window.session().trace())
     , state(describe(window.session().state()))
     , violation(unexcusedViolation(window.session().state()))
 {
@@ -122,6 +123,13 @@ Observation::Observation(app::MainWindow& window)
     files.insert(readFiles(u"../config"_s));
     for (const QString& path : readFiles(u"../data"_s).keys())
  recoveryCopies += textOf(path);
+}
+
+QString Observation::notes() const
+{
+ QStringList all = bookmarks + captions.values();
+ all.sort();
+ return all.join(u"; ");
 }
 
 QString stateAfter(const std::shared_ptr<const TraceStore>& trace, std::uint64_t event)

@@ -24,6 +24,7 @@ struct Observation {
     bool isModified = false;
     bool isRunning = false;
     bool isFollowing = false;
+bool isLive = false;
 
     std::shared_ptr<const raft::trace::TraceStore> trace; // of the branch shown
     QMap<std::uint64_t, QString> commands;                // in it, by event
@@ -38,7 +39,8 @@ struct Observation {
     QMap<QString, QByteArray> files; // saved runs, lessons, submissions and the settings
     QString recoveryCopies;
 
-    bool isIn(const char* activity) const { return activities.contains(QLatin1String(activity)); }
+    QString notes() const; // the bookmarks and the captions
+bool isIn(const char* activity) const { return activities.contains(QLatin1String(activity)); }
 };
 
 QString stateAfter(const std::shared_ptr<const raft::trace::TraceStore>& trace, std::uint64_t event);

@@ -53,53 +53,66 @@ void Oracle::checkWork()
         m_unsaved.removeIf(std::bind_front(holdsWork, textOf(name)));
 
     static const QStringList removers{u"click Start over"_s, u"click Delete"_s, u"click Edit…"_s};
-    const bool leftCopy = m_outcome.restarted && m_outcome.wasCanceled();
-    if (m_outcome.replies.contains(Reply::Discarded) || leftCopy || did("time.removeBranch") || removers.contains(m_step.action))
-        m_unsaved.removeIf([&](const QString& work) { return !m_now.work.contains(work) || m_outcome.replies.contains(Reply::Discarded); });
-    // A draft or an attempt is the branch shown. To go to another branch of it takes commands back, as Undo does.
-    if (did("edit.undo") || ((m_now.isIn("editor") || m_now.isIn("exercise")) && m_now.branches.size() > 1)) {
-        for (const QString& command : std::as_const(m_before.commands)) {
-            if (m_now.commands.key(command) == 0 && (did("edit.undo") || m_before.activities == m_now.activities))
-                m_unsaved.remove(command);
-        }
-    }
+    const bool leftCopy = m_outcome.restarted && m_step.answers.contains(u"Later");
+    if (m_outcome.replies.contains(Reply::Discarded) || leftCopy || did("time.removeBranch") || did("edit.undo") || did("edit.redo") || removers.contains(m_step.action))
+        m_unsaved &= m_now.work;
+    if (m_outcome.replies.contains(Reply::Discarded) && m_now.trace != m_before.trace) // The next run may have the same commands.
+        m_unsaved.clear();
 
+    // The file of a lesson has one branch and no bookmarks.
+    const bool savesAll = did("file.saveAs") || !(m_now.isIn("editor") || m_now.isIn("preview")) || (m_now.branches.size() == 1 && m_now.bookmarks.isEmpty());
     for (const QString& work : std::as_const(m_unsaved)) {
         expect(m_now.work.contains(work) || m_now.isIn("preview"), "Work is gone without a question", work);
-        expect(!hasSaved, "Save leaves work out", work);
+        expect(!hasSaved || !(savesAll || m_now.captions.contains(work)), "Save leaves work out", work);
         expect(m_now.isModified, "Unsaved work has no asterisk", work);
         expect(holdsWork(m_now.recoveryCopies, work), "Unsaved work has no recovery copy", work);
     }
-    expect(!hasSaved || !m_now.isModified, "The asterisk stays after saving");
-    if (did("time.bookmark") && m_now.bookmarks != m_before.bookmarks && m_now.activities.isEmpty())
+    expect(!hasSaved || !savesAll || !m_now.isModified, "The asterisk stays after saving");
+    if (did("time.bookmark") && m_now.bookmarks != m_before.bookmarks)
         expect(m_now.isModified, "Unsaved work has no asterisk", u"a bookmark"_s);
 }
 
 void Oracle::checkUndo()
 {
-    const Moment left{m_before.commands.values(), m_before.isRunning || !m_before.isFollowing ? QString() : m_before.state};
+    const Moment left{m_before.commands.values(), m_before.isRunning ? QString() : m_before.state};
     if (did("edit.undo") && expectsUndo()) {
         expect(m_outcome.wasPossible, "An action cannot be undone");
-        expectMoment(m_undo.takeLast(), "Undo does not give the state before");
-        m_redo << left;
-        if (!m_now.isIn("comparison"))
-            m_rowsFromUndo += m_now.branches.size() - m_before.branches.size();
-        expect(m_rowsFromUndo <= 1, "Undos pile up branches"); // A live cluster stays beside its copy in the Lab.
+        Change change = m_undo.takeLast();
+        // A branch that the action has made may go with it.
+        const bool isBack = change.origin && change.origin == m_now.trace;
+        expectMoment(isBack ? change.atOrigin : change.before, "Undo does not give the state before");
+        change.after = change.before.notes ? Moment{{}, {}, m_before.notes()} : Moment{left.commands, m_before.isFollowing ? left.state : QString()};
+        m_redo << change;
+        // A live cluster stays beside its copy in the Lab.
+        expect(m_now.branches.size() <= m_before.branches.size() + (m_before.isLive ? 1 : 0), "Undos pile up branches");
     } else if (did("edit.redo") && expectsRedo()) {
         expect(m_outcome.wasPossible, "An action cannot be redone");
-        expectMoment(m_redo.takeLast(), "Redo does not bring the action back");
-        m_undo.clear();
-    } else if (m_now.trace != m_before.trace || m_outcome.movedNodes || (m_given.isEmpty() && m_now.commands != m_before.commands)) {
-        m_undo.clear();
-        m_redo.clear();
-        m_rowsFromUndo = 0;
-    }
-    if (!m_outcome.commands.isEmpty())
-        m_redo.clear();
-    if (!m_given.isEmpty() && !m_outcome.movedNodes) {
-        m_undo << Moment{QStringList(m_now.commands.cbegin(), m_now.commands.constFind(m_given.firstKey())), stateAfter(m_now.trace, m_given.firstKey() - 1)};
+        m_undo << m_redo.takeLast();
+        expectMoment(m_undo.last().after, "Redo does not bring the action back");
+    } else {
+        noteChange(left);
     }
     expect(m_now.wrongDivergence.isEmpty(), "Two branches diverge earlier than the window says", m_now.wrongDivergence);
+}
+
+// After a change that the user cannot see whole, we no longer know what Undo should do.
+void Oracle::noteChange(const Moment& left)
+{
+    const bool isElsewhere = m_now.trace != m_before.trace || m_now.activities != m_before.activities || did("edit.undo") || did("edit.redo");
+    const bool changesNotes = !isElsewhere && m_now.notes() != m_before.notes() && m_outcome.replies.size() < 2;
+    const bool mayChangeDraft = m_now.isIn("editor") && (m_step.verb() == u"click" || !m_outcome.replies.isEmpty());
+    if (isElsewhere || m_outcome.movedNodes || (m_given.isEmpty() && !changesNotes && (mayChangeDraft || m_now.commands != m_before.commands))) {
+        m_undo.clear();
+        m_redo.clear();
+    }
+    if (!m_outcome.commands.isEmpty() || changesNotes || m_now.branches != m_before.branches || did("time.renameBranch") || m_step.verb() == u"click")
+        m_redo.clear();
+    if (changesNotes) {
+        m_undo << Change{{{}, {}, m_before.notes()}};
+    } else if (!m_given.isEmpty() && !m_outcome.movedNodes) {
+        const QStringList earlier(m_now.commands.cbegin(), m_now.commands.constFind(m_given.firstKey()));
+        m_undo << Change{{earlier, stateAfter(m_now.trace, m_given.firstKey() - 1)}, m_now.trace != m_before.trace ? m_before.trace : nullptr, left};
+    }
 }
 
 void Oracle::checkReopening()
@@ -107,7 +120,7 @@ void Oracle::checkReopening()
     for (const QString& name : m_written.filter(u".raftrun"_s)) {
         m_saved.remove(name);
         if (m_before.trace && !m_before.isRunning)
-            m_saved[name] = {m_before, m_now.trace == m_before.trace ? m_undo : QList<Moment>()};
+            m_saved[name] = {m_before, m_now.trace == m_before.trace ? m_undo : QList<Change>()};
     }
     if (m_step.verb() != u"open" || !m_saved.contains(m_step.argument()))
         return;
@@ -118,16 +131,18 @@ void Oracle::checkReopening()
     expectSame(saved.branches.join(u"; "), m_now.branches.join(u"; "), "A saved run reopens with other branches");
     expectSame(saved.state, m_now.state, "A saved run reopens in another state");
     expectSame(saved.bookmarks.join(u"; "), m_now.bookmarks.join(u"; "), "A saved run reopens with other bookmarks");
-    expect(saved.isIn("lesson") == m_now.isIn("lesson"), "A saved lesson reopens without its captions");
+    for (const char* activity : {"lesson", "exercise", "editor", "comparison"})
+ expect(saved.isIn(activity) == m_now.isIn(activity), "A saved run reopens without its activity", QLatin1String(activity));
     expect(saved.captions == m_now.captions, "Captions land on another run");
     expect(!m_now.isModified, "A run has an asterisk right after opening");
     m_undo = undo;
+ m_undo.removeIf([](const Change& change) { return change.before.notes || change.origin; });
 }
 
 void Oracle::checkLayout()
 {
-    const bool staysInActivity = m_before.activities == m_now.activities && m_before.trace == m_now.trace;
-    if (m_step.verb() == u"crash" || did("view.resetLayout") || (staysInActivity && m_before.layout != m_now.layout))
+    
+    if (m_step.verb() == u"crash" || did("view.resetLayout") || !m_outcome.actions.filter(u"view.workspace."_s).isEmpty())
         m_ownLayout.clear();
     if (!m_now.activities.isEmpty())
         return;
@@ -151,7 +166,7 @@ bool Oracle::did(const char* action) const
 
 void Oracle::expect(bool holds, const char* failure, const QString& details)
 {
-    if (qEnvironmentVariable("MUTE").contains(QLatin1String(failure))) return; // TEMP
+    
     if (!holds && m_failure.isEmpty())
         m_failure = QLatin1String(failure) + u'\n' + details;
 }
@@ -163,7 +178,9 @@ void Oracle::expectSame(const QString& wanted, const QString& found, const char*
 
 void Oracle::expectMoment(const Moment& wanted, const char* failure)
 {
-    expectSame(wanted.commands.join(u' '), m_now.commands.values().join(u' '), failure);
+    if (wanted.notes)
+ return expectSame(*wanted.notes, m_now.notes(), failure);
+ expectSame(wanted.commands.join(u' '), m_now.commands.values().join(u' '), failure);
     if (!wanted.state.isEmpty() && !m_now.isRunning)
         expectSame(wanted.state, m_now.state, failure);
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "tests/app/window/random/user.h"
 
-#include "app/window/saving/runfile.h"
+#include "app/window/document.h"
 #include "app/window/startoptions.h"
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "tests/app/window/random/observation.h"
@@ -59,7 +59,7 @@ void User::start(const QString& kind, uint seed)
     }
     if (kind != u"live")
         m_window->start(options);
-    m_window->runFile().startRecovery();
+    m_window->document().startRecovery();
 }
 
 // The next window finds the disk as it is now, whatever this one's destructors do.
