@@ -57,6 +57,11 @@ bool hasEntry(const NodeState& node, raft::Index index, raft::Term term)
     return node.log.contains(index) && node.log.at(index)->term == term;
 }
 
+bool isCommittedAppend(const ClientRequestView& each)
+{
+    return each.request.op == ClientOp::Append && each.response && each.response->outcome == Outcome::Ok;
+}
+
 bool awaitsReply(const ClusterState& state)
 {
     return std::any_of(state.requests.begin(), state.requests.end(), [&](const PendingRequest& pending) {
@@ -93,7 +98,7 @@ void Tour::advance(const ClusterState& state)
     const ClientView* user = state.client(userClient);
     if (m_step == Step::Elect && leader)
         m_step = Step::Append;
-    if (m_step == Step::Append && user && user->ok > 0)
+    if (m_step == Step::Append && user && std::ranges::any_of(user->history, isCommittedAppend))
         m_step = Step::Kill;
     if (m_step == Step::Kill && m_leaderWasKilled && leader)
         m_step = Step::Restart;
