@@ -23,9 +23,11 @@ Step Chooser::next(User& user, const Oracle& oracle)
         return {u"start %1 %2"_s.arg(oneIn(3) ? u"live" : oneIn(8) ? u"program" : u"lab").arg(m_kinds.size())};
     if (m_steps == 2)
         return {oneIn(3) ? u"wait 400 ms"_s : draw(Kind::Activity, user, oracle)};
-    if (oracle.seen().isRunning && oneIn(2))
+    if (m_steps == stepsPerSeed - 1 && oneIn(2)) // By now there is most to lose.
+ return {oracle.seen().isModified && oneIn(4) ? u"crash"_s : u"do file.saveAs"_s};
+if (oracle.seen().isRunning && oneIn(2))
         return {u"do run.togglePlay"_s};
-    if (const QString file = pick(m_random, oracle.writtenFiles()); !file.isEmpty() && !file.contains(u'/') && oneIn(2))
+    if (const QString file = pick(m_random, oracle.writtenFiles()); !file.isEmpty() && !file.contains(u'/') && (m_steps == stepsPerSeed || oneIn(2)))
         return {u"open "_s + file};
     for (;;) {
         if (const Step step{draw(m_kinds[m_random.bounded(m_kinds.size())], user, oracle)}; !step.argument().isEmpty() || step.verb() == u"crash")

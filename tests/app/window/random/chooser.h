@@ -5,6 +5,8 @@
 
 namespace randomuser {
 
+constexpr int stepsPerSeed = 20;
+
 // Draws the steps of one seed. Among hundreds of actions, an even choice would rarely undo, save or reopen anything.
 // So it draws a kind of step first, and each seed has its own liking for each kind.
 class Chooser {

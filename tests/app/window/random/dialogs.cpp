@@ -66,7 +66,7 @@ QString randomAnswer(QWidget& dialog, QRandomGenerator& random)
     QStringList choices;
     if (const auto* box = qobject_cast<QMessageBox*>(&dialog)) {
         for (const QAbstractButton* button : box->buttons())
-            choices << labelOf(*button);
+            choices += QStringList(labelOf(*button) == u"Reopen" ? 6 : 1, labelOf(*button));
     } else if (const auto* menu = qobject_cast<QMenu*>(&dialog)) {
         choices = entriesOf(*menu).keys();
     } else if (random.bounded(8) == 0) {

@@ -18,7 +18,7 @@ namespace randomuser {
 
 namespace {
 
-constexpr int stepsPerSeed = 20;
+
 
 struct Plan {
     uint seed = 0; // 0 plays the script

@@ -95,7 +95,7 @@ Observation::Observation(app::MainWindow& window)
     , tour(visibleText(*window.findChild<QWidget*>(u"firstSteps"_s)))
     , isModified(window.isWindowModified())
     , isRunning(window.session().isRunning())
-    , isFollowing(window.session().isFollowing())
+    
     , isLive(window.keeper().isLive())
 , trace(window.session().trace())
     , state(describe(window.session().state()))

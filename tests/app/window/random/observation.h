@@ -23,7 +23,7 @@ struct Observation {
     QString tour;
     bool isModified = false;
     bool isRunning = false;
-    bool isFollowing = false;
+    
 bool isLive = false;
 
     std::shared_ptr<const raft::trace::TraceStore> trace; // of the branch shown

@@ -81,7 +81,7 @@ void Oracle::checkUndo()
         // A branch that the action has made may go with it.
         const bool isBack = change.origin && change.origin == m_now.trace;
         expectMoment(isBack ? change.atOrigin : change.before, "Undo does not give the state before");
-        change.after = change.before.notes ? Moment{{}, {}, m_before.notes()} : Moment{left.commands, m_before.isFollowing ? left.state : QString()};
+        change.after = change.before.notes ? Moment{{}, {}, m_before.notes()} : Moment{left.commands, stateAfter(m_before.trace, m_before.trace->size())};
         m_redo << change;
         // A live cluster stays beside its copy in the Lab.
         expect(m_now.branches.size() <= m_before.branches.size() + (m_before.isLive ? 1 : 0), "Undos pile up branches");
