@@ -150,6 +150,7 @@ raft::Result<std::unique_ptr<raft::cluster::Lab>> LessonDraft::open(Scenario ope
 void LessonDraft::detachFromScript()
 {
     lesson = {};
+    m_told.clear();
     m_outline.clear();
     for (Note& note : notes)
         note = {note.place, selfContained(note)};
