@@ -184,7 +184,8 @@ bool Undo::removesBranch() const
 {
     const ui::branches::BranchTree& tree = m_context.keeper.branches();
     const ui::branches::Branch& shown = *tree.find(tree.current());
-    if (!shown.commandedAt || m_action->first <= shown.forkEvent)
+    // If the command that made the branch was refused, the first action may come much later.
+    if (!shown.commandedAt || m_action->first <= shown.forkEvent || m_action->at > shown.forkAt)
         return false;
     bool isFirstAction = true;
     shown.trace->forEach(shown.forkEvent + 1, m_action->first - 1, [&](const raft::trace::Event& event) {
