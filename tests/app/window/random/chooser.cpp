@@ -11,7 +11,9 @@ namespace randomuser {
 Chooser::Chooser(uint seed) : m_random(seed)
 {
     using enum Kind;
-    const std::initializer_list<std::pair<Kind, int>> weights{{AnyAction, 8}, {AnyButton, 3}, {Command, 10}, {Query, 2}, {Wait, 4}, {Undo, 6}, {Branches, 6}, {Activity, 4}, {InActivity, 10}, {Save, 3}, {Open, 2}};
+    const std::initializer_list<std::pair<Kind, int>> weights{
+        {AnyAction, 8}, {AnyButton, 3}, {Command, 10},    {Query, 2}, {Wait, 4}, {Undo, 6},
+        {Branches, 6},  {Activity, 4},  {InActivity, 10}, {Save, 3},  {Open, 2}};
     for (const auto& [kind, weight] : weights)
         m_kinds += QList<Kind>(qsizetype(weight) * m_random.bounded(4), kind);
     m_kinds << AnyAction << Restart; // A new window takes as long as many other steps.
@@ -20,33 +22,43 @@ Chooser::Chooser(uint seed) : m_random(seed)
 Step Chooser::next(User& user, const Oracle& oracle)
 {
     if (++m_steps == 1)
-        return {u"start %1 %2"_s.arg(oneIn(3) ? u"live" : oneIn(8) ? u"program" : u"lab").arg(m_kinds.size())};
+        return {u"start %1 %2"_s.arg(oneIn(3)       ? u"live"
+                                         : oneIn(8) ? u"program"
+                                                    : u"lab")
+                    .arg(m_kinds.size())};
     if (m_steps == 2)
         return {oneIn(3) ? u"wait 400 ms"_s : draw(Kind::Activity, user, oracle)};
     if (m_steps == stepsPerSeed - 1 && oneIn(2)) // By now there is most to lose.
- return {oracle.seen().isModified && oneIn(4) ? u"crash"_s : u"do file.saveAs"_s};
-if (oracle.seen().isRunning && oneIn(2))
+        return {oracle.seen().isModified && oneIn(4) ? u"crash"_s : u"do file.saveAs"_s};
+    if (oracle.seen().isRunning && oneIn(2))
         return {u"do run.togglePlay"_s};
-    if (const QString file = pick(m_random, oracle.writtenFiles()); !file.isEmpty() && !file.contains(u'/') && (m_steps == stepsPerSeed || oneIn(2)))
+    if (const QString file = pick(m_random, oracle.writtenFiles());
+        !file.isEmpty() && !file.contains(u'/') && (m_steps == stepsPerSeed || oneIn(2)))
         return {u"open "_s + file};
     for (;;) {
-        if (const Step step{draw(m_kinds[m_random.bounded(m_kinds.size())], user, oracle)}; !step.argument().isEmpty() || step.verb() == u"crash")
+        if (const Step step{draw(m_kinds[m_random.bounded(m_kinds.size())], user, oracle)};
+            !step.argument().isEmpty() || step.verb() == u"crash")
             return step;
     }
 }
 
 QString Chooser::draw(Kind kind, User& user, const Oracle& oracle)
 {
-    const auto action = [&](const char* pattern) { return enabledAction(user.window().actions(), QLatin1String(pattern)); };
-    const auto button = [&](const QWidget& area) -> QString { return u"click "_s + pick(m_random, user.buttons(area).keys()); };
+    const auto action = [&](const char* pattern) {
+        return enabledAction(user.window().actions(), QLatin1String(pattern));
+    };
+    const auto button = [&](const QWidget& area) -> QString {
+        return u"click "_s + pick(m_random, user.buttons(area).keys());
+    };
     switch (kind) {
     case Kind::AnyAction:
         return action(".*");
     case Kind::AnyButton:
         return button(user.window());
     case Kind::Command:
-        return oneIn(3) ? action("(node|faults|members|links|packets|read|cluster.rules)[.].*")
-                        : action("node.(kill|start|timeOut|append|isolate)|cluster.(append|killLeader)|faults.healAll");
+        return oneIn(3)
+            ? action("(node|faults|members|links|packets|read|cluster.rules)[.].*")
+            : action("node.(kill|start|timeOut|append|isolate)|cluster.(append|killLeader)|faults.healAll");
     case Kind::Query:
         return u"type "_s + query();
     case Kind::Wait:
@@ -68,7 +80,8 @@ QString Chooser::draw(Kind kind, User& user, const Oracle& oracle)
             return u"next %1"_s.arg(m_random.bounded(1, 12));
         if (oracle.seen().isIn("editor") && oneIn(3))
             return oneIn(3) ? u"row %1"_s.arg(m_random.bounded(3)) : u"click Add caption…"_s;
-        return oneIn(4) ? action("scenario.*|lessons.(edit|handIn|solution)") : button(*user.window().centralWidget());
+        return oneIn(4) ? action("scenario.*|lessons.(edit|handIn|solution)")
+                        : button(*user.window().centralWidget());
     case Kind::Save:
         return oneIn(2) ? action("file.save") : action("file.saveAs|lessons.(handIn|saveAs)|cluster.record");
     case Kind::Open:
@@ -82,12 +95,15 @@ QString Chooser::draw(Kind kind, User& user, const Oracle& oracle)
 QString Chooser::enabledAction(ui::ActionRegistry& actions, const QString& pattern)
 {
     // The first three take many seconds, the manual has links to the web, and scripts need the English labels.
-    static const QRegularExpression avoided(u"cluster.(exportFilm|experiments)|lessons.exportCourse|help.manual|view.preferences"_s);
+    static const QRegularExpression avoided(
+        u"cluster.(exportFilm|experiments)|lessons.exportCourse|help.manual|view.preferences"_s);
     QStringList ids = actions.ids().filter(QRegularExpression(QRegularExpression::anchoredPattern(pattern)));
     const QList<ui::ActionTarget> targets = actions.targets();
     while (!ids.isEmpty()) {
         const QString id = ids.takeAt(m_random.bounded(ids.size()));
-        const QVariant target = actions.spec(id)->needsTarget && !targets.isEmpty() ? targets[m_random.bounded(targets.size())].value : QVariant();
+        const QVariant target = actions.spec(id)->needsTarget && !targets.isEmpty()
+            ? targets[m_random.bounded(targets.size())].value
+            : QVariant();
         if (!id.contains(avoided) && !(target.isValid() ? actions.reason(id, target) : actions.reason(id)))
             return u"do %1 %2"_s.arg(id, target.toString()).trimmed();
     }
@@ -97,8 +113,10 @@ QString Chooser::enabledAction(ui::ActionRegistry& actions, const QString& patte
 QString Chooser::query()
 {
     static const QStringList forms =
-        u"cut s# s#;hold s# s#;flap s# s#;connect s# s#;partition s# s#;kill two followers;restart all;freeze s# for # seconds;"
-        "delay #0ms;loss #0%;heartbeat #0ms;election timeout #00-600ms;prevote off s#;production rules;stream #0/s;"
+        u"cut s# s#;hold s# s#;flap s# s#;connect s# s#;partition s# s#;kill two followers;restart "
+        u"all;freeze s# for # seconds;"
+        "delay #0ms;loss #0%;heartbeat #0ms;election timeout #00-600ms;prevote off s#;production "
+        "rules;stream #0/s;"
         "append # entries;append s# set y #;set x #;get x;add # nodes"_s.split(u';');
     QString text = pick(m_random, forms);
     for (QChar& letter : text) {

@@ -17,7 +17,20 @@ public:
     QString answer(QWidget& dialog) { return randomAnswer(dialog, m_random); }
 
 private:
-    enum class Kind : std::uint8_t { AnyAction, AnyButton, Command, Query, Wait, Undo, Branches, Activity, InActivity, Save, Open, Restart };
+    enum class Kind : std::uint8_t {
+        AnyAction,
+        AnyButton,
+        Command,
+        Query,
+        Wait,
+        Undo,
+        Branches,
+        Activity,
+        InActivity,
+        Save,
+        Open,
+        Restart
+    };
 
     QString draw(Kind kind, User& user, const Oracle& oracle); // empty if there is no such step now
     QString enabledAction(ui::ActionRegistry& actions, const QString& pattern);

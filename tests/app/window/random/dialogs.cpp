@@ -31,9 +31,11 @@ void fillIn(QWidget& form, uint seed)
             line->insert(text);
         else if (auto* lines = qobject_cast<QPlainTextEdit*>(field); lines && !lines->isReadOnly())
             lines->setPlainText(text);
-        else if (auto* box = qobject_cast<QComboBox*>(field); box && box->count() > 0 && random.bounded(2) == 0)
+        else if (auto* box = qobject_cast<QComboBox*>(field);
+                 box && box->count() > 0 && random.bounded(2) == 0)
             box->setCurrentIndex(random.bounded(box->count()));
-        else if (auto* button = qobject_cast<QAbstractButton*>(field); button && button->isCheckable() && random.bounded(3) == 0)
+        else if (auto* button = qobject_cast<QAbstractButton*>(field);
+                 button && button->isCheckable() && random.bounded(3) == 0)
             button->click();
     }
 }
@@ -48,7 +50,9 @@ Reply answerMessage(QMessageBox& box, const QString& answer)
         button->click();
         if (role == QMessageBox::DestructiveRole)
             return Reply::Discarded;
-        return role == QMessageBox::RejectRole || role == QMessageBox::NoRole || isComplaint ? Reply::Canceled : Reply::Accepted;
+        return role == QMessageBox::RejectRole || role == QMessageBox::NoRole || isComplaint
+            ? Reply::Canceled
+            : Reply::Accepted;
     }
     box.close();
     return Reply::Impossible;
@@ -58,7 +62,10 @@ Reply answerMessage(QMessageBox& box, const QString& answer)
 
 QString labelOf(const QAbstractButton& button)
 {
-    return (button.text().isEmpty() ? button.accessibleName() : button.text()).remove(u'&').replace(u'>', u' ').simplified();
+    return (button.text().isEmpty() ? button.accessibleName() : button.text())
+        .remove(u'&')
+        .replace(u'>', u' ')
+        .simplified();
 }
 
 QString randomAnswer(QWidget& dialog, QRandomGenerator& random)
@@ -72,7 +79,8 @@ QString randomAnswer(QWidget& dialog, QRandomGenerator& random)
     } else if (random.bounded(8) == 0) {
         return u"Cancel"_s;
     } else if (const auto* files = qobject_cast<QFileDialog*>(&dialog)) {
-        choices = files->acceptMode() == QFileDialog::AcceptSave ? QStringList{u"a"_s, u"b"_s, u"c"_s} : QDir().entryList(QDir::Files);
+        choices = files->acceptMode() == QFileDialog::AcceptSave ? QStringList{u"a"_s, u"b"_s, u"c"_s}
+                                                                 : QDir().entryList(QDir::Files);
     } else {
         choices << u"OK %1"_s.arg(random.bounded(1, 1'000));
     }

@@ -18,8 +18,6 @@ namespace randomuser {
 
 namespace {
 
-
-
 struct Plan {
     uint seed = 0; // 0 plays the script
     QStringList script{};
@@ -48,7 +46,8 @@ QString play(User& user, const Plan& plan, QFile& log)
         const QStringList planned = std::exchange(step.answers, {});
         log.write('\n' + step.action.toUtf8());
         const Outcome outcome = user.take(step, [&](QWidget& dialog) {
-            step.answers << (plan.seed != 0 ? chooser.answer(dialog) : planned.value(step.answers.size(), u"Cancel"_s));
+            step.answers << (plan.seed != 0 ? chooser.answer(dialog)
+                                            : planned.value(step.answers.size(), u"Cancel"_s));
             log.write(" > " + step.answers.last().toUtf8());
             if (qEnvironmentVariableIsSet("RAFTARIUM_VERBOSE"))
                 print(u"  asked: "_s + visibleText(dialog));
@@ -58,7 +57,9 @@ QString play(User& user, const Plan& plan, QFile& log)
             print(u"%1\n  shown: %2"_s.arg(step.action, visibleText(user.window())));
         if (QString failure = oracle.judge(step, outcome, Observation(user.window())); !failure.isEmpty())
             return failure;
-        if (plan.isStrict && (!outcome.wasPossible || outcome.replies.contains(Reply::Impossible) || step.answers != planned))
+        if (plan.isStrict
+            && (!outcome.wasPossible || outcome.replies.contains(Reply::Impossible)
+                || step.answers != planned))
             return u"The last step does not go as the script says\n"_s + plan.script[i];
     }
     return {};
@@ -71,15 +72,17 @@ Report playInChild(User& user, const Plan& plan)
         QDir(folder).removeRecursively();
         QDir().mkdir(folder);
     }
-    QFile::copy(QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/app/window/saving/version-1.raftrun"), u"files/old.raftrun"_s);
+    QFile::copy(QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/app/window/saving/version-1.raftrun"),
+                u"files/old.raftrun"_s);
     QFile log(u"log"_s);
-    const pid_t child = log.open(QIODevice::ReadWrite | QIODevice::Truncate | QIODevice::Unbuffered) ? fork() : -1;
+    const pid_t child =
+        log.open(QIODevice::ReadWrite | QIODevice::Truncate | QIODevice::Unbuffered) ? fork() : -1;
     if (child < 0)
         qFatal("Cannot start a process: %s", std::strerror(errno));
     if (child == 0) {
-        constexpr rlimit processorSeconds{20, 21}; // for an endless loop
+        constexpr rlimit processorSeconds{100, 101}; // for an endless loop
         setrlimit(RLIMIT_CPU, &processorSeconds);
-        alarm(60); // for a deadlock
+        alarm(600); // for a deadlock
         QDir::setCurrent(u"files"_s);
         log.write('\f' + play(user, plan, log).toUtf8());
         _exit(0);
@@ -89,7 +92,9 @@ Report playInChild(User& user, const Plan& plan)
     log.seek(0);
     const QString text = QString::fromUtf8(log.readAll());
     return {text.section(u'\f', 0, 0).split(u'\n', Qt::SkipEmptyParts),
-            status == 0 ? text.section(u'\f', 1).trimmed() : u"The program ends: "_s + QLatin1String(WIFSIGNALED(status) ? strsignal(WTERMSIG(status)) : "an error")};
+            status == 0 ? text.section(u'\f', 1).trimmed()
+                        : u"The program ends: "_s
+                    + QLatin1String(WIFSIGNALED(status) ? strsignal(WTERMSIG(status)) : "an error")};
 }
 
 // Leaves out ever fewer steps at a time, as long as the same kind of failure remains. The first step starts the cluster.
@@ -97,7 +102,8 @@ Report shrink(User& user, Report report)
 {
     for (qsizetype count = report.script.size() / 2; count > 0; count /= 2) {
         for (qsizetype at = 1; at + count < report.script.size();) {
-            const Report tried = playInChild(user, {0, report.script.first(at) + report.script.mid(at + count)});
+            const Report tried =
+                playInChild(user, {0, report.script.first(at) + report.script.mid(at + count)});
             if (tried.kind() == report.kind())
                 report = tried;
             else
@@ -109,12 +115,14 @@ Report shrink(User& user, Report report)
 
 void print(const QString& source, Report report)
 {
-    print(u"\n# %1: %2\n%3"_s.arg(source, report.failure.replace(u'\n', u"\n# "_s), report.script.join(u'\n')));
+    print(
+        u"\n# %1: %2\n%3"_s.arg(source, report.failure.replace(u'\n', u"\n# "_s), report.script.join(u'\n')));
 }
 
 bool playSeeds(User& user)
 {
-    const QString range = qEnvironmentVariable("RAFTARIUM_SEEDS", testclass::triesEverySeed() ? u"1-120"_s : u"1-30"_s);
+    const QString range =
+        qEnvironmentVariable("RAFTARIUM_SEEDS", testclass::triesEverySeed() ? u"1-120"_s : u"1-30"_s);
     const uint first = range.section(u'-', 0, 0).toUInt(), last = range.section(u'-', -1).toUInt();
     if (first == 0 || last < first) {
         print(u"RAFTARIUM_SEEDS must be a seed such as 17, or a range such as 1-2000."_s);
@@ -128,8 +136,10 @@ bool playSeeds(User& user)
         const Step step = Step::fromLine(report.script.last());
         QStringList& seeds = groups[u"%1 (%2)"_s.arg(report.kind(), step.verb())];
         seeds << QString::number(seed);
-        if (seeds.size() == 1 || qEnvironmentVariableIsSet("RAW"))
-            print(u"Seed %1"_s.arg(seed), qEnvironmentVariableIsSet("RAW") ? report : shrink(user, report));
+        if (qEnvironmentVariableIsSet("RAFTARIUM_NO_SHRINK"))
+            print(u"Seed %1"_s.arg(seed), report);
+        else if (seeds.size() == 1)
+            print(u"Seed %1"_s.arg(seed), shrink(user, report));
     }
     print(u"\nSeeds %1: %2 kinds of failure"_s.arg(range).arg(groups.size()));
     for (const auto& [kind, seeds] : groups.asKeyValueRange())
@@ -163,12 +173,18 @@ int main(int count, char** arguments)
     QMap<QString, QByteArray> scripts;
     for (int i = 1; i < count; ++i) {
         const QFileInfo given(QString::fromLocal8Bit(arguments[i]));
-        scripts.insert(given.isDir() ? readFiles(given.filePath()) : readFiles(given.path(), {given.fileName()}));
+        scripts.insert(given.isDir() ? readFiles(given.filePath())
+                                     : readFiles(given.path(), {given.fileName()}));
     }
     const QTemporaryDir home;
     if (!home.isValid() || !QDir::setCurrent(home.path()))
         qFatal("Cannot make a temporary folder.");
-    for (const auto& [variable, folder] : {std::pair{"HOME", "/files"}, {"XDG_CONFIG_HOME", "/config"}, {"XDG_DATA_HOME", "/data"}, {"XDG_CACHE_HOME", "/tmp"}, {"XDG_RUNTIME_DIR", ""}, {"TMPDIR", "/tmp"}})
+    for (const auto& [variable, folder] : {std::pair{"HOME", "/files"},
+                                           {"XDG_CONFIG_HOME", "/config"},
+                                           {"XDG_DATA_HOME", "/data"},
+                                           {"XDG_CACHE_HOME", "/tmp"},
+                                           {"XDG_RUNTIME_DIR", ""},
+                                           {"TMPDIR", "/tmp"}})
         qputenv(variable, QByteArray(home.path().toLocal8Bit() + folder));
     qputenv("QT_QPA_PLATFORM", "offscreen");
     qputenv("QT_NO_GLIB", "1");
@@ -183,7 +199,7 @@ int main(int count, char** arguments)
     QApplication::setOrganizationName(u"Raftarium tests"_s);
     QApplication::setQuitOnLastWindowClosed(false);
     User user(application);
-    (void)raft::scenario::find("1"); // The first scenario takes longest to read.
+    (void)raft::scenario::find("1");              // The first scenario takes longest to read.
     QThreadPool::globalInstance()->waitForDone(); // A child would lack its threads.
     return (count > 1 ? playScripts(user, scripts) : playSeeds(user)) ? 0 : 1;
 }

@@ -31,14 +31,16 @@ QString describe(const raft::trace::ClusterState& state)
     QString text;
     QTextStream out(&text);
     for (const raft::trace::NodeState& node : state.nodes) {
-        out << node.id.toString().c_str() << (node.up ? "" : " down") << (node.paused ? " paused" : "") << " role " << int(node.role)
-            << " term " << node.currentTerm.value() << " vote " << node.votedFor.value_or(raft::NodeId()).toString().c_str() << " log "
-            << node.log.lastIndex().value() << '/' << node.log.lastTerm().value() << " commit " << node.commitIndex.value()
-            << ui::rulesets::ownSettings(node) << "; ";
+        out << node.id.toString().c_str() << (node.up ? "" : " down") << (node.paused ? " paused" : "")
+            << " role " << int(node.role) << " term " << node.currentTerm.value() << " vote "
+            << node.votedFor.value_or(raft::NodeId()).toString().c_str() << " log "
+            << node.log.lastIndex().value() << '/' << node.log.lastTerm().value() << " commit "
+            << node.commitIndex.value() << ui::rulesets::ownSettings(node) << "; ";
     }
-    out << state.faults.size() << " faults, " << state.requests.size() << " requests, " << state.packets.sent << " sent, "
-        << state.inFlight.size() << " in flight, " << state.rulesOff.size() << " rules off, timers "
-        << state.tuning.electionTimeoutMin.count() << '/' << state.tuning.heartbeatInterval.count();
+    out << state.faults.size() << " faults, " << state.requests.size() << " requests, " << state.packets.sent
+        << " sent, " << state.inFlight.size() << " in flight, " << state.rulesOff.size()
+        << " rules off, timers " << state.tuning.electionTimeoutMin.count() << '/'
+        << state.tuning.heartbeatInterval.count();
     return text;
 }
 
@@ -65,8 +67,12 @@ QString layoutOf(app::MainWindow& window)
     for (QWidget* child : window.findChildren<QWidget*>(Qt::FindDirectChildrenOnly)) {
         if (child->isHidden())
             continue;
-        if (auto* dock = qobject_cast<QDockWidget*>(child)) // Qt moves a tab that is not in front out of sight.
-            parts << u"%1@%2%3"_s.arg(dock->objectName()).arg(window.dockWidgetArea(dock)).arg(dock->x() < 0 && !window.tabifiedDockWidgets(dock).isEmpty() ? u"(behind)" : u"");
+        if (auto* dock =
+                qobject_cast<QDockWidget*>(child)) // Qt moves a tab that is not in front out of sight.
+            parts << u"%1@%2%3"_s.arg(dock->objectName())
+                         .arg(window.dockWidgetArea(dock))
+                         .arg(dock->x() < 0 && !window.tabifiedDockWidgets(dock).isEmpty() ? u"(behind)"
+                                                                                           : u"");
         else if (child->inherits("QToolBar") || child->inherits("QStatusBar") || child->inherits("QMenuBar"))
             parts << QLatin1String(child->metaObject()->className());
     }
@@ -78,12 +84,13 @@ QStringList activitiesOf(app::MainWindow& window)
 {
     const ui::ActionRegistry& actions = window.actions();
     const bool showsEditor = window.findChild<QWidget*>(u"lessonEditor"_s)->isVisible();
-    return QMap<QString, bool>{{u"lesson"_s, window.findChild<QWidget*>(u"story"_s)->isVisible()},
-                               {u"exercise"_s, window.findChild<ui::scenarios::ExercisePanel*>()->isVisible()},
-                               {u"editor"_s, showsEditor},
-                               {u"preview"_s, !showsEditor && !actions.reason(u"lessons.saveAs"_s)},
-                               {u"comparison"_s, actions.spec(u"time.compare"_s)->checked()},
-                               {u"presenter"_s, actions.spec(u"view.presenter"_s)->checked()}}
+    return QMap<QString, bool>{
+        {u"lesson"_s, window.findChild<QWidget*>(u"story"_s)->isVisible()},
+        {u"exercise"_s, window.findChild<ui::scenarios::ExercisePanel*>()->isVisible()},
+        {u"editor"_s, showsEditor},
+        {u"preview"_s, !showsEditor && !actions.reason(u"lessons.saveAs"_s)},
+        {u"comparison"_s, actions.spec(u"time.compare"_s)->checked()},
+        {u"presenter"_s, actions.spec(u"view.presenter"_s)->checked()}}
         .keys(true);
 }
 
@@ -95,9 +102,11 @@ Observation::Observation(app::MainWindow& window)
     , tour(visibleText(*window.findChild<QWidget*>(u"firstSteps"_s)))
     , isModified(window.isWindowModified())
     , isRunning(window.session().isRunning())
-    
+
+    , isFollowing(window.session().isFollowing())
     , isLive(window.keeper().isLive())
-, trace(window.session().trace())
+    , trace(window.session().trace())
+    , events(trace ? trace->size() : 0)
     , state(describe(window.session().state()))
     , violation(unexcusedViolation(window.session().state()))
 {
@@ -109,7 +118,8 @@ Observation::Observation(app::MainWindow& window)
         branches << branch.name + u": "_s + given.values().join(u' ');
         work += QSet<QString>(given.begin(), given.end());
         const std::uint64_t common = tree.lastCommon(tree.current(), branch.id);
-        if (!std::equal(given.begin(), given.upperBound(common), commands.cbegin(), std::as_const(commands).upperBound(common)))
+        if (!std::equal(given.begin(), given.upperBound(common), commands.cbegin(),
+                        std::as_const(commands).upperBound(common)))
             wrongDivergence = u"%1 has other commands before event %2"_s.arg(branch.name).arg(common);
     }
     for (const ui::Bookmark& bookmark : window.session().bookmarks().list())
@@ -122,14 +132,14 @@ Observation::Observation(app::MainWindow& window)
     files = readFiles(u"."_s, {u"*.raftrun"_s, u"*.json"_s});
     files.insert(readFiles(u"../config"_s));
     for (const QString& path : readFiles(u"../data"_s).keys())
- recoveryCopies += textOf(path);
+        recoveryCopies += textOf(path);
 }
 
 QString Observation::notes() const
 {
- QStringList all = bookmarks + captions.values();
- all.sort();
- return all.join(u"; ");
+    QStringList all = bookmarks + captions.values();
+    all.sort();
+    return all.join(u"; ");
 }
 
 QString stateAfter(const std::shared_ptr<const TraceStore>& trace, std::uint64_t event)

@@ -9,7 +9,7 @@
 
 namespace app {
 class MainWindow;
-}
+} // namespace app
 
 namespace randomuser {
 
@@ -23,10 +23,12 @@ struct Observation {
     QString tour;
     bool isModified = false;
     bool isRunning = false;
-    
-bool isLive = false;
+
+    bool isFollowing = false;
+    bool isLive = false;
 
     std::shared_ptr<const raft::trace::TraceStore> trace; // of the branch shown
+    std::uint64_t events = 0;                             // in it
     QMap<std::uint64_t, QString> commands;                // in it, by event
     QString state;                                        // at the playhead
     QStringList branches;                                 // the name and the commands of each
@@ -40,12 +42,13 @@ bool isLive = false;
     QString recoveryCopies;
 
     QString notes() const; // the bookmarks and the captions
-bool isIn(const char* activity) const { return activities.contains(QLatin1String(activity)); }
+    bool isIn(const char* activity) const { return activities.contains(QLatin1String(activity)); }
 };
 
 QString stateAfter(const std::shared_ptr<const raft::trace::TraceStore>& trace, std::uint64_t event);
 QString textOf(const QString& path); // also of a compressed file
 QString visibleText(const QWidget& widget);
-QMap<QString, QByteArray> readFiles(const QString& folder, const QStringList& patterns = {}); // also those in subfolders
+QMap<QString, QByteArray> readFiles(const QString& folder,
+                                    const QStringList& patterns = {}); // also those in subfolders
 
 } // namespace randomuser

@@ -30,7 +30,8 @@ QString Oracle::judge(const Step& step, const Outcome& outcome, Observation now)
             m_given[each.key()] = *each;
     }
     m_written = m_now.files.keys();
-    m_written.removeIf([this](const QString& name) { return m_before.files.value(name) == m_now.files.value(name); });
+    m_written.removeIf(
+        [this](const QString& name) { return m_before.files.value(name) == m_now.files.value(name); });
 
     checkWork();
     checkUndo();
@@ -54,13 +55,16 @@ void Oracle::checkWork()
 
     static const QStringList removers{u"click Start over"_s, u"click Delete"_s, u"click Edit…"_s};
     const bool leftCopy = m_outcome.restarted && m_step.answers.contains(u"Later");
-    if (m_outcome.replies.contains(Reply::Discarded) || leftCopy || did("time.removeBranch") || did("edit.undo") || did("edit.redo") || removers.contains(m_step.action))
+    if (m_outcome.replies.contains(Reply::Discarded) || leftCopy || did("time.removeBranch")
+        || did("edit.undo") || did("edit.redo") || removers.contains(m_step.action))
         m_unsaved &= m_now.work;
-    if (m_outcome.replies.contains(Reply::Discarded) && m_now.trace != m_before.trace) // The next run may have the same commands.
+    if (m_outcome.replies.contains(Reply::Discarded)
+        && m_now.trace != m_before.trace) // The next run may have the same commands.
         m_unsaved.clear();
 
     // The file of a lesson has one branch and no bookmarks.
-    const bool savesAll = did("file.saveAs") || !(m_now.isIn("editor") || m_now.isIn("preview")) || (m_now.branches.size() == 1 && m_now.bookmarks.isEmpty());
+    const bool savesAll = did("file.saveAs") || !(m_now.isIn("editor") || m_now.isIn("preview"))
+        || (m_now.branches.size() == 1 && m_now.bookmarks.isEmpty());
     for (const QString& work : std::as_const(m_unsaved)) {
         expect(m_now.work.contains(work) || m_now.isIn("preview"), "Work is gone without a question", work);
         expect(!hasSaved || !(savesAll || m_now.captions.contains(work)), "Save leaves work out", work);
@@ -81,10 +85,13 @@ void Oracle::checkUndo()
         // A branch that the action has made may go with it.
         const bool isBack = change.origin && change.origin == m_now.trace;
         expectMoment(isBack ? change.atOrigin : change.before, "Undo does not give the state before");
-        change.after = change.before.notes ? Moment{{}, {}, m_before.notes()} : Moment{left.commands, stateAfter(m_before.trace, m_before.trace->size())};
+        change.after = change.before.notes
+            ? Moment{{}, {}, m_before.notes()}
+            : Moment{left.commands, stateAfter(m_before.trace, m_before.events)};
         m_redo << change;
         // A live cluster stays beside its copy in the Lab.
-        expect(m_now.branches.size() <= m_before.branches.size() + (m_before.isLive ? 1 : 0), "Undos pile up branches");
+        expect(m_now.branches.size() <= m_before.branches.size() + (m_before.isLive ? 1 : 0),
+               "Undos pile up branches");
     } else if (did("edit.redo") && expectsRedo()) {
         expect(m_outcome.wasPossible, "An action cannot be redone");
         m_undo << m_redo.takeLast();
@@ -92,26 +99,34 @@ void Oracle::checkUndo()
     } else {
         noteChange(left);
     }
-    expect(m_now.wrongDivergence.isEmpty(), "Two branches diverge earlier than the window says", m_now.wrongDivergence);
+    expect(m_now.wrongDivergence.isEmpty(), "Two branches diverge earlier than the window says",
+           m_now.wrongDivergence);
 }
 
 // After a change that the user cannot see whole, we no longer know what Undo should do.
 void Oracle::noteChange(const Moment& left)
 {
-    const bool isElsewhere = m_now.trace != m_before.trace || m_now.activities != m_before.activities || did("edit.undo") || did("edit.redo");
-    const bool changesNotes = !isElsewhere && m_now.notes() != m_before.notes() && m_outcome.replies.size() < 2;
-    const bool mayChangeDraft = m_now.isIn("editor") && (m_step.verb() == u"click" || !m_outcome.replies.isEmpty());
-    if (isElsewhere || m_outcome.movedNodes || (m_given.isEmpty() && !changesNotes && (mayChangeDraft || m_now.commands != m_before.commands))) {
+    const bool isElsewhere = m_now.trace != m_before.trace || m_now.activities != m_before.activities
+        || did("edit.undo") || did("edit.redo");
+    const bool changesNotes =
+        !isElsewhere && m_now.notes() != m_before.notes() && m_outcome.replies.size() < 2;
+    const bool mayChangeDraft =
+        m_now.isIn("editor") && (m_step.verb() == u"click" || !m_outcome.replies.isEmpty());
+    if (isElsewhere || m_outcome.movedNodes || did("time.renameBranch")
+        || (m_given.isEmpty() && !changesNotes && (mayChangeDraft || m_now.commands != m_before.commands))) {
         m_undo.clear();
         m_redo.clear();
     }
-    if (!m_outcome.commands.isEmpty() || changesNotes || m_now.branches != m_before.branches || did("time.renameBranch") || m_step.verb() == u"click")
+    if (!m_outcome.commands.isEmpty() || changesNotes || m_now.branches != m_before.branches
+        || m_step.verb() == u"click")
         m_redo.clear();
     if (changesNotes) {
         m_undo << Change{{{}, {}, m_before.notes()}};
     } else if (!m_given.isEmpty() && !m_outcome.movedNodes) {
         const QStringList earlier(m_now.commands.cbegin(), m_now.commands.constFind(m_given.firstKey()));
-        m_undo << Change{{earlier, stateAfter(m_now.trace, m_given.firstKey() - 1)}, m_now.trace != m_before.trace ? m_before.trace : nullptr, left};
+        m_undo << Change{{earlier, stateAfter(m_now.trace, m_given.firstKey() - 1)},
+                         m_now.trace != m_before.trace ? m_before.trace : nullptr,
+                         left};
     }
 }
 
@@ -119,8 +134,11 @@ void Oracle::checkReopening()
 {
     for (const QString& name : m_written.filter(u".raftrun"_s)) {
         m_saved.remove(name);
-        if (m_before.trace && !m_before.isRunning)
+        if (m_before.trace && !m_before.isRunning && m_step.verb() != u"next") {
             m_saved[name] = {m_before, m_now.trace == m_before.trace ? m_undo : QList<Change>()};
+            if (m_before.isFollowing) // The picture may have stopped a frame before the cluster.
+                m_saved[name].first.state = stateAfter(m_before.trace, m_before.events);
+        }
     }
     if (m_step.verb() != u"open" || !m_saved.contains(m_step.argument()))
         return;
@@ -128,21 +146,25 @@ void Oracle::checkReopening()
     if (m_outcome.wasCanceled())
         return;
     const auto& [saved, undo] = m_saved[m_step.argument()];
-    expectSame(saved.branches.join(u"; "), m_now.branches.join(u"; "), "A saved run reopens with other branches");
+    expectSame(saved.branches.join(u"; "), m_now.branches.join(u"; "),
+               "A saved run reopens with other branches");
     expectSame(saved.state, m_now.state, "A saved run reopens in another state");
-    expectSame(saved.bookmarks.join(u"; "), m_now.bookmarks.join(u"; "), "A saved run reopens with other bookmarks");
+    expectSame(saved.bookmarks.join(u"; "), m_now.bookmarks.join(u"; "),
+               "A saved run reopens with other bookmarks");
     for (const char* activity : {"lesson", "exercise", "editor", "comparison"})
- expect(saved.isIn(activity) == m_now.isIn(activity), "A saved run reopens without its activity", QLatin1String(activity));
+        expect(saved.isIn(activity) == m_now.isIn(activity), "A saved run reopens without its activity",
+               QLatin1String(activity));
     expect(saved.captions == m_now.captions, "Captions land on another run");
     expect(!m_now.isModified, "A run has an asterisk right after opening");
     m_undo = undo;
- m_undo.removeIf([](const Change& change) { return change.before.notes || change.origin; });
+    m_undo.removeIf([](const Change& change) { return change.before.notes || change.origin; });
 }
 
 void Oracle::checkLayout()
 {
-    
-    if (m_step.verb() == u"crash" || did("view.resetLayout") || !m_outcome.actions.filter(u"view.workspace."_s).isEmpty())
+
+    if (m_step.verb() == u"crash" || did("view.resetLayout")
+        || !m_outcome.actions.filter(u"view.workspace."_s).isEmpty())
         m_ownLayout.clear();
     if (!m_now.activities.isEmpty())
         return;
@@ -154,9 +176,11 @@ void Oracle::checkLayout()
 void Oracle::checkWords()
 {
     static const QRegularExpression request(u"^type (append|set|get|add) "_s);
-    expect(!m_outcome.injectedFault || !m_step.action.contains(request), "A query injects a fault that it does not name", m_outcome.commands.join(u' '));
+    expect(!m_outcome.injectedFault || !m_step.action.contains(request),
+           "A query injects a fault that it does not name", m_outcome.commands.join(u' '));
     m_hasAppended |= m_outcome.commands.join(u' ').contains(u"append") || did("help.tour");
-    expect(m_hasAppended || !m_now.tour.contains(u"Your entry"), "The tour speaks of an entry that is not the user's", m_now.tour);
+    expect(m_hasAppended || !m_now.tour.contains(u"Your entry"),
+           "The tour speaks of an entry that is not the user's", m_now.tour);
 }
 
 bool Oracle::did(const char* action) const
@@ -166,7 +190,7 @@ bool Oracle::did(const char* action) const
 
 void Oracle::expect(bool holds, const char* failure, const QString& details)
 {
-    
+
     if (!holds && m_failure.isEmpty())
         m_failure = QLatin1String(failure) + u'\n' + details;
 }
@@ -179,8 +203,8 @@ void Oracle::expectSame(const QString& wanted, const QString& found, const char*
 void Oracle::expectMoment(const Moment& wanted, const char* failure)
 {
     if (wanted.notes)
- return expectSame(*wanted.notes, m_now.notes(), failure);
- expectSame(wanted.commands.join(u' '), m_now.commands.values().join(u' '), failure);
+        return expectSame(*wanted.notes, m_now.notes(), failure);
+    expectSame(wanted.commands.join(u' '), m_now.commands.values().join(u' '), failure);
     if (!wanted.state.isEmpty() && !m_now.isRunning)
         expectSame(wanted.state, m_now.state, failure);
 }

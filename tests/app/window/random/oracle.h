@@ -20,18 +20,18 @@ public:
 private:
     struct Moment {
         QStringList commands;
-        QString state; // empty if the picture did not show it
- std::optional<QString> notes{}; // instead of those two, if only bookmarks or captions have changed
-};
-struct Change {
- Moment before;
- std::shared_ptr<const raft::trace::TraceStore> origin{}; // the branch that it forked, if any
- Moment atOrigin{}, after{};
-};
+        QString state;                  // empty if the picture did not show it
+        std::optional<QString> notes{}; // instead of those two, if only bookmarks or captions have changed
+    };
+    struct Change {
+        Moment before;
+        std::shared_ptr<const raft::trace::TraceStore> origin{}; // the branch that it forked, if any
+        Moment atOrigin{}, after{};
+    };
 
     void checkWork();
     void checkUndo();
-void noteChange(const Moment& left);
+    void noteChange(const Moment& left);
     void checkReopening();
     void checkLayout();
     void checkWords();
@@ -50,7 +50,7 @@ void noteChange(const Moment& left);
     QSet<QString> m_unsaved;
     QList<Change> m_undo, m_redo;
     QMap<QString, std::pair<Observation, QList<Change>>> m_saved; // by file, with what could be undone then
-    QString m_ownLayout;                                          // empty if the user changed it during an activity
+    QString m_ownLayout; // empty if the user changed it during an activity
     bool m_hasAppended = false;
 };
 

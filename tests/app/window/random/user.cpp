@@ -30,15 +30,18 @@ void User::makeWindow()
     m_window = std::make_unique<app::MainWindow>(m_themes, m_languages);
     m_window->restoreLayout();
     m_window->show();
-    QObject::connect(&m_window->session(), &ui::Session::submitted, [this](const std::vector<raft::cluster::Command>& commands) {
-        for (const raft::cluster::Command& command : commands) {
-            if (!isOfTheClock(command))
-                m_outcome.commands << QString::fromStdString(raft::cluster::toJson(command));
-            m_outcome.injectedFault |= faultBegunBy(command).has_value();
-        }
-    });
-    QObject::connect(&m_window->actions(), &ui::ActionRegistry::triggered, [this](const QString& id) { m_outcome.actions << id; });
-    QObject::connect(m_window->findChild<ui::ClusterView*>(), &ui::ClusterView::moved, [this] { m_outcome.movedNodes = true; });
+    QObject::connect(&m_window->session(), &ui::Session::submitted,
+                     [this](const std::vector<raft::cluster::Command>& commands) {
+                         for (const raft::cluster::Command& command : commands) {
+                             if (!isOfTheClock(command))
+                                 m_outcome.commands << QString::fromStdString(raft::cluster::toJson(command));
+                             m_outcome.injectedFault |= faultBegunBy(command).has_value();
+                         }
+                     });
+    QObject::connect(&m_window->actions(), &ui::ActionRegistry::triggered,
+                     [this](const QString& id) { m_outcome.actions << id; });
+    QObject::connect(m_window->findChild<ui::ClusterView*>(), &ui::ClusterView::moved,
+                     [this] { m_outcome.movedNodes = true; });
     showFrames(0);
 }
 
@@ -55,7 +58,9 @@ void User::start(const QString& kind, uint seed)
         options.outside.emplace();
         options.outside->seed = seed;
         options.outside->hasDisks = true;
-        options.outside->command = {u"sed"_s, u"-nuE"_s, uR"(s/.*"node_id":("n.").*/{"src":\1,"dest":"c0","body":{"type":"init_ok","in_reply_to":1}}/p)"_s};
+        options.outside->command = {
+            u"sed"_s, u"-nuE"_s,
+            uR"(s/.*"node_id":("n.").*/{"src":\1,"dest":"c0","body":{"type":"init_ok","in_reply_to":1}}/p)"_s};
     }
     if (kind != u"live")
         m_window->start(options);
@@ -101,13 +106,15 @@ bool User::perform(const QString& verb, const QString& argument)
 {
     const QString first = argument.section(u' ', 0, 0), second = argument.section(u' ', 1);
     if (verb == u"do" && m_window->actions().spec(first) != nullptr)
-        return second.isEmpty() ? m_window->actions().trigger(first) : m_window->actions().trigger(first, second);
+        return second.isEmpty() ? m_window->actions().trigger(first)
+                                : m_window->actions().trigger(first, second);
     if (verb == u"type")
         return type(argument);
     if (verb == u"wait")
         return wait(std::chrono::milliseconds(first.toInt()));
     if (verb == u"see")
-        return visibleText(*m_window).contains(argument) || Observation(*m_window).commands.values().join(u' ').contains(argument);
+        return visibleText(*m_window).contains(argument)
+            || Observation(*m_window).commands.values().join(u' ').contains(argument);
     if (verb == u"start") {
         start(first, second.toUInt());
     } else if (verb == u"lesson") {
@@ -121,7 +128,8 @@ bool User::perform(const QString& verb, const QString& argument)
         crash();
     } else if (auto* button = verb == u"click" ? buttons(*m_window).value(argument) : nullptr) {
         button->click();
-    } else if (auto* list = m_window->findChild<QWidget*>(u"lessonEditor"_s)->findChild<QListWidget*>(); verb == u"row" && list->isVisible()) {
+    } else if (auto* list = m_window->findChild<QWidget*>(u"lessonEditor"_s)->findChild<QListWidget*>();
+               verb == u"row" && list->isVisible()) {
         list->setCurrentRow(first.toInt());
     } else {
         return false;
@@ -133,7 +141,8 @@ QMap<QString, QAbstractButton*> User::buttons(const QWidget& area) const
 {
     QMap<QString, QAbstractButton*> found;
     for (QAbstractButton* button : area.findChildren<QAbstractButton*>()) {
-        if (button->isVisible() && button->isEnabled() && !button->objectName().startsWith(u"qt_") && button->mapTo(button->window(), QPoint()).x() >= 0)
+        if (button->isVisible() && button->isEnabled() && !button->objectName().startsWith(u"qt_")
+            && button->mapTo(button->window(), QPoint()).x() >= 0)
             found[labelOf(*button)] = button;
     }
     found.remove({});
@@ -183,10 +192,10 @@ void User::rest()
 {
     if (auto* palette = m_window->findChild<ui::CommandPalette*>(); palette->isVisible())
         palette->close();
-    showFrames(3);
     do
-        m_application.pass(1'100ms);
+        showFrames(3);
     while (m_window->session().isReading());
+    m_application.pass(1'100ms);
 }
 
 } // namespace randomuser

@@ -17,7 +17,10 @@ struct Outcome {
     bool movedNodes = false;
     bool restarted = false;
 
-    bool wasCanceled() const { return !wasPossible || replies.contains(Reply::Canceled) || replies.contains(Reply::Impossible); }
+    bool wasCanceled() const
+    {
+        return !wasPossible || replies.contains(Reply::Canceled) || replies.contains(Reply::Impossible);
+    }
 };
 
 // Carries out steps in the real window. Its files are in the current folder, beside the folders "config" and "data".

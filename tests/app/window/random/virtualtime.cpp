@@ -35,7 +35,9 @@ struct Thread {
     std::string read(const char* name) const
     {
         std::array<char, 256> text{};
-        const int file = open(("/proc/" + std::to_string(process) + "/task/" + std::to_string(id) + '/' + name).c_str(), O_RDONLY | O_CLOEXEC);
+        const int file =
+            open(("/proc/" + std::to_string(process) + "/task/" + std::to_string(id) + '/' + name).c_str(),
+                 O_RDONLY | O_CLOEXEC);
         const bool isRead = ::read(file, text.data(), text.size() - 1) > 0;
         close(file);
         return isRead ? text.data() : "";
