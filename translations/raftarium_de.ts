@@ -685,10 +685,6 @@
         <translation>Nächsten Wahl-Timeout von %1 festlegen…</translation>
     </message>
     <message>
-        <source>Replaces the node&apos;s next random timeout with a value that you choose.</source>
-        <translation>Ersetzt den nächsten zufälligen Timeout des Knotens durch Ihren Wert.</translation>
-    </message>
-    <message>
         <source>Restart all nodes</source>
         <translation>Alle Knoten neu starten</translation>
     </message>
@@ -1380,6 +1376,18 @@
         <source>Kills the node and erases its disk. After a restart, it cannot vote until it has recovered.</source>
         <translation>Lässt den Knoten abstürzen und löscht seine Festplatte. Nach dem Neustart stimmt er erst ab, wenn er wiederhergestellt ist.</translation>
     </message>
+    <message>
+        <source>The node uses your value from the next reset of its timer, until its term or role changes.</source>
+        <translation>Der Knoten verwendet Ihren Wert ab dem nächsten Zurücksetzen seines Timers, bis sich sein Term oder seine Rolle ändert.</translation>
+    </message>
+    <message>
+        <source>Elections by hand</source>
+        <translation>Wahlen von Hand</translation>
+    </message>
+    <message>
+        <source>Stops all election timers, so that you choose which node starts an election, and when.</source>
+        <translation>Hält alle Wahl-Timer an. Sie bestimmen dann, welcher Knoten wann eine Wahl beginnt.</translation>
+    </message>
 </context>
 <context>
     <name>app::BackgroundWork</name>
@@ -1431,6 +1439,18 @@
         <source>Delete</source>
         <translation>Löschen</translation>
     </message>
+    <message>
+        <source>You add a bookmark</source>
+        <translation>Sie setzen ein Lesezeichen</translation>
+    </message>
+    <message>
+        <source>You delete a bookmark</source>
+        <translation>Sie löschen ein Lesezeichen</translation>
+    </message>
+    <message>
+        <source>You rename a bookmark</source>
+        <translation>Sie benennen ein Lesezeichen um</translation>
+    </message>
 </context>
 <context>
     <name>app::BranchController</name>
@@ -1464,27 +1484,6 @@
         <source>%1 starts at %2 in the Lab. The recording is kept as the branch “%3”.</source>
         <comment>a branch, an instant, a branch</comment>
         <translation>%1 beginnt bei %2 im Labor. Die Aufzeichnung bleibt als Zweig „%3“ erhalten.</translation>
-    </message>
-    <message>
-        <source>Moved the nodes back.</source>
-        <translation>Knoten zurückverschoben.</translation>
-    </message>
-    <message>
-        <source>There is nothing to undo in this run.</source>
-        <translation>In diesem Lauf lässt sich nichts rückgängig machen.</translation>
-    </message>
-    <message>
-        <source>Undid your command at %1. Redo returns to the original branch.</source>
-        <comment>an instant</comment>
-        <translation>Befehl bei %1 rückgängig gemacht. „Wiederholen“ führt zum ursprünglichen Zweig zurück.</translation>
-    </message>
-    <message>
-        <source>Redid your command.</source>
-        <translation>Befehl wiederholt.</translation>
-    </message>
-    <message>
-        <source>Moved the nodes again.</source>
-        <translation>Knoten erneut verschoben.</translation>
     </message>
     <message>
         <source>The playhead is in the past</source>
@@ -1571,6 +1570,18 @@
         <source>Both sides repeat your commands in the Lab, where other nodes may win the elections.</source>
         <translation>Beide Seiten wiederholen Ihre Befehle im Labor; dort können andere Knoten die Wahlen gewinnen.</translation>
     </message>
+    <message>
+        <source>You rename a branch</source>
+        <translation>Sie benennen einen Zweig um</translation>
+    </message>
+    <message>
+        <source>Your lesson is made from this branch. Show another branch, or close the editor first.</source>
+        <translation>Ihre Lektion entsteht aus diesem Zweig. Zeigen Sie zuerst einen anderen Zweig an, oder schließen Sie den Editor.</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <translation>%1 wird gelesen…</translation>
+    </message>
 </context>
 <context>
     <name>app::ClusterKeeper</name>
@@ -1585,14 +1596,6 @@
     <message>
         <source>First run</source>
         <translation>Erster Lauf</translation>
-    </message>
-    <message>
-        <source>Recording</source>
-        <translation>Aufzeichnung</translation>
-    </message>
-    <message>
-        <source>The cluster in %1 was opened with its saved nodes, timers and limits instead of the ones you chose.</source>
-        <translation>Der Cluster in %1 wurde mit seinen gespeicherten Knoten, Timern und Limits statt mit Ihrer Auswahl geöffnet.</translation>
     </message>
 </context>
 <context>
@@ -1688,6 +1691,110 @@
     <message>
         <source>Close %1</source>
         <translation>%1 schließen</translation>
+    </message>
+</context>
+<context>
+    <name>app::Document</name>
+    <message>
+        <source>The run was not saved.</source>
+        <translation>Der Lauf wurde nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>Unsaved run</source>
+        <translation>Nicht gespeicherter Lauf</translation>
+    </message>
+    <message>
+        <source>Unsaved work</source>
+        <translation>Nicht gespeicherte Arbeit</translation>
+    </message>
+    <message>
+        <source>Save this run?</source>
+        <translation>Diesen Lauf speichern?</translation>
+    </message>
+    <message>
+        <source>Save the changes to “%1”?</source>
+        <translation>Änderungen an „%1“ speichern?</translation>
+    </message>
+    <message>
+        <source>Otherwise, your unsaved texts, commands, branches and bookmarks will be lost.</source>
+        <translation>Andernfalls gehen Ihre nicht gespeicherten Texte, Befehle, Zweige und Lesezeichen verloren.</translation>
+    </message>
+    <message>
+        <source>Otherwise, your unsaved commands, branches and bookmarks will be lost.</source>
+        <translation>Andernfalls gehen Ihre nicht gespeicherten Befehle, Zweige und Lesezeichen verloren.</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>Verwerfen</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>Öffnen</translation>
+    </message>
+    <message>
+        <source>Saved %1. To keep the other branches and the bookmarks too, choose File › Save as…</source>
+        <translation>%1 ist gespeichert. Die anderen Zweige und die Lesezeichen sichern Sie mit Datei › Speichern unter…</translation>
+    </message>
+    <message>
+        <source>Save run</source>
+        <translation>Lauf speichern</translation>
+    </message>
+    <message>
+        <source>“%1” was changed outside this window. Replace it?</source>
+        <translation>„%1“ wurde außerhalb dieses Fensters geändert. Ersetzen?</translation>
+    </message>
+    <message>
+        <source>Saved runs (*.raftrun)</source>
+        <translation>Gespeicherte Läufe (*.raftrun)</translation>
+    </message>
+    <message>
+        <source>Saved the run to %1.</source>
+        <translation>Der Lauf wurde in %1 gespeichert.</translation>
+    </message>
+    <message>
+        <source>Writing %1…</source>
+        <translation>%1 wird geschrieben…</translation>
+    </message>
+    <message>
+        <source>Replaying the run…</source>
+        <translation>Lauf wird nachgespielt…</translation>
+    </message>
+    <message>
+        <source>this release does not know its kind</source>
+        <translation>diese Version kennt ihre Art nicht</translation>
+    </message>
+    <message>
+        <source>The run opens without its lesson: %1</source>
+        <translation>Der Lauf wird ohne seine Lektion geöffnet: %1</translation>
+    </message>
+    <message>
+        <source>This run was live, and continues in the Lab. Press Space to go on.</source>
+        <translation>Dieser Lauf war live und wird im Labor fortgesetzt. Weiter mit der Leertaste.</translation>
+    </message>
+    <message>
+        <source>The run is paused where you left it. Press Space to go on.</source>
+        <translation>Der Lauf ist dort angehalten, wo Sie ihn verlassen haben. Weiter mit der Leertaste.</translation>
+    </message>
+    <message>
+        <source>A crash would lose this run, because its recovery copy cannot be written: %1</source>
+        <translation>Bei einem Absturz ginge dieser Lauf verloren, da seine Sicherungskopie nicht geschrieben werden kann: %1</translation>
+    </message>
+    <message>
+        <source>Raftarium ended before your last run was saved. Reopen it?</source>
+        <translation>Raftarium wurde beendet, bevor Ihr letzter Lauf gespeichert war. Wieder öffnen?</translation>
+    </message>
+    <message>
+        <source>It is from %1.</source>
+        <comment>a date and time</comment>
+        <translation>Stand: %1.</translation>
+    </message>
+    <message>
+        <source>Reopen</source>
+        <translation>Wieder öffnen</translation>
+    </message>
+    <message>
+        <source>Later</source>
+        <translation>Später</translation>
     </message>
 </context>
 <context>
@@ -2156,6 +2263,10 @@
         <source>All files (*);;Saved runs (*.raftrun);;Recordings (*.raftlog *.raftlog.gz);;Logs (*.log *.txt *.out);;Lessons, exercises and submissions (*.json)</source>
         <translation>Alle Dateien (*);;Gespeicherte Läufe (*.raftrun);;Aufzeichnungen (*.raftlog *.raftlog.gz);;Logs (*.log *.txt *.out);;Lektionen, Übungen und Abgaben (*.json)</translation>
     </message>
+    <message>
+        <source>Reading %1…</source>
+        <translation>%1 wird gelesen…</translation>
+    </message>
 </context>
 <context>
     <name>app::Forker</name>
@@ -2373,14 +2484,6 @@
         <translation>Lektionseditor</translation>
     </message>
     <message>
-        <source>Save the changes to your lesson?</source>
-        <translation>Änderungen an Ihrer Lektion speichern?</translation>
-    </message>
-    <message>
-        <source>Replaying the run…</source>
-        <translation>Lauf wird nachgespielt…</translation>
-    </message>
-    <message>
         <source>Captions and questions</source>
         <translation>Erläuterungen und Fragen</translation>
     </message>
@@ -2469,6 +2572,34 @@
     <message>
         <source>A lesson needs a run that started in the Lab. Choose File › Lessons › Edit lesson to return to yours.</source>
         <translation>Eine Lektion braucht einen im Labor begonnenen Lauf. Mit Datei › Lektionen › Lektion bearbeiten kehren Sie zu Ihrem zurück.</translation>
+    </message>
+    <message>
+        <source>You edit a caption or question</source>
+        <translation>Sie bearbeiten eine Erläuterung oder Frage</translation>
+    </message>
+    <message>
+        <source>You delete a part of the lesson</source>
+        <translation>Sie löschen einen Teil der Lektion</translation>
+    </message>
+    <message>
+        <source>You add a question</source>
+        <translation>Sie fügen eine Frage hinzu</translation>
+    </message>
+    <message>
+        <source>You add a caption</source>
+        <translation>Sie fügen eine Erläuterung hinzu</translation>
+    </message>
+    <message>
+        <source>You set where the student starts</source>
+        <translation>Sie legen den Beginn der Übung fest</translation>
+    </message>
+    <message>
+        <source>You edit the goal</source>
+        <translation>Sie bearbeiten das Ziel</translation>
+    </message>
+    <message>
+        <source>You edit the details</source>
+        <translation>Sie bearbeiten die Details</translation>
     </message>
 </context>
 <context>
@@ -2838,10 +2969,6 @@
         <translation>Labor, abgezweigt von einem Live-Lauf – Raftarium</translation>
     </message>
     <message>
-        <source>The cluster is running until the next such event. Space stops it.</source>
-        <translation>Der Cluster läuft bis zum nächsten solchen Ereignis. Die Leertaste hält ihn an.</translation>
-    </message>
-    <message>
         <source>link delay %1 ± %2</source>
         <translation>Netzlatenz %1 ± %2</translation>
     </message>
@@ -3114,22 +3241,7 @@ Esc  Beenden</translation>
     </message>
 </context>
 <context>
-    <name>app::RecordingOpener</name>
-    <message>
-        <source>Open recording</source>
-        <translation>Aufzeichnung öffnen</translation>
-    </message>
-    <message>
-        <source>Reading %1…</source>
-        <translation>%1 wird gelesen…</translation>
-    </message>
-</context>
-<context>
     <name>app::RunController</name>
-    <message>
-        <source>Open cluster</source>
-        <translation>Cluster öffnen</translation>
-    </message>
     <message>
         <source>Reading the logs in %1…</source>
         <translation>Logs in %1 werden gelesen…</translation>
@@ -3178,89 +3290,13 @@ Esc  Beenden</translation>
         <source>There is no link to this run: %1.</source>
         <translation>Zu diesem Lauf gibt es keinen Link: %1.</translation>
     </message>
-</context>
-<context>
-    <name>app::RunFile</name>
     <message>
-        <source>The run was not saved.</source>
-        <translation>Der Lauf wurde nicht gespeichert.</translation>
+        <source>Recording</source>
+        <translation>Aufzeichnung</translation>
     </message>
     <message>
-        <source>Unsaved run</source>
-        <translation>Nicht gespeicherter Lauf</translation>
-    </message>
-    <message>
-        <source>Save run</source>
-        <translation>Lauf speichern</translation>
-    </message>
-    <message>
-        <source>“%1” was changed outside this window. Replace it?</source>
-        <translation>„%1“ wurde außerhalb dieses Fensters geändert. Ersetzen?</translation>
-    </message>
-    <message>
-        <source>Saved runs (*.raftrun)</source>
-        <translation>Gespeicherte Läufe (*.raftrun)</translation>
-    </message>
-    <message>
-        <source>Saved the run to %1.</source>
-        <translation>Der Lauf wurde in %1 gespeichert.</translation>
-    </message>
-    <message>
-        <source>Writing %1…</source>
-        <translation>%1 wird geschrieben…</translation>
-    </message>
-    <message>
-        <source>Save this run?</source>
-        <translation>Diesen Lauf speichern?</translation>
-    </message>
-    <message>
-        <source>Save the changes to “%1”?</source>
-        <translation>Änderungen an „%1“ speichern?</translation>
-    </message>
-    <message>
-        <source>Otherwise, your unsaved commands, branches and bookmarks will be lost.</source>
-        <translation>Andernfalls gehen Ihre nicht gespeicherten Befehle, Zweige und Lesezeichen verloren.</translation>
-    </message>
-    <message>
-        <source>Discard</source>
-        <translation>Verwerfen</translation>
-    </message>
-    <message>
-        <source>Open</source>
-        <translation>Öffnen</translation>
-    </message>
-    <message>
-        <source>Replaying the run…</source>
-        <translation>Lauf wird nachgespielt…</translation>
-    </message>
-    <message>
-        <source>This run was live, and continues in the Lab. Press Space to go on.</source>
-        <translation>Dieser Lauf war live und wird im Labor fortgesetzt. Weiter mit der Leertaste.</translation>
-    </message>
-    <message>
-        <source>The run is paused where you left it. Press Space to go on.</source>
-        <translation>Der Lauf ist dort angehalten, wo Sie ihn verlassen haben. Weiter mit der Leertaste.</translation>
-    </message>
-    <message>
-        <source>A crash would lose this run, because its recovery copy cannot be written: %1</source>
-        <translation>Bei einem Absturz ginge dieser Lauf verloren, da seine Sicherungskopie nicht geschrieben werden kann: %1</translation>
-    </message>
-    <message>
-        <source>Raftarium ended before your last run was saved. Reopen it?</source>
-        <translation>Raftarium wurde beendet, bevor Ihr letzter Lauf gespeichert war. Wieder öffnen?</translation>
-    </message>
-    <message>
-        <source>It is from %1.</source>
-        <comment>a date and time</comment>
-        <translation>Stand: %1.</translation>
-    </message>
-    <message>
-        <source>Reopen</source>
-        <translation>Wieder öffnen</translation>
-    </message>
-    <message>
-        <source>Later</source>
-        <translation>Später</translation>
+        <source>The cluster in %1 was opened with its saved nodes, timers and limits instead of the ones you chose.</source>
+        <translation>Der Cluster in %1 wurde mit seinen gespeicherten Knoten, Timern und Limits statt mit Ihrer Auswahl geöffnet.</translation>
     </message>
 </context>
 <context>
@@ -3291,14 +3327,6 @@ Esc  Beenden</translation>
     <message>
         <source>“%1” cannot be continued, so it opens as a recording: %2</source>
         <translation>„%1“ lässt sich nicht fortsetzen und wird daher als Aufzeichnung geöffnet: %2</translation>
-    </message>
-    <message>
-        <source>the saved run is damaged or incomplete</source>
-        <translation>der gespeicherte Lauf ist beschädigt oder unvollständig</translation>
-    </message>
-    <message>
-        <source>this run was saved by a newer release of Raftarium</source>
-        <translation>dieser Lauf wurde mit einer neueren Version von Raftarium gespeichert</translation>
     </message>
 </context>
 <context>
@@ -3647,6 +3675,54 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>End the comparison first.</source>
         <translation>Beenden Sie zuerst den Vergleich.</translation>
+    </message>
+</context>
+<context>
+    <name>app::Undo</name>
+    <message>
+        <source>You %1</source>
+        <comment>what you do</comment>
+        <translation>Sie %1</translation>
+    </message>
+    <message>
+        <source>You move nodes in the picture</source>
+        <translation>Sie verschieben Knoten im Bild</translation>
+    </message>
+    <message>
+        <source>Nothing was undone, because you changed the run meanwhile.</source>
+        <translation>Nichts wurde rückgängig gemacht, da Sie den Lauf inzwischen geändert haben.</translation>
+    </message>
+    <message>
+        <source>Undid “%1”.</source>
+        <translation>„%1“ wurde rückgängig gemacht.</translation>
+    </message>
+    <message>
+        <source>Redid “%1”.</source>
+        <translation>„%1“ wurde wiederholt.</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Rückgängig</translation>
+    </message>
+    <message>
+        <source>Replaying the run…</source>
+        <translation>Lauf wird nachgespielt…</translation>
+    </message>
+    <message>
+        <source>The run goes on in the Lab, and the live cluster waits as the branch “%1”.</source>
+        <translation>Der Lauf geht im Labor weiter, und der Live-Cluster wartet als Zweig „%1“.</translation>
+    </message>
+    <message>
+        <source>Stopped recording to %1.</source>
+        <translation>Aufzeichnung in %1 beendet.</translation>
+    </message>
+    <message>
+        <source>Your moves</source>
+        <translation>Ihre Züge</translation>
+    </message>
+    <message>
+        <source>You start over. Edit › Redo brings your moves back.</source>
+        <translation>Sie beginnen neu. Bearbeiten › Wiederholen holt Ihre Züge zurück.</translation>
     </message>
 </context>
 <context>
@@ -4413,10 +4489,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Das Tempo muss zwischen %1x und %2x liegen.</translation>
     </message>
     <message>
-        <source>Sends this command to any node.</source>
-        <translation>Sendet diesen Befehl an einen beliebigen Knoten.</translation>
-    </message>
-    <message>
         <source>Read key</source>
         <translation>Schlüssel lesen</translation>
     </message>
@@ -4671,14 +4743,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Marks the position of the playhead so that you can return to it.</source>
         <translation>Markiert die Abspielposition, damit Sie dorthin zurückkehren können.</translation>
-    </message>
-    <message>
-        <source>Commands can only be undone in the Lab.</source>
-        <translation>Befehle lassen sich nur im Labor rückgängig machen.</translation>
-    </message>
-    <message>
-        <source>Undoes your last command by forking the run, or moves a dragged node back.</source>
-        <translation>Nimmt den letzten Befehl durch Abzweigen zurück oder setzt einen verschobenen Knoten zurück.</translation>
     </message>
     <message>
         <source>Restores what you last undid.</source>
@@ -5236,10 +5300,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Speichern</translation>
     </message>
     <message>
-        <source>Saves the run with its branches and bookmarks, so that you can continue it.</source>
-        <translation>Speichert den Lauf mit seinen Zweigen und Lesezeichen, damit Sie ihn fortsetzen können.</translation>
-    </message>
-    <message>
         <source>Save as…</source>
         <translation>Speichern unter…</translation>
     </message>
@@ -5314,6 +5374,51 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Opens the guides and the reference, which are in English.</source>
         <translation>Öffnet die Anleitungen und die Referenz. Sie sind auf Englisch.</translation>
+    </message>
+    <message>
+        <source>Saves the run with its branches and bookmarks. In the editor, it saves the lesson.</source>
+        <translation>Speichert den Lauf mit seinen Zweigen und Lesezeichen, im Editor die Lektion.</translation>
+    </message>
+    <message>
+        <source>Append several entries</source>
+        <translation>Mehrere Einträge anhängen</translation>
+    </message>
+    <message>
+        <source>Sends “set x 1”, “set x 2” and so on in one request.</source>
+        <translation>Sendet „set x 1“, „set x 2“ und so weiter in einer Anfrage.</translation>
+    </message>
+    <message>
+        <source>You can append 1 to %1 entries at once.</source>
+        <translation>Sie können 1 bis %1 Einträge auf einmal anhängen.</translation>
+    </message>
+    <message>
+        <source>Sends this command to the node that you name, or to any node.</source>
+        <translation>Sendet diesen Befehl an den genannten oder an einen beliebigen Knoten.</translation>
+    </message>
+    <message>
+        <source>%1 “%2”</source>
+        <comment>Undo or Redo, an action</comment>
+        <translation>%1: „%2“</translation>
+    </message>
+    <message>
+        <source>Takes back your last action, and returns to the moment before it.</source>
+        <translation>Nimmt Ihre letzte Aktion zurück und kehrt zum Zeitpunkt davor zurück.</translation>
+    </message>
+    <message>
+        <source>This run of another program cannot be taken back.</source>
+        <translation>Dieser Lauf eines anderen Programms lässt sich nicht zurücknehmen.</translation>
+    </message>
+    <message>
+        <source>There is nothing to undo.</source>
+        <translation>Es gibt nichts rückgängig zu machen.</translation>
+    </message>
+    <message>
+        <source>its branch is missing, or runs differently in this release</source>
+        <translation>ihr Zweig fehlt oder verläuft in dieser Version anders</translation>
+    </message>
+    <message>
+        <source>the draft is damaged</source>
+        <translation>der Entwurf ist beschädigt</translation>
     </message>
 </context>
 <context>
@@ -9365,6 +9470,10 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <source>to combine the recordings of a cluster&apos;s members, run “raftarium-cli trace merge” first</source>
         <translation>führen Sie die Aufzeichnungen der Mitglieder eines Clusters zuerst mit „raftarium-cli trace merge“ zusammen</translation>
     </message>
+    <message>
+        <source>Other branch “%1”: events: %2, violations: %3</source>
+        <translation>Weiterer Zweig „%1“: Ereignisse: %2, Verletzungen: %3</translation>
+    </message>
 </context>
 <context>
     <name>cli::values</name>
@@ -11006,6 +11115,54 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <source>The name has a character that this system does not allow</source>
         <translation>Der Name enthält ein Zeichen, das dieses System nicht erlaubt</translation>
     </message>
+    <message>
+        <source>Recovered branch</source>
+        <translation>Geretteter Zweig</translation>
+    </message>
+    <message>
+        <source>The branch that was shown has lost its name, bookmarks and setup.</source>
+        <translation>Der angezeigte Zweig hat seinen Namen, seine Lesezeichen und seinen Aufbau verloren.</translation>
+    </message>
+    <message>
+        <source>The events of the branch that was shown do not match their hash.</source>
+        <translation>Die Ereignisse des angezeigten Zweigs passen nicht zu ihrem Hash.</translation>
+    </message>
+    <message>
+        <source>The branch that was shown is read only up to event %1.</source>
+        <translation>Der angezeigte Zweig wird nur bis Ereignis %1 gelesen.</translation>
+    </message>
+    <message>
+        <source>Branches lost: %1 of %2.</source>
+        <translation>Verlorene Zweige: %1 von %2.</translation>
+    </message>
+    <message>
+        <source>Among them: %1.</source>
+        <translation>Darunter: %1.</translation>
+    </message>
+    <message>
+        <source>The playhead and any lesson are lost, and more branches may be.</source>
+        <translation>Die Abspielposition und eine etwaige Lektion sind verloren, vielleicht auch weitere Zweige.</translation>
+    </message>
+    <message>
+        <source>Every branch is whole.</source>
+        <translation>Alle Zweige sind vollständig.</translation>
+    </message>
+    <message>
+        <source>The saved run is damaged or incomplete.</source>
+        <translation>Der gespeicherte Lauf ist beschädigt oder unvollständig.</translation>
+    </message>
+    <message>
+        <source>the saved run is damaged or incomplete</source>
+        <translation>der gespeicherte Lauf ist beschädigt oder unvollständig</translation>
+    </message>
+    <message>
+        <source>this run was saved by a newer release of Raftarium</source>
+        <translation>dieser Lauf wurde mit einer neueren Version von Raftarium gespeichert</translation>
+    </message>
+    <message>
+        <source>This is the branch “%1” of a saved run.</source>
+        <translation>Dies ist der Zweig „%1“ eines gespeicherten Laufs.</translation>
+    </message>
 </context>
 <context>
     <name>raft::outside::OutsideText</name>
@@ -12571,6 +12728,10 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <source>Earlier, at %1: %2</source>
         <comment>a time, what happened</comment>
         <translation>Zuvor, bei %1: %2</translation>
+    </message>
+    <message>
+        <source>Elections are by hand. Click this node&apos;s ring to start its election.</source>
+        <translation>Wahlen werden von Hand gestartet. Klicken Sie auf den Ring dieses Knotens, damit er eine Wahl beginnt.</translation>
     </message>
 </context>
 <context>
@@ -16040,6 +16201,54 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <source>the program exits: %1</source>
         <translation>das Programm beendet sich: %1</translation>
     </message>
+    <message>
+        <source>turn on elections by hand</source>
+        <comment>you …</comment>
+        <translation>schalten Wahlen von Hand ein</translation>
+    </message>
+    <message>
+        <source>turn off elections by hand</source>
+        <comment>you …</comment>
+        <translation>schalten Wahlen von Hand aus</translation>
+    </message>
+    <message>
+        <source>choose the rule set “%1”</source>
+        <comment>you …</comment>
+        <translation>wählen den Regelsatz „%1“</translation>
+    </message>
+    <message>
+        <source>choose the rule set “%1” for %2</source>
+        <comment>you …</comment>
+        <translation>wählen für %2 den Regelsatz „%1“</translation>
+    </message>
+    <message>
+        <source>cut the link between %1 and %2</source>
+        <comment>you …</comment>
+        <translation>trennen die Verbindung zwischen %1 und %2</translation>
+    </message>
+    <message>
+        <source>restore the link between %1 and %2</source>
+        <comment>you …</comment>
+        <translation>stellen die Verbindung zwischen %1 und %2 wieder her</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <comment>you do this, do that</comment>
+        <translation>%1, %2</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <comment>you do this and do that</comment>
+        <translation>%1 und %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 and give %n more commands</source>
+        <comment>you …</comment>
+        <translation>
+            <numerusform>%1 und geben %n weiteren Befehl</numerusform>
+            <numerusform>%1 und geben %n weitere Befehle</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
@@ -17605,6 +17814,13 @@ Index %2</translation>
     <message>
         <source>Keys and their values on each node</source>
         <translation>Schlüssel und ihre Werte auf jedem Knoten</translation>
+    </message>
+</context>
+<context>
+    <name>ui::Stepper</name>
+    <message>
+        <source>The cluster ran for %1 without such an event. Step again to go on.</source>
+        <translation>Der Cluster lief %1 ohne ein solches Ereignis. Wiederholen Sie den Schritt, um fortzufahren.</translation>
     </message>
 </context>
 <context>
@@ -19656,6 +19872,10 @@ ab %2</translation>
         <source>It ran the code under the if, else or case at these lines: %1.</source>
         <translation>Ausgeführt wurde der Code unter dem if, else oder case in diesen Zeilen: %1.</translation>
     </message>
+    <message>
+        <source>stopped: elections by hand</source>
+        <translation>angehalten: Wahlen von Hand</translation>
+    </message>
 </context>
 <context>
     <name>ui::machines</name>
@@ -21046,10 +21266,6 @@ ab %2</translation>
         <translation>Bei jeder Erläuterung anhalten</translation>
     </message>
     <message>
-        <source>You are experimenting on your own. Click Next to continue the lesson.</source>
-        <translation>Sie experimentieren gerade selbst. Mit „Weiter“ setzen Sie die Lektion fort.</translation>
-    </message>
-    <message>
         <source>Show the answer</source>
         <translation>Antwort zeigen</translation>
     </message>
@@ -21070,6 +21286,10 @@ ab %2</translation>
     <message>
         <source>Also try:</source>
         <translation>Auch sehenswert:</translation>
+    </message>
+    <message>
+        <source>You are experimenting on your own.</source>
+        <translation>Sie experimentieren gerade selbst.</translation>
     </message>
 </context>
 <context>
@@ -25069,6 +25289,134 @@ ab %2</translation>
     <message>
         <source>lastApplied falls, so the node applies something again. Never lower it, also not for a snapshot (Figure 2, State).</source>
         <translation>lastApplied sinkt, daher wendet der Knoten etwas erneut an. Senken Sie es nie, auch nicht für einen Snapshot (Abbildung 2, Zustand).</translation>
+    </message>
+    <message>
+        <source>“Elections by hand” is on, so no election timer expires.</source>
+        <translation>„Wahlen von Hand“ ist eingeschaltet, daher läuft kein Wahl-Timer ab.</translation>
+    </message>
+    <message>
+        <source>An election can be won by %1.</source>
+        <translation>Wer eine Wahl gewinnen kann: %1.</translation>
+    </message>
+    <message>
+        <source>Click a node&apos;s ring to start its election, or turn off “Elections by hand”.</source>
+        <translation>Klicken Sie auf den Ring eines Knotens, damit er eine Wahl beginnt, oder schalten Sie „Wahlen von Hand“ aus.</translation>
+    </message>
+    <message>
+        <source>no leader: click a ring</source>
+        <translation>kein Leader: Ring klicken</translation>
+    </message>
+    <message>
+        <source>Elections are by hand, and the cluster is waiting for you to start one.</source>
+        <translation>Wahlen werden von Hand gestartet, und der Cluster wartet darauf, dass Sie eine starten.</translation>
+    </message>
+    <message>
+        <source>too few voters are running</source>
+        <translation>zu wenige Voter laufen</translation>
+    </message>
+    <message>
+        <source>no node can reach a majority</source>
+        <translation>kein Knoten eine Mehrheit erreicht</translation>
+    </message>
+    <message>
+        <source>too many disks are stalled or lost</source>
+        <translation>zu viele Platten blockiert oder verloren sind</translation>
+    </message>
+    <message>
+        <source>elections are by hand, so no timer starts one</source>
+        <translation>Wahlen von Hand eingeschaltet sind und kein Timer eine Wahl beginnt</translation>
+    </message>
+    <message>
+        <source>no voter&apos;s election timer can expire</source>
+        <translation>bei keinem Voter der Wahl-Timer ablaufen kann</translation>
+    </message>
+    <message>
+        <source>too few voters can acknowledge an entry of %1</source>
+        <translation>zu wenige Voter einen Eintrag von %1 bestätigen können</translation>
+    </message>
+    <message>
+        <source>%1 has no new entry to commit</source>
+        <translation>%1 keinen neuen Eintrag hat</translation>
+    </message>
+    <message>
+        <source>%1 has no entry of its own term (§5.4.2)</source>
+        <translation>%1 keinen Eintrag aus dem eigenen Term hat (§5.4.2)</translation>
+    </message>
+    <message>
+        <source>no node is running</source>
+        <translation>kein Knoten läuft</translation>
+    </message>
+    <message>
+        <source>the cluster comes to rest without a new violation</source>
+        <translation>der Cluster ohne neue Verletzung zur Ruhe kommt</translation>
+    </message>
+    <message>
+        <source>every message is lost or has to wait</source>
+        <translation>jede Nachricht verloren geht oder warten muss</translation>
+    </message>
+    <message>
+        <source>no node has anything to send</source>
+        <translation>kein Knoten etwas zu senden hat</translation>
+    </message>
+    <message>
+        <source>%1 keeps its followers with heartbeats</source>
+        <translation>%1 seine Follower mit Heartbeats hält</translation>
+    </message>
+    <message>
+        <source>%1, unless you step in.</source>
+        <translation>%1, wenn Sie nicht eingreifen.</translation>
+    </message>
+    <message>
+        <source>%1, because %2.</source>
+        <translation>%1, weil %2.</translation>
+    </message>
+    <message>
+        <source>Nothing will be committed</source>
+        <translation>Es wird nichts committet</translation>
+    </message>
+    <message>
+        <source>Nothing will be committed in the next %1</source>
+        <translation>In den nächsten %1 wird nichts committet</translation>
+    </message>
+    <message>
+        <source>No leader will be elected</source>
+        <translation>Es wird kein Leader gewählt</translation>
+    </message>
+    <message>
+        <source>No leader will be elected in the next %1</source>
+        <translation>In den nächsten %1 wird kein Leader gewählt</translation>
+    </message>
+    <message>
+        <source>No election will start</source>
+        <translation>Es beginnt keine Wahl</translation>
+    </message>
+    <message>
+        <source>No election will start in the next %1</source>
+        <translation>In den nächsten %1 beginnt keine Wahl</translation>
+    </message>
+    <message>
+        <source>No new term will begin</source>
+        <translation>Es beginnt kein neuer Term</translation>
+    </message>
+    <message>
+        <source>No new term will begin in the next %1</source>
+        <translation>In den nächsten %1 beginnt kein neuer Term</translation>
+    </message>
+    <message>
+        <source>No property will be violated</source>
+        <translation>Es wird keine Eigenschaft verletzt</translation>
+    </message>
+    <message>
+        <source>No property will be violated in the next %1</source>
+        <translation>In den nächsten %1 wird keine Eigenschaft verletzt</translation>
+    </message>
+    <message>
+        <source>No message will arrive</source>
+        <translation>Es kommt keine Nachricht an</translation>
+    </message>
+    <message>
+        <source>No message will arrive in the next %1</source>
+        <translation>In den nächsten %1 kommt keine Nachricht an</translation>
     </message>
 </context>
 </TS>

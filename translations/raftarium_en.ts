@@ -263,6 +263,14 @@
             <numerusform>receives a request from “%1”: append %n entries</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%1 and give %n more commands</source>
+        <comment>you …</comment>
+        <translation>
+            <numerusform>%1 and give %n more command</numerusform>
+            <numerusform>%1 and give %n more commands</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::OutagePlot</name>

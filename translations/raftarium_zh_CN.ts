@@ -682,10 +682,6 @@
         <translation>设定 %1 的下一次选举超时…</translation>
     </message>
     <message>
-        <source>Replaces the node&apos;s next random timeout with a value that you choose.</source>
-        <translation>用你指定的值代替节点的下一次随机超时。</translation>
-    </message>
-    <message>
         <source>Restart all nodes</source>
         <translation>重启所有节点</translation>
     </message>
@@ -1377,6 +1373,18 @@
         <source>Kills the node and erases its disk. After a restart, it cannot vote until it has recovered.</source>
         <translation>终止节点并清空其磁盘。重启后，它在完成恢复前不能投票。</translation>
     </message>
+    <message>
+        <source>The node uses your value from the next reset of its timer, until its term or role changes.</source>
+        <translation>节点从下一次重置定时器起使用你指定的值，直到其任期或角色改变。</translation>
+    </message>
+    <message>
+        <source>Elections by hand</source>
+        <translation>手动选举</translation>
+    </message>
+    <message>
+        <source>Stops all election timers, so that you choose which node starts an election, and when.</source>
+        <translation>停止所有选举定时器，由你决定哪个节点在何时发起选举。</translation>
+    </message>
 </context>
 <context>
     <name>app::BackgroundWork</name>
@@ -1428,6 +1436,18 @@
         <source>Delete</source>
         <translation>删除</translation>
     </message>
+    <message>
+        <source>You add a bookmark</source>
+        <translation>你添加书签</translation>
+    </message>
+    <message>
+        <source>You delete a bookmark</source>
+        <translation>你删除书签</translation>
+    </message>
+    <message>
+        <source>You rename a bookmark</source>
+        <translation>你重命名书签</translation>
+    </message>
 </context>
 <context>
     <name>app::BranchController</name>
@@ -1461,27 +1481,6 @@
         <source>%1 starts at %2 in the Lab. The recording is kept as the branch “%3”.</source>
         <comment>a branch, an instant, a branch</comment>
         <translation>%1 在实验室中从 %2 开始。运行记录保留为分支“%3”。</translation>
-    </message>
-    <message>
-        <source>Moved the nodes back.</source>
-        <translation>已将节点移回。</translation>
-    </message>
-    <message>
-        <source>There is nothing to undo in this run.</source>
-        <translation>此运行中没有可撤销的操作。</translation>
-    </message>
-    <message>
-        <source>Undid your command at %1. Redo returns to the original branch.</source>
-        <comment>an instant</comment>
-        <translation>已撤销你在 %1 下达的命令。“重做”可返回原分支。</translation>
-    </message>
-    <message>
-        <source>Redid your command.</source>
-        <translation>已重做你的命令。</translation>
-    </message>
-    <message>
-        <source>Moved the nodes again.</source>
-        <translation>已重新移动节点。</translation>
     </message>
     <message>
         <source>The playhead is in the past</source>
@@ -1568,6 +1567,18 @@
         <source>Both sides repeat your commands in the Lab, where other nodes may win the elections.</source>
         <translation>两侧都在实验室中重复你的命令，在那里赢得选举的可能是其他节点。</translation>
     </message>
+    <message>
+        <source>You rename a branch</source>
+        <translation>你重命名分支</translation>
+    </message>
+    <message>
+        <source>Your lesson is made from this branch. Show another branch, or close the editor first.</source>
+        <translation>你的课程基于此分支。请先切换到其他分支，或关闭编辑器。</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <translation>正在读取 %1…</translation>
+    </message>
 </context>
 <context>
     <name>app::ClusterKeeper</name>
@@ -1582,14 +1593,6 @@
     <message>
         <source>First run</source>
         <translation>首次运行</translation>
-    </message>
-    <message>
-        <source>Recording</source>
-        <translation>运行记录</translation>
-    </message>
-    <message>
-        <source>The cluster in %1 was opened with its saved nodes, timers and limits instead of the ones you chose.</source>
-        <translation>%1 中的集群已按其保存的节点、定时器和上限打开，未采用你选择的设置。</translation>
     </message>
 </context>
 <context>
@@ -1685,6 +1688,110 @@
     <message>
         <source>Close %1</source>
         <translation>关闭%1</translation>
+    </message>
+</context>
+<context>
+    <name>app::Document</name>
+    <message>
+        <source>The run was not saved.</source>
+        <translation>运行未保存。</translation>
+    </message>
+    <message>
+        <source>Unsaved run</source>
+        <translation>未保存的运行</translation>
+    </message>
+    <message>
+        <source>Unsaved work</source>
+        <translation>未保存的工作</translation>
+    </message>
+    <message>
+        <source>Save this run?</source>
+        <translation>要保存此运行吗？</translation>
+    </message>
+    <message>
+        <source>Save the changes to “%1”?</source>
+        <translation>要保存对“%1”的更改吗？</translation>
+    </message>
+    <message>
+        <source>Otherwise, your unsaved texts, commands, branches and bookmarks will be lost.</source>
+        <translation>否则，未保存的文本、命令、分支和书签将会丢失。</translation>
+    </message>
+    <message>
+        <source>Otherwise, your unsaved commands, branches and bookmarks will be lost.</source>
+        <translation>否则，未保存的命令、分支和书签将会丢失。</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>丢弃</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>打开</translation>
+    </message>
+    <message>
+        <source>Saved %1. To keep the other branches and the bookmarks too, choose File › Save as…</source>
+        <translation>已保存 %1。如需同时保留其他分支和书签，请选择“文件 › 另存为…”。</translation>
+    </message>
+    <message>
+        <source>Save run</source>
+        <translation>保存运行</translation>
+    </message>
+    <message>
+        <source>“%1” was changed outside this window. Replace it?</source>
+        <translation>“%1”已在此窗口之外被修改。要替换它吗？</translation>
+    </message>
+    <message>
+        <source>Saved runs (*.raftrun)</source>
+        <translation>已保存的运行 (*.raftrun)</translation>
+    </message>
+    <message>
+        <source>Saved the run to %1.</source>
+        <translation>运行已保存到 %1。</translation>
+    </message>
+    <message>
+        <source>Writing %1…</source>
+        <translation>正在写入 %1…</translation>
+    </message>
+    <message>
+        <source>Replaying the run…</source>
+        <translation>正在重放运行…</translation>
+    </message>
+    <message>
+        <source>this release does not know its kind</source>
+        <translation>此版本不支持其类型</translation>
+    </message>
+    <message>
+        <source>The run opens without its lesson: %1</source>
+        <translation>运行已打开，但不含其课程：%1</translation>
+    </message>
+    <message>
+        <source>This run was live, and continues in the Lab. Press Space to go on.</source>
+        <translation>此运行原为实时运行，现在在实验室中继续。按空格键继续。</translation>
+    </message>
+    <message>
+        <source>The run is paused where you left it. Press Space to go on.</source>
+        <translation>运行暂停在上次离开的位置。按空格键继续。</translation>
+    </message>
+    <message>
+        <source>A crash would lose this run, because its recovery copy cannot be written: %1</source>
+        <translation>无法写入恢复副本，程序崩溃时此运行将会丢失：%1</translation>
+    </message>
+    <message>
+        <source>Raftarium ended before your last run was saved. Reopen it?</source>
+        <translation>Raftarium 在上一次运行保存之前就退出了。要重新打开它吗？</translation>
+    </message>
+    <message>
+        <source>It is from %1.</source>
+        <comment>a date and time</comment>
+        <translation>其时间为 %1。</translation>
+    </message>
+    <message>
+        <source>Reopen</source>
+        <translation>重新打开</translation>
+    </message>
+    <message>
+        <source>Later</source>
+        <translation>稍后</translation>
     </message>
 </context>
 <context>
@@ -2152,6 +2259,10 @@
         <source>All files (*);;Saved runs (*.raftrun);;Recordings (*.raftlog *.raftlog.gz);;Logs (*.log *.txt *.out);;Lessons, exercises and submissions (*.json)</source>
         <translation>所有文件 (*);;已保存的运行 (*.raftrun);;运行记录 (*.raftlog *.raftlog.gz);;日志 (*.log *.txt *.out);;课程、练习和作业 (*.json)</translation>
     </message>
+    <message>
+        <source>Reading %1…</source>
+        <translation>正在读取 %1…</translation>
+    </message>
 </context>
 <context>
     <name>app::Forker</name>
@@ -2368,14 +2479,6 @@
         <translation>课程编辑器</translation>
     </message>
     <message>
-        <source>Save the changes to your lesson?</source>
-        <translation>保存对课程的更改吗？</translation>
-    </message>
-    <message>
-        <source>Replaying the run…</source>
-        <translation>正在重放运行…</translation>
-    </message>
-    <message>
         <source>Captions and questions</source>
         <translation>解说和问题</translation>
     </message>
@@ -2464,6 +2567,34 @@
     <message>
         <source>A lesson needs a run that started in the Lab. Choose File › Lessons › Edit lesson to return to yours.</source>
         <translation>课程需要在实验室中启动的运行。选择“文件 › 课程 › 编辑课程”可返回你的课程。</translation>
+    </message>
+    <message>
+        <source>You edit a caption or question</source>
+        <translation>你编辑解说或问题</translation>
+    </message>
+    <message>
+        <source>You delete a part of the lesson</source>
+        <translation>你删除课程的一部分</translation>
+    </message>
+    <message>
+        <source>You add a question</source>
+        <translation>你添加问题</translation>
+    </message>
+    <message>
+        <source>You add a caption</source>
+        <translation>你添加解说</translation>
+    </message>
+    <message>
+        <source>You set where the student starts</source>
+        <translation>你设置学生的起点</translation>
+    </message>
+    <message>
+        <source>You edit the goal</source>
+        <translation>你编辑目标</translation>
+    </message>
+    <message>
+        <source>You edit the details</source>
+        <translation>你编辑详细信息</translation>
     </message>
 </context>
 <context>
@@ -2831,10 +2962,6 @@
         <translation>实验室，由实时运行分叉 – Raftarium</translation>
     </message>
     <message>
-        <source>The cluster is running until the next such event. Space stops it.</source>
-        <translation>集群将运行到下一个此类事件。按空格键停止。</translation>
-    </message>
-    <message>
         <source>link delay %1 ± %2</source>
         <translation>链路延迟 %1 ± %2</translation>
     </message>
@@ -3107,22 +3234,7 @@ Esc  退出</translation>
     </message>
 </context>
 <context>
-    <name>app::RecordingOpener</name>
-    <message>
-        <source>Open recording</source>
-        <translation>打开运行记录</translation>
-    </message>
-    <message>
-        <source>Reading %1…</source>
-        <translation>正在读取 %1…</translation>
-    </message>
-</context>
-<context>
     <name>app::RunController</name>
-    <message>
-        <source>Open cluster</source>
-        <translation>打开集群</translation>
-    </message>
     <message>
         <source>Reading the logs in %1…</source>
         <translation>正在读取 %1 中的日志…</translation>
@@ -3171,89 +3283,13 @@ Esc  退出</translation>
         <source>There is no link to this run: %1.</source>
         <translation>无法生成这次运行的链接：%1。</translation>
     </message>
-</context>
-<context>
-    <name>app::RunFile</name>
     <message>
-        <source>The run was not saved.</source>
-        <translation>运行未保存。</translation>
+        <source>Recording</source>
+        <translation>运行记录</translation>
     </message>
     <message>
-        <source>Unsaved run</source>
-        <translation>未保存的运行</translation>
-    </message>
-    <message>
-        <source>Save run</source>
-        <translation>保存运行</translation>
-    </message>
-    <message>
-        <source>“%1” was changed outside this window. Replace it?</source>
-        <translation>“%1”已在此窗口之外被修改。要替换它吗？</translation>
-    </message>
-    <message>
-        <source>Saved runs (*.raftrun)</source>
-        <translation>已保存的运行 (*.raftrun)</translation>
-    </message>
-    <message>
-        <source>Saved the run to %1.</source>
-        <translation>运行已保存到 %1。</translation>
-    </message>
-    <message>
-        <source>Writing %1…</source>
-        <translation>正在写入 %1…</translation>
-    </message>
-    <message>
-        <source>Save this run?</source>
-        <translation>要保存此运行吗？</translation>
-    </message>
-    <message>
-        <source>Save the changes to “%1”?</source>
-        <translation>要保存对“%1”的更改吗？</translation>
-    </message>
-    <message>
-        <source>Otherwise, your unsaved commands, branches and bookmarks will be lost.</source>
-        <translation>否则，未保存的命令、分支和书签将会丢失。</translation>
-    </message>
-    <message>
-        <source>Discard</source>
-        <translation>放弃</translation>
-    </message>
-    <message>
-        <source>Open</source>
-        <translation>打开</translation>
-    </message>
-    <message>
-        <source>Replaying the run…</source>
-        <translation>正在重放运行…</translation>
-    </message>
-    <message>
-        <source>This run was live, and continues in the Lab. Press Space to go on.</source>
-        <translation>此运行原为实时运行，现在在实验室中继续。按空格键继续。</translation>
-    </message>
-    <message>
-        <source>The run is paused where you left it. Press Space to go on.</source>
-        <translation>运行暂停在上次离开的位置。按空格键继续。</translation>
-    </message>
-    <message>
-        <source>A crash would lose this run, because its recovery copy cannot be written: %1</source>
-        <translation>无法写入恢复副本，程序崩溃时此运行将会丢失：%1</translation>
-    </message>
-    <message>
-        <source>Raftarium ended before your last run was saved. Reopen it?</source>
-        <translation>Raftarium 在上一次运行保存之前就退出了。要重新打开它吗？</translation>
-    </message>
-    <message>
-        <source>It is from %1.</source>
-        <comment>a date and time</comment>
-        <translation>其时间为 %1。</translation>
-    </message>
-    <message>
-        <source>Reopen</source>
-        <translation>重新打开</translation>
-    </message>
-    <message>
-        <source>Later</source>
-        <translation>稍后</translation>
+        <source>The cluster in %1 was opened with its saved nodes, timers and limits instead of the ones you chose.</source>
+        <translation>%1 中的集群已按其保存的节点、定时器和上限打开，未采用你选择的设置。</translation>
     </message>
 </context>
 <context>
@@ -3284,14 +3320,6 @@ Esc  退出</translation>
     <message>
         <source>“%1” cannot be continued, so it opens as a recording: %2</source>
         <translation>“%1”无法继续，因此作为运行记录打开：%2</translation>
-    </message>
-    <message>
-        <source>the saved run is damaged or incomplete</source>
-        <translation>已保存的运行已损坏或不完整</translation>
-    </message>
-    <message>
-        <source>this run was saved by a newer release of Raftarium</source>
-        <translation>此运行由更新版本的 Raftarium 保存</translation>
     </message>
 </context>
 <context>
@@ -3639,6 +3667,54 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>End the comparison first.</source>
         <translation>请先结束比较。</translation>
+    </message>
+</context>
+<context>
+    <name>app::Undo</name>
+    <message>
+        <source>You %1</source>
+        <comment>what you do</comment>
+        <translation>你%1</translation>
+    </message>
+    <message>
+        <source>You move nodes in the picture</source>
+        <translation>你移动图中的节点</translation>
+    </message>
+    <message>
+        <source>Nothing was undone, because you changed the run meanwhile.</source>
+        <translation>你在此期间更改了运行，因此未撤销任何操作。</translation>
+    </message>
+    <message>
+        <source>Undid “%1”.</source>
+        <translation>已撤销“%1”。</translation>
+    </message>
+    <message>
+        <source>Redid “%1”.</source>
+        <translation>已重做“%1”。</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Replaying the run…</source>
+        <translation>正在重放运行…</translation>
+    </message>
+    <message>
+        <source>The run goes on in the Lab, and the live cluster waits as the branch “%1”.</source>
+        <translation>运行将在实验室中继续，实时集群保留为分支“%1”。</translation>
+    </message>
+    <message>
+        <source>Stopped recording to %1.</source>
+        <translation>已停止记录到 %1。</translation>
+    </message>
+    <message>
+        <source>Your moves</source>
+        <translation>你的操作</translation>
+    </message>
+    <message>
+        <source>You start over. Edit › Redo brings your moves back.</source>
+        <translation>已重新开始。“编辑 › 重做”可恢复你的操作。</translation>
     </message>
 </context>
 <context>
@@ -4405,10 +4481,6 @@ The file may have been moved or changed since the import.</source>
         <translation>速度必须在 %1x 到 %2x 之间。</translation>
     </message>
     <message>
-        <source>Sends this command to any node.</source>
-        <translation>将此命令发送给任意节点。</translation>
-    </message>
-    <message>
         <source>Read key</source>
         <translation>读取键</translation>
     </message>
@@ -4663,14 +4735,6 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Marks the position of the playhead so that you can return to it.</source>
         <translation>标记播放位置，以便稍后返回。</translation>
-    </message>
-    <message>
-        <source>Commands can only be undone in the Lab.</source>
-        <translation>只能在实验室中撤销命令。</translation>
-    </message>
-    <message>
-        <source>Undoes your last command by forking the run, or moves a dragged node back.</source>
-        <translation>通过分叉撤销上一条命令，或将拖动过的节点移回。</translation>
     </message>
     <message>
         <source>Restores what you last undid.</source>
@@ -5228,10 +5292,6 @@ The file may have been moved or changed since the import.</source>
         <translation>保存</translation>
     </message>
     <message>
-        <source>Saves the run with its branches and bookmarks, so that you can continue it.</source>
-        <translation>保存运行及其分支和书签，以便日后继续。</translation>
-    </message>
-    <message>
         <source>Save as…</source>
         <translation>另存为…</translation>
     </message>
@@ -5306,6 +5366,51 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Opens the guides and the reference, which are in English.</source>
         <translation>打开指南和参考文档（仅有英文版）。</translation>
+    </message>
+    <message>
+        <source>Saves the run with its branches and bookmarks. In the editor, it saves the lesson.</source>
+        <translation>保存运行及其分支和书签。在编辑器中则保存课程。</translation>
+    </message>
+    <message>
+        <source>Append several entries</source>
+        <translation>追加多个条目</translation>
+    </message>
+    <message>
+        <source>Sends “set x 1”, “set x 2” and so on in one request.</source>
+        <translation>在一个请求中发送“set x 1”、“set x 2”等。</translation>
+    </message>
+    <message>
+        <source>You can append 1 to %1 entries at once.</source>
+        <translation>一次可以追加 1 到 %1 个条目。</translation>
+    </message>
+    <message>
+        <source>Sends this command to the node that you name, or to any node.</source>
+        <translation>将此命令发送给你指定的节点或任意节点。</translation>
+    </message>
+    <message>
+        <source>%1 “%2”</source>
+        <comment>Undo or Redo, an action</comment>
+        <translation>%1“%2”</translation>
+    </message>
+    <message>
+        <source>Takes back your last action, and returns to the moment before it.</source>
+        <translation>撤销上一个操作，并回到该操作之前的时刻。</translation>
+    </message>
+    <message>
+        <source>This run of another program cannot be taken back.</source>
+        <translation>其他程序的这次运行无法回退。</translation>
+    </message>
+    <message>
+        <source>There is nothing to undo.</source>
+        <translation>没有可撤销的操作。</translation>
+    </message>
+    <message>
+        <source>its branch is missing, or runs differently in this release</source>
+        <translation>其分支缺失，或在此版本中的运行结果不同</translation>
+    </message>
+    <message>
+        <source>the draft is damaged</source>
+        <translation>草稿已损坏</translation>
     </message>
 </context>
 <context>
@@ -9345,6 +9450,10 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <source>to combine the recordings of a cluster&apos;s members, run “raftarium-cli trace merge” first</source>
         <translation>要合并集群各成员的运行记录，请先运行“raftarium-cli trace merge”</translation>
     </message>
+    <message>
+        <source>Other branch “%1”: events: %2, violations: %3</source>
+        <translation>其他分支“%1”：事件：%2，违反性质：%3</translation>
+    </message>
 </context>
 <context>
     <name>cli::values</name>
@@ -10986,6 +11095,54 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <source>The name has a character that this system does not allow</source>
         <translation>名称中含有此系统不允许的字符</translation>
     </message>
+    <message>
+        <source>Recovered branch</source>
+        <translation>恢复的分支</translation>
+    </message>
+    <message>
+        <source>The branch that was shown has lost its name, bookmarks and setup.</source>
+        <translation>当时显示的分支丢失了名称、书签和初始设置。</translation>
+    </message>
+    <message>
+        <source>The events of the branch that was shown do not match their hash.</source>
+        <translation>当时显示的分支的事件与其哈希值不符。</translation>
+    </message>
+    <message>
+        <source>The branch that was shown is read only up to event %1.</source>
+        <translation>当时显示的分支只读取到事件 %1。</translation>
+    </message>
+    <message>
+        <source>Branches lost: %1 of %2.</source>
+        <translation>%2 个分支中丢失了 %1 个。</translation>
+    </message>
+    <message>
+        <source>Among them: %1.</source>
+        <translation>其中包括：%1。</translation>
+    </message>
+    <message>
+        <source>The playhead and any lesson are lost, and more branches may be.</source>
+        <translation>播放位置和课程（如有）已丢失，可能还丢失了其他分支。</translation>
+    </message>
+    <message>
+        <source>Every branch is whole.</source>
+        <translation>所有分支都完好。</translation>
+    </message>
+    <message>
+        <source>The saved run is damaged or incomplete.</source>
+        <translation>已保存的运行已损坏或不完整。</translation>
+    </message>
+    <message>
+        <source>the saved run is damaged or incomplete</source>
+        <translation>已保存的运行已损坏或不完整</translation>
+    </message>
+    <message>
+        <source>this run was saved by a newer release of Raftarium</source>
+        <translation>此运行由更新版本的 Raftarium 保存</translation>
+    </message>
+    <message>
+        <source>This is the branch “%1” of a saved run.</source>
+        <translation>这是已保存运行的分支“%1”。</translation>
+    </message>
 </context>
 <context>
     <name>raft::outside::OutsideText</name>
@@ -12548,6 +12705,10 @@ forked from %2 at %3, ends at %4</source>
         <source>Earlier, at %1: %2</source>
         <comment>a time, what happened</comment>
         <translation>此前（%1）：%2</translation>
+    </message>
+    <message>
+        <source>Elections are by hand. Click this node&apos;s ring to start its election.</source>
+        <translation>当前为手动选举。点击这个节点的环，让它发起选举。</translation>
     </message>
 </context>
 <context>
@@ -16009,6 +16170,53 @@ forked from %2 at %3, ends at %4</source>
         <source>the program exits: %1</source>
         <translation>程序退出：%1</translation>
     </message>
+    <message>
+        <source>turn on elections by hand</source>
+        <comment>you …</comment>
+        <translation>启用手动选举</translation>
+    </message>
+    <message>
+        <source>turn off elections by hand</source>
+        <comment>you …</comment>
+        <translation>关闭手动选举</translation>
+    </message>
+    <message>
+        <source>choose the rule set “%1”</source>
+        <comment>you …</comment>
+        <translation>选择规则集“%1”</translation>
+    </message>
+    <message>
+        <source>choose the rule set “%1” for %2</source>
+        <comment>you …</comment>
+        <translation>为 %2 选择规则集“%1”</translation>
+    </message>
+    <message>
+        <source>cut the link between %1 and %2</source>
+        <comment>you …</comment>
+        <translation>切断 %1 与 %2 之间的链路</translation>
+    </message>
+    <message>
+        <source>restore the link between %1 and %2</source>
+        <comment>you …</comment>
+        <translation>恢复 %1 与 %2 之间的链路</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <comment>you do this, do that</comment>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <comment>you do this and do that</comment>
+        <translation>%1，并%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 and give %n more commands</source>
+        <comment>you …</comment>
+        <translation>
+            <numerusform>%1，并发出另外 %n 条命令</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
@@ -17566,6 +17774,13 @@ index %2</source>
     <message>
         <source>Keys and their values on each node</source>
         <translation>各节点上的键值</translation>
+    </message>
+</context>
+<context>
+    <name>ui::Stepper</name>
+    <message>
+        <source>The cluster ran for %1 without such an event. Step again to go on.</source>
+        <translation>集群运行了 %1，未出现此类事件。再次单步可继续。</translation>
     </message>
 </context>
 <context>
@@ -19613,6 +19828,10 @@ since %2</source>
         <source>It ran the code under the if, else or case at these lines: %1.</source>
         <translation>它执行了以下各行的 if、else 或 case 下的代码：%1。</translation>
     </message>
+    <message>
+        <source>stopped: elections by hand</source>
+        <translation>已停止：手动选举</translation>
+    </message>
 </context>
 <context>
     <name>ui::machines</name>
@@ -21001,10 +21220,6 @@ since %2</source>
         <translation>每条解说处暂停</translation>
     </message>
     <message>
-        <source>You are experimenting on your own. Click Next to continue the lesson.</source>
-        <translation>你正在自由实验。点击“下一条”继续课程。</translation>
-    </message>
-    <message>
         <source>Show the answer</source>
         <translation>显示答案</translation>
     </message>
@@ -21025,6 +21240,10 @@ since %2</source>
     <message>
         <source>Also try:</source>
         <translation>还可以试试：</translation>
+    </message>
+    <message>
+        <source>You are experimenting on your own.</source>
+        <translation>你正在自由实验。</translation>
     </message>
 </context>
 <context>
@@ -25014,6 +25233,134 @@ since %2</source>
     <message>
         <source>lastApplied falls, so the node applies something again. Never lower it, also not for a snapshot (Figure 2, State).</source>
         <translation>lastApplied 变小了，因此节点会重复应用。任何时候都不要降低它，处理快照时也不例外（图 2，状态）。</translation>
+    </message>
+    <message>
+        <source>“Elections by hand” is on, so no election timer expires.</source>
+        <translation>“手动选举”已启用，因此选举定时器不会到期。</translation>
+    </message>
+    <message>
+        <source>An election can be won by %1.</source>
+        <translation>可能赢得选举的节点：%1。</translation>
+    </message>
+    <message>
+        <source>Click a node&apos;s ring to start its election, or turn off “Elections by hand”.</source>
+        <translation>点击某个节点的环让它发起选举，或关闭“手动选举”。</translation>
+    </message>
+    <message>
+        <source>no leader: click a ring</source>
+        <translation>没有领导者：请点击环</translation>
+    </message>
+    <message>
+        <source>Elections are by hand, and the cluster is waiting for you to start one.</source>
+        <translation>当前为手动选举，集群正在等你发起选举。</translation>
+    </message>
+    <message>
+        <source>too few voters are running</source>
+        <translation>运行中的投票成员太少</translation>
+    </message>
+    <message>
+        <source>no node can reach a majority</source>
+        <translation>没有节点能联系到多数派</translation>
+    </message>
+    <message>
+        <source>too many disks are stalled or lost</source>
+        <translation>卡住或丢失的磁盘太多</translation>
+    </message>
+    <message>
+        <source>elections are by hand, so no timer starts one</source>
+        <translation>已开启手动选举，定时器不会发起选举</translation>
+    </message>
+    <message>
+        <source>no voter&apos;s election timer can expire</source>
+        <translation>所有投票成员的选举定时器都不会到期</translation>
+    </message>
+    <message>
+        <source>too few voters can acknowledge an entry of %1</source>
+        <translation>能确认 %1 的条目的投票成员太少</translation>
+    </message>
+    <message>
+        <source>%1 has no new entry to commit</source>
+        <translation>节点 %1 没有待提交的新条目</translation>
+    </message>
+    <message>
+        <source>%1 has no entry of its own term (§5.4.2)</source>
+        <translation>节点 %1 没有本任期的条目（§5.4.2）</translation>
+    </message>
+    <message>
+        <source>no node is running</source>
+        <translation>没有节点在运行</translation>
+    </message>
+    <message>
+        <source>the cluster comes to rest without a new violation</source>
+        <translation>集群会稳定下来，其间不再违反性质</translation>
+    </message>
+    <message>
+        <source>every message is lost or has to wait</source>
+        <translation>所有消息都会丢失或必须等待</translation>
+    </message>
+    <message>
+        <source>no node has anything to send</source>
+        <translation>没有节点需要发送消息</translation>
+    </message>
+    <message>
+        <source>%1 keeps its followers with heartbeats</source>
+        <translation>节点 %1 用心跳维持着跟随者</translation>
+    </message>
+    <message>
+        <source>%1, unless you step in.</source>
+        <translation>如果你不干预，%1。</translation>
+    </message>
+    <message>
+        <source>%1, because %2.</source>
+        <translation>%1，因为%2。</translation>
+    </message>
+    <message>
+        <source>Nothing will be committed</source>
+        <translation>不会有提交</translation>
+    </message>
+    <message>
+        <source>Nothing will be committed in the next %1</source>
+        <translation>接下来的 %1 内不会有提交</translation>
+    </message>
+    <message>
+        <source>No leader will be elected</source>
+        <translation>不会选出领导者</translation>
+    </message>
+    <message>
+        <source>No leader will be elected in the next %1</source>
+        <translation>接下来的 %1 内不会选出领导者</translation>
+    </message>
+    <message>
+        <source>No election will start</source>
+        <translation>不会开始选举</translation>
+    </message>
+    <message>
+        <source>No election will start in the next %1</source>
+        <translation>接下来的 %1 内不会开始选举</translation>
+    </message>
+    <message>
+        <source>No new term will begin</source>
+        <translation>不会开始新任期</translation>
+    </message>
+    <message>
+        <source>No new term will begin in the next %1</source>
+        <translation>接下来的 %1 内不会开始新任期</translation>
+    </message>
+    <message>
+        <source>No property will be violated</source>
+        <translation>不会有性质被违反</translation>
+    </message>
+    <message>
+        <source>No property will be violated in the next %1</source>
+        <translation>接下来的 %1 内不会有性质被违反</translation>
+    </message>
+    <message>
+        <source>No message will arrive</source>
+        <translation>不会有消息到达</translation>
+    </message>
+    <message>
+        <source>No message will arrive in the next %1</source>
+        <translation>接下来的 %1 内不会有消息到达</translation>
     </message>
 </context>
 </TS>
