@@ -146,17 +146,16 @@ bool Director::advance(raft::Time now)
         }
         return false;
     }
-    if (awaitsStart(step) && now < m_stepBegan + step.within)
+    m_awaitsStart = !m_unstarted.empty() && (m_awaitsStart || needsStartedNodes(step));
+    if (m_awaitsStart && now < m_stepBegan + step.within)
         return false;
     reach(step, now);
     return true;
 }
 
 // A step that waits for an event has chosen its moment itself.
-bool Director::awaitsStart(const Step& step) const
+bool Director::needsStartedNodes(const Step& step) const
 {
-    if (m_unstarted.empty())
-        return false;
     bool awaitsEvent = false;
     if (step.until)
         visitConditions(*step.until, [&](const Condition& part) { awaitsEvent = awaitsEvent || part.kind == Condition::Kind::Event; });

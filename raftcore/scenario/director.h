@@ -65,7 +65,7 @@ private:
     };
 
     void enterStep();
-    bool awaitsStart(const Step& step) const;
+    bool needsStartedNodes(const Step& step) const;
     void prepareCommands(const Step& step);
     void reach(const Step& step, raft::Time now);
     Result<cluster::Command> withNodesOf(const cluster::Command& command);
@@ -82,6 +82,7 @@ private:
     ElectionRecord m_elections;
     Names m_names;
     std::set<NodeId> m_unstarted; // of the first nodes, those that have not yet come up or failed to
+    bool m_awaitsStart = false;   // of all of them, although a selector may match sooner
     std::vector<Counter> m_counters;
     std::unordered_map<const Condition*, std::size_t> m_counterOf;
     std::optional<std::vector<std::string>> m_show;
