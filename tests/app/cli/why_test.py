@@ -59,6 +59,18 @@ class WhyTest(unittest.TestCase):
             self.assertEqual(self.ask(arguments)["question"], question, arguments)
         self.assertEqual(self.ask("--at 1.5s")["atUs"], 1_500_000)
 
+    def test_elections_by_hand_are_named_only_where_a_click_would_help(self):
+        for faults, helps in (("--kill leader@1s", True), ("--isolate leader@1s", True), ("", False),
+                              ("--pause-node leader@1s", True), ("--kill leader@1s --delay 400ms", True),
+                              ("--kill leader@1s --hold-timer all@1s", True),
+                              ("--kill leader@1s --time-out followers@2s", True),  # a split vote
+                              ("--kill leader@1s --time-out follower-1@2990ms", False),
+                              ("--kill leader@1s --kill follower-1@1s", False)):
+            self.record(f"lab --nodes 3 --rules basic --for 3s --elections-by-hand on@0s --time-out S1@1ms {faults}")
+            answer = self.call("why run.raftlog")
+            self.assertEqual("Click a node's ring" in answer, helps, answer)
+            self.assertNotRegex(answer, "times out next|timer to expire|timer expires in|longer than the election")
+
     def test_mistakes_are_named(self):
         self.record("lab --nodes 3 --for 1s")
         for arguments, code, message in (("", 2, "expected one recording"), ("missing", 3, "No such file"),

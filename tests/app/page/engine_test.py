@@ -71,6 +71,51 @@ class Engine(CourseTest):
         self.open(self.course, address.split("#")[1])
         self.assertEqual(self.find("#events").text, shown)
 
+    def click_ring(self, node, kind="mouse"):
+        self.browser.execute_script("scrollTo(0, 0)")
+        sign = self.find(f"[data-node={node}] .ring .sign").rect
+        self.point(complex(sign["x"] + sign["width"] / 2, sign["y"] + sign["height"] / 2), kind=kind)
+
+    def test_elections_by_hand(self):
+        self.open(self.course, "nodes=3&rules=basic&seed=1")
+        self.find("#by-hand").click()
+        self.press("h")
+        self.play_until(lambda: self.browser.execute_script("return player.time > 7e5"))
+        self.assertEqual(self.find("#summary .status").text, "Cannot commit\nno leader: click a ring")
+        self.assertEqual(self.browser.find_elements("css selector", ".timer"), [])
+        self.click_ring("S2")
+        self.assertEqual(self.with_role("candidate"), ["S2"])
+        self.play_until(lambda: self.with_role("leader") == ["S2"])
+        self.open(self.course, self.browser.current_url.split("#")[1])
+        self.assertTrue(self.find("#by-hand").is_selected())
+        self.find("#by-hand").click()
+        self.assertEqual(len(self.browser.find_elements("css selector", ".timer")), 2)
+        self.press("z")
+        self.assertTrue(self.find("#by-hand").is_selected())
+        self.open(self.course, "lesson=e01-choose-the-leader")
+        self.assertFalse(self.find("#by-hand").is_displayed())
+
+    def test_an_experiment_in_a_lesson_is_narrated_and_gets_the_room_of_the_caption(self):
+        self.open(self.course, "lesson=09-figure-8&step=1")
+        height = self.find("#stage").rect["height"]
+        self.press("l")
+        self.assertGreater(self.find("#stage").rect["height"], height + 40)
+        self.click_ring("S3")
+        self.play_until(lambda: "S3 becomes leader" in self.find("#caption").text)
+
+    def test_what_release_0_5_0_wrote_replays_as_before(self):
+        """Each file pins a timeout that would depose the leader if it counted from the next reset of the timer."""
+        old = RESOURCES.parent / "tests/app/page/release-0.5.0"
+        self.cli("trace", "replay", old / "pinned.raftlog")
+        self.assertIn("b93f95547d0869d1", self.cli("scenario", "run", old / "exercise.json", "--json"))
+        self.assertIn("Solved: 1 of 1", self.cli("grade", old / "exercise.json", old / "submission.json"))
+        self.open(self.course, (old / "link.txt").read_text().strip())  # from the lesson on Figure 8
+        self.assertEqual(self.browser.execute_script("return player.film.events[player.frame]"), 263)
+        self.assertEqual((self.with_role("leader"), self.find("#by-hand").is_selected()), (["S1"], False))
+        attempt = base64.urlsafe_b64encode((old / "submission.json").read_bytes()).decode().rstrip("=")
+        self.open(self.course, f"file={attempt}")
+        self.assertIn("Solved at", self.find("#caption").text)
+
     def test_playback_lingers_on_key_moments(self):
         self.open(self.course, "nodes=5&rules=basic&seed=1")
         # The page's clock and frames are ours, so that a busy machine changes nothing.

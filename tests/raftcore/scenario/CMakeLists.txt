@@ -5,4 +5,5 @@ raftarium_test(scenariotexts_test SOURCES scenariotexts_test.cpp LINK raftcore_s
 raftarium_test(livescenarios_test SOURCES livescenarios_test.cpp LINK raftcore_scenario TIMEOUT 240)
 raftarium_test(scenariofeatures_test SOURCES scenariofeatures_test.cpp LINK raftcore_scenario)
 raftarium_test(savedrun_test SOURCES savedrun_test.cpp LINK raftcore_saved NEEDS raftarium-cli)
+raftarium_test(electionsbyhand_test SOURCES electionsbyhand_test.cpp LINK raftcore_scenario)
 add_subdirectory(soak)

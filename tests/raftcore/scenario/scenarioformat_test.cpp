@@ -98,7 +98,7 @@ private Q_SLOTS:
             c::AppendStream{{}, "stream", 12.5}, c::ReadState{s1, "you", "get x", ReadMode::Lease}, c::ConfigureClient{"bob", s1, true, 3, 20},
             c::RetryRequest{"bob", 3, s2}, c::AddNode{}, c::ChangeMembers{{s1, s2}, {}, false}, c::AbortChange{}, c::Transfer{}, c::AbortTransfer{},
             c::TakeSnapshot{s1}, c::ForgetLeader{s1}, c::Tune{}, c::SetRule{Rule::PreVote, false}, c::Note{"here"}, c::SetRate{0.5}, c::Pause{}, c::Resume{},
-            c::PinTimeout{s1, Duration(5)}, c::GiveUp{"bob", 3}, c::ReplayPacket{9, 1},
+            c::PinTimeout{s1, Duration(5)}, c::PinTimeout{s1, Duration(5), true}, c::ElectionsByHand{}, c::ElectionsByHand{false}, c::GiveUp{"bob", 3}, c::ReplayPacket{9, 1},
             c::Step{c::Step::Until::Leader}};
         std::vector<cluster::Planned> schedule;
         for (const cluster::Command& command : commands)
