@@ -10,6 +10,10 @@ from first_steps import Recording  # studio has put its folder on the path
 
 ABOVE_TIMELINE = (0, 80, 858, 460)  # the picture and its caption, in the workspace Learn
 LOGS = (860, 80, 420, 292)
+NODES = {"S1": (428, 165), "S5": (216, 310)}  # while the timeline is closed
+RING_RADIUS = 52
+CONTROLS = {"Elections by hand": (1040, 18), "Append": (390, 57), "Kill leader": (490, 57), "Heal all": (700, 57)}
+NODE_MENU = {"Append": 21, "Isolate": 163}  # from the top of a leader's menu
 PAUSED_LAB = ("--lab", "--seed", 1, "--rules", "basic", "--paused")
 
 
@@ -115,52 +119,92 @@ def explore_partition(studio):
     studio.take("explore-healed", ABOVE_TIMELINE)
 
 
+def click(studio, *controls):
+    for control in controls:
+        studio.click(*CONTROLS[control])
+
+
+def ring_of(node):
+    x, y = NODES[node]
+    return x, y + RING_RADIUS
+
+
+def choose_at(studio, node, item):
+    x, y = NODES[node]
+    studio.click(x, y, button=3)
+    menu = studio.desktop.do("mousemove", x + 60, y + 5, "getmouselocation", "--shell").split("WINDOW=")[1].strip()
+    top = studio.desktop.do("getwindowgeometry", "--shell", menu).split()[2].partition("=")[2]
+    studio.click(x + 60, int(top) + NODE_MENU[item])
+
+
+def take_moving(studio, name, area):
+    studio.keep(name, f"xwd:{studio.desktop.screen_file}", "-crop", "{2}x{3}+{0}+{1}".format(*area), "+repage")
+
+
+def draw_line(studio, start, end, picture=None):
+    studio.desktop.do("mousemove", *start, "mousedown", 1)
+    for tenth in range(1, 11):
+        studio.desktop.do("mousemove", *(a + (b - a) * tenth // 10 for a, b in zip(start, end)))
+    studio.settle(1)
+    if picture:
+        take_moving(studio, picture, (0, 80, 858, 536))
+    studio.desktop.do("mouseup", 1)
+    studio.settle(2)
+
+
 def build_figure_8(studio):
     """The cluster plays as it does for a reader, so the times in the later pictures vary."""
     def elect(node, term):
-        give(studio, f"start election {node}")
+        studio.click(*ring_of(node))
         run.expect(kind="role", node=node, to="leader", term=term)
 
     def lose(node, term):
-        give(studio, f"start election {node}")
+        studio.click(*ring_of(node))
         run.expect(kind="vote", candidate=node, term=term, granted=False)
 
     def take_logs(name):
+        studio.desktop.do("mousemove", 700, 15)
         time.sleep(4)  # A reader looks at the logs, while the last replies arrive.
-        studio.keep(name, f"xwd:{studio.desktop.screen_file}", "-crop", "{2}x{3}+{0}+{1}".format(*LOGS), "+repage")
+        take_moving(studio, name, LOGS)
 
     give(studio, "reset layout")
-    area = choose_lab(studio)
-    studio.desktop.do("type", "\t\t\t50000\t60000\t")
-    studio.take("explore-long-timeouts", (*area[:3], 205))
-    left, top, width, height = open_dialog(studio, "Return", "^Unsaved run$")
+    open_dialog(studio, "ctrl+n", "^New cluster")
+    left, top, width, height = open_dialog(studio, "Return", "^Unsaved work$")
     studio.click(left + width // 2, top + height - 26)  # Discard
     studio.desktop.do("mousemove", 700, 15)
     studio.desktop.focus("Raftarium$")
     run = watch(studio, "second.raftlog")
     run.expect(kind="role", node="S4", to="leader", term=1)
-    give(studio, "append s4")
+    click(studio, "Elections by hand", "Append")
     for node in ("S1", "S2", "S3", "S5"):
         run.expect(kind="commit", node=node)
+    studio.desktop.do("mousemove", *ring_of("S1"))
+    studio.settle(3)
+    take_moving(studio, "explore-by-hand", (0, 0, 1280, 616))
     elect("S1", 2)
+    time.sleep(6)  # The last votes arrive.
 
-    give(studio, "partition s1 s2", "append s1")
+    draw_line(studio, (250, 190), (740, 480), "explore-line")
+    choose_at(studio, "S1", "Append")
     run.expect(kind="append", node="S2", index=2)
     take_logs("explore-figure-8-a")
 
-    give(studio, "kill s1")
+    click(studio, "Kill leader")
     elect("S5", 3)
-    give(studio, "isolate s5", "append s5")
+    choose_at(studio, "S5", "Isolate")
+    run.expect(kind="fault", preset="isolate")
+    choose_at(studio, "S5", "Append")
     run.expect(kind="append", node="S5", index=2)
     take_logs("explore-figure-8-b")
 
-    give(studio, "kill s5", "heal all", "partition s4 s5")
+    click(studio, "Kill leader", "Heal all")
+    draw_line(studio, (290, 150), (450, 600))
     lose("S1", 3)
     elect("S1", 4)
     run.expect(kind="append", node="S3", index=2)
     take_logs("explore-figure-8-c")
 
-    give(studio, "kill s1", "heal all")
+    click(studio, "Kill leader", "Heal all")
     lose("S5", 4)
     elect("S5", 5)
     for node in ("S1", "S2", "S3"):
