@@ -16413,6 +16413,10 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <source>Custom</source>
         <translation>Angepasst</translation>
     </message>
+    <message>
+        <source>Elections by hand</source>
+        <translation>Wahlen von Hand</translation>
+    </message>
 </context>
 <context>
     <name>ui::NodesPlot</name>
@@ -21206,10 +21210,6 @@ ab %2</translation>
         <translation>Weiter</translation>
     </message>
     <message>
-        <source>Back to the scenario</source>
-        <translation>Zurück zum Szenario</translation>
-    </message>
-    <message>
         <source>You changed the run, so the captions no longer apply.</source>
         <translation>Sie haben den Lauf verändert; die Erläuterungen gelten nicht mehr.</translation>
     </message>
@@ -21290,6 +21290,10 @@ ab %2</translation>
     <message>
         <source>You are experimenting on your own.</source>
         <translation>Sie experimentieren gerade selbst.</translation>
+    </message>
+    <message>
+        <source>Back to the lesson</source>
+        <translation>Zurück zur Lektion</translation>
     </message>
 </context>
 <context>
@@ -25417,6 +25421,10 @@ ab %2</translation>
     <message>
         <source>No message will arrive in the next %1</source>
         <translation>In den nächsten %1 kommt keine Nachricht an</translation>
+    </message>
+    <message>
+        <source>%1 gets too few votes, and no timer starts another election</source>
+        <translation>%1 zu wenige Stimmen erhält und kein Timer eine neue Wahl startet</translation>
     </message>
 </context>
 </TS>

@@ -16381,6 +16381,10 @@ forked from %2 at %3, ends at %4</source>
         <source>A cluster with an even number of nodes tolerates no more failures than a cluster with one node fewer.</source>
         <translation>节点数为偶数的集群，容错能力并不比少一个节点时更强。</translation>
     </message>
+    <message>
+        <source>Elections by hand</source>
+        <translation>手动选举</translation>
+    </message>
 </context>
 <context>
     <name>ui::NodesPlot</name>
@@ -21160,10 +21164,6 @@ since %2</source>
         <translation>下一条</translation>
     </message>
     <message>
-        <source>Back to the scenario</source>
-        <translation>回到场景</translation>
-    </message>
-    <message>
         <source>You changed the run, so the captions no longer apply.</source>
         <translation>你改变了运行，解说已不再适用。</translation>
     </message>
@@ -21244,6 +21244,10 @@ since %2</source>
     <message>
         <source>You are experimenting on your own.</source>
         <translation>你正在自由实验。</translation>
+    </message>
+    <message>
+        <source>Back to the lesson</source>
+        <translation>返回课程</translation>
     </message>
 </context>
 <context>
@@ -25361,6 +25365,10 @@ since %2</source>
     <message>
         <source>No message will arrive in the next %1</source>
         <translation>接下来的 %1 内不会有消息到达</translation>
+    </message>
+    <message>
+        <source>%1 gets too few votes, and no timer starts another election</source>
+        <translation>%1 得票不足，且没有定时器发起新的选举</translation>
     </message>
 </context>
 </TS>

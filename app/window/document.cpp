@@ -185,8 +185,12 @@ void Document::close()
 
 void Document::setActivity(Activity* activity)
 {
-    if (Activity* next = activity != nullptr ? activity : &m_freeRun; next != m_activity)
+    if (Activity* next = activity != nullptr ? activity : &m_freeRun; next != m_activity) {
         std::exchange(m_activity, next)->end();
+        if (!next->ownFileName()
+                 .isEmpty()) // Saving a lesson must not change the saved run that it was made from.
+            setFile({});
+    }
     refresh();
     Q_EMIT changed();
 }

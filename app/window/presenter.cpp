@@ -48,7 +48,7 @@ void Presenter::enter()
     if (m_isOn)
         return;
     m_isOn = true;
-    m_geometry = m_window.saveGeometry();
+    m_windowState = m_window.windowState();
     m_place = m_window.geometry();
     m_fontScale = m_themes.fontScale();
     m_focus = m_window.focusWidget();
@@ -60,7 +60,7 @@ void Presenter::enter()
     }
     showPanels();
     scaleType(m_window.screen()->size());
-    m_window.showFullScreen();
+    m_window.setWindowState(m_windowState | Qt::WindowFullScreen);
     m_hint = new QLabel(tr("→  Next\n←  Back\nB  Blank screen\nEsc  Exit"), &m_window);
     m_hint->setAttribute(Qt::WA_TransparentForMouseEvents);
     m_hint->setMargin(m_themes.theme().pixels(ui::SizeRole::Gap));
@@ -133,7 +133,7 @@ void Presenter::leave()
         caption->setVisible(isShown);
     }
     placeCaptions();
-    m_window.restoreGeometry(m_geometry);
+    m_window.setWindowState(m_windowState);
     if (!m_window.isFullScreen() && !m_window.isMaximized())
         m_window.setGeometry(m_place); // else it is moved down where a title bar might not fit
     Q_EMIT changed();

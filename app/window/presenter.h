@@ -72,8 +72,8 @@ private:
     QPointer<QWidget> m_black;
     QPointer<QLabel> m_hint; // the keys, for a moment
     QTimer m_hintTimer;
-    QByteArray m_geometry;
     QRect m_place;
+    Qt::WindowStates m_windowState;
     double m_fontScale = 1;
     QPointer<QWidget> m_focus;
     bool m_isOn = false;

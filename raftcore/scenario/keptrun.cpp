@@ -102,8 +102,15 @@ public:
 
     void take(const Event& event)
     {
-        if (const auto* given = std::get_if<trace::CommandGiven>(&event.body))
-            takeCommand(event.t, given->command);
+        if (const auto* given = std::get_if<trace::CommandGiven>(&event.body)) {
+            // After a step to a commit, the user's command has the commit's time, and must still come after it.
+            if (std::exchange(m_lastInput, std::nullopt) == event.t)
+                m_delay += Duration(1);
+            takeCommand(event.t + m_delay, given->command);
+        } else if (std::holds_alternative<trace::PacketDelivered>(event.body) || std::holds_alternative<trace::TimerFired>(event.body)
+                   || std::holds_alternative<trace::WriteDurable>(event.body)) {
+            m_lastInput = event.t;
+        }
         const bool isOfADisk = std::holds_alternative<trace::Loaded>(event.body) || std::holds_alternative<trace::StateLoaded>(event.body);
         m_hadDisks = m_hadDisks || (isOfADisk && event.t <= raft::Time(1'000'000));
         if (std::holds_alternative<trace::Started>(event.body) && m_kept.commands > 0)
@@ -126,7 +133,7 @@ public:
             m_kept.leftOut.push_back(Tr::tr("the initial contents of the disks (the scenario starts with empty disks)").toStdString());
         Step last;
         const std::string enough = "{\"committed\": \">= " + std::to_string(m_committed) + "\"}";
-        last.until = conditionOf("{\"all\": [" + timeJson(end) + ", " + enough + "]}");
+        last.until = conditionOf("{\"all\": [" + timeJson(end + m_delay) + ", " + enough + "]}");
         last.within = std::max(end, m_before) - m_before + patience;
         last.caption = Tr::tr("The original run ended here, with %n client entries committed.", nullptr, static_cast<int>(m_committed)).toStdString();
         m_kept.scenario.steps.push_back(std::move(last));
@@ -279,6 +286,8 @@ private:
     std::optional<std::pair<raft::Time, command::Inflict>> m_open; // whom it chose is told when it begins
     raft::Time m_before{};
     raft::Time m_earliest{}; // of the next command
+    std::optional<raft::Time> m_lastInput; // of a node, since the last command
+    Duration m_delay{};      // of all commands from here on; it adds up, because their effects are late too
     bool m_hadDisks = false;
 };
 

@@ -50,7 +50,7 @@ NewClusterDialog::NewClusterDialog(const raft::cluster::LiveOptions& former, The
       m_electionMin(new QSpinBox(this)), m_electionMax(new QSpinBox(this)), m_heartbeat(new QSpinBox(this)), m_delay(new QSpinBox(this)),
       m_jitter(new QSpinBox(this)), m_diskLatency(new QSpinBox(this)), m_ruleSet(new RuleSetBox(this)), m_rules(new QPushButton(this)),
       m_limitsNow(new QLabel(this)), m_limits(new QPushButton(this)), m_seed(new QLineEdit(QStringLiteral("1"), this)),
-      m_dice(new QPushButton(this)), m_keep(new QCheckBox(this)),
+      m_dice(new QPushButton(this)), m_keep(new QCheckBox(this)), m_byHand(new QCheckBox(this)),
       m_directory(new QLineEdit(this)), m_choose(new QPushButton(this)), m_seedRow(new QWidget(this)), m_diskRow(new QWidget(this)),
       m_lastName(new QStackedWidget(this)), m_lastField(new QStackedWidget(this)),
       m_remark(new QLabel(this)), m_buttons(new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, this))
@@ -71,6 +71,7 @@ NewClusterDialog::NewClusterDialog(const raft::cluster::LiveOptions& former, The
     set(m_jitter, 0, 10'000, former.jitter);
     set(m_diskLatency, 0, 10'000, former.diskLatency);
     m_directory->setText(former.directory);
+    m_byHand->setChecked(former.electionsByHand);
     m_keep->setChecked(!former.directory.isEmpty());
     m_remark->setWordWrap(true);
     m_remark->setMinimumHeight(fontMetrics().lineSpacing() * 2);
@@ -126,6 +127,7 @@ void NewClusterDialog::fillForm(QFormLayout* form)
     form->addRow(say(new QLabel(this), [] { return tr("Nodes"); }), m_nodes);
     form->addRow(say(new QLabel(this), [] { return tr("Timing"); }), m_preset);
     form->addRow(say(new QLabel(this), [] { return tr("Election timeout"); }), election);
+    form->addRow(QString(), m_byHand);
     form->addRow(say(new QLabel(this), [] { return tr("Heartbeat interval"); }), m_heartbeat);
     form->addRow(say(new QLabel(this), [] { return tr("Link delay"); }), m_delay);
     form->addRow(say(new QLabel(this), [] { return tr("Jitter ±"); }), m_jitter);
@@ -190,6 +192,7 @@ void NewClusterDialog::speak()
     m_seed->setAccessibleName(tr("Seed"));
     m_dice->setToolTip(tr("Pick a random seed"));
     m_dice->setAccessibleName(m_dice->toolTip());
+    m_byHand->setText(tr("Elections by hand"));
     m_keep->setText(tr("Store disks in"));
     m_choose->setText(tr("Choose…"));
     m_rules->setText(tr("Choose…"));
@@ -318,7 +321,7 @@ raft::cluster::LiveOptions NewClusterDialog::options() const
     options.diskLatency = milliseconds(m_diskLatency->value());
     options.directory = m_keep->isChecked() ? m_directory->text().trimmed() : QString();
     options.startPaused = false;
-    options.electionsByHand = false;
+    options.electionsByHand = m_byHand->isChecked();
     options.seed = 0;
     return options;
 }
@@ -332,6 +335,7 @@ raft::cluster::LabOptions NewClusterDialog::labOptions() const
     lab.delay = live.delay;
     lab.jitter = live.jitter;
     lab.diskLatency = live.diskLatency;
+    lab.electionsByHand = live.electionsByHand;
     lab.rules = live.rules;
     lab.seed = m_seed->text().toULongLong();
     return lab;

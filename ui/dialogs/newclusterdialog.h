@@ -70,6 +70,7 @@ private:
     QLineEdit* m_seed;
     QPushButton* m_dice;
     QCheckBox* m_keep;
+    QCheckBox* m_byHand;
     QLineEdit* m_directory;
     QPushButton* m_choose;
     QWidget* m_seedRow;

@@ -541,7 +541,7 @@ void StoryPanel::retranslate()
 {
     m_previous->setToolTip(tr("Previous caption"));
     m_previous->setAccessibleName(m_previous->toolTip());
-    m_back->setText(tr("Back to the scenario"));
+    m_back->setText(tr("Back to the lesson"));
     m_stops->setToolTip(tr("Pause at each caption"));
     m_stops->setAccessibleName(m_stops->toolTip());
     m_close->setToolTip(tr("End the lesson"));

@@ -244,14 +244,22 @@ void ClusterKeeper::removeBranch(BranchId id)
 {
     if (m_branches.size() < 2 || !m_branches.find(id))
         return;
+    changeBranch(id, [&] {
+        m_branches.remove(id);
+        m_courses.erase(id);
+        m_histories.erase(id);
+    });
+}
+
+// No view holds on to the branch while it changes.
+void ClusterKeeper::changeBranch(BranchId id, const std::function<void()>& change)
+{
     const bool isShown = id == m_branches.current();
     if (isShown)
         keepCurrent();
     else
         Q_EMIT leaving();
-    m_branches.remove(id);
-    m_courses.erase(id);
-    m_histories.erase(id);
+    change();
     if (isShown)
         openBranch(m_branches.current());
     else
@@ -329,21 +337,13 @@ void ClusterKeeper::rewind(BranchId id, Forked past, const LabCluster::Pace& pac
         adopt(std::move(past.lab), std::move(past.history), pace);
         return;
     }
-    const bool isShown = id == m_branches.current();
-    if (isShown)
-        keepCurrent();
-    else
-        Q_EMIT leaving();
-    const auto trace = past.lab->trace();
-    m_session.bookmarks().inherit(m_branches.find(id)->trace, trace, trace->size());
-    m_branches.rewind(id, trace->size(), std::max(past.lab->now(), pace.from), trace);
-    m_courses[id] = Course{nullptr, LabCluster::adopt(std::move(past.lab), pace)};
-    m_histories[id] = std::move(past.history);
-    if (isShown)
-        openBranch(id);
-    else
-        Q_EMIT branchesChanged();
-    noteEdit();
+    changeBranch(id, [&] {
+        const auto trace = past.lab->trace();
+        m_session.bookmarks().inherit(m_branches.find(id)->trace, trace, trace->size());
+        m_branches.rewind(id, trace->size(), std::max(past.lab->now(), pace.from), trace);
+        m_courses[id] = Course{nullptr, LabCluster::adopt(std::move(past.lab), pace)};
+        m_histories[id] = std::move(past.history);
+    });
 }
 
 std::function<void()> ClusterKeeper::wayBack()

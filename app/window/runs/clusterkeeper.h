@@ -113,6 +113,7 @@ private:
     void restore(ResumedRun run);
     BranchId add(Course course, std::unique_ptr<raft::trace::History> history, const std::shared_ptr<const raft::trace::TraceStore>& trace, const QString& name);
     void keepCurrent();
+    void changeBranch(BranchId id, const std::function<void()>& change);
     void openBranch(BranchId id);
     const std::shared_ptr<raft::cluster::LiveCluster>& live() const; // of the branch shown
     const Course* current() const;

@@ -146,6 +146,12 @@ Text causeOfAbsence(Until until, const ClusterState& state, const Meanwhile& mea
         return majority;
     if (until == Until::Commit && leader)
         return whyLeaderCommitsNothing(state, *leader);
+    const auto candidate = std::ranges::find_if(
+        state.nodes, [](const NodeState& node) { return isRunning(&node) && isCampaigning(node); });
+    if (!timers.isEmpty() && candidate != state.nodes.end()
+        && (until == Until::Commit || until == Until::Leader))
+        return Tr::tr("%1 gets too few votes, and no timer starts another election")
+            .arg(text::of(candidate->id));
     if (!timers.isEmpty())
         return timers;
     // Without a leader, only PreVote keeps a node that lacks a majority from beginning a term.

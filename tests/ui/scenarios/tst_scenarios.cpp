@@ -454,7 +454,7 @@ private Q_SLOTS:
         panel.setPosition({1, false, StoryPanel::Place::OtherBranch});
         QVERIFY(!shows(panel, "Second."));
         QVERIFY(buttonNamed(panel, "Next")->isVisibleTo(&panel) && buttonNamed(panel, "Next")->isEnabled());
-        buttonNamed(panel, "Back to the scenario")->click();
+        buttonNamed(panel, "Back to the lesson")->click();
         QCOMPARE(back.count(), 1);
     }
 };

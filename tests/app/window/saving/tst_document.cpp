@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: MIT
+#include <QCheckBox>
 #include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
 
 #include "app/window/scenarios/lessoncontroller.h"
 #include "app/window/scenarios/lessondraft.h"
+#include "raftcore/scenario/keptrun.h"
 #include "raftcore/scenario/library.h"
 #include "tests/app/window/saving/savingwindow.h"
 #include "tests/support/testclass.h"
@@ -99,6 +101,51 @@ private Q_SLOTS:
         app->open({app.path("other.raftrun")});
         QVERIFY(app->lessons().isOn() && app->canUndo());
         QVERIFY(app->reopen(app.path("other.raftrun")) && answers.areGiven() && !app->lessons().isOn());
+    }
+
+    void aLessonLeavesTheSavedRunThatItWasMadeFrom()
+    {
+        const Fixture app;
+        QVERIFY(app->startPausedLab() && app->run("node.kill", "S2") && app->saveAs(app.path("run.raftrun"))
+                && app->run("cluster.saveScenario"));
+        EVENTUALLY(app->lessons().isOn());
+        const Answers answers({type(QStringLiteral("A title")), type(app.path("lesson.json"))});
+        QVERIFY(app->run("file.save") && !app->isWindowModified() && !app->document().isSaving());
+        QVERIFY(app->reopen(app.path("run.raftrun")) && !app->lessons().isOn() && answers.areGiven());
+    }
+
+    void aLessonKeepsEachCommandAfterTheEventThatTheUserSteppedTo()
+    {
+        namespace command = raft::cluster::command;
+        for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+            raft::cluster::LabOptions options;
+            options.seed = seed;
+            options.electionsByHand = true;
+            options.rules = raft::rulesOf(raft::RuleSet::Basic);
+            raft::cluster::Lab lab(options);
+            raft::trace::History history(lab.trace());
+            const auto state = [&] { return &history.stateAfter(lab.trace()->size()); };
+            lab.runUntil(1ms);
+            QVERIFY(lab.give(command::TimeOutNode{raft::NodeId("S1")}));
+            lab.runUntil(1s, [&] { return state()->leader() != nullptr; });
+            QVERIFY(lab.give(command::AppendCommand{raft::NodeId("S1"), "you", {"set x 1"}, {}, {}}));
+            lab.runUntil(1s, [&] { return !state()->highestCommit.isZero(); });
+            QVERIFY(!state()->highestCommit.isZero() && lab.give(command::KillLeader{}));
+            const auto played =
+                raft::scenario::run(raft::scenario::keepRun(*lab.trace())->scenario, "standard", {});
+            QVERIFY(played && played->report.passed());
+        }
+    }
+
+    void aNewClusterCanBeginWithElectionsByHand()
+    {
+        const Fixture app;
+        const Answers answers({[](QWidget& dialog) {
+            for (QCheckBox* box : dialog.findChildren<QCheckBox*>())
+                box->setChecked(box->text() == u"Elections by hand");
+            QMetaObject::invokeMethod(&dialog, "accept");
+        }});
+        QVERIFY(app->run("cluster.new") && app->session().header().electionsByHand);
     }
 
     void aPreviewKeepsTheBranchesAndBookmarks()
