@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: MIT
-# It replaces the system's clock and reads /proc. ThreadSanitizer has a thread of its own, which forbids fork().
+raftarium_test(app_window_random_captions SOURCES tst_captions.cpp LINK raftcore_scenario TIMEOUT 600)
+
+# The random user replaces the system's clock and reads /proc. ThreadSanitizer has a thread of its own, which forbids fork().
 if(NOT CMAKE_SYSTEM_NAME STREQUAL Linux OR RAFTARIUM_SANITIZE MATCHES thread)
   return()
 endif()

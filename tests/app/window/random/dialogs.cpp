@@ -108,10 +108,11 @@ Reply giveAnswer(QWidget& dialog, const QString& answer)
     } else if (answer.startsWith(u"OK")) {
         if (const uint seed = answer.section(u' ', 1).toUInt())
             fillIn(dialog, seed);
-        const auto* box = dialog.findChild<QDialogButtonBox*>();
-        for (QAbstractButton* button : box ? box->buttons() : QList<QAbstractButton*>()) {
-            if (dialog.isVisible() && box->buttonRole(button) == QDialogButtonBox::AcceptRole)
-                button->click();
+        if (const auto* box = dialog.findChild<QDialogButtonBox*>()) {
+            for (QAbstractButton* button : box->buttons()) {
+                if (dialog.isVisible() && box->buttonRole(button) == QDialogButtonBox::AcceptRole)
+                    button->click();
+            }
         }
     }
     if (!dialog.isVisible())

@@ -154,7 +154,10 @@ void Oracle::checkReopening()
     for (const char* activity : {"lesson", "exercise", "editor", "comparison"})
         expect(saved.isIn(activity) == m_now.isIn(activity), "A saved run reopens without its activity",
                QLatin1String(activity));
-    expect(saved.captions == m_now.captions, "Captions land on another run");
+    const QSet<QString> others = m_now.captions - saved.captions; // Saving may have asked for a title.
+    expect(m_now.captions.contains(saved.captions)
+               && std::ranges::all_of(others, std::bind_front(holdsWork, textOf(m_step.argument()))),
+           "A saved draft reopens with other captions");
     expect(!m_now.isModified, "A run has an asterisk right after opening");
     m_undo = undo;
     m_undo.removeIf([](const Change& change) { return change.before.notes || change.origin; });
