@@ -6,6 +6,8 @@
 #include <QDir>
 #include <QRegularExpression>
 
+#include <atomic>
+
 namespace randomuser {
 
 Chooser::Chooser(uint seed) : m_random(seed)
@@ -127,3 +129,17 @@ QString Chooser::query()
 }
 
 } // namespace randomuser
+
+// The linker prefers these to Qt's, so that what the program draws by itself repeats too, such as a live cluster's seed.
+QRandomGenerator64* QRandomGenerator64::system()
+{
+    static std::atomic<quint32> draws{0};
+    thread_local QRandomGenerator64 generator;
+    generator.seed(++draws);
+    return &generator;
+}
+
+QRandomGenerator64* QRandomGenerator64::global()
+{
+    return system();
+}

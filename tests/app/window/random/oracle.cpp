@@ -122,7 +122,9 @@ void Oracle::noteChange(const Moment& left)
         m_redo.clear();
     if (changesNotes) {
         m_undo << Change{{{}, {}, m_before.notes()}};
-    } else if (!m_given.isEmpty() && !m_outcome.movedNodes) {
+    } else if (!m_given.isEmpty() && !m_outcome.movedNodes
+               && m_now.trace->header().knows(
+                   raft::trace::Known::Inputs)) { // Another program cannot go back.
         const QStringList earlier(m_now.commands.cbegin(), m_now.commands.constFind(m_given.firstKey()));
         m_undo << Change{{earlier, stateAfter(m_now.trace, m_given.firstKey() - 1)},
                          m_now.trace != m_before.trace ? m_before.trace : nullptr,

@@ -45,7 +45,7 @@ void User::makeWindow()
     showFrames(0);
 }
 
-// As main() does. A live cluster comes first in any case, because later ones take their seed from it.
+// As main() does. A live cluster comes first in any case, because later ones take their kind of disks from it.
 void User::start(const QString& kind, uint seed)
 {
     app::StartOptions options;
