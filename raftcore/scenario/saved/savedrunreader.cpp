@@ -114,8 +114,7 @@ private:
 
     QJsonObject beginPart(const char* name)
     {
-        const QJsonObject line =
-            QJsonDocument::fromJson(QByteArray(m_line.data(), std::ssize(m_line))).object();
+        const QJsonObject line = QJsonDocument::fromJson(QByteArrayView(m_line).toByteArray()).object();
         m_hash = std::make_unique<trace::Blake2b64>();
         m_hash->add(m_line.substr(0, m_line.rfind(partHashMark)));
         m_statedHash.reset();
