@@ -45,7 +45,8 @@ QString Oracle::judge(const Step& step, const Outcome& outcome, Observation now)
 void Oracle::checkWork()
 {
     if (!m_now.isIn("preview")) { // There, the author only tries the lesson out.
-        m_unsaved += QSet<QString>(m_given.cbegin(), m_given.cend());
+        // A command cannot be told from the same one at the same time in another branch, such as a lesson's.
+        m_unsaved += QSet<QString>(m_given.cbegin(), m_given.cend()) - m_before.work;
         if (m_before.isIn("editor") && m_step.verb() == u"click")
             m_unsaved += m_now.captions - m_before.captions;
     }
