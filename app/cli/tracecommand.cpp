@@ -80,6 +80,13 @@ raft::Result<std::string> streamRun(const QString& path, std::vector<raft::scena
     return shown.remark;
 }
 
+// Scripts rely on the exit code for that, even if the branches of the saved run can be read.
+bool hasUnreadableRecording(const QString& path)
+{
+    return raft::scenario::isSavedRun(path)
+        && !raft::trace::streamFile(path.toStdString(), [](const auto&) {}, [](const auto&) { return true; });
+}
+
 // Prints the reason if it fails.
 std::optional<Survey> survey(const QString& path, Sought wanted)
 {
@@ -192,6 +199,8 @@ int check(const app::CommandLine& command)
         printLine(TraceTr::tr("%n violations.", nullptr, static_cast<int>(verdict->violations.size() - verdict->excused())));
     for (const raft::scenario::SavedBranch& branch : found->otherBranches)
         tellOtherBranch(branch);
+    if (!found->remark.empty() && hasUnreadableRecording(command.words().first()))
+        return 3;
     return verdict->hasBug() ? 1 : 0;
 }
 
