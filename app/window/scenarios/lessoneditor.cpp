@@ -111,17 +111,24 @@ void LessonEditor::followEdit()
 QJsonObject LessonEditor::state() const
 {
     const std::vector<ui::branches::Branch>& all = m_context.keeper.branches().all();
+    const auto branch = std::ranges::find(all, m_branch, &ui::branches::Branch::id);
     return {{QStringLiteral("kind"), QStringLiteral("editor")},
             {QStringLiteral("draft"), m_draft.state(*m_lab->trace())},
-            {QStringLiteral("branch"),
-             qint64{std::ranges::find(all, m_branch, &ui::branches::Branch::id) - all.begin()}},
+            {QStringLiteral("branch"), qint64{branch - all.begin()}},
+            {QStringLiteral("branchName"), branch == all.end() ? QString() : branch->name},
             {QStringLiteral("modified"), m_isModified}};
 }
 
 raft::Result<BackgroundWork::Finish> LessonEditor::prepareToResume(
     const QJsonObject& state, const ResumedRun& run, const BackgroundWork::Progress& /*progress*/)
 {
-    const auto place = static_cast<std::size_t>(state[u"branch"].toInteger());
+    // The branch moves up if a damaged file has lost others.
+    const auto& all = run.saved.branches;
+    std::size_t place = all.size();
+    for (std::size_t i = 0; i < all.size() && std::cmp_less_equal(i, state[u"branch"].toInteger()); ++i) {
+        if (all[i].name == state[u"branchName"].toString())
+            place = i;
+    }
     LessonDraft draft;
     auto read = checkRunsFromSeed(run, place);
     if (read)
