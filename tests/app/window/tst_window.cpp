@@ -184,6 +184,8 @@ private Q_SLOTS:
         QFETCH(QString, workspace);
         QVERIFY(window.actions().trigger(QStringLiteral("view.workspace.") + workspace));
         QTest::qWait(300); // panels say what is new ten times a second, and may want another height then
+        for (int round = 0; round < 10; ++round) // A new size passes one layout per round, however long that takes.
+            QCoreApplication::processEvents();
         QCOMPARE(window.size(), size);
 
         const QImage picture = window.grab().toImage();
