@@ -35,10 +35,8 @@ public:
     virtual void followEdit() { } // It is called after each edit, before the next two.
     [[nodiscard]] virtual bool keepsCommandsOf(ui::branches::BranchId /*branch*/) const { return false; }
     [[nodiscard]] virtual bool isModified() const { return false; } // Its own file lacks something.
-    [[nodiscard]] virtual QString ownFileName() const
-    {
-        return {};
-    }                                           // empty if it never has a file of its own
+    // Empty if it never has a file of its own.
+    [[nodiscard]] virtual QString ownFileName() const { return {}; }
     virtual bool saveOwnFile() { return true; } // false if the user cancels, or it fails
 
     // A saved run and a recovery copy hold the state. Its member "kind" is the name in Document::addKind().

@@ -84,12 +84,12 @@ void BranchController::forkHere(const std::vector<cluster::Command>& commands)
     // Between two events the clock of the fork goes on to the instant that is looked at.
     const raft::trace::ClusterState& state = m_session.state();
     const raft::Time playhead = m_session.playhead();
-    // What is done to a run that was running goes on running.
+    // What is done to a run that was running goes on running, but not before the commands have arrived.
     const bool isPaused = commands.empty() || (m_session.isClusterPaused() && !m_session.isWaiting());
     const QString at = ui::text::clock(playhead);
     const BranchId from = m_keeper.branches().current();
     const QString recordedTo = m_keeper.recordingPath();
-    const cluster::LabCluster::Pace pace{m_session.rate(), isPaused,
+    const cluster::LabCluster::Pace pace{m_session.rate(), true,
                                          playhead > state.t ? playhead : raft::Time{}};
     const ForkPlan plan{m_keeper.lab(), m_session.trace(), state.n, state.t, m_lessons->dropsPlanOnFork()};
     pauseForFork();
@@ -100,6 +100,8 @@ void BranchController::forkHere(const std::vector<cluster::Command>& commands)
                  m_keeper.setCommandedAt(id, n, playhead);
              for (const std::vector<cluster::Command>& action : *toDo)
                  m_session.submitNow(action);
+             if (!isPaused)
+                 m_session.cluster()->submit(cluster::command::Resume{});
              QStringList words{wordsOfFork(from, id, at)};
              if (!recordedTo.isEmpty())
                  words << tr("Stopped recording to %1.").arg(recordedTo);

@@ -85,7 +85,7 @@ void RunController::startUsual()
     m_ownLab ? startLab(*m_ownLab, {}) : startLive(live, Chosen::Nothing);
 }
 
-bool RunController::startLive(const raft::cluster::LiveOptions& options, Chosen chosen, Then ifNot)
+bool RunController::startLive(const raft::cluster::LiveOptions& options, Chosen chosen, const Then& ifNot)
 {
     // The cluster in the window must let go of its directory first. Its past is shown meanwhile.
     if (m_keeper.liveCluster() && !options.directory.isEmpty()

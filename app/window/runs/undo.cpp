@@ -262,9 +262,10 @@ void Undo::rewind(std::vector<Side>& sides, bool wasRunning)
         if (shown.commandedAt->second > session.playhead())
             session.seek(shown.commandedAt->second);
     }
-    for (auto side = sides.rbegin(); side != sides.rend(); ++side)
-        keeper.rewind(side->branch, std::move(*side->past),
-                      {rate, !wasRunning || side->branch != shown.id, side->plan.at});
+    std::ranges::reverse(sides);
+    for (Side& side : sides)
+        keeper.rewind(side.branch, std::move(*side.past),
+                      {rate, !wasRunning || side.branch != shown.id, side.plan.at});
     m_context.say(news.join(u' '));
 }
 

@@ -41,6 +41,15 @@ LessonPlayer::LessonPlayer(const WindowContext& context, QObject* parent)
     connect(m_panel, &StoryPanel::questionChanged, this, &LessonPlayer::showSpotlight);
     connect(&m_teller, &StoryTeller::retold, this, [this] { m_panel->retell(m_teller.story()); });
     connect(&context.keeper, &ClusterKeeper::branchesChanged, this, &LessonPlayer::followBranches);
+    connect(&context.session, &ui::Session::submitted, this,
+            [this](const std::vector<raft::cluster::Command>& commands) {
+                // The fork's clock starts after the command, which thus acts at the instant that the user saw.
+                if (!std::ranges::all_of(commands, raft::cluster::isOfTheClock)
+                    && std::exchange(m_playsFork, false) && m_teller.isOn()) {
+                    m_context.session.setRate(raft::cluster::LabCluster::Pace().rate);
+                    m_context.session.play();
+                }
+            });
 }
 
 LessonPlayer::~LessonPlayer()
@@ -105,10 +114,6 @@ void LessonPlayer::followBranches()
 {
     if (m_teller.lab() != nullptr && m_context.keeper.labOf(m_branch).get() != m_teller.lab())
         m_teller.end();
-    if (std::exchange(m_playsFork, false) && m_teller.isOn()) {
-        m_context.session.setRate(raft::cluster::LabCluster::Pace().rate);
-        m_context.session.play();
-    }
 }
 
 const raft::scenario::Moment* LessonPlayer::moment() const
