@@ -3,8 +3,6 @@
 
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
-#include "raftcore/files/input.h"
-
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QRegularExpression>
@@ -93,19 +91,6 @@ private Q_SLOTS:
         QCOMPARE(run({"trace", "replay", file}).code, 0);
         const QString hash = QRegularExpression(QStringLiteral("Event hash \\w+")).match(first.output).captured();
         QVERIFY(!hash.isEmpty() && run(lab + QStringList{"--schedule", saved}).output.contains(hash));
-    }
-
-    void aDamagedSavedRunIsToldAndFailsTheCheck()
-    {
-        const QString whole = QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/app/window/saving/version-1.raftrun");
-        QCOMPARE(run({"trace", "check", whole}).code, 0);
-        QByteArrayList lines = QByteArray::fromStdString(*raft::files::readText(whole.toStdString(), 1U << 24U)).split('\n');
-        lines[20].chop(9);
-        QFile file(m_directory.filePath("damaged.raftrun"));
-        QVERIFY(file.open(QIODevice::WriteOnly) && file.write(lines.join('\n')) > 0 && file.flush());
-        const Run check = run({"trace", "check", file.fileName()});
-        QCOMPARE(check.code, 3);
-        QVERIFY2(check.output.contains(u"damaged") && check.output.contains(u"Every property held"), qPrintable(check.output));
     }
 
     void twoRecordingsAreCompared()

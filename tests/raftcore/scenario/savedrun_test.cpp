@@ -187,7 +187,8 @@ private Q_SLOTS:
                 process.start(RAFTARIUM_BINARY_DIR "/bin/raftarium-cli", command + QStringList{m_path});
                 QVERIFY(process.waitForFinished());
                 const QString said = QString::fromUtf8(process.readAll()).simplified();
-                QCOMPARE(process.exitCode(), run ? 0 : 3);
+                const bool failsCheck = command.contains("check") && !trace::loadFile(m_path.toStdString());
+                QCOMPARE(process.exitCode(), run && !failsCheck ? 0 : 3);
                 QVERIFY2(said.contains(u"damaged")
                              && said.contains(run ? run->remark : run.error().message.c_str()),
                          qPrintable(said));

@@ -180,7 +180,8 @@ private Q_SLOTS:
         QVERIFY(!start->isEnabled());
 
         ui::NewClusterDialog second({}, themes);
-        second.findChild<QCheckBox*>()->setChecked(true); // keep the disks, but where?
+        for (QCheckBox* box : second.findChildren<QCheckBox*>())
+            box->setChecked(true); // keep the disks, but where?
         QVERIFY(!second.problem().isEmpty());
     }
 

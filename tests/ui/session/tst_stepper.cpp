@@ -71,6 +71,10 @@ private Q_SLOTS:
     void anEventThatNeverComesLeavesTheRunAsItWas()
     {
         const Command byHand = command::ElectionsByHand{}, killLeader = command::KillLeader{};
+        std::vector<Command> splitVote{byHand, killLeader, command::SetRule{raft::Rule::PreVote, false},
+                                       command::SetRule{raft::Rule::Shortcuts, false}};
+        for (const char* node : {"S1", "S2", "S3", "S4", "S5"})
+            splitVote.emplace_back(command::TimeOutNode{NodeId(node)});
         const std::vector<std::tuple<std::vector<Command>, Waypoint, const char*>> cases{
             {{}, Waypoint::Commit, "Nothing will be committed, because S. has no new entry"},
             {{}, Waypoint::Leader, "No leader will be elected, because S. keeps its followers"},
@@ -90,9 +94,7 @@ private Q_SLOTS:
              Waypoint::Commit,
              "because too few voters are running"},
             {{byHand, killLeader}, Waypoint::Leader, "elected, because elections are by hand"},
-            {{byHand, command::Inflict{fault::Cut{}, 1s}, killLeader, command::TimeOutNode{NodeId("all")}},
-             Waypoint::Leader,
-             "because S. gets too few votes"},
+            {splitVote, Waypoint::Leader, "because S. gets too few votes"},
             {{byHand, killLeader}, Waypoint::Commit, "committed, because elections are by hand"},
             {{command::Inflict{fault::Loss{{}, {}, 100}}},
              Waypoint::Commit,

@@ -282,7 +282,7 @@ private Q_SLOTS:
         room.session.submit(command::KillNode{raft::NodeId("S2")});
         QVERIFY(room.runFor(1s) && room.choose("cluster.saveScenario"));
         EVENTUALLY(room.shows("Lesson editor"));
-        QCOMPARE(room.window.keeper().branches().size(), 2U);
+        QCOMPARE(room.window.keeper().branches().size(), 1U); // The run itself is the draft.
         const QString path = room.folder.filePath("run.json");
         QVERIFY(room.click("Save", {fill({{"Title", "Run"}}), enter(path)}));
         QVERIFY(contentsOf(path).contains("you kill S2"));
@@ -392,7 +392,11 @@ private Q_SLOTS:
         QVERIFY2(grades.contains(QRegularExpression("ada.*,solved,"))
                      && grades.contains(QRegularExpression("bob.*,unsolved,")),
                  qPrintable(grades));
-        room.window.open({folder.filePath("submissions/bob.json")});
+        {
+            const Answers otherBranch({press(QMessageBox::Discard)}); // An attempt keeps only one.
+            room.window.open({folder.filePath("submissions/bob.json")});
+            QVERIFY(otherBranch.areGiven());
+        }
         EVENTUALLY(room.shows("bob") && room.shows("does not solve"));
         room.window.open({folder.filePath("submissions/ada.json"), own});
         EVENTUALLY(room.shows("ada") && room.shows("Solved at"));
@@ -553,6 +557,8 @@ private Q_SLOTS:
         const auto* legend = room.window.findChild<QDockWidget*>("legend");
         EVENTUALLY(legend->isVisible() && room.session.state().nodes.size() == 5);
         QTest::qWait(100);
+        for (int round = 0; round < 10; ++round) // A new size passes one layout per round.
+            QCoreApplication::processEvents();
         const QSize before = legend->size();
         QVERIFY(room.choose("lessons.introduction"));
         EVENTUALLY(room.caption() == 0 && room.session.state().nodes.size() == 1);
