@@ -2601,6 +2601,10 @@
         <source>You edit the details</source>
         <translation>Sie bearbeiten die Details</translation>
     </message>
+    <message>
+        <source>Not saved, because the run has changed: %1</source>
+        <translation>Wird nicht gespeichert, weil sich der Lauf geändert hat: %1</translation>
+    </message>
 </context>
 <context>
     <name>app::LessonForms</name>

@@ -2596,6 +2596,10 @@
         <source>You edit the details</source>
         <translation>你编辑详细信息</translation>
     </message>
+    <message>
+        <source>Not saved, because the run has changed: %1</source>
+        <translation>不会保存，因为运行已改变：%1</translation>
+    </message>
 </context>
 <context>
     <name>app::LessonForms</name>

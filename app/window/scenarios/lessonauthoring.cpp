@@ -150,7 +150,7 @@ void LessonController::editRun()
                 || !std::ranges::all_of(lab->schedule(), &raft::cluster::Planned::byHand))
                 m_context.keeper.showBranch(m_context.keeper.addBeside(
                     std::move(*opened->lab), nullptr, m_context.session.rate(), tr("Lesson")));
-            opened->draft.detachFromScript();
+            opened->draft.detachFromScript(*m_context.session.trace());
             m_editor->begin(std::move(opened->draft), m_context.keeper.branches().current(),
                             m_context.document.hasUnsavedWork());
             m_context.document.setActivity(m_editor);

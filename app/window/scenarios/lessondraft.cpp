@@ -147,13 +147,27 @@ raft::Result<std::unique_ptr<raft::cluster::Lab>> LessonDraft::open(Scenario ope
     return lab;
 }
 
-void LessonDraft::detachFromScript()
+bool LessonDraft::Note::isOutdatedIn(const TraceStore& run) const
+{
+    raft::trace::Event found;
+    return subject && (!run.read(subject->n, found) || found != *subject);
+}
+
+void LessonDraft::detachFromScript(const TraceStore& run)
 {
     lesson = {};
     m_told.clear();
     m_outline.clear();
-    for (Note& note : notes)
+    for (Note& note : notes) {
         note = {note.place, selfContained(note)};
+        run.forEach(note.place.eventIn(run), run.size(), [&note](const raft::trace::Event& event) {
+            if (event.t > note.place.at)
+                return false;
+            if (!note.subject || std::holds_alternative<raft::trace::CommandGiven>(event.body))
+                note.subject = event;
+            return true;
+        });
+    }
 }
 
 void LessonDraft::add(Note note)
@@ -230,17 +244,19 @@ void LessonDraft::replaceSteps(Scenario& out, const TraceStore& run) const
     const bool usesEventNumbers = !start || !exercise.seedByStudent;
     out.steps.clear();
     out.variants.clear();
-    for (const Note& note : notes) {
+    std::vector<Note> valid = notes;
+    std::erase_if(valid, [&run](const Note& note) { return note.isOutdatedIn(run); });
+    for (const Note& note : valid) {
         if (!isPastStart(note) && !isExerciseQuestion(note))
             out.steps.push_back(waitingFor(selfContained(note), note.place, run, usesEventNumbers));
     }
     // A lesson ends at its last caption, unless commands follow, whose effects should be seen too.
     const Schedule& commands = out.cluster.schedule;
-    const bool endsAtNote = !start && !notes.empty()
-        && (commands.empty() || commands.back().at < notes.back().place.at
-            || notes.back().place.event.n >= run.size());
+    const bool endsAtNote = !start && !valid.empty()
+        && (commands.empty() || commands.back().at < valid.back().place.at
+            || valid.back().place.event.n >= run.size());
     const RunPlace end =
-        endsAtNote ? notes.back().place : start.value_or(RunPlace(run, run.size(), run.lastTime()));
+        endsAtNote ? valid.back().place : start.value_or(RunPlace(run, run.size(), run.lastTime()));
     if (!endsAtNote)
         out.steps.push_back(waitingFor({}, end, run, usesEventNumbers && !start));
     if (start)

@@ -33,6 +33,10 @@ public:
         raft::scenario::Step step{};                // only its texts and its view of the picture
         std::map<std::string, std::string> names{}; // for "{leader}"
         std::optional<std::size_t> origin{};        // its step in the lesson that was opened
+        std::optional<raft::trace::Event>
+            subject{}; // A generated caption is true only in a run with this event.
+
+        bool isOutdatedIn(const raft::trace::TraceStore& run) const;
     };
 
     // Takes the lesson apart. The Lab is at the end of its run, including an exercise's solution, and each command can be undone.
@@ -43,7 +47,8 @@ public:
     QJsonObject state(const raft::trace::TraceStore& run) const;
     raft::Result<raft::Ok> restore(const QJsonObject& state, const raft::trace::TraceStore& run);
 
-    void detachFromScript(); // for a generated lesson: only its run and its captions are kept
+    // For a generated lesson: only its run and its captions are kept.
+    void detachFromScript(const raft::trace::TraceStore& run);
 
     void add(Note note); // after the others at its place
     bool isPastStart(const Note& note) const { return start && *start < note.place; }

@@ -41,6 +41,8 @@ QJsonObject LessonDraft::state(const raft::trace::TraceStore& run) const
         about.insert(u"names", names);
         if (note.origin)
             about.insert(u"origin", static_cast<qint64>(*note.origin));
+        if (note.subject) // No run has an event 0.
+            about.insert(u"subject", note.isOutdatedIn(run) ? 0 : static_cast<qint64>(note.subject->n));
         places << about;
     }
     texts.steps.emplace_back();
@@ -83,6 +85,8 @@ raft::Result<raft::Ok> LessonDraft::restore(const QJsonObject& state, const raft
             note.names[name.toStdString()] = about[u"names"][name].toString().toStdString();
         if (about[u"origin"].isDouble())
             note.origin = static_cast<std::size_t>(about[u"origin"].toInteger());
+        if (about[u"subject"].isDouble())
+            (void)run.read(static_cast<std::uint64_t>(about[u"subject"].toInteger()), note.subject.emplace());
         notes.push_back(std::move(note));
     }
     for (const QJsonValue step : told)

@@ -191,8 +191,10 @@ void LessonEditor::followLab()
     if (keeper.isLab() && !keeper.lab()->isRebuilt() && !keeper.isProgramInLab() && m_firstPreview == 0)
         m_branch = keeper.branches().current();
     Q_ASSERT(keeper.labOf(m_branch)); // The user cannot delete it.
-    if (const auto lab = keeper.labOf(m_branch); std::exchange(m_lab, lab) != lab)
+    if (const auto lab = keeper.labOf(m_branch); std::exchange(m_lab, lab) != lab) {
+        refresh();
         m_context.document.noteEdit(); // The lesson has other commands now.
+    }
 }
 
 void LessonEditor::change(const char* words, LessonDraft draft)
@@ -238,7 +240,10 @@ void LessonEditor::refresh()
         const bool isLeftOut = m_draft.isPastStart(note) && !note.step.ask;
         insert(m_list->count(), m_list->count(),
                timed(note.place,
-                     isLeftOut ? tr("Not saved, because it follows the start: %1").arg(text) : text));
+                     m_lab && note.isOutdatedIn(*m_lab->trace())
+                         ? tr("Not saved, because the run has changed: %1").arg(text)
+                         : isLeftOut ? tr("Not saved, because it follows the start: %1").arg(text)
+                                     : text));
         beforeStart += m_draft.isPastStart(note) ? 0 : 1;
     }
     if (m_draft.start) {
@@ -285,6 +290,8 @@ void LessonEditor::editSelected()
 {
     const int row = selectedRow();
     LessonDraft edited = m_draft;
+    if (row >= 0) // An edited caption is the user's own, and always stays.
+        edited.notes[static_cast<std::size_t>(row)].subject.reset();
     if (row == GoalRow)
         editGoal();
     else if (row >= 0

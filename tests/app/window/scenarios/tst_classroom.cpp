@@ -287,6 +287,21 @@ private Q_SLOTS:
         QVERIFY(room.click("Save", {fill({{"Title", "Run"}}), enter(path)}));
         QVERIFY(contentsOf(path).contains("you kill S2"));
         QVERIFY(scenario::run(*scenario::load(path.toStdString()))->report.passed());
+        const auto typeCaption = [](QWidget& dialog) {
+            QTest::keyClicks(dialog.focusWidget(), "Mine");
+            static_cast<QDialog&>(dialog).accept();
+        };
+        QVERIFY(room.click("Add caption…", {typeCaption}));
+        room.session.seek(500ms);
+        room.session.submit(command::KillNode{raft::NodeId("S3")}); // This fork lacks the other kill.
+        EVENTUALLY(room.window.keeper().branches().size() == 2);
+        QVERIFY(room.click("Save"));
+        QVERIFY(!contentsOf(path).contains("you kill S2") && contentsOf(path).contains("Mine"));
+        QVERIFY(room.choose("edit.undo") && room.click("Save") && contentsOf(path).contains("you kill S2"));
+        while (room.choose("edit.undo")) { }
+        QVERIFY(room.click("Details…", {fill({{"Title", "Empty"}})})
+                && room.click("Add caption…", {typeCaption}));
+        QVERIFY(room.click("Save") && !contentsOf(path).contains("you kill S2"));
     }
 
     void editingKeepsTheRunOfShippedLessonsAndExercises()
