@@ -59,11 +59,12 @@ struct Survey {
     raft::index::RunIndex run;
     std::unique_ptr<raft::trace::TraceStore> events; // of another program's run, to quote as proof
     std::vector<raft::scenario::SavedBranch> otherBranches; // of a saved run
+    bool isDamagedRun = false;
 };
 enum class Sought : std::uint8_t { Verdict, Index, Both };
 
 // Like streamFile(), but it judges a saved run as the window does.
-raft::Result<std::string> streamRun(const QString& path, std::vector<raft::scenario::SavedBranch>& otherBranches,
+raft::Result<std::string> streamRun(const QString& path, Survey& found,
                                     const std::function<void(const raft::trace::Header&)>& onHeader,
                                     const std::function<bool(const raft::trace::Event&)>& onEvent)
 {
@@ -75,16 +76,16 @@ raft::Result<std::string> streamRun(const QString& path, std::vector<raft::scena
     const raft::trace::LoadedTrace shown = shownRecording(*run);
     onHeader(shown.store->header());
     shown.store->forEach(1, shown.store->size(), onEvent);
-    otherBranches = std::move(run->branches);
-    otherBranches.erase(otherBranches.begin() + static_cast<std::ptrdiff_t>(run->shown - 1));
+    found.isDamagedRun = !run->remark.isEmpty();
+    found.otherBranches = std::move(run->branches);
+    found.otherBranches.erase(found.otherBranches.begin() + static_cast<std::ptrdiff_t>(run->shown - 1));
     return shown.remark;
 }
 
 // Scripts rely on the exit code for that, even if the branches of the saved run can be read.
 bool hasUnreadableRecording(const QString& path)
 {
-    return raft::scenario::isSavedRun(path)
-        && !raft::trace::streamFile(path.toStdString(), [](const auto&) {}, [](const auto&) { return true; });
+    return !raft::trace::streamFile(path.toStdString(), [](const auto&) {}, [](const auto&) { return true; });
 }
 
 // Prints the reason if it fails.
@@ -95,7 +96,7 @@ std::optional<Survey> survey(const QString& path, Sought wanted)
     std::optional<raft::index::Indexer> indexer;
     app::Progress progress(TraceTr::tr("Reading events"));
     const auto remark = streamRun(
-        path, found.otherBranches,
+        path, found,
         [&](const raft::trace::Header& header) {
             found.header = header;
             if (wanted != Sought::Index)
@@ -142,13 +143,7 @@ void tellProof(const raft::trace::Violated& violated, const raft::trace::TraceSt
 
 void tellOtherBranch(const raft::scenario::SavedBranch& branch)
 {
-    raft::check::TraceChecker checker(branch.trace->header());
-    branch.trace->forEach(1, branch.trace->size(), [&checker](const raft::trace::Event& event) {
-        checker.observe(event);
-        return true;
-    });
-    checker.conclude();
-    const raft::check::Verdict verdict = checker.verdict();
+    const raft::check::Verdict verdict = raft::check::checkTrace(*branch.trace);
     printLine(TraceTr::tr("Other branch “%1”: events: %2, violations: %3")
                   .arg(branch.name, ui::text::of(branch.trace->size()), ui::text::of(verdict.violations.size() + verdict.suppressed)));
 }
@@ -199,7 +194,7 @@ int check(const app::CommandLine& command)
         printLine(TraceTr::tr("%n violations.", nullptr, static_cast<int>(verdict->violations.size() - verdict->excused())));
     for (const raft::scenario::SavedBranch& branch : found->otherBranches)
         tellOtherBranch(branch);
-    if (!found->remark.empty() && hasUnreadableRecording(command.words().first()))
+    if (found->isDamagedRun && hasUnreadableRecording(command.words().first()))
         return 3;
     return verdict->hasBug() ? 1 : 0;
 }
