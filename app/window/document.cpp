@@ -50,11 +50,12 @@ bool Document::hasUnsavedWork() const
 
 void Document::refresh()
 {
-    if (!hasUnsavedWork()) // What the activity has kept stays safe when it ends.
+    const bool isUnsaved = hasUnsavedWork();
+    if (!isUnsaved) // What the activity has kept stays safe when it ends.
         m_savedEdits = m_edits;
     showTitle(m_kindOfRun);
     if (m_recovery)
-        hasUnsavedWork() ? m_recovery->update() : m_recovery->remove();
+        isUnsaved ? m_recovery->update() : m_recovery->remove();
 }
 
 void Document::showTitle(const QString& kindOfRun)
@@ -187,8 +188,8 @@ void Document::setActivity(Activity* activity)
 {
     if (Activity* next = activity != nullptr ? activity : &m_freeRun; next != m_activity) {
         std::exchange(m_activity, next)->end();
-        if (!next->ownFileName()
-                 .isEmpty()) // Saving a lesson must not change the saved run that it was made from.
+        // Saving a lesson must not change the saved run that it was made from.
+        if (!next->ownFileName().isEmpty())
             setFile({});
     }
     refresh();

@@ -80,7 +80,7 @@ bool LessonPlayer::keepsCommandsOf(ui::branches::BranchId branch) const
 
 QJsonObject LessonPlayer::state() const
 {
-    if (m_teller.lab() == nullptr) // An attempt at an exam is told from its recording.
+    if (m_teller.lab() == nullptr) // An attempt at an exam is narrated from its recording.
         return {};
     const raft::scenario::ScenarioPlayer& player = *m_teller.player();
     return {{QStringLiteral("kind"), QStringLiteral("lesson")},

@@ -159,7 +159,7 @@ private:
 
     using AddLine = std::function<void(const std::string&)>;
 
-    // The hash stands in the part's first line, where release 0.5.0 ignores it. So `addRest` runs twice.
+    // The hash is in the part's first line, where release 0.5.0 ignores it. So `addRest` runs twice.
     Result<Ok> writePart(const char* name, const QJsonObject& about,
                          const std::function<Result<Ok>(const AddLine&)>& addRest)
     {
