@@ -11,8 +11,12 @@ namespace {
 bool holdsWork(const QString& file, const QString& work)
 {
     static const QRegularExpression punctuation(u"\\W+"_s);
-    const QStringList words = work.mid(work.indexOf(u' ') + 1).split(punctuation, Qt::SkipEmptyParts);
-    return file.contains(QRegularExpression(words.join(uR"((?:\\n|\W)+)")));
+    QString words = work.mid(work.indexOf(u' ') + 1).split(punctuation, Qt::SkipEmptyParts).join(u' ');
+    if (file.contains(uR"("seedByStudent": true)")) { // Its solution names the nodes by their roles.
+        static const QRegularExpression nodes(uR"(( S\d+\b)+)"_s);
+        words.replace(nodes, uR"((?: (?:S\d+|goal|leader|others))+)"_s);
+    }
+    return file.contains(QRegularExpression(words.replace(u' ', uR"((?:\\n|\W)+)"_s)));
 }
 
 } // namespace

@@ -71,14 +71,19 @@ void User::start(const QString& kind, uint seed)
 void User::crash()
 {
     const auto files = readFiles(u".."_s);
+    QMap<QString, QDateTime> times; // They decide which recovery copy is offered.
+    for (const QString& path : files.keys())
+        times[path] = QFileInfo(path).lastModified();
     m_window.reset();
     QSettings().sync();
     for (const QString& folder : {u"../config"_s, u"../data"_s})
         QDir(folder).removeRecursively();
     for (const auto& [path, contents] : files.asKeyValueRange()) {
         QDir().mkpath(QFileInfo(path).path());
-        if (QFile file(path); file.open(QIODevice::NewOnly))
+        if (QFile file(path); file.open(QIODevice::NewOnly | QIODevice::Unbuffered)) {
             file.write(contents);
+            file.setFileTime(times[path], QFileDevice::FileModificationTime);
+        }
     }
 }
 
