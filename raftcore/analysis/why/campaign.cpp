@@ -254,7 +254,7 @@ void tellBallots(const Evidence& evidence, const Campaign& campaign, std::vector
             reasons.push_back({(campaign.pre ? Tr::tr("%1 counted its own pre-vote.") : Tr::tr("%1 voted for itself.")).arg(candidate), citationOf(campaign), campaign.began, NodeRef{campaign.candidate}, {}, Weight::Helps});
             break;
         case Standing::OwnNotDurable:
-            reasons.push_back({Tr::tr("%1 requests votes only after its own vote is durable.").arg(candidate), cite::dissertation("3.8"),
+            reasons.push_back({Tr::tr("%1 voted for itself and must make that vote durable before it goes on.").arg(candidate), cite::dissertation("3.8"),
                                campaign.began, NodeRef{campaign.candidate}, Rule::DurableVote, Weight::Blocks});
             if (const ActiveFault* stall = stallOf(evidence.state, campaign.candidate); stall && campaign.ended == 0)
                 reasons.push_back(stalledDisk(*stall, campaign.candidate));

@@ -21,7 +21,7 @@ struct Ballot {
     enum class Standing : std::uint8_t { Own, OwnNotDurable, Granted, GrantedInFlight, GrantedLost, Refused, NotHeard } standing = Standing::NotHeard;
     std::uint64_t decided = 0; // its `vote` event
     Talk talk;
-    bool isGranted() const { return standing == Standing::Own || standing == Standing::Granted; }
+    bool isGranted() const { return standing == Standing::Own || standing == Standing::OwnNotDurable || standing == Standing::Granted; }
 };
 
 // The newest campaign of a node, or of anybody.

@@ -365,7 +365,8 @@ private Q_SLOTS:
         t.startAll();
         t.campaign("S1");
         QVERIFY(!Run(storeOf(t)).state.leader());
-        SAYS(Run(storeOf(t)).ask(Ask::NoLeader), "requests votes only after its own vote is durable");
+        SAYS(Run(storeOf(t)).ask(Ask::NoLeader), "voted for itself and must make that vote durable");
+        SAYS(Run(storeOf(t)).ask(Ask::NoLeader), "has 1 of the"); // as the picture counts
         t.persist("S1");
         t.ask("S1", "S2");
         t.vote("S2", "S1");
