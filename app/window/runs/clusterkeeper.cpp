@@ -146,6 +146,7 @@ SavedRun ClusterKeeper::snapshot(BranchId compared) const
         saved.parent = places[branch.parent];
         saved.forkEvent = branch.forkEvent;
         saved.forkAt = branch.forkAt;
+        saved.commandedAt = branch.commandedAt;
         for (const ui::Bookmark& each : m_session.bookmarks().listOf(branch.trace))
             saved.bookmarks.push_back({each.event, each.at, each.name});
         saved.continues = (course.live || course.lab) && !course.isOutside();
@@ -176,7 +177,7 @@ void ClusterKeeper::restore(ResumedRun run)
         if (run.branches[i].lab)
             course.lab = LabCluster::adopt(std::move(run.branches[i].lab), pace);
         const auto trace = course.lab ? course.lab->trace() : saved.trace;
-        ids.push_back(m_branches.restore({0, saved.name, ids[saved.parent], saved.forkEvent, saved.forkAt, trace, saved.number}));
+        ids.push_back(m_branches.restore({0, saved.name, ids[saved.parent], saved.forkEvent, saved.forkAt, trace, saved.number, saved.commandedAt}));
         m_courses[ids.back()] = std::move(course);
         m_histories[ids.back()] = std::move(run.branches[i].history);
         m_session.bookmarks().open(trace);

@@ -42,6 +42,7 @@ SavedBranch branchOfRecording(const SavedBranch& recording)
 void adopt(SavedBranch& orphan, const std::vector<SavedBranch>& earlier)
 {
     orphan.parent = earlier.empty() ? 0 : 1;
+    orphan.commandedAt.reset();
     orphan.forkEvent =
         earlier.empty() ? 0 : countCommonEvents(*orphan.trace, *earlier.front().trace, orphan.trace->size());
     trace::Event last;

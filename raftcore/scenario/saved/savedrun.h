@@ -24,6 +24,7 @@ struct SavedBranch {
     std::size_t parent = 0; // It comes earlier in the list. Only the first branch has none.
     std::uint64_t forkEvent = 0;
     Time forkAt{};
+    std::optional<std::pair<std::uint64_t, Time>> commandedAt; // as in ui::branches::Branch
     std::vector<SavedBookmark> bookmarks;
 
     std::shared_ptr<const trace::TraceStore> trace;

@@ -234,6 +234,8 @@ private:
         branch.parent = static_cast<std::size_t>(countIn(about, "parent"));
         branch.forkEvent = countIn(about, "forkEvent");
         branch.forkAt = timeIn(about, "forkUs");
+        if (branch.parent != 0 && about.contains(u"commandedEvent"))
+            branch.commandedAt = {countIn(about, "commandedEvent"), timeIn(about, "commandedUs")};
         branch.continues = about.value(u"continues").toBool();
         branch.now = timeIn(about, "nowUs");
         branch.events = countIn(about, "events");

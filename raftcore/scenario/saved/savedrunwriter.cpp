@@ -236,6 +236,10 @@ private:
             {QStringLiteral("sharedWith"), jsonOf(withParent > withRecording ? branch.parent : 0)},
             {QStringLiteral("sharedEvents"), jsonOf(shared)},
             {QStringLiteral("ownEvents"), jsonOf(stored(branch) - shared)}};
+        if (branch.commandedAt) {
+            about.insert(u"commandedEvent", jsonOf(branch.commandedAt->first));
+            about.insert(u"commandedUs", jsonOf(branch.commandedAt->second.count()));
+        }
         if (branch.setup)
             about.insert(u"commands", jsonOf(branch.setup->schedule.size()));
         return writePart("branch", about, [&](const AddLine& add) {

@@ -39,6 +39,7 @@ class SavedRunTest : public QObject {
                                   parent,
                                   0,
                                   {},
+                                  {},
                                   {{3, 1ms, name}},
                                   lab.trace(),
                                   lab.trace()->size(),
