@@ -3370,13 +3370,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     </message>
 </context>
 <context>
-    <name>app::StoryTeller</name>
-    <message>
-        <source>The rest of this scenario has no violation.</source>
-        <translation>Im Rest des Szenarios gibt es keine Verletzung.</translation>
-    </message>
-</context>
-<context>
     <name>app::TopBar</name>
     <message>
         <source>set x 3</source>
@@ -5423,6 +5416,11 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>the draft is damaged</source>
         <translation>der Entwurf ist beschädigt</translation>
+    </message>
+    <message>
+        <source>You %1.</source>
+        <comment>what you do</comment>
+        <translation>Sie %1.</translation>
     </message>
 </context>
 <context>
@@ -17426,10 +17424,6 @@ Ohne sie: %2
         <translation>Es gibt keine spätere Störung. Lösen Sie zuerst eine aus.</translation>
     </message>
     <message>
-        <source>Reached the present without finding another event of that kind.</source>
-        <translation>Bis zur Gegenwart gibt es kein weiteres Ereignis dieser Art.</translation>
-    </message>
-    <message>
         <source>This cluster runs in real time, so only its past can be shown faster.</source>
         <translation>Dieser Cluster läuft in Echtzeit; nur Vergangenes lässt sich schneller zeigen.</translation>
     </message>
@@ -21748,10 +21742,6 @@ ab %2</translation>
         <translation>%1 hat für sich selbst gestimmt.</translation>
     </message>
     <message>
-        <source>%1 requests votes only after its own vote is durable.</source>
-        <translation>%1 bittet erst um Stimmen, wenn seine eigene persistent ist.</translation>
-    </message>
-    <message>
         <source>Learners do not vote: %1.</source>
         <translation>Learner stimmen nicht ab: %1.</translation>
     </message>
@@ -25429,6 +25419,10 @@ ab %2</translation>
     <message>
         <source>%1 gets too few votes, and no timer starts another election</source>
         <translation>%1 zu wenige Stimmen erhält und kein Timer eine neue Wahl startet</translation>
+    </message>
+    <message>
+        <source>%1 voted for itself and must make that vote durable before it goes on.</source>
+        <translation>%1 hat für sich selbst gestimmt und muss diese Stimme erst persistent speichern.</translation>
     </message>
 </context>
 </TS>

@@ -3362,13 +3362,6 @@ The file may have been moved or changed since the import.</source>
     </message>
 </context>
 <context>
-    <name>app::StoryTeller</name>
-    <message>
-        <source>The rest of this scenario has no violation.</source>
-        <translation>此场景的后续部分没有违反任何性质。</translation>
-    </message>
-</context>
-<context>
     <name>app::TopBar</name>
     <message>
         <source>set x 3</source>
@@ -5415,6 +5408,11 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>the draft is damaged</source>
         <translation>草稿已损坏</translation>
+    </message>
+    <message>
+        <source>You %1.</source>
+        <comment>what you do</comment>
+        <translation>你%1。</translation>
     </message>
 </context>
 <context>
@@ -17389,10 +17387,6 @@ Without it: %2
         <translation>之后没有故障。请先注入一个。</translation>
     </message>
     <message>
-        <source>Reached the present without finding another event of that kind.</source>
-        <translation>已到当前时刻，未再找到此类事件。</translation>
-    </message>
-    <message>
         <source>This cluster runs in real time, so only its past can be shown faster.</source>
         <translation>此集群实时运行，只能加速播放已发生的部分。</translation>
     </message>
@@ -21697,10 +21691,6 @@ since %2</source>
         <translation>%1 投票给了自己。</translation>
     </message>
     <message>
-        <source>%1 requests votes only after its own vote is durable.</source>
-        <translation>%1 要等自己的投票持久化后才请求投票。</translation>
-    </message>
-    <message>
         <source>Learners do not vote: %1.</source>
         <translation>学习者不投票：%1。</translation>
     </message>
@@ -25373,6 +25363,10 @@ since %2</source>
     <message>
         <source>%1 gets too few votes, and no timer starts another election</source>
         <translation>%1 得票不足，且没有定时器发起新的选举</translation>
+    </message>
+    <message>
+        <source>%1 voted for itself and must make that vote durable before it goes on.</source>
+        <translation>%1 已投票给自己，必须先将这一票持久化才能继续。</translation>
     </message>
 </context>
 </TS>

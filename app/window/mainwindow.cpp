@@ -85,7 +85,7 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     declareNodeActions(m_actions, m_session, deeds);
     declareMemberActions(m_actions, m_session);
     declareFaultActions(m_actions, m_session, deeds);
-    declareRunActions(m_actions, m_session, [this] { return m_lessons ? m_lessons->noViolation() : std::nullopt; });
+    declareRunActions(m_actions, m_session);
     declareTimeActions(m_context, *m_branches, *m_bookmarks);
     declareViewActions(m_context, languages, deeds);
     declarePictureActions(m_context);

@@ -21,7 +21,7 @@ namespace {
 namespace command = cluster::command;
 
 constexpr Duration patience{10'000'000};       // beyond the time at which a step came in the run
-constexpr std::size_t mostCaptions = mostSteps - 10;
+constexpr std::size_t maxKeptCommands = mostSteps - 10;
 
 // What such a scenario says, in the language of whoever did it.
 struct Tr {
@@ -163,7 +163,7 @@ private:
             return m_kept.leftOut.push_back(read.error().message);
         if (isOfTheClock(*read))
             return; // how fast it was watched
-        if (isOfOnePacket(*read) || m_kept.scenario.steps.size() >= mostCaptions)
+        if (isOfOnePacket(*read) || m_kept.scenario.steps.size() >= maxKeptCommands)
             return m_kept.leftOut.push_back(told(m_words, at, *read));
         if (const auto* heal = std::get_if<command::HealSame>(&*read); heal != nullptr && healChosen(at, heal->fault))
             return;
@@ -238,16 +238,6 @@ private:
         return given;
     }
 
-    // Each node in braces: a caption names whoever has its name then.
-    cluster::Command inBraces(const cluster::Command& given) const
-    {
-        Names names;
-        for (const trace::NodeState& node : m_state.nodes)
-            names[node.id] = NodeId(std::string("{").append(node.id.view()).append("}"));
-        const Result<cluster::Command> named = withNodes(given, m_state, names);
-        return named ? *named : given;
-    }
-
     // Whoever leads then takes the name of the one who led here, and the two exchange theirs: a partition stays one.
     void add(raft::Time at, const cluster::Command& given)
     {
@@ -263,7 +253,6 @@ private:
         const bool needsLeader = isToLeader || isLeaderMeant || (leader != nullptr && std::any_of(nodes.begin(), nodes.end(), isRole));
         step.until = conditionOf(needsLeader ? "{\"all\": [" + timeJson(at) + ", {\"leaders\": \">= 1\"}]}" : timeJson(at));
         step.within = at - m_before + patience;
-        step.caption = told(m_words, at, inBraces(given));
         step.commands.push_back(inItsWords(given));
         if (const auto* inflict = std::get_if<command::Inflict>(&step.commands.back()))
             m_inflicted = inflict->fault;
@@ -298,7 +287,7 @@ bool isOfOnePacket(const cluster::Command& given)
     return std::holds_alternative<command::HandlePacket>(given) || std::holds_alternative<command::ReplayPacket>(given);
 }
 
-Result<KeptRun> keepLab(const cluster::LabOptions& options, const std::vector<cluster::Planned>& given, const trace::TraceStore& run, const Words& words)
+Result<KeptRun> keepLab(const cluster::LabOptions& options, const std::vector<cluster::Planned>& given, const trace::TraceStore& run)
 {
     const raft::Time end = endOf(run);
     const ClusterState state = foldedState(run);
@@ -312,28 +301,6 @@ Result<KeptRun> keepLab(const cluster::LabOptions& options, const std::vector<cl
     kept.isExact = true;
     kept.commands = schedule.size();
     kept.scenario = fromRun(options, schedule, Tr::tr("The end of the run.").toStdString(), end);
-    Step last = std::move(kept.scenario.steps.back());
-    kept.scenario.steps.clear();
-    raft::Time before{};
-    for (const cluster::Planned& each : schedule) {
-        const std::string caption = told(words, each.at, each.command);
-        if (!kept.scenario.steps.empty() && each.at == before) { // what is done at one instant has one caption
-            std::string& all = kept.scenario.steps.back().caption;
-            if (all.size() + caption.size() < longestText)
-                all.append(" ").append(caption);
-            continue;
-        }
-        if (kept.scenario.steps.size() >= mostCaptions)
-            break; // it is given all the same, but goes unsaid
-        Step step; // the command stands in the schedule; this tells of it
-        step.until = conditionOf(timeJson(each.at));
-        step.within = each.at - before + patience;
-        step.caption = caption;
-        kept.scenario.steps.push_back(std::move(step));
-        before = each.at;
-    }
-    last.within = end - before + patience;
-    kept.scenario.steps.push_back(std::move(last));
     kept.scenario.title = titleOfLab(options.seed);
     kept.scenario.about = Tr::tr("Repeats a run with %n nodes exactly.", nullptr, static_cast<int>(options.nodes)).toStdString();
     kept.scenario.expect.push_back({conditionOf("{\"committed\": " + std::to_string(state.highestCommit.value()) + "}"), {}, {}});

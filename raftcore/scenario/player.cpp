@@ -27,11 +27,6 @@ Result<std::unique_ptr<ScenarioPlayer>> ScenarioPlayer::prepare(Scenario scenari
     player->m_report = std::move(played->report);
     player->m_moments = player->m_report.moments;
     player->m_expected = played->lab->trace();
-    player->m_expected->forEach(1, player->m_expected->size(), [&player](const trace::Event& event) {
-        if (std::holds_alternative<trace::Violated>(event.body))
-            player->m_lastViolation = event.n;
-        return true;
-    });
     return player;
 }
 
@@ -103,9 +98,8 @@ void ScenarioPlayer::readOnLab()
 {
     const trace::TraceStore& store = *m_cluster->trace();
     const std::uint64_t last = std::min(store.size(), m_expected->size());
-    trace::Event expected;
     store.forEach(m_read + 1, last, [&](const trace::Event& event) {
-        m_hasLeft = !m_expected->read(event.n, expected) || !(expected == event);
+        m_hasLeft = !m_expected->contains(event);
         m_read = event.n;
         return !m_hasLeft;
     });

@@ -45,8 +45,6 @@ public:
     const Report& report() const { return m_report; }
     // In the Lab: the whole run, wherever the watched cluster is. Null otherwise.
     const std::shared_ptr<const trace::TraceStore>& expectedRun() const { return m_expected; }
-    // In the Lab: the event of the last one in the whole run; 0: no property is broken.
-    std::uint64_t lastViolation() const { return m_lastViolation; }
 
     // In the Lab: up to here it has been that run, event by event.
     std::uint64_t followedTo() const { return m_hasLeft ? m_read - 1 : m_read; }
@@ -72,7 +70,6 @@ private:
     std::vector<Moment> m_moments;
     Report m_report;
     std::shared_ptr<const trace::TraceStore> m_expected; // the Lab's run
-    std::uint64_t m_lastViolation = 0;                   // in it
     std::unique_ptr<Director> m_director;                // live
     // Live: events up to here are those of whole inputs. The cluster's thread says so, and may outlive this.
     std::shared_ptr<std::atomic<std::uint64_t>> m_whole = std::make_shared<std::atomic<std::uint64_t>>(0);

@@ -317,6 +317,12 @@ std::uint64_t TraceStore::hash() const
     return m_impl->hash.load(std::memory_order_relaxed);
 }
 
+bool TraceStore::contains(const Event& event) const
+{
+    Event found;
+    return read(event.n, found) && found == event;
+}
+
 bool TraceStore::read(std::uint64_t n, Event& out) const
 {
     if (n == 0 || n > size())

@@ -46,6 +46,7 @@ public:
     std::uint64_t hash() const;       // of all events so far (64-bit, over their encoded form)
     // False when n is not in 1 … size(), or a spilled chunk cannot be read back any more.
     bool read(std::uint64_t n, Event& out) const;
+    bool contains(const Event& event) const; // the same event, with the same number
     // Reads n, n+1, … and calls visit for each until it returns false or `to` is passed; much faster than read().
     // Returns how many were visited.
     std::uint64_t forEach(std::uint64_t from, std::uint64_t to, const std::function<bool(const Event&)>& visit) const;

@@ -101,6 +101,7 @@ public:
     // A run that follows a plan, as a scenario's does: what a person does there belongs into another one, also at the newest instant.
     // Until another cluster is opened.
     void setPlanned(bool planned) { m_isPlanned = planned; }
+    bool isPlanned() const { return m_isPlanned; }
     bool isCatchingUp() const { return m_catchingUp; } // what is shown trails the newest event for more than a frame
 
     Waypoint stepBy() const { return m_stepBy; } // what stepForward() and stepBack() go by

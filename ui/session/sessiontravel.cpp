@@ -228,11 +228,11 @@ void Session::stepForwardTo(Waypoint kind)
         seekEvent(*next);
     } else if (isReading()) {
         Q_EMIT commandRefused(tr("Nothing found so far. The recording is still being read."));
-    } else if (m_cluster && controlsTime()) { // the end of what has happened; the next step makes the cluster go on
+    } else if (m_cluster && controlsTime()) { // It has not happened yet, so the step goes on from the present.
         m_waits = false;
         follow();
         if (kind != Waypoint::Event)
-            Q_EMIT commandRefused(tr("Reached the present without finding another event of that kind."));
+            stepForwardTo(kind);
     } else {
         Q_EMIT commandRefused(noneBehind(kind));
     }

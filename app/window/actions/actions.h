@@ -43,7 +43,7 @@ void declareNodeFaultActions(ui::ActionRegistry& registry, ui::Session& session,
 void declareMemberActions(ui::ActionRegistry& registry, ui::Session& session);
 void declareReadActions(ui::ActionRegistry& registry, ui::Session& session);
 void declareFaultActions(ui::ActionRegistry& registry, ui::Session& session, const WindowDeeds& deeds);
-void declareRunActions(ui::ActionRegistry& registry, ui::Session& session, std::function<std::optional<QString>()> noViolation);
+void declareRunActions(ui::ActionRegistry& registry, ui::Session& session);
 void declareEditActions(const WindowContext& context);
 void declareTimeActions(const WindowContext& context, BranchController& branches, BookmarkController& bookmarks);
 void declareViewActions(const WindowContext& context, Languages& languages, const WindowDeeds& deeds);

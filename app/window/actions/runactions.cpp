@@ -71,12 +71,11 @@ Forbidden atBeginning(ui::Session& session)
     };
 }
 
-void declareSteps(const ActionMenu& menu, ui::ActionRegistry& registry, ui::Session& session, const std::function<std::optional<QString>()>& noViolation)
+void declareSteps(const ActionMenu& menu, ui::ActionRegistry& registry, ui::Session& session)
 {
     menu.action("run.step", "player-track-next")
         .words(QT_TRANSLATE_NOOP("app::actions", "Step"), QT_TRANSLATE_NOOP("app::actions", "Advances by one step. The box next to the button sets the step size."))
         .keys({QKeySequence(Qt::Key_Period)})
-        .unless([&session, noViolation] { return session.stepBy() == ui::Waypoint::Violation ? noViolation() : std::nullopt; })
         .does([&session] { session.stepForward(); });
     menu.action("run.stepBack", "player-track-prev")
         .words(QT_TRANSLATE_NOOP("app::actions", "Step back"), QT_TRANSLATE_NOOP("app::actions", "Goes back one step. A live cluster keeps running while you look back; the Lab waits."))
@@ -85,10 +84,9 @@ void declareSteps(const ActionMenu& menu, ui::ActionRegistry& registry, ui::Sess
         .does([&session] { session.stepBack(); });
     const ActionMenu forward(registry, "run/forward", QT_TRANSLATE_NOOP("app::actions", "Forward"));
     for (const StepWords& step : stepWords()) {
-        ActionBuilder action = forward.action(step.forward, step.icon);
-        if (step.kind == ui::Waypoint::Violation)
-            action.unless(noViolation);
-        action.words(step.forwardTitle, step.forwardDescription).keys(step.forwardKeys).does([&session, kind = step.kind] { session.stepForwardTo(kind); });
+        forward.action(step.forward, step.icon).words(step.forwardTitle, step.forwardDescription).keys(step.forwardKeys).does([&session, kind = step.kind] {
+            session.stepForwardTo(kind);
+        });
     }
     const ActionMenu back(registry, "run/back", QT_TRANSLATE_NOOP("app::actions", "Back"));
     for (const StepWords& step : stepWords()) {
@@ -100,7 +98,7 @@ void declareSteps(const ActionMenu& menu, ui::ActionRegistry& registry, ui::Sess
 
 } // namespace
 
-void declareRunActions(ui::ActionRegistry& registry, ui::Session& session, std::function<std::optional<QString>()> noViolation)
+void declareRunActions(ui::ActionRegistry& registry, ui::Session& session)
 {
     const ActionMenu menu(registry, "run", QT_TRANSLATE_NOOP("app::actions", "&Run"));
     menu.action("run.togglePlay", "player-play")
@@ -115,7 +113,7 @@ void declareRunActions(ui::ActionRegistry& registry, ui::Session& session, std::
         .keys({QKeySequence(Qt::SHIFT | Qt::Key_Space)})
         .unless(atBeginning(session))
         .does([&session] { session.playBackwards(); });
-    declareSteps(menu, registry, session, noViolation);
+    declareSteps(menu, registry, session);
     menu.action("run.toStart", "player-skip-back")
         .words(QT_TRANSLATE_NOOP("app::actions", "Go to start"), QT_TRANSLATE_NOOP("app::actions", "Moves the playhead to the start of the run."))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_Home)})

@@ -2,10 +2,11 @@
 target_sources(app_window PRIVATE
   exercisecommands.cpp exercisecommands.h
   exerciseplayer.cpp exerciseplayer.h
+  keptattempts.cpp keptattempts.h
   lessonactivity.cpp lessonactivity.h
   lessoncontroller.cpp lessoncontroller.h
   lessondraft.cpp lessondraft.h lessondraftstate.cpp
-  lessoneditor.cpp lessoneditor.h
+  lessoneditor.cpp lessoneditor.h lessoneditorfile.cpp
   lessonfilm.cpp lessonfilm.h
   lessonforms.cpp lessonforms.h
   lessonlogs.cpp lessonlogs.h

@@ -5,6 +5,7 @@
 #include "app/window/runs/undo.h"
 #include "app/window/savepath.h"
 #include "app/window/scenarios/exercisecommands.h"
+#include "app/window/scenarios/keptattempts.h"
 #include "app/window/scenarios/lessonactivity.h"
 #include "app/window/scenarios/scenariocatalog.h"
 #include "raftcore/analysis/narration/text.h"
@@ -17,7 +18,6 @@
 #include "ui/theme/kind.h"
 
 #include <QBoxLayout>
-#include <QCryptographicHash>
 #include <QInputDialog>
 #include <QMainWindow>
 #include <QMessageBox>
@@ -34,38 +34,6 @@ using ui::scenarios::ExercisePanel;
 namespace {
 
 constexpr QLatin1String studentSetting("lessons/student");
-constexpr QLatin1String attemptSettings("lessons/attempts");
-
-std::optional<raft::course::Submission> attemptIn(const QString& setting)
-{
-    auto kept = raft::course::submissionFromJson(QSettings().value(setting).toString().toStdString());
-    return kept ? std::optional(std::move(*kept)) : std::nullopt;
-}
-
-// The setting that holds the attempt at this exercise, or else a free one. Exercises of one title get numbers.
-QString settingOf(const raft::scenario::Scenario& exercise, const std::string& student)
-{
-    const QByteArray key =
-        QByteArray::fromStdString(exercise.title + '\n' + (exercise.exercise->seedByStudent ? student : ""));
-    QString first = attemptSettings + u'/'
-        + QString::fromLatin1(QCryptographicHash::hash(key, QCryptographicHash::Sha1).toHex());
-    const QStringList taken = QSettings().allKeys().filter(first);
-    for (const QString& setting : taken) {
-        if (const auto kept = attemptIn(setting);
-            kept && raft::course::differenceBetween(kept->exercise, exercise).isEmpty())
-            return setting;
-    }
-    // The attempt may be at an earlier version of a built-in exercise.
-    if (exercise.path.starts_with(':') && taken == QStringList{first}) {
-        if (const auto kept = attemptIn(first);
-            kept && raft::course::grade(exercise, *kept).verdict != raft::course::Verdict::Changed)
-            return first;
-    }
-    QString setting = first;
-    for (int number = 2; taken.contains(setting); ++number)
-        setting = first + u'-' + QString::number(number);
-    return setting;
-}
 
 } // namespace
 
@@ -182,7 +150,7 @@ void ExercisePlayer::restart()
         m_context.keeper.showBranch(m_attempts.back());
     m_context.undo.startOver(raft::course::startLab(*m_assignment));
     if (m_purpose == Purpose::Attempt)
-        QSettings().remove(settingOf(m_assignment->scenario, m_assignment->student));
+        keptattempts::remove(*m_assignment);
     if (m_purpose == Purpose::Solution)
         m_purpose = &m_context.document.activity() == this ? Purpose::Attempt : Purpose::Preview;
     keepAttempt();
@@ -208,28 +176,8 @@ void ExercisePlayer::keepAttempt()
     if (!isShown() || m_purpose != Purpose::Attempt || !run)
         return;
     const auto attempt = raft::course::submissionOf(*m_assignment, *run, run->size(), m_panel->answers());
-    const QString setting = settingOf(m_assignment->scenario, m_assignment->student);
-    const auto solves = [this](const raft::course::Submission& each) {
-        return raft::course::grade(m_assignment->scenario, each).verdict == raft::course::Verdict::Solved;
-    };
-    if (const auto kept = attemptIn(setting); kept && solves(*kept) && !solves(attempt))
-        return; // Only Start over discards a solution.
-    if (attempt.moves.empty() && std::ranges::all_of(attempt.answers, std::logical_not()))
-        QSettings().remove(setting);
-    else
-        QSettings().setValue(setting, QString::fromStdString(raft::course::toJson(attempt)));
-    noteKept(attempt);
-}
-
-std::optional<raft::course::Submission> ExercisePlayer::keptAttempt(const raft::scenario::Scenario& exercise,
-                                                                    const std::string& student)
-{
-    return attemptIn(settingOf(exercise, student));
-}
-
-void ExercisePlayer::forgetAttempts()
-{
-    QSettings().remove(attemptSettings);
+    if (keptattempts::keep(*m_assignment, attempt))
+        noteKept(attempt);
 }
 
 bool ExercisePlayer::isShown() const

@@ -59,9 +59,6 @@ public:
     void handIn();
     // The attempt that is shown is kept in the settings, for the next time that the exercise is opened.
     void keepAttempt();
-    static std::optional<raft::course::Submission> keptAttempt(const raft::scenario::Scenario& exercise,
-                                                               const std::string& student);
-    static void forgetAttempts();
     std::optional<std::string> askStudentId(); // none if the user cancels
 
 Q_SIGNALS:

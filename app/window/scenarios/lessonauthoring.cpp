@@ -134,12 +134,12 @@ void LessonController::editRun()
                           const BackgroundWork::Progress& progress) -> BackgroundWork::Finish {
         if (!run->waitUntilLoaded(progress))
             return [] { };
-        const auto caption = [&run](raft::Time at, const raft::cluster::Command& command) {
+        const auto leftOut = [&run](raft::Time at, const raft::cluster::Command& command) {
             return ui::deedAt(at, raft::cluster::toJson(command), run.get()).toStdString();
         };
         const auto kept = lab && !lab->isRebuilt() && !lab->options().program
-            ? raft::scenario::keepLab(lab->options(), lab->schedule(), *run, caption)
-            : raft::scenario::keepRun(*run, caption);
+            ? raft::scenario::keepLab(lab->options(), lab->schedule(), *run)
+            : raft::scenario::keepRun(*run, leftOut);
         const auto opened = kept ? std::make_shared<OpenedDraft>(kept->scenario, progress) : nullptr;
         return [this, kept, opened, lab] {
             if (!kept || !opened->lab)
@@ -150,9 +150,8 @@ void LessonController::editRun()
                 || !std::ranges::all_of(lab->schedule(), &raft::cluster::Planned::byHand))
                 m_context.keeper.showBranch(m_context.keeper.addBeside(
                     std::move(*opened->lab), nullptr, m_context.session.rate(), tr("Lesson")));
-            opened->draft.detachFromScript(*m_context.session.trace());
-            m_editor->begin(std::move(opened->draft), m_context.keeper.branches().current(),
-                            m_context.document.hasUnsavedWork());
+            m_editor->begin(LessonDraft::describing(*m_context.session.trace()),
+                            m_context.keeper.branches().current(), m_context.document.hasUnsavedWork());
             m_context.document.setActivity(m_editor);
             if (!kept->isExact)
                 m_context.say(

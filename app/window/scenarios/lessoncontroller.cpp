@@ -6,6 +6,7 @@
 #include "app/window/presenter.h"
 #include "app/window/runs/comparison.h"
 #include "app/window/scenarios/exerciseplayer.h"
+#include "app/window/scenarios/keptattempts.h"
 #include "app/window/scenarios/lessoneditor.h"
 #include "app/window/scenarios/lessonplayer.h"
 #include "app/window/scenarios/scenariocatalog.h"
@@ -154,7 +155,7 @@ void LessonController::declarePlayingActions()
                 != QMessageBox::Yes)
                 return;
             Syllabus::forgetProgress();
-            ExercisePlayer::forgetAttempts();
+            keptattempts::removeAll();
         });
     menu.action("scenario.next", "player-skip-forward")
         .words(QT_TRANSLATE_NOOP("app::actions", "Next caption"),
@@ -256,10 +257,6 @@ bool LessonController::returnTo(ui::branches::BranchId branch)
 {
     return m_lesson->returnTo(branch);
 }
-std::optional<QString> LessonController::noViolation() const
-{
-    return m_lesson->teller().noViolation();
-}
 
 void LessonController::showBars()
 {
@@ -354,12 +351,10 @@ void LessonController::close()
 {
     if (m_editor->isOn() && playing())
         return m_editor->returnToDraft();
-    if (!m_context.document.mayEndActivity())
-        return;
-    const bool wasGuided = isGuided();
-    m_context.document.setActivity(nullptr);
-    if (wasGuided)
+    if (isGuided())
         Q_EMIT introductionClosed();
+    else if (m_context.document.mayEndActivity())
+        m_context.document.setActivity(nullptr);
 }
 
 } // namespace app

@@ -53,7 +53,6 @@ public:
     Footage footage() const; // the run in the window, with what its lesson or exercise adds to a film
     bool dropsPlanOnFork() const;
     bool returnTo(ui::branches::BranchId branch); // false unless it is the lesson's branch
-    std::optional<QString> noViolation() const;   // why the lesson has no violation to go to
     void retranslate();
     bool isDraft(ui::branches::BranchId branch) const;
     Presenter& presenter() const { return *m_presenter; }
@@ -61,7 +60,7 @@ public:
 Q_SIGNALS:
     void changed();            // isOn() or isPresenting()
     void toolbarChanged();     // hasOpenQuestion(), exerciseCommands() or isGuided()
-    void introductionClosed(); // Its cluster is of no use to anybody.
+    void introductionClosed(); // Another cluster should replace it, because its own is of no further use.
 
 private:
     using Scenario = raft::scenario::Scenario;

@@ -2,6 +2,8 @@
 #include "app/window/scenarios/lessondraft.h"
 
 #include "app/window/runs/clusterkeeper.h"
+#include "app/window/tr.h"
+#include "raftcore/analysis/narration/useraction.h"
 #include "raftcore/teaching/course/solution.h"
 #include "raftcore/teaching/course/submission.h"
 
@@ -86,8 +88,8 @@ RunPlace::RunPlace(const TraceStore& run, std::uint64_t n, raft::Time time) : at
 
 bool RunPlace::isIn(const TraceStore& run) const
 {
-    raft::trace::Event found;
-    return run.read(event.n, found) && found == event && (!run.read(event.n + 1, found) || found.t >= at);
+    raft::trace::Event next;
+    return run.contains(event) && (!run.read(event.n + 1, next) || next.t >= at);
 }
 
 std::uint64_t RunPlace::eventIn(const TraceStore& run) const
@@ -147,27 +149,27 @@ raft::Result<std::unique_ptr<raft::cluster::Lab>> LessonDraft::open(Scenario ope
     return lab;
 }
 
-bool LessonDraft::Note::isOutdatedIn(const TraceStore& run) const
+LessonDraft LessonDraft::describing(const TraceStore& run)
 {
-    raft::trace::Event found;
-    return subject && (!run.read(subject->n, found) || found != *subject);
-}
-
-void LessonDraft::detachFromScript(const TraceStore& run)
-{
-    lesson = {};
-    m_told.clear();
-    m_outline.clear();
-    for (Note& note : notes) {
-        note = {note.place, selfContained(note)};
-        run.forEach(note.place.eventIn(run), run.size(), [&note](const raft::trace::Event& event) {
-            if (event.t > note.place.at)
-                return false;
-            if (!note.subject || std::holds_alternative<raft::trace::CommandGiven>(event.body))
-                note.subject = event;
-            return true;
-        });
+    std::vector<raft::trace::Event> commands;
+    run.forEach(1, run.size(), [&commands](const raft::trace::Event& event) {
+        if (std::holds_alternative<raft::trace::CommandGiven>(event.body))
+            commands.push_back(event);
+        return true;
+    });
+    constexpr std::size_t maxCaptions = raft::scenario::mostSteps / 2; // The author needs room too.
+    LessonDraft draft;
+    std::uint64_t described = 0;
+    for (const raft::trace::Event& command : commands) {
+        const bool isNew = command.n > described && draft.notes.size() < maxCaptions;
+        if (const auto action = isNew ? ui::userActionAt(run, command.n) : std::nullopt) {
+            described = action->last;
+            draft.notes.push_back({.place = {run, command.n - 1, command.t}, .subject = command});
+            draft.notes.back().step.caption =
+                Tr::tr("You %1.", "what you do").arg(QString(action->words)).toStdString();
+        }
     }
+    return draft;
 }
 
 void LessonDraft::add(Note note)

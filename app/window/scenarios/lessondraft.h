@@ -36,9 +36,13 @@ public:
         std::optional<raft::trace::Event>
             subject{}; // A generated caption is true only in a run with this event.
 
-        bool isOutdatedIn(const raft::trace::TraceStore& run) const;
+        bool isOutdatedIn(const raft::trace::TraceStore& run) const
+        {
+            return subject && !run.contains(*subject);
+        }
     };
 
+    static LessonDraft describing(const raft::trace::TraceStore& run); // with a caption for each action
     // Takes the lesson apart. The Lab is at the end of its run, including an exercise's solution, and each command can be undone.
     raft::Result<std::unique_ptr<raft::cluster::Lab>> open(raft::scenario::Scenario opened,
                                                            const raft::scenario::Progress& progress);
@@ -46,9 +50,6 @@ public:
     // For saved runs and recovery copies. Unlike a scenario file, this also holds a draft that is incomplete.
     QJsonObject state(const raft::trace::TraceStore& run) const;
     raft::Result<raft::Ok> restore(const QJsonObject& state, const raft::trace::TraceStore& run);
-
-    // For a generated lesson: only its run and its captions are kept.
-    void detachFromScript(const raft::trace::TraceStore& run);
 
     void add(Note note); // after the others at its place
     bool isPastStart(const Note& note) const { return start && *start < note.place; }

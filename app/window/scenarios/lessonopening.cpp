@@ -4,6 +4,7 @@
 
 #include "app/window/complaint.h"
 #include "app/window/scenarios/exerciseplayer.h"
+#include "app/window/scenarios/keptattempts.h"
 #include "app/window/scenarios/lessoneditor.h"
 #include "app/window/scenarios/lessonplayer.h"
 #include "app/window/scenarios/scenariocatalog.h"
@@ -169,7 +170,7 @@ void LessonController::playExercise(const Scenario& scenario, const std::string&
     if (!student)
         return;
     m_exercise->keepAttempt();
-    const auto kept = isPreview ? std::nullopt : ExercisePlayer::keptAttempt(scenario, *student);
+    const auto kept = isPreview ? std::nullopt : keptattempts::find(scenario, *student);
     prepare(
         title, isPreview,
         [this, scenario, student, isPreview, kept](const BackgroundWork::Progress&) -> Prepared {

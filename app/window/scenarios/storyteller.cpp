@@ -45,14 +45,6 @@ StoryTeller::StoryTeller(ui::Session& session, QObject* parent) : QObject(parent
 
 StoryTeller::~StoryTeller() = default;
 
-// Else the Lab would run far beyond the story to find nothing.
-std::optional<QString> StoryTeller::noViolation() const
-{
-    const std::uint64_t now = m_session.state().n;
-    const bool isKnown = m_lab && isShown() && !m_hasLeft && now < m_player->report().events;
-    return isKnown && now >= m_lastViolation ? std::optional(tr("The rest of this scenario has no violation.")) : std::nullopt;
-}
-
 void StoryTeller::begin(std::unique_ptr<raft::scenario::ScenarioPlayer> player, std::shared_ptr<raft::cluster::LabCluster> lab,
                         std::optional<int> continuesAt)
 {
@@ -65,9 +57,8 @@ void StoryTeller::begin(std::unique_ptr<raft::scenario::ScenarioPlayer> player, 
     m_run = m_lab ? m_lab->trace() : m_session.trace();
     m_wanted = -1;
     m_reached = m_pinned = std::clamp(continuesAt.value_or(-1), -1, static_cast<int>(m_story.captions.size()) - 1);
-    m_pinnedAt = m_session.playhead();
+    m_pinnedAt = continuesAt ? std::optional(std::pair(m_session.state().n, m_session.playhead())) : std::nullopt;
     m_hasLeft = m_willStand = m_wantsToPlay = m_arrives = false;
-    m_lastViolation = m_player->lastViolation();
     connect(m_player.get(), &raft::scenario::ScenarioPlayer::leftScript, this, [this] {
         m_hasLeft = true;
         m_wanted = -1;
@@ -132,8 +123,7 @@ void StoryTeller::keepPlan()
 
 bool StoryTeller::isAtPinned() const
 {
-    return m_pinned >= 0 && m_pinned < std::ssize(m_story.captions) && m_session.playhead() == m_pinnedAt
-        && m_session.state().n == m_story.captions[static_cast<std::size_t>(m_pinned)].n;
+    return m_pinned < std::ssize(m_story.captions) && m_pinnedAt == std::pair(m_session.state().n, m_session.playhead());
 }
 
 int StoryTeller::captionNow() const
@@ -202,7 +192,7 @@ void StoryTeller::goTo(int caption)
     m_wanted = -1;
     m_isSeeking = true;
     const ui::scenarios::Caption* wanted = caption < 0 ? nullptr : &m_story.captions[static_cast<std::size_t>(caption)];
-    m_session.seekEvent(wanted ? wanted->n : beginning());
+    m_session.seekEvent(wanted ? std::max<std::uint64_t>(wanted->n, 1) : beginning()); // A caption may precede all events.
     if (m_lab && wanted && wanted->at > m_session.playhead()) { // between two events, with messages on their way
         m_lab->submit(command::Pause{});
         m_lab->runTo(wanted->at);
@@ -210,7 +200,7 @@ void StoryTeller::goTo(int caption)
         m_session.seek(wanted->at - raft::Duration(1)); // The next event may have the caption's own time.
     }
     m_pinned = caption;
-    m_pinnedAt = m_session.playhead();
+    m_pinnedAt = {m_session.state().n, m_session.playhead()};
     m_isSeeking = m_arrives = false;
     tell();
 }
@@ -279,7 +269,7 @@ void StoryTeller::previous()
         return;
     // Past a caption, it returns to that one first.
     const int now = captionNow();
-    const bool isAtIt = now >= 0 && m_story.captions[static_cast<std::size_t>(now)].n == m_session.state().n;
+    const bool isAtIt = isAtPinned() || (now >= 0 && m_story.captions[static_cast<std::size_t>(now)].n == m_session.state().n);
     goTo(std::max(isAtIt ? now - 1 : now, m_story.isGuided ? 0 : -1));
 }
 

@@ -38,7 +38,6 @@ public:
     const ui::scenarios::Story& story() const { return m_story; }
     const raft::scenario::ScenarioPlayer* player() const { return m_player.get(); }
     Position position() const;
-    std::optional<QString> noViolation() const; // why there is none to go to, in the scenario's own run
 
     void setStopsAtCaptions(bool stops) { m_stops = stops; }
     void next();     // straight to the next caption, as fast as possible
@@ -82,10 +81,9 @@ private:
     int m_reached = -1;         // captions up to this one do not stop it again
     bool m_isSeeking = false;
     // The playhead cannot tell captions of one instant apart, so goTo() notes which one it meant.
+    std::optional<std::pair<std::uint64_t, raft::Time>> m_pinnedAt; // the event and the time
     int m_pinned = -1;
-    raft::Time m_pinnedAt{};
     int m_wanted = -1;          // the Lab is on its way to this one
-    std::uint64_t m_lastViolation = 0; // in the scenario; 0: there is none
     Position m_told;
 };
 

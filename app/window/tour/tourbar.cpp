@@ -77,7 +77,7 @@ TourBar::TourBar(ui::Session& session, ui::ThemeManager& themes, ui::ActionRegis
         delete std::exchange(m_start, nullptr);
         m_tour = {};
         for (const auto& [event, tour] : m_reached) {
-            if (raft::trace::Event same; m_session.trace()->read(event.n, same) && same == event)
+            if (m_session.trace()->contains(event))
                 m_tour = tour;
         }
         m_showsEnding = false;

@@ -8,7 +8,7 @@ namespace ui {
 
 // What the user did with one key, click or query. It may take several commands (see Command::action).
 struct UserAction {
-    std::uint64_t first = 0; // the event of its first command
+    std::uint64_t first = 0, last = 0; // the events of its first and last command
     raft::Time at{};
     Text words;              // They follow "you": "cut the link between S1 and S2".
     bool isCompound = false; // None of its effects tells all of it.

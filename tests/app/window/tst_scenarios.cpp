@@ -287,6 +287,25 @@ private Q_SLOTS:
         QVERIFY(!theatre.session.isRunning());
     }
 
+    void captionsBeforeTheFirstEventComeOneByOne()
+    {
+        const QTemporaryDir folder;
+        const std::string path = folder.filePath(QStringLiteral("early.json")).toStdString();
+        QVERIFY(bool(save(path, *fromJson(R"({"scenario": 1, "title": "Early", "steps": [{"caption": "One"}, {"caption": "Two"},
+                                              {"until": {"time": "0ms"}, "caption": "Three"}, {"until": {"leaders": 1}, "caption": "Four"}]})"))));
+        Theatre theatre(path, 0.001);
+        QTRY_VERIFY(theatre.teller.position().caption >= 0 && !theatre.session.isRunning());
+        for (int caption = 0; caption < 3; ++caption) {
+            QCOMPARE(theatre.teller.position().caption, caption);
+            theatre.teller.next();
+        }
+        QTRY_COMPARE(theatre.teller.position().caption, 3);
+        for (int caption = 2; caption >= -1; --caption) {
+            theatre.teller.previous();
+            QCOMPARE(theatre.teller.position().caption, caption);
+        }
+    }
+
     void withoutStopsItPlaysToTheEnd()
     {
         Theatre theatre("1");
@@ -301,10 +320,8 @@ private Q_SLOTS:
         theatre.teller.next();
         QTRY_COMPARE(theatre.teller.position().caption, 0);
         theatre.session.follow();
-        QVERIFY(theatre.teller.noViolation()); // it is known how the story ends …
         theatre.session.submitNow({command::KillNode{*raft::NodeId::parse("S3")}});
         QTRY_COMPARE(theatre.teller.position().place, StoryPanel::Place::OwnRun);
-        QVERIFY(!theatre.teller.noViolation()); // … and not how one's own does
         theatre.session.seekEvent(theatre.placeOf(0));
         QCOMPARE(theatre.teller.position().place, StoryPanel::Place::Story);
     }

@@ -225,11 +225,9 @@ private Q_SLOTS:
         options.nodes = 3;
         options.seed = 5;
         const auto lab = workedLab(options);
-        const auto kept = keepLab(lab->options(), lab->schedule(), *lab->trace(), inWords);
+        const auto kept = keepLab(lab->options(), lab->schedule(), *lab->trace());
         QVERIFY(kept && kept->isExact && kept->leftOut.empty());
         QCOMPARE(kept->commands, std::size_t{4}); // how fast it was watched is none
-        QCOMPARE(kept->scenario.steps.size(), std::size_t{5});
-        QCOMPARE(kept->scenario.steps.front().caption, inWords(lab->schedule().front().at, lab->schedule().front().command));
         const auto again = fromJson(toJson(kept->scenario));
         QVERIFY2(again, again ? "" : again.error().message.c_str());
         const auto second = run(*again);
@@ -302,12 +300,6 @@ private Q_SLOTS:
     void aPartitionStaysOneWhoeverLeadsThen()
     {
         namespace c = cluster::command;
-        const auto nodesOf = [](Time, const cluster::Command& given) {
-            std::string all;
-            for (const NodeId& node : nodesIn(given))
-                all += node.toString() + " ";
-            return all;
-        };
         cluster::LabOptions options;
         options.seed = 5;
         cluster::Lab lab(options);
@@ -320,7 +312,7 @@ private Q_SLOTS:
         lab.runUntil(Time(7'000'000));
         (void)lab.give(c::Inflict{trace::fault::Partition{{}, {{NodeId("S1"), NodeId("S2")}, {NodeId("S3"), NodeId("S4"), NodeId("S5")}}}, {}});
         lab.runUntil(Time(8'000'000));
-        const auto kept = keepRun(*lab.trace(), nodesOf);
+        const auto kept = keepRun(*lab.trace());
         QVERIFY(kept);
         for (std::uint64_t seed = 5; seed < 13; ++seed) {
             Scenario again = kept->scenario;
@@ -334,8 +326,6 @@ private Q_SLOTS:
             std::set<NodeId> all(groups[0].begin(), groups[0].end());
             all.insert(groups[1].begin(), groups[1].end());
             QVERIFY(groups[0].size() == 2 && groups[1].size() == 3 && all.size() == 5);
-            const Moment& told = second->report.moments[second->report.moments.size() - 2];
-            QCOMPARE(filled(told.caption, told.names), nodesOf({}, c::Inflict{state.faults.front().fault, {}}));
         }
     }
 
@@ -424,10 +414,6 @@ private Q_SLOTS:
         QCOMPARE(loose->leftOut.front(), std::string("at 40ms: packet"));
         const auto exact = keepLab(options, {{Time(40'000), drop, 12}}, run); // there it is the same packet again
         QVERIFY(exact && exact->commands == 1 && exact->leftOut.empty());
-        const auto twice = keepLab(options, {{Time(40'000), drop, 12}, {Time(40'000), drop, 12}}, run, inWords);
-        QVERIFY(twice && twice->commands == 2);
-        QCOMPARE(twice->scenario.steps.size(), std::size_t{2}); // one instant, one caption, and the end
-        QCOMPARE(twice->scenario.steps.front().caption, std::string("at 40ms: packet at 40ms: packet"));
     }
 
     void initialDisksAreThereFromTheStartAndInTheTrace()

@@ -111,6 +111,24 @@ private Q_SLOTS:
         }
     }
 
+    void aStepFromThePastGoesOnBeyondThePresent()
+    {
+        for (const bool isLive : {false, true}) {
+            Stage stage(isLive);
+            const std::uint64_t committed = stage.session.state().n;
+            stage.step(Waypoint::Message);
+            const auto before = stage.settled();
+            stage.session.seekEvent(committed);
+            QVERIFY(stage.step(Waypoint::Leader).startsWith(u"No leader will be elected, because"));
+            QCOMPARE(stage.settled(), before);
+            stage.session.submit(command::KillLeader{});
+            stage.settled();
+            stage.session.seekEvent(committed);
+            QCOMPARE(stage.step(Waypoint::Leader), QString());
+            QVERIFY(stage.session.state().leader());
+        }
+    }
+
     void aRunningLiveClusterIsAnsweredWhereverItStops()
     {
         Stage stage(true);

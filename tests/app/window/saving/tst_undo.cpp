@@ -6,6 +6,8 @@
 #include "ui/events/headline.h"
 #include "ui/scenarios/storypanel.h"
 
+#include <QListWidget>
+
 namespace tst_undo {
 
 using namespace saving;
@@ -71,6 +73,16 @@ private Q_SLOTS:
         for (std::size_t i = 0; i < actions.size(); ++i)
             QVERIFY(app->run("edit.redo"));
         QVERIFY(session.trace() == whole && app->branchNames().size() == 1 && !app->run("edit.redo"));
+
+        const auto* captions = app->findChild<QWidget*>("lessonEditor")->findChild<QListWidget*>();
+        QVERIFY(app->run("cluster.saveScenario"));
+        EVENTUALLY(captions->isVisible());
+        QCOMPARE(captions->count(), std::ssize(actions));
+        for (int i = 0; const auto& action : actions) {
+            const QString caption = captions->item(i++)->text();
+            QVERIFY2(caption.endsWith(QString(" s   %1.").arg(action.first)), qPrintable(caption));
+        }
+        QCOMPARE(undoText(app), QStringLiteral("Undo “%1”").arg(QString::fromUtf8(actions.back().first)));
     }
 
     void aComparisonDivergesAtTheEarliestUndoneAction()
@@ -104,6 +116,21 @@ private Q_SLOTS:
         QVERIFY(app->run("edit.undo") && app->run("edit.undo"));
         QVERIFY(app->session().trace()->size() > before); // The window has not waited.
         EVENTUALLY(app->session().trace()->size() == before);
+    }
+
+    void aBranchGoesWithTheCommandThatMadeItAfterReopening()
+    {
+        const Fixture app;
+        QVERIFY(app->startPausedLab());
+        app->session().seek(500ms);
+        const std::uint64_t event = app->session().state().n;
+        QVERIFY(app->run("node.kill", "S1"));
+        EVENTUALLY(app->branchNames().size() == 2 && app->hasCaughtUp());
+        QVERIFY(app->saveAs(app.path("run.raftrun")) && app->reopen(app.path("run.raftrun")));
+        QVERIFY(app->run("edit.undo"));
+        QCOMPARE(app->branchNames().size(), 1);
+        QCOMPARE(app->session().state().n, event);
+        QCOMPARE(app->session().playhead(), raft::Time(500ms));
     }
 
     void aBookmarkIsUndoneInItsTurn()

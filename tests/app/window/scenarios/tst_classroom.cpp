@@ -285,7 +285,7 @@ private Q_SLOTS:
         QCOMPARE(room.window.keeper().branches().size(), 1U); // The run itself is the draft.
         const QString path = room.folder.filePath("run.json");
         QVERIFY(room.click("Save", {fill({{"Title", "Run"}}), enter(path)}));
-        QVERIFY(contentsOf(path).contains("you kill S2"));
+        QVERIFY(contentsOf(path).contains("You kill S2"));
         QVERIFY(scenario::run(*scenario::load(path.toStdString()))->report.passed());
         const auto typeCaption = [](QWidget& dialog) {
             QTest::keyClicks(dialog.focusWidget(), "Mine");
@@ -296,12 +296,12 @@ private Q_SLOTS:
         room.session.submit(command::KillNode{raft::NodeId("S3")}); // This fork lacks the other kill.
         EVENTUALLY(room.window.keeper().branches().size() == 2);
         QVERIFY(room.click("Save"));
-        QVERIFY(!contentsOf(path).contains("you kill S2") && contentsOf(path).contains("Mine"));
-        QVERIFY(room.choose("edit.undo") && room.click("Save") && contentsOf(path).contains("you kill S2"));
+        QVERIFY(!contentsOf(path).contains("You kill S2") && contentsOf(path).contains("Mine"));
+        QVERIFY(room.choose("edit.undo") && room.click("Save") && contentsOf(path).contains("You kill S2"));
         while (room.choose("edit.undo")) { }
         QVERIFY(room.click("Details…", {fill({{"Title", "Empty"}})})
                 && room.click("Add caption…", {typeCaption}));
-        QVERIFY(room.click("Save") && !contentsOf(path).contains("you kill S2"));
+        QVERIFY(room.click("Save") && !contentsOf(path).contains("You kill S2"));
     }
 
     void editingKeepsTheRunOfShippedLessonsAndExercises()
