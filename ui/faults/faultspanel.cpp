@@ -11,7 +11,9 @@
 #include <QEvent>
 #include <QGridLayout>
 #include <QLabel>
+#include <QMouseEvent>
 #include <QSlider>
+#include <QStyleOptionSlider>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -29,6 +31,31 @@ constexpr int mostLossPercent = 60;
 constexpr int mostDuplicatesPercent = 60;
 constexpr std::int64_t aMillisecond = 1'000; // in microseconds
 constexpr std::int64_t onePercent = 10'000;  // of a million
+
+// It is down before a press moves it, so that a press and a drag are one action. A press on the handle changes nothing.
+class FaultSlider : public QSlider {
+public:
+    using QSlider::QSlider;
+
+protected:
+    void mousePressEvent(QMouseEvent* event) override
+    {
+        QStyleOptionSlider option;
+        initStyleOption(&option);
+        const QRect handle = style()->subControlRect(QStyle::CC_Slider, &option, QStyle::SC_SliderHandle, this);
+        if (event->buttons() == Qt::LeftButton)
+            setSliderDown(true);
+        QSlider::mousePressEvent(event);
+        if (handle.contains(event->position().toPoint()))
+            setValue(option.sliderValue);
+    }
+    void mouseReleaseEvent(QMouseEvent* event) override
+    {
+        QSlider::mouseReleaseEvent(event);
+        if (event->buttons() == Qt::NoButton)
+            setSliderDown(false);
+    }
+};
 
 QString timeWords(std::int64_t us)
 {
@@ -108,7 +135,7 @@ void FaultsPanel::makeKnob(Knob& knob, QGridLayout* grid, int most, std::functio
 {
     knob.title = new QLabel(this);
     knob.value = new QLabel(this);
-    knob.slider = new QSlider(Qt::Horizontal, this);
+    knob.slider = new FaultSlider(Qt::Horizontal, this);
     knob.slider->setRange(0, most);
     knob.slider->setPageStep(std::max(1, most / 10));
     knob.title->setBuddy(knob.slider);
@@ -125,7 +152,6 @@ void FaultsPanel::makeKnob(Knob& knob, QGridLayout* grid, int most, std::functio
         if (!knob.slider->isSliderDown())
             send();
     });
-    // A click beside the handle moves it, and grips it then: that is sent already.
     connect(knob.slider, &QSlider::sliderPressed, this, [this, &knob] { m_grippedAt = knob.slider->value(); });
     connect(knob.slider, &QSlider::sliderReleased, this, [this, &knob, send] {
         if (knob.slider->value() != m_grippedAt)

@@ -14,6 +14,7 @@
 #include "ui/faults/presets.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
+#include "ui/theme/themestyle.h"
 
 #include <QDoubleSpinBox>
 #include <QLabel>
@@ -21,6 +22,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSlider>
+#include <QStyle>
 
 #include <algorithm>
 #include <set>
@@ -368,16 +370,28 @@ private Q_SLOTS:
         QCOMPARE(stage.fake->commands.size(), before);
         for (const QSlider* slider : sliders)
             QVERIFY(!slider->accessibleName().isEmpty());
-        // A click beside the handle: one deed.
-        sliders[2]->setValue(6);
-        sliders[2]->setSliderDown(true);
-        sliders[2]->setSliderDown(false);
-        QCOMPARE(stage.fake->commands.size(), before + 1);
-        sliders[2]->setSliderDown(true);
-        sliders[2]->setValue(9);
-        QCOMPARE(stage.fake->commands.size(), before + 1);
-        sliders[2]->setSliderDown(false);
-        QCOMPARE(stage.fake->commands.size(), before + 2);
+    }
+
+    void aPressAndADragAreOneAction()
+    {
+        Stage stage(raft::test::syntheticElection());
+        ui::ThemeStyle style(stage.themes.theme());
+        ui::FaultsPanel panel(stage.session, stage.themes);
+        QSlider* loss = panel.findChildren<QSlider*>()[2];
+        loss->setStyle(&style);
+        panel.show();
+        const int y = loss->height() / 2, handle = loss->style()->pixelMetric(QStyle::PM_SliderLength);
+        for (int x = 0; x < loss->width() / 2; ++x) {
+            loss->setValue(0);
+            const std::size_t before = stage.fake->commands.size();
+            if (std::abs(x - handle / 2) < handle / 4)
+                QTest::mouseClick(loss, Qt::LeftButton, {}, {x, y});
+            QTest::mousePress(loss, Qt::LeftButton, {}, {x, y});
+            loss->setSliderPosition(50);
+            QCOMPARE(stage.fake->commands.size(), before);
+            QTest::mouseRelease(loss, Qt::LeftButton, {}, {x, y});
+            QCOMPARE(stage.fake->commands.size(), before + 1);
+        }
     }
 
     void whatASliderCannotShowIsToldAndKept()
