@@ -25321,10 +25321,6 @@ ab %2</translation>
         <translation>zu viele Platten blockiert oder verloren sind</translation>
     </message>
     <message>
-        <source>elections are by hand, so no timer starts one</source>
-        <translation>Wahlen von Hand eingeschaltet sind und kein Timer eine Wahl beginnt</translation>
-    </message>
-    <message>
         <source>no voter&apos;s election timer can expire</source>
         <translation>bei keinem Voter der Wahl-Timer ablaufen kann</translation>
     </message>
@@ -25423,6 +25419,14 @@ ab %2</translation>
     <message>
         <source>%1 voted for itself and must make that vote durable before it goes on.</source>
         <translation>%1 hat für sich selbst gestimmt und muss diese Stimme erst persistent speichern.</translation>
+    </message>
+    <message>
+        <source>elections are by hand, so no node times out</source>
+        <translation>Wahlen von Hand eingeschaltet sind und kein Timer eine Wahl beginnt</translation>
+    </message>
+    <message>
+        <source>there is no leader, and %1</source>
+        <translation>es keinen Leader gibt und %1</translation>
     </message>
 </context>
 </TS>

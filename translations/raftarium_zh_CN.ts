@@ -25265,10 +25265,6 @@ since %2</source>
         <translation>卡住或丢失的磁盘太多</translation>
     </message>
     <message>
-        <source>elections are by hand, so no timer starts one</source>
-        <translation>已开启手动选举，定时器不会发起选举</translation>
-    </message>
-    <message>
         <source>no voter&apos;s election timer can expire</source>
         <translation>所有投票成员的选举定时器都不会到期</translation>
     </message>
@@ -25367,6 +25363,14 @@ since %2</source>
     <message>
         <source>%1 voted for itself and must make that vote durable before it goes on.</source>
         <translation>%1 已投票给自己，必须先将这一票持久化才能继续。</translation>
+    </message>
+    <message>
+        <source>elections are by hand, so no node times out</source>
+        <translation>已开启手动选举，没有节点会超时</translation>
+    </message>
+    <message>
+        <source>there is no leader, and %1</source>
+        <translation>没有领导者，且%1</translation>
     </message>
 </context>
 </TS>

@@ -99,7 +99,7 @@ Text missingMajority(const ClusterState& state)
 Text stoppedTimers(const ClusterState& state)
 {
     if (state.electionsByHand)
-        return Tr::tr("elections are by hand, so no timer starts one");
+        return Tr::tr("elections are by hand, so no node times out");
     const auto mayTimeOut = [&state](const NodeId& id) {
         return isRunning(state.node(id)) && !faultOf<fault::HoldTimer>(state, id);
     };
@@ -153,7 +153,7 @@ Text causeOfAbsence(Until until, const ClusterState& state, const Meanwhile& mea
         return Tr::tr("%1 gets too few votes, and no timer starts another election")
             .arg(text::of(candidate->id));
     if (!timers.isEmpty())
-        return timers;
+        return until == Until::Commit ? Tr::tr("there is no leader, and %1").arg(timers) : timers;
     // Without a leader, only PreVote keeps a node that lacks a majority from beginning a term.
     return leader ? Tr::tr("%1 keeps its followers with heartbeats").arg(text::of(leader->id)) : majority;
 }

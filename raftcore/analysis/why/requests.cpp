@@ -48,7 +48,7 @@ Text requestPattern(const ClusterState& state, const NodeState& node, const Node
         : Tr::tr("The request waits for %1, a leader that cannot commit.").arg(text::of(leader->id));
 }
 
-void tellLostForward(const Evidence& evidence, const trace::Event& asked, Answer& answer)
+void tellLostForward(const Evidence& evidence, const trace::Event& asked, const Text& stuck, Answer& answer)
 {
     const auto& request = std::get<Requested>(asked.body);
     const auto forwards = [&request](const trace::Event& event) {
@@ -62,6 +62,9 @@ void tellLostForward(const Evidence& evidence, const trace::Event& asked, Answer
     const auto packet = sent ? evidence.packet(sent->id) : std::nullopt;
     if (!packet || packet->trip.fate != Trip::Fate::Lost)
         return;
+    // What blocks the node now is the cause only if it blocks that link.
+    if (blockOf(evidence.state, packet->from, packet->to) != nullptr)
+        beginWith(answer, stuck);
     beginWith(answer, Tr::tr("The request was lost on its way to the leader."));
     answer.reasons.push_back(
         {Tr::tr("%1 forwarded it to %2, but that message was lost at %3: %4.")
@@ -245,10 +248,11 @@ void answerRequest(const Evidence& evidence, std::uint64_t n, Answer& answer)
         answer.reasons.push_back(notRunning(evidence, *leader));
     if (!needsLeader)
         return;
-    if (node)
-        beginWith(answer, requestPattern(evidence.state, *node, leader));
-    if (!isThroughLog)
+    const Text stuck = node ? requestPattern(evidence.state, *node, leader) : Text();
+    if (!isThroughLog) {
+        beginWith(answer, stuck);
         return tellWaitForLeader(evidence, node, leader, n, answer);
+    }
     // The entry that came of it, in the log of whoever leads.
     const std::uint64_t appended = evidence.first(
         evidence.all<EntryAppended>(), n + 1, evidence.state.n,
@@ -266,9 +270,11 @@ void answerRequest(const Evidence& evidence, std::uint64_t n, Answer& answer)
                                   NodeRef{event->node},
                                   {},
                                   Weight::Blocks});
-        tellLostForward(evidence, *event, answer);
+        tellLostForward(evidence, *event, stuck, answer);
+        beginWith(answer, stuck);
         return tellWaitForLeader(evidence, node, leader, n, answer);
     }
+    beginWith(answer, stuck);
     const EntryRef ref{entry->node, std::get<EntryAppended>(entry->body).index};
     answer.reasons.push_back({Tr::tr("%2 appended it as entry %1 at %3.")
                                   .arg(text::of(ref.index), text::of(ref.node), text::clock(entry->t)),

@@ -95,7 +95,9 @@ private Q_SLOTS:
              "because too few voters are running"},
             {{byHand, killLeader}, Waypoint::Leader, "elected, because elections are by hand"},
             {splitVote, Waypoint::Leader, "because S. gets too few votes"},
-            {{byHand, killLeader}, Waypoint::Commit, "committed, because elections are by hand"},
+            {{byHand, killLeader},
+             Waypoint::Commit,
+             "committed, because there is no leader, and elections are by hand"},
             {{command::Inflict{fault::Loss{{}, {}, 100}}},
              Waypoint::Commit,
              "committed in the next .*, because"}};

@@ -438,6 +438,19 @@ private Q_SLOTS:
         QCOMPARE(history.stateAt(1100ms).highestCommit > before, canCommit);
     }
 
+    void aLaterCutIsNotBlamedForALostRequest()
+    {
+        std::shared_ptr<const trace::TraceStore> store;
+        record("--seed 1 --delay 12ms --jitter 3ms --disk-latency 5ms --rules basic "
+               "--cut S1->S4,for=20ms@1s --write x@1001ms,node=S1 --cut S4->S1@1450ms",
+               1500ms, store);
+        QVERIFY(store);
+        trace::History history(store);
+        const QString verdict =
+            firstAnswer(*store, ui::indexOf(*store), history.stateAt(1500ms), 1500ms).verdict;
+        QVERIFY2(verdict.startsWith(u"The request was lost on its way to the leader."), qPrintable(verdict));
+    }
+
     void aTransferQualifiesTheToolbar()
     {
         std::shared_ptr<const trace::TraceStore> store;
