@@ -3,6 +3,7 @@
 
 #include "app/window/runs/backgroundwork.h"
 #include "raftcore/consensus/result.h"
+#include "raftcore/scenario/saved/savedrun.h"
 #include "ui/branches/branchtree.h"
 
 #include <QJsonObject>
@@ -41,6 +42,8 @@ public:
 
     // A saved run and a recovery copy hold the state. Its member "kind" is the name in Document::addKind().
     [[nodiscard]] virtual QJsonObject state() const { return {}; }
+    virtual void leaveOutTemporary(raft::scenario::SavedRun& /*run*/) const {
+    } // branches that are never saved
     // This runs in the background. What it returns begins the activity, once the window shows the run.
     virtual raft::Result<BackgroundWork::Finish> prepareToResume(const QJsonObject& /*state*/,
                                                                  const ResumedRun& /*run*/,

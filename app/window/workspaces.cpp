@@ -146,8 +146,9 @@ void Workspaces::showWorkspace(Workspace workspace)
 {
     if (workspace == shownWorkspace())
         return;
-    save();
+    takeUsersChanges();
     m_workspace = workspace;
+    writeSettings();
     m_hasChosen = true;
     m_inActivity.reset();
     arrange();
@@ -158,6 +159,8 @@ void Workspaces::followActivity()
     WantedLayout wanted = m_context.document.activity().wantedLayout();
     const bool staysUsers = !m_wanted.isTemporary && !wanted.isTemporary;
     takeUsersChanges();
+    if (wanted.isTemporary) // A crash in the activity must not lose the layout from before.
+        writeSettings();
     m_wanted = std::move(wanted);
     m_hasChosen = false;
     m_inActivity.reset();
@@ -192,6 +195,11 @@ void Workspaces::takeUsersChanges()
 void Workspaces::save()
 {
     takeUsersChanges();
+    writeSettings();
+}
+
+void Workspaces::writeSettings()
+{
     QSettings settings;
     settings.setValue(workspaceSetting, idOf(m_workspace));
     settings.setValue(currentLayoutSetting, m_layouts[m_workspace].state);

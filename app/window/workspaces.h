@@ -55,6 +55,7 @@ private:
     void followActivity();
     void followMode();
     void takeUsersChanges();
+    void writeSettings();
     void arrange();
     void apply(const Layout& layout);
     void updateTimeline();

@@ -84,6 +84,10 @@ void BranchStrip::refresh()
 {
     setVisible(m_tree.size() > 1);
     const double most = heightFor(m_tree.size(), measures()) - sizeHint().height();
+    for (const branches::Layout layout = layoutNow(); const BranchShape& shape : layout.branches) {
+        if (shape.isCurrent) // It is scrolled into view.
+            m_scroll += std::min(0.0, shape.area.top() - measures().padding) + std::max(0.0, shape.area.bottom() + measures().padding - sizeHint().height());
+    }
     m_scroll = std::clamp(m_scroll, 0.0, std::max(0.0, most));
     updateGeometry();
     update();

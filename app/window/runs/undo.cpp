@@ -165,6 +165,21 @@ void Undo::redo()
     refresh();
 }
 
+std::function<void()> Undo::setRedoAside()
+{
+    const auto names = [this] {
+        QStringList all;
+        for (const ui::branches::Branch& branch : m_context.keeper.branches().all())
+            all << branch.name;
+        return all;
+    };
+    return [this, names, before = names(), undone = std::exchange(m_undone, {})] {
+        if (names() == before)
+            m_undone = undone;
+        refresh();
+    };
+}
+
 // ------------------------------------------------------------ actions on the cluster
 
 void Undo::rememberBranches(std::function<QString()> words)

@@ -34,6 +34,8 @@ public:
     void refresh(); // also after the language has changed
     void undo();
     void redo();
+    // For a detour that leaves the branches as they were. What it returns makes Redo possible again.
+    std::function<void()> setRedoAside();
     // Takes the branch that is shown back to this Lab, in one step that Redo reverses.
     void startOver(std::unique_ptr<raft::cluster::Lab> lab);
 

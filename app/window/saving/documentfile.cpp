@@ -36,6 +36,7 @@ SavedRun Document::snapshot() const
     run.playhead = session.playhead();
     run.event = session.state().t == session.playhead() ? session.state().n : 0;
     run.rate = session.rate();
+    m_activity->leaveOutTemporary(run);
     if (const QJsonObject state = m_activity->state(); !state.isEmpty())
         run.activity = QJsonDocument(state).toJson(QJsonDocument::Compact);
     return run;

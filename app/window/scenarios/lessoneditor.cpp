@@ -97,6 +97,7 @@ void LessonEditor::preview(Opening opening)
     ClusterKeeper& keeper = m_context.keeper;
     m_context.comparison.end();
     endPreview();
+    m_restoreRedo = m_context.undo.setRedoAside();
     keeper.withoutEdits([&] {
         m_firstPreview =
             keeper.addBeside(std::get<std::unique_ptr<raft::cluster::Lab>>(std::move(opening.run.source)),
@@ -124,6 +125,7 @@ void LessonEditor::endPreview()
             keeper.removeBranch(keeper.branches().all().back().id);
     });
     m_firstPreview = 0;
+    std::exchange(m_restoreRedo, {})();
 }
 
 void LessonEditor::returnToDraft()
@@ -141,10 +143,8 @@ void LessonEditor::followLab()
     if (keeper.isLab() && !keeper.lab()->isRebuilt() && !keeper.isProgramInLab() && m_firstPreview == 0)
         m_branch = keeper.branches().current();
     Q_ASSERT(keeper.labOf(m_branch)); // The user cannot delete it.
-    if (const auto lab = keeper.labOf(m_branch); std::exchange(m_lab, lab) != lab) {
-        refresh();
+    if (const auto lab = keeper.labOf(m_branch); std::exchange(m_lab, lab) != lab)
         m_context.document.noteEdit(); // The lesson has other commands now.
-    }
 }
 
 void LessonEditor::change(const char* words, LessonDraft draft)
@@ -152,7 +152,6 @@ void LessonEditor::change(const char* words, LessonDraft draft)
     const auto take = [this](LessonDraft taken) {
         taken.lesson.path = m_draft.lesson.path;
         m_draft = std::move(taken);
-        refresh();
         m_context.document.noteEdit();
     };
     m_context.undo.record(
@@ -299,10 +298,12 @@ void LessonEditor::addNote(bool withQuestion)
         std::find_if(edited.notes.rbegin(), edited.notes.rend(), [&place](const LessonDraft::Note& each) {
             return each.place.event.n == place->event.n && !each.step.ask;
         });
-    if (withQuestion && !edited.start && caption != edited.notes.rend())
+    if (withQuestion && !edited.start && caption != edited.notes.rend()) {
         caption->step.ask = note.step.ask;
-    else
+        caption->subject.reset();
+    } else {
         edited.add(std::move(note));
+    }
     change(withQuestion ? QT_TR_NOOP("You add a question") : QT_TR_NOOP("You add a caption"), edited);
 }
 

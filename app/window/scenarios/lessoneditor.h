@@ -32,6 +32,7 @@ public:
 
     [[nodiscard]] WantedLayout wantedLayout() const override;
     [[nodiscard]] QJsonObject state() const override;
+    void leaveOutTemporary(raft::scenario::SavedRun& run) const override;
     raft::Result<BackgroundWork::Finish> prepareToResume(const QJsonObject& state, const ResumedRun& run,
                                                          const BackgroundWork::Progress& progress) override;
     void end() override;
@@ -97,9 +98,10 @@ private:
     ui::branches::BranchId m_branch = 0;
     ui::branches::BranchId m_firstPreview = 0;
     Activity* m_preview = nullptr;
-    int m_draftNumber = 0;           // Undo must not apply a change to another draft.
-    raft::files::Reservation m_file; // Neither the students' copy nor an export may replace it.
-    std::string m_saved;             // as JSON
+    std::function<void()> m_restoreRedo; // after the preview
+    int m_draftNumber = 0;               // Undo must not apply a change to another draft.
+    raft::files::Reservation m_file;     // Neither the students' copy nor an export may replace it.
+    std::string m_saved;                 // as JSON
     BackgroundWork m_checking;
     QPointer<QMessageBox> m_problems; // of the last check
     bool m_isModified = false;

@@ -26,6 +26,23 @@ QString LessonEditor::ownFileName() const
 void LessonEditor::followEdit()
 {
     m_isModified = raft::scenario::toJson(built()) != m_saved;
+    refresh();
+}
+
+void LessonEditor::leaveOutTemporary(raft::scenario::SavedRun& run) const
+{
+    if (m_firstPreview == 0)
+        return;
+    const std::vector<ui::branches::Branch>& all = m_context.keeper.branches().all();
+    const auto countBefore = [&all](ui::branches::BranchId id) {
+        return static_cast<std::size_t>(
+            std::ranges::count_if(all, [id](const auto& each) { return each.id < id; }));
+    };
+    run.branches.resize(countBefore(m_firstPreview));
+    run.shown = countBefore(m_branch) + 1;
+    run.compared = 0;
+    run.isFollowing = true;
+    run.rate = m_lab->clock().rate;
 }
 
 QJsonObject LessonEditor::state() const

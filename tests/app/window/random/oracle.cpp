@@ -141,7 +141,7 @@ void Oracle::checkReopening()
 {
     for (const QString& name : m_written.filter(u".raftrun"_s)) {
         m_saved.remove(name);
-        if (m_before.trace && !m_before.isRunning && m_step.verb() != u"next") {
+        if (m_before.trace && !m_before.isRunning && !m_before.isIn("preview") && m_step.verb() != u"next") {
             m_saved[name] = {m_before, m_now.trace == m_before.trace ? m_undo : QList<Change>()};
             if (m_before.isFollowing) // The picture may have stopped a frame before the cluster.
                 m_saved[name].first.state = stateAfter(m_before.trace, m_before.events);

@@ -8,6 +8,7 @@
 #include "raftcore/scenario/library.h"
 #include "tests/app/window/saving/savingwindow.h"
 #include "tests/support/testclass.h"
+#include "ui/branches/branchstrip.h"
 #include "ui/scenarios/storypanel.h"
 
 #include <QListWidget>
@@ -162,6 +163,66 @@ private Q_SLOTS:
         QVERIFY(app->branchNames().size() == 2 && app->session().bookmarks().list().size() == 1);
     }
 
+    void aPreviewKeepsRedoAndIsNotSaved()
+    {
+        const Fixture app;
+        QVERIFY(app->run("lessons.new") && app->pass(1s) && addCaption(app));
+        const double rate = app->session().rate();
+        {
+            const Answers answers({type(QStringLiteral("A title"))});
+            QVERIFY(app->click("Details…"));
+        }
+        QVERIFY(app->run("node.kill", "S3") && app->pass(1s) && app->run("edit.undo"));
+        QVERIFY(app->click("Preview"));
+        EVENTUALLY(app->lessons().playing());
+        QVERIFY(app->run("node.kill", "S4"));
+        EVENTUALLY(app->branchNames().size() == 3);
+        QVERIFY(app->saveAs(app.path("draft.raftrun")));
+        QVERIFY(app->run("scenario.end") && app->run("edit.redo") && app->hasCaughtUp());
+        QVERIFY(!app->session().state().node(raft::NodeId("S3"))->up);
+
+        const Answers discard({press(QMessageBox::Discard)});
+        QVERIFY(app->reopen(app.path("draft.raftrun")) && listsCaption(app));
+        QCOMPARE(app->branchNames().size(), 1);
+        QCOMPARE(app->session().rate(), rate);
+    }
+
+    void aGeneratedCaptionFollowsItsCommandAfterReopening()
+    {
+        const Fixture app;
+        const auto* list =
+            app->findChild<QWidget*>(QStringLiteral("lessonEditor"))->findChild<QListWidget*>();
+        const auto isLeftOut = [list] { return list->item(0)->text().contains(u"Not saved"); };
+        QVERIFY(app->startPausedLab() && app->run("node.kill", "S2") && app->pass(1s)
+                && app->run("cluster.saveScenario"));
+        EVENTUALLY(list->isVisible());
+        const Answers answers({type(QStringLiteral("A title")), type(app.path("lesson.json"))});
+        QVERIFY(app->run("file.save") && app->openLesson(app.path("lesson.json")));
+        EVENTUALLY(app->run("lessons.edit"));
+        EVENTUALLY(list->isVisible());
+        QVERIFY(!isLeftOut());
+        QVERIFY(app->run("edit.undo"));
+        QVERIFY2(isLeftOut(), qPrintable(list->item(0)->text()));
+        QVERIFY(app->run("edit.redo") && !isLeftOut());
+    }
+
+    void theCurrentBranchIsInView()
+    {
+        const Fixture app;
+        QVERIFY(app->startPausedLab());
+        const auto* strip = app->findChild<ui::BranchStrip*>();
+        const auto isInView = [strip](int row) {
+            return QRect({}, strip->sizeHint()).contains(0, strip->itemRect(row).center().y());
+        };
+        for (int row = 1; row < 8; ++row) {
+            QVERIFY(app->run("time.fork"));
+            EVENTUALLY(app->branchNames().size() == row + 1);
+            QVERIFY(isInView(row));
+        }
+        app->keeper().showBranch(app->keeper().branches().all().front().id);
+        QVERIFY(isInView(0));
+    }
+
     void aMoveInASubmissionIsUnsavedAndReopensWithItsExercise()
     {
         const Fixture app;
@@ -217,6 +278,11 @@ private Q_SLOTS:
                 && app->close());
         app.restart();
         QCOMPARE(openParts(app), own);
+        QVERIFY(app->startPausedLab() && app->run("view.workspace.analyze") && app->run("view.dock.charts"));
+        const QStringList beforeCrash = openParts(app);
+        QVERIFY(app->openLesson(QStringLiteral("09-figure-8")));
+        app.restart(); // without closing
+        QCOMPARE(openParts(app), beforeCrash);
     }
 
     void aSaveOrAnAnswerCoversOnlyTheEditsBeforeIt()
