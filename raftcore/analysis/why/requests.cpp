@@ -48,7 +48,7 @@ Text requestPattern(const ClusterState& state, const NodeState& node, const Node
         : Tr::tr("The request waits for %1, a leader that cannot commit.").arg(text::of(leader->id));
 }
 
-void tellLostForward(const Evidence& evidence, const trace::Event& asked, const Text& stuck, Answer& answer)
+void tellLostForward(const Evidence& evidence, const trace::Event& asked, Answer& answer)
 {
     const auto& request = std::get<Requested>(asked.body);
     const auto forwards = [&request](const trace::Event& event) {
@@ -62,9 +62,6 @@ void tellLostForward(const Evidence& evidence, const trace::Event& asked, const 
     const auto packet = sent ? evidence.packet(sent->id) : std::nullopt;
     if (!packet || packet->trip.fate != Trip::Fate::Lost)
         return;
-    // What blocks the node now is the cause only if it blocks that link.
-    if (blockOf(evidence.state, packet->from, packet->to) != nullptr)
-        beginWith(answer, stuck);
     beginWith(answer, Tr::tr("The request was lost on its way to the leader."));
     answer.reasons.push_back(
         {Tr::tr("%1 forwarded it to %2, but that message was lost at %3: %4.")
@@ -270,7 +267,7 @@ void answerRequest(const Evidence& evidence, std::uint64_t n, Answer& answer)
                                   NodeRef{event->node},
                                   {},
                                   Weight::Blocks});
-        tellLostForward(evidence, *event, stuck, answer);
+        tellLostForward(evidence, *event, answer); // It is not sent again, whatever blocks the node now.
         beginWith(answer, stuck);
         return tellWaitForLeader(evidence, node, leader, n, answer);
     }

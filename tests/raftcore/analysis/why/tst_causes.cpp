@@ -442,7 +442,7 @@ private Q_SLOTS:
     {
         std::shared_ptr<const trace::TraceStore> store;
         record("--seed 1 --delay 12ms --jitter 3ms --disk-latency 5ms --rules basic "
-               "--cut S1->S4,for=20ms@1s --write x@1001ms,node=S1 --cut S4->S1@1450ms",
+               "--cut S1->S4,for=20ms@1s --write x@1001ms,node=S1 --isolate S1@1450ms",
                1500ms, store);
         QVERIFY(store);
         trace::History history(store);
