@@ -2605,6 +2605,18 @@
         <source>Not saved, because the run has changed: %1</source>
         <translation>Wird nicht gespeichert, weil sich der Lauf geändert hat: %1</translation>
     </message>
+    <message>
+        <source>Saved %1, without a solution. Solve the exercise yourself, so that it can be checked.</source>
+        <translation>%1 wurde ohne Lösung gespeichert. Lösen Sie die Übung selbst, damit sie geprüft werden kann.</translation>
+    </message>
+    <message>
+        <source>Captions that follow the student&apos;s start cannot be saved. Discard them?</source>
+        <translation>Erläuterungen nach dem Übungsbeginn lassen sich nicht speichern. Verwerfen?</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>Verwerfen</translation>
+    </message>
 </context>
 <context>
     <name>app::LessonForms</name>

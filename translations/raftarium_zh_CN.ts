@@ -2600,6 +2600,18 @@
         <source>Not saved, because the run has changed: %1</source>
         <translation>不会保存，因为运行已改变：%1</translation>
     </message>
+    <message>
+        <source>Saved %1, without a solution. Solve the exercise yourself, so that it can be checked.</source>
+        <translation>已保存 %1，但没有解法。请自己解出练习，以便对它进行检查。</translation>
+    </message>
+    <message>
+        <source>Captions that follow the student&apos;s start cannot be saved. Discard them?</source>
+        <translation>学生起点之后的解说无法保存。要丢弃它们吗？</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>丢弃</translation>
+    </message>
 </context>
 <context>
     <name>app::LessonForms</name>

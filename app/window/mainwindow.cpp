@@ -191,14 +191,15 @@ void MainWindow::connectStatus()
     connect(&m_refusals, &QTimer::timeout, this, &MainWindow::refreshRefusals);
     connect(&m_refusals, &QTimer::timeout, &m_keeper, &ClusterKeeper::watchRecording);
     m_session.setObservers(monitors);
-    connect(&m_session, &ui::Session::stepGivenUp, this, [this](const QString& answer) {
+    const auto sayUntilNextCommand = [this](const QString& answer) {
         m_context.say(answer);
         const auto retract = [this, answer] { // The next command may make it untrue.
             if (m_status->said() == answer)
                 m_context.say({});
         };
         connect(&m_session, &ui::Session::submitted, this, retract, Qt::SingleShotConnection);
-    });
+    };
+    connect(&m_session, &ui::Session::stepGivenUp, this, sayUntilNextCommand);
     connect(&m_session, &ui::Session::refreshed, &m_actions, &ui::ActionRegistry::refresh);
     connect(&m_session, &ui::Session::transportChanged, &m_actions, &ui::ActionRegistry::refresh);
     connect(&m_session, &ui::Session::transportChanged, &m_actions, &ui::ActionRegistry::retranslate);
@@ -211,7 +212,7 @@ void MainWindow::connectStatus()
     connect(&m_session, &ui::Session::clusterFailed, this, m_context.warn);
     connect(&m_session, &ui::Session::readingFinished, this, &MainWindow::refreshStatus);
     connect(&m_session, &ui::Session::policyChanged, &m_actions, &ui::ActionRegistry::refresh);
-    connect(&m_actions, &ui::ActionRegistry::refused, this, [this](const QString&, const QString& why) { m_context.say(why); });
+    connect(&m_actions, &ui::ActionRegistry::refused, this, [sayUntilNextCommand](const QString&, const QString& why) { sayUntilNextCommand(why); });
     connect(&m_keeper, &ClusterKeeper::changed, this, &MainWindow::refreshStatus);
     connect(&m_keeper, &ClusterKeeper::changed, &m_actions, &ui::ActionRegistry::refresh);
     connect(&m_keeper, &ClusterKeeper::branchesChanged, &m_actions, &ui::ActionRegistry::refresh);

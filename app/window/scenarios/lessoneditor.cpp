@@ -125,6 +125,7 @@ void LessonEditor::endPreview()
             keeper.removeBranch(keeper.branches().all().back().id);
     });
     m_firstPreview = 0;
+    m_context.say({});
     std::exchange(m_restoreRedo, {})();
 }
 

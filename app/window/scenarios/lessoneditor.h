@@ -84,6 +84,7 @@ private:
     void editSelected();
     void deleteSelected();
     void seekSelected();
+    bool dropCaptionsPastStart();
     void saveForStudents();
     void check(const raft::scenario::Scenario& saved, const QString& path);
     void showProblems(const QString& path, const std::vector<std::string>& problems);

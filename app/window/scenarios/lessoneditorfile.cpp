@@ -12,6 +12,7 @@
 #include <QFileInfo>
 #include <QMainWindow>
 #include <QMessageBox>
+#include <QPushButton>
 
 #include <algorithm>
 
@@ -124,6 +125,10 @@ void LessonEditor::check(const raft::scenario::Scenario& saved, const QString& p
                                  showProblems(path, problems);
                              else if (hasSolution)
                                  m_context.say(success);
+                             else
+                                 m_context.warn(tr("Saved %1, without a solution. Solve the exercise "
+                                                   "yourself, so that it can be checked.")
+                                                    .arg(path));
                          };
                      });
 }
@@ -144,9 +149,35 @@ void LessonEditor::showProblems(const QString& path, const std::vector<std::stri
     m_problems->show();
 }
 
+// An exercise has no captions after its start. False if the author wants to keep them for now.
+bool LessonEditor::dropCaptionsPastStart()
+{
+    LessonDraft edited = m_draft;
+    bool hasAny = false;
+    for (LessonDraft::Note& note : edited.notes) {
+        if (edited.isPastStart(note) && !note.subject && !note.step.caption.empty()) {
+            note.step.caption.clear();
+            hasAny = true;
+        }
+    }
+    if (!hasAny)
+        return true;
+    QMessageBox box(QMessageBox::Warning, tr("Lesson editor"),
+                    tr("Captions that follow the student's start cannot be saved. Discard them?"),
+                    QMessageBox::Discard | QMessageBox::Cancel, &m_context.window);
+    box.button(QMessageBox::Discard)->setText(tr("Discard"));
+    if (box.exec() != QMessageBox::Discard)
+        return false;
+    std::erase_if(edited.notes, [&edited](const LessonDraft::Note& note) {
+        return edited.isPastStart(note) && note.step.caption.empty() && !note.step.ask;
+    });
+    change(QT_TR_NOOP("You delete a part of the lesson"), edited);
+    return true;
+}
+
 bool LessonEditor::save(bool asksForName)
 {
-    const auto saved = lesson();
+    const auto saved = dropCaptionsPastStart() ? lesson() : std::nullopt;
     if (!saved)
         return false;
     QString path = QString::fromStdString(m_draft.lesson.path);

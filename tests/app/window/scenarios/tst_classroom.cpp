@@ -488,6 +488,14 @@ private Q_SLOTS:
             for (const raft::NodeId& node : scenario::nodesIn(move.command))
                 QVERIFY(node.view().starts_with('S'));
         }
+
+        while (room.choose("edit.undo")) { }
+        QVERIFY(room.shows("nothing to undo"));
+        QVERIFY(room.click("Save"));
+        EVENTUALLY(room.shows("without a solution"));
+        QVERIFY(!room.choose("edit.undo") && room.shows("nothing to undo"));
+        room.session.submit(command::KillLeader{});
+        QVERIFY(!room.shows("nothing to undo"));
     }
 
     void aSolutionByRolesKeepsTheNodesThatTheGoalNames()
