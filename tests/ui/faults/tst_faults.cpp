@@ -392,6 +392,9 @@ private Q_SLOTS:
             QTest::mouseRelease(loss, Qt::LeftButton, {}, {x, y});
             QCOMPARE(stage.fake->commands.size(), before + 1);
         }
+        const std::size_t before = stage.fake->commands.size();
+        QTest::mouseClick(loss, Qt::LeftButton, {}, {loss->width() / 4, y}); // beside the handle
+        QCOMPARE(stage.fake->commands.size(), before + 1);
     }
 
     void whatASliderCannotShowIsToldAndKept()
