@@ -42,8 +42,8 @@ public:
 
     // A saved run and a recovery copy hold the state. Its member "kind" is the name in Document::addKind().
     [[nodiscard]] virtual QJsonObject state() const { return {}; }
-    virtual void leaveOutTemporary(raft::scenario::SavedRun& /*run*/) const {
-    } // branches that are never saved
+    // Removes the branches that are never saved.
+    virtual void leaveOutTemporary(raft::scenario::SavedRun& /*run*/) const { }
     // This runs in the background. What it returns begins the activity, once the window shows the run.
     virtual raft::Result<BackgroundWork::Finish> prepareToResume(const QJsonObject& /*state*/,
                                                                  const ResumedRun& /*run*/,

@@ -28,11 +28,6 @@ struct Tr {
     RAFT_TR_CONTEXT(Scenario)
 };
 
-std::string told(const Words& words, raft::Time at, const cluster::Command& given)
-{
-    return words ? words(at, given) : std::string(cluster::wordOf(given));
-}
-
 Condition conditionOf(const std::string& json)
 {
     Result<Condition> made = conditionFromText(json);
@@ -164,7 +159,7 @@ private:
         if (isOfTheClock(*read))
             return; // how fast it was watched
         if (isOfOnePacket(*read) || m_kept.scenario.steps.size() >= maxKeptCommands)
-            return m_kept.leftOut.push_back(told(m_words, at, *read));
+            return m_kept.leftOut.push_back(m_words ? m_words(at, *read) : std::string(cluster::wordOf(*read)));
         if (const auto* heal = std::get_if<command::HealSame>(&*read); heal != nullptr && healChosen(at, heal->fault))
             return;
         const std::vector<NodeId> nodes = nodesIn(*read);

@@ -117,6 +117,7 @@ void LessonController::edit()
                 const auto opened = std::make_shared<OpenedDraft>(lesson, progress);
                 if (!opened->lab)
                     return opened->lab.error();
+                opened->draft.recognizeGeneratedCaptions(*(*opened->lab)->trace());
                 return Opening{{std::move(*opened->lab)}, [this, opened] {
                                    m_editor->begin(std::move(opened->draft),
                                                    m_context.keeper.branches().current());

@@ -146,7 +146,12 @@ raft::Result<std::unique_ptr<raft::cluster::Lab>> LessonDraft::open(Scenario ope
     lab->runUntil(failedSolution.empty() ? original->now() : failedSolution.back().at,
                   [&progress] { return progress && !progress(1); });
     m_outline = outline(options, lab->schedule());
-    const LessonDraft generated = describing(*lab->trace()); // The file does not mark such captions.
+    return lab;
+}
+
+void LessonDraft::recognizeGeneratedCaptions(const TraceStore& run)
+{
+    const LessonDraft generated = describing(run);
     for (Note& note : notes) {
         for (const Note& each : generated.notes) {
             if (each.place.event.n == note.place.event.n && each.step.caption == note.step.caption
@@ -154,7 +159,6 @@ raft::Result<std::unique_ptr<raft::cluster::Lab>> LessonDraft::open(Scenario ope
                 note.subject = each.subject;
         }
     }
-    return lab;
 }
 
 LessonDraft LessonDraft::describing(const TraceStore& run)

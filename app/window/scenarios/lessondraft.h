@@ -46,6 +46,7 @@ public:
     // Takes the lesson apart. The Lab is at the end of its run, including an exercise's solution, and each command can be undone.
     raft::Result<std::unique_ptr<raft::cluster::Lab>> open(raft::scenario::Scenario opened,
                                                            const raft::scenario::Progress& progress);
+    void recognizeGeneratedCaptions(const raft::trace::TraceStore& run); // A file does not mark them.
 
     // For saved runs and recovery copies. Unlike a scenario file, this also holds a draft that is incomplete.
     QJsonObject state(const raft::trace::TraceStore& run) const;

@@ -18,6 +18,17 @@
 
 namespace app {
 
+namespace {
+
+// A saved run has its branches in the same order.
+std::size_t branchesBefore(const ui::branches::BranchTree& tree, ui::branches::BranchId branch)
+{
+    return static_cast<std::size_t>(std::ranges::count_if(
+        tree.all(), [branch](const ui::branches::Branch& each) { return each.id < branch; }));
+}
+
+} // namespace
+
 QString LessonEditor::ownFileName() const
 {
     return m_draft.lesson.path.empty() ? tr("New lesson")
@@ -34,13 +45,8 @@ void LessonEditor::leaveOutTemporary(raft::scenario::SavedRun& run) const
 {
     if (m_firstPreview == 0)
         return;
-    const std::vector<ui::branches::Branch>& all = m_context.keeper.branches().all();
-    const auto countBefore = [&all](ui::branches::BranchId id) {
-        return static_cast<std::size_t>(
-            std::ranges::count_if(all, [id](const auto& each) { return each.id < id; }));
-    };
-    run.branches.resize(countBefore(m_firstPreview));
-    run.shown = countBefore(m_branch) + 1;
+    run.branches.resize(branchesBefore(m_context.keeper.branches(), m_firstPreview));
+    run.shown = branchesBefore(m_context.keeper.branches(), m_branch) + 1;
     run.compared = 0;
     run.isFollowing = true;
     run.rate = m_lab->clock().rate;
@@ -48,12 +54,12 @@ void LessonEditor::leaveOutTemporary(raft::scenario::SavedRun& run) const
 
 QJsonObject LessonEditor::state() const
 {
-    const std::vector<ui::branches::Branch>& all = m_context.keeper.branches().all();
-    const auto branch = std::ranges::find(all, m_branch, &ui::branches::Branch::id);
+    const ui::branches::BranchTree& tree = m_context.keeper.branches();
+    const ui::branches::Branch* branch = tree.find(m_branch);
     return {{QStringLiteral("kind"), QStringLiteral("editor")},
             {QStringLiteral("draft"), m_draft.state(*m_lab->trace())},
-            {QStringLiteral("branch"), qint64{branch - all.begin()}},
-            {QStringLiteral("branchName"), branch == all.end() ? QString() : branch->name},
+            {QStringLiteral("branch"), static_cast<qint64>(branchesBefore(tree, m_branch))},
+            {QStringLiteral("branchName"), branch != nullptr ? branch->name : QString()},
             {QStringLiteral("modified"), m_isModified}};
 }
 
