@@ -297,6 +297,7 @@ void Director::judge(const std::vector<Expectation>& expectations, raft::Time at
         m_failures.back().actual = actual;
         m_failures.back().say = each.say.empty() ? "" : ErrorText::tr("expected that %1").arg(filled(each.say, namesIn(each.say))).toStdString();
         m_failures.back().isOfStaging = false;
+        m_failures.back().isOverdue = each.that.kind == Condition::Kind::Not && each.that.parts.front().kind == Condition::Kind::After;
     }
 }
 

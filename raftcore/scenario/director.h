@@ -28,6 +28,7 @@ struct Failure {
     std::string actual{}; // for an unmet expectation: what was found instead
     std::string say{};    // the same in the scenario's own words, if it has some
     bool isOfStaging = true; // a step could not be taken, as opposed to an expectation that was not met
+    bool isOverdue = false;  // the expectation was a deadline: {"not": {"after": …}}
 };
 
 // Knows where in a scenario a cluster is. It is shown every event, and says which commands are to be given; how they

@@ -174,6 +174,8 @@ public:
                 printRow(m_rows[item]);
         }
         printFailures();
+        if (m_arguments.ours)
+            recordOurWorstFailure();
         const auto count = [this](Grade grade) {
             return std::ranges::count(m_rows, grade, [](const ExamRow& row) { return row.result.grade; });
         };
@@ -204,6 +206,8 @@ public:
         const QString noGrade = whyNoGrade(m_rows);
         if (!noGrade.isEmpty() && problem.isEmpty())
             Terminal::problem(noGrade);
+        if (isStaged)
+            m_terminal.line(app::console::oneLine(verdictSentence(m_rows)));
         if (m_arguments.isJson)
             app::console::printJson(examJson(m_rows, seed));
         const bool isWritten =
@@ -241,9 +245,21 @@ private:
             && row.result.ending != raft::exam::Ending::Stuck)
             row.diagnosis.lines.insert(1, app::console::oneLine(Tr::tr("The rule: %1").arg(row.moral)));
         row.cause = causeOfFailure(row);
-        const QString path = recordingOf(row);
+        record(row, recordingOf(row));
+    }
+
+    // It has a name of its own, so that a look at our nodes does not replace a recording of the user's nodes.
+    void recordOurWorstFailure()
+    {
+        if (const ExamRow* worst = worstFailure(m_rows))
+            record(m_rows[static_cast<std::size_t>(worst - m_rows.data())],
+                   QDir(m_arguments.folder).filePath(QStringLiteral("ours.raftlog.gz")));
+    }
+
+    void record(ExamRow& row, const QString& path) const
+    {
         auto saved = raft::files::makeFolder(m_arguments.folder.toStdString());
-        saved = saved ? raft::trace::saveFile(path.toStdString(), run) : saved;
+        saved = saved ? raft::trace::saveFile(path.toStdString(), *row.result.trace) : saved;
         if (saved)
             row.recording = path;
         else

@@ -10,11 +10,13 @@
 #include <QXmlStreamWriter>
 
 #include <algorithm>
+#include <tuple>
 
 namespace cli {
 
 using raft::exam::Ending;
 using raft::exam::Grade;
+using raft::exam::Verdict;
 
 namespace {
 
@@ -65,6 +67,16 @@ QString causeCodeOf(const ExamRow& row)
     return row.result.ending ? QString::fromUtf8(causeOf(*row.result.ending)) : QString();
 }
 
+// One failure proves harm. But the lack of one says nothing unless the exam ran to its end and staged most items.
+std::optional<Verdict> verdictOnAll(const std::vector<ExamRow>& rows)
+{
+    if (const ExamRow* worst = worstFailure(rows))
+        return verdictOn(worst->name.toStdString(), worst->result);
+    if (countOf(rows, Grade::Passed) > 0 && isMostlyStaged(rows) && whyNoGrade(rows).isEmpty())
+        return Verdict::NoHarmFound;
+    return std::nullopt;
+}
+
 } // namespace
 
 bool isMostlyStaged(const std::vector<ExamRow>& rows)
@@ -80,6 +92,37 @@ QString whyNoGrade(const std::vector<ExamRow>& rows)
                       : Tr::tr("There is no grade, because Raftarium could not examine %1 of %2 items.")
                             .arg(count)
                             .arg(rows.size());
+}
+
+const ExamRow* worstFailure(const std::vector<ExamRow>& rows)
+{
+    const auto worst = std::ranges::max_element(rows, {}, [](const ExamRow& row) {
+        const raft::Time length = row.result.trace ? row.result.trace->lastTime() : raft::Time::max();
+        const Verdict verdict = verdictOn(row.name.toStdString(), row.result);
+        return std::tuple(verdict, !row.recording.isEmpty(), -length.count());
+    });
+    return worst != rows.end() && worst->result.grade == Grade::Failed ? &*worst : nullptr;
+}
+
+QString verdictSentence(const std::vector<ExamRow>& rows)
+{
+    const std::optional<Verdict> verdict = verdictOnAll(rows);
+    if (!verdict)
+        return Tr::tr("No verdict: no item failed, but too few were examined.");
+    if (verdict == Verdict::NoHarmFound)
+        return Tr::tr("No harm found: the nodes passed %1 of %2 items, and failed none.")
+            .arg(countOf(rows, Grade::Passed))
+            .arg(rows.size());
+    QString claim = Tr::tr("Fails: the program crashed, or did not do what an item expects");
+    if (verdict == Verdict::Unsafe)
+        claim = Tr::tr("Unsafe: the nodes broke a safety rule");
+    else if (verdict == Verdict::Stalls)
+        claim = Tr::tr("Stalls: the nodes did not make progress in time");
+    const ExamRow& worst = *worstFailure(rows);
+    return worst.recording.isEmpty()
+        ? Tr::tr("%1, as the item %2 shows.", "the verdict, an item").arg(claim, worst.name)
+        : Tr::tr("%1; to watch the shortest case, open %2 in raftarium.", "the verdict, a file")
+              .arg(claim, worst.recording);
 }
 
 std::string examJson(const std::vector<ExamRow>& rows, std::optional<std::uint64_t> seed)
@@ -101,7 +144,12 @@ std::string examJson(const std::vector<ExamRow>& rows, std::optional<std::uint64
             {QStringLiteral("maxPoints"), maxPointsOf(row)},
             {QStringLiteral("findings"), findingsJson(row.diagnosis.findings)},
             {QStringLiteral("recording"), row.recording.isEmpty() ? QJsonValue() : row.recording}});
+    const std::optional<Verdict> verdict = verdictOnAll(rows);
+    const ExamRow* worst = worstFailure(rows);
     const QJsonObject all{
+        {QStringLiteral("verdict"), verdict ? QString(ui::Text(toString(*verdict))) : QJsonValue()},
+        {QStringLiteral("shortestRecording"),
+         worst != nullptr && !worst->recording.isEmpty() ? worst->recording : QJsonValue()},
         {QStringLiteral("graded"), whyNoGrade(rows).isEmpty()},
         {QStringLiteral("passed"), countOf(rows, Grade::Passed)},
         {QStringLiteral("failed"), countOf(rows, Grade::Failed)},

@@ -3,6 +3,7 @@
 
 #include "app/cli/whytext.h"
 #include "raftcore/outside/exam/items.h"
+#include "raftcore/outside/exam/verdict.h"
 
 namespace cli {
 
@@ -18,6 +19,10 @@ struct ExamRow {
 bool isMostlyStaged(const std::vector<ExamRow>& rows);
 // Says why these results are no grade, or is empty. They are none if Raftarium could not examine some item.
 QString whyNoGrade(const std::vector<ExamRow>& rows);
+// The failure with the worst verdict, and among several the one with the shortest recording. Null if nothing failed.
+const ExamRow* worstFailure(const std::vector<ExamRow>& rows);
+// The exam's last sentence.
+QString verdictSentence(const std::vector<ExamRow>& rows);
 // The seed is that of an exam in virtual time.
 std::string examJson(const std::vector<ExamRow>& rows, std::optional<std::uint64_t> seed);
 std::string examJUnit(const std::vector<ExamRow>& rows);

@@ -7,4 +7,5 @@ raftarium_library(raftcore_exam COLD
     grading.cpp
     items.cpp
     labattempt.cpp
+    verdict.cpp
   LINK raftcore_jobs raftcore_outside raftcore_scenario raftcore_check Qt6::Core)

@@ -24,7 +24,10 @@ public:
     // Without a trace. An attempt that ended before the examiner had judged it counts as a crash.
     AttemptReport report() const
     {
-        return {m_ending.value_or(Ending::Broken), QString::fromStdString(m_reason)};
+        AttemptReport report{m_ending.value_or(Ending::Broken), QString::fromStdString(m_reason)};
+        if (m_ending == Ending::Missed)
+            report.missed = m_director->failures().front().isOverdue ? Miss::Deadline : Miss::Other;
+        return report;
     }
 
 private:

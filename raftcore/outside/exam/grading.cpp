@@ -75,7 +75,8 @@ bool addAttempt(ItemResult& result, const AttemptReport& attempt, bool isRealTim
     result.lateAttempts += ending == Ending::Late ? 1U : 0U;
     // An attempt that was not staged says less than an earlier failure, and a late one says less than any other.
     if (ending == Ending::Late ? !previous : grade != Grade::NotStaged || !hadFailed)
-        result = {grade, attempt.reason, attempt.trace, result.attempts, result.lateAttempts, ending};
+        result = {grade,  attempt.reason, attempt.trace, result.attempts, result.lateAttempts,
+                  ending, attempt.missed};
     if (ending == Ending::Missed || ending == Ending::Stuck)
         return !isRealTime || hadFailed; // A busy machine may hold up a correct node without our noticing.
     if (ending == Ending::Late)

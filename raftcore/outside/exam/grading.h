@@ -22,11 +22,15 @@ enum class Ending : std::uint8_t {
     NoDisks,     // no attempt: the item restarts nodes, which keep no state
 };
 
+// Which kind of the item's own expectations an attempt has missed.
+enum class Miss : std::uint8_t { None, Deadline, Other };
+
 struct AttemptReport {
     Ending ending = Ending::Unlucky;
     QString reason{};                                 // unless it passed
     std::shared_ptr<const trace::TraceStore> trace{}; // may be null
     QString output{};                                 // the end of what a lab printed in virtual time
+    Miss missed = Miss::None;
 };
 
 enum class Grade : std::uint8_t { Passed, Failed, NotStaged };
@@ -39,6 +43,7 @@ struct ItemResult {
     std::shared_ptr<const trace::TraceStore> trace{}; // of the attempt that decided; may be null
     std::uint64_t attempts = 0, lateAttempts = 0;
     std::optional<Ending> ending{}; // of the attempt that decided; none before the first
+    Miss missed = Miss::None;       // by that attempt
 };
 
 QString reasonOf(const ItemResult& result); // begins with the cause if that decides about the point

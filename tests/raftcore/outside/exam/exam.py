@@ -14,7 +14,7 @@ import time
 import unittest
 from xml.etree import ElementTree
 
-from case import CLI, EXAMPLE, HERE, Case, events_of
+from case import CLI, EXAMPLE, HERE, Case, events_of, violations
 from variants import GO_BUGS, GO_STYLES, GO_STYLES_WITHOUT_SNAPSHOTS, PYTHON_BUGS, PYTHON_STYLES, patched
 
 TRIES_ALL = bool(os.environ.get("RAFTARIUM_ALL_VARIANTS"))
@@ -125,6 +125,7 @@ ITEM_OF_RULE = {
     "truncateOnConflictOnly": "late-duplicate", "commitWithinMatch": "commit-beyond-match",
     "answerWhatWasAsked": "acknowledged-too-much", "durableEntries": "follower-restarts",
     "commitOwnTermOnly": "figure-8-overwritten", "ignoreStaleReplies": "late-vote,reply-from-earlier-term"}
+RULES_FOR_PROGRESS = {"stepDownOnHigherTerm", "randomTimeouts", "timerOnlyForGoodReason"}
 # The entries of this node hold a client's request in a form that Raftarium cannot read, and so do its no-ops.
 OWN_SPELLING = PYTHON_STYLES["no-op"] + [
     ('"command": None', '"command": "nothing"'), ('"command": request', '"command": json.dumps(request)[::-1]'),
@@ -167,6 +168,7 @@ class ExamCase(Case):
     def assert_fails(self, items, *arguments):
         report = self.results(*(["--only", items] if items else []), *arguments)
         self.assertGreater(report["failed"], 0, report["items"])
+        return report
 
     def assert_fails_nothing(self, report, causes):
         self.assertEqual([item for item in report["items"] if item["cause"] not in (None, *causes)
@@ -187,7 +189,8 @@ class OurNodes(ExamCase):
         for rule, items in ITEM_OF_RULE.items():
             for item in items.split(","):
                 with self.subTest(rule):
-                    self.assert_fails(item, "--ours", "--off", rule)
+                    report = self.assert_fails(item, "--ours", "--off", rule)
+                    self.assertEqual(report["verdict"], "stalls" if rule in RULES_FOR_PROGRESS else "unsafe")
 
     def test_both_spellings_turn_a_rule_off(self):
         self.cli(1, "exam", "--ours", "--only", "late-duplicate", "--rule-off", "truncateOnConflictOnly")
@@ -220,6 +223,62 @@ class OurNodes(ExamCase):
         self.assertEqual(outcomes(report), [("not-staged", "bad-luck", 1), ("passed", None, 1)])
         self.assertEqual([[part.tag for part in case] for case in ElementTree.parse(self.cwd / "j.xml").getroot()],
                          [["skipped"], []])
+
+
+class Verdicts(ExamCase):
+    def late(self, name, after):
+        return self.item(name, [{"until": {"after": after}, "expect": [{"not": {"after": after}}]}])
+
+    def last_line(self, code, *arguments):
+        return self.cli(code, "exam", *arguments).stdout.splitlines()[-1]
+
+    def test_the_worst_failure_decides_and_its_shortest_recording_is_kept(self):
+        passes = self.item("passes", [{"until": {"leaders": 1}}])
+        # Its expectations share a line of the file, and the deadline is not the one that it misses.
+        fails = self.item("fails", [{"until": {"after": "1ms"}, "expect": [{"not": {"after": "1s"}}, {"leaders": 3}]}])
+        stalls = *self.late("long", "30ms"), *self.late("short", "10ms"), *self.late("medium", "20ms")
+        unsafe = "--items", EXAMPLE.parents[1] / "exam/26-figure-8-overwritten.json"
+        arguments = "--ours", "--off", "commitOwnTermOnly", *passes
+        self.assertRegex(self.last_line(0, *arguments), "^No harm found: the nodes passed 1 of 1 items")
+        self.assertEqual([self.results(*arguments)[key] for key in ("verdict", "shortestRecording")],
+                         ["no-harm-found", None])
+        self.assertFalse((self.cwd / "exam-failures").exists())
+        for items, verdict, shortest in ((fails, "fails", "fails"), (stalls, "stalls", "short"),
+                                         (unsafe, "unsafe", "26-figure-8-overwritten")):
+            arguments += items
+            report = self.results(*arguments)
+            self.assertEqual((report["verdict"], report["shortestRecording"]),
+                             (verdict, "exam-failures/ours.raftlog.gz"))
+            self.assertEqual(self.recording({"recording": report["shortestRecording"]})[0]["text"], shortest)
+            self.assertRegex(self.last_line(1, *arguments),
+                             f"^{verdict.title()}: .*, open exam-failures/ours.raftlog.gz in raftarium.$")
+
+    def test_a_recording_that_could_not_be_saved_is_not_named(self):
+        (self.cwd / "exam-failures").touch()
+        arguments = "--ours", *self.late("late", "1ms")
+        self.assertEqual(self.last_line(1, *arguments),
+                         "Stalls: the nodes did not make progress in time, as the item late shows.")
+        self.assertIsNone(self.results(*arguments)["shortestRecording"])
+
+    def test_an_exam_that_staged_little_has_no_verdict(self):
+        unlucky = [{"until": {"leaders": 3}, "within": "1ms"}]
+        arguments = "--ours", *self.item("a", [{"until": {"leaders": 1}}]), *self.item("b", unlucky)
+        self.assertIn("passed 1 of 2 items", self.last_line(0, *arguments))
+        arguments += self.item("c", unlucky)
+        self.assertRegex(self.last_line(0, *arguments), "^No verdict")
+        self.assertIsNone(self.results(*arguments)["verdict"])
+
+    def test_an_item_about_safety_needs_no_violation(self):
+        for bug in "old-term-committed-lazily", "snapshot-drops-later-entries":
+            self.lab(bug, BUGS[bug])
+            report = self.results("--only", ITEMS_OF_BUG[bug])
+            self.assertEqual((report["verdict"], violations(self.recording(report["items"][0]))), ("unsafe", []))
+
+    def test_a_crash_is_neither_unsafe_nor_a_stall(self):
+        node = self.node([("self.on_client(message)", 'message["payload"]')])
+        self.assertRegex(self.last_line(1, "--only", "first-write", *node),
+                         "^Fails: .*, open exam-failures/15-first-write.raftlog.gz in raftarium.$")
+        self.assertTrue((self.cwd / "exam-failures/15-first-write.raftlog.gz").exists())
 
 
 class GoLabs(ExamCase):
@@ -273,7 +332,8 @@ class GoLabs(ExamCase):
         self.assertIn("passed", exam.stdout.readline())
         exam.send_signal(signal.SIGINT)
         self.assertEqual((exam.stdout.read().strip(), exam.wait()),
-                         ("Only 1 of 2 items were judged. Passed: 1, failed: 0.", 3))
+                         ("Only 1 of 2 items were judged. Passed: 1, failed: 0.\n"
+                          "No verdict: no item failed, but too few were examined.", 3))
         self.lab("broken", [("\trf.role = leader\n", "rf.role = king\n")])
         self.assertIn("undefined: king", self.results(*quick)["items"][0]["reason"])
 
