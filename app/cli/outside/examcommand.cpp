@@ -153,7 +153,7 @@ public:
     void add(std::size_t item, const raft::exam::ItemResult& result)
     {
         m_rows[item].result = result;
-        if (result.grade == Grade::Failed && !m_arguments.ours)
+        if (result.grade == Grade::Failed && !m_arguments.ours && !isUntried(result))
             explain(m_rows[item]);
         else if (!m_arguments.ours) // An earlier run's recording would look like a failure of this one.
             QFile::remove(recordingOf(m_rows[item]));
@@ -270,8 +270,8 @@ private:
     {
         const QStringList words{Tr::tr("passed"), Tr::tr("FAILED"), Tr::tr("not staged")};
         const qsizetype width = std::ranges::max(words, {}, &QString::size).size() + 2;
-        const bool hasReason =
-            row.result.grade == Grade::NotStaged || (row.result.grade == Grade::Failed && m_arguments.ours);
+        const bool hasReason = row.result.grade == Grade::NotStaged || isUntried(row.result)
+            || (row.result.grade == Grade::Failed && m_arguments.ours);
         m_terminal.line(app::console::oneLine(
             words[static_cast<qsizetype>(row.result.grade)].leftJustified(width)
             + row.name.leftJustified(m_width + 2) + (hasReason ? reasonOf(row.result) : row.title)));

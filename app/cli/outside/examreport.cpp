@@ -116,6 +116,8 @@ QString verdictSentence(const std::vector<ExamRow>& rows)
     QString claim = Tr::tr("Fails: the program crashed, or did not do what an item expects");
     if (verdict == Verdict::Unsafe)
         claim = Tr::tr("Unsafe: the nodes broke a safety rule");
+    else if (std::ranges::any_of(rows, raft::exam::isUntried, &ExamRow::result))
+        claim = Tr::tr("Stalls: the nodes elected no leader, so the exam stopped early");
     else if (verdict == Verdict::Stalls)
         claim = Tr::tr("Stalls: the nodes did not make progress in time");
     const ExamRow& worst = *worstFailure(rows);

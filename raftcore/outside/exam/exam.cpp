@@ -10,6 +10,7 @@
 #include "raftcore/outside/golab/virtual/labbuild.h"
 #include "raftcore/scenario/monitorobserver.h"
 
+#include <QPointer>
 #include <QTimer>
 
 #include <algorithm>
@@ -18,6 +19,21 @@ namespace raft::exam {
 
 using outside::OutsideCluster;
 using outside::Program;
+
+namespace {
+
+bool showsLeader(const trace::TraceStore& run)
+{
+    bool hasLeader = false;
+    run.forEach(1, run.size(), [&hasLeader](const trace::Event& event) {
+        const auto* role = std::get_if<RoleChanged>(&event.body);
+        hasLeader = role != nullptr && role->to == Role::Leader;
+        return !hasLeader;
+    });
+    return hasLeader;
+}
+
+} // namespace
 
 Exam::Exam(outside::Options program, std::vector<Item> items, std::size_t jobs, QObject* parent)
     : QObject(parent)
@@ -114,7 +130,15 @@ void Exam::launchMore()
         if (obstacle)
             result = {.reason = obstacle->reason, .ending = obstacle->ending};
         const bool hasTime = m_build || m_clock.elapsed() * static_cast<qint64>(m_jobs) < patienceMs;
-        if (!obstacle && (hasTime || result.attempts == result.lateAttempts || result.grade == Grade::Failed))
+        // Without a leader, a failure needs no second attempt: other attempts have confirmed it.
+        const bool isHopeless = !obstacle && electsNoLeader()
+            && (result.grade == Grade::Failed || beginsWithElection(m_items[item].scenario));
+        if (isHopeless && result.grade != Grade::Failed)
+            result = {.grade = Grade::Failed,
+                      .reason = ExamText::tr("Not tried, because the nodes elect no leader."),
+                      .ending = Ending::Stuck};
+        if (!obstacle && !isHopeless
+            && (hasTime || result.attempts == result.lateAttempts || result.grade == Grade::Failed))
             m_build ? launchInLockstep(item) : launchInRealTime(item);
         else
             settle(item);
@@ -171,7 +195,7 @@ void Exam::launchInRealTime(std::size_t item)
     connect(program, &Program::noticed, this, &Exam::notice);
     // The program is destroyed then, so it must have returned from its signal.
     connect(program, &Program::finished, this, [this, program](Program::Outcome, const QString& text) {
-        QTimer::singleShot(0, this, [this, program, text] { look(program, text); });
+        QTimer::singleShot(0, this, [this, alive = QPointer(program), text] { look(alive, text); });
     });
 }
 
@@ -195,6 +219,8 @@ void Exam::look(const Program* program, const QString& ending)
 
 void Exam::count(std::size_t item, const AttemptReport& report)
 {
+    if (!m_build) // In virtual time, waiting costs nothing, and no item may depend on which others came first.
+        watchForLeader(item, report);
     if (addAttempt(m_results[item], report, !m_build))
         settle(item);
     else if (m_build || m_results[item].grade == Grade::Failed)
@@ -202,6 +228,32 @@ void Exam::count(std::size_t item, const AttemptReport& report)
     else
         m_waiting.push_back(item);
     launchMore();
+}
+
+void Exam::watchForLeader(std::size_t item, const AttemptReport& report)
+{
+    m_hasSeenLeader = m_hasSeenLeader || showsLeader(*report.trace)
+        || std::ranges::any_of(m_attempts, [](const Attempt& each) {
+                          return each.cluster && showsLeader(*each.cluster->trace());
+                      });
+    if (report.ending == Ending::Stuck && beginsWithElection(m_items[item].scenario))
+        ++m_failedElections;
+    if (!electsNoLeader())
+        return;
+    m_attempts.remove_if([this](const Attempt& each) {
+        const bool isHopeless = beginsWithElection(m_items[each.item].scenario);
+        if (isHopeless)
+            m_waiting.push_front(each.item);
+        return isHopeless;
+    });
+}
+
+// Two stuck attempts fail any item. Items that begin with an election are alike until there is a leader, so two
+// attempts at any of them fail them all. A slower program would not have passed one of them either.
+bool Exam::electsNoLeader() const
+{
+    constexpr std::size_t attemptsToFail = 2;
+    return !m_hasSeenLeader && m_failedElections >= attemptsToFail;
 }
 
 void Exam::settle(std::size_t item)

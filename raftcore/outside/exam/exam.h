@@ -59,6 +59,8 @@ private:
     void launchInRealTime(std::size_t item);
     void look(const outside::Program* program, const QString& ending);
     void count(std::size_t item, const AttemptReport& report);
+    void watchForLeader(std::size_t item, const AttemptReport& report);
+    bool electsNoLeader() const;
     void settle(std::size_t item);
     void abort(const QString& problem);
 
@@ -71,6 +73,8 @@ private:
     std::unique_ptr<outside::Program> m_builder;
     std::deque<std::size_t> m_waiting;
     std::list<Attempt> m_attempts;
+    bool m_hasSeenLeader = false;
+    std::size_t m_failedElections = 0; // attempts that got stuck before their first leader
     QSet<QString> m_noticed;
     QElapsedTimer m_clock;
     std::shared_ptr<const outside::LabBuild> m_build; // null in real time

@@ -27,6 +27,11 @@ std::string_view toString(Grade grade)
     return grade == Grade::Passed ? "passed" : grade == Grade::Failed ? "failed" : "not-staged";
 }
 
+bool isUntried(const ItemResult& result)
+{
+    return result.ending == Ending::Stuck && !result.trace;
+}
+
 QString reasonOf(const ItemResult& result)
 {
     if (result.ending == Ending::NoSnapshots || result.ending == Ending::NoDisks)

@@ -46,6 +46,8 @@ struct ItemResult {
     Miss missed = Miss::None;       // by that attempt
 };
 
+// The item failed without an attempt, because other attempts had shown that the nodes elect no leader.
+bool isUntried(const ItemResult& result);
 QString reasonOf(const ItemResult& result); // begins with the cause if that decides about the point
 std::string_view causeOf(Ending ending);    // for scripts, such as "bad-luck"; empty if the grade says it all
 // Whether the ending says something about the program. An exam with any other gives no grade.

@@ -9,6 +9,8 @@
 #include "raftcore/trace/observe/witness.h"
 
 #include <QDir>
+#include <QJsonDocument>
+#include <QJsonObject>
 
 #include <algorithm>
 
@@ -71,6 +73,18 @@ std::uint64_t snapshotIntervalOf(const scenario::Scenario& item)
 {
     const std::uint64_t entries = item.cluster.snapshotEntries;
     return entries == RaftTuning().snapshotEntries ? 0 : entries;
+}
+
+bool beginsWithElection(const scenario::Scenario& item)
+{
+    if (item.steps.empty())
+        return false;
+    const scenario::Step& first = item.steps.front();
+    const QJsonObject election{{QStringLiteral("event"), QStringLiteral("role")},
+                               {QStringLiteral("to"), QStringLiteral("leader")}};
+    return first.until && scenario::isIn(first.in, scenario::standard)
+        && first.within == scenario::Step().within
+        && QJsonDocument::fromJson(QByteArray::fromStdString(first.until->json)).object() == election;
 }
 
 bool asksAbout(const scenario::Step& step, bool (*isMeant)(const scenario::Condition&))

@@ -28,6 +28,8 @@ Part partOf(const scenario::Scenario& item); // the first one that has all that 
 Result<std::vector<Item>> itemsUpToPart(std::vector<Item> items, const QString& name);
 
 std::uint64_t snapshotIntervalOf(const scenario::Scenario& item); // in entries; 0 if it asks for no snapshots
+// Whether the item first waits for any leader, and gives it the default time. Such items are alike until there is one.
+bool beginsWithElection(const scenario::Scenario& item);
 bool asksAbout(const scenario::Step& step, bool (*isMeant)(const scenario::Condition&));
 bool asksAbout(const scenario::Scenario& item, bool (*isMeant)(const scenario::Condition&));
 

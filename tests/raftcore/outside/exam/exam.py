@@ -280,6 +280,31 @@ class Verdicts(ExamCase):
                          "^Fails: .*, open exam-failures/15-first-write.raftlog.gz in raftarium.$")
         self.assertTrue((self.cwd / "exam-failures/15-first-write.raftlog.gz").exists())
 
+    def test_it_stops_early_only_if_the_nodes_elect_no_leader(self):
+        def begin(name, patch, *arguments):
+            node = self.root / f"{name}.py"
+            node.write_text(patched(EXAMPLE.read_text(), [patch]))
+            return self.start("exam", "--jobs", "2", "--recordings", name, *arguments, "--", sys.executable, "-S", node)
+        election = {"until": {"event": "role", "to": "leader"}}
+        write = [election | {"do": [{"do": "append", "node": "leader", "entries": ["set x 1"]}]},
+                 {"until": {"event": "response", "ok": True}, "within": "1ms"}]
+        elections = [word for name in "abcdefgh" for word in self.item(name, [election])]
+        candidacy = self.item("candidacy", [{"until": {"event": "role", "to": "candidate"}}])
+        # Both exams wait for about 20 s, so they run at the same time.
+        leaderless = begin("leaderless", ("len(self.votes) >= self.majority", "False"), *elections, *candidacy,
+                           "--gradescope", "results.json")
+        stuck = begin("stuck", ("            self.commit(index)\n", "            pass\n"), "--json",
+                      *self.item("x", write), *self.item("y", write), *self.item("z", [election]))
+        output = leaderless.communicate()[0]
+        self.assertRegex(output, r"\nFAILED +h +Not tried, because the nodes elect no leader.\n")
+        self.assertRegex(output.splitlines()[-1], "^Stalls: the nodes elected no leader, so the exam stopped early")
+        self.assertTrue((self.cwd / output.split()[-3]).is_file())
+        tests = json.loads((self.cwd / "results.json").read_text())["tests"]
+        self.assertEqual([(test["score"], test["max_score"]) for test in tests], 8 * [(0, 1)] + [(1, 1)])
+        report = json.loads(stuck.communicate()[0])
+        self.assertEqual((report["verdict"], outcomes(report)),
+                         ("stalls", 2 * [("failed", "stuck", 0)] + [("passed", None, 1)]))
+
 
 class GoLabs(ExamCase):
     def test_each_bug_fails_its_item(self):
