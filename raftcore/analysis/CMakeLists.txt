@@ -3,6 +3,7 @@
 add_subdirectory(index)
 add_subdirectory(check)
 add_subdirectory(narration)
+add_subdirectory(position)
 add_subdirectory(why)
 if(Qt6_FOUND)
   add_subdirectory(export)

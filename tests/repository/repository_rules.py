@@ -21,7 +21,7 @@ def core(names):
 
 
 RUNS = core("consensus wire storage network trace node cluster")
-WATCHED = core("consensus trace cluster analysis/index analysis/narration analysis/why")
+WATCHED = core("consensus trace cluster analysis/index analysis/narration analysis/position analysis/why")
 VIEW = WATCHED | {"ui/session", "ui/theme", "ui/actions", "ui/accessible"}
 
 # folder: (the folders it may include and link, the Qt modules it may use). A folder stands for all that is in it, and
@@ -53,6 +53,7 @@ RULES = {
 # The few views that use more.
 ALSO = {"ui/cluster": {"ui/rules"}, "ui/spacetime": {"ui/timeline", "ui/cluster"},
         "ui/dialogs": {"ui/rules", "ui/scenarios", "ui/tuning"}, "ui/export": {"ui/cluster", "ui/dialogs"},
+        "ui/position": {"ui/dialogs", "ui/logs"},
         "ui/packets": core("wire"), "ui/why": core("outside/diagnosis")}
 GROUPS = core("analysis teaching outside")  # each of their subfolders counts as a folder
 BASE = ["raftcore/consensus", "raftcore/platform", "raftcore/text", "raftcore/files", "raftcore/jobs"]

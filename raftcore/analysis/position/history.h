@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/analysis/position/position.h"
+
+namespace raft::position {
+
+struct History {
+    std::optional<Plan> plan;   // from empty disks; none if the search found none, which proves nothing
+    std::uint64_t lastTerm = 0; // the highest term in which the search tried an election
+    std::uint64_t triedSteps = 0;
+};
+
+// Looks for a short run that leads to the position. It must be within the limits, and have no objection.
+History findHistory(const Position& position);
+
+} // namespace raft::position

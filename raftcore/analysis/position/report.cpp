@@ -1,0 +1,272 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/analysis/position/report.h"
+
+#include <algorithm>
+#include <set>
+
+namespace raft::position {
+
+namespace {
+
+Nodes nodesWhere(const Position& position, const std::function<bool(const Node&)>& test)
+{
+    Nodes nodes;
+    for (std::size_t i = 0; i < position.size(); ++i) {
+        if (test(position[i]))
+            nodes.push_back(i);
+    }
+    return nodes;
+}
+
+Occurrence occurrenceOf(const Position& position)
+{
+    if (const auto objection = objectionTo(position))
+        return {false, PositionTr::tr("No"), objection->toText(), objection->cells};
+    if (const Text doubt = doubtAbout(position); !doubt.isEmpty())
+        return {std::nullopt, titleOf(Fate::Undecided), doubt};
+    History history = findHistory(position);
+    if (!history.plan)
+        return {std::nullopt, titleOf(Fate::Undecided),
+                PositionTr::tr(
+                    "Raftarium has no proof against these logs. It tried %1 steps with elections up to "
+                    "term %2, and found no run that leads to them.")
+                    .arg(Text::grouped(history.triedSteps), history.lastTerm)};
+    TextList leaders;
+    for (const Round& round : history.plan->rounds) {
+        if (round.voters.size() >= majorityOfNodes(position.size()))
+            leaders.push_back(PositionTr::tr("%1 in term %2").arg(nameOf(round.candidate), round.term));
+    }
+    const Text reason = leaders.empty()
+        ? PositionTr::tr("No leader is needed to get here from empty disks.")
+        : PositionTr::tr("A run from empty disks leads here, with these leaders: %1.")
+              .arg(Text::join(leaders, ", "));
+    return {true, PositionTr::tr("Yes"), reason, {}, std::move(history.plan)};
+}
+
+// Given terms and votes can cost a candidate its next election, but not a later one.
+Text firstTryWords(const Position& position, const Candidacy& candidacy)
+{
+    const std::optional<std::uint64_t> own = position[candidacy.node].term;
+    Nodes taken = candidacy.voters;
+    std::erase_if(taken, [&](std::size_t voter) {
+        const Node& node = position[voter];
+        return !own || !node.term || *node.term < *own + (node.votedFor ? 1 : 2);
+    });
+    if (candidacy.voters.size() - taken.size() >= majorityOfNodes(position.size()))
+        return {};
+    return PositionTr::tr(
+               "It needs another try, because its next election is for term %1. These nodes have voted "
+               "in that term or passed it: %2.")
+        .arg(*own + 1, namesOf(taken));
+}
+
+Candidacy candidacyOf(const Position& position, std::size_t candidate)
+{
+    const Text name = nameOf(candidate);
+    if (position[candidate].isDown)
+        return {candidate, false, {}, PositionTr::tr("%1 is down.").arg(name)};
+    if (!position[candidate].log)
+        return {candidate, std::nullopt, {}, PositionTr::tr("%1's log is unknown.").arg(name)};
+    const EntryId log = lastOf(*position[candidate].log);
+    Candidacy candidacy{candidate, false};
+    std::map<EntryId, Nodes, std::greater<>> ahead;
+    std::size_t unknown = 0;
+    for (std::size_t i = 0; i < position.size(); ++i) {
+        const Node& voter = position[i];
+        if (voter.isDown)
+            continue;
+        if (!voter.log)
+            ++unknown;
+        else if (lastOf(*voter.log) > log)
+            ahead[decidingPart(lastOf(*voter.log), log)].push_back(i);
+        else
+            candidacy.voters.push_back(i);
+    }
+    for (const auto& [theirs, voters] : ahead)
+        candidacy.denials.push_back(denialWords(namesOf(voters), theirs, log));
+    const std::size_t needed = majorityOfNodes(position.size());
+    Text words = votesWords(false);
+    if (candidacy.voters.size() >= needed) {
+        candidacy.wins = true;
+        words = votesWords(true);
+        if (const Text retry = firstTryWords(position, candidacy); !retry.isEmpty())
+            candidacy.denials.push_back(retry);
+    } else if (candidacy.voters.size() + unknown >= needed) {
+        candidacy.wins.reset();
+        words =
+            PositionTr::tr("%1 may win: it gets %2 of %3 votes (%4), and needs %5. The rest depends on the "
+                           "unknown logs.");
+    }
+    candidacy.sentence =
+        words.arg(name, candidacy.voters.size(), position.size(), namesOf(candidacy.voters), needed);
+    return candidacy;
+}
+
+void addElections(Report& report)
+{
+    const Position& position = report.position;
+    const auto logOf = [&](std::size_t node) {
+        return position[node].log ? std::optional(lastOf(*position[node].log)) : std::nullopt;
+    };
+    Nodes ranked = nodesWhere(position, [](const Node&) { return true; });
+    std::ranges::stable_sort(ranked, std::greater(), logOf);
+    Text order;
+    for (std::size_t i = 0; i < ranked.size(); ++i) {
+        report.candidacies.push_back(candidacyOf(position, ranked[i]));
+        if (logOf(ranked[i]))
+            order += Text(i == 0                                         ? ""
+                              : logOf(ranked[i]) == logOf(ranked[i - 1]) ? " = "
+                                                                         : " > ")
+                + nameOf(ranked[i]);
+    }
+    if (!order.isEmpty())
+        report.order = PositionTr::tr("From the most up-to-date log to the least: %1 (§5.4.1).").arg(order);
+    const Nodes winners = report.electable();
+    const bool isCertain =
+        std::ranges::all_of(report.candidacies, [](const Candidacy& each) { return each.wins.has_value(); });
+    const std::size_t running = nodesWhere(position, [](const Node& node) { return !node.isDown; }).size();
+    if (running < majorityOfNodes(position.size()))
+        report.winners = PositionTr::tr("Nobody, because too many nodes are down.");
+    else if (isCertain)
+        report.winners = namesOf(winners);
+    else if (winners.empty())
+        report.winners = PositionTr::tr("That depends on the unknown logs.");
+    else
+        report.winners = PositionTr::tr("%1, and perhaps others").arg(namesOf(winners));
+}
+
+EntryFate fateOf(EntryId entry, Fates& fates, bool isAnyDown)
+{
+    const Text story =
+        isAnyDown ? PositionTr::tr("Suppose that all nodes are running again. %1") : Text("%1");
+    EntryFate told{entry, fates.judge(entry)};
+    const Judgement& judgement = told.judgement;
+    if (judgement.keeps)
+        told.keeps = story.arg(Fates::storyOf(*judgement.keeps, true));
+    if (judgement.loses)
+        told.loses = story.arg(Fates::storyOf(*judgement.loses, false));
+    if (judgement.fate == Fate::Open)
+        told.argument =
+            PositionTr::tr("The entry is not committed, and what becomes of it depends on who is elected.");
+    else if (judgement.fate == Fate::Undecided)
+        told.argument = Fates::undecidedWords();
+    else
+        told.argument = fates.proofOf(judgement.fate);
+    return told;
+}
+
+void addFates(Report& report)
+{
+    std::optional<Fates> fates;
+    if (report.occurrence.isPossible == false)
+        report.fates = PositionTr::tr("No entry is judged, because these logs cannot occur.");
+    else if (std::ranges::any_of(report.position, [](const Node& node) { return !node.log; }))
+        report.fates = PositionTr::tr("No entry is judged, because an unknown log may be the next leader's.");
+    else
+        fates.emplace(prospectsOf(report.position));
+    std::set<std::pair<std::uint64_t, std::uint64_t>> entries;
+    for (const Node& node : report.position) {
+        for (std::size_t i = 0; node.log && i < node.log->size(); ++i) {
+            if ((*node.log)[i] != hole)
+                entries.emplace(i + 1, (*node.log)[i]);
+        }
+    }
+    const bool isAnyDown = std::ranges::any_of(report.position, &Node::isDown);
+    std::uint64_t safeUpTo = 0;
+    for (const auto& [index, term] : entries) {
+        report.entries.push_back(fates ? fateOf({term, index}, *fates, isAnyDown)
+                                       : EntryFate{{term, index}, {}, report.fates});
+        safeUpTo = report.entries.back().judgement.fate == Fate::Safe ? index : safeUpTo;
+    }
+    if (entries.empty())
+        report.fates = PositionTr::tr("There are no entries.");
+    else if (fates)
+        report.fates = safeUpTo == 0 ? PositionTr::tr("No entry is safe.")
+                                     : PositionTr::tr("The safe entries end at index %1.").arg(safeUpTo);
+    if (fates && !report.occurrence.isPossible)
+        report.fates = PositionTr::tr("%1 The fates hold only if these logs can occur.").arg(report.fates);
+}
+
+} // namespace
+
+Nodes Report::electable() const
+{
+    Nodes nodes;
+    for (const Candidacy& candidacy : candidacies) {
+        if (candidacy.wins == true)
+            nodes.push_back(candidacy.node);
+    }
+    std::ranges::sort(nodes);
+    return nodes;
+}
+
+const EntryFate* Report::find(EntryId entry) const
+{
+    const auto found = std::ranges::find(entries, entry, &EntryFate::entry);
+    return found == entries.end() ? nullptr : &*found;
+}
+
+const EntryFate* Report::mostTelling() const
+{
+    const auto open =
+        std::ranges::find(entries, Fate::Open, [](const EntryFate& each) { return each.judgement.fate; });
+    return open != entries.end() ? &*open : entries.empty() ? nullptr : &entries.back();
+}
+
+Report reportOn(const Position& position)
+{
+    Report report;
+    report.position = position;
+    report.occurrence = occurrenceOf(position);
+    addElections(report);
+    addFates(report);
+    return report;
+}
+
+Text questionOfOccurrence()
+{
+    return PositionTr::tr("Can this occur?");
+}
+
+Text questionOfElection()
+{
+    return PositionTr::tr("Who can win an election?");
+}
+
+Text questionOfFate(EntryId entry)
+{
+    return PositionTr::tr("What becomes of entry %1 from term %2?").arg(entry.index, entry.term);
+}
+
+Text aboutSafeAndCommitted()
+{
+    return PositionTr::tr(
+        "Safe is not the same as committed. Logs alone do not show whether a leader has committed "
+        "a safe entry, or which nodes know that (§5.4.2).");
+}
+
+EntryId decidingPart(EntryId votersLog, EntryId candidatesLog)
+{
+    if (candidatesLog.index == 0)
+        return {};
+    return {votersLog.term, votersLog.term == candidatesLog.term ? votersLog.index : 0};
+}
+
+Text votesWords(bool wins)
+{
+    return wins ? PositionTr::tr("%1 can win: it gets %2 of %3 votes (%4), and needs %5.")
+                : PositionTr::tr("%1 cannot win: it gets %2 of %3 votes (%4), and needs %5.");
+}
+
+Text denialWords(const Text& voters, EntryId votersLog, EntryId candidatesLog)
+{
+    if (candidatesLog.index == 0)
+        return PositionTr::tr("Denied by %1: the candidate's log is empty.").arg(voters);
+    if (votersLog.term != candidatesLog.term)
+        return PositionTr::tr("Denied by %1: last term %2 is higher than %3.")
+            .arg(voters, votersLog.term, candidatesLog.term);
+    return PositionTr::tr("Denied by %1: the last term is the same, and last index %2 is higher than %3.")
+        .arg(voters, votersLog.index, candidatesLog.index);
+}
+
+} // namespace raft::position
