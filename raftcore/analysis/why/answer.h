@@ -6,6 +6,7 @@
 #include "raftcore/consensus/types.h"
 #include "raftcore/analysis/narration/citation.h"
 #include "raftcore/analysis/narration/text.h"
+#include "raftcore/analysis/position/position.h"
 #include "raftcore/analysis/why/finding.h"
 #include "raftcore/analysis/why/selection.h"
 #include "raftcore/analysis/why/symptom.h"
@@ -43,7 +44,9 @@ enum class Ask : std::uint8_t {
     Failure,          // why did another program's test fail, or its cluster stand still?
     Unstable,         // why does the leader keep changing?
     CannotCommit,     // why could this leader not commit a new entry?
-    MemberChange      // why has this leader's membership change not finished?
+    MemberChange,     // why has this leader's membership change not finished?
+    Winners,          // who can win an election?
+    Fate              // what becomes of this entry?
 };
 
 // A range of time, both ends included: a chart's spike.
@@ -84,6 +87,7 @@ struct Reason {
     std::optional<Experiment> experiment{};
     std::string lesson{}; // the name of a shipped one
     bool hasPlace = false; // it names a line of another program, and its event shows that code
+    std::optional<raft::position::Demonstration> future{}; // plays what the sentence says can happen
     friend bool operator==(const Reason&, const Reason&) = default;
     Text toText() const; // with its citation
 };

@@ -9,6 +9,7 @@
 #include "raftcore/analysis/why/claims.h"
 #include "raftcore/analysis/why/commits.h"
 #include "raftcore/analysis/why/disruptions.h"
+#include "raftcore/analysis/why/fates.h"
 #include "raftcore/analysis/why/leader.h"
 #include "raftcore/analysis/why/noleader.h"
 #include "raftcore/analysis/why/recovery.h"
@@ -200,6 +201,7 @@ void answerOlderTerm(const Evidence& evidence, const NodeState& leader, Index in
     if (onMajority || (leader.log.lastTerm() < leader.currentTerm && raft::index::canCommit(evidence.state, leader)))
         beginWith(answer, requestFor(evidence.state, *leader.log.at(index)) ? Tr::tr("The request waits because its entry is from an earlier term.") : Tr::tr("The entry waits because it is from an earlier term."));
     answer.reasons.push_back(ownTermOnlyReason());
+    tellFateBriefly(evidence, {leader.id, index}, answer.reasons);
     if (const Index committed = committedIn(evidence.state, leader); committed > leader.commitIndex) {
         Reason reason = howLeadersLearn(leader);
         addSentence(reason.sentence, unawareWords(leader, committed));
@@ -228,7 +230,7 @@ void answerReplaced(const Evidence& evidence, const EntryRef& ref, Term term, co
                             : Tr::tr("%2 has entry %1, but leader %3 does not: its log ends at %4.").arg(entry, who, text::of(leader->id), place(leader->log.lastIndex(), leader->log.lastTerm()));
     answer.reasons.push_back({Tr::tr("A follower deletes an entry that conflicts with the leader's, along with all entries after it."), cite::paper("5.3"), 0, EntryRef{holder.id, ref.index}, Rule::TruncateOnConflictOnly,
                               Weight::Blocks});
-    if (!knower)
+    if (!knower && !tellFateBriefly(evidence, ref, answer.reasons))
         answer.reasons.push_back({Tr::tr("It can be committed only if a node that still has it becomes leader."), cite::paper("5.4"), 0, NodeRef{ref.node}, {}, Weight::Plain});
     if (!leader || leader->id == ref.node)
         return;
@@ -255,7 +257,7 @@ Index committedIn(const ClusterState& state, const NodeState& node)
             committed = index;
     }
     // Every node may have forgotten its commit index, but the newest leader has all committed entries (§5.4).
-    const bool isComplete = node.up && node.role == Role::Leader && node.currentTerm == state.highestTerm && state.violationCount == 0;
+    const bool isComplete = leadsItsTerm(node) && node.currentTerm == state.highestTerm && state.violationCount == 0;
     if (isComplete && state.highestCommit > committed && node.log.termAt(state.highestCommit).value_or(node.currentTerm) < node.currentTerm)
         return state.highestCommit;
     // Without a leader, the logs show it: a committed entry stays on a majority, so no other one can be on a majority too.
@@ -535,7 +537,7 @@ const PendingRequest* requestFor(const ClusterState& state, const Entry& entry)
 
 Reason ownTermOnlyReason()
 {
-    return {Tr::tr("A leader never commits an entry from an earlier term by counting replicas, because such an entry can still be overwritten (Figure 8)."), cite::paper("5.4.2"), 0, {},
+    return {Tr::tr("A leader never commits an entry from an earlier term by counting replicas, because a majority alone does not make such an entry safe (Figure 8)."), cite::paper("5.4.2"), 0, {},
             Rule::CommitOwnTermOnly, Weight::Blocks};
 }
 

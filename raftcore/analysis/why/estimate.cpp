@@ -88,13 +88,6 @@ bool mayStartElection(const NodeState& node)
 }
 
 // §5.4.1: the later last term wins, then the longer log.
-bool deniesForLog(const ClusterState& state, const NodeState& voter, const NodeState& candidate)
-{
-    return std::pair(candidate.log.lastTerm(), candidate.log.lastIndex())
-        < std::pair(voter.log.lastTerm(), voter.log.lastIndex())
-        && isOn(state, Rule::ElectionRestriction, voter.id);
-}
-
 // The candidate writes its own vote, then asks; the voter writes its vote, then replies. The pre-vote has a
 // timeout of its own, so only the slower of the two rounds matters.
 Wait voteWait(const ClusterState& state, const Conditions& conditions, const NodeState& candidate,
@@ -268,6 +261,13 @@ Diagnosis diagnose(const Evidence& evidence, const Goal& goal, const Period& per
         }
     }
     return {{}, healthy, base >= 1 && healthy.node, false};
+}
+
+bool deniesForLog(const ClusterState& state, const NodeState& voter, const NodeState& candidate)
+{
+    return std::pair(candidate.log.lastTerm(), candidate.log.lastIndex())
+        < std::pair(voter.log.lastTerm(), voter.log.lastIndex())
+        && isOn(state, Rule::ElectionRestriction, voter.id);
 }
 
 std::vector<Chance> chancesOf(const Evidence& evidence)

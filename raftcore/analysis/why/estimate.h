@@ -44,6 +44,9 @@ struct Diagnosis {
 };
 Diagnosis diagnose(const Evidence& evidence, const Goal& goal, const Period& period);
 
+bool deniesForLog(const raft::trace::ClusterState& state, const raft::trace::NodeState& voter,
+                  const raft::trace::NodeState& candidate);
+
 // The most votes that a node can get under the active faults.
 struct Chance {
     raft::NodeId candidate;

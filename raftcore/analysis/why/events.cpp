@@ -12,6 +12,7 @@
 #include "raftcore/analysis/why/leader.h"
 #include "raftcore/analysis/why/noleader.h"
 #include "raftcore/analysis/why/replication.h"
+#include "raftcore/analysis/why/start.h"
 
 #include <algorithm>
 #include <set>
@@ -75,8 +76,10 @@ void tellViolation(const Evidence& evidence, std::uint64_t n, const Violated& as
 {
     std::vector<Reason>& reasons = answer.reasons;
     const Violated* replaced = nullptr;
+    bool isOfStart = false;
     if (asked.property != Property::Liveness) {
         replaced = tellReplacedCommit(evidence, answer);
+        isOfStart = tellImpossibleStart(evidence, answer);
         tellViolationCauses(evidence, n, answer);
     }
     // The steps are about the same entry as the verdict.
@@ -101,7 +104,7 @@ void tellViolation(const Evidence& evidence, std::uint64_t n, const Violated& as
     }
     if (violated.assumption && !isRuleOff)
         reasons.push_back({Tr::tr("This is not a bug: a fault or command broke one of the assumptions that this property depends on."), {}, 0, {}, {}, Weight::Plain});
-    else if (!isRuleOff && violated.property != Property::Liveness)
+    else if (!isRuleOff && !isOfStart && violated.property != Property::Liveness)
         reasons.push_back({Tr::tr("No safety rule was ever off in this run, so this points to a bug in the implementation."), {}, 0, {}, {}, Weight::Plain});
 }
 

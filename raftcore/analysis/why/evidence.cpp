@@ -349,6 +349,11 @@ Reason notRunning(const Evidence& evidence, const NodeState& node)
 }
 
 // Its own configuration has it as a voter, and yet it is none.
+bool leadsItsTerm(const NodeState& node)
+{
+    return node.up && node.role == Role::Leader && node.leader == node.id;
+}
+
 bool hasLostDisk(const NodeState* node)
 {
     return node && node->role == Role::Learner && node->configuration.isVoter(node->id);

@@ -114,6 +114,7 @@ struct Tr {
 bool isOn(const raft::trace::ClusterState& state, raft::Rule rule, const raft::NodeId& node); // an empty node: the cluster
 bool isAmong(const std::vector<raft::NodeId>& nodes, const raft::NodeId& node);
 bool isCampaigning(const raft::trace::NodeState& node);
+bool leadsItsTerm(const raft::trace::NodeState& node); // A leader adopts a higher term one event before it steps down.
 bool isRunning(const raft::trace::NodeState* node); // up, and not paused
 
 // The voters that decide: two halves while a configuration is joint, else one.

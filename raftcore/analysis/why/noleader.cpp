@@ -11,6 +11,7 @@
 #include "raftcore/analysis/why/recovery.h"
 #include "raftcore/analysis/why/splitvote.h"
 #include "raftcore/analysis/why/unseating.h"
+#include "raftcore/analysis/why/winners.h"
 
 #include <algorithm>
 
@@ -231,8 +232,11 @@ void tellTimers(const Evidence& evidence, Answer& answer)
     std::vector<Reason>& reasons = answer.reasons;
     const NodeState* next = nullptr;
     std::vector<Reason> held;
+    std::vector<NodeId> winners;
     for (const Chance& chance : chancesOf(evidence)) {
         const NodeState& node = *evidence.state.node(chance.candidate);
+        if (chance.wins)
+            winners.push_back(node.id);
         if (const ActiveFault* hold = faultOf<fault::HoldTimer>(evidence.state, node.id))
             held.push_back(faultReason(*hold));
         else if (chance.wins && node.electionTimer
@@ -249,9 +253,10 @@ void tellTimers(const Evidence& evidence, Answer& answer)
         return;
     }
     const Duration left = std::max(Duration::zero(), next->electionTimer->deadline - evidence.playhead);
-    reasons.push_back({Tr::tr("Of the nodes that can win, %1 times out next, in %2.")
-                           .arg(text::of(next->id), text::duration(left)),
-                       cite::paper("5.2"), 0, NodeRef{next->id}, Rule::RandomTimeouts, Weight::Helps});
+    reasons.push_back(
+        {Tr::tr("Of the nodes that can win (%3), %1 times out next, in %2.")
+             .arg(text::of(next->id), text::duration(left), nodesInOrder(evidence.state, winners)),
+         cite::paper("5.2"), 0, NodeRef{next->id}, Rule::RandomTimeouts, Weight::Helps});
     if (evidence.all<TimerFired>().countUpTo(evidence.state.n) == 0
         && next->electionTimer->deadline - next->electionTimer->setAt
             == evidence.store.header().firstElectionAfter)

@@ -3,12 +3,14 @@
 
 #include "raftcore/analysis/index/commitcheck.h"
 #include "raftcore/analysis/narration/text.h"
+#include "raftcore/analysis/position/report.h"
 #include "raftcore/trace/leadership.h"
 #include "raftcore/analysis/why/backoff.h"
 #include "raftcore/analysis/why/byhand.h"
 #include "raftcore/analysis/why/commitstatus.h"
 #include "raftcore/analysis/why/entries.h"
 #include "raftcore/analysis/why/events.h"
+#include "raftcore/analysis/why/fates.h"
 #include "raftcore/analysis/why/faultwords.h"
 #include "raftcore/analysis/why/leader.h"
 #include "raftcore/analysis/why/memberchange.h"
@@ -16,6 +18,7 @@
 #include "raftcore/analysis/why/programruns.h"
 #include "raftcore/analysis/why/requests.h"
 #include "raftcore/analysis/why/unseating.h"
+#include "raftcore/analysis/why/winners.h"
 
 #include <algorithm>
 #include <set>
@@ -225,6 +228,12 @@ void askOfNode(const NodeState& node, const ClusterState& state, const Header& h
         list.push_back(make(Ask::Term, ref, Tr::tr("Why is %1 in term %2?").arg(who, text::of(node.currentTerm))));
 }
 
+void askOfFate(const EntryRef& ref, const ClusterState& state, std::vector<Question>& list)
+{
+    if (const NodeState* node = state.node(ref.node); node && node->log.contains(ref.index))
+        list.push_back(make(Ask::Fate, ref, position::questionOfFate({node->log.at(ref.index)->term.value(), ref.index.value()})));
+}
+
 void askOfEntry(const EntryRef& ref, const ClusterState& state, std::vector<Question>& list)
 {
     const NodeState* node = state.node(ref.node);
@@ -243,6 +252,7 @@ void askOfEntry(const EntryRef& ref, const ClusterState& state, std::vector<Ques
         if (ref.index > node->lastApplied)
             list.push_back(make(Ask::NotApplied, ref, Tr::tr("Why is entry %1 not applied?").arg(entry)));
     }
+    askOfFate(ref, state, list);
 }
 
 Text wordsOf(const trace::Event& event)
@@ -295,7 +305,7 @@ void askOfEvent(const EventRef& ref, const ClusterState& state, const TraceStore
 
 bool isListed(const std::vector<Question>& list, const Question& question)
 {
-    return std::any_of(list.begin(), list.end(), [&](const Question& other) { return other.isSame(question); });
+    return std::any_of(list.begin(), list.end(), [&](const Question& other) { return other.isSame(question) || other.words == question.words; });
 }
 
 } // namespace
@@ -334,6 +344,8 @@ std::vector<Question> questionsFor(const Subject& subject, const ClusterState& s
         const bool isPressing = state.violationCount > 0 || hasFailedBy(state.n, store);
         general.insert(isPressing ? general.begin() : general.end(), aboutFailure(state, store));
     }
+    if (const auto waits = std::ranges::find(general, Ask::NotCommitted, &Question::ask); waits != general.end() && std::holds_alternative<EntryRef>(waits->about))
+        askOfFate(EntryRef(std::get<EntryRef>(waits->about)), state, general);
     for (Question& question : general) {
         if (!isListed(list, question))
             list.push_back(std::move(question));
@@ -343,6 +355,8 @@ std::vector<Question> questionsFor(const Subject& subject, const ClusterState& s
         if (waiting && !isListed(list, aboutWaiting(*waiting)))
             list.push_back(aboutWaiting(*waiting));
     }
+    if (state.n > 0 && !state.nodes.empty() && store.header().knows(Known::Logs))
+        list.push_back(make(Ask::Winners, {}, position::questionOfElection()));
     constexpr Time lately{1'000'000};
     if (state.n > 0)
         list.push_back(aboutSpan({std::max(Time(), state.t - lately), state.t}));
@@ -430,6 +444,8 @@ bool tellLimit(const Evidence& evidence, const NodeState* subject, Answer& answe
         answer.verdict = Tr::tr("This recording cannot tell, because it does not show what %1 did.").arg(text::nodes(missing));
         return true;
     }
+    if (ask == Ask::Winners || ask == Ask::Fate) // They say themselves what they do not judge.
+        return false;
     if (!evidence.run.knows(Known::Timers) || !evidence.run.knows(Known::Rules)) {
         answer.limit = Tr::tr("This run does not record its nodes' timers and rules.");
         if (isAnsweredByEvents(ask) || (ask == Ask::Leads && evidence.run.knows(Known::Votes)))
@@ -490,6 +506,8 @@ Answer answerTo(const Question& question, const Evidence& evidence)
     case Ask::Warning: if (node) answerWarning(evidence, node->node, answer); break;
     case Ask::TwoLeaders: if (node) answerTwoLeaders(evidence, node->node, answer); break;
     case Ask::MemberChange: if (node) answerMemberChange(evidence, *state, answer); break;
+    case Ask::Winners: answerWinners(evidence, answer); break;
+    case Ask::Fate: if (entry) answerFate(evidence, *entry, answer); break;
     case Ask::Span: answerSpan(evidence, question.span, answer); break;
     case Ask::Failure: break;
     }

@@ -412,8 +412,8 @@ void tellOverlap(const Evidence& evidence, std::uint64_t won, Answer& answer)
 
 std::vector<std::uint64_t> repeatedStepDowns(const ClusterState& state, const TraceStore& store)
 {
-    constexpr std::size_t often = 3;              // Two in a row can be bad luck.
-    constexpr std::uint64_t mostEvents = 200'000; // This is asked twice a second while a cluster runs.
+    constexpr std::size_t often = 3;                // Two in a row can be bad luck.
+    constexpr std::uint64_t mostSearched = 200'000; // This is asked twice a second while a cluster runs.
     const Duration timeout = state.tuning.electionTimeoutMax;
     const Time calmSince = state.t - 4 * timeout; // A leader that has lasted since then is stable.
     const auto isStirred = [calmSince](const NodeState& node) { return node.roleSince > calmSince; };
@@ -423,7 +423,7 @@ std::vector<std::uint64_t> repeatedStepDowns(const ClusterState& state, const Tr
     std::set<FaultId> rounds; // of faults that repeat
     Time last{};
     const std::uint64_t from =
-        std::max(store.firstAtOrAfter(state.t - 15 * timeout), state.n - std::min(state.n - 1, mostEvents));
+        std::max(store.firstAtOrAfter(state.t - 15 * timeout), state.n - std::min(state.n - 1, mostSearched));
     store.forEach(from, state.n, [&](const trace::Event& event) {
         const auto* role = std::get_if<RoleChanged>(&event.body);
         const auto* began = std::get_if<FaultBegan>(&event.body);

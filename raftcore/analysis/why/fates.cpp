@@ -1,0 +1,263 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/analysis/why/fates.h"
+
+#include "raftcore/analysis/narration/rules.h"
+#include "raftcore/analysis/why/entries.h"
+#include "raftcore/analysis/why/start.h"
+
+#include <algorithm>
+
+namespace ui::why {
+
+using namespace raft;
+using namespace raft::trace;
+using position::Fate;
+
+namespace {
+
+// Why Raft's guarantees may not hold in this run at all. Empty if they do.
+Text brokenGuarantee(const Evidence& evidence)
+{
+    const ClusterState& state = evidence.state;
+    if (!evidence.run.knows(Known::Rules) || !evidence.run.knows(Known::Disks)
+        || !evidence.run.knows(Known::Messages))
+        return Tr::tr(
+            "Entries are not judged, because this run does not record its nodes' rules, disks and messages.");
+    for (const RuleInfo& info : allRules()) {
+        if (info.harm == Harm::Safety && std::ranges::count(state.rulesEverOff, info.name) > 0)
+            return Tr::tr("Entries are not judged, because the safety rule “%1” is or was off.")
+                .arg(rules::title(info.rule));
+    }
+    if (const auto objection = objectionToStart(evidence.store))
+        return Tr::tr("Entries are not judged, because the run began with disks that Raft cannot produce. %1")
+            .arg(objection->toText());
+    if (std::ranges::any_of(state.violations,
+                            [](const Violated& each) { return each.property != Property::Liveness; }))
+        return Tr::tr("Entries are not judged, because a safety property was violated.");
+    const auto losesWrites = [&](const raft::index::FaultSpan& span) {
+        return span.began <= state.n && isOutsideModel(span.fault);
+    };
+    const auto isForced = [](const trace::Event& event) {
+        return std::get<AdminGiven>(event.body).what == "force-recovery";
+    };
+    if (std::ranges::any_of(evidence.run.timeline().faults(), losesWrites)
+        || evidence.last(evidence.all<AdminGiven>(), "forced", isForced) != 0)
+        return Tr::tr("Entries are not judged, because durable data may have been lost in this run.");
+    return {};
+}
+
+Text unsoundDisk(const Evidence& evidence)
+{
+    for (const raft::index::FaultSpan& span : evidence.run.timeline().faults()) {
+        const NodeState* node = span.began <= evidence.state.n
+            ? evidence.state.node(targetOf(span.fault).value_or(NodeId()))
+            : nullptr;
+        if (node == nullptr)
+            continue;
+        const bool isDamaged = std::holds_alternative<fault::TearWrites>(span.fault)
+            || std::holds_alternative<fault::Rot>(span.fault);
+        const bool isWiped = std::holds_alternative<fault::Wipe>(span.fault)
+            && (hasLostDisk(node) || node->disk.log.lastIndex().isZero());
+        if (isWiped || (isDamaged && span.actsAt(evidence.state.n)))
+            return Tr::tr("Only committed entries are judged, because the disk of %1 is wiped or damaged, or "
+                          "tears writes.")
+                .arg(text::of(node->id));
+    }
+    return {};
+}
+
+// A configuration that a log, a disk or a packet may still bring into force would change who votes.
+bool areMembersChanging(const ClusterState& state, const RunProspects& run)
+{
+    const auto isConfiguration = [](const EntryPtr& entry) {
+        return entry->type == EntryType::Configuration;
+    };
+    const auto isChanging = [&](const NodeState& node) {
+        return node.configurationIndex.value() > run.base.index || (node.change && node.change->isUnderWay())
+            || (run.hasBase(node.log) && node.configuration.voters != run.voters)
+            || std::ranges::any_of(node.disk.pending, [&](const PendingWrite& write) {
+                   return write.firstNew <= node.disk.log.lastIndex()
+                       && node.disk.log.contains(write.firstNew)
+                       && std::ranges::any_of(node.disk.log.slice(write.firstNew, node.disk.log.lastIndex()),
+                                              isConfiguration);
+               });
+    };
+    const auto carriesOne = [&](const auto& each) {
+        const auto* append = std::get_if<AppendEntries>(each.second.msg.get());
+        return append != nullptr && append->prevLogIndex.value() + append->entries.size() > run.base.index
+            && std::ranges::any_of(append->entries, isConfiguration);
+    };
+    return state.members()->isJoint() || std::ranges::any_of(state.nodes, isChanging)
+        || std::ranges::any_of(state.inFlight, carriesOne);
+}
+
+Text briefWords(Fate fate, Index index)
+{
+    const Text words = fate == Fate::Safe
+        ? Tr::tr("Entry %1 is safe, although no leader of this run has committed it yet.")
+        : fate == Fate::Open
+        ? Tr::tr("Entry %1 is open: it can still be committed, and it can still be overwritten.")
+        : fate == Fate::Doomed ? Tr::tr("Entry %1 is doomed: it can never be committed.")
+                               : Tr::tr("It is undecided what becomes of entry %1.");
+    return words.arg(text::of(index));
+}
+
+void tellWhoKnows(const ClusterState& state, Index index, Answer& answer)
+{
+    std::vector<NodeId> knowing;
+    for (const NodeState& node : state.nodes) {
+        if (node.up && node.commitIndex >= index)
+            knowing.push_back(node.id);
+    }
+    beginWith(answer, Tr::tr("Entry %1 is safe, because it is committed.").arg(text::of(index)));
+    addSentence(
+        answer.verdict,
+        knowing.empty()
+            ? Tr::tr(
+                  "No running node knows that now, because a node forgets its commit index when it crashes.")
+            : Tr::tr("These nodes know that: %1.").arg(nodesInRows(knowing)));
+    answer.reasons.push_back({Tr::tr("Every later leader has every committed entry."),
+                              cite::paper("5.4"),
+                              0,
+                              {},
+                              Rule::ElectionRestriction,
+                              Reason::Weight::Helps});
+}
+
+} // namespace
+
+RunFates::RunFates(const Evidence& evidence) : m_evidence(evidence), m_unjudged(brokenGuarantee(evidence))
+{
+    const ClusterState& state = evidence.state;
+    m_trustsCommits = m_unjudged.isEmpty();
+    if (m_trustsCommits)
+        m_unjudged = unsoundDisk(evidence);
+    if (!m_unjudged.isEmpty() || state.members() == nullptr)
+        return;
+    const std::vector<NodeId>& voters = state.members()->voters;
+    if (!voters.empty()
+        && std::ranges::all_of(voters, [&](const NodeId& id) { return state.node(id) != nullptr; }))
+        m_run = prospectsOf(state, voters);
+    if (m_run && !areMembersChanging(state, *m_run))
+        m_fates.emplace(m_run->prospects);
+    else
+        m_unjudged = Tr::tr(
+            "Only committed entries are judged while a membership change is not known to be complete.");
+}
+
+bool RunFates::isCommitted(const NodeState& node, Index index)
+{
+    const auto [found, isNew] = m_committed.try_emplace(node.id);
+    if (isNew)
+        found->second = std::max(committedIn(m_evidence.state, node), node.log.baseIndex());
+    return m_trustsCommits && index <= found->second;
+}
+
+// The entry is at or before the base, or in a log that lacks the base.
+Fate RunFates::fateBesideBase(const NodeState& node, Index index) const
+{
+    const std::optional<Term> term = node.log.termAt(index);
+    if (m_run->hasBase(node.log))
+        return Fate::Safe;
+    if (index.value() >= m_run->base.index || term > Term(m_run->base.term))
+        return Fate::Doomed;
+    for (const NodeState& other : m_evidence.state.nodes) {
+        if (m_run->hasBase(other.log) && other.log.termAt(index))
+            return other.log.termAt(index) == term ? Fate::Safe : Fate::Doomed;
+    }
+    return Fate::Undecided;
+}
+
+Fate RunFates::fateOf(const NodeState& node, Index index)
+{
+    if (isCommitted(node, index))
+        return Fate::Safe;
+    if (!m_fates)
+        return Fate::Undecided;
+    if (index.value() <= m_run->base.index || !m_run->hasBase(node.log))
+        return fateBesideBase(node, index);
+    return m_fates->judge({node.log.at(index)->term.value(), index.value()}).fate;
+}
+
+Reason RunFates::futureReason(const position::Future& future, position::EntryId entry, bool keeps) const
+{
+    TextList sentences = m_run->preludes[future.start];
+    sentences.push_back(position::Fates::storyOf(
+        future, keeps, [this](std::size_t i) { return text::of(m_run->voters[i]); }));
+    Reason reason{
+        {}, cite::paper("5.4.2"), 0, {}, {}, keeps ? Reason::Weight::Helps : Reason::Weight::Blocks};
+    for (const Text& sentence : sentences)
+        addSentence(reason.sentence, sentence);
+    position::Position start;
+    bool areNamesKept = m_run->base.index == 0;
+    for (std::size_t i = 0; areNamesKept && i < m_run->voters.size(); ++i) {
+        start.push_back({m_run->prospects.tree.termsOf(m_run->prospects.starts[future.start][i]),
+                         !m_evidence.state.node(m_run->voters[i])->up});
+        areNamesKept = m_run->voters[i] == position::idOf(i);
+    }
+    if (areNamesKept && position::isWithinLimits(start))
+        reason.future = {start,
+                         keeps ? position::Demonstration::Kind::Keeps : position::Demonstration::Kind::Loses,
+                         entry};
+    return reason;
+}
+
+void RunFates::answer(const NodeState& node, Index index, Answer& answer)
+{
+    const Fate fate = fateOf(node, index);
+    const bool isInTree = m_fates && index.value() > m_run->base.index && m_run->hasBase(node.log);
+    if (isCommitted(node, index) || (fate == Fate::Safe && !isInTree))
+        return tellWhoKnows(m_evidence.state, index, answer);
+    beginWith(answer, briefWords(fate, index));
+    if (!m_fates) {
+        addSentence(answer.verdict, m_unjudged);
+    } else if (!isInTree) {
+        addSentence(answer.verdict,
+                    fate == Fate::Doomed
+                        ? Tr::tr("It conflicts with the committed log, which reaches index %1.")
+                              .arg(m_run->base.index)
+                        : Tr::tr("Its index is committed, but the other nodes have only a snapshot of it, "
+                                 "which does not show the entry."));
+    } else {
+        const position::EntryId entry{node.log.at(index)->term.value(), index.value()};
+        const position::Judgement judgement = m_fates->judge(entry);
+        if (fate == Fate::Safe || fate == Fate::Doomed)
+            answer.reasons.push_back(
+                {m_fates->proofOf(fate, [this](std::size_t i) { return text::of(m_run->voters[i]); }),
+                 cite::paper("5.4.1"),
+                 0,
+                 {},
+                 Rule::ElectionRestriction,
+                 Reason::Weight::Plain});
+        else if (fate == Fate::Undecided)
+            addSentence(answer.verdict, position::Fates::undecidedWords());
+        if (judgement.keeps)
+            answer.reasons.push_back(futureReason(*judgement.keeps, entry, true));
+        if (judgement.loses)
+            answer.reasons.push_back(futureReason(*judgement.loses, entry, false));
+        answer.limit =
+            Tr::tr("This allows for any crash, restart or partition, and for the sitting leaders, the "
+                   "packets in flight "
+                   "and unfinished writes. It assumes that no disk fails and no old packet is replayed.");
+    }
+}
+
+void answerFate(const Evidence& evidence, const EntryRef& entry, Answer& answer)
+{
+    const NodeState& node = *evidence.state.node(entry.node);
+    if (node.log.contains(entry.index))
+        RunFates(evidence).answer(node, entry.index, answer);
+    else
+        answerRemoved(evidence, entry, answer);
+}
+
+bool tellFateBriefly(const Evidence& evidence, const EntryRef& entry, std::vector<Reason>& reasons)
+{
+    const Fate fate = RunFates(evidence).fateOf(*evidence.state.node(entry.node), entry.index);
+    if (fate != Fate::Undecided)
+        reasons.push_back(
+            {briefWords(fate, entry.index), cite::paper("5.4"), 0, entry, {}, Reason::Weight::Plain});
+    return fate != Fate::Undecided;
+}
+
+} // namespace ui::why

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/analysis/why/evidence.h"
+#include "raftcore/analysis/why/prospects.h"
+
+namespace ui::why {
+
+// What becomes of the entries at one moment of a run. The evidence must outlive it.
+class RunFates {
+public:
+    explicit RunFates(const Evidence& evidence);
+
+    raft::position::Fate fateOf(const raft::trace::NodeState& node,
+                                raft::Index index); // of an entry in its log
+    void answer(const raft::trace::NodeState& node, raft::Index index, Answer& answer);
+
+private:
+    [[nodiscard]] bool isCommitted(const raft::trace::NodeState& node, raft::Index index);
+    [[nodiscard]] raft::position::Fate fateBesideBase(const raft::trace::NodeState& node,
+                                                      raft::Index index) const;
+    [[nodiscard]] Reason futureReason(const raft::position::Future& future, raft::position::EntryId entry,
+                                      bool keeps) const;
+
+    const Evidence& m_evidence;
+    Text m_unjudged;             // why uncommitted entries are not judged; empty if they are
+    bool m_trustsCommits = true; // Otherwise, committed entries are not judged either.
+    std::optional<RunProspects> m_run;
+    std::optional<raft::position::Fates> m_fates;
+    std::map<raft::NodeId, raft::Index> m_committed;
+};
+
+void answerFate(const Evidence& evidence, const EntryRef& entry, Answer& answer);
+// One line for an answer about an uncommitted entry. False if its fate is undecided.
+bool tellFateBriefly(const Evidence& evidence, const EntryRef& entry, std::vector<Reason>& reasons);
+
+} // namespace ui::why
