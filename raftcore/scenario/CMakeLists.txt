@@ -2,10 +2,10 @@
 raftarium_library(raftcore_scenario COLD
   ENGINE
     awaited.cpp clustersetup.cpp condition.cpp conditionreader.cpp director.cpp eventpattern.cpp keptrun.cpp moves.cpp
-    nodes.cpp report.cpp runner.cpp scenarioreader.cpp scenariowriter.cpp texts.cpp
+    nodes.cpp planwriter.cpp positionlesson.cpp practice.cpp report.cpp runner.cpp scenarioreader.cpp scenariowriter.cpp texts.cpp
   SOURCES
     library.cpp player.cpp scenariofiles.cpp
-  LINK raftcore_cluster raftcore_check raftcore_index raftcore_trace Qt6::Core)
+  LINK raftcore_cluster raftcore_check raftcore_index raftcore_position raftcore_trace Qt6::Core)
 if(NOT Qt6_FOUND)
   return()
 endif()

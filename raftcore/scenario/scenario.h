@@ -29,6 +29,7 @@ struct Expectation {
 struct AnswerKey {
     std::string why;                // shown to a student who picks this answer
     std::optional<Condition> check; // what the answer predicts: must hold if it is the right one, and must not otherwise
+    std::string plays{};            // a variant that refutes this answer, and is played for a student who picks it
 };
 
 enum class CheckAt : std::uint8_t { Question, NextCaption, End };
@@ -116,8 +117,11 @@ struct Scenario {
     std::vector<std::string> citations{}; // "§5.2", "dissertation §9.6"
     std::optional<std::vector<std::string>> panels{}; // of panelNames; none = the logs
     std::optional<Exercise> exercise{};
+    bool isPractice = false; // Its cluster, steps and variants are drawn from its seed (practice.h), and are not written.
 
     std::vector<std::string> variantNames() const; // the standard one first
+    std::optional<std::size_t> stepThatPlays(std::string_view variant) const; // for a wrong answer to its question
+    std::vector<std::string> offeredVariants() const; // without those that an answer plays
     const cluster::LabOptions* clusterOf(std::string_view variant) const; // null = there is none of this name
     bool needsLab() const; // initial disks or exact places: nothing that a live cluster has
 };

@@ -4,6 +4,7 @@
 #include "raftcore/scenario/clustersetup.h"
 #include "raftcore/scenario/director.h"
 #include "raftcore/scenario/moves.h"
+#include "raftcore/scenario/practice.h"
 
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/cluster/commands/nearestname.h"
@@ -44,7 +45,7 @@ public:
         const Json& version = *trace::find(root, "scenario");
         if (!version.IsUint64() || version.GetUint64() != 1)
             return m_lines.error(root, "scenario", ErrorText::tr("should be 1, the only format version that this program reads"));
-        only(root, {"scenario", "title", "about", "moral", "citations", "lesson", "cluster", "variants", "steps", "expect", "schedule", "panels", "exercise"});
+        only(root, {"scenario", "title", "about", "moral", "citations", "lesson", "cluster", "variants", "steps", "expect", "schedule", "panels", "exercise", "practice"});
         text(root, "title", m_out.title, true);
         text(root, "about", m_out.about);
         text(root, "moral", m_out.moral);
@@ -59,7 +60,10 @@ public:
         if (exercise != nullptr && exercise->IsObject())
             flag(*exercise, "forStudents", m_out.exercise.emplace().isForStudents);
         list(root, "steps", mostSteps, [this](const Json& json) { readStep(json, m_out.steps); });
-        if (exercise != nullptr)
+        flag(root, "practice", m_out.isPractice);
+        if (m_out.isPractice)
+            only(root, {"scenario", "title", "about", "moral", "citations", "lesson", "cluster", "panels", "practice"});
+        else if (exercise != nullptr)
             readExercise(root, *exercise);
         else if (m_out.steps.empty())
             fail(root, "steps", ErrorText::tr("should be a list of at least one step"));
@@ -68,7 +72,7 @@ public:
         readExpectations(root, m_out.expect);
         if (m_error)
             return *m_error;
-        return std::move(m_out);
+        return m_out.isPractice ? drawPractice(m_out, m_out.cluster.seed) : std::move(m_out);
     }
 
 private:
@@ -442,7 +446,10 @@ private:
 
     void readAnswer(const Json& json, std::string& answer, AnswerKey& key)
     {
-        only(json, {"text", "why", "check"});
+        only(json, {"text", "why", "check", "plays"});
+        text(json, "plays", key.plays);
+        if (!key.plays.empty() && (key.plays == standard || m_out.clusterOf(key.plays) == nullptr))
+            fail(json, "plays", ErrorText::tr("should be the name of a variant"));
         text(json, "text", answer, true);
         text(json, "why", key.why);
         readCondition(json, "check", key.check);
@@ -480,6 +487,21 @@ std::vector<std::string> Scenario::variantNames() const
     std::vector<std::string> names{std::string(standard)};
     for (const Variant& variant : variants)
         names.push_back(variant.name);
+    return names;
+}
+
+std::optional<std::size_t> Scenario::stepThatPlays(std::string_view variant) const
+{
+    const auto found = std::ranges::find_if(steps, [variant](const Step& step) {
+        return step.ask && !variant.empty() && std::ranges::count(step.ask->keys, variant, &AnswerKey::plays) > 0;
+    });
+    return found == steps.end() ? std::nullopt : std::optional(static_cast<std::size_t>(found - steps.begin()));
+}
+
+std::vector<std::string> Scenario::offeredVariants() const
+{
+    std::vector<std::string> names = variantNames();
+    std::erase_if(names, [this](const std::string& name) { return stepThatPlays(name).has_value(); });
     return names;
 }
 

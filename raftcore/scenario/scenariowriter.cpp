@@ -95,13 +95,14 @@ std::vector<std::string> written(const std::vector<Expectation>& expectations)
 
 std::string written(const std::string& answer, const AnswerKey& key)
 {
-    if (key.why.empty() && !key.check)
+    if (key.why.empty() && !key.check && key.plays.empty())
         return quotedJson(answer);
     Object json;
     json.raw("text", quotedJson(answer));
     json.text("why", key.why);
     if (key.check)
         json.raw("check", key.check->json);
+    json.text("plays", key.plays);
     return json.json();
 }
 
@@ -243,6 +244,11 @@ std::string toJson(const Scenario& scenario)
         add("lesson", std::to_string(scenario.lesson));
     if (scenario.panels)
         add("panels", quotedList(*scenario.panels));
+    if (scenario.isPractice) {
+        add("practice", "true");
+        add("cluster", "{\"seed\": " + std::to_string(scenario.cluster.seed) + "}");
+        return text + "\n}\n";
+    }
     add("cluster", toJson(scenario.cluster));
     lines("variants", each(scenario.variants));
     if (!scenario.cluster.schedule.empty())

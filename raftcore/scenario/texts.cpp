@@ -89,6 +89,10 @@ std::vector<std::string> textsIn(const Scenario& scenario)
     };
     add(scenario.title);
     add(scenario.about);
+    if (scenario.isPractice) { // The program writes the rest, in the reader's language.
+        add(scenario.moral);
+        return texts;
+    }
     for (const Variant& variant : scenario.variants) {
         add(variant.title);
         add(variant.about);

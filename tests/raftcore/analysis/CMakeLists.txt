@@ -2,4 +2,5 @@
 add_subdirectory(check)
 add_subdirectory(index)
 add_subdirectory(narration)
+add_subdirectory(position)
 add_subdirectory(why)

@@ -36,7 +36,7 @@ private:
         for (const Shipped& each : shipped()) {
             const auto lesson = scenario::find(each.name);
             for (const Step& step : lesson->steps) {
-                if (step.ask)
+                if (step.ask && !lesson->isPractice) // tst_positionlessons checks the drawn questions.
                     questions.push_back(*step.ask);
             }
         }
@@ -80,8 +80,8 @@ private Q_SLOTS:
         QVERIFY(!first->report.moments.empty());
         std::uint64_t previous = 0;
         for (const Moment& moment : first->report.moments) {
-            // Only the introduction, which builds up the picture part by part, has several captions for one event.
-            QVERIFY2(previous < moment.n || (previous == moment.n && name.startsWith(u"00-intro")), moment.caption.c_str());
+            // Only the introduction, which builds up the picture part by part, and the practice have several captions for one event.
+            QVERIFY2(previous < moment.n || (previous == moment.n && (name.startsWith(u"00-intro") || read->isPractice)), moment.caption.c_str());
             previous = moment.n;
             QVERIFY2(QString::fromStdString(moment.caption).count(QStringLiteral(". ")) <= 1, moment.caption.c_str()); // two sentences
             // A caption comes before the commands of its step, so it cannot describe a fault that they inject.

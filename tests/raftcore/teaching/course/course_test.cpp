@@ -436,7 +436,7 @@ void TestCourse::shippedCourseHasEverythingOnce()
     for (const Chapter& chapter : course.chapters) {
         for (const Lesson& lesson : chapter.lessons) {
             QVERIFY(ids.insert(lesson.id).second);
-            QVERIFY(lesson.scenario.exercise
+            QVERIFY(lesson.scenario.exercise || lesson.scenario.isPractice
                     || std::exchange(number, lesson.scenario.lesson) <= lesson.scenario.lesson);
         }
     }
