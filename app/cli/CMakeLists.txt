@@ -12,6 +12,7 @@ raftarium_library(app_cli COLD
     experimentcommand.h
     help/completion.cpp help/helpcommand.cpp help/manpage.cpp help/topics.cpp
     mergecommand.cpp
+    positioncommand.cpp
     subcommands.cpp
     interrupt.cpp interrupt.h
     labcommand.cpp

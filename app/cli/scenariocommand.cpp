@@ -18,6 +18,7 @@
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/scenario/player.h"
+#include "raftcore/scenario/positionlesson.h"
 #include "raftcore/scenario/texts.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/jsontext.h"
@@ -85,10 +86,25 @@ bool checkLanguages(const Scenario& scenario)
     return isSound;
 }
 
+// Such a file still runs, and may be meant to show what goes wrong.
+void warnOfImpossibleStart(const QString& file, const Scenario& scenario)
+{
+    QStringList warned;
+    for (const std::string& variant : scenario.variantNames()) {
+        const auto objection = raft::scenario::objectionToDisks(*scenario.clusterOf(variant));
+        if (!objection || warned.contains(objection->toText()))
+            continue;
+        warned << objection->toText();
+        const QString place = variant == raft::scenario::standard ? file : QStringLiteral("%1 [%2]").arg(file, qstring(variant));
+        Terminal::problem(ScenarioTr::tr("%1: warning: Raft cannot produce the disks with which this scenario begins, so safety may be violated. %2").arg(place, warned.last()));
+    }
+}
+
 bool checkScenario(const QString& file, const Scenario& scenario, bool findsShortcuts)
 {
     print(ScenarioTr::tr("%1: a scenario of %n steps", nullptr, static_cast<int>(scenario.steps.size())).arg(file) + QLatin1Char('\n'));
     const bool isTranslated = checkLanguages(scenario);
+    warnOfImpossibleStart(file, scenario);
     const std::vector<std::string> problems = raft::course::problemsOf(scenario);
     for (const std::string& problem : problems)
         Terminal::problem(file + QStringLiteral(": ") + qstring(problem));

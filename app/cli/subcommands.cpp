@@ -10,6 +10,7 @@
 #include "app/cli/mergecommand.h"
 #include "app/cli/outside/examcommand.h"
 #include "app/cli/outside/outsidecommand.h"
+#include "app/cli/positioncommand.h"
 #include "app/cli/scenariocommand.h"
 #include "app/cli/soakcommand.h"
 #include "app/cli/terminal.h"
@@ -33,6 +34,7 @@ constexpr Subcommand subcommands[] = {
     {u"live", liveUsage, runLive},
     {u"lab", labUsage, runLab},
     {u"why", whyUsage, runWhy},
+    {u"position", positionUsage, runPosition},
     {u"soak", soakUsage, runSoak},
     {u"search", searchUsage, runSearch},
     {u"experiment", experimentUsage, runExperiment},

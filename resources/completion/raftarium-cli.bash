@@ -33,6 +33,13 @@ _raftarium_cli()
         --at|--node|--entry) ;;
         *) paths=default ;;
         esac ;;
+    'position '*)
+        options+=' --down --scenario --json --force'
+        case $previous in
+        --down) ;;
+        --scenario) paths=default ;;
+        *) paths=default ;;
+        esac ;;
     'soak '*)
         options+=' --nodes --for --rule-off --rules --seeds --jobs --same-members --beyond-model --lost-disks --late-packets --delay --jitter --disk-latency --election --heartbeat --snapshot-entries --snapshot-bytes --kept-entries --max-inflight --max-inflight-bytes --max-inflight-chunks --max-uncommitted --max-reads --scenario --trace --no-shrink --quiet --force'
         case $previous in
@@ -98,7 +105,7 @@ _raftarium_cli()
         case $previous in
         --variant) ;;
         --junit|--trace) paths=default ;;
-        *) words=(00-intro-1-one-server 00-intro-2-majority 00-intro-3-leader 00-intro-4-terms 00-intro-5-log 00-intro-6-partition 01-clean-election 02-split-vote 02-timer-resets 03-replicate-commit-apply 04-leader-crash-and-return 05-stale-leader 06-quorum-lost 07-figure-7 08-faster-backtracking 09-figure-8 10-blank-entry 11-election-restriction 12-lost-vote 13-lost-tail 13-own-disk 14-reordered-append-entries 15-doubled-vote 15-late-vote 15-what-was-asked 16-commit-within-match 16-heartbeat-check 17-old-leader-commits 18-disruptive-server 19-removed-server 20-partial-connectivity 21-pre-vote-is-not-enough 22-one-way-link 23-duplicate-command 24-stale-read 25-empty-voter 25-leader-removed 25-membership-joint 25-membership-single-server 25-two-changes 26-snapshots 27-slow-and-fast 28-timing 29-leadership-transfer 30-udp-weather all intro-1-one-server intro-2-majority intro-3-leader intro-4-terms intro-5-log intro-6-partition clean-election split-vote timer-resets replicate-commit-apply leader-crash-and-return stale-leader quorum-lost figure-7 faster-backtracking figure-8 blank-entry election-restriction lost-vote lost-tail own-disk reordered-append-entries doubled-vote late-vote what-was-asked commit-within-match heartbeat-check old-leader-commits disruptive-server removed-server partial-connectivity pre-vote-is-not-enough one-way-link duplicate-command stale-read empty-voter leader-removed membership-joint membership-single-server two-changes snapshots slow-and-fast timing leadership-transfer udp-weather) paths=default ;;
+        *) words=(00-intro-1-one-server 00-intro-2-majority 00-intro-3-leader 00-intro-4-terms 00-intro-5-log 00-intro-6-partition 01-clean-election 02-split-vote 02-timer-resets 03-replicate-commit-apply 04-leader-crash-and-return 05-stale-leader 06-quorum-lost 07-figure-7 08-faster-backtracking 09-figure-8 10-blank-entry 11-election-restriction 12-lost-vote 13-lost-tail 13-own-disk 14-reordered-append-entries 15-doubled-vote 15-late-vote 15-what-was-asked 16-commit-within-match 16-heartbeat-check 17-old-leader-commits 18-disruptive-server 19-removed-server 20-partial-connectivity 21-pre-vote-is-not-enough 22-one-way-link 23-duplicate-command 24-stale-read 25-empty-voter 25-leader-removed 25-membership-joint 25-membership-single-server 25-two-changes 26-snapshots 27-slow-and-fast 28-timing 29-leadership-transfer 30-udp-weather 31-practice all intro-1-one-server intro-2-majority intro-3-leader intro-4-terms intro-5-log intro-6-partition clean-election split-vote timer-resets replicate-commit-apply leader-crash-and-return stale-leader quorum-lost figure-7 faster-backtracking figure-8 blank-entry election-restriction lost-vote lost-tail own-disk reordered-append-entries doubled-vote late-vote what-was-asked commit-within-match heartbeat-check old-leader-commits disruptive-server removed-server partial-connectivity pre-vote-is-not-enough one-way-link duplicate-command stale-read empty-voter leader-removed membership-joint membership-single-server two-changes snapshots slow-and-fast timing leadership-transfer udp-weather practice) paths=default ;;
         esac ;;
     'scenario check '*)
         options+=' --shortcuts'
@@ -174,9 +181,9 @@ _raftarium_cli()
         options+=' --generate'
         case $previous in
         --generate) paths=dirnames ;;
-        *) words=(faults clients tuning rules values exit-status live lab why soak search experiment exam tap exec etcd scenario grade trace help) ;;
+        *) words=(faults clients tuning rules values exit-status live lab why position soak search experiment exam tap exec etcd scenario grade trace help) ;;
         esac ;;
-    ' ') options+=' --help --version etcd exam exec experiment grade help lab live scenario search soak tap trace why' words=(--help --version etcd exam exec experiment grade help lab live scenario search soak tap trace why) ;;
+    ' ') options+=' --help --version etcd exam exec experiment grade help lab live position scenario search soak tap trace why' words=(--help --version etcd exam exec experiment grade help lab live position scenario search soak tap trace why) ;;
     'scenario ') options+=' check export handout list run' words=(check export handout list run) ;;
     'trace ') options+=' check compare export import merge replay stats' words=(check compare export import merge replay stats) ;;
     esac

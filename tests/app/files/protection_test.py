@@ -23,6 +23,7 @@ WRITERS = [
     "search 'no leader for 100ms' --for 1s --no-shrink --jobs 1 --scenario {}",
     "search 'no leader for 100ms' --for 1s --no-shrink --jobs 1 --trace {}",
     "experiment elections --only 150-200 --trials 1 --csv {}",
+    "position 1/1/1 --scenario {}",
     "scenario run a.json --junit {}",
     "scenario run a.json --trace {}",
     "scenario export a.json --out {}",

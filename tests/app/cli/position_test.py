@@ -1,0 +1,69 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""raftarium-cli position, and the warning about an impossible start. usage: position_test.py PROGRAM"""
+import json
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+PROGRAM = sys.argv[1]
+
+
+class PositionTest(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = Path(folder.name)
+
+    def call(self, *words, code=0):
+        done = subprocess.run([PROGRAM, *words], cwd=self.folder, text=True, capture_output=True, check=False)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return done
+
+    def ask(self, *words):
+        return json.loads(self.call("position", "--json", *words).stdout)
+
+    def test_json_has_the_three_answers(self):
+        answer = self.ask("3 4 / 3 3 / 3 5 / 3 5 5 / 3", "--down", "s4")
+        self.assertIs(answer["possible"], True)
+        self.assertEqual(answer["electable"], ["S1", "S3"])
+        self.assertEqual([(each["index"], each["term"], each["fate"]) for each in answer["entries"]],
+                         [(1, 3, "safe"), (2, 3, "doomed"), (2, 4, "open"), (2, 5, "open"), (3, 5, "open")])
+        self.assertEqual([each["name"] for each in answer["nodes"]], ["S4", "S3", "S1", "S2", "S5"])
+        self.assertIs(self.ask("1 3 2 / ? / ?")["possible"], False)
+        self.assertIsNone(self.ask("4 4 5 5 6 / 4 4 5 5 5 / 2 2 3 3 / 2")["possible"])
+
+    def test_logs_may_begin_with_a_dash_or_lack_quotes(self):
+        for words in (["- / 1 1 / 1"], ["-/1 1/1"], "- / 1 1 / 1".split(), ["-\n1 1\n1"], ["--", "- / 1 1 / 1"]):
+            self.assertEqual(self.ask(*words)["logs"], "- / 1 1 / 1")
+        self.assertEqual(self.ask("(a) 1 (b) 1 (c) 1", "--down", "(a),c")["logs"], "1 down / 1 / 1 down")
+
+    def test_bad_input_is_refused(self):
+        for words, cause in (([], "no logs"), (["1 / 1", "--down", "S3"], "S1 to S2"), (["1/" * 10], "at most 9 nodes"),
+                             (["1 / 1 \x1b[31mx"], "is not a term")):
+            error = self.call("position", *words, code=2).stderr
+            self.assertIn(cause, error)
+            self.assertNotIn("\x1b", error)
+
+    def test_the_scenario_runs_from_empty_disks(self):
+        self.assertIs(self.ask("1 / 1 / 2", "--scenario", "how.json")["possible"], True)
+        lesson = json.loads((self.folder / "how.json").read_text())
+        self.assertNotIn("disks", lesson["cluster"])
+        self.assertEqual([each["log"] for each in lesson["expect"]], [[1], [1], [2]])
+        self.call("scenario", "run", "how.json")
+        self.call("position", "1 2 / 1 3 / 1 4", "--scenario", "none.json", code=1)
+        self.assertFalse((self.folder / "none.json").exists())
+
+    def test_an_impossible_start_gets_a_warning_and_still_runs(self):
+        cluster = {"nodes": 3, "disks": {"S1": {"term": 2, "log": [2]}}}
+        (self.folder / "mine.json").write_text(json.dumps({"scenario": 1, "title": "t", "cluster": cluster,
+                                                           "steps": [{"caption": "c"}]}))
+        self.assertRegex(self.call("scenario", "check", "mine.json").stderr, "warning: .* only 1 of 3 nodes")
+        self.call("scenario", "run", "mine.json")
+        self.assertEqual(self.call("scenario", "check", "3.1", "3.2").stderr, "")
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1])
