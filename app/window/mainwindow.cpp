@@ -20,6 +20,7 @@
 #include "app/window/tour/tourcontroller.h"
 #include "app/window/workspaces.h"
 #include "raftcore/analysis/narration/text.h"
+#include "raftcore/analysis/position/notation.h"
 #include "raftcore/teaching/page/runlink.h"
 #include "ui/actions/focuspolicy.h"
 #include "ui/charts/chartsview.h"
@@ -30,6 +31,7 @@
 #include "ui/theme/icons.h"
 #include "ui/theme/plaintext.h"
 #include "ui/why/whylink.h"
+#include "ui/why/whyview.h"
 
 #include <QClipboard>
 #include <QGuiApplication>
@@ -92,6 +94,10 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     makeCenter();
     makePanels();
     m_lessons = std::make_unique<LessonController>(m_context);
+    connect(m_lessons.get(), &LessonController::toolbarChanged, this, [this, why = findChild<ui::WhyView*>()] {
+        why->setWithheld(m_lessons->hasOpenQuestion());
+        m_logs->setWithheld(m_lessons->hasOpenQuestion() || (m_lessons->playing() && m_lessons->playing()->isPractice));
+    });
     m_branches->setLessons(m_lessons.get());
     m_exporter->setLessons(m_lessons.get());
     m_outside = std::make_unique<OutsideController>(m_context, *m_lessons);
@@ -135,7 +141,8 @@ WindowDeeds MainWindow::makeDeeds()
     WindowDeeds deeds;
     deeds.open = [this] { m_opener->choose(); };
     deeds.anotherRun = [this] { m_opener->chooseAnotherRun(); };
-    deeds.openLink = [this] { m_runs->openLink(QGuiApplication::clipboard()->text()); };
+    deeds.areFatesMarked = [this] { return m_logs != nullptr && m_logs->marksFates(); };
+    deeds.openLink = [this] { openLink(QGuiApplication::clipboard()->text()); };
     deeds.copyLink = [this] { m_runs->copyLink(); };
     deeds.append = [this] { m_topBar->append(); };
     deeds.partition = [this] { choosePartition(m_context); };
@@ -174,10 +181,18 @@ bool MainWindow::startLive(const raft::cluster::LiveOptions& options, RunControl
 bool MainWindow::startLab(const raft::cluster::LabOptions& options, const raft::cluster::LabCluster::Pace& pace) { return m_runs->startLab(options, pace); }
 void MainWindow::open(const QStringList& paths)
 {
-    if (paths.size() == 1 && raft::page::isRunLink(paths.first().toStdString()))
-        m_runs->openLink(paths.first());
+    if (paths.size() == 1 && (raft::page::isRunLink(paths.first().toStdString()) || raft::position::textOfLink(paths.first().toStdString())))
+        openLink(paths.first());
     else
         m_opener->open(paths);
+}
+
+void MainWindow::openLink(const QString& link)
+{
+    if (const auto logs = raft::position::textOfLink(link.toStdString())) // The window may not be shown yet.
+        QMetaObject::invokeMethod(this, [this, logs] { m_lessons->askAboutLogs(QString::fromStdString(*logs)); }, Qt::QueuedConnection);
+    else
+        m_runs->openLink(link);
 }
 
 void MainWindow::openScenario(const QString& nameOrPath, const QString& variant) { m_lessons->openScenario(nameOrPath, variant); }

@@ -64,6 +64,7 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
+    void openLink(const QString& link); // to a run or a position
     WindowDeeds makeDeeds();
     void makeCenter();
     void makePanels();

@@ -192,6 +192,7 @@ void MainWindow::connectPanels()
             m_panels.show(QStringLiteral("inspector"));
     });
     connect(why, &ui::WhyView::lessonWanted, this, [this](const QString& name) { m_lessons->openScenario(name, {}); });
+    connect(why, &ui::WhyView::futureWanted, this, [this](const auto& future) { m_lessons->showFuture(future); });
     connect(why, &ui::WhyView::experimentWanted, m_branches.get(), &BranchController::showExperiment);
     connect(findChild<ui::PageView*>(), &ui::PageView::ruleWanted, this, showRule);
     connect(rules, &ui::RulesPanel::lessonAsked, this, [this](raft::Rule rule, bool without) { m_lessons->openLesson(rule, without); });

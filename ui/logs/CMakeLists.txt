@@ -3,6 +3,7 @@ raftarium_library(ui_logs COLD
   SOURCES
     cellsprites.cpp
     cellsprites.h
+    logsfates.cpp
     logsgeometry.cpp
     logsgeometry.h
     logspainter.cpp
@@ -14,4 +15,4 @@ raftarium_library(ui_logs COLD
     minimap.h
     minimapview.cpp
     minimapview.h
-  LINK ui_accessible ui_session ui_theme raftcore_narration ui_actions Qt6::Widgets)
+  LINK ui_accessible ui_session ui_theme raftcore_narration raftcore_why ui_actions Qt6::Widgets)

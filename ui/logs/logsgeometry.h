@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/analysis/narration/lognews.h"
+#include "raftcore/analysis/position/fate.h"
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/analysis/why/selection.h"
 
@@ -47,6 +48,7 @@ struct CellShape {
     bool differs = false; // from what the leader (or the longest committed log) holds at this index
     raft::EntryPtr entry; // where there is room for its words
     bool isHalf = false;  // an overwritten entry and its successor share their place
+    raft::position::Fate fate = raft::position::Fate::Undecided; // which has no mark
 };
 
 struct ArrivingShape { // a snapshot that comes in chunks, where its entries would stand

@@ -95,6 +95,31 @@ QString commandIn(const QString& command, const QFontMetricsF& metrics, double w
     return metrics.elidedText(QString(command).replace(assignment, QStringLiteral("\\1←")), Qt::ElideRight, width);
 }
 
+void drawFate(QPainter& painter, const Theme& theme, const QRectF& cell, raft::position::Fate fate)
+{
+    using raft::position::Fate;
+    if (fate == Fate::Undecided)
+        return;
+    const double side = std::min(theme.scaled(13), 0.6 * std::min(cell.width(), cell.height()));
+    const QRectF disc(cell.right() + 3 - side, cell.top() - 3, side, side);
+    const QColor ink = theme.color(ColorRole::Surface);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(theme.color(fate == Fate::Safe ? ColorRole::Good : fate == Fate::Open ? ColorRole::Text : ColorRole::Fault));
+    painter.drawEllipse(disc);
+    const auto at = [&disc, side](double x, double y) { return disc.topLeft() + side * QPointF(x, y); };
+    painter.setPen(QPen(ink, side / 8, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    if (fate == Fate::Safe) {
+        painter.drawPolyline(QPolygonF{{at(0.28, 0.52), at(0.44, 0.68), at(0.72, 0.36)}});
+    } else if (fate == Fate::Doomed) {
+        painter.drawLines(QList<QLineF>{{at(0.33, 0.33), at(0.67, 0.67)}, {at(0.33, 0.67), at(0.67, 0.33)}});
+    } else {
+        QFont font = theme.font(FontRole::SmallStrong);
+        font.setPixelSize(std::max(1, static_cast<int>(0.85 * side)));
+        painter.setFont(font);
+        painter.drawText(disc, Qt::AlignCenter | Qt::TextDontClip, QStringLiteral("?"));
+    }
+}
+
 void LogsPainter::draw(const Layout& layout)
 {
     m_painter.fillRect(QRectF(QPointF(), m_size), m_theme.color(ColorRole::Surface));
@@ -155,6 +180,8 @@ void LogsPainter::drawRow(const RowShape& row) const
     drawArriving(row);
     for (const CellShape& cell : row.cells)
         drawCell(cell, row.node);
+    for (const CellShape& cell : row.cells) // A mark reaches into the next cell.
+        drawFate(m_painter, m_theme, cell.rect, cell.fate);
     drawSnapshotEnd(row);
     // Lines and blocks of a million entries are cut at the edge: to draw what lies beyond it takes longer than all the rest.
     const double durableTo = std::min(row.durableTo, m_size.width() + 2);

@@ -24,6 +24,8 @@ Measures grown(const Measures& measures, int zoom, std::size_t rows, raft::Index
 // The command as far as it fits into this width.
 QString commandIn(const QString& command, const QFontMetricsF& metrics, double width);
 
+void drawFate(QPainter& painter, const Theme& theme, const QRectF& cell, raft::position::Fate fate); // on its upper right corner
+
 struct Marked { // what a person is at; nothing in a picture
     Subject selected, hovered;
     std::optional<raft::NodeId> node; // whose row is selected

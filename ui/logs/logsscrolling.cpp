@@ -20,7 +20,7 @@ namespace ui {
 
 namespace {
 
-constexpr QLatin1String zoomKey("logs/zoom");
+constexpr QLatin1String zoomKey("logs/zoom"), fatesKey("logs/fates");
 
 } // namespace
 
@@ -166,11 +166,13 @@ void LogsView::zoomAt(int zoom, double x)
 void LogsView::load(const QSettings& settings)
 {
     setZoom(settings.value(zoomKey, 0).toInt());
+    setMarksFates(settings.value(fatesKey, false).toBool());
 }
 
 void LogsView::save(QSettings& settings) const
 {
     settings.setValue(zoomKey, m_zoom);
+    settings.setValue(fatesKey, m_marksFates);
 }
 
 } // namespace ui

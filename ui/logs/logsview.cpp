@@ -206,6 +206,7 @@ logs::Layout LogsView::layoutNow() const
 logs::Layout LogsView::layOut(const logs::Measures& measures, QSizeF size, double scrollX, double scrollY) const
 {
     logs::Layout layout = logs::layOut(m_session.state(), measures, size, scrollX, scrollY, news());
+    addFates(layout);
     for (logs::RowShape& row : layout.rows) {
         if (!m_session.header().knows(Known::Progress))
             row.next = row.match = std::nullopt;
@@ -284,6 +285,9 @@ void LogsView::contextMenuEvent(QContextMenuEvent* event)
     if (!std::holds_alternative<std::monostate>(subject))
         menu->addAction(tr("Ask why"), this, [this, subject] { Q_EMIT whyWanted(subject); });
     menu->addAction(tr("Go to index…"), this, &LogsView::askIndex);
+    QAction* fates = menu->addAction(tr("Mark fates"), this, &LogsView::setMarksFates);
+    fates->setCheckable(true);
+    fates->setChecked(m_marksFates);
     menu->addSeparator();
     menu->addAction(tr("Wider cells"), this, [this] { setZoom(m_zoom + 1); })->setVisible(m_zoom < logs::widestZoom);
     menu->addAction(tr("Narrower cells"), this, [this] { setZoom(m_zoom - 1); })->setVisible(m_zoom > logs::narrowestZoom);
@@ -392,7 +396,8 @@ bool LogsView::viewportEvent(QEvent* event)
     QToolTip::showText(help->globalPos(),
                        tr("%1 · entry %2, term %3\n%4\n%5")
                            .arg(text::of(ref->node), text::of(ref->index), text::of(entry.term), Narrator::entry(entry),
-                                entryStanding(m_session.header(), *node, ref->index)),
+                                entryStanding(m_session.header(), *node, ref->index))
+                           + fateWords(layout, *ref),
                        this);
     return true;
 }

@@ -34,7 +34,11 @@ public:
     void askIndex();              // in a field above the logs; goes there and selects the entry
     int zoom() const { return m_zoom; }
     void setZoom(int zoom); // wider or narrower cells; 0 = square
-    void load(const QSettings& settings); // the zoom
+    // Whether entries that a node does not know to be committed are marked as safe, open or doomed.
+    bool marksFates() const { return m_marksFates; }
+    void setMarksFates(bool marks);
+    void setWithheld(bool isWithheld); // The marks could answer a lesson's question.
+    void load(const QSettings& settings); // the zoom and the marks
     void save(QSettings& settings) const;
     const MinimapView& minimap() const { return *m_minimap; }
     void drawOn(QPainter& painter, QSizeF size, const Theme& theme) const; // the same logs as a picture
@@ -96,6 +100,8 @@ private:
     void refresh();
     logs::Layout layoutNow() const;
     logs::Layout layOut(const logs::Measures& measures, QSizeF size, double scrollX, double scrollY) const;
+    void addFates(logs::Layout& layout) const;
+    static QString fateWords(const logs::Layout& layout, const EntryRef& entry); // a line for a tool tip, if it has a mark
     void moveSelection(int columns, int rows);
 
     Session& m_session;
@@ -107,6 +113,7 @@ private:
     MinimapView* m_minimap;
     QLineEdit* m_field; // asks for an index
     int m_zoom = 0;
+    bool m_marksFates = false, m_isWithheld = false;
     bool m_following = true;
     FocusFrame m_focusFrame;
 };

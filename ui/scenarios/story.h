@@ -27,6 +27,7 @@ struct Question { // the person predicts
     int right = 0;
     QString why;
     QStringList explanations{}; // one for each answer; may be empty
+    QStringList refutations{};  // likewise: the variant that is played for the answer
     friend bool operator==(const Question&, const Question&) = default;
 };
 

@@ -292,7 +292,7 @@ QString StoryPanel::captionWords() const
     const Caption* caption = present();
     if (!caption)
         return tr("The cluster is starting. Click Next to skip to the first caption.");
-    if (caption->isEnd && caption->text.isEmpty())
+    if (caption->isEnd && caption->text.isEmpty() && !caption->question)
         return m_story.passed ? tr("The scenario is over. You can keep experimenting with the cluster.")
                               : tr("The scenario is over, but the run did not go as expected.");
     return m_position.isDated && !caption->text.isEmpty() ? QString(scene::datedCaption()).arg(QString(text::clock(caption->at)), caption->text) : caption->text;
@@ -428,6 +428,8 @@ void StoryPanel::answer(int chosen)
     tell();
     // In a low window the explanation may lie below the visible part. Its place is known after the next layout.
     QTimer::singleShot(0, this, [this] { m_scroll->ensureWidgetVisible(m_verdict, 0, 0); });
+    if (const QString variant = present()->question->refutations.value(chosen); !variant.isEmpty() && chosen != present()->question->right)
+        Q_EMIT endingWanted(variant);
 }
 
 // ------------------------------------------------------------ how it looks

@@ -153,6 +153,10 @@ void WhyView::lay()
             lines.push_back({tr("Show me"), FontRole::SmallStrong, ColorRole::Hyperlink, 1, {}, QStringLiteral(" ")});
             linkTo([this, wanted = *reason.experiment] { Q_EMIT experimentWanted(wanted); });
         }
+        if (reason.future) {
+            lines.push_back({tr("Show me"), FontRole::SmallStrong, ColorRole::Hyperlink, 1, {}, QStringLiteral(" ")});
+            linkTo([this, wanted = *reason.future] { Q_EMIT futureWanted(wanted); });
+        }
         if (!reason.lesson.empty()) {
             lines.push_back({tr("Play the lesson"), FontRole::Caption, ColorRole::Hyperlink, 1, {}, QStringLiteral(" ")});
             linkTo([this, wanted = QString::fromStdString(reason.lesson)] { Q_EMIT lessonWanted(wanted); });

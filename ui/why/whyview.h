@@ -38,6 +38,7 @@ Q_SIGNALS:
     void ruleWanted(raft::Rule rule);
     void lessonWanted(const QString& name);
     void placeWanted(std::uint64_t event); // A reason names a line of code, and its event has been selected.
+    void futureWanted(const raft::position::Demonstration& future);
     void experimentWanted(const ui::why::Experiment& experiment);
 
 protected:

@@ -28,6 +28,7 @@ struct WindowContext;
 struct WindowDeeds {
     std::function<void()> open, anotherRun, openLink, copyLink, append, partition, resetLayout, saveLayout;
     std::function<void(const raft::NodeId&)> appendAt, inspect, pinTimeout, whyNode;
+    std::function<bool()> areFatesMarked;
 };
 
 void choosePartition(const WindowContext& context);

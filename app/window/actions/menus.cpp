@@ -29,7 +29,8 @@ constexpr MenuLayout menuLayouts[] = {
     {"help", nullptr, "lessons.introduction cluster.scenarios help.tour | help.manual * | help.about"},
 
     {"file", nullptr,
-     "cluster.new cluster.open file/recent cluster.anotherRun | lessons | file.save file.saveAs "
+     "cluster.new cluster.fromLogs cluster.open file/recent cluster.anotherRun | lessons | file.save "
+     "file.saveAs "
      "cluster/exports | * | cluster.quit"},
     {"lessons", nullptr, "lessons.introduction cluster.scenarios"},
     {"cluster/exports", nullptr, "* | cluster.record cluster.save cluster/export"},
@@ -39,7 +40,8 @@ constexpr MenuLayout menuLayouts[] = {
      "view.goToIndex * | view.preferences"},
 
     {"view", nullptr,
-     "view.why | view/workspace view/docks view.resetLayout | view/zoom view/arrangement view/messages | *"},
+     "view.why view.markFates | view/workspace view/docks view.resetLayout | view/zoom view/arrangement "
+     "view/messages | *"},
     {"view/docks", nullptr, "* | view.nextPanel view.previousPanel"},
 
     {"run", nullptr,

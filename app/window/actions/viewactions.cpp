@@ -134,6 +134,13 @@ void declareViewActions(const WindowContext& context, Languages& languages, cons
         .words(QT_TRANSLATE_NOOP("app::actions", "Go to index…"), QT_TRANSLATE_NOOP("app::actions", "Scrolls the logs to an index."))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_G)})
         .does([&] { shownPanel<ui::LogsView>(context, "logs").askIndex(); });
+    menu.action("view.markFates", "shield-check")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Mark fates"), QT_TRANSLATE_NOOP("app::actions", "Marks entries in the logs as safe, open or doomed, unless their node knows that they are committed."))
+        .checkedIf(deeds.areFatesMarked)
+        .does([&] {
+            auto& logs = shownPanel<ui::LogsView>(context, "logs");
+            logs.setMarksFates(!logs.marksFates());
+        });
     menu.action("view.why", "help")
         .words(QT_TRANSLATE_NOOP("app::actions", "Ask why"), QT_TRANSLATE_NOOP("app::actions", "Explains the selected item, or what is blocking the cluster."))
         .keys({QKeySequence(Qt::Key_W)})

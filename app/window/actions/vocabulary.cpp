@@ -60,6 +60,9 @@ constexpr std::pair<const char*, const char*> phrasesById[] = {
      "new, create|reset|restart|fresh|start cluster, start over|again, cluster size, number|count node, "
      "seed, lab, new lab|run|simulation, reset, live udp, 3|5|7|three|five|seven node, new 3|5|7 node "
      "cluster, restart|reset simulation, random seed"},
+    {"cluster.fromLogs",
+     "position, paste|enter|type|edit log, set up position|log, exam question, can occur, who can win"},
+    {"view.markFates", "fate|safe|doomed, mark|show fate|safe|doomed"},
     {"cluster.scenarios", "lesson, gallery, lesson list|gallery|browse, load|play lesson, quiz, teach"},
     {"scenario.end", "quit|stop|leave|close lesson"},
     {"cluster.experiments", "benchmark|sweep|measure, run experiment|benchmark, figure 16"},

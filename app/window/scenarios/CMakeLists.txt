@@ -13,9 +13,10 @@ target_sources(app_window PRIVATE
   lessonplayer.cpp lessonplayer.h
   lessonauthoring.cpp
   lessonopening.cpp
+  lessonpositions.cpp
   scenariocatalog.cpp scenariocatalog.h
   scenariopictures.cpp scenariopictures.h
   spotlight.cpp spotlight.h
   storyteller.cpp storyteller.h
   syllabus.cpp syllabus.h)
-target_link_libraries(app_window PUBLIC app_page raftcore_course raftcore_page)
+target_link_libraries(app_window PUBLIC app_page raftcore_course raftcore_page ui_position)

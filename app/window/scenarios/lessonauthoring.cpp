@@ -112,8 +112,10 @@ void LessonController::edit()
 {
     if (m_editor->isOn())
         return m_editor->returnToDraft();
-    prepare(playing()->title, false,
-            [this, lesson = *playing()](const BackgroundWork::Progress& progress) -> Prepared {
+    Scenario edited = *playing();
+    edited.isPractice = false; // The draft keeps the logs that are shown.
+    prepare(edited.title, false,
+            [this, lesson = edited](const BackgroundWork::Progress& progress) -> Prepared {
                 const auto opened = std::make_shared<OpenedDraft>(lesson, progress);
                 if (!opened->lab)
                     return opened->lab.error();

@@ -12,13 +12,13 @@
 #include "app/window/scenarios/scenariocatalog.h"
 #include "app/window/scenarios/scenariopictures.h"
 #include "app/window/scenarios/syllabus.h"
+#include "raftcore/scenario/positionlesson.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/events/headline.h"
 #include "ui/scenarios/exercisepanel.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
-#include "ui/why/whyview.h"
 
 #include <QDockWidget>
 #include <QMessageBox>
@@ -40,7 +40,7 @@ LessonController::LessonController(const WindowContext& context)
     const auto complete = [this] {
         if (isTellingAttempt() && !m_lesson->teller().story().passed)
             m_context.panels.show(QStringLiteral("why"));
-        else if (!isTellingAttempt() && !m_editor->isOn())
+        else if (isOfCourse() && !isRefuting())
             m_syllabus->completeCurrent();
     };
     connect(m_lesson, &LessonPlayer::completed, this, complete);
@@ -55,7 +55,7 @@ LessonController::LessonController(const WindowContext& context)
     connect(&m_lesson->teller(), &StoryTeller::ended, this, [this, followEnd] { followEnd(m_lesson); });
     connect(m_exercise, &ExercisePlayer::ended, this, [this, followEnd] { followEnd(m_exercise); });
     connect(&m_lesson->teller(), &StoryTeller::begun, this, [this] {
-        if (!m_editor->isOn() && !isTellingAttempt())
+        if (isOfCourse())
             m_syllabus->enter(*playing());
     });
     connect(&m_lesson->teller(), &StoryTeller::moved, this, &LessonController::showBars);
@@ -70,11 +70,12 @@ LessonController::LessonController(const WindowContext& context)
     connect(&m_exercise->panel(), &ui::scenarios::LessonBar::closeWanted, this, &LessonController::close);
     connect(&m_editor->panel(), &ui::scenarios::LessonBar::closeWanted, this, &LessonController::close);
     connect(&m_lesson->panel(), &ui::scenarios::StoryPanel::endingWanted, this,
-            [this](const QString& variant) { play(Scenario(*playing()), variant, Entry::AtParting); });
-    connect(&m_lesson->panel(), &ui::scenarios::StoryPanel::questionChanged, this, [this] {
-        m_context.window.findChild<ui::WhyView*>()->setWithheld(hasOpenQuestion());
-        Q_EMIT toolbarChanged();
-    });
+            [this](const QString& variant) { // No name stands for other logs to practice with.
+                play(variant.isEmpty() ? freshly(*playing()) : Scenario(*playing()), variant,
+                     Entry::AtParting);
+            });
+    connect(&m_lesson->panel(), &ui::scenarios::StoryPanel::questionChanged, this,
+            &LessonController::toolbarChanged);
     connect(m_exercise, &ExercisePlayer::commandsChanged, this, &LessonController::toolbarChanged);
     connect(this, &LessonController::changed, this, &LessonController::toolbarChanged);
     makePresenter();
@@ -129,6 +130,13 @@ void LessonController::declarePlayingActions()
     const Forbidden needsLesson = [this] {
         return m_lesson->teller().isOn() ? std::nullopt : std::optional(tr("No lesson is open."));
     };
+    ActionBuilder(m_context.actions, QStringLiteral("cluster"), "cluster.fromLogs", "table")
+        .words(
+            QT_TRANSLATE_NOOP("app::actions", "New from logs…"),
+            QT_TRANSLATE_NOOP(
+                "app::actions",
+                "Tells whether given logs can occur, who can win an election, and which entries are safe."))
+        .does([this] { askAboutLogs(); });
     menu.action("lessons.introduction", "home")
         .words(QT_TRANSLATE_NOOP("app::actions", "Introduction to Raft"),
                QT_TRANSLATE_NOOP("app::actions", "Explains Raft from the beginning, in about ten minutes."))
@@ -218,6 +226,17 @@ bool LessonController::isTellingAttempt() const
     return m_lesson->teller().isOn() && m_lesson->teller().lab() == nullptr;
 }
 
+bool LessonController::isOfCourse() const
+{
+    return !m_editor->isOn() && !isTellingAttempt() && !raft::scenario::isLessonOfPosition(*playing());
+}
+
+bool LessonController::isRefuting() const
+{
+    const raft::scenario::ScenarioPlayer* player = m_lesson->teller().player();
+    return player != nullptr && player->scenario().stepThatPlays(player->variant());
+}
+
 bool LessonController::isOn() const
 {
     return playing() != nullptr || m_editor->isOn();
@@ -297,17 +316,24 @@ void LessonController::labelNeighbors()
 {
     // In presenter mode, Next leads through the variants.
     std::vector<ui::scenarios::Variant> endings;
-    if (m_lesson->teller().isOn() && !m_editor->isOn() && !isTellingAttempt() && !isPresenting()) {
+    if (m_lesson->teller().isOn() && !m_editor->isOn() && !isTellingAttempt() && !isPresenting()
+        && !isRefuting()) {
         endings = offerOf(*playing(), {}).variants;
         endings.front().title = tr("Standard", "the default variant of a lesson");
         const QString shown = QString::fromStdString(m_lesson->teller().player()->variant());
         std::erase_if(endings, [&shown](const auto& variant) { return variant.id == shown; });
+        if (playing()->isPractice)
+            endings.push_back({{}, tr("Other logs"), {}, {}});
     }
     m_lesson->panel().setEndings(std::move(endings));
-    if (m_editor->isOn())
+    if (isRefuting())
+        m_lesson->panel().setNeighbors(false, tr("Back to the question"));
+    else if (m_editor->isOn())
         m_lesson->panel().setNeighbors(false, tr("Back to the editor"));
     else if (isTellingAttempt())
         m_lesson->panel().setNeighbors(false, tr("See it on our nodes"));
+    else if (m_lesson->teller().isOn() && !isOfCourse())
+        m_lesson->panel().setNeighbors(false, m_bookmark ? tr("Return to the lesson") : tr("Edit the logs"));
     else if (m_lesson->teller().isOn())
         m_lesson->panel().setNeighbors(!m_syllabus->neighbor(-1).isEmpty(),
                                        !neighborVariant(1).isEmpty()           ? tr("Next variant")

@@ -6,6 +6,7 @@
 #include "app/window/document.h"
 #include "app/window/scenarios/lessonlogs.h"
 #include "app/window/windowcontext.h"
+#include "raftcore/analysis/position/position.h"
 #include "raftcore/consensus/result.h"
 #include "raftcore/consensus/rulebook.h"
 #include "ui/branches/branchtree.h"
@@ -41,6 +42,10 @@ public:
     void open(const QStringList& paths); // one of those, or a submission with its exercise
     void openScenario(const QString& nameOrPath, const QString& variant);
     void openLesson(raft::Rule rule, bool without); // the lesson that shows what the rule is for
+    void askAboutLogs(
+        const QString& text = {}); // File › New from logs; without a text, it shows the last one
+    void showFuture(
+        const raft::position::Demonstration& wanted); // Its end leads back to the lesson that is on.
     // Tells the run in the window as a lesson. Returns false unless it is a finished attempt at an exam's item.
     bool tellAttempt();
 
@@ -68,14 +73,24 @@ private:
     enum class Entry : std::uint8_t {
         AtStart,
         AtEnd,
-        AtParting,
+        AtParting,  // where a variant begins to differ, or else at the first caption
+        AtQuestion, // whose answer has played the variant that is on
+        AtBookmark,
         Preview
-    }; // AtParting: where a variant begins to differ;
+    };
+    struct Bookmark {
+        std::shared_ptr<const Scenario> lesson;
+        QString variant;
+        int caption = 0;
+    };
 
     void declarePlayingActions();
     void declareAuthoringActions();
     void makePresenter();
     bool isTellingAttempt() const;
+    bool isOfCourse() const; // The lesson or exercise that is on counts for the progress, and has neighbors.
+    bool isRefuting() const; // A wrong answer has played this variant.
+    static Scenario freshly(const Scenario& lesson); // A practice gets new logs.
     void arrange();
     void showBars();
     void measureLogs();
@@ -86,6 +101,7 @@ private:
     // Runs `work` in the background. What it returns replaces the document, or becomes the editor's preview.
     void prepare(const std::string& title, bool isPreview, const Document::Prepare& work);
     void play(const Scenario& scenario, const QString& variant, Entry entry);
+    void demonstrate(const raft::position::Demonstration& wanted, Entry entry);
     void playExercise(const Scenario& scenario, const std::string& title, bool isPreview);
     void openSubmission(const QString& path, const QString& exercisePath);
     void showSolution();
@@ -110,8 +126,10 @@ private:
     Presenter* m_presenter = nullptr;
     ScenarioPictures* m_pictures = nullptr; // once the gallery was opened
     BackgroundWork m_exporting;
-    BackgroundWork m_preparing; // a branch for the editor
-    LogExtent m_logs;           // of the whole lesson, and of what has been shown since
+    BackgroundWork m_preparing;         // a branch for the editor
+    QString m_logsText;                 // in the dialog for a position
+    std::optional<Bookmark> m_bookmark; // where a future has interrupted a lesson
+    LogExtent m_logs;                   // of the whole lesson, and of what has been shown since
 };
 
 } // namespace app

@@ -13,6 +13,8 @@
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/outside/exam/items.h"
 #include "raftcore/scenario/library.h"
+#include "raftcore/scenario/positionlesson.h"
+#include "raftcore/scenario/practice.h"
 #include "ui/dialogs/scenariosdialog.h"
 #include "ui/scenarios/exercisepanel.h"
 #include "ui/session/session.h"
@@ -21,6 +23,7 @@
 #include <QFileDialog>
 #include <QMainWindow>
 #include <QMessageBox>
+#include <QRandomGenerator>
 
 #include <algorithm>
 #include <utility>
@@ -29,15 +32,20 @@ namespace app {
 
 namespace {
 
+int captionsBefore(const raft::scenario::ScenarioPlayer& player, std::size_t step)
+{
+    return static_cast<int>(
+        std::ranges::count_if(player.moments(), [step](const auto& moment) { return moment.step < step; }));
+}
+
 // The last of the captions with which every variant begins.
 int lastSharedCaption(const raft::scenario::ScenarioPlayer& player)
 {
     const auto& steps = player.scenario().steps;
-    const auto parting =
-        std::ranges::find_if(steps, [](const auto& step) { return !step.in.empty(); }) - steps.begin();
-    const auto shared = std::ranges::count_if(
-        player.moments(), [&](const auto& moment) { return std::cmp_less(moment.step, parting); });
-    return std::max(0, static_cast<int>(shared) - 1);
+    const auto parting = std::ranges::find_if(steps, [](const auto& step) { return !step.in.empty(); });
+    return parting == steps.end()
+        ? 0
+        : std::max(0, captionsBefore(player, static_cast<std::size_t>(parting - steps.begin())) - 1);
 }
 
 Opening openingOfExercise(const WindowContext& context, ExercisePlayer* player,
@@ -84,13 +92,19 @@ void LessonController::openScenario(const QString& nameOrPath, const QString& va
 {
     const std::string name = nameOrPath.toStdString();
     if (const auto scenario = raft::scenario::find(name))
-        play(*scenario, variant, Entry::AtStart);
+        play(freshly(*scenario), variant, Entry::AtStart);
     else if (raft::course::isSubmission(name))
         openSubmission(nameOrPath, {});
     else if (!raft::course::isCourse(name))
         complain(&m_context.window, Deed::OpenScenario, scenario.error());
     else if (loadCourse(nameOrPath, &m_context.window))
         QMetaObject::invokeMethod(this, &LessonController::showGallery, Qt::QueuedConnection);
+}
+
+raft::scenario::Scenario LessonController::freshly(const Scenario& lesson)
+{
+    return lesson.isPractice ? raft::scenario::drawPractice(lesson, QRandomGenerator::global()->generate())
+                             : lesson;
 }
 
 void LessonController::openLesson(raft::Rule rule, bool without)
@@ -142,8 +156,12 @@ void LessonController::play(const Scenario& scenario, const QString& variant, En
         return playExercise(scenario, title, entry == Entry::Preview);
     const std::string chosen =
         variant.isEmpty() ? std::string(raft::scenario::standard) : variant.toStdString();
-    prepare(title, entry == Entry::Preview,
-            [this, scenario, chosen, entry](const BackgroundWork::Progress& progress) -> Prepared {
+    const std::size_t question =
+        entry == Entry::AtQuestion ? *scenario.stepThatPlays(m_lesson->teller().player()->variant()) : 0;
+    prepare(title,
+            entry == Entry::Preview
+                || (m_editor->isOn() && (entry == Entry::AtQuestion || scenario.stepThatPlays(chosen))),
+            [this, scenario, chosen, entry, question](const BackgroundWork::Progress& progress) -> Prepared {
                 auto made = raft::scenario::ScenarioPlayer::prepare(scenario, chosen, progress);
                 if (!made)
                     return made.error();
@@ -153,10 +171,14 @@ void LessonController::play(const Scenario& scenario, const QString& variant, En
                            {.rate = paceFor((*made)->report().end)}};
                 return Opening{
                     std::move(run),
-                    [this, entry, player = std::make_shared<decltype(made)>(std::move(made))] {
+                    [this, entry, question, player = std::make_shared<decltype(made)>(std::move(made))] {
                         m_lesson->begin(std::move(**player), m_context.keeper.branches().current());
                         if (entry == Entry::AtParting)
                             m_lesson->teller().skipTo(lastSharedCaption(*m_lesson->teller().player()));
+                        if (entry == Entry::AtQuestion)
+                            m_lesson->teller().skipTo(captionsBefore(*m_lesson->teller().player(), question));
+                        if (entry == Entry::AtBookmark && m_bookmark)
+                            m_lesson->teller().skipTo(std::max(0, std::exchange(m_bookmark, {})->caption));
                         if (entry == Entry::AtEnd)
                             m_lesson->teller().skipTo(m_lesson->teller().story().words - 1);
                         return m_lesson;
@@ -246,7 +268,7 @@ QString LessonController::neighborVariant(int step) const
     const raft::scenario::ScenarioPlayer* player = m_lesson->teller().player();
     if (!isPresenting() || m_editor->isOn() || player == nullptr)
         return {};
-    const std::vector<std::string> names = player->scenario().variantNames();
+    const std::vector<std::string> names = player->scenario().offeredVariants();
     const std::ptrdiff_t at = std::ranges::find(names, player->variant()) - names.begin() + step;
     return at >= 0 && at < std::ssize(names) ? QString::fromStdString(names[static_cast<std::size_t>(at)])
                                              : QString();
@@ -255,9 +277,16 @@ QString LessonController::neighborVariant(int step) const
 // A presentation remote has only two keys, so it goes through every variant and leaves out the exercises.
 void LessonController::goToNeighbor(int step)
 {
-    if (isTellingAttempt()) {
+    if (isTellingAttempt() || isRefuting()) {
         if (step > 0)
-            play(Scenario(*playing()), {}, Entry::AtStart);
+            play(Scenario(*playing()), {}, isRefuting() ? Entry::AtQuestion : Entry::AtStart);
+        return;
+    }
+    if (!m_editor->isOn() && !isOfCourse()) {
+        if (step > 0 && m_bookmark)
+            play(*m_bookmark->lesson, m_bookmark->variant, Entry::AtBookmark);
+        else if (step > 0)
+            askAboutLogs(QString::fromStdString(playing()->about));
         return;
     }
     if (const QString variant = neighborVariant(step); !variant.isEmpty()) {
@@ -269,9 +298,10 @@ void LessonController::goToNeighbor(int step)
         if (step > 0)
             m_editor->isOn() ? m_editor->returnToDraft() : showGallery();
     } else if (const auto scenario = raft::scenario::find(id.toStdString())) {
-        const QString variant =
-            step < 0 && isPresenting() ? QString::fromStdString(scenario->variantNames().back()) : QString();
-        play(*scenario, variant, step > 0 ? Entry::AtStart : Entry::AtEnd);
+        const QString variant = step < 0 && isPresenting()
+            ? QString::fromStdString(scenario->offeredVariants().back())
+            : QString();
+        play(freshly(*scenario), variant, step > 0 ? Entry::AtStart : Entry::AtEnd);
     } else {
         complain(&m_context.window, Deed::OpenScenario, scenario.error());
     }

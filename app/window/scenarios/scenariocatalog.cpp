@@ -5,6 +5,7 @@
 #include "raftcore/analysis/narration/citation.h"
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/narration/text.h"
+#include "raftcore/analysis/position/report.h"
 #include "raftcore/scenario/library.h"
 
 #include <QCoreApplication>
@@ -218,6 +219,8 @@ void tellExpectations(const std::vector<Expectation>& expectations, const Scenar
 QString firstQuestion(const Scenario& scenario, const Texts& texts)
 {
     const auto asks = std::find_if(scenario.steps.begin(), scenario.steps.end(), [](const Step& step) { return isIn(step.in, standard) && questionOf(step, standard) != nullptr; });
+    if (scenario.isPractice) // Its first question is about logs that the gallery does not show.
+        return raft::position::questionOfElection();
     return asks == scenario.steps.end() ? QString() : words(texts, asks->ask->text);
 }
 
@@ -228,8 +231,10 @@ told::Question toldQuestion(const Question& asked, const std::function<QString(c
     told::Question question{say(asked.text), {}, asked.hasKey ? static_cast<int>(asked.right) : -1, say(asked.why)};
     for (const std::string& answer : asked.answers)
         question.answers << say(answer);
-    for (const AnswerKey& key : asked.keys)
+    for (const AnswerKey& key : asked.keys) {
         question.explanations << say(key.why);
+        question.refutations << QString::fromStdString(key.plays);
+    }
     return question;
 }
 
@@ -280,9 +285,11 @@ told::Offer offerOf(const Scenario& scenario, const QString& id)
     const bool isBasic = !scenario.cluster.rules.isOn(raft::Rule::Shortcuts);
     offer.variants.push_back({QString::fromLatin1(standard.data(), static_cast<qsizetype>(standard.size())), {}, {},
                               rulesOff(scenario.cluster.rules, raft::rulesOf(isBasic ? raft::RuleSet::Basic : raft::RuleSet::Figure2))});
-    for (const Variant& variant : scenario.variants)
-        offer.variants.push_back({QString::fromStdString(variant.name), words(texts, variant.title.empty() ? variant.name : variant.title), words(texts, variant.about),
-                                  rulesOff(variant.cluster.rules, scenario.cluster.rules)});
+    for (const Variant& variant : scenario.variants) {
+        if (!scenario.stepThatPlays(variant.name))
+            offer.variants.push_back({QString::fromStdString(variant.name), words(texts, variant.title.empty() ? variant.name : variant.title), words(texts, variant.about),
+                                      rulesOff(variant.cluster.rules, scenario.cluster.rules)});
+    }
     offer.place = QString::fromStdString(numberOf(id.toStdString()));
     offer.isExercise = scenario.exercise.has_value();
     return offer;
@@ -334,7 +341,7 @@ told::Story storyOf(const ScenarioPlayer& player)
     told::Caption& last = story.captions.back();
     last.isEnd = true;
     last.expected.insert(last.expected.end(), atTheEnd.begin(), atTheEnd.end());
-    story.moral = words(texts, scenario.moral);
+    story.moral = scenario.stepThatPlays(player.variant()) ? QString() : words(texts, scenario.moral);
     story.passed = report.passed();
     for (const Failure& failure : report.failures)
         story.failures << words(failure.message);

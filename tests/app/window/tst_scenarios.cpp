@@ -137,7 +137,7 @@ private Q_SLOTS:
                 for (const QRegularExpressionMatch& match : section.globalMatch(QString::fromStdString(text)))
                     cited.insert(match.captured());
             }
-            QVERIFY2(listed == cited, each.name.c_str());
+            QVERIFY2(lesson->isPractice ? std::ranges::includes(listed, cited) : listed == cited, each.name.c_str()); // Its texts are drawn.
         }
         const ui::scenarios::Offer offer = app::offerOf(*find("19"), {});
         QVERIFY(offer.dissertation.contains(QStringLiteral("§4.2.3")) && !offer.sections.contains(QStringLiteral("§4.2.3")));

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: MIT
+// File › New from logs…, and the lessons that show its answers.
+#include "app/window/scenarios/lessoncontroller.h"
+
+#include "app/window/complaint.h"
+#include "app/window/scenarios/lessonplayer.h"
+#include "raftcore/scenario/positionlesson.h"
+#include "ui/position/positiondialog.h"
+#include "ui/session/session.h"
+
+#include <QMainWindow>
+
+namespace app {
+
+void LessonController::askAboutLogs(const QString& text)
+{
+    if (!text.isEmpty())
+        m_logsText = text;
+    const raft::Result<std::string> onScreen = m_context.session.isOpen()
+        ? raft::position::textOfLogs(m_context.session.state())
+        : raft::Error{tr("There is no run yet.").toStdString()};
+    ui::PositionDialog dialog(m_logsText.isEmpty() ? QStringLiteral("1 2 4 / 1 2 / 1 2 / 1 / 1 3")
+                                                   : m_logsText,
+                              onScreen, m_context.themes, &m_context.window);
+    const bool isAccepted = dialog.exec() == QDialog::Accepted;
+    m_logsText = dialog.text();
+    if (!isAccepted)
+        return;
+    m_bookmark.reset();
+    demonstrate(dialog.wanted(), dialog.skipsToEnd() ? Entry::AtEnd : Entry::AtParting);
+}
+
+void LessonController::showFuture(const raft::position::Demonstration& wanted)
+{
+    const StoryTeller& teller = m_lesson->teller();
+    if (!teller.isOn())
+        m_bookmark.reset();
+    else if (isOfCourse())
+        m_bookmark = {std::make_shared<const Scenario>(*playing()),
+                      QString::fromStdString(teller.player()->variant()), teller.position().caption};
+    demonstrate(wanted, Entry::AtParting);
+}
+
+void LessonController::demonstrate(const raft::position::Demonstration& wanted, Entry entry)
+{
+    if (const auto lesson = raft::scenario::lessonOf(wanted))
+        play(*lesson, {}, entry);
+    else
+        complain(&m_context.window, Deed::OpenScenario, lesson.error());
+}
+
+} // namespace app

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include <QtTest>
+
+#include "app/window/mainwindow.h"
+#include "app/window/scenarios/lessoncontroller.h"
+#include "app/window/scenarios/lessonplayer.h"
+#include "ui/cluster/clusterview.h"
+
+#include <QLabel>
+#include <QMenu>
+#include <QPushButton>
+
+// A window in which a test plays lessons.
+namespace lessonroom {
+
+template <class Condition>
+bool eventually(Condition condition)
+{
+    return QTest::qWaitFor(condition, 60'000);
+}
+
+// Layouts ask for each other through the event loop.
+inline void settle()
+{
+    for (int turn = 0; turn < 6; ++turn)
+        QTest::qWait(0);
+}
+
+struct Room {
+    explicit Room(const char* language = "en")
+    {
+        themes.applyTo(*qApp);
+        themes.setMotion(ui::MotionPreference::Reduced);
+        languages.use(language);
+        window.setAnimated(false);
+        window.resize(1366, 768);
+        window.show();
+    }
+    ~Room() { languages.use("en"); }
+
+    bool open(const QString& name)
+    {
+        const QSignalSpy changed(&lessons, &app::LessonController::changed);
+        window.openScenario(name, {});
+        const bool isOpen = eventually([&] {
+            return !changed.isEmpty() && lessons.playing() != nullptr
+                && QString::fromStdString(lessons.playing()->path).contains(name);
+        });
+        settle();
+        return isOpen;
+    }
+    bool goTo(std::size_t caption)
+    {
+        teller.skipTo(static_cast<int>(caption));
+        const bool isThere = eventually([&] { return std::cmp_equal(teller.position().caption, caption); });
+        settle();
+        return isThere;
+    }
+    [[nodiscard]] bool shows(const QString& text) const
+    {
+        return std::ranges::any_of(window.findChildren<QLabel*>(), [&text](const QLabel* label) {
+            return label->isVisible() && label->text().contains(text);
+        });
+    }
+    [[nodiscard]] QPushButton* button(const QString& text) const
+    {
+        const auto all = window.findChildren<QPushButton*>();
+        const auto found = std::ranges::find_if(
+            all, [&](const QPushButton* each) { return each->isVisible() && each->text().startsWith(text); });
+        return found != all.end() ? *found : nullptr;
+    }
+    // Clicks a button of the toolbar, and then an item of its menu.
+    [[nodiscard]] bool give(const QString& command, const QString& item) const
+    {
+        button(command)->click();
+        auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+        const auto items = menu->findChildren<QAction*>();
+        const auto found = std::ranges::find(items, item, &QAction::text);
+        const bool isOffered = found != items.end() && (*found)->isEnabled();
+        menu->close();
+        if (isOffered)
+            (*found)->trigger();
+        return isOffered;
+    }
+    bool isIn(const QString& workspace)
+    {
+        return window.actions().spec("view.workspace." + workspace)->checked();
+    }
+
+    ui::ThemeManager themes;
+    app::Languages languages;
+    app::MainWindow window{themes, languages};
+    app::LessonController& lessons = *window.findChild<app::LessonController*>();
+    app::StoryTeller& teller = *window.findChild<app::StoryTeller*>();
+    ui::scenarios::StoryPanel& story = *window.findChild<ui::scenarios::StoryPanel*>();
+    ui::ClusterView& picture =
+        *window.centralWidget()->findChild<ui::ClusterView*>(QString(), Qt::FindDirectChildrenOnly);
+};
+
+} // namespace lessonroom

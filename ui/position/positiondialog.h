@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "ui/dialogs/spokendialog.h"
+
+#include "raftcore/analysis/position/notation.h"
+#include "raftcore/jobs/job.h"
+#include "ui/position/positiongrid.h"
+
+class QLabel;
+class QPlainTextEdit;
+class QPushButton;
+
+namespace ui {
+
+// File › New from logs: the user sets up a position, as text or in a grid, and the three answers follow each edit.
+// It is accepted when the user wants to see a run.
+class PositionDialog : public SpokenDialog {
+    Q_OBJECT
+
+public:
+    // `onScreen` is the text of the logs that the window shows, or why they are no position.
+    PositionDialog(const QString& text, const raft::Result<std::string>& onScreen, ThemeManager& themes,
+                   QWidget* parent = nullptr);
+
+    [[nodiscard]] QString text() const;
+    [[nodiscard]] const raft::position::Demonstration& wanted() const { return m_wanted; }
+    [[nodiscard]] bool skipsToEnd() const { return m_skipsToEnd; }
+
+Q_SIGNALS:
+    void answered();
+
+protected:
+    void showEvent(QShowEvent* event) override;
+
+private:
+    class AnswerView;
+
+    QLayout* makeSources(const raft::Result<std::string>& onScreen);
+    QLayout* makeGridButtons();
+    QWidget* makeDialogButtons();
+    void readText();
+    void writeText();
+    void ask();
+    void showAnswers();
+    void showFate();
+    void refreshButtons();
+    void choose(raft::position::Demonstration::Kind kind, raft::position::EntryId entry = {});
+
+    ThemeManager& m_themes;
+    PositionModel m_model;
+    QPlainTextEdit* m_text;
+    QLabel* m_note;
+    PositionGrid* m_grid;
+    AnswerView *m_occurrence, *m_election, *m_fate;
+    std::vector<std::pair<QPushButton*, std::function<bool()>>> m_buttons; // and when each is enabled
+    std::shared_ptr<const raft::position::Report> m_report; // null while the text cannot be read
+    raft::position::Demonstration m_wanted;
+    bool m_skipsToEnd = false;
+    raft::Job m_search;
+};
+
+} // namespace ui

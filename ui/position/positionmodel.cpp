@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: MIT
+#include "ui/position/positionmodel.h"
+
+#include <algorithm>
+
+namespace ui {
+
+namespace position = raft::position;
+
+namespace {
+
+std::size_t placeInLog(const QModelIndex& cell)
+{
+    return static_cast<std::size_t>(cell.column() - PositionModel::FirstEntry);
+}
+
+} // namespace
+
+void PositionModel::setPosition(position::Position position)
+{
+    const int before = rowCount();
+    const auto after = static_cast<int>(position.size());
+    if (after > before)
+        beginInsertRows({}, before, after - 1);
+    else if (after < before)
+        beginRemoveRows({}, after, before - 1);
+    m_position = std::move(position);
+    if (after > before)
+        endInsertRows();
+    else if (after < before)
+        endRemoveRows();
+    setReport(m_report);
+}
+
+void PositionModel::edit(const std::function<void(position::Position&)>& change)
+{
+    position::Position changed = m_position;
+    change(changed);
+    for (position::Node& node : changed) {
+        while (node.log && !node.log->empty() && node.log->back() == position::hole)
+            node.log->pop_back();
+        if (!node.term || node.votedFor >= changed.size())
+            node.votedFor.reset();
+    }
+    if (changed == m_position || !position::isWithinLimits(changed))
+        return;
+    setPosition(std::move(changed));
+    Q_EMIT edited();
+}
+
+void PositionModel::setReport(std::shared_ptr<const position::Report> report)
+{
+    m_report = std::move(report);
+    if (rowCount() > 0)
+        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1));
+}
+
+const position::Report* PositionModel::report() const
+{
+    return m_report && m_report->position == m_position ? m_report.get() : nullptr;
+}
+
+const position::Node& PositionModel::nodeAt(const QModelIndex& cell) const
+{
+    return m_position.at(static_cast<std::size_t>(cell.row()));
+}
+
+std::optional<position::EntryId> PositionModel::entryAt(const QModelIndex& cell) const
+{
+    if (!cell.isValid() || cell.column() < FirstEntry || cell.column() >= endOf(cell.row()).column())
+        return std::nullopt;
+    return position::EntryId{nodeAt(cell).log->at(placeInLog(cell)), placeInLog(cell) + 1};
+}
+
+QModelIndex PositionModel::cellOf(position::EntryId entry) const
+{
+    for (int row = 0; row < rowCount(); ++row) {
+        if (const QModelIndex cell = index(row, FirstEntry + static_cast<int>(entry.index) - 1);
+            entryAt(cell) == entry)
+            return cell;
+    }
+    return {};
+}
+
+QModelIndex PositionModel::endOf(int row) const
+{
+    const std::optional<position::Terms>& log = nodeAt(index(row, 0)).log;
+    return createIndex(row, FirstEntry + static_cast<int>(log ? log->size() : 0));
+}
+
+position::Fate PositionModel::fateAt(const QModelIndex& cell) const
+{
+    const auto entry = entryAt(cell);
+    const position::EntryFate* told = entry && report() != nullptr ? report()->find(*entry) : nullptr;
+    return told != nullptr ? told->judgement.fate : position::Fate::Undecided;
+}
+
+bool PositionModel::isObjectedTo(const QModelIndex& cell) const
+{
+    const position::Cell wanted{static_cast<std::size_t>(cell.row()),
+                                cell.column() < FirstEntry ? 0 : placeInLog(cell) + 1};
+    return report() != nullptr && cell.column() != Down
+        && std::ranges::count(report()->occurrence.cells, wanted) > 0;
+}
+
+int PositionModel::rowCount(const QModelIndex& parent) const
+{
+    return parent.isValid() ? 0 : static_cast<int>(m_position.size());
+}
+
+int PositionModel::columnCount(const QModelIndex& parent) const
+{
+    return parent.isValid() ? 0 : FirstEntry + static_cast<int>(position::maxEntries);
+}
+
+QStringList PositionModel::choicesAt(const QModelIndex& cell) const
+{
+    QStringList choices{cell.column() < FirstEntry ? tr("any", "term or vote") : QStringLiteral("–")};
+    for (std::size_t node = 0; cell.column() == Vote && node < m_position.size(); ++node)
+        choices << position::nameOf(node);
+    for (std::uint64_t term = cell.column() == Term ? 0 : 1;
+         cell.column() != Vote && term <= position::maxTerm; ++term)
+        choices << QString::number(term);
+    return choices;
+}
+
+int PositionModel::choiceAt(const QModelIndex& cell) const
+{
+    const position::Node& node = nodeAt(cell);
+    if (cell.column() == Term)
+        return node.term ? static_cast<int>(*node.term) + 1 : 0;
+    if (cell.column() == Vote)
+        return node.votedFor ? static_cast<int>(*node.votedFor) + 1 : 0;
+    return static_cast<int>(entryAt(cell).value_or(position::EntryId()).term);
+}
+
+QVariant PositionModel::data(const QModelIndex& cell, int role) const
+{
+    if (cell.column() == Down)
+        return role == Qt::CheckStateRole ? QVariant(nodeAt(cell).isDown ? Qt::Checked : Qt::Unchecked)
+                                          : QVariant();
+    if (role == Qt::EditRole)
+        return choiceAt(cell);
+    if (role == choicesRole)
+        return choicesAt(cell);
+    if (role == Qt::DisplayRole && (cell.column() < FirstEntry || entryAt(cell)))
+        return choicesAt(cell).value(choiceAt(cell));
+    if (role == Qt::DisplayRole && cell == endOf(cell.row()))
+        return nodeAt(cell).log ? QStringLiteral("+") : QStringLiteral("?");
+    if ((role == Qt::ToolTipRole || role == Qt::AccessibleDescriptionRole)
+        && fateAt(cell) != position::Fate::Undecided)
+        return QString(position::titleOf(fateAt(cell)));
+    if (role == Qt::ToolTipRole && cell == endOf(cell.row()))
+        return nodeAt(cell).log ? tr("Click to append an entry.") : tr("This log is unknown.");
+    return {};
+}
+
+QVariant PositionModel::headerData(int section, Qt::Orientation orientation, int role) const
+{
+    if (role != Qt::DisplayRole)
+        return {};
+    if (orientation == Qt::Vertical)
+        return QString(position::nameOf(static_cast<std::size_t>(section)));
+    return QStringList{tr("Down"), tr("Term"), tr("Vote")}.value(section,
+                                                                 QString::number(section - FirstEntry + 1));
+}
+
+Qt::ItemFlags PositionModel::flags(const QModelIndex& cell) const
+{
+    return QAbstractTableModel::flags(cell)
+        | (cell.column() == Down ? Qt::ItemIsUserCheckable : Qt::ItemIsEditable);
+}
+
+bool PositionModel::setData(const QModelIndex& cell, const QVariant& value, int /*role*/)
+{
+    const auto choice = static_cast<std::size_t>(value.toInt());
+    edit([&](position::Position& nodes) {
+        position::Node& node = nodes.at(static_cast<std::size_t>(cell.row()));
+        if (cell.column() == Down) {
+            node.isDown = choice != 0;
+        } else if (cell.column() == Term) {
+            node.term = choice == 0 ? std::nullopt : std::optional<std::uint64_t>(choice - 1);
+        } else if (cell.column() == Vote) {
+            node.votedFor = choice == 0 ? std::nullopt : std::optional(choice - 1);
+            if (node.votedFor && !node.term)
+                node.term = std::max<std::uint64_t>(position::highestTermOf(nodes), 1);
+        } else if (entryAt(cell)) {
+            node.log->at(placeInLog(cell)) = choice;
+        } else if (choice != 0) {
+            node.log = node.log.value_or(position::Terms());
+            node.log->push_back(choice);
+        }
+    });
+    return true;
+}
+
+} // namespace ui
+
+#include "moc_positionmodel.cpp" // NOLINT(bugprone-suspicious-include)

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include <QAbstractTableModel> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
+
+#include "raftcore/analysis/position/report.h"
+
+namespace ui {
+
+// A position as a table, with a row for each node. Every edit leaves it within the limits.
+class PositionModel : public QAbstractTableModel {
+    Q_OBJECT
+
+public:
+    enum Column : std::uint8_t { Down, Term, Vote, FirstEntry };
+    // In the edit role, a cell is a place in this list of texts.
+    static constexpr int choicesRole = Qt::UserRole;
+
+    using QAbstractTableModel::QAbstractTableModel;
+
+    [[nodiscard]] const raft::position::Position& position() const { return m_position; }
+    void setPosition(raft::position::Position position);
+    void edit(const std::function<void(raft::position::Position&)>& change); // as the user does
+    void setReport(
+        std::shared_ptr<const raft::position::Report> report); // It counts only for its own position.
+
+    [[nodiscard]] std::optional<raft::position::EntryId> entryAt(const QModelIndex& cell) const;
+    [[nodiscard]] QModelIndex cellOf(raft::position::EntryId entry) const; // the first that has it
+    [[nodiscard]] QModelIndex endOf(int row) const; // the cell after the node's last entry
+    [[nodiscard]] raft::position::Fate fateAt(const QModelIndex& cell) const;
+    [[nodiscard]] bool isObjectedTo(const QModelIndex& cell) const;
+
+    [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
+    [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override;
+    [[nodiscard]] QVariant data(const QModelIndex& cell, int role) const override;
+    [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
+    [[nodiscard]] Qt::ItemFlags flags(const QModelIndex& cell) const override;
+    bool setData(const QModelIndex& cell, const QVariant& value, int role) override;
+
+Q_SIGNALS:
+    void edited();
+
+private:
+    [[nodiscard]] const raft::position::Node& nodeAt(const QModelIndex& cell) const;
+    [[nodiscard]] const raft::position::Report* report() const;
+    [[nodiscard]] QStringList choicesAt(const QModelIndex& cell) const;
+    [[nodiscard]] int choiceAt(const QModelIndex& cell) const;
+
+    raft::position::Position m_position;
+    std::shared_ptr<const raft::position::Report> m_report;
+};
+
+} // namespace ui
