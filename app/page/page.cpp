@@ -71,7 +71,7 @@ std::string document(const std::string& title, Value::Members data, const Option
     QString script;
     for (const char* name :
          {"film.js", "engine.js", "picture.js", "messages.js", "panels.js", "inspector.js", "commands.js",
-          "storage.js", "sharing.js", "exercise.js", "player.js", "contents.js", "pages.js"})
+          "storage.js", "sharing.js", "exercise.js", "position.js", "player.js", "contents.js", "pages.js"})
         script += text(name);
     const auto digest = [](const QString& code) {
         return QString::fromLatin1(

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Menus, forms and gestures that give commands. The engine says which ones there are.
-/* global button, byId, go, html, labels, notify, saveFile */
+/* global FIRST_LOGS, button, byId, go, html, labels, notify, saveFile */
 /* exported closeDialog, askFor, showMenu, hideMenu, COMMANDS, followPointer, askForCluster, dropClicksOfTaps,
    exerciseButtons */
 "use strict";
@@ -223,8 +223,10 @@ const COMMANDS = {
     ...player.verbs.size > 0 ? [button(`${labels.command}…`, () => askForCommand(player))] : [],
     ...player.menuItems({}),
     ...player.allows("rule") ? [button(`${labels.rules}…`, () => askForRules(player))] : [],
+    player.fatesSwitch(),
     button(labels.open, () => byId("file").click()),
     ...player.exercise ? [] : [button(labels.newCluster, () => askForCluster(player.ask("words").ruleSets)),
+      button(labels.fromLogs, () => go(new URLSearchParams({logs: player.ask("logs").logs || FIRST_LOGS}))),
       button(labels.save, () => saveFile(labels.save, "run.json", player.ask("save").file))],
   ], byId("more")),
 };

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // The table of contents, and the cluster that runs above it.
-/* global Notebook, Player, askForCluster, button, byId, course, engine, go, html, kept, labels, language, setLabel,
-   speedBox, termClass, update */
+/* global FIRST_LOGS, Notebook, Player, askForCluster, button, byId, course, engine, go, html, kept, labels, language,
+   setLabel, speedBox, termClass, update */
 /* exported FREE_PLAY, Opening, drawContents */
 "use strict";
 
@@ -108,6 +108,7 @@ function drawContents() {
     html("div", "answers",
       Object.assign(button(labels.free, () => go(new URLSearchParams(FREE_PLAY)), "primary"), {id: "free"}),
       button(labels.newCluster, () => askForCluster(known.call("words").ruleSets)),
+      button(labels.fromLogs, () => go(new URLSearchParams({logs: FIRST_LOGS}))),
       button(labels.open, () => byId("file").click())),
     html("p", "", labels.freeAbout, " ", labels.dropHelp),
   ] : [html("p", "", labels.noEngine)], html("p", "about", heading.about));

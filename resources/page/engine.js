@@ -9,15 +9,17 @@
  * A request names its question in `ask`. `event` and `time` are the playhead, and a subject is spread into it.
  * Any reply can be `{error}`.
  *
- *     words                                            the page's labels, and the rule sets
+ *     words                                            the page's labels, the rule sets, and examples of logs
+ *     position {logs}                                  the answers about a position
+ *     demonstration {logs, show, index, term}          the file of a lesson that shows one of them
  *     identify {file}                                  a dropped file's scenario, and a submission's student
  *     relate {files, attempts}                         which submissions belong to each exercise
  *     judge {attempt, normalized}                      whether a submission solves its exercise
- *     lesson {file, texts, variant, student, attempt}  these open a run and return a piece of its film
- *     cluster {nodes, seed, rules}, run {link}
+ *     lesson {file, texts, variant, student, attempt,  these open a run and return a piece of its film
+ *     seed}, cluster {nodes, seed, rules}, run {link}
  *     advance {time}, give {command | verb, values},   these change it and return a piece
  *     undo
- *     menu, forms, why {question}, goal                these ask about it
+ *     menu, forms, why {question}, fates, logs, goal   these ask about it
  *     link, save, handIn {student, answers}
  */
 class Engine {

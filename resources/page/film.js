@@ -42,24 +42,29 @@
  * @property {Track} keys subject, the rest, and for how many milliseconds playback lingers on it
  * @property {Record<string, number>} style the constants of the same names in raftcore/analysis/narration
  *
- * @typedef {{text: string, why: string, right: number, answers: {text: string, why: string}[]}} Question
+ * @typedef {{text: string, why: string, right: number,
+ *            answers: {text: string, why: string, plays?: string}[]}} Question
  * @typedef {{event: number, time: number, text: string, why: string, action: string, highlight: string[],
  *            show?: string[], question?: Question}} Caption
  * @typedef {{goal: string[], hints: string[], questions: Question[], moves: number, allowed: string, varies: boolean,
  *            commands: {kind: string, title: string}[], event: number, time: number}} Exercise
  * @typedef {{title: string, about?: string, moral?: string, variant?: string, showsValues?: boolean,
+ *            returnsTo?: number, seed?: number,
  *            variants: {id: string, title: string, about?: string}[], captions: Caption[], exercise?: Exercise}} Story
+ *     A variant that a wrong answer plays returns to that question's caption. Only a practice has a seed.
  * @typedef {{film: Film, story?: Story, isNew?: boolean, isLive?: boolean}} Piece
  *
  * @typedef {{id: string, title: string, file: string, isExercise: boolean, varies: boolean, studentsCopy?: string,
- *            films: Record<string, string>,
- *            words: Record<string, {title: string, about: string, texts: string}>}} Lesson An opened file has the copy.
+ *            films: Record<string, string>, link?: URLSearchParams,
+ *            words: Record<string, {title: string, about: string, texts: string}>}} Lesson An opened file has the copy,
+ *     and a lesson about a position has the link.
  * @typedef {{title: string, about: string}} Heading
  * @typedef {{chapters: Lesson[][], opening?: Lesson, headings: Record<string, Heading & {chapters: Heading[]}>}} Course
  *
  * @typedef {{node?: string, to?: string, index?: number, packet?: number}} Subject
  * @typedef {{film: Film, frame: number, time: number, highlight: string[], selected: Subject,
- *            shows: (part: string) => boolean, speed?: number, isAsking?: boolean}} View A still has no speed.
+ *            shows: (part: string) => boolean, speed?: number, isAsking?: boolean,
+ *            fates?: Record<string, [number, string, string][]>}} View A still has no speed.
  *     While the lesson asks a question, nothing says who has a majority or can commit.
  */
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // The facts of what is selected, and Why.
-/* global button, byId, html, labels, packetsAt, rowAt, seconds */
+/* global button, byId, html, labels, packetsAt, rowAt, seconds, showMe */
 /* exported drawInspector, drawAnswer */
 "use strict";
 
@@ -62,7 +62,7 @@ function drawInspector(view, isPlaying, select) {
 
 /**
  * @param {{questions: string[], asked: number, verdict: string, limit: string,
- *          reasons: {text: string, event: number}[]}} answer
+ *          reasons: {text: string, event: number, link?: Record<string, string>}[]}} answer
  * @param {(question: number) => void} ask
  */
 function drawAnswer({questions, asked, verdict, reasons, limit}, ask) {
@@ -72,6 +72,8 @@ function drawAnswer({questions, asked, verdict, reasons, limit}, ask) {
   choice.onchange = () => ask(choice.selectedIndex);
   const hadFocus = byId("answer").contains(document.activeElement);
   byId("answer").replaceChildren(...questions.length === 0 ? [] : [choice, html("p", "", verdict),
-    html("ul", "why", ...reasons.map(reason => html("li", "", reason.text))), html("p", "why", limit)]);
+    html("ul", "why", ...reasons.map(({text, link}) =>
+      html("li", "", text, " ", link ? showMe({...link, step: "1"}) : ""))),
+    html("p", "why", limit)]);
   if (hadFocus) choice.focus({preventScroll: true});
 }

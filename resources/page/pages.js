@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: MIT
 // The links that lead to a lesson or a run, and the controls.
-/* global COMMANDS, Engine, ExercisePanel, FREE_PLAY, Notebook, Opening, Player, addressOf, askForStudent, byId,
-   closeDialog, copyLink, drawContents, drawLegend, dropClicksOfTaps, engine:writable, exerciseButtons, fileOfLink,
-   followPointer, hideMenu, kept, labels, notify, page, picture, scrubber, setLabel, speedBox, switchTheme, unpack */
-/* exported courseVersionOf, sequelOf */
+/* global COMMANDS, Engine, ExercisePanel, FREE_PLAY, Notebook, Opening, Player, addressOf, askAboutLogs, askForStudent,
+   byId, closeDialog, copyLink, drawContents, drawLegend, dropClicksOfTaps, engine:writable, exerciseButtons,
+   fileOfLink, followPointer, hideMenu, kept, labels, lessonOfLogs, notify, page, picture, scrubber, setLabel, speedBox,
+   switchTheme, unpack */
+/* exported courseVersionOf, linkToVariant, sequelOf */
 "use strict";
 
 const SPEEDS = [0.005, 0.01, 0.02, 0.04, 0.1, 0.2, 0.5, 1, 2, 10];
@@ -23,11 +24,25 @@ let dropped; // the last file that was opened, unless it is part of the course
 let latestLink = new URLSearchParams();
 
 /**
+ * @param {Lesson} lesson
+ * @param {Story} story
+ * @param {Record<string, string>} members
+ */
+function linkToVariant(lesson, {seed}, members) {
+  const link = new URLSearchParams(lesson.link || {lesson: lesson.id});
+  for (const [name, value] of Object.entries({...seed ? {seed: String(seed)} : {}, ...members})) link.set(name, value);
+  return link;
+}
+
+/**
  * Where Next leads from the last caption.
  * @param {Lesson} lesson
  * @param {Story} story
  */
 function sequelOf(lesson, story) {
+  if (lesson.link) return {label: labels.editLogs, link: new URLSearchParams({logs: lesson.link.get("logs") || ""})};
+  if (story.returnsTo)
+    return {label: labels.toQuestion, link: linkToVariant(lesson, story, {step: String(story.returnsTo)})};
   const lessons = course.chapters.flat();
   const variant = story.variants[story.variants.findIndex(each => each.id === story.variant) + 1];
   const next = lessons.includes(lesson) && lessons[lessons.indexOf(lesson) + 1];
@@ -68,7 +83,7 @@ function present(shown) {
   byId("chapters").hidden = Boolean(player);
   byId("link").hidden = byId("summary").hidden = !player;
   byId("contents").hidden = !player || (course.chapters.flat().length < 2 && !engine);
-  variantBox.hidden = !player || shown.story.variants.length < 2;
+  variantBox.hidden = !player || shown.story.variants.length < 2 || Boolean(shown.story.returnsTo);
   byId("stage").classList.toggle("live", Boolean(engine && player));
   if (opening) {
     drawContents();
@@ -118,11 +133,12 @@ function holdScrolling() {
  * @param {string} variant
  * @param {string} [student]
  * @param {string} [attempt]
+ * @param {number} [seed] of a practice
  * @returns {Promise<{piece: Piece, error?: string}>}
  */
-async function stageLesson(lesson, variant, student = "", attempt = "") {
+async function stageLesson(lesson, variant, student = "", attempt = "", seed = 1) {
   return engine ? engine.call("lesson", {file: lesson.file, texts: lesson.words[language].texts, variant, student,
-    normalized: Engine.normalized(student), attempt})
+    normalized: Engine.normalized(student), attempt, seed})
     : {piece: await unpack(lesson.films[Object.keys(lesson.films).includes(variant) ? variant : "standard"]).json()};
 }
 
@@ -142,7 +158,8 @@ async function openLesson(lesson, link, attempt) {
     return void askForStudent(labels.studentId, [labels.studentHelp], labels.start, () => visit(link, attempt));
   const {solved, latest} = notebook.read();
   const reply = await stageLesson(lesson, link.get("variant") || "", lesson.varies ? notebook.owner : "",
-    attempt === undefined ? solved || latest : attempt);
+    attempt === undefined ? solved || latest : attempt,
+    Number(link.get("seed")) || 1 + Math.floor(Math.random() * 1e6));
   if (reply.error) return reply.error;
   const shown = new Player(reply.piece, "", lesson);
   const {exercise} = shown.story;
@@ -163,6 +180,10 @@ async function playerFor(link, attempt) {
     const reply = link.has("run") ? engine.call("run", {link: `#run=${link.get("run")}`})
       : engine.call("cluster", {nodes, seed, rules: link.get("rules")});
     return reply.error || new Player(reply, labels.free);
+  }
+  if (link.has("logs")) {
+    const demonstration = !engine ? labels.noEngine : link.has("show") ? lessonOfLogs(link) : undefined;
+    return typeof demonstration === "object" ? openLesson(demonstration, link) : demonstration;
   }
   const lessons = course.chapters.flat();
   const lesson = [...lessons, dropped].find(each => each && each.id === link.get("lesson")) ||
@@ -191,6 +212,7 @@ async function visit(link, attempt) {
   byId("unsupported").hidden = true;
   present(shown);
   if (player) player.follow(link);
+  else if (engine && link.has("logs")) askAboutLogs(link.get("logs") || "");
   pointBelow();
 }
 

@@ -88,6 +88,8 @@ function logRow(view, node, columns, next) {
       cell.title = `${index}: ${film.texts[contents || 0]}\n${labels[index <= committed ? "known" : status]}`;
       if (columns.length <= 6) cell.dataset.command = film.texts[words || 0];
       Object.assign(cell.dataset, {index, node: node.name});
+      const fate = view.fates && view.fates[node.name].find(each => each[0] === index);
+      if (fate) [cell.dataset.fate, cell.title] = [fate[1], `${cell.title}\n${fate[2]}`];
     }
     const old = overwritten.find(each => each.index === index);
     if (old) {

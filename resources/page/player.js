@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // The playhead of one run, and what is shown for it.
 /* global COMMANDS, Picture, button, byId, countWhile, drawAnswer, drawInspector, drawMarks, drawPanels, engine, extend,
-   filled, go, hideMenu, html, kept, keyMomentIn, labels, notify, questionParts, remember, rowAt, seconds, sequelOf,
-   showMenu, visit */
+   filled, go, hideMenu, html, kept, keyMomentIn, labels, linkToVariant, notify, questionParts, remember, rowAt,
+   seconds, sequelOf, showMenu, visit */
 /* exported Player */
 "use strict";
 
@@ -10,6 +10,7 @@ const scrubber = /** @type {HTMLInputElement} */ (byId("scrub"));
 const speedBox = /** @type {HTMLSelectElement} */ (byId("speed"));
 const byHandBox = /** @type {HTMLInputElement} */ (byId("by-hand"));
 const picture = new Picture(byId("cluster"), byId("motion"));
+let marksFates = false;
 
 /**
  * @param {HTMLElement} element
@@ -113,6 +114,14 @@ class Player {
   switchElections() {
     this.give({do: "elections-by-hand", on: !this.areElectionsByHand()});
     this.draw(true);
+  }
+
+  fatesSwitch() {
+    return button(`${marksFates ? "✓ " : ""}${labels.markFates}`, () => {
+      marksFates = !marksFates;
+      if (marksFates) notify(labels.aboutFates);
+      this.pause();
+    });
   }
 
   /** @param {View} view */
@@ -268,6 +277,9 @@ class Player {
 
   /** @param {number} answer */
   pick(answer) {
+    const {question} = this.captions[this.step];
+    const variant = question && answer >= 0 && question.answers[answer].plays;
+    if (variant && this.lesson) return go(linkToVariant(this.lesson, this.story, {variant, step: "1"}));
     this.picks[this.step].push(answer);
     this.drawStory();
     this.pause();
@@ -275,13 +287,14 @@ class Player {
   }
 
   markDone() {
-    if (this.lesson) kept.set(`done ${this.lesson.id} ${this.lesson.title}`, "1");
+    if (this.lesson && !this.lesson.link && !this.story.returnsTo)
+      kept.set(`done ${this.lesson.id} ${this.lesson.title}`, "1");
   }
 
   /** The link to the lesson and its variant, or to the attempt at an exercise. */
   place() {
     const {lesson, story: {variant, variants}} = this;
-    const link = new URLSearchParams(lesson ? {lesson: lesson.id} : {});
+    const link = lesson ? linkToVariant(lesson, this.story, {}) : new URLSearchParams();
     if (variant && variant !== variants[0].id) link.set("variant", variant);
     return this.exercise ? this.exercise.notebook.link(this.exercise.lesson, link) : link;
   }
@@ -385,7 +398,8 @@ class Player {
     if (isOver && !exercise) {
       this.markDone();
       if (story.moral) parts.push(html("p", "", html("b", "right", labels.takeaway), " · ", story.moral));
-      const others = story.variants.filter(each => each !== variant);
+      const others = story.variants.filter(each => each !== variant && !story.returnsTo);
+      if (story.seed && engine && !story.returnsTo) others.push({id: "standard", title: labels.otherLogs});
       if (lesson && others.length > 0) {
         parts.push(html("p", "endings", labels.otherEndings, ...others.map(({id, title}) =>
           button(title, () => go(new URLSearchParams({lesson: lesson.id, variant: id})), "plain"))));
@@ -438,6 +452,8 @@ class Player {
     if (step !== drawn.step || (hasNews && this.isLive) || (time > this.currentUntil) !== drawn.isDated)
       this.drawStory();
     if (hasChanged) {
+      const isPractice = Boolean(this.story.seed);
+      if (marksFates && !this.animation && !view.isAsking && !isPractice) view.fates = this.ask("fates");
       drawPanels(view, hasNews);
       this.drawElectionSwitch(view);
       byId("inspector-panel").hidden = !view.shows("everything");

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Links and files that leave the page.
 /* global askFor, button, engine, filled, html, labels, notify */
-/* exported addressOf, copyLink, fileOfLink, saveFile */
+/* exported addressOf, copyLink, copyText, fileOfLink, saveFile */
 "use strict";
 
 const LONGEST_LINK = 100000; // as in raftcore/teaching/page/runlink.h

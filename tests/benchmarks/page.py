@@ -4,6 +4,9 @@
 
 usage: page.py COURSE.html [OTHER.html]
 The other page, such as RaftScope's index.html, must run by itself. The two take turns.
+
+usage: bench_position --list | page.py COURSE.html -
+This measures instead how long the page takes to answer and draw each of those positions.
 """
 import os
 import shutil
@@ -22,6 +25,18 @@ FRAMES = """const [seconds, done] = arguments, end = performance.now() + 1000 * 
 let frames = 0;
 (function count() { ++frames; performance.now() < end ? requestAnimationFrame(count) : done(frames / seconds); })();"""
 
+ANSWERS = """const field = document.getElementById("logs-text");
+return arguments[0].map(logs => {
+  const begin = performance.now();
+  engine.call("position", {logs});
+  const decided = performance.now();
+  field.value = logs;
+  field.oninput();
+  // Asking for the height lays the answers out.
+  return field.offsetHeight && [decided - begin, performance.now() - decided];
+});"""
+POSITIONS = 2000
+
 
 def cpu_seconds(pid):
     """Of a process and its descendants."""
@@ -33,14 +48,29 @@ def cpu_seconds(pid):
     return sum(map(int, fields[11:15])) / os.sysconf("SC_CLK_TCK") + sum(map(cpu_seconds, children))
 
 
-def measure(page, is_ours):
+def new_browser():
     options = webdriver.ChromeOptions()
     options.binary_location = shutil.which("chromium")
     for flag in ["--headless", "--disable-gpu", "--disable-background-networking", "--window-size=1440,900"]:
         options.add_argument(flag)
     if os.geteuid() == 0:
         options.add_argument("--no-sandbox")
-    with webdriver.Chrome(service=Service(shutil.which("chromedriver")), options=options) as browser:
+    return webdriver.Chrome(service=Service(shutil.which("chromedriver")), options=options)
+
+
+def measure_positions(page, positions):
+    with new_browser() as browser:
+        browser.get(Path(page).resolve().as_uri() + "#logs=1")
+        browser.execute_async_script(READY)
+        pairs = [each for i in range(0, len(positions), 100)
+                 for each in browser.execute_script(ANSWERS, positions[i:i + 100])]
+    for name, times in zip(["decided", "decided and drawn"], map(sorted, zip(*pairs))):
+        print(f"{name}: median {statistics.median(times):.1f} ms, "
+              f"99th percentile {times[-len(times) // 100]:.1f} ms, slowest {times[-1]:.1f} ms")
+
+
+def measure(page, is_ours):
+    with new_browser() as browser:
         time.sleep(2)  # the browser's own start
         browser.get(Path(page).resolve().as_uri() + "#nodes=5&rules=basic&seed=1")
         ready = browser.execute_async_script(READY) if is_ours else float("nan")
@@ -64,4 +94,7 @@ def main(pages):
 if __name__ == "__main__":
     if len(sys.argv) not in (2, 3):
         sys.exit(__doc__)
-    main(sys.argv[1:])
+    if sys.argv[-1] == "-":
+        measure_positions(sys.argv[1], sys.stdin.read().splitlines()[:POSITIONS])
+    else:
+        main(sys.argv[1:])

@@ -21,9 +21,17 @@ public:
     [[nodiscard]] Value write(const std::string& variant) const
     {
         Values variants{Value::object({{"id", scenario::standard}, {"title", PageTr::tr("Standard")}})};
-        for (const scenario::Variant& each : m_lesson.variants)
-            variants.push_back(
-                Value::object({{"id", each.name}, {"title", told(each.title)}, {"about", told(each.about)}}));
+        for (const scenario::Variant& each : m_lesson.variants) {
+            if (!m_lesson.stepThatPlays(each.name))
+                variants.push_back(Value::object(
+                    {{"id", each.name}, {"title", told(each.title)}, {"about", told(each.about)}}));
+        }
+        const std::optional<std::size_t> question = m_lesson.stepThatPlays(variant);
+        const auto isTold = [](const scenario::Step& step) {
+            return scenario::isTold(step, scenario::standard);
+        };
+        const auto returnsTo =
+            std::ranges::count_if(std::span(m_lesson.steps).first(question ? *question + 1 : 0), isTold);
         Values captions;
         for (const scenario::Moment& moment : m_staged.moments)
             captions.push_back(captionOf(moment, variant));
@@ -33,7 +41,9 @@ public:
         return Value::object(
             {{"title", told(m_lesson.title)},
              {"about", told(m_lesson.about)},
-             {"moral", told(m_lesson.moral)},
+             {"moral", question ? "" : told(m_lesson.moral)},
+             {"returnsTo", returnsTo},
+             {"seed", m_lesson.isPractice ? Value(m_lesson.cluster.seed) : Value()},
              {"variant", variant},
              {"variants", variants},
              {"showsValues", showsValues},
@@ -59,9 +69,10 @@ private:
     {
         Values answers;
         for (std::size_t i = 0; i < question.answers.size(); ++i)
-            answers.push_back(
-                Value::object({{"text", told(question.answers[i], names)},
-                               {"why", i < question.keys.size() ? told(question.keys[i].why, names) : ""}}));
+            answers.push_back(Value::object(
+                {{"text", told(question.answers[i], names)},
+                 {"why", i < question.keys.size() ? told(question.keys[i].why, names) : ""},
+                 {"plays", i < question.keys.size() && i != question.right ? question.keys[i].plays : ""}}));
         return Value::object({{"text", told(question.text, names)},
                               {"answers", answers},
                               {"right", question.hasKey ? Value(question.right) : Value(-1)},

@@ -3,16 +3,21 @@
 
 #include "raftcore/analysis/narration/labels.h"
 #include "raftcore/analysis/narration/scene.h"
+#include "raftcore/analysis/position/notation.h"
+#include "raftcore/analysis/why/fates.h"
 #include "raftcore/analysis/why/questions.h"
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/consensus/ruleset.h"
 #include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/scenario/moves.h"
+#include "raftcore/scenario/positionlesson.h"
+#include "raftcore/scenario/practice.h"
 #include "raftcore/teaching/course/submission.h"
 #include "raftcore/teaching/page/attempts.h"
 #include "raftcore/teaching/page/labels.h"
 #include "raftcore/teaching/page/lesson.h"
 #include "raftcore/teaching/page/menus.h"
+#include "raftcore/teaching/page/positions.h"
 #include "raftcore/teaching/page/runlink.h"
 #include "raftcore/trace/history.h"
 
@@ -76,6 +81,14 @@ Value ruleSets()
     return sets;
 }
 
+Result<Value> demonstrationFile(const Request& request)
+{
+    const auto wanted = demonstrationOf(request.text("logs"), request.text("show"),
+                                        {request.number("term"), request.number("index")});
+    const Result<scenario::Scenario> lesson = wanted ? scenario::lessonOf(*wanted) : wanted.error();
+    return lesson ? Result<Value>(Value::object({{"file", scenario::toJson(*lesson)}})) : lesson.error();
+}
+
 } // namespace
 
 class Player::Impl {
@@ -84,7 +97,12 @@ public:
     {
         const std::string ask = request.text("ask");
         if (ask == "words")
-            return Value::object({{"labels", labels()}, {"ruleSets", ruleSets()}});
+            return Value::object(
+                {{"labels", labels()}, {"ruleSets", ruleSets()}, {"examples", examplesOfLogs()}});
+        if (ask == "position")
+            return answersAbout(request.text("logs"));
+        if (ask == "demonstration")
+            return demonstrationFile(request);
         if (ask == "identify")
             return identify(request.text("file"));
         if (ask == "relate")
@@ -112,6 +130,12 @@ public:
                                   {"rules", rulesOf(stateAt(request))}});
         if (ask == "why")
             return why(request);
+        if (ask == "fates")
+            return fates(request);
+        if (ask == "logs") {
+            const Result<std::string> logs = position::textOfLogs(stateAt(request));
+            return logs ? Result<Value>(Value::object({{"logs", *logs}})) : logs.error();
+        }
         if (ask == "link" || ask == "save")
             return share(request.time(), ask == "link");
         if (ask == "goal" && m_tracker)
@@ -175,7 +199,8 @@ private:
         const Result<scenario::Scenario> read = scenario::fromJson(request.text("file"));
         if (!read)
             return read.error();
-        const scenario::Scenario& lesson = *read;
+        const scenario::Scenario lesson =
+            read->isPractice ? scenario::drawPractice(*read, request.number("seed")) : *read;
         const Result<scenario::Texts> texts = scenario::textsFromJson(request.text("texts"), lesson);
         const std::string variant = lesson.clusterOf(request.text("variant")) != nullptr
             ? request.text("variant")
@@ -331,6 +356,7 @@ private:
                 || reason.event == 0) // The page cannot show a second run, so it offers none.
                 reasons.push_back(Value::object({{"text", reason.toText()},
                                                  {"event", reason.event},
+                                                 {"link", reason.future ? linkOf(*reason.future) : Value()},
                                                  {"weight", static_cast<int>(reason.weight)}}));
         }
         return Value::object({{"questions", words},
@@ -338,6 +364,27 @@ private:
                               {"verdict", told.verdict},
                               {"reasons", reasons},
                               {"limit", told.limit}});
+    }
+
+    // For each node, those of its last entries that it does not know to be committed.
+    Value fates(const Request& request)
+    {
+        constexpr std::uint64_t mostShown = 500; // as in resources/page/panels.js
+        const index::RunIndex index = ui::indexOf(events());
+        const ui::why::Evidence evidence(stateAt(request), request.time(), events(), index);
+        ui::why::RunFates judged(evidence);
+        Value::Members nodes;
+        for (const trace::NodeState& node : evidence.state.nodes) {
+            Values entries;
+            for (Index at = node.log.lastIndex();
+                 at > node.commitIndex && node.log.contains(at) && entries.size() < mostShown;
+                 at = at.previous()) {
+                const position::Fate fate = judged.fateOf(node, at);
+                entries.emplace_back(Values{at.value(), toString(fate), titleOf(fate)});
+            }
+            nodes.emplace_back(node.id.view(), entries);
+        }
+        return Value::object(nodes);
     }
 
     [[nodiscard]] Result<Value> share(Time time, bool asLink) const

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/teaching/page/positions.h"
+
+#include "raftcore/analysis/position/notation.h"
+#include "raftcore/analysis/position/report.h"
+
+#include <algorithm>
+#include <array>
+
+namespace raft::page {
+
+using position::Demonstration;
+
+namespace {
+
+constexpr std::array<std::string_view, 3> demonstrationNames{"run", "keeps", "loses"};
+
+template <class Item>
+Value orNull(const std::optional<Item>& item)
+{
+    return item ? Value(*item) : Value();
+}
+
+Value rowsOf(const position::Report& report)
+{
+    Values rows;
+    for (std::size_t i = 0; i < report.position.size(); ++i) {
+        const position::Node& node = report.position[i];
+        Values marked;
+        for (const position::Cell& cell : report.occurrence.cells) {
+            if (cell.node == i)
+                marked.emplace_back(cell.index);
+        }
+        rows.push_back(Value::object({{"log", orNull(node.log)},
+                                      {"isDown", node.isDown},
+                                      {"term", orNull(node.term)},
+                                      {"vote", orNull(node.votedFor)},
+                                      {"marked", marked}}));
+    }
+    return rows;
+}
+
+Value entryOf(const position::Report& report, const position::EntryFate& told)
+{
+    Values futures;
+    for (const auto& [story, kind] :
+         {std::pair(told.keeps, Demonstration::Kind::Keeps), {told.loses, Demonstration::Kind::Loses}}) {
+        if (!story.isEmpty())
+            futures.push_back(
+                Value::object({{"text", story}, {"link", linkOf({report.position, kind, told.entry})}}));
+    }
+    const position::Fate fate = told.judgement.fate;
+    return Value::object(
+        {{"index", told.entry.index},
+         {"term", told.entry.term},
+         {"fate", toString(fate)},
+         {"question", position::questionOfFate(told.entry)},
+         {"title", titleOf(fate)},
+         {"argument", told.argument},
+         {"futures", futures},
+         {"remark", fate == position::Fate::Safe ? position::aboutSafeAndCommitted() : Text()},
+         {"isFirst", &told == report.mostTelling()}});
+}
+
+} // namespace
+
+Result<Value> answersAbout(std::string_view logs)
+{
+    const Result<position::Reading> reading = position::readPosition(logs);
+    if (!reading)
+        return reading.error();
+    const position::Report report = position::reportOn(reading->position);
+    Values candidacies;
+    for (const position::Candidacy& each : report.candidacies)
+        candidacies.push_back(
+            Value::object({{"wins", orNull(each.wins)}, {"text", each.sentence}, {"denials", each.denials}}));
+    Values entries;
+    for (const position::EntryFate& each : report.entries)
+        entries.push_back(entryOf(report, each));
+    return Value::object(
+        {{"logs", position::toText(report.position)},
+         {"notes", reading->notes},
+         {"limits", Values{position::maxNodes, position::maxEntries, position::maxTerm}},
+         {"rows", rowsOf(report)},
+         {"occurrence",
+          Values{position::questionOfOccurrence(), report.occurrence.verdict, report.occurrence.reason}},
+         {"hasRun", report.occurrence.plan.has_value()},
+         {"election", Values{position::questionOfElection(), report.winners, report.order}},
+         {"candidacies", candidacies},
+         {"entries", entries},
+         {"fates", report.fates}});
+}
+
+Value examplesOfLogs()
+{
+    Values examples;
+    for (const position::Example& example : position::examples())
+        examples.push_back(Value::object({{"title", example.title}, {"logs", example.text}}));
+    return examples;
+}
+
+Value linkOf(const Demonstration& demonstration)
+{
+    return Value::object({{"logs", position::toText(demonstration.position)},
+                          {"show", demonstrationNames.at(static_cast<std::size_t>(demonstration.kind))},
+                          {"index", demonstration.entry.index},
+                          {"term", demonstration.entry.term}});
+}
+
+Result<Demonstration> demonstrationOf(std::string_view logs, std::string_view show, position::EntryId entry)
+{
+    Result<position::Reading> reading = position::readPosition(logs);
+    if (!reading)
+        return reading.error();
+    const auto kind = std::ranges::find(demonstrationNames, show) - demonstrationNames.begin();
+    const auto hasEntry = [entry](const position::Node& node) {
+        return node.log && entry.index - 1 < node.log->size()
+            && (*node.log)[static_cast<std::size_t>(entry.index - 1)] == entry.term;
+    };
+    if (kind == std::ssize(demonstrationNames)
+        || (kind > 0 && std::ranges::none_of(reading->position, hasEntry)))
+        return Error{PageTr::tr("the link is damaged or incomplete")};
+    return Demonstration{std::move(reading->position), static_cast<Demonstration::Kind>(kind), entry};
+}
+
+} // namespace raft::page

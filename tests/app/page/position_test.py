@@ -1,0 +1,86 @@
+# SPDX-License-Identifier: MIT
+"""Sets up positions in an exported page, and practices there. usage: position_test.py RAFTARIUM_CLI"""
+import json
+import unittest
+from urllib.parse import quote_plus
+
+from browser import CourseTest
+from selenium.webdriver.support.ui import Select
+
+LOGS = """return [...document.querySelectorAll("#logs tr")].slice(1).map(row =>
+  [...row.querySelectorAll(".entry")].map(cell => cell.firstChild.textContent).join(" ") || "-").join(" / ")"""
+FIGURE_8 = "1 2 4 / 1 2 / 1 2 / 1 / 1 3"
+
+
+class Positions(CourseTest):
+    def open_logs(self, logs):
+        self.open(self.course, f"logs={quote_plus(logs)}", ready="#logs-answers section")
+
+    def wait_for(self, selector, words):
+        self.wait(lambda: self.browser.find_elements("css selector", "body:not([aria-busy])")
+                  and words in self.find(selector).text)
+
+    def test_the_answers_follow_the_text_and_the_grid_and_the_link_holds_them(self):
+        self.open(self.course, ready="nav a")
+        self.choose("New from logs…", "nav")
+        self.wait_for("#dialog", "Can this occur?")
+        self.find("#logs-text").clear()
+        self.find("#logs-text").send_keys("111 / 11222 / 113")
+        self.assertIn("one term for each digit", self.find("#logs-note").text)
+        self.assertIn(json.loads(self.cli("position", "--json", "111/11222/113"))["reason"], self.find("#dialog").text)
+        self.assertEqual(len(self.browser.find_elements("css selector", "#logs-grid .marked")), 3)
+        Select(self.find("#cell-0-3")).select_by_index(0)
+        self.find("#cell-1-down").click()
+        self.assertEqual(self.find("#logs-text").get_attribute("value"), "1 1 / 1 1 2 2 2 down / 1 1 3")
+        answers = self.find("#logs-answers").text
+        self.assertIn("Can this occur?\nYes", answers)
+        self.open(self.course, self.browser.current_url.partition("#")[2], ready="#logs-answers section")
+        self.assertEqual(self.find("#logs-answers").text, answers)
+
+    def test_on_a_phone_the_run_leads_to_the_logs_and_why_shows_a_future(self):
+        self.resize(390, 664)
+        self.open_logs(FIGURE_8)
+        self.assertLessEqual(self.find("#dialog").get_property("scrollWidth"), 390)
+        self.choose("Skip to its end", "#dialog")
+        self.wait_for("#caption", "These are the logs")
+        self.assertEqual(self.browser.execute_script(LOGS), FIGURE_8)
+        self.find("#more").click()
+        self.choose("Mark fates")
+        entry = '#logs [data-node="S2"][data-index="2"]'
+        self.assertEqual(self.find(entry).get_attribute("data-fate"), "open")
+        self.find(entry).click()
+        self.choose("Why?")
+        Select(self.find("#answer select")).select_by_visible_text("What becomes of entry 2 from term 2?")
+        self.browser.execute_script("document.querySelector('#answer li:last-child button').click()")
+        self.wait_for("#title", "A future that loses")
+        self.browser.execute_script("document.activeElement.blur()")
+        self.press("\ue010")  # End
+        self.assertEqual(self.browser.execute_script(LOGS), " / ".join(["1 3 5"] * 5))
+        self.choose("Edit the logs", "#turn")
+        self.wait_for("#dialog", "Can this occur?")
+        self.assertEqual(self.find("#logs-text").get_attribute("value"), FIGURE_8)
+
+    def test_a_damaged_link_names_its_problem_and_its_text_stays_text(self):
+        self.open(self.course, "logs=1+/+1+%3Cimg%3E", ready="#logs-note")
+        self.assertIn("“img” in the log of S2", self.find("#logs-note").text)
+        self.open(self.course, "logs=1/1&show=loses&index=9&term=1", ready="#logs-note")
+        self.assertIn("damaged", self.find("#notice").get_attribute("textContent"))
+
+    def test_a_wrong_answer_plays_its_refutation_and_returns_to_the_same_logs(self):
+        self.open(self.course, "lesson=31-practice&seed=7&step=2")
+        logs = self.browser.execute_script(LOGS)
+        winners = json.loads(self.cli("position", "--json", logs))["electable"]
+        answers = self.browser.find_elements("css selector", "#caption .answers button")
+        next(each for each in answers if [f"S{i}" for i in range(1, 6) if f"S{i}" in each.text] != winners).click()
+        self.wait_for("#caption", "Your answer was not right")
+        self.find("#next").click()
+        self.wait_for("#next", "Back to the question")
+        self.find("#next").click()
+        self.wait_for("#caption", "Who can win an election?")
+        self.assertEqual(self.browser.execute_script(LOGS), logs)
+        self.open(self.course, "lesson=31-practice&seed=8&step=2")
+        self.assertNotEqual(self.browser.execute_script(LOGS), logs)
+
+
+if __name__ == "__main__":
+    unittest.main()
