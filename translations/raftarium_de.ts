@@ -2436,6 +2436,26 @@
         <source>You continue where you stopped. To begin again, click Start over.</source>
         <translation>Sie machen dort weiter, wo Sie aufgehört haben. Um neu zu beginnen, klicken Sie auf „Neu beginnen“.</translation>
     </message>
+    <message>
+        <source>Other logs</source>
+        <translation>Andere Logs</translation>
+    </message>
+    <message>
+        <source>Back to the question</source>
+        <translation>Zurück zur Frage</translation>
+    </message>
+    <message>
+        <source>Edit the logs</source>
+        <translation>Logs bearbeiten</translation>
+    </message>
+    <message>
+        <source>There is no run yet.</source>
+        <translation>Es gibt noch keinen Lauf.</translation>
+    </message>
+    <message>
+        <source>Return to the lesson</source>
+        <translation>Zurück zur Lektion</translation>
+    </message>
 </context>
 <context>
     <name>app::LessonEditor</name>
@@ -5434,6 +5454,22 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <comment>what you do</comment>
         <translation>Sie %1.</translation>
     </message>
+    <message>
+        <source>Mark fates</source>
+        <translation>Aussichten markieren</translation>
+    </message>
+    <message>
+        <source>Marks entries in the logs as safe, open or doomed, unless their node knows that they are committed.</source>
+        <translation>Markiert Einträge in den Logs als sicher, offen oder verloren, solange ihr Knoten nicht weiß, dass sie committet sind.</translation>
+    </message>
+    <message>
+        <source>New from logs…</source>
+        <translation>Neu aus Logs…</translation>
+    </message>
+    <message>
+        <source>Tells whether given logs can occur, who can win an election, and which entries are safe.</source>
+        <translation>Sagt, ob gegebene Logs vorkommen können, wer eine Wahl gewinnen kann und welche Einträge sicher sind.</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -6353,6 +6389,87 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Manual</source>
         <translation>Handbuch</translation>
+    </message>
+    <message>
+        <source>New from logs…</source>
+        <translation>Neu aus Logs…</translation>
+    </message>
+    <message>
+        <source>Logs as text</source>
+        <translation>Logs als Text</translation>
+    </message>
+    <message>
+        <source>Type or paste the terms of each log, with “/” between logs, “-” for an empty log and “?” for an unknown one. Or change a cell below.</source>
+        <translation>Geben Sie die Terms jedes Logs ein, mit „/“ zwischen den Logs, „-“ für ein leeres Log und „?“ für ein unbekanntes. Oder ändern Sie unten eine Zelle.</translation>
+    </message>
+    <message>
+        <source>Start from</source>
+        <translation>Vorlage</translation>
+    </message>
+    <message>
+        <source>Add node</source>
+        <translation>Knoten hinzufügen</translation>
+    </message>
+    <message>
+        <source>Remove node</source>
+        <translation>Knoten entfernen</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>Ausgefallen</translation>
+    </message>
+    <message>
+        <source>Vote</source>
+        <translation>Stimme</translation>
+    </message>
+    <message>
+        <source>any</source>
+        <comment>term or vote</comment>
+        <translation>beliebig</translation>
+    </message>
+    <message>
+        <source>Entry</source>
+        <translation>Eintrag</translation>
+    </message>
+    <message>
+        <source>%1, index %2</source>
+        <translation>%1, Index %2</translation>
+    </message>
+    <message>
+        <source>Play the run</source>
+        <translation>Lauf abspielen</translation>
+    </message>
+    <message>
+        <source>Skip to its end</source>
+        <translation>Ans Ende springen</translation>
+    </message>
+    <message>
+        <source>Show me</source>
+        <translation>Zeigen</translation>
+    </message>
+    <message>
+        <source>Edit the logs</source>
+        <translation>Logs bearbeiten</translation>
+    </message>
+    <message>
+        <source>Other logs</source>
+        <translation>Andere Logs</translation>
+    </message>
+    <message>
+        <source>Back to the question</source>
+        <translation>Zurück zur Frage</translation>
+    </message>
+    <message>
+        <source>Mark fates</source>
+        <translation>Aussichten markieren</translation>
+    </message>
+    <message>
+        <source>While the run is paused, this marks entries as safe (✓), open (?) or doomed (✕).</source>
+        <translation>Solange der Lauf angehalten ist, werden Einträge als sicher (✓), offen (?) oder verloren (✕) markiert.</translation>
+    </message>
+    <message>
+        <source>Entry %1 from term %2</source>
+        <translation>Eintrag %1 aus Term %2</translation>
     </message>
 </context>
 <context>
@@ -8878,6 +8995,89 @@ Exit code: 0 = nothing failed, 1 = an item failed, 2 = invalid arguments, 3 = no
 Der Code läuft mit Ihren Rechten und ohne Sandbox. Das Bestehen beweist nichts über diese Prüffälle hinaus.
 Exit-Code: 0 = nichts ist fehlgeschlagen, 1 = ein Prüffall ist fehlgeschlagen, 2 = ungültige Argumente, 3 = nichts ließ sich nachstellen, das Programm lief nicht, oder Raftarium konnte einen Prüffall nicht prüfen.</translation>
     </message>
+    <message>
+        <source>No verdict: no item failed, but too few were examined.</source>
+        <translation>Kein Urteil: Kein Prüffall ist fehlgeschlagen, aber zu wenige wurden geprüft.</translation>
+    </message>
+    <message>
+        <source>No harm found: the nodes passed %1 of %2 items, and failed none.</source>
+        <translation>Kein Schaden gefunden: Die Knoten haben %1 von %2 Prüffällen bestanden, und keiner ist fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>Fails: the program crashed, or did not do what an item expects</source>
+        <translation>Fehlerhaft: Das Programm ist abgestürzt oder hat nicht getan, was ein Prüffall erwartet</translation>
+    </message>
+    <message>
+        <source>Unsafe: the nodes broke a safety rule</source>
+        <translation>Unsicher: Die Knoten haben eine Safety-Regel verletzt</translation>
+    </message>
+    <message>
+        <source>Stalls: the nodes elected no leader, so the exam stopped early</source>
+        <translation>Stockt: Die Knoten haben keinen Leader gewählt, daher endete die Prüfung vorzeitig</translation>
+    </message>
+    <message>
+        <source>Stalls: the nodes did not make progress in time</source>
+        <translation>Stockt: Die Knoten sind nicht rechtzeitig vorangekommen</translation>
+    </message>
+    <message>
+        <source>%1, as the item %2 shows.</source>
+        <comment>the verdict, an item</comment>
+        <translation>%1, wie der Prüffall %2 zeigt.</translation>
+    </message>
+    <message>
+        <source>%1; to watch the shortest case, open %2 in raftarium.</source>
+        <comment>the verdict, a file</comment>
+        <translation>%1; öffnen Sie %2 in raftarium, um den kürzesten Fall anzusehen.</translation>
+    </message>
+    <message>
+        <source>index</source>
+        <translation>Index</translation>
+    </message>
+    <message>
+        <source>%1 (term %2)</source>
+        <translation>%1 (Term %2)</translation>
+    </message>
+    <message>
+        <source>%1-%2 (term %3)</source>
+        <translation>%1-%2 (Term %3)</translation>
+    </message>
+    <message>
+        <source>%1: index %2</source>
+        <comment>a fate, entries</comment>
+        <translation>%1: Index %2</translation>
+    </message>
+    <message>
+        <source>What becomes of each entry?</source>
+        <translation>Was wird aus den einzelnen Einträgen?</translation>
+    </message>
+    <message>
+        <source>--down: there is no node “%1”; the nodes are S1 to S%2</source>
+        <translation>--down: Es gibt keinen Knoten „%1“; die Knoten heißen S1 bis S%2</translation>
+    </message>
+    <message>
+        <source>no scenario was written, because no run leads to these logs as far as Raftarium knows</source>
+        <translation>es wurde kein Szenario geschrieben, weil Raftarium keinen Lauf kennt, der zu diesen Logs führt</translation>
+    </message>
+    <message>
+        <source>Answer an exam&apos;s questions about given logs.</source>
+        <translation>Klausurfragen zu gegebenen Logs beantworten.</translation>
+    </message>
+    <message>
+        <source>Tells whether the logs can occur, who can win an election, and what becomes of each entry. Write the terms of each log, with / between logs, - for an empty log and ? for an unknown one.
+A log may be followed by “term 3”, “vote S2” and “down”. A position can have 9 nodes, 20 entries in a log, and terms up to 15.
+Exit code: 0 = answered, 1 = --scenario has no run to write, 2 = invalid arguments, 3 = the file cannot be written.</source>
+        <translation>Sagt, ob die Logs vorkommen können, wer eine Wahl gewinnen kann und was aus jedem Eintrag wird. Schreiben Sie die Terms jedes Logs, mit / zwischen den Logs, - für ein leeres Log und ? für ein unbekanntes.
+Auf ein Log können „term 3“, „vote S2“ und „down“ folgen. Eine Stellung kann 9 Knoten, 20 Einträge je Log und Terms bis 15 haben.
+Exit-Code: 0 = beantwortet, 1 = --scenario hat keinen Lauf zu schreiben, 2 = ungültige Argumente, 3 = die Datei kann nicht geschrieben werden.</translation>
+    </message>
+    <message>
+        <source>These nodes are down, such as S1,S2.</source>
+        <translation>Diese Knoten sind ausgefallen, etwa S1,S2.</translation>
+    </message>
+    <message>
+        <source>Write the run from empty disks to this file, as a scenario.</source>
+        <translation>Den Lauf ab leeren Platten als Szenario in diese Datei schreiben.</translation>
+    </message>
 </context>
 <context>
     <name>cli::scenario</name>
@@ -9091,6 +9291,10 @@ Exit-Code: 0 = geschrieben, 2 = ungültige Argumente oder Dateien, 3 = Seite nic
     <message>
         <source>--manual needs a web address that begins with https:// or http://</source>
         <translation>--manual braucht eine Webadresse, die mit https:// oder http:// beginnt</translation>
+    </message>
+    <message>
+        <source>%1: warning: Raft cannot produce the disks with which this scenario begins, so safety may be violated. %2</source>
+        <translation>%1: Warnung: Die Platten, mit denen dieses Szenario beginnt, können in Raft nicht entstehen. Daher kann Safety verletzt werden. %2</translation>
     </message>
 </context>
 <context>
@@ -9700,6 +9904,10 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>It needs leaderCommit, which Raftarium cannot find.</source>
         <translation>Der Prüffall braucht leaderCommit, und Raftarium findet dieses Feld nicht.</translation>
+    </message>
+    <message>
+        <source>Not tried, because the nodes elect no leader.</source>
+        <translation>Nicht versucht, weil die Knoten keinen Leader wählen.</translation>
     </message>
 </context>
 <context>
@@ -11177,6 +11385,10 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <source>This is the branch “%1” of a saved run.</source>
         <translation>Dies ist der Zweig „%1“ eines gespeicherten Laufs.</translation>
     </message>
+    <message>
+        <source>should be the name of a variant</source>
+        <translation>sollte der Name einer Variante sein</translation>
+    </message>
 </context>
 <context>
     <name>raft::outside::OutsideText</name>
@@ -11510,6 +11722,488 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>etcd did not start in time.</source>
         <translation>etcd ist nicht rechtzeitig gestartet.</translation>
+    </message>
+</context>
+<context>
+    <name>raft::position</name>
+    <message>
+        <source>Safe</source>
+        <translation>Sicher</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <comment>the fate of an entry</comment>
+        <translation>Offen</translation>
+    </message>
+    <message>
+        <source>Doomed</source>
+        <translation>Verloren</translation>
+    </message>
+    <message>
+        <source>Undecided</source>
+        <translation>Nicht entschieden</translation>
+    </message>
+    <message>
+        <source>Raftarium has no proof that the entry is safe or doomed. It tried up to %1 ways for leaders to overwrite entries, and did not find both a future that keeps it and one that loses it.</source>
+        <translation>Raftarium hat keinen Beweis, dass der Eintrag sicher oder verloren ist. Es hat bis zu %1 Arten versucht, wie Leader Einträge überschreiben, und nicht beides gefunden: eine Zukunft, die ihn behält, und eine, die ihn verliert.</translation>
+    </message>
+    <message>
+        <source>%1 has the entry, and can win an election and commit it.</source>
+        <translation>%1 hat den Eintrag, kann eine Wahl gewinnen und ihn committen.</translation>
+    </message>
+    <message>
+        <source>%1 lacks the entry, and can win an election and overwrite it.</source>
+        <translation>%1 hat den Eintrag nicht, kann eine Wahl gewinnen und ihn überschreiben.</translation>
+    </message>
+    <message>
+        <source>Then %1, which has the entry, can win and commit it.</source>
+        <translation>Dann kann %1, der den Eintrag hat, gewinnen und ihn committen.</translation>
+    </message>
+    <message>
+        <source>Then %1, which lacks the entry, can win and overwrite it.</source>
+        <translation>Dann kann %1, der den Eintrag nicht hat, gewinnen und ihn überschreiben.</translation>
+    </message>
+    <message>
+        <source>%1 can win an election, overwrite entries on %2, and crash. %3</source>
+        <translation>%1 kann eine Wahl gewinnen, Einträge auf %2 überschreiben und abstürzen. %3</translation>
+    </message>
+    <message>
+        <source>%1, but a position can have at most %2 nodes, %3 entries in a log, and terms up to %4</source>
+        <translation>%1, aber eine Stellung kann höchstens %2 Knoten, %3 Einträge je Log und Terms bis %4 haben</translation>
+    </message>
+    <message>
+        <source>the text has more than %1 bytes</source>
+        <translation>der Text hat mehr als %1 Bytes</translation>
+    </message>
+    <message>
+        <source>there are no logs; write the term of each entry, as in “1 1 2 / 1 1 / 1”</source>
+        <translation>es gibt keine Logs; schreiben Sie den Term jedes Eintrags, etwa „1 1 2 / 1 1 / 1“</translation>
+    </message>
+    <message>
+        <source>there are %1 logs</source>
+        <translation>es gibt %1 Logs</translation>
+    </message>
+    <message>
+        <source>“%1” was read as “%2”, one term for each digit. To mean one entry, put its term in brackets.</source>
+        <translation>„%1“ wurde als „%2“ gelesen, ein Term je Ziffer. Für einen einzelnen Eintrag setzen Sie seinen Term in Klammern.</translation>
+    </message>
+    <message>
+        <source>“%1” was skipped as a heading. Indexes count from 1.</source>
+        <translation>„%1“ wurde als Überschrift übersprungen. Die Indizes zählen ab 1.</translation>
+    </message>
+    <message>
+        <source>The nodes are named in order: %1.</source>
+        <translation>Die Knoten sind der Reihe nach benannt: %1.</translation>
+    </message>
+    <message>
+        <source>%1 has voted for “%2”, which is not one of the nodes</source>
+        <translation>%1 hat für „%2“ gestimmt, aber das ist keiner der Knoten</translation>
+    </message>
+    <message>
+        <source>%1 has a vote but no term; write both, as in “term 3 vote S2”</source>
+        <translation>%1 hat eine Stimme, aber keinen Term; schreiben Sie beides, etwa „term 3 vote S2“</translation>
+    </message>
+    <message>
+        <source>%1 has an unknown entry, but only a whole log can be unknown</source>
+        <translation>%1 hat einen unbekannten Eintrag, aber nur ein ganzes Log kann unbekannt sein</translation>
+    </message>
+    <message>
+        <source>%1 has an entry from term 0, but terms begin at 1; write “-” for an empty log</source>
+        <translation>%1 hat einen Eintrag aus Term 0, aber Terms beginnen bei 1; schreiben Sie „-“ für ein leeres Log</translation>
+    </message>
+    <message>
+        <source>%1 has %2 entries</source>
+        <translation>%1 hat %2 Einträge</translation>
+    </message>
+    <message>
+        <source>%1 has term %2</source>
+        <translation>%1 hat Term %2</translation>
+    </message>
+    <message>
+        <source>A position has no snapshots, and at most %1 nodes, %2 entries in a log, and terms up to %3.</source>
+        <translation>Eine Stellung hat keine Snapshots und höchstens %1 Knoten, %2 Einträge je Log und Terms bis %3.</translation>
+    </message>
+    <message>
+        <source>Figure 8 (%1)</source>
+        <translation>Abbildung 8 (%1)</translation>
+    </message>
+    <message>
+        <source>Figure 7</source>
+        <translation>Abbildung 7</translation>
+    </message>
+    <message>
+        <source>%1 has a hole at index %2, but a node accepts an entry only if it has the entry before it.</source>
+        <translation>%1 hat bei Index %2 eine Lücke, aber ein Knoten nimmt einen Eintrag nur an, wenn er den Eintrag davor hat.</translation>
+    </message>
+    <message>
+        <source>In %1&apos;s log, term %2 follows term %3, but the leader of term %2 cannot have had an entry from a later term.</source>
+        <translation>Im Log von %1 folgt Term %2 auf Term %3, aber der Leader von Term %2 kann keinen Eintrag aus einem späteren Term gehabt haben.</translation>
+    </message>
+    <message>
+        <source>%1 is in term %2 and has an entry from term %3, but a node adopts the term of the leader that sends it an entry.</source>
+        <translation>%1 ist in Term %2 und hat einen Eintrag aus Term %3, aber ein Knoten übernimmt den Term des Leaders, der ihm einen Eintrag schickt.</translation>
+    </message>
+    <message>
+        <source>%1 has voted for %2 in term %3, but the first election is for term 1.</source>
+        <translation>%1 hat in Term %3 für %2 gestimmt, aber die erste Wahl gilt Term 1.</translation>
+    </message>
+    <message>
+        <source>%1 has voted for %2 in term %3, but %2 has not reached that term.</source>
+        <translation>%1 hat in Term %3 für %2 gestimmt, aber %2 hat diesen Term nicht erreicht.</translation>
+    </message>
+    <message>
+        <source>%1 has voted for %2 in term %3, but %2 was no candidate in that term, because a candidate votes for itself.</source>
+        <translation>%1 hat in Term %3 für %2 gestimmt, aber %2 war in diesem Term kein Kandidat, denn ein Kandidat stimmt für sich selbst.</translation>
+    </message>
+    <message>
+        <source>Term %1 had only one leader, so its entries follow the same entries in every log, but %2 and %3 differ before them.</source>
+        <translation>Term %1 hatte nur einen Leader, also folgen seine Einträge in jedem Log auf dieselben Einträge, aber %2 und %3 unterscheiden sich davor.</translation>
+    </message>
+    <message>
+        <source>Term %1 had a leader, which needs a majority of votes, but only %2 of %3 nodes can have reached that term.</source>
+        <translation>Term %1 hatte einen Leader, der eine Mehrheit der Stimmen braucht, aber nur %2 von %3 Knoten können diesen Term erreicht haben.</translation>
+    </message>
+    <message>
+        <source>Term %1 had a leader, but the votes of that term give no node a majority.</source>
+        <translation>Term %1 hatte einen Leader, aber die Stimmen dieses Terms geben keinem Knoten eine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>No node can have won term %1: the winner&apos;s log ended before index %2, so at least %3 of %4 nodes had a more up-to-date log and denied their votes, or have not reached that term.</source>
+        <translation>Kein Knoten kann Term %1 gewonnen haben: Das Log des Siegers endete vor Index %2, also hatten mindestens %3 von %4 Knoten ein aktuelleres Log und verweigerten ihre Stimme, oder sie haben diesen Term nicht erreicht.</translation>
+    </message>
+    <message>
+        <source>No node can have won term %1: the winner&apos;s log ended before index %2, so at least %3 of %4 nodes had a more up-to-date log and denied their votes.</source>
+        <translation>Kein Knoten kann Term %1 gewonnen haben: Das Log des Siegers endete vor Index %2, also hatten mindestens %3 von %4 Knoten ein aktuelleres Log und verweigerten ihre Stimme.</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>a reason and its citation</comment>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>%1 has committed index %2, but %3 can become leader without that entry.</source>
+        <translation>%1 hat Index %2 committet, aber %3 kann ohne diesen Eintrag Leader werden.</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>Nein</translation>
+    </message>
+    <message>
+        <source>Raftarium has no proof against these logs. It tried %1 steps with elections up to term %2, and found no run that leads to them.</source>
+        <translation>Raftarium hat keinen Beweis gegen diese Logs. Es hat %1 Schritte mit Wahlen bis Term %2 versucht und keinen Lauf gefunden, der zu ihnen führt.</translation>
+    </message>
+    <message>
+        <source>%1 in term %2</source>
+        <translation>%1 in Term %2</translation>
+    </message>
+    <message>
+        <source>No leader is needed to get here from empty disks.</source>
+        <translation>Von leeren Platten aus braucht es dafür keinen Leader.</translation>
+    </message>
+    <message>
+        <source>A run from empty disks leads here, with these leaders: %1.</source>
+        <translation>Ein Lauf ab leeren Platten führt hierher, mit diesen Leadern: %1.</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>Ja</translation>
+    </message>
+    <message>
+        <source>It needs another try, because its next election is for term %1. These nodes have voted in that term or passed it: %2.</source>
+        <translation>Er braucht einen weiteren Versuch, denn seine nächste Wahl gilt Term %1. Diese Knoten haben in diesem Term schon gestimmt oder sind weiter: %2.</translation>
+    </message>
+    <message>
+        <source>%1 is down.</source>
+        <translation>%1 ist ausgefallen.</translation>
+    </message>
+    <message>
+        <source>%1&apos;s log is unknown.</source>
+        <translation>Das Log von %1 ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>%1 may win: it gets %2 of %3 votes (%4), and needs %5. The rest depends on the unknown logs.</source>
+        <translation>%1 gewinnt vielleicht: Er erhält %2 von %3 Stimmen (%4) und braucht %5. Der Rest hängt von den unbekannten Logs ab.</translation>
+    </message>
+    <message>
+        <source>From the most up-to-date log to the least: %1 (§5.4.1).</source>
+        <translation>Vom aktuellsten Log zum am wenigsten aktuellen: %1 (§5.4.1).</translation>
+    </message>
+    <message>
+        <source>Nobody, because too many nodes are down.</source>
+        <translation>Niemand, weil zu viele Knoten ausgefallen sind.</translation>
+    </message>
+    <message>
+        <source>That depends on the unknown logs.</source>
+        <translation>Das hängt von den unbekannten Logs ab.</translation>
+    </message>
+    <message>
+        <source>%1, and perhaps others</source>
+        <translation>%1, vielleicht auch andere</translation>
+    </message>
+    <message>
+        <source>The entry is not committed, and what becomes of it depends on who is elected.</source>
+        <translation>Der Eintrag ist nicht committet, und was aus ihm wird, hängt davon ab, wer gewählt wird.</translation>
+    </message>
+    <message>
+        <source>No entry is judged, because these logs cannot occur.</source>
+        <translation>Kein Eintrag wird beurteilt, weil diese Logs nicht vorkommen können.</translation>
+    </message>
+    <message>
+        <source>No entry is judged, because an unknown log may be the next leader&apos;s.</source>
+        <translation>Kein Eintrag wird beurteilt, weil ein unbekanntes Log das des nächsten Leaders sein kann.</translation>
+    </message>
+    <message>
+        <source>There are no entries.</source>
+        <translation>Es gibt keine Einträge.</translation>
+    </message>
+    <message>
+        <source>No entry is safe.</source>
+        <translation>Kein Eintrag ist sicher.</translation>
+    </message>
+    <message>
+        <source>The safe entries end at index %1.</source>
+        <translation>Die sicheren Einträge enden bei Index %1.</translation>
+    </message>
+    <message>
+        <source>Can this occur?</source>
+        <translation>Kann das vorkommen?</translation>
+    </message>
+    <message>
+        <source>Who can win an election?</source>
+        <translation>Wer kann eine Wahl gewinnen?</translation>
+    </message>
+    <message>
+        <source>What becomes of entry %1 from term %2?</source>
+        <translation>Was wird aus Eintrag %1 aus Term %2?</translation>
+    </message>
+    <message>
+        <source>Safe is not the same as committed. Logs alone do not show whether a leader has committed a safe entry, or which nodes know that (§5.4.2).</source>
+        <translation>Sicher ist nicht dasselbe wie committet. Die Logs allein zeigen nicht, ob ein Leader einen sicheren Eintrag committet hat und welche Knoten das wissen (§5.4.2).</translation>
+    </message>
+    <message>
+        <source>%1 can win: it gets %2 of %3 votes (%4), and needs %5.</source>
+        <translation>%1 kann gewinnen: Er erhält %2 von %3 Stimmen (%4) und braucht %5.</translation>
+    </message>
+    <message>
+        <source>%1 cannot win: it gets %2 of %3 votes (%4), and needs %5.</source>
+        <translation>%1 kann nicht gewinnen: Er erhält %2 von %3 Stimmen (%4) und braucht %5.</translation>
+    </message>
+    <message>
+        <source>Denied by %1: the candidate&apos;s log is empty.</source>
+        <translation>Verweigert von %1: Das Log des Kandidaten ist leer.</translation>
+    </message>
+    <message>
+        <source>Denied by %1: last term %2 is higher than %3.</source>
+        <translation>Verweigert von %1: Der letzte Term %2 ist höher als %3.</translation>
+    </message>
+    <message>
+        <source>Denied by %1: the last term is the same, and last index %2 is higher than %3.</source>
+        <translation>Verweigert von %1: Der letzte Term ist gleich, und der letzte Index %2 ist höher als %3.</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>two sentences</comment>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>%1 has crashed and restarted.</source>
+        <translation>%1 ist abgestürzt und neu gestartet.</translation>
+    </message>
+    <message>
+        <source>The nodes that were down have restarted.</source>
+        <translation>Die ausgefallenen Knoten sind neu gestartet.</translation>
+    </message>
+    <message>
+        <source>%1 has timed out without reaching any other node, and is now in term %2.</source>
+        <translation>Der Timer von %1 ist abgelaufen, ohne dass er einen anderen Knoten erreicht hat. Er ist jetzt in Term %2.</translation>
+    </message>
+    <message>
+        <source>%1 has won term %2 with the votes of %3.</source>
+        <translation>%1 hat Term %2 mit den Stimmen von %3 gewonnen.</translation>
+    </message>
+    <message>
+        <source>%1 cannot win term %2, because only these nodes vote for it: %3.</source>
+        <translation>%1 kann Term %2 nicht gewinnen, weil nur diese Knoten für ihn stimmen: %3.</translation>
+    </message>
+    <message>
+        <source>%1 has won term %2 with all votes.</source>
+        <translation>%1 hat Term %2 mit allen Stimmen gewonnen.</translation>
+    </message>
+    <message>
+        <source>%1 has overwritten entries on %2, but was cut off after index %3.</source>
+        <translation>%1 hat Einträge auf %2 überschrieben, wurde aber nach Index %3 abgeschnitten.</translation>
+    </message>
+    <message>
+        <source>%1 has replicated its log to %2, but was cut off after index %3.</source>
+        <translation>%1 hat sein Log auf %2 repliziert, wurde aber nach Index %3 abgeschnitten.</translation>
+    </message>
+    <message>
+        <source>In this cluster, each AppendEntries carries only one entry.</source>
+        <translation>In diesem Cluster trägt jedes AppendEntries nur einen Eintrag.</translation>
+    </message>
+    <message>
+        <source>%1 has appended up to index %2, but has reached no follower.</source>
+        <translation>%1 hat bis Index %2 angehängt, aber keinen Follower erreicht.</translation>
+    </message>
+    <message>
+        <source>%1 has appended up to index %2, and has replicated its log to %3.</source>
+        <translation>%1 hat bis Index %2 angehängt und sein Log auf %3 repliziert.</translation>
+    </message>
+    <message>
+        <source>%1 has replicated its log to %2.</source>
+        <translation>%1 hat sein Log auf %2 repliziert.</translation>
+    </message>
+    <message>
+        <source>That has overwritten conflicting entries on %1 (§5.3).</source>
+        <translation>Das hat widersprechende Einträge auf %1 überschrieben (§5.3).</translation>
+    </message>
+    <message>
+        <source>no run to these logs is known</source>
+        <translation>es ist kein Lauf zu diesen Logs bekannt</translation>
+    </message>
+    <message>
+        <source>All nodes begin with empty disks.</source>
+        <translation>Alle Knoten beginnen mit leeren Platten.</translation>
+    </message>
+    <message>
+        <source>These are the logs, and no node leads.</source>
+        <translation>Das sind die Logs, und kein Knoten ist Leader.</translation>
+    </message>
+    <message>
+        <source>To go on by hand, click a node&apos;s ring, which starts its election.</source>
+        <translation>Um von Hand fortzufahren, klicken Sie auf den Ring eines Knotens. Das startet seine Wahl.</translation>
+    </message>
+    <message>
+        <source>How these logs can occur</source>
+        <translation>Wie diese Logs entstehen können</translation>
+    </message>
+    <message>
+        <source>no such future is known for these logs</source>
+        <translation>für diese Logs ist keine solche Zukunft bekannt</translation>
+    </message>
+    <message>
+        <source>These are the logs. Watch entry %1 from term %2.</source>
+        <translation>Das sind die Logs. Achten Sie auf Eintrag %1 aus Term %2.</translation>
+    </message>
+    <message>
+        <source>Entry %1 from term %2 is committed, and every node knows that.</source>
+        <translation>Eintrag %1 aus Term %2 ist committet, und jeder Knoten weiß das.</translation>
+    </message>
+    <message>
+        <source>Entry %1 from term %2 is gone from all logs.</source>
+        <translation>Eintrag %1 aus Term %2 ist aus allen Logs verschwunden.</translation>
+    </message>
+    <message>
+        <source>Committing an entry from the leader&apos;s own term also commits all earlier entries (§5.4.2).</source>
+        <translation>Mit einem Eintrag aus dem eigenen Term des Leaders werden auch alle früheren Einträge committet (§5.4.2).</translation>
+    </message>
+    <message>
+        <source>It was never committed, so no client was told that it succeeded (§5.4).</source>
+        <translation>Er wurde nie committet und daher keinem Client bestätigt (§5.4).</translation>
+    </message>
+    <message>
+        <source>A future that keeps entry %1 from term %2</source>
+        <translation>Eine Zukunft, die Eintrag %1 aus Term %2 behält</translation>
+    </message>
+    <message>
+        <source>A future that loses entry %1 from term %2</source>
+        <translation>Eine Zukunft, die Eintrag %1 aus Term %2 verliert</translation>
+    </message>
+    <message>
+        <source>%1 is about to start an election.</source>
+        <translation>%1 beginnt gleich eine Wahl.</translation>
+    </message>
+    <message>
+        <source>%1 starts an election</source>
+        <translation>%1 beginnt eine Wahl</translation>
+    </message>
+    <message>
+        <source>Your answer was not right. %1</source>
+        <translation>Ihre Antwort war nicht richtig. %1</translation>
+    </message>
+    <message>
+        <source>This run gives %1 the terms %2.</source>
+        <translation>Dieser Lauf gibt %1 die Terms %2.</translation>
+    </message>
+    <message>
+        <source>Safe: no future loses it</source>
+        <translation>Sicher: Keine Zukunft verliert ihn</translation>
+    </message>
+    <message>
+        <source>Open: it can be kept or lost</source>
+        <translation>Offen: Er kann bleiben oder verloren gehen</translation>
+    </message>
+    <message>
+        <source>Doomed: no future keeps it</source>
+        <translation>Verloren: Keine Zukunft behält ihn</translation>
+    </message>
+    <message>
+        <source>This run loses the entry.</source>
+        <translation>Dieser Lauf verliert den Eintrag.</translation>
+    </message>
+    <message>
+        <source>This run commits the entry.</source>
+        <translation>Dieser Lauf committet den Eintrag.</translation>
+    </message>
+    <message>
+        <source>Of the nodes that lack the entry, %1 has the most up-to-date log.</source>
+        <translation>Von den Knoten ohne den Eintrag hat %1 das aktuellste Log.</translation>
+    </message>
+    <message>
+        <source>Of the nodes that have the entry, %1 has the most up-to-date log.</source>
+        <translation>Von den Knoten mit dem Eintrag hat %1 das aktuellste Log.</translation>
+    </message>
+    <message>
+        <source>Every majority includes one of these nodes: %1. They vote only for a log that ends in term %3 at index %2 or later, or in a later term. No leader can change that by overwriting their entries.</source>
+        <translation>Jede Mehrheit enthält einen dieser Knoten: %1. Sie stimmen nur für ein Log, das in Term %3 bei Index %2 oder später endet, oder in einem späteren Term. Das kann kein Leader ändern, indem er ihre Einträge überschreibt.</translation>
+    </message>
+    <message>
+        <source>%1 Every such log has this entry, so every future leader has it.</source>
+        <translation>%1 Jedes solche Log hat diesen Eintrag, also hat ihn jeder künftige Leader.</translation>
+    </message>
+    <message>
+        <source>%1 No such log has this entry, so no future leader has it.</source>
+        <translation>%1 Kein solches Log hat diesen Eintrag, also hat ihn kein künftiger Leader.</translation>
+    </message>
+    <message>
+        <source>The first row or column counts 1, 2, 3, and was read as terms. If it numbers the entries or the nodes, delete it.</source>
+        <translation>Die erste Zeile oder Spalte zählt 1, 2, 3 und wurde als Terms gelesen. Wenn sie die Einträge oder Knoten nummeriert, löschen Sie sie.</translation>
+    </message>
+    <message>
+        <source>“%1” in the log of %2 is not a term; write one log in each line, and only the term of each entry</source>
+        <translation>„%1“ im Log von %2 ist kein Term; schreiben Sie ein Log pro Zeile und von jedem Eintrag nur den Term</translation>
+    </message>
+    <message>
+        <source>the log of %1 has several brackets; write one log in each line, and only the term of each entry</source>
+        <translation>das Log von %1 hat mehrere Klammern; schreiben Sie ein Log pro Zeile und von jedem Eintrag nur den Term</translation>
+    </message>
+    <message>
+        <source>Each node that can have won term %1 (%2) is still in that term, but lacks its entry %3. That cannot occur if a leader stores an entry before it sends it. A leader that does both at once can lose the entry in a crash (dissertation §10.2.1).</source>
+        <translation>Jeder Knoten, der Term %1 gewonnen haben kann (%2), ist noch in diesem Term, hat aber dessen Eintrag %3 nicht. Das kann nicht vorkommen, wenn ein Leader einen Eintrag speichert, bevor er ihn sendet. Ein Leader, der beides zugleich tut, kann den Eintrag bei einem Absturz verlieren (Dissertation §10.2.1).</translation>
+    </message>
+    <message>
+        <source>%1 has voted for %2 in term %3, but its own log was more up-to-date, and no other node can have led that term and changed the logs.</source>
+        <translation>%1 hat in Term %3 für %2 gestimmt, aber sein eigenes Log war aktueller, und kein anderer Knoten kann in diesem Term Leader gewesen sein und die Logs geändert haben.</translation>
+    </message>
+    <message>
+        <source>%1 The fates hold only if these logs can occur.</source>
+        <translation>%1 Die Aussichten gelten nur, wenn diese Logs vorkommen können.</translation>
+    </message>
+    <message>
+        <source>Denied by %1: a node does not vote for a log that is less up-to-date than its own (§5.4.1).</source>
+        <translation>Verweigert von %1: Ein Knoten stimmt nicht für ein Log, das weniger aktuell ist als sein eigenes (§5.4.1).</translation>
+    </message>
+    <message>
+        <source>a label such as “S1:” is missing or repeated; write one log in each line, and only the term of each entry</source>
+        <translation>eine Bezeichnung wie „S1:“ fehlt oder wiederholt sich; schreiben Sie ein Log pro Zeile und von jedem Eintrag nur den Term</translation>
+    </message>
+    <message>
+        <source>Suppose that all nodes are running again. %1</source>
+        <translation>Angenommen, alle Knoten laufen wieder. %1</translation>
+    </message>
+    <message>
+        <source>Suppose that the entries of %1 had the terms %2 instead. Can these logs occur, with any current terms?</source>
+        <translation>Angenommen, die Einträge von %1 hätten stattdessen die Terms %2. Können diese Logs vorkommen, bei beliebigen aktuellen Terms?</translation>
     </message>
 </context>
 <context>
@@ -14094,6 +14788,10 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     <message>
         <source>matchIndex: the leader knows that this log matches its own up to here</source>
         <translation>matchIndex: Der Leader weiß, dass dieses Log bis hierher mit seinem übereinstimmt</translation>
+    </message>
+    <message>
+        <source>Mark fates</source>
+        <translation>Aussichten markieren</translation>
     </message>
 </context>
 <context>
@@ -16915,6 +17613,118 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     <message>
         <source>No group has a majority, so nothing can be committed.</source>
         <translation>Keine Gruppe hat die Mehrheit, Commits sind daher unmöglich.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PositionDialog</name>
+    <message>
+        <source>New from logs</source>
+        <translation>Neu aus Logs</translation>
+    </message>
+    <message>
+        <source>Logs as text</source>
+        <translation>Logs als Text</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>Logs</translation>
+    </message>
+    <message>
+        <source>Logs on the screen</source>
+        <translation>Logs auf dem Bildschirm</translation>
+    </message>
+    <message>
+        <source>Empty logs</source>
+        <translation>Leere Logs</translation>
+    </message>
+    <message>
+        <source>Start from</source>
+        <translation>Vorlage</translation>
+    </message>
+    <message>
+        <source>Higher term</source>
+        <translation>Term erhöhen</translation>
+    </message>
+    <message>
+        <source>Lower term</source>
+        <translation>Term senken</translation>
+    </message>
+    <message>
+        <source>Remove entry</source>
+        <translation>Eintrag entfernen</translation>
+    </message>
+    <message>
+        <source>Unknown log</source>
+        <translation>Unbekanntes Log</translation>
+    </message>
+    <message>
+        <source>Add node</source>
+        <translation>Knoten hinzufügen</translation>
+    </message>
+    <message>
+        <source>Remove node</source>
+        <translation>Knoten entfernen</translation>
+    </message>
+    <message>
+        <source>Skip to its end</source>
+        <translation>Ans Ende springen</translation>
+    </message>
+    <message>
+        <source>Play the run</source>
+        <translation>Lauf abspielen</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <comment>a clause as a sentence</comment>
+        <translation>%1.</translation>
+    </message>
+    <message>
+        <source>Type or paste the terms of each log, with “/” between logs, “-” for an empty log and “?” for an unknown one. Or click a cell, and type there.</source>
+        <translation>Geben Sie die Terms jedes Logs ein, mit „/“ zwischen den Logs, „-“ für ein leeres Log und „?“ für ein unbekanntes. Oder klicken Sie auf eine Zelle und tippen Sie dort.</translation>
+    </message>
+    <message>
+        <source>What becomes of an entry?</source>
+        <translation>Was wird aus einem Eintrag?</translation>
+    </message>
+    <message>
+        <source>Show me</source>
+        <translation>Zeigen</translation>
+    </message>
+    <message>
+        <source>Show me: %1</source>
+        <translation>Zeigen: %1</translation>
+    </message>
+    <message>
+        <source>%1 The marks are ✓ for safe, ? for open and ✕ for doomed. Click an entry to ask about it.</source>
+        <translation>%1 Die Marken sind ✓ für sicher, ? für offen und ✕ für verloren. Klicken Sie auf einen Eintrag, um nach ihm zu fragen.</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PositionModel</name>
+    <message>
+        <source>any</source>
+        <comment>term or vote</comment>
+        <translation>beliebig</translation>
+    </message>
+    <message>
+        <source>Click to append an entry.</source>
+        <translation>Klicken Sie, um einen Eintrag anzuhängen.</translation>
+    </message>
+    <message>
+        <source>This log is unknown.</source>
+        <translation>Dieses Log ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>Ausgefallen</translation>
+    </message>
+    <message>
+        <source>Term</source>
+        <translation>Term</translation>
+    </message>
+    <message>
+        <source>Vote</source>
+        <translation>Stimme</translation>
     </message>
 </context>
 <context>
@@ -21934,10 +22744,6 @@ ab %2</translation>
         <translation>Eintrag %1 stammt aus Term %2. Der Leader kann ihn nur zusammen mit einem Eintrag seines eigenen Terms %3 committen.</translation>
     </message>
     <message>
-        <source>A leader never commits an entry from an earlier term by counting replicas, because such an entry can still be overwritten (Figure 8).</source>
-        <translation>Ein Leader committet Einträge früherer Terms nie durch Zählen von Replikaten, denn sie können noch überschrieben werden (Abbildung 8).</translation>
-    </message>
-    <message>
         <source>Entry %1 on %2 is from term %3 and will be overwritten: an entry from term %4 is already committed at that index.</source>
         <translation>Eintrag %1 auf %2 stammt aus Term %3 und wird überschrieben: Bei diesem Index ist schon ein Eintrag aus Term %4 committet.</translation>
     </message>
@@ -22482,10 +23288,6 @@ ab %2</translation>
     <message>
         <source>Raft needs a round of messages, including its disk writes, to take much less time than the election timeout.</source>
         <translation>Bei Raft muss eine Nachrichtenrunde samt Schreibvorgängen viel kürzer sein als der Wahl-Timeout.</translation>
-    </message>
-    <message>
-        <source>Of the nodes that can win, %1 times out next, in %2.</source>
-        <translation>Von den Knoten, die gewinnen können, erreicht %1 als Nächster den Timeout, in %2.</translation>
     </message>
     <message>
         <source>Randomized timeouts are off, so the candidates time out together, every %1, and split the vote.</source>
@@ -25439,6 +26241,150 @@ ab %2</translation>
     <message>
         <source>there is no leader, and %1</source>
         <translation>es keinen Leader gibt und %1</translation>
+    </message>
+    <message>
+        <source>A leader never commits an entry from an earlier term by counting replicas, because a majority alone does not make such an entry safe (Figure 8).</source>
+        <translation>Ein Leader committet einen Eintrag aus einem früheren Term nie durch Zählen der Replikate, weil eine Mehrheit allein einen solchen Eintrag nicht sicher macht (Abbildung 8).</translation>
+    </message>
+    <message>
+        <source>Entries are not judged, because this run does not record its nodes&apos; rules, disks and messages.</source>
+        <translation>Einträge werden nicht beurteilt, weil dieser Lauf die Regeln, Platten und Nachrichten seiner Knoten nicht aufzeichnet.</translation>
+    </message>
+    <message>
+        <source>Entries are not judged, because the safety rule “%1” is or was off.</source>
+        <translation>Einträge werden nicht beurteilt, weil die Safety-Regel „%1“ aus ist oder war.</translation>
+    </message>
+    <message>
+        <source>Entries are not judged, because the run began with disks that Raft cannot produce. %1</source>
+        <translation>Einträge werden nicht beurteilt, weil der Lauf mit Platten begann, die in Raft nicht entstehen können. %1</translation>
+    </message>
+    <message>
+        <source>Entries are not judged, because a safety property was violated.</source>
+        <translation>Einträge werden nicht beurteilt, weil eine Safety-Eigenschaft verletzt wurde.</translation>
+    </message>
+    <message>
+        <source>Entries are not judged, because durable data may have been lost in this run.</source>
+        <translation>Einträge werden nicht beurteilt, weil in diesem Lauf persistente Daten verloren gegangen sein können.</translation>
+    </message>
+    <message>
+        <source>Only committed entries are judged, because the disk of %1 is wiped or damaged, or tears writes.</source>
+        <translation>Nur committete Einträge werden beurteilt, weil die Platte von %1 gelöscht oder beschädigt ist oder Schreibvorgänge zerreißt.</translation>
+    </message>
+    <message>
+        <source>Entry %1 is safe, although no leader of this run has committed it yet.</source>
+        <translation>Eintrag %1 ist sicher, obwohl ihn noch kein Leader dieses Laufs committet hat.</translation>
+    </message>
+    <message>
+        <source>Entry %1 is open: it can still be committed, and it can still be overwritten.</source>
+        <translation>Eintrag %1 ist offen: Er kann noch committet und noch überschrieben werden.</translation>
+    </message>
+    <message>
+        <source>Entry %1 is doomed: it can never be committed.</source>
+        <translation>Eintrag %1 ist verloren: Er kann nie committet werden.</translation>
+    </message>
+    <message>
+        <source>It is undecided what becomes of entry %1.</source>
+        <translation>Was aus Eintrag %1 wird, ist nicht entschieden.</translation>
+    </message>
+    <message>
+        <source>Entry %1 is safe, because it is committed.</source>
+        <translation>Eintrag %1 ist sicher, weil er committet ist.</translation>
+    </message>
+    <message>
+        <source>No running node knows that now, because a node forgets its commit index when it crashes.</source>
+        <translation>Kein laufender Knoten weiß das jetzt, denn ein Knoten vergisst seinen Commit-Index, wenn er abstürzt.</translation>
+    </message>
+    <message>
+        <source>These nodes know that: %1.</source>
+        <translation>Diese Knoten wissen das: %1.</translation>
+    </message>
+    <message>
+        <source>Every later leader has every committed entry.</source>
+        <translation>Jeder spätere Leader hat jeden committeten Eintrag.</translation>
+    </message>
+    <message>
+        <source>Only committed entries are judged while a membership change is not known to be complete.</source>
+        <translation>Solange nicht bekannt ist, dass eine Mitgliedschaftsänderung abgeschlossen ist, werden nur committete Einträge beurteilt.</translation>
+    </message>
+    <message>
+        <source>It conflicts with the committed log, which reaches index %1.</source>
+        <translation>Er widerspricht dem committeten Log, das bis Index %1 reicht.</translation>
+    </message>
+    <message>
+        <source>Its index is committed, but the other nodes have only a snapshot of it, which does not show the entry.</source>
+        <translation>Sein Index ist committet, aber die anderen Knoten haben davon nur einen Snapshot, der den Eintrag nicht zeigt.</translation>
+    </message>
+    <message>
+        <source>This allows for any crash, restart or partition, and for the sitting leaders, the packets in flight and unfinished writes. It assumes that no disk fails and no old packet is replayed.</source>
+        <translation>Das berücksichtigt alle Abstürze, Neustarts und Partitionen sowie amtierende Leader, Pakete unterwegs und unfertige Schreibvorgänge. Es setzt voraus, dass keine Platte versagt und kein altes Paket erneut gesendet wird.</translation>
+    </message>
+    <message>
+        <source>Of the nodes that can win (%3), %1 times out next, in %2.</source>
+        <translation>Von den Knoten, die gewinnen können (%3), läuft der Timer von %1 als nächster ab, in %2.</translation>
+    </message>
+    <message>
+        <source>The AppendEntries from %1 that is in flight reaches %2.</source>
+        <translation>Das AppendEntries von %1, das unterwegs ist, erreicht %2.</translation>
+    </message>
+    <message>
+        <source>%1, which still leads term %2, appends an entry.</source>
+        <translation>%1, der noch Leader von Term %2 ist, hängt einen Eintrag an.</translation>
+    </message>
+    <message>
+        <source>Cause: the run began with disks that Raft cannot produce, so its guarantees do not hold here.</source>
+        <translation>Ursache: Der Lauf begann mit Platten, die in Raft nicht entstehen können. Daher gelten seine Garantien hier nicht.</translation>
+    </message>
+    <message>
+        <source>At the start: %1</source>
+        <translation>Zu Beginn: %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot win, because it cannot store its own vote.</source>
+        <translation>%1 kann nicht gewinnen, weil er seine eigene Stimme nicht speichern kann.</translation>
+    </message>
+    <message>
+        <source>%1 can win: its votes (%2) are a majority of the old and of the new voters.</source>
+        <translation>%1 kann gewinnen: Seine Stimmen (%2) sind eine Mehrheit der alten und der neuen Voter.</translation>
+    </message>
+    <message>
+        <source>%1 cannot win: its votes (%2) are not a majority of both the old and the new voters.</source>
+        <translation>%1 kann nicht gewinnen: Seine Stimmen (%2) sind nicht zugleich eine Mehrheit der alten und der neuen Voter.</translation>
+    </message>
+    <message>
+        <source>This assumes that the nodes vote as in Figure 2, and that their logs are as far as this run shows them.</source>
+        <translation>Das setzt voraus, dass die Knoten wie in Abbildung 2 stimmen und ihre Logs so weit reichen, wie dieser Lauf sie zeigt.</translation>
+    </message>
+    <message>
+        <source>This holds once the nodes no longer hear from %1. Until then, leader stickiness makes them deny their votes.</source>
+        <translation>Das gilt, sobald die Knoten nichts mehr von %1 hören. Bis dahin verweigern sie wegen Leader-Stickiness ihre Stimme.</translation>
+    </message>
+    <message>
+        <source>Entries are in flight or not yet on disk, so the logs can still change before an election.</source>
+        <translation>Einträge sind unterwegs oder noch nicht auf der Platte, daher können sich die Logs vor einer Wahl noch ändern.</translation>
+    </message>
+    <message>
+        <source>%1 is not a voter, so it starts no election.</source>
+        <translation>%1 ist kein Voter und beginnt daher keine Wahl.</translation>
+    </message>
+    <message>
+        <source>No node can win an election now.</source>
+        <translation>Kein Knoten kann jetzt eine Wahl gewinnen.</translation>
+    </message>
+    <message>
+        <source>These nodes can win an election in a new term: %1.</source>
+        <translation>Diese Knoten können eine Wahl in einem neuen Term gewinnen: %1.</translation>
+    </message>
+    <message>
+        <source>The nodes follow in order, from the most up-to-date log to the least.</source>
+        <translation>Die Knoten folgen der Reihe nach, vom aktuellsten Log zum am wenigsten aktuellen.</translation>
+    </message>
+    <message>
+        <source>Suppose that a crash loses the unfinished writes of %1.</source>
+        <translation>Angenommen, bei einem Absturz gehen die laufenden Schreibvorgänge von %1 verloren.</translation>
+    </message>
+    <message>
+        <source>It would get the vote of %1 too, but a fault of the network or a disk is in the way.</source>
+        <translation>Er bekäme auch die Stimme von %1, aber ein Fehler des Netzwerks oder einer Platte verhindert das.</translation>
     </message>
 </context>
 </TS>

@@ -2431,6 +2431,26 @@
         <source>You continue where you stopped. To begin again, click Start over.</source>
         <translation>你将从上次停下的地方继续。要重新开始，请点击“重新开始”。</translation>
     </message>
+    <message>
+        <source>Other logs</source>
+        <translation>换一组日志</translation>
+    </message>
+    <message>
+        <source>Back to the question</source>
+        <translation>回到问题</translation>
+    </message>
+    <message>
+        <source>Edit the logs</source>
+        <translation>编辑日志</translation>
+    </message>
+    <message>
+        <source>There is no run yet.</source>
+        <translation>还没有任何运行。</translation>
+    </message>
+    <message>
+        <source>Return to the lesson</source>
+        <translation>返回课程</translation>
+    </message>
 </context>
 <context>
     <name>app::LessonEditor</name>
@@ -5426,6 +5446,22 @@ The file may have been moved or changed since the import.</source>
         <comment>what you do</comment>
         <translation>你%1。</translation>
     </message>
+    <message>
+        <source>Mark fates</source>
+        <translation>标出条目的命运</translation>
+    </message>
+    <message>
+        <source>Marks entries in the logs as safe, open or doomed, unless their node knows that they are committed.</source>
+        <translation>在日志中把条目标为安全、未定或注定丢失；节点已知提交的条目不标。</translation>
+    </message>
+    <message>
+        <source>New from logs…</source>
+        <translation>从日志新建…</translation>
+    </message>
+    <message>
+        <source>Tells whether given logs can occur, who can win an election, and which entries are safe.</source>
+        <translation>判断给定的日志能否出现、谁能赢得选举，以及哪些条目是安全的。</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -6345,6 +6381,87 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Manual</source>
         <translation>手册</translation>
+    </message>
+    <message>
+        <source>New from logs…</source>
+        <translation>从日志新建…</translation>
+    </message>
+    <message>
+        <source>Logs as text</source>
+        <translation>日志文本</translation>
+    </message>
+    <message>
+        <source>Type or paste the terms of each log, with “/” between logs, “-” for an empty log and “?” for an unknown one. Or change a cell below.</source>
+        <translation>输入或粘贴每份日志的任期：日志之间用“/”分隔，“-”表示空日志，“?”表示未知日志。也可以修改下面的单元格。</translation>
+    </message>
+    <message>
+        <source>Start from</source>
+        <translation>选择起点</translation>
+    </message>
+    <message>
+        <source>Add node</source>
+        <translation>添加节点</translation>
+    </message>
+    <message>
+        <source>Remove node</source>
+        <translation>移除节点</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>宕机</translation>
+    </message>
+    <message>
+        <source>Vote</source>
+        <translation>投票</translation>
+    </message>
+    <message>
+        <source>any</source>
+        <comment>term or vote</comment>
+        <translation>任意</translation>
+    </message>
+    <message>
+        <source>Entry</source>
+        <translation>条目</translation>
+    </message>
+    <message>
+        <source>%1, index %2</source>
+        <translation>%1，索引 %2</translation>
+    </message>
+    <message>
+        <source>Play the run</source>
+        <translation>播放这段运行</translation>
+    </message>
+    <message>
+        <source>Skip to its end</source>
+        <translation>跳到结尾</translation>
+    </message>
+    <message>
+        <source>Show me</source>
+        <translation>演示给我看</translation>
+    </message>
+    <message>
+        <source>Edit the logs</source>
+        <translation>编辑日志</translation>
+    </message>
+    <message>
+        <source>Other logs</source>
+        <translation>换一组日志</translation>
+    </message>
+    <message>
+        <source>Back to the question</source>
+        <translation>回到问题</translation>
+    </message>
+    <message>
+        <source>Mark fates</source>
+        <translation>标出条目的命运</translation>
+    </message>
+    <message>
+        <source>While the run is paused, this marks entries as safe (✓), open (?) or doomed (✕).</source>
+        <translation>运行暂停时，把条目标为安全（✓）、未定（?）或注定丢失（✕）。</translation>
+    </message>
+    <message>
+        <source>Entry %1 from term %2</source>
+        <translation>任期 %2 的条目 %1</translation>
     </message>
 </context>
 <context>
@@ -8865,6 +8982,89 @@ Exit code: 0 = nothing failed, 1 = an item failed, 2 = invalid arguments, 3 = no
 代码以你的权限运行，没有沙箱隔离。即使通过，也不能证明这些考题之外的行为正确。
 退出码：0 = 没有失败，1 = 有考题失败，2 = 参数无效，3 = 没有考题能够构造、程序无法运行，或 Raftarium 无法考查某道考题。</translation>
     </message>
+    <message>
+        <source>No verdict: no item failed, but too few were examined.</source>
+        <translation>无法判定：没有考题失败，但实际考查的题目太少。</translation>
+    </message>
+    <message>
+        <source>No harm found: the nodes passed %1 of %2 items, and failed none.</source>
+        <translation>未发现危害：节点通过了 %2 道考题中的 %1 道，没有一道失败。</translation>
+    </message>
+    <message>
+        <source>Fails: the program crashed, or did not do what an item expects</source>
+        <translation>失败：程序崩溃了，或没有做到考题的要求</translation>
+    </message>
+    <message>
+        <source>Unsafe: the nodes broke a safety rule</source>
+        <translation>不安全：节点违反了一条安全性规则</translation>
+    </message>
+    <message>
+        <source>Stalls: the nodes elected no leader, so the exam stopped early</source>
+        <translation>停滞：节点没有选出领导者，因此考试提前结束</translation>
+    </message>
+    <message>
+        <source>Stalls: the nodes did not make progress in time</source>
+        <translation>停滞：节点没有及时取得进展</translation>
+    </message>
+    <message>
+        <source>%1, as the item %2 shows.</source>
+        <comment>the verdict, an item</comment>
+        <translation>%1，见考题 %2。</translation>
+    </message>
+    <message>
+        <source>%1; to watch the shortest case, open %2 in raftarium.</source>
+        <comment>the verdict, a file</comment>
+        <translation>%1；要观看最短的一例，请用 raftarium 打开 %2。</translation>
+    </message>
+    <message>
+        <source>index</source>
+        <translation>索引</translation>
+    </message>
+    <message>
+        <source>%1 (term %2)</source>
+        <translation>%1（任期 %2）</translation>
+    </message>
+    <message>
+        <source>%1-%2 (term %3)</source>
+        <translation>%1-%2（任期 %3）</translation>
+    </message>
+    <message>
+        <source>%1: index %2</source>
+        <comment>a fate, entries</comment>
+        <translation>%1：索引 %2</translation>
+    </message>
+    <message>
+        <source>What becomes of each entry?</source>
+        <translation>每个条目的命运如何？</translation>
+    </message>
+    <message>
+        <source>--down: there is no node “%1”; the nodes are S1 to S%2</source>
+        <translation>--down：没有节点“%1”；节点是 S1 到 S%2</translation>
+    </message>
+    <message>
+        <source>no scenario was written, because no run leads to these logs as far as Raftarium knows</source>
+        <translation>没有写出场景，因为 Raftarium 不知道有哪段运行能得到这些日志</translation>
+    </message>
+    <message>
+        <source>Answer an exam&apos;s questions about given logs.</source>
+        <translation>回答关于给定日志的考题。</translation>
+    </message>
+    <message>
+        <source>Tells whether the logs can occur, who can win an election, and what becomes of each entry. Write the terms of each log, with / between logs, - for an empty log and ? for an unknown one.
+A log may be followed by “term 3”, “vote S2” and “down”. A position can have 9 nodes, 20 entries in a log, and terms up to 15.
+Exit code: 0 = answered, 1 = --scenario has no run to write, 2 = invalid arguments, 3 = the file cannot be written.</source>
+        <translation>判断这些日志能否出现、谁能赢得选举，以及每个条目的命运。请写出每份日志的任期：日志之间用 / 分隔，- 表示空日志，? 表示未知日志。
+日志后面可以跟“term 3”、“vote S2”和“down”。一个局面最多有 9 个节点，每份日志最多 20 个条目，任期最大为 15。
+退出码：0 = 已回答，1 = --scenario 没有可写的运行，2 = 参数无效，3 = 无法写入文件。</translation>
+    </message>
+    <message>
+        <source>These nodes are down, such as S1,S2.</source>
+        <translation>这些节点已宕机，例如 S1,S2。</translation>
+    </message>
+    <message>
+        <source>Write the run from empty disks to this file, as a scenario.</source>
+        <translation>把从空磁盘开始的运行作为场景写入此文件。</translation>
+    </message>
 </context>
 <context>
     <name>cli::scenario</name>
@@ -9076,6 +9276,10 @@ Exit code: 0 = written, 2 = invalid arguments or files, 3 = the page could not b
     <message>
         <source>--manual needs a web address that begins with https:// or http://</source>
         <translation>--manual 需要以 https:// 或 http:// 开头的网址</translation>
+    </message>
+    <message>
+        <source>%1: warning: Raft cannot produce the disks with which this scenario begins, so safety may be violated. %2</source>
+        <translation>%1：警告：Raft 不可能产生此场景开始时的磁盘内容，因此安全性可能被违反。%2</translation>
     </message>
 </context>
 <context>
@@ -9680,6 +9884,10 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>It needs leaderCommit, which Raftarium cannot find.</source>
         <translation>此考题需要 leaderCommit，但 Raftarium 找不到该字段。</translation>
+    </message>
+    <message>
+        <source>Not tried, because the nodes elect no leader.</source>
+        <translation>未尝试，因为节点选不出领导者。</translation>
     </message>
 </context>
 <context>
@@ -11157,6 +11365,10 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <source>This is the branch “%1” of a saved run.</source>
         <translation>这是已保存运行的分支“%1”。</translation>
     </message>
+    <message>
+        <source>should be the name of a variant</source>
+        <translation>应为某个变体的名称</translation>
+    </message>
 </context>
 <context>
     <name>raft::outside::OutsideText</name>
@@ -11490,6 +11702,488 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>etcd did not start in time.</source>
         <translation>etcd 启动超时。</translation>
+    </message>
+</context>
+<context>
+    <name>raft::position</name>
+    <message>
+        <source>Safe</source>
+        <translation>安全</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <comment>the fate of an entry</comment>
+        <translation>未定</translation>
+    </message>
+    <message>
+        <source>Doomed</source>
+        <translation>注定丢失</translation>
+    </message>
+    <message>
+        <source>Undecided</source>
+        <translation>无法判定</translation>
+    </message>
+    <message>
+        <source>Raftarium has no proof that the entry is safe or doomed. It tried up to %1 ways for leaders to overwrite entries, and did not find both a future that keeps it and one that loses it.</source>
+        <translation>Raftarium 无法证明此条目安全或注定丢失。它尝试了至多 %1 种领导者覆盖条目的方式，但没能同时找到保留它和丢失它的两种未来。</translation>
+    </message>
+    <message>
+        <source>%1 has the entry, and can win an election and commit it.</source>
+        <translation>%1 有此条目，可以赢得选举并提交它。</translation>
+    </message>
+    <message>
+        <source>%1 lacks the entry, and can win an election and overwrite it.</source>
+        <translation>%1 没有此条目，可以赢得选举并覆盖它。</translation>
+    </message>
+    <message>
+        <source>Then %1, which has the entry, can win and commit it.</source>
+        <translation>随后，有此条目的 %1 可以胜出并提交它。</translation>
+    </message>
+    <message>
+        <source>Then %1, which lacks the entry, can win and overwrite it.</source>
+        <translation>随后，没有此条目的 %1 可以胜出并覆盖它。</translation>
+    </message>
+    <message>
+        <source>%1 can win an election, overwrite entries on %2, and crash. %3</source>
+        <translation>%1 可以赢得选举，覆盖 %2 上的条目，然后崩溃。%3</translation>
+    </message>
+    <message>
+        <source>%1, but a position can have at most %2 nodes, %3 entries in a log, and terms up to %4</source>
+        <translation>%1，但一个局面最多有 %2 个节点，每份日志最多 %3 个条目，任期最大为 %4</translation>
+    </message>
+    <message>
+        <source>the text has more than %1 bytes</source>
+        <translation>文本超过 %1 字节</translation>
+    </message>
+    <message>
+        <source>there are no logs; write the term of each entry, as in “1 1 2 / 1 1 / 1”</source>
+        <translation>没有日志；请写出每个条目的任期，例如“1 1 2 / 1 1 / 1”</translation>
+    </message>
+    <message>
+        <source>there are %1 logs</source>
+        <translation>共有 %1 份日志</translation>
+    </message>
+    <message>
+        <source>“%1” was read as “%2”, one term for each digit. To mean one entry, put its term in brackets.</source>
+        <translation>“%1”被读作“%2”，每个数字是一个任期。若只表示一个条目，请给任期加上括号。</translation>
+    </message>
+    <message>
+        <source>“%1” was skipped as a heading. Indexes count from 1.</source>
+        <translation>“%1”被当作标题跳过。索引从 1 开始计。</translation>
+    </message>
+    <message>
+        <source>The nodes are named in order: %1.</source>
+        <translation>节点按顺序命名：%1。</translation>
+    </message>
+    <message>
+        <source>%1 has voted for “%2”, which is not one of the nodes</source>
+        <translation>%1 投票给了“%2”，但没有这个节点</translation>
+    </message>
+    <message>
+        <source>%1 has a vote but no term; write both, as in “term 3 vote S2”</source>
+        <translation>%1 有投票但没有任期；请两者都写，例如“term 3 vote S2”</translation>
+    </message>
+    <message>
+        <source>%1 has an unknown entry, but only a whole log can be unknown</source>
+        <translation>%1 有一个未知条目，但只有整份日志才能是未知的</translation>
+    </message>
+    <message>
+        <source>%1 has an entry from term 0, but terms begin at 1; write “-” for an empty log</source>
+        <translation>%1 有任期 0 的条目，但任期从 1 开始；空日志请写“-”</translation>
+    </message>
+    <message>
+        <source>%1 has %2 entries</source>
+        <translation>%1 有 %2 个条目</translation>
+    </message>
+    <message>
+        <source>%1 has term %2</source>
+        <translation>%1 有任期 %2</translation>
+    </message>
+    <message>
+        <source>A position has no snapshots, and at most %1 nodes, %2 entries in a log, and terms up to %3.</source>
+        <translation>局面不能有快照，最多有 %1 个节点，每份日志最多 %2 个条目，任期最大为 %3。</translation>
+    </message>
+    <message>
+        <source>Figure 8 (%1)</source>
+        <translation>图 8 (%1)</translation>
+    </message>
+    <message>
+        <source>Figure 7</source>
+        <translation>图 7</translation>
+    </message>
+    <message>
+        <source>%1 has a hole at index %2, but a node accepts an entry only if it has the entry before it.</source>
+        <translation>%1 在索引 %2 处有空洞，但节点只有在拥有前一个条目时才接受一个条目。</translation>
+    </message>
+    <message>
+        <source>In %1&apos;s log, term %2 follows term %3, but the leader of term %2 cannot have had an entry from a later term.</source>
+        <translation>在 %1 的日志中，任期 %2 跟在任期 %3 之后，但任期 %2 的领导者不可能有更晚任期的条目。</translation>
+    </message>
+    <message>
+        <source>%1 is in term %2 and has an entry from term %3, but a node adopts the term of the leader that sends it an entry.</source>
+        <translation>%1 处于任期 %2，却有任期 %3 的条目，但节点会采用向它发送条目的领导者的任期。</translation>
+    </message>
+    <message>
+        <source>%1 has voted for %2 in term %3, but the first election is for term 1.</source>
+        <translation>%1 在任期 %3 投票给了 %2，但第一次选举属于任期 1。</translation>
+    </message>
+    <message>
+        <source>%1 has voted for %2 in term %3, but %2 has not reached that term.</source>
+        <translation>%1 在任期 %3 投票给了 %2，但 %2 还没有到达该任期。</translation>
+    </message>
+    <message>
+        <source>%1 has voted for %2 in term %3, but %2 was no candidate in that term, because a candidate votes for itself.</source>
+        <translation>%1 在任期 %3 投票给了 %2，但 %2 在该任期不是候选人，因为候选人会投票给自己。</translation>
+    </message>
+    <message>
+        <source>Term %1 had only one leader, so its entries follow the same entries in every log, but %2 and %3 differ before them.</source>
+        <translation>任期 %1 只有一个领导者，所以在每份日志中，它的条目之前的内容都相同，但 %2 和 %3 在此之前并不相同。</translation>
+    </message>
+    <message>
+        <source>Term %1 had a leader, which needs a majority of votes, but only %2 of %3 nodes can have reached that term.</source>
+        <translation>任期 %1 有过领导者，而这需要多数选票，但 %3 个节点中只有 %2 个可能到达过该任期。</translation>
+    </message>
+    <message>
+        <source>Term %1 had a leader, but the votes of that term give no node a majority.</source>
+        <translation>任期 %1 有过领导者，但该任期的投票没有让任何节点获得多数。</translation>
+    </message>
+    <message>
+        <source>No node can have won term %1: the winner&apos;s log ended before index %2, so at least %3 of %4 nodes had a more up-to-date log and denied their votes, or have not reached that term.</source>
+        <translation>没有节点能赢得任期 %1：胜者的日志止于索引 %2 之前，因此 %4 个节点中至少有 %3 个因日志更新而拒绝投票，或尚未到达该任期。</translation>
+    </message>
+    <message>
+        <source>No node can have won term %1: the winner&apos;s log ended before index %2, so at least %3 of %4 nodes had a more up-to-date log and denied their votes.</source>
+        <translation>没有节点能赢得任期 %1：胜者的日志止于索引 %2 之前，因此 %4 个节点中至少有 %3 个因日志更新而拒绝投票。</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>a reason and its citation</comment>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>%1 has committed index %2, but %3 can become leader without that entry.</source>
+        <translation>%1 已提交索引 %2，但没有该条目的 %3 也能成为领导者。</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>不能</translation>
+    </message>
+    <message>
+        <source>Raftarium has no proof against these logs. It tried %1 steps with elections up to term %2, and found no run that leads to them.</source>
+        <translation>Raftarium 无法证明这些日志不可能出现。它用直到任期 %2 的选举尝试了 %1 步，没有找到能得到它们的运行。</translation>
+    </message>
+    <message>
+        <source>%1 in term %2</source>
+        <translation>任期 %2 的 %1</translation>
+    </message>
+    <message>
+        <source>No leader is needed to get here from empty disks.</source>
+        <translation>从空磁盘到这里不需要任何领导者。</translation>
+    </message>
+    <message>
+        <source>A run from empty disks leads here, with these leaders: %1.</source>
+        <translation>有一段从空磁盘开始的运行能到达这里，领导者依次是：%1。</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>能</translation>
+    </message>
+    <message>
+        <source>It needs another try, because its next election is for term %1. These nodes have voted in that term or passed it: %2.</source>
+        <translation>它需要再试一次，因为它的下一次选举属于任期 %1。以下节点已在该任期投过票或已越过该任期：%2。</translation>
+    </message>
+    <message>
+        <source>%1 is down.</source>
+        <translation>%1 已宕机。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s log is unknown.</source>
+        <translation>%1 的日志未知。</translation>
+    </message>
+    <message>
+        <source>%1 may win: it gets %2 of %3 votes (%4), and needs %5. The rest depends on the unknown logs.</source>
+        <translation>%1 也许能胜出：它得到 %3 票中的 %2 票（%4），需要 %5 票。其余取决于未知的日志。</translation>
+    </message>
+    <message>
+        <source>From the most up-to-date log to the least: %1 (§5.4.1).</source>
+        <translation>日志从最新到最旧：%1（§5.4.1）。</translation>
+    </message>
+    <message>
+        <source>Nobody, because too many nodes are down.</source>
+        <translation>没有节点能胜出，因为宕机的节点太多。</translation>
+    </message>
+    <message>
+        <source>That depends on the unknown logs.</source>
+        <translation>这取决于未知的日志。</translation>
+    </message>
+    <message>
+        <source>%1, and perhaps others</source>
+        <translation>%1，也许还有其他节点</translation>
+    </message>
+    <message>
+        <source>The entry is not committed, and what becomes of it depends on who is elected.</source>
+        <translation>此条目尚未提交，它的命运取决于谁当选。</translation>
+    </message>
+    <message>
+        <source>No entry is judged, because these logs cannot occur.</source>
+        <translation>不判定任何条目，因为这些日志不可能出现。</translation>
+    </message>
+    <message>
+        <source>No entry is judged, because an unknown log may be the next leader&apos;s.</source>
+        <translation>不判定任何条目，因为未知的日志可能属于下一个领导者。</translation>
+    </message>
+    <message>
+        <source>There are no entries.</source>
+        <translation>没有条目。</translation>
+    </message>
+    <message>
+        <source>No entry is safe.</source>
+        <translation>没有安全的条目。</translation>
+    </message>
+    <message>
+        <source>The safe entries end at index %1.</source>
+        <translation>安全的条目止于索引 %1。</translation>
+    </message>
+    <message>
+        <source>Can this occur?</source>
+        <translation>这种情况能出现吗？</translation>
+    </message>
+    <message>
+        <source>Who can win an election?</source>
+        <translation>谁能赢得选举？</translation>
+    </message>
+    <message>
+        <source>What becomes of entry %1 from term %2?</source>
+        <translation>任期 %2 的条目 %1 命运如何？</translation>
+    </message>
+    <message>
+        <source>Safe is not the same as committed. Logs alone do not show whether a leader has committed a safe entry, or which nodes know that (§5.4.2).</source>
+        <translation>安全不等于已提交。仅凭日志看不出领导者是否提交了一个安全的条目，也看不出哪些节点知道这一点（§5.4.2）。</translation>
+    </message>
+    <message>
+        <source>%1 can win: it gets %2 of %3 votes (%4), and needs %5.</source>
+        <translation>%1 能胜出：它得到 %3 票中的 %2 票（%4），需要 %5 票。</translation>
+    </message>
+    <message>
+        <source>%1 cannot win: it gets %2 of %3 votes (%4), and needs %5.</source>
+        <translation>%1 不能胜出：它得到 %3 票中的 %2 票（%4），需要 %5 票。</translation>
+    </message>
+    <message>
+        <source>Denied by %1: the candidate&apos;s log is empty.</source>
+        <translation>%1 拒绝：候选人的日志为空。</translation>
+    </message>
+    <message>
+        <source>Denied by %1: last term %2 is higher than %3.</source>
+        <translation>%1 拒绝：最后任期 %2 高于 %3。</translation>
+    </message>
+    <message>
+        <source>Denied by %1: the last term is the same, and last index %2 is higher than %3.</source>
+        <translation>%1 拒绝：最后任期相同，而最后索引 %2 高于 %3。</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>two sentences</comment>
+        <translation>%1%2</translation>
+    </message>
+    <message>
+        <source>%1 has crashed and restarted.</source>
+        <translation>%1 崩溃后已重启。</translation>
+    </message>
+    <message>
+        <source>The nodes that were down have restarted.</source>
+        <translation>宕机的节点已重启。</translation>
+    </message>
+    <message>
+        <source>%1 has timed out without reaching any other node, and is now in term %2.</source>
+        <translation>%1 超时了，但没有联系上任何其他节点，现在处于任期 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has won term %2 with the votes of %3.</source>
+        <translation>%1 凭 %3 的选票赢得了任期 %2。</translation>
+    </message>
+    <message>
+        <source>%1 cannot win term %2, because only these nodes vote for it: %3.</source>
+        <translation>%1 无法赢得任期 %2，因为只有以下节点投票给它：%3。</translation>
+    </message>
+    <message>
+        <source>%1 has won term %2 with all votes.</source>
+        <translation>%1 以全票赢得了任期 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has overwritten entries on %2, but was cut off after index %3.</source>
+        <translation>%1 覆盖了 %2 上的条目，但在索引 %3 之后被断开。</translation>
+    </message>
+    <message>
+        <source>%1 has replicated its log to %2, but was cut off after index %3.</source>
+        <translation>%1 向 %2 复制了日志，但在索引 %3 之后被断开。</translation>
+    </message>
+    <message>
+        <source>In this cluster, each AppendEntries carries only one entry.</source>
+        <translation>在这个集群中，每条 AppendEntries 只携带一个条目。</translation>
+    </message>
+    <message>
+        <source>%1 has appended up to index %2, but has reached no follower.</source>
+        <translation>%1 已追加到索引 %2，但没有联系上任何跟随者。</translation>
+    </message>
+    <message>
+        <source>%1 has appended up to index %2, and has replicated its log to %3.</source>
+        <translation>%1 已追加到索引 %2，并把日志复制给了 %3。</translation>
+    </message>
+    <message>
+        <source>%1 has replicated its log to %2.</source>
+        <translation>%1 已把日志复制给 %2。</translation>
+    </message>
+    <message>
+        <source>That has overwritten conflicting entries on %1 (§5.3).</source>
+        <translation>这覆盖了 %1 上冲突的条目（§5.3）。</translation>
+    </message>
+    <message>
+        <source>no run to these logs is known</source>
+        <translation>没有已知的运行能得到这些日志</translation>
+    </message>
+    <message>
+        <source>All nodes begin with empty disks.</source>
+        <translation>所有节点都从空磁盘开始。</translation>
+    </message>
+    <message>
+        <source>These are the logs, and no node leads.</source>
+        <translation>这就是那些日志，现在没有领导者。</translation>
+    </message>
+    <message>
+        <source>To go on by hand, click a node&apos;s ring, which starts its election.</source>
+        <translation>要手动继续，请点击某个节点的圆环，让它发起选举。</translation>
+    </message>
+    <message>
+        <source>How these logs can occur</source>
+        <translation>这些日志如何出现</translation>
+    </message>
+    <message>
+        <source>no such future is known for these logs</source>
+        <translation>对这些日志，没有已知的这种未来</translation>
+    </message>
+    <message>
+        <source>These are the logs. Watch entry %1 from term %2.</source>
+        <translation>这就是那些日志。请留意任期 %2 的条目 %1。</translation>
+    </message>
+    <message>
+        <source>Entry %1 from term %2 is committed, and every node knows that.</source>
+        <translation>任期 %2 的条目 %1 已提交，每个节点都知道。</translation>
+    </message>
+    <message>
+        <source>Entry %1 from term %2 is gone from all logs.</source>
+        <translation>任期 %2 的条目 %1 已从所有日志中消失。</translation>
+    </message>
+    <message>
+        <source>Committing an entry from the leader&apos;s own term also commits all earlier entries (§5.4.2).</source>
+        <translation>提交领导者自己任期的条目，也就提交了之前的所有条目（§5.4.2）。</translation>
+    </message>
+    <message>
+        <source>It was never committed, so no client was told that it succeeded (§5.4).</source>
+        <translation>它从未提交，因此没有客户端收到过成功的响应（§5.4）。</translation>
+    </message>
+    <message>
+        <source>A future that keeps entry %1 from term %2</source>
+        <translation>保留任期 %2 的条目 %1 的一种未来</translation>
+    </message>
+    <message>
+        <source>A future that loses entry %1 from term %2</source>
+        <translation>丢失任期 %2 的条目 %1 的一种未来</translation>
+    </message>
+    <message>
+        <source>%1 is about to start an election.</source>
+        <translation>%1 即将发起选举。</translation>
+    </message>
+    <message>
+        <source>%1 starts an election</source>
+        <translation>%1 发起选举</translation>
+    </message>
+    <message>
+        <source>Your answer was not right. %1</source>
+        <translation>你的答案不对。%1</translation>
+    </message>
+    <message>
+        <source>This run gives %1 the terms %2.</source>
+        <translation>这段运行让 %1 得到任期 %2。</translation>
+    </message>
+    <message>
+        <source>Safe: no future loses it</source>
+        <translation>安全：任何未来都不会丢失它</translation>
+    </message>
+    <message>
+        <source>Open: it can be kept or lost</source>
+        <translation>未定：可能保留，也可能丢失</translation>
+    </message>
+    <message>
+        <source>Doomed: no future keeps it</source>
+        <translation>注定丢失：任何未来都不会保留它</translation>
+    </message>
+    <message>
+        <source>This run loses the entry.</source>
+        <translation>这段运行丢失了该条目。</translation>
+    </message>
+    <message>
+        <source>This run commits the entry.</source>
+        <translation>这段运行提交了该条目。</translation>
+    </message>
+    <message>
+        <source>Of the nodes that lack the entry, %1 has the most up-to-date log.</source>
+        <translation>在没有该条目的节点中，%1 的日志最新。</translation>
+    </message>
+    <message>
+        <source>Of the nodes that have the entry, %1 has the most up-to-date log.</source>
+        <translation>在有该条目的节点中，%1 的日志最新。</translation>
+    </message>
+    <message>
+        <source>Every majority includes one of these nodes: %1. They vote only for a log that ends in term %3 at index %2 or later, or in a later term. No leader can change that by overwriting their entries.</source>
+        <translation>每个多数派都包含这些节点之一：%1。它们只投票给这样的日志：最后一个条目属于任期 %3 且索引不小于 %2，或者属于更晚的任期。任何领导者都无法通过覆盖它们的条目来改变这一点。</translation>
+    </message>
+    <message>
+        <source>%1 Every such log has this entry, so every future leader has it.</source>
+        <translation>%1每个这样的日志都有这个条目，所以未来的每个领导者都有它。</translation>
+    </message>
+    <message>
+        <source>%1 No such log has this entry, so no future leader has it.</source>
+        <translation>%1这样的日志都没有这个条目，所以未来的领导者都不会有它。</translation>
+    </message>
+    <message>
+        <source>The first row or column counts 1, 2, 3, and was read as terms. If it numbers the entries or the nodes, delete it.</source>
+        <translation>第一行或第一列是 1、2、3，已按任期读取。如果它只是条目或节点的编号，请将其删除。</translation>
+    </message>
+    <message>
+        <source>“%1” in the log of %2 is not a term; write one log in each line, and only the term of each entry</source>
+        <translation>%2 的日志中的“%1”不是任期；请每行写一个日志，且只写每个条目的任期</translation>
+    </message>
+    <message>
+        <source>the log of %1 has several brackets; write one log in each line, and only the term of each entry</source>
+        <translation>%1 的日志中有多组括号；请每行写一个日志，且只写每个条目的任期</translation>
+    </message>
+    <message>
+        <source>Each node that can have won term %1 (%2) is still in that term, but lacks its entry %3. That cannot occur if a leader stores an entry before it sends it. A leader that does both at once can lose the entry in a crash (dissertation §10.2.1).</source>
+        <translation>每个可能赢得任期 %1 的节点（%2）都仍处于该任期，却没有该任期的条目 %3。如果领导者先存储条目再发送，这种情况就不会出现。同时进行这两步的领导者则可能在崩溃时丢失该条目（博士论文 §10.2.1）。</translation>
+    </message>
+    <message>
+        <source>%1 has voted for %2 in term %3, but its own log was more up-to-date, and no other node can have led that term and changed the logs.</source>
+        <translation>%1 在任期 %3 投票给了 %2，但它自己的日志更新，而且不可能有其他节点在该任期担任领导者并改动日志。</translation>
+    </message>
+    <message>
+        <source>%1 The fates hold only if these logs can occur.</source>
+        <translation>%1只有这些日志确实可能出现时，这些判定才成立。</translation>
+    </message>
+    <message>
+        <source>Denied by %1: a node does not vote for a log that is less up-to-date than its own (§5.4.1).</source>
+        <translation>%1 拒绝投票：节点不会投票给不如自己新的日志（§5.4.1）。</translation>
+    </message>
+    <message>
+        <source>a label such as “S1:” is missing or repeated; write one log in each line, and only the term of each entry</source>
+        <translation>“S1:”这样的标签缺失或重复；请每行写一个日志，且只写每个条目的任期</translation>
+    </message>
+    <message>
+        <source>Suppose that all nodes are running again. %1</source>
+        <translation>假设所有节点都已恢复运行。%1</translation>
+    </message>
+    <message>
+        <source>Suppose that the entries of %1 had the terms %2 instead. Can these logs occur, with any current terms?</source>
+        <translation>假设 %1 的条目的任期改为 %2。如果各节点的当前任期不限，这些日志能出现吗？</translation>
     </message>
 </context>
 <context>
@@ -14070,6 +14764,10 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>matchIndex: the leader knows that this log matches its own up to here</source>
         <translation>matchIndex：领导者知道此日志到这里为止与自己的一致</translation>
+    </message>
+    <message>
+        <source>Mark fates</source>
+        <translation>标出条目的命运</translation>
     </message>
 </context>
 <context>
@@ -16881,6 +17579,118 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>No group has a majority, so nothing can be committed.</source>
         <translation>没有一组构成多数派，无法提交任何内容。</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PositionDialog</name>
+    <message>
+        <source>New from logs</source>
+        <translation>从日志新建</translation>
+    </message>
+    <message>
+        <source>Logs as text</source>
+        <translation>日志文本</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>Logs on the screen</source>
+        <translation>屏幕上的日志</translation>
+    </message>
+    <message>
+        <source>Empty logs</source>
+        <translation>空日志</translation>
+    </message>
+    <message>
+        <source>Start from</source>
+        <translation>选择起点</translation>
+    </message>
+    <message>
+        <source>Higher term</source>
+        <translation>提高任期</translation>
+    </message>
+    <message>
+        <source>Lower term</source>
+        <translation>降低任期</translation>
+    </message>
+    <message>
+        <source>Remove entry</source>
+        <translation>移除条目</translation>
+    </message>
+    <message>
+        <source>Unknown log</source>
+        <translation>未知日志</translation>
+    </message>
+    <message>
+        <source>Add node</source>
+        <translation>添加节点</translation>
+    </message>
+    <message>
+        <source>Remove node</source>
+        <translation>移除节点</translation>
+    </message>
+    <message>
+        <source>Skip to its end</source>
+        <translation>跳到结尾</translation>
+    </message>
+    <message>
+        <source>Play the run</source>
+        <translation>播放这段运行</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <comment>a clause as a sentence</comment>
+        <translation>%1。</translation>
+    </message>
+    <message>
+        <source>Type or paste the terms of each log, with “/” between logs, “-” for an empty log and “?” for an unknown one. Or click a cell, and type there.</source>
+        <translation>输入或粘贴每份日志的任期：日志之间用“/”分隔，“-”表示空日志，“?”表示未知日志。也可以点击单元格直接输入。</translation>
+    </message>
+    <message>
+        <source>What becomes of an entry?</source>
+        <translation>条目的命运如何？</translation>
+    </message>
+    <message>
+        <source>Show me</source>
+        <translation>演示给我看</translation>
+    </message>
+    <message>
+        <source>Show me: %1</source>
+        <translation>演示给我看：%1</translation>
+    </message>
+    <message>
+        <source>%1 The marks are ✓ for safe, ? for open and ✕ for doomed. Click an entry to ask about it.</source>
+        <translation>%1标记 ✓ 表示安全，? 表示未定，✕ 表示注定丢失。点击条目即可查看它的命运。</translation>
+    </message>
+</context>
+<context>
+    <name>ui::PositionModel</name>
+    <message>
+        <source>any</source>
+        <comment>term or vote</comment>
+        <translation>任意</translation>
+    </message>
+    <message>
+        <source>Click to append an entry.</source>
+        <translation>点击以追加一个条目。</translation>
+    </message>
+    <message>
+        <source>This log is unknown.</source>
+        <translation>这份日志未知。</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>宕机</translation>
+    </message>
+    <message>
+        <source>Term</source>
+        <translation>任期</translation>
+    </message>
+    <message>
+        <source>Vote</source>
+        <translation>投票</translation>
     </message>
 </context>
 <context>
@@ -21883,10 +22693,6 @@ since %2</source>
         <translation>条目 %1 属于任期 %2。领导者只能通过提交自己任期（%3）的条目来间接提交它。</translation>
     </message>
     <message>
-        <source>A leader never commits an entry from an earlier term by counting replicas, because such an entry can still be overwritten (Figure 8).</source>
-        <translation>领导者从不通过统计副本数来提交先前任期的条目，因为这类条目仍可能被覆盖（图 8）。</translation>
-    </message>
-    <message>
         <source>Entry %1 on %2 is from term %3 and will be overwritten: an entry from term %4 is already committed at that index.</source>
         <translation>%2 上的条目 %1 属于任期 %3，将被覆盖：该索引处已提交了任期 %4 的条目。</translation>
     </message>
@@ -22423,10 +23229,6 @@ since %2</source>
     <message>
         <source>Raft needs a round of messages, including its disk writes, to take much less time than the election timeout.</source>
         <translation>Raft 要求一轮消息往返（含磁盘写入）的耗时远小于选举超时。</translation>
-    </message>
-    <message>
-        <source>Of the nodes that can win, %1 times out next, in %2.</source>
-        <translation>在可能胜出的节点中，%1 将在 %2 后最先超时。</translation>
     </message>
     <message>
         <source>Randomized timeouts are off, so the candidates time out together, every %1, and split the vote.</source>
@@ -25383,6 +26185,150 @@ since %2</source>
     <message>
         <source>there is no leader, and %1</source>
         <translation>没有领导者，且%1</translation>
+    </message>
+    <message>
+        <source>A leader never commits an entry from an earlier term by counting replicas, because a majority alone does not make such an entry safe (Figure 8).</source>
+        <translation>领导者从不通过统计副本数来提交先前任期的条目，因为仅凭多数副本不足以让这种条目安全（图 8）。</translation>
+    </message>
+    <message>
+        <source>Entries are not judged, because this run does not record its nodes&apos; rules, disks and messages.</source>
+        <translation>不判定条目，因为此运行没有记录节点的规则、磁盘和消息。</translation>
+    </message>
+    <message>
+        <source>Entries are not judged, because the safety rule “%1” is or was off.</source>
+        <translation>不判定条目，因为安全性规则“%1”现在或曾经被关闭。</translation>
+    </message>
+    <message>
+        <source>Entries are not judged, because the run began with disks that Raft cannot produce. %1</source>
+        <translation>不判定条目，因为运行开始时的磁盘内容是 Raft 不可能产生的。%1</translation>
+    </message>
+    <message>
+        <source>Entries are not judged, because a safety property was violated.</source>
+        <translation>不判定条目，因为已有安全性属性被违反。</translation>
+    </message>
+    <message>
+        <source>Entries are not judged, because durable data may have been lost in this run.</source>
+        <translation>不判定条目，因为此运行中已落盘的数据可能丢失过。</translation>
+    </message>
+    <message>
+        <source>Only committed entries are judged, because the disk of %1 is wiped or damaged, or tears writes.</source>
+        <translation>只判定已提交的条目，因为 %1 的磁盘已被清空、损坏或会撕裂写入。</translation>
+    </message>
+    <message>
+        <source>Entry %1 is safe, although no leader of this run has committed it yet.</source>
+        <translation>条目 %1 是安全的，尽管此运行中还没有领导者提交它。</translation>
+    </message>
+    <message>
+        <source>Entry %1 is open: it can still be committed, and it can still be overwritten.</source>
+        <translation>条目 %1 命运未定：它仍可能被提交，也仍可能被覆盖。</translation>
+    </message>
+    <message>
+        <source>Entry %1 is doomed: it can never be committed.</source>
+        <translation>条目 %1 注定丢失：它永远不可能被提交。</translation>
+    </message>
+    <message>
+        <source>It is undecided what becomes of entry %1.</source>
+        <translation>无法判定条目 %1 的命运。</translation>
+    </message>
+    <message>
+        <source>Entry %1 is safe, because it is committed.</source>
+        <translation>条目 %1 是安全的，因为它已提交。</translation>
+    </message>
+    <message>
+        <source>No running node knows that now, because a node forgets its commit index when it crashes.</source>
+        <translation>现在没有运行中的节点知道这一点，因为节点崩溃时会忘记提交索引。</translation>
+    </message>
+    <message>
+        <source>These nodes know that: %1.</source>
+        <translation>以下节点知道这一点：%1。</translation>
+    </message>
+    <message>
+        <source>Every later leader has every committed entry.</source>
+        <translation>之后的每个领导者都拥有所有已提交的条目。</translation>
+    </message>
+    <message>
+        <source>Only committed entries are judged while a membership change is not known to be complete.</source>
+        <translation>在确知成员变更完成之前，只判定已提交的条目。</translation>
+    </message>
+    <message>
+        <source>It conflicts with the committed log, which reaches index %1.</source>
+        <translation>它与已提交的日志冲突，后者已到索引 %1。</translation>
+    </message>
+    <message>
+        <source>Its index is committed, but the other nodes have only a snapshot of it, which does not show the entry.</source>
+        <translation>该索引已提交，但其他节点只有它的快照，从中看不到该条目。</translation>
+    </message>
+    <message>
+        <source>This allows for any crash, restart or partition, and for the sitting leaders, the packets in flight and unfinished writes. It assumes that no disk fails and no old packet is replayed.</source>
+        <translation>这考虑了任意的崩溃、重启和分区，也考虑了在任的领导者、在途的数据包和未完成的写入。前提是没有磁盘故障，也没有重放旧的数据包。</translation>
+    </message>
+    <message>
+        <source>Of the nodes that can win (%3), %1 times out next, in %2.</source>
+        <translation>在能够胜出的节点（%3）中，%1 将最先超时，还有 %2。</translation>
+    </message>
+    <message>
+        <source>The AppendEntries from %1 that is in flight reaches %2.</source>
+        <translation>%1 发出的在途 AppendEntries 到达 %2。</translation>
+    </message>
+    <message>
+        <source>%1, which still leads term %2, appends an entry.</source>
+        <translation>仍是任期 %2 领导者的 %1 追加一个条目。</translation>
+    </message>
+    <message>
+        <source>Cause: the run began with disks that Raft cannot produce, so its guarantees do not hold here.</source>
+        <translation>原因：运行开始时的磁盘内容是 Raft 不可能产生的，因此它的保证在这里不成立。</translation>
+    </message>
+    <message>
+        <source>At the start: %1</source>
+        <translation>开始时：%1</translation>
+    </message>
+    <message>
+        <source>%1 cannot win, because it cannot store its own vote.</source>
+        <translation>%1 不能胜出，因为它无法保存自己的投票。</translation>
+    </message>
+    <message>
+        <source>%1 can win: its votes (%2) are a majority of the old and of the new voters.</source>
+        <translation>%1 能胜出：它的选票（%2）在新旧投票成员中都占多数。</translation>
+    </message>
+    <message>
+        <source>%1 cannot win: its votes (%2) are not a majority of both the old and the new voters.</source>
+        <translation>%1 不能胜出：它的选票（%2）没有在新旧投票成员中都占多数。</translation>
+    </message>
+    <message>
+        <source>This assumes that the nodes vote as in Figure 2, and that their logs are as far as this run shows them.</source>
+        <translation>前提是节点按图 2 投票，且它们的日志就是此运行所显示的那样。</translation>
+    </message>
+    <message>
+        <source>This holds once the nodes no longer hear from %1. Until then, leader stickiness makes them deny their votes.</source>
+        <translation>这要等节点不再收到 %1 的消息才成立。在此之前，领导者粘性会让它们拒绝投票。</translation>
+    </message>
+    <message>
+        <source>Entries are in flight or not yet on disk, so the logs can still change before an election.</source>
+        <translation>还有条目在途或尚未落盘，因此日志在选举之前仍可能改变。</translation>
+    </message>
+    <message>
+        <source>%1 is not a voter, so it starts no election.</source>
+        <translation>%1 不是投票成员，因此不会发起选举。</translation>
+    </message>
+    <message>
+        <source>No node can win an election now.</source>
+        <translation>现在没有节点能赢得选举。</translation>
+    </message>
+    <message>
+        <source>These nodes can win an election in a new term: %1.</source>
+        <translation>以下节点能在新任期中赢得选举：%1。</translation>
+    </message>
+    <message>
+        <source>The nodes follow in order, from the most up-to-date log to the least.</source>
+        <translation>下面按日志从最新到最旧列出各节点。</translation>
+    </message>
+    <message>
+        <source>Suppose that a crash loses the unfinished writes of %1.</source>
+        <translation>假设 %1 因崩溃而丢失了未完成的写入。</translation>
+    </message>
+    <message>
+        <source>It would get the vote of %1 too, but a fault of the network or a disk is in the way.</source>
+        <translation>它本来还能得到 %1 的选票，但网络或磁盘的故障阻止了这一点。</translation>
     </message>
 </context>
 </TS>
