@@ -142,7 +142,7 @@ void PlanWriter::restart(const Nodes& nodes)
     await(std::string(settled));
 }
 
-// A node gets to a term in which nobody leads only by elections that fail.
+// A node gets to a term in which no node leads only by elections that fail.
 void PlanWriter::timeOutUntil(std::size_t node, std::uint64_t term)
 {
     if (m_terms[node] >= term)
@@ -174,7 +174,7 @@ void PlanWriter::elect(const position::Round& round)
                   [&](std::size_t node) { return m_goal[node].term.value_or(round.term) < round.term; });
     connect(asked);
     give(cluster::command::TimeOutNode{idOf(round.candidate)});
-    const bool wins = round.voters.size() >= position::majorityOfNodes(m_logs.size());
+    const bool wins = round.voters.size() >= majorityOf(m_logs.size());
     await(wins ? aboutNode(round.candidate, R"("role":"leader","term":)" + std::to_string(round.term))
                : std::string(settled));
     Nodes deniers;

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 namespace raft::scenario {
 
@@ -121,7 +122,7 @@ std::set<Nodes> guessesOfWinners(const position::Report& report)
         }
         return winners;
     };
-    const std::size_t majority = position::majorityOfNodes(practiceNodes);
+    const std::size_t majority = majorityOf(practiceNodes);
     constexpr std::size_t offered = 4;
     std::set<Nodes> guesses{report.electable()};
     for (const Nodes& guess : {winnersBy([](const Terms& log) { return log.size(); }, majority),

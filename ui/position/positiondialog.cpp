@@ -235,7 +235,7 @@ void PositionDialog::writeText()
 {
     QTextCursor all(m_text->document());
     all.select(QTextCursor::Document);
-    all.insertText(QString::fromStdString(raft::position::toText(m_model.position()))); // This asks anew.
+    all.insertText(QString::fromStdString(raft::position::toText(m_model.position()))); // This asks again.
 }
 
 void PositionDialog::ask()
@@ -246,7 +246,6 @@ void PositionDialog::ask()
                 report = std::make_shared<const raft::position::Report>(raft::position::reportOn(position))] {
             m_report = report;
             showAnswers();
-            Q_EMIT answered();
         };
     });
 }

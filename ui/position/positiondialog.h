@@ -27,9 +27,6 @@ public:
     [[nodiscard]] const raft::position::Demonstration& wanted() const { return m_wanted; }
     [[nodiscard]] bool skipsToEnd() const { return m_skipsToEnd; }
 
-Q_SIGNALS:
-    void answered();
-
 protected:
     void showEvent(QShowEvent* event) override;
 

@@ -72,16 +72,6 @@ std::optional<position::EntryId> PositionModel::entryAt(const QModelIndex& cell)
     return position::EntryId{nodeAt(cell).log->at(placeInLog(cell)), placeInLog(cell) + 1};
 }
 
-QModelIndex PositionModel::cellOf(position::EntryId entry) const
-{
-    for (int row = 0; row < rowCount(); ++row) {
-        if (const QModelIndex cell = index(row, FirstEntry + static_cast<int>(entry.index) - 1);
-            entryAt(cell) == entry)
-            return cell;
-    }
-    return {};
-}
-
 QModelIndex PositionModel::endOf(int row) const
 {
     const std::optional<position::Terms>& log = nodeAt(index(row, 0)).log;

@@ -25,7 +25,6 @@ public:
         std::shared_ptr<const raft::position::Report> report); // It counts only for its own position.
 
     [[nodiscard]] std::optional<raft::position::EntryId> entryAt(const QModelIndex& cell) const;
-    [[nodiscard]] QModelIndex cellOf(raft::position::EntryId entry) const; // the first that has it
     [[nodiscard]] QModelIndex endOf(int row) const; // the cell after the node's last entry
     [[nodiscard]] raft::position::Fate fateAt(const QModelIndex& cell) const;
     [[nodiscard]] bool isObjectedTo(const QModelIndex& cell) const;

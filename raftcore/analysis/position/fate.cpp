@@ -19,7 +19,7 @@ constexpr std::size_t maxFutureStates = 300;
 // A log wins an election if it is at least as up-to-date as this one.
 EntryId neededToWin(Logs logs)
 {
-    const auto deciding = logs.begin() + static_cast<std::ptrdiff_t>(majorityOfNodes(logs.size()) - 1);
+    const auto deciding = logs.begin() + static_cast<std::ptrdiff_t>(majorityOf(logs.size()) - 1);
     std::ranges::nth_element(logs, deciding);
     return *deciding;
 }
@@ -38,7 +38,7 @@ public:
             add(starts[i], {i, {}});
         for (std::size_t tried = 0; !m_open.empty() && tried < maxFutureStates; ++tried) {
             State state = std::move(m_open.extract(m_open.begin()).mapped());
-            if (state.best.voters.size() >= majorityOfNodes(state.logs.size())) {
+            if (state.best.voters.size() >= majorityOf(state.logs.size())) {
                 state.future.rounds.push_back(state.best);
                 return state.future;
             }
@@ -66,7 +66,7 @@ private:
         if (!best || !m_seen.insert(sorted).second)
             return;
         Round election = electionOf(*best, logs);
-        const std::size_t needed = majorityOfNodes(logs.size());
+        const std::size_t needed = majorityOf(logs.size());
         const std::pair priority(needed - std::min(needed, election.voters.size()), future.rounds.size());
         m_open.emplace(priority, State{logs, std::move(future), std::move(election)});
     }
@@ -124,12 +124,6 @@ Text titleOf(Fate fate)
         break;
     }
     return PositionTr::tr("Undecided");
-}
-
-Text markOf(Fate fate)
-{
-    constexpr std::array marks{"✓", "?", "✕", ""};
-    return marks.at(static_cast<std::size_t>(fate));
 }
 
 Round electionOf(std::size_t candidate, const Logs& logs)

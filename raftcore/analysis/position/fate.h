@@ -16,7 +16,6 @@ enum class Fate : std::uint8_t {
 
 std::string_view toString(Fate fate); // for programs: "safe"
 Text titleOf(Fate fate);              // "Safe"
-Text markOf(Fate fate);               // one character for a cell
 
 using Logs = std::vector<EntryId>; // one for each voter
 

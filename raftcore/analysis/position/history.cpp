@@ -271,7 +271,7 @@ private:
     bool chooseVoters(Nodes& voters, const Nodes& optional, std::size_t from, const LogSets& before)
     {
         const std::uint64_t term = m_undone.back().term;
-        if (voters.size() >= majorityOfNodes(m_size))
+        if (voters.size() >= majorityOf(m_size))
             return undoRivals(term, voters.front(), votesIn(term).begin(), before);
         for (std::size_t k = from; k < optional.size() && m_steps < m_stopAt; ++k) {
             LogSets narrowed = before;
@@ -354,7 +354,7 @@ private:
                 }
                 assert(undone->after[i].has(logs[i]));
             }
-            assert(round.voters.size() >= majorityOfNodes(m_size));
+            assert(round.voters.size() >= majorityOf(m_size));
             plan.rounds.push_back(std::move(round));
         }
         return plan;

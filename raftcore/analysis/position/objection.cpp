@@ -5,6 +5,7 @@
 #include "raftcore/analysis/position/fate.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace raft::position {
 
@@ -141,7 +142,7 @@ private:
             const auto votes =
                 std::ranges::count_if(m_position, [&](const Node& node) { return mayHaveVotedFor(node, i); });
             if (mayHaveVotedFor(m_position[i], i)
-                && std::cmp_greater_equal(votes, majorityOfNodes(m_position.size())))
+                && std::cmp_greater_equal(votes, majorityOf(m_position.size())))
                 winners.push_back(i);
         }
         return winners;
@@ -161,7 +162,7 @@ private:
             if (isBehind || (node.term == term && node.votedFor))
                 cells.push_back({i, 0});
         }
-        const Text sentence = size - behind < majorityOfNodes(size)
+        const Text sentence = size - behind < majorityOf(size)
             ? PositionTr::tr("Term %1 had a leader, which needs a majority of votes, but only %2 of %3 nodes "
                              "can have reached that term.")
                   .arg(term, size - behind, size)
@@ -222,7 +223,7 @@ private:
             counted.push_back(log);
             deniers.push_back({node, log.index});
         }
-        if (m_position.size() - deniers.size() >= majorityOfNodes(m_position.size()))
+        if (m_position.size() - deniers.size() >= majorityOf(m_position.size()))
             return std::nullopt;
         const Text sentence = usesTerms
             ? PositionTr::tr(

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/analysis/position/logtree.h"
+#include "raftcore/consensus/configuration.h"
 #include "raftcore/consensus/types.h"
 #include "raftcore/text/text.h"
 
@@ -18,7 +19,7 @@ struct Node {
     bool isDown = false;
     std::optional<std::uint64_t> term{}; // none: any
     std::optional<std::size_t>
-        votedFor{}; // in that term, so it counts only with one; none: anybody or nobody
+        votedFor{}; // in that term, so it counts only with one; none: any vote, or no vote
     friend bool operator==(const Node&, const Node&) = default;
 };
 
@@ -53,10 +54,6 @@ struct Demonstration {
 
 bool isWithinLimits(const Position& position);
 std::uint64_t highestTermOf(const Position& position); // of entries and nodes
-inline std::size_t majorityOfNodes(std::size_t nodes)
-{
-    return nodes / 2 + 1;
-}
 
 inline NodeId idOf(std::size_t node)
 {

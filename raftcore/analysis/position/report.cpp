@@ -33,7 +33,7 @@ Occurrence occurrenceOf(const Position& position)
                     .arg(Text::grouped(history.triedSteps), history.lastTerm)};
     TextList leaders;
     for (const Round& round : history.plan->rounds) {
-        if (round.voters.size() >= majorityOfNodes(position.size()))
+        if (round.voters.size() >= majorityOf(position.size()))
             leaders.push_back(PositionTr::tr("%1 in term %2").arg(nameOf(round.candidate), round.term));
     }
     const Text reason = leaders.empty()
@@ -52,7 +52,7 @@ Text firstTryWords(const Position& position, const Candidacy& candidacy)
         const Node& node = position[voter];
         return !own || !node.term || *node.term < *own + (node.votedFor ? 1 : 2);
     });
-    if (candidacy.voters.size() - taken.size() >= majorityOfNodes(position.size()))
+    if (candidacy.voters.size() - taken.size() >= majorityOf(position.size()))
         return {};
     return PositionTr::tr(
                "It needs another try, because its next election is for term %1. These nodes have voted "
@@ -84,7 +84,7 @@ Candidacy candidacyOf(const Position& position, std::size_t candidate)
     }
     for (const auto& [theirs, voters] : ahead)
         candidacy.denials.push_back(denialWords(namesOf(voters), theirs, log));
-    const std::size_t needed = majorityOfNodes(position.size());
+    const std::size_t needed = majorityOf(position.size());
     Text words = votesWords(false);
     if (candidacy.voters.size() >= needed) {
         candidacy.wins = true;
@@ -125,7 +125,7 @@ void addElections(Report& report)
     const bool isCertain =
         std::ranges::all_of(report.candidacies, [](const Candidacy& each) { return each.wins.has_value(); });
     const std::size_t running = nodesWhere(position, [](const Node& node) { return !node.isDown; }).size();
-    if (running < majorityOfNodes(position.size()))
+    if (running < majorityOf(position.size()))
         report.winners = PositionTr::tr("Nobody, because too many nodes are down.");
     else if (isCertain)
         report.winners = namesOf(winners);

@@ -183,7 +183,7 @@ private:
             votes += hasVoted || mayAccept(k, candidate.currentTerm) ? 1U : 0U;
             hasEarlierVote = hasEarlierVote || (hasVoted && m_now[k] > m_now[i]);
         }
-        return hasEarlierVote && votes >= position::majorityOfNodes(m_out.voters.size());
+        return hasEarlierVote && votes >= majorityOf(m_out.voters.size());
     }
 
     void addLeader(std::size_t i)

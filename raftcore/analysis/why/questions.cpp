@@ -228,12 +228,6 @@ void askOfNode(const NodeState& node, const ClusterState& state, const Header& h
         list.push_back(make(Ask::Term, ref, Tr::tr("Why is %1 in term %2?").arg(who, text::of(node.currentTerm))));
 }
 
-void askOfFate(const EntryRef& ref, const ClusterState& state, std::vector<Question>& list)
-{
-    if (const NodeState* node = state.node(ref.node); node && node->log.contains(ref.index))
-        list.push_back(make(Ask::Fate, ref, position::questionOfFate({node->log.at(ref.index)->term.value(), ref.index.value()})));
-}
-
 void askOfEntry(const EntryRef& ref, const ClusterState& state, std::vector<Question>& list)
 {
     const NodeState* node = state.node(ref.node);
@@ -252,7 +246,8 @@ void askOfEntry(const EntryRef& ref, const ClusterState& state, std::vector<Ques
         if (ref.index > node->lastApplied)
             list.push_back(make(Ask::NotApplied, ref, Tr::tr("Why is entry %1 not applied?").arg(entry)));
     }
-    askOfFate(ref, state, list);
+    if (node->log.contains(ref.index))
+        list.push_back(make(Ask::Fate, ref, position::questionOfFate({node->log.at(ref.index)->term.value(), ref.index.value()})));
 }
 
 Text wordsOf(const trace::Event& event)
@@ -344,8 +339,6 @@ std::vector<Question> questionsFor(const Subject& subject, const ClusterState& s
         const bool isPressing = state.violationCount > 0 || hasFailedBy(state.n, store);
         general.insert(isPressing ? general.begin() : general.end(), aboutFailure(state, store));
     }
-    if (const auto waits = std::ranges::find(general, Ask::NotCommitted, &Question::ask); waits != general.end() && std::holds_alternative<EntryRef>(waits->about))
-        askOfFate(EntryRef(std::get<EntryRef>(waits->about)), state, general);
     for (Question& question : general) {
         if (!isListed(list, question))
             list.push_back(std::move(question));
