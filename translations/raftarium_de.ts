@@ -13424,10 +13424,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <translation>gelöscht</translation>
     </message>
     <message>
-        <source>needs two majorities</source>
-        <translation>braucht zwei Mehrheiten</translation>
-    </message>
-    <message>
         <source>%1 (local)</source>
         <comment>the result of a read</comment>
         <translation>%1 (lokal)</translation>
@@ -13440,6 +13436,109 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     <message>
         <source>Elections are by hand. Click this node&apos;s ring to start its election.</source>
         <translation>Wahlen werden von Hand gestartet. Klicken Sie auf den Ring dieses Knotens, damit er eine Wahl beginnt.</translation>
+    </message>
+    <message>
+        <source>Rules off: %1, and %2 more</source>
+        <translation>Regeln aus: %1 und %2 weitere</translation>
+    </message>
+    <message>
+        <source>learners</source>
+        <comment>a configuration that has some</comment>
+        <translation>Learner</translation>
+    </message>
+    <message>
+        <source>snapshot</source>
+        <translation>Snapshot</translation>
+    </message>
+    <message>
+        <source>old %1/%2, new %3/%4</source>
+        <comment>votes of the old and of the new voters</comment>
+        <translation>alt %1/%2, neu %3/%4</translation>
+    </message>
+    <message>
+        <source>denied %1: has voted</source>
+        <comment>a candidate</comment>
+        <translation>Nein zu %1: hat gewählt</translation>
+    </message>
+    <message>
+        <source>denied %1: log is behind</source>
+        <comment>a candidate</comment>
+        <translation>Nein zu %1: Log veraltet</translation>
+    </message>
+    <message>
+        <source>denied %1: term is old</source>
+        <comment>a candidate</comment>
+        <translation>Nein zu %1: alter Term</translation>
+    </message>
+    <message>
+        <source>denied %1: has a leader</source>
+        <comment>a candidate</comment>
+        <translation>Nein zu %1: hat Leader</translation>
+    </message>
+    <message>
+        <source>denied %1</source>
+        <comment>a candidate</comment>
+        <translation>Nein zu %1</translation>
+    </message>
+    <message>
+        <source>voted for %1</source>
+        <translation>stimmte für %1</translation>
+    </message>
+    <message>
+        <source>would vote for %1</source>
+        <translation>würde %1 wählen</translation>
+    </message>
+    <message>
+        <source>receiving snapshot: %1%</source>
+        <translation>erhält Snapshot: %1 %</translation>
+    </message>
+    <message>
+        <source>receiving snapshot</source>
+        <translation>erhält Snapshot</translation>
+    </message>
+    <message>
+        <source>old voter</source>
+        <translation>alter Voter</translation>
+    </message>
+    <message>
+        <source>new voter</source>
+        <translation>neuer Voter</translation>
+    </message>
+    <message>
+        <source>old and new voter</source>
+        <translation>alter und neuer Voter</translation>
+    </message>
+    <message>
+        <source>Property violated at index %1: %2</source>
+        <translation>Eigenschaft bei Index %1 verletzt: %2</translation>
+    </message>
+    <message>
+        <source>(%1): has %2, needs %3</source>
+        <comment>voters, their acknowledgments, a majority</comment>
+        <translation>(%1): hat %2, braucht %3</translation>
+    </message>
+    <message>
+        <source>(%1): needs %2</source>
+        <comment>voters, a majority</comment>
+        <translation>(%1): braucht %2</translation>
+    </message>
+    <message>
+        <source>Joint consensus on entry %1</source>
+        <translation>Joint Consensus für Eintrag %1</translation>
+    </message>
+    <message>
+        <source>Joint consensus</source>
+        <translation>Joint Consensus</translation>
+    </message>
+    <message>
+        <source>Old %1</source>
+        <comment>voters and their count</comment>
+        <translation>Alt %1</translation>
+    </message>
+    <message>
+        <source>New %1</source>
+        <comment>voters and their count</comment>
+        <translation>Neu %1</translation>
     </message>
 </context>
 <context>
@@ -13707,6 +13806,14 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     <message>
         <source>Your program is starting…</source>
         <translation>Ihr Programm startet…</translation>
+    </message>
+    <message>
+        <source>A snapshot covers the entries from index %1 to %2.</source>
+        <translation>Ein Snapshot deckt die Einträge von Index %1 bis %2 ab.</translation>
+    </message>
+    <message>
+        <source>The entries from index %1 to %2 have no room here. Logs shows them.</source>
+        <translation>Für die Einträge von Index %1 bis %2 ist hier kein Platz. „Logs“ zeigt sie.</translation>
     </message>
 </context>
 <context>
@@ -14632,6 +14739,14 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     <message>
         <source>Numbers and colors show the term.</source>
         <translation>Zahlen und Farben zeigen den Term.</translation>
+    </message>
+    <message>
+        <source>Snapshot</source>
+        <translation>Snapshot</translation>
+    </message>
+    <message>
+        <source>Entries not shown</source>
+        <translation>Verborgene Einträge</translation>
     </message>
 </context>
 <context>

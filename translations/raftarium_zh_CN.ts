@@ -13401,10 +13401,6 @@ forked from %2 at %3, ends at %4</source>
         <translation>已删除</translation>
     </message>
     <message>
-        <source>needs two majorities</source>
-        <translation>需要两个多数派</translation>
-    </message>
-    <message>
         <source>%1 (local)</source>
         <comment>the result of a read</comment>
         <translation>%1（本地）</translation>
@@ -13417,6 +13413,109 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>Elections are by hand. Click this node&apos;s ring to start its election.</source>
         <translation>当前为手动选举。点击这个节点的环，让它发起选举。</translation>
+    </message>
+    <message>
+        <source>Rules off: %1, and %2 more</source>
+        <translation>已关闭规则：%1，另有 %2 条</translation>
+    </message>
+    <message>
+        <source>learners</source>
+        <comment>a configuration that has some</comment>
+        <translation>学习者</translation>
+    </message>
+    <message>
+        <source>snapshot</source>
+        <translation>快照</translation>
+    </message>
+    <message>
+        <source>old %1/%2, new %3/%4</source>
+        <comment>votes of the old and of the new voters</comment>
+        <translation>旧 %1/%2，新 %3/%4</translation>
+    </message>
+    <message>
+        <source>denied %1: has voted</source>
+        <comment>a candidate</comment>
+        <translation>拒绝 %1：已投票</translation>
+    </message>
+    <message>
+        <source>denied %1: log is behind</source>
+        <comment>a candidate</comment>
+        <translation>拒绝 %1：其日志落后</translation>
+    </message>
+    <message>
+        <source>denied %1: term is old</source>
+        <comment>a candidate</comment>
+        <translation>拒绝 %1：其任期过旧</translation>
+    </message>
+    <message>
+        <source>denied %1: has a leader</source>
+        <comment>a candidate</comment>
+        <translation>拒绝 %1：已有领导者</translation>
+    </message>
+    <message>
+        <source>denied %1</source>
+        <comment>a candidate</comment>
+        <translation>拒绝 %1</translation>
+    </message>
+    <message>
+        <source>voted for %1</source>
+        <translation>投给了 %1</translation>
+    </message>
+    <message>
+        <source>would vote for %1</source>
+        <translation>会投给 %1</translation>
+    </message>
+    <message>
+        <source>receiving snapshot: %1%</source>
+        <translation>正在接收快照：%1%</translation>
+    </message>
+    <message>
+        <source>receiving snapshot</source>
+        <translation>正在接收快照</translation>
+    </message>
+    <message>
+        <source>old voter</source>
+        <translation>旧投票成员</translation>
+    </message>
+    <message>
+        <source>new voter</source>
+        <translation>新投票成员</translation>
+    </message>
+    <message>
+        <source>old and new voter</source>
+        <translation>新旧投票成员</translation>
+    </message>
+    <message>
+        <source>Property violated at index %1: %2</source>
+        <translation>索引 %1 处违反性质：%2</translation>
+    </message>
+    <message>
+        <source>(%1): has %2, needs %3</source>
+        <comment>voters, their acknowledgments, a majority</comment>
+        <translation>（%1）：已有 %2，需要 %3</translation>
+    </message>
+    <message>
+        <source>(%1): needs %2</source>
+        <comment>voters, a majority</comment>
+        <translation>（%1）：需要 %2</translation>
+    </message>
+    <message>
+        <source>Joint consensus on entry %1</source>
+        <translation>条目 %1 的联合共识</translation>
+    </message>
+    <message>
+        <source>Joint consensus</source>
+        <translation>联合共识</translation>
+    </message>
+    <message>
+        <source>Old %1</source>
+        <comment>voters and their count</comment>
+        <translation>旧%1</translation>
+    </message>
+    <message>
+        <source>New %1</source>
+        <comment>voters and their count</comment>
+        <translation>新%1</translation>
     </message>
 </context>
 <context>
@@ -13684,6 +13783,14 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>Your program is starting…</source>
         <translation>你的程序正在启动…</translation>
+    </message>
+    <message>
+        <source>A snapshot covers the entries from index %1 to %2.</source>
+        <translation>快照涵盖索引 %1 到 %2 的条目。</translation>
+    </message>
+    <message>
+        <source>The entries from index %1 to %2 have no room here. Logs shows them.</source>
+        <translation>这里放不下索引 %1 到 %2 的条目，可在“日志”中查看。</translation>
     </message>
 </context>
 <context>
@@ -14608,6 +14715,14 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>Numbers and colors show the term.</source>
         <translation>数字和颜色表示任期。</translation>
+    </message>
+    <message>
+        <source>Snapshot</source>
+        <translation>快照</translation>
+    </message>
+    <message>
+        <source>Entries not shown</source>
+        <translation>未显示的条目</translation>
     </message>
 </context>
 <context>

@@ -169,6 +169,7 @@ void MainWindow::connectPanels()
         rules->showRule(rule);
     };
     m_whyLink = new ui::WhyLink(m_session, picture);
+    picture->setLink(m_whyLink);
     connect(m_whyLink, &ui::WhyLink::asked, this, ask);
     const auto askAboutStatus = [this, ask](RunStatus::Topic topic) {
         if (topic == RunStatus::Topic::Committing)

@@ -23,9 +23,11 @@ struct ArmedTimer {
 
 // A candidate's votes as they stand: drawn at the bearing of the voter.
 enum class VoteStanding : std::uint8_t { Unknown, GrantedInFlight, Granted, RefusedInFlight, Refused };
+enum class Denial : std::uint8_t { Unknown, AlreadyVoted, LogBehind, OldTerm, LeaderAlive };
 struct VoteView {
     NodeId voter;
     VoteStanding standing = VoteStanding::Unknown;
+    std::optional<Denial> denial{}; // It stays if the reply is lost, because the voter has decided all the same.
     friend bool operator==(const VoteView&, const VoteView&) = default;
 };
 

@@ -328,6 +328,16 @@ VoteView* Fold::voteAt(NodeState* candidate, const NodeId& voter, Term term, boo
     return nullptr;
 }
 
+static Denial denialOf(const Why& why)
+{
+    const auto is = [&why]<class... Reason>() { return (std::holds_alternative<Reason>(why) || ...); };
+    return is.operator()<why::AlreadyVoted>()                  ? Denial::AlreadyVoted
+        : is.operator()<why::LogBehind>()                      ? Denial::LogBehind
+        : is.operator()<why::StaleTerm, why::TermNotAhead>()   ? Denial::OldTerm
+        : is.operator()<why::LeaderAlive>()                    ? Denial::LeaderAlive
+                                                               : Denial::Unknown;
+}
+
 void Fold::on(NodeState& me, const VoteDecided& event)
 {
     if (event.granted && !event.pre && event.term == me.currentTerm)
@@ -338,6 +348,7 @@ void Fold::on(NodeState& me, const VoteDecided& event)
     VoteView* vote = voteAt(known(event.candidate), me.id, event.term, event.pre, event.granted);
     if (!vote || vote->standing == VoteStanding::Granted)
         return;
+    vote->denial = event.granted ? std::nullopt : std::optional(denialOf(event.why));
     if (event.granted)
         vote->standing = VoteStanding::GrantedInFlight;
     else if (vote->standing == VoteStanding::Unknown)

@@ -10,11 +10,12 @@
  *
  * @typedef {object} FilmNode
  * @property {string} name
- * @property {Track} state CSS classes, status, term, votes, values, role, tally, and 1 if its ring is a button
+ * @property {Track} state CSS classes, status, term, votes, values, role, vote, 1 if its ring is a button,
+ *     denial and note
  * @property {Track} facts votedFor, lastApplied, and then each follower with its nextIndex and matchIndex
  * @property {Track} timer length (0 if it is not set), start
- * @property {Track} log first, last, committed and durable index
- * @property {Track} entries index, term, contents, the same in short
+ * @property {Track} log first, last, committed and durable index, and the last one in its snapshot
+ * @property {Track} entries index, term, contents, the same in short, title
  * @property {Track} overwrites for each entry that was removed its index, term, short contents and description
  * @property {Track} commits the number of entries, and 1 if the node has counted a majority itself
  * @property {Map<number, Track>} cells `entries` by index, added by extend()
@@ -36,8 +37,11 @@
  * @property {Track} faults description, and then the two ends of each cut link
  * @property {Track} sides the number of nodes and their places, and then for each side of a partition its label,
  *     1 for a majority, its size and its nodes
- * @property {Track} client request, its state, and 0 while it waits, 1 if it succeeded, 2 if it did not, or 3
- *     for the result of a local read
+ * @property {Track} notices the index in focus, 1 if a property was violated there, and the notices about that
+ *     violation and about joint consensus
+ * @property {Track} client for each request its words, its state, its outcome (0 while it waits, 1 if it succeeded, 2
+ *     if it did not, or 3 for the result of a local read), the node of its arrow, when it was made, and when that
+ *     arrow fades
  * @property {Track} sentences subject, the rest, and 1 for a headline or 2 for a violation
  * @property {Track} keys subject, the rest, and for how many milliseconds playback lingers on it
  * @property {Record<string, number>} style the constants of the same names in raftcore/analysis/narration
@@ -110,7 +114,7 @@ function unpack(base64) {
 function extend(before, piece) {
   /** @type {Film} */
   const film = before || {...piece, times: [], events: [], texts: [], nodes: [], packets: [], summary: [], faults: [],
-    sides: [], client: [], sentences: [], keys: []};
+    sides: [], notices: [], client: [], sentences: [], keys: []};
   film.end = piece.end;
   if (!piece.times) return film;
   piece.times.forEach((time, i) => {
@@ -126,7 +130,8 @@ function extend(before, piece) {
     }
     return track;
   };
-  for (const name of /** @type {const} */ (["packets", "summary", "faults", "sides", "client", "sentences", "keys"]))
+  for (const name of /** @type {const} */ (["packets", "summary", "faults", "sides", "notices", "client", "sentences",
+    "keys"]))
     append(film[name], piece[name]);
   film.open = append([], piece.open);
   for (const row of [...piece.packets, ...piece.open]) row[8] += film.times[row[0]];

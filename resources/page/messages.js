@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Draws the messages of the picture. In slow motion they are large and show what they carry; otherwise they are dots.
-/* global CELL, RADIUS, along, drawCell, packetsAt, svg, termClass */
+/* global CELL, HEAD, RADIUS, along, drawCell, overlaps, packetsAt, roomOfDisc, svg, termClass, widthOfText */
 /* exported drawMessages */
 "use strict";
 
@@ -56,7 +56,7 @@ function badge(look, cargo, more, showsTerms) {
     const places = cargo.map((_, i) => 5 + CELL / 2 + i * (CELL + 2) - width / 2);
     return {width, places, shape: svg("g", {class: "cargo"},
       svg("rect", {class: "frame", x: -width / 2, y: -14.5, width, height: 29, rx: 6}),
-      ...cargo.map((cell, i) => drawCell(cell, {x: places[i], y: 0}, CELL, showsTerms)),
+      ...cargo.map((cell, i) => drawCell(cell, {x: places[i], y: 0}, showsTerms)),
       svg("text", {x: width / 2 - 4 - 4 * counter.length}, counter))};
   }
   const isYes = look === "grant" || look === "accept";
@@ -67,6 +67,14 @@ function badge(look, cargo, more, showsTerms) {
       svg("path", {d: isYes ? "M-5 .5l3.5 3.5L5-3.5" : "M-4.5-4.5l9 9m-9 0l9-9"}))
     : svg("g", {}, svg("path", {class: `packet ${look}`, d: SHAPES[look], transform: "scale(1.35)"}));
   return {width: 24, places: [], shape};
+}
+
+/**
+ * Messages shrink with smaller nodes.
+ * @param {Picture} picture
+ */
+function sizeOfMessages({type, points}) {
+  return type * Math.max(0.85, Math.min(1, points[0].radius / RADIUS));
 }
 
 /**
@@ -98,16 +106,18 @@ function drawPacket(picture, {film, frame, shows, selected}, row, isNamed) {
   const outward = {x: -Math.sin(start.angle), y: Math.cos(start.angle)};
   const isSteep = Math.abs(outward.x) > Math.abs(outward.y);
   const label = svg("text", {class: "caption"}, film.texts[name]);
-  const half = [...film.texts[name]].reduce((sum, letter) => sum + (letter > "\u2e80" ? 6.5 : 3.5), 0);
-  const off = isSteep ? {x: Math.sign(outward.x) * (width / 2 + 5 + half), y: 0}
-    : {x: 0, y: Math.sign(outward.y) * (isLarge ? 24 : 13)};
-  label.setAttribute("transform", `translate(${off.x} ${off.y})`);
+  const size = sizeOfMessages(picture);
+  const [half, high] = [widthOfText(film.texts[name], 13) / 2, 8];
+  const [beside, beneath] = [{x: Math.sign(outward.x) * (width / 2 + 5 + half), y: 0},
+    {x: 0, y: Math.sign(outward.y) * (isLarge ? 24 : 13)}];
+  const offs = (isSteep ? [beside, beneath] : [beneath, beside]).flatMap(off => [off, {x: -off.x, y: -off.y}]);
+  const taken = [...picture.taken, ...picture.points.map(roomOfDisc)];
   const trail = svg("path", {class: `trail ${color}`});
   if (isNamed) packet.append(label);
   picture.movers.push(time => {
     const share = shareOfWay(path, Math.min(time, endedAt) - sentAt);
     const {x, y, point} = along(a, b, hasEnded ? Math.min(share || 0.4, 0.45) : share);
-    packet.setAttribute("transform", `translate(${point})`);
+    packet.setAttribute("transform", `translate(${point}) scale(${size})`);
     if (hasEnded) packet.setAttribute("opacity", String(Math.max(0, 1 - (time - endedAt) / film.delay)));
     if (!isNamed) return;
     const middle = along(a, b, share / 2);
@@ -115,9 +125,15 @@ function drawPacket(picture, {film, frame, shows, selected}, row, isNamed) {
     const [dx, dy] = [outward.x, outward.y].map(each => each * (isLarge ? 3.5 : 1.5));
     trail.setAttribute("d",
       `M${start.point}Q${control} ${x + dx} ${y + dy}L${x - dx} ${y - dy}Q${control} ${start.point}`);
-    const isOnNode = picture.points.some(node =>
-      Math.hypot(Math.max(0, Math.abs(x + off.x - node.x) - half), y + off.y - node.y) < RADIUS + 10);
-    label.setAttribute("visibility", isOnNode ? "hidden" : "visible");
+    /** @type {(off: Point) => Box} */
+    const roomAt = off => ({x: x + (off.x - half) * size, y: y + (off.y - high) * size, width: 2 * half * size,
+      height: 2 * high * size});
+    const off = offs.find(each => [...taken, ...picture.named].every(box => !overlaps(box, roomAt(each))) &&
+      roomAt(each).x >= 0 && roomAt(each).x + roomAt(each).width <= picture.stage.width);
+    label.setAttribute("visibility", off ? "visible" : "hidden");
+    if (!off) return;
+    label.setAttribute("transform", `translate(${off.x} ${off.y})`);
+    picture.named.push(roomAt(off));
   });
   return isNamed ? [trail, packet] : [packet];
 }
@@ -130,24 +146,26 @@ function drawPacket(picture, {film, frame, shows, selected}, row, isNamed) {
  */
 function drawLanding(picture, {film, shows}, row) {
   const [first, frames, from, to] = row;
-  const [node, {cells, size}] = [picture.points[to], picture.labels[to]];
+  const [node, {pieces}, size] = [picture.points[to], picture.labels[to], sizeOfMessages(picture)];
   const cargo = cargoOf(row);
   const {places} = badge("entries", cargo, row[13], false);
   const rim = along(picture.points[from], node, 1);
   return cargo.flatMap((carried, i) => {
-    const place = cells.find(cell => cell.index === carried.index && cell.term === carried.term);
-    if (!place) return [];
-    const start = {x: rim.x + places[i] - node.x, y: rim.y - node.y};
+    const piece = pieces.find(({cell}) => cell && cell.index === carried.index && cell.term === carried.term);
+    if (!piece) return [];
+    const place = {x: node.room.x + piece.x * picture.type - node.x,
+      y: node.room.y + (HEAD - CELL / 2) * picture.type - node.y};
+    const start = {x: rim.x + places[i] * size - node.x, y: rim.y - node.y};
     const middle = {x: (start.x + place.x) / 2, y: (start.y + place.y) / 2};
-    const length = Math.hypot(middle.x, middle.y + 0.3 * RADIUS) || 1;
-    const stretch = Math.max(1, 1.2 * RADIUS / length);
-    const bend = {x: middle.x * (stretch - 1), y: (middle.y + 0.3 * RADIUS) * stretch - middle.y};
-    const cell = drawCell(carried, start, CELL, shows("terms"));
+    const length = Math.hypot(middle.x, middle.y + 0.3 * node.radius) || 1;
+    const stretch = Math.max(1, 1.2 * node.radius / length);
+    const bend = {x: middle.x * (stretch - 1), y: (middle.y + 0.3 * node.radius) * stretch - middle.y};
+    const cell = drawCell(carried, start, shows("terms"));
     picture.movers.push(time => {
       const share = Math.min(1, (time - film.times[first + frames]) / film.delay);
       const [x, y] = /** @type {const} */ (["x", "y"]).map(axis =>
         node[axis] + start[axis] + (place[axis] - start[axis]) * share + 4 * share * (1 - share) * bend[axis]);
-      cell.setAttribute("transform", `translate(${x} ${y}) scale(${1 + (size / CELL - 1) * share})`);
+      cell.setAttribute("transform", `translate(${x} ${y}) scale(${size + (picture.type - size) * share})`);
       cell.setAttribute("visibility", share < 1 ? "visible" : "hidden");
     });
     return [cell];

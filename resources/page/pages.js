@@ -109,7 +109,7 @@ function present(shown) {
 }
 
 function measureStage() {
-  picture.aspect = (byId("stage").clientWidth || 1) / (byId("stage").clientHeight || 1);
+  picture.stage = {x: 0, y: 0, width: byId("stage").clientWidth || 1, height: byId("stage").clientHeight || 1};
 }
 
 /** Says so while a part of an exercise is below the edge of its area, or behind the buttons. */

@@ -160,11 +160,6 @@ function drawPanels(view, hasNews) {
   byId("log-panel").hidden = !shows("logs");
   byId("event-panel").hidden = byId("legend-panel").hidden = !shows("everything");
   byId("player").classList.toggle("plain", !shows("logs"));
-  update(byId("faults"), film.texts[rowAt(film.faults, frame)[0]]);
-  const [request, state, outcome] = rowAt(film.client, frame);
-  update(byId("client"), ...state === undefined ? [] : [html("b", "", labels.client),
-    html("span", "", film.texts[request]),
-    html("b", ["waiting", "right", "wrong", ""][outcome], film.texts[state])]);
   drawSummary(view);
   drawLogs(view);
   if (!hasNews) return;

@@ -1,18 +1,9 @@
 // SPDX-License-Identifier: MIT
-// Draws the cluster: nodes, their logs, the sides of a partition and links.
-/* global drawMessages, labels, newsAt, rowAt, termClass */
+// Draws the cluster: nodes, the sides of a partition and links.
+/* global RADIUS, cardsOf, drawArrows, drawLabel, drawMessages, drawNews, filledBy, labelOf, labels, placeCards,
+   rowAt, termClass */
 /* exported Picture */
 "use strict";
-
-/**
- * @typedef {{x: number, y: number}} Point
- * @typedef {{index: number, term: number, isCommitted: boolean}} Cell
- * @typedef {{side: string, x: number, top: number, lines: string[][], size: number, pitch: number,
- *            cells: (Cell & Point)[], logTop: number}} Label Its places are relative to the node.
- */
-
-const RADIUS = 40;
-const CELL = 19; // It has room for a term.
 
 /**
  * @param {string} tag
@@ -27,36 +18,15 @@ function svg(tag, attributes, ...children) {
 }
 
 /**
- * Places the nodes on an ellipse that fills the stage. Labels go beside the nodes, or below them on a narrow stage.
- * @param {number} count
- * @param {number} aspect of the stage
- */
-function arrange(count, aspect) {
-  const isNarrow = aspect < 1.45;
-  const height = (Math.max(count > 3 ? 450 : 390, count * (isNarrow ? 78 : 52) + 70) + (isNarrow ? 30 : 0)) /
-    Math.min(aspect, 1);
-  const width = height * aspect;
-  const angles = Array.from({length: count}, (_, i) => 2 * Math.PI * i / count - (count === 2 ? Math.PI / 2 : 0));
-  const lowest = Math.max(...angles.map(angle => -Math.cos(angle)));
-  const across = Math.min(width / 2 - (isNarrow ? 70 : 165), height * 0.62);
-  const down = (height - 76 - (isNarrow ? 146 : 66)) / (1 + lowest);
-  const places = angles.map(angle => ({
-    x: across * Math.sin(angle),
-    y: count < 3 ? height / 2 : 76 + down * (1 - Math.cos(angle)),
-  }));
-  return {places, isNarrow, box: `${-width / 2} 0 ${width} ${height}`};
-}
-
-/**
  * A point of the link from `a` to `b`. It bends to one side, so that the two directions stay apart.
- * @param {Point} a
- * @param {Point} b
+ * @param {Place} a
+ * @param {Place} b
  * @param {number} share of the way from rim to rim
  */
 function along(a, b, share, bend = 36) {
   const angle = Math.atan2(b.y - a.y, b.x - a.x);
-  const forward = RADIUS + (Math.hypot(b.x - a.x, b.y - a.y) - 2 * RADIUS) * share;
-  const aside = 6 + bend * share * (1 - share);
+  const forward = a.radius + (Math.hypot(b.x - a.x, b.y - a.y) - 2 * a.radius) * share;
+  const aside = (6 + bend * share * (1 - share)) * Math.max(0.6, a.radius / RADIUS);
   const x = a.x + forward * Math.cos(angle) - aside * Math.sin(angle);
   const y = a.y + forward * Math.sin(angle) + aside * Math.cos(angle);
   return {x, y, angle, point: `${x} ${y}`, transform: `translate(${x} ${y}) rotate(${angle * 180 / Math.PI})`};
@@ -76,37 +46,21 @@ function sidesAt({film, frame, isAsking}) {
 }
 
 /**
- * The regions, and their labels. A thick line through the nodes of a side, which are neighbors, makes its region.
+ * A thick line through the nodes of a side, which are neighbors, makes its region.
  * @param {View} view
- * @param {Point[]} points
+ * @param {Place[]} points
  */
 function drawSides(view, points) {
   const {places, sides} = sidesAt(view);
-  /** @type {(some: Point[]) => Point} */
-  const middleOf = some => ({x: some.reduce((sum, each) => sum + each.x, 0) / some.length,
-    y: some.reduce((sum, each) => sum + each.y, 0) / some.length});
-  const [regions, words] = [svg("g", {}), svg("g", {})];
-  for (const {label, look, nodes} of sides) {
+  return svg("g", {"stroke-width": 2.6 * points[0].radius}, ...sides.map(({look, nodes}) => {
     const corners = nodes.slice().sort((a, b) => places[a] - places[b]).map(node => points[node]);
-    regions.append(svg("path", {class: `side ${look}`, d: `M${corners.map(({x, y}) => `${x} ${y}`).join("L")}Z`}));
-    if (!label) continue;
-    const [own, all] = [middleOf(corners), middleOf(points)];
-    const width = 22 + [...label].reduce((sum, letter) => sum + (letter > "\u2e80" ? 14 : 7.4), 0);
-    // The label moves toward the middle of the ring until it covers no node and no crown.
-    let {x, y} = own;
-    const coversNode = () => points.some(point => Math.abs(point.x - x) < width / 2 + RADIUS &&
-      y - point.y < RADIUS + 14 && point.y - y < RADIUS + 38);
-    for (let share = 0.1; share < 0.85 && coversNode(); share += 0.1)
-      [x, y] = [own.x + (all.x - own.x) * share, own.y + (all.y - own.y) * share];
-    words.append(svg("g", {class: `standing ${look}`, transform: `translate(${x} ${y})`},
-      svg("rect", {x: -width / 2, y: -12, width, height: 24, rx: 12}), svg("text", {}, label)));
-  }
-  return [regions, words];
+    return svg("path", {class: `side ${look}`, d: `M${corners.map(({x, y}) => `${x} ${y}`).join("L")}Z`});
+  }));
 }
 
 /**
  * @param {View} view
- * @param {Point[]} places
+ * @param {Place[]} places
  */
 function drawLinks(view, places) {
   const {film, frame} = view;
@@ -136,88 +90,6 @@ function drawLinks(view, places) {
   return links;
 }
 
-/**
- * An entry, with its middle at a point.
- * @param {Cell} cell
- * @param {Point} point
- * @param {number} size
- * @param {boolean} showsTerm
- */
-function drawCell({term, isCommitted}, {x, y}, size, showsTerm) {
-  const classes = `cell ${termClass(term)}${isCommitted ? " committed" : ""}`;
-  return svg("g", {class: classes, transform: `translate(${x} ${y})`},
-    svg("rect", {x: -size / 2, y: -size / 2, width: size, height: size, rx: size / 6}),
-    showsTerm && size >= CELL && term < 100 ? svg("text", {}, String(term || "?")) : "");
-}
-
-/**
- * The name, the role and the last few entries of a node.
- * @param {View} view
- * @param {FilmNode} node
- * @param {string} side
- * @returns {Label}
- */
-function labelOf({film, frame, shows, isAsking}, node, side) {
-  const [look, standing, , , values, role, tally] = rowAt(node.state, frame);
-  const status = isAsking && look !== undefined && film.texts[look].endsWith("stranded") ? role : standing;
-  const lines = [["name", node.name]];
-  if (shows("roles") || film.texts[look] === "down")
-    lines.push(["role", film.texts[shows("votes") && tally || status]]);
-  if (shows("values") && values) lines.push(["values", film.texts[values]]);
-  const [size, most] = film.nodes.length <= 5 ? [CELL, 5] : [9, 8];
-  const pitch = size + 3;
-  const [first, last, committed] = rowAt(node.log, frame);
-  const count = shows("logs") ? Math.min(most, last - first + 1) : 0;
-  const x = side === "below" ? 0 : side === "left" ? -54 : 54;
-  const top = side === "below" ? 54 : 9 - 9 * lines.length - (shows("logs") ? size : 0);
-  const left = x - (count * pitch - 3) * (side === "below" ? 0.5 : side === "left" ? 1 : 0);
-  const logTop = top + 18 * lines.length - 6;
-  const cells = Array.from({length: count}, (_, i) => {
-    const index = last - count + 1 + i;
-    return {index, term: rowAt(node.cells.get(index) || [], frame)[1], isCommitted: index <= committed,
-      x: left + i * pitch + size / 2, y: logTop + size / 2};
-  });
-  return {side, x, top, lines, size, pitch, cells, logTop};
-}
-
-/**
- * The marks of a commit and of an overwrite, each with its strength.
- * @param {View} view
- * @param {FilmNode} node
- * @param {Label} label
- * @returns {[Element, (time: number) => number][]}
- */
-function drawNews(view, node, {side, x, size, pitch, cells, logTop}) {
-  const {overwritten, overwriteStrength, isJustCommitted, isDecision, commitStrength} = newsAt(view, node);
-  const below = logTop + size + 5;
-  /** @type {[Element, (time: number) => number][]} */
-  const marks = [];
-  const fresh = cells.filter(cell => isJustCommitted(cell.index));
-  if (fresh.length > 0) {
-    marks.push([svg("g", {class: `news commit ${side}`},
-      svg("rect",
-        {x: fresh[0].x - size / 2 - 3, y: logTop - 3, width: fresh.length * pitch + 3, height: size + 6, rx: 5}),
-      isDecision && overwritten.length === 0 ? svg("text", {x, y: below + 9}, `✓ ${labels.justCommitted}`) : ""),
-    commitStrength]);
-  }
-  if (overwritten.length > 0) {
-    // They stand below the places that they had, as far as the room beside the node allows.
-    const shown = overwritten.slice(0, 5);
-    const place = cells.find(cell => cell.index >= shown[0].index);
-    const [span, room] = [(shown.length - 1) * pitch, 4 * (CELL + 3)];
-    const least = x + size / 2 - (side === "right" ? 0 : (room + size) / (side === "left" ? 1 : 2));
-    const left = Math.max(least, Math.min(place ? place.x : x, least + room - span));
-    const arm = size / 2 + 1.5;
-    marks.push([svg("g", {class: `news overwrite ${side}`}, ...shown.map(({index, term, about}, i) => {
-      const cell = drawCell({index, term, isCommitted: false}, {x: left + i * pitch, y: below + size / 2}, size,
-        view.shows("terms"));
-      cell.append(svg("path", {d: `M${-arm} ${arm}L${arm} ${-arm}`}), svg("title", {}, about));
-      return cell;
-    }), svg("text", {x, y: below + size + 10}, labels.justOverwritten)), overwriteStrength]);
-  }
-  return marks;
-}
-
 /** While elections are by hand, this takes the place of a node's timer. */
 function drawRingButton() {
   return svg("g", {class: "ring"}, svg("title", {}, labels.aboutRingButton),
@@ -228,8 +100,8 @@ function drawRingButton() {
 /**
  * @param {View} view
  * @param {FilmNode} node
- * @param {Point} place
- * @param {Label} label
+ * @param {Place} place
+ * @param {Element} label
  */
 function drawNode({film, frame, highlight, selected, shows, isAsking}, node, place, label) {
   const [look, , term, votes, , , , hasRingButton] = rowAt(node.state, frame);
@@ -237,24 +109,20 @@ function drawNode({film, frame, highlight, selected, shows, isAsking}, node, pla
   const isDown = film.texts[look] === "down";
   const hasRole = shows("roles") || isDown;
   const classes = isAsking ? film.texts[look].replace(" stranded", "") : film.texts[look];
-  const group = svg("g", {
-    "class": `node ${hasRole ? classes : ""} ${termClass(shows("terms") ? term : 1)}`,
-    "transform": `translate(${place.x} ${place.y})`,
-    "data-node": node.name,
-  });
+  const group = svg("g", {transform: `translate(${place.x} ${place.y}) scale(${place.radius / RADIUS})`});
   if (highlight.includes(node.name) || (selected.node === node.name && !selected.to))
     group.append(svg("circle", {class: "halo", r: RADIUS + 9}));
   group.append(svg("circle", {class: "back", r: RADIUS}, svg("title", {}, labels.aboutTimer)),
     svg("circle", {class: "disc", r: RADIUS - 8}), hasRingButton ? drawRingButton() : "");
-  if (group.classList.contains("leader"))
+  if (hasRole && classes.startsWith("leader"))
     group.append(svg("path", {class: "crown", d: "M-14-46l-4-17 11 7 7-12 7 12 11-7-4 17z"}));
   if (isDown) group.append(svg("path", {class: "cross", d: "M-22-22l11 11M22-22l-11 11M-22 22l11-11M22 22l-11-11"}));
-  if (shows("votes")) group.append(svg("text", {class: "votes", y: -58}, film.texts[votes]));
-  group.append(svg("g", {class: `label ${label.side}`},
-    ...label.lines.map(([name, text], i) => svg("text", {class: name, x: label.x, y: label.top + 18 * i}, text))),
-  ...label.cells.map(cell => drawCell(cell, cell, label.size, shows("terms"))));
-  if (shows("terms")) group.append(svg("text", {class: "term"}, term < 0 ? "?" : String(term)));
-  return group;
+  if (shows("votes")) group.append(svg("text", {class: "votes", y: -54}, film.texts[votes]));
+  // The term stays readable in a small disc.
+  const size = Math.max(23, Math.min(term > 99 ? 30 : 40, 13 * RADIUS / place.radius));
+  if (shows("terms")) group.append(svg("text", {"class": "term", "font-size": size}, term < 0 ? "?" : String(term)));
+  return svg("g", {"class": `node ${hasRole ? classes : ""} ${termClass(shows("terms") ? term : 1)}`,
+    "data-node": node.name}, group, label);
 }
 
 // What moves has a layer of its own, so that most frames change a few attributes and repaint little.
@@ -266,11 +134,21 @@ class Picture {
   constructor(still, moving) {
     this.still = still;
     this.moving = moving;
-    this.aspect = 1;
-    /** @type {Point[]} */
+    this.stage = {x: 0, y: 0, width: 1, height: 1};
+    /** @type {Place[]} */
     this.points = [];
-    /** @type {Point[]} */
+    /** @type {Place[]} */
     this.former = [];
+    this.type = 1;
+    /** @type {ReturnType<typeof placeCards> | undefined} */
+    this.layout = undefined;
+    this.laidOut = "";
+    /** @type {Box[]} What nodes' words and cards fill. */
+    this.taken = [];
+    /** @type {Box[]} What the labels of messages fill in this frame. */
+    this.named = [];
+    /** @type {[Element, number][]} */
+    this.arrows = [];
     /** @type {Label[]} */
     this.labels = [];
     this.arrangement = "";
@@ -292,15 +170,22 @@ class Picture {
       this.drawStill(view);
       this.drawMoving(view);
     }
+    this.named = [];
     for (const move of this.movers) move(view.time);
   }
 
   /** @param {View} view */
   drawStill(view) {
-    const {film: {nodes, faults, texts}, frame} = view;
-    const {places: ring, isNarrow, box} = arrange(nodes.length, this.aspect);
-    const {places} = sidesAt(view);
-    const arrangement = `${box} ${nodes.length}: ${places}`;
+    const {film: {nodes, faults, texts}, frame, shows} = view;
+    const {places, sides} = sidesAt(view);
+    const order = nodes.map((_, i) => i < places.length ? places[i] : i);
+    const cards = cardsOf(view, sides);
+    const laidOut = JSON.stringify([this.stage, order, cards, labels.client]);
+    if (laidOut !== this.laidOut || !this.layout) this.layout = placeCards(cards, order, this.stage);
+    this.laidOut = laidOut;
+    const {ring, rooms, client} = this.layout;
+    const box = `0 0 ${this.stage.width} ${this.stage.height}`;
+    const arrangement = `${box} ${nodes.length}: ${order.map(place => Math.round(ring.places[place].y))} ${order}`;
     if (arrangement !== this.arrangement) {
       const glides = arrangement.split(":")[0] === this.arrangement.split(":")[0] &&
         !matchMedia("(prefers-reduced-motion: reduce)").matches;
@@ -308,24 +193,36 @@ class Picture {
       this.movedAt = glides ? performance.now() : -Infinity;
     }
     const way = Math.min(1, (performance.now() - this.movedAt) / 500);
-    this.points = nodes.map((_, i) => {
-      const [from, to] = [this.former[i], ring[i < places.length ? places[i] : i]];
-      return way < 1 ? {x: from.x + (to.x - from.x) * way, y: from.y + (to.y - from.y) * way} : to;
+    this.type = ring.type;
+    this.points = order.map((place, i) => {
+      const [from, to] = [this.former[i], ring.places[place]];
+      const [dx, dy] = way < 1 ? [(from.x - to.x) * (1 - way), (from.y - to.y) * (1 - way)] : [0, 0];
+      return {...to, x: to.x + dx, y: to.y + dy, room: {...to.room, x: to.room.x + dx, y: to.room.y + dy}};
     });
     if (way < 1) requestAnimationFrame(() => this.view && this.draw(this.view, true));
-    this.labels = this.points.map((point, i) => {
-      const isOnTop = point.y < ring[0].y + 1 && nodes.length > 2;
-      return labelOf(view, nodes[i], isNarrow && !isOnTop ? "below" : point.x < -1 ? "left" : "right");
-    });
-    const look = JSON.stringify([arrangement, way, labels.client, view.highlight, view.selected, view.isAsking,
-      ["roles", "terms", "votes", "logs", "values"].map(view.shows), rowAt(faults, frame), sidesAt(view),
+    this.labels = this.points.map((point, i) => labelOf(view, nodes[i], point, ring));
+    const look = JSON.stringify([laidOut, way, view.highlight, view.selected, view.isAsking,
+      ["roles", "terms", "votes"].map(shows), rowAt(faults, frame), sides,
       nodes.map(node => rowAt(node.state, frame).map(each => texts[each] + each)), this.labels]);
     if (look === this.drawn) return;
     this.drawn = look;
-    const [regions, words] = drawSides(view, this.points);
-    const drawn = this.points.map((point, i) => drawNode(view, nodes[i], point, this.labels[i]));
+    const drawn = this.points.map((point, i) =>
+      drawNode(view, nodes[i], point, this.inRoom(i, drawLabel(this.labels[i], shows("terms")))));
+    this.taken = [...rooms, ...this.points.map((point, i) => filledBy(this.labels[i], point.room, ring.type))];
+    this.arrows = client ? drawArrows(cards.requests, client, this.points, this.taken) : [];
     for (const layer of [this.still, this.moving]) layer.setAttribute("viewBox", box);
-    this.still.replaceChildren(regions, drawLinks(view, this.points), ...drawn, words);
+    this.still.replaceChildren(drawSides(view, this.points), drawLinks(view, this.points), ...drawn);
+  }
+
+  /**
+   * Moves something into the room beside a node.
+   * @param {number} node
+   * @param {Element} element
+   */
+  inRoom(node, element) {
+    const {x, y} = this.points[node].room;
+    element.setAttribute("transform", `translate(${x} ${y}) scale(${this.type})`);
+    return element;
   }
 
   /** @param {View} view */
@@ -337,8 +234,9 @@ class Picture {
     film.nodes.forEach((node, i) => {
       const [length, start] = rowAt(node.timer, frame);
       if (!(length > 0) || !shows("timers")) return;
+      const {x, y, radius} = this.points[i];
       const ring = svg("circle", {class: `timer ${termClass(shows("terms") ? rowAt(node.state, frame)[2] : 1)}`,
-        r: RADIUS, transform: `translate(${this.points[i].x} ${this.points[i].y}) rotate(-90)`});
+        r: RADIUS, transform: `translate(${x} ${y}) scale(${radius / RADIUS}) rotate(-90)`});
       shapes.push(ring);
       let shown = -1;
       this.movers.push(time => {
@@ -347,15 +245,19 @@ class Picture {
       });
     });
     film.nodes.forEach((node, i) => {
-      for (const [mark, strength] of shows("logs") ? drawNews(view, node, this.labels[i]) : []) {
-        mark.setAttribute("transform", `translate(${this.points[i].x} ${this.points[i].y})`);
-        shapes.push(mark);
+      const label = this.labels[i];
+      for (const [mark, strength] of shows("logs") && label.hasLog ? drawNews(view, node, label) : []) {
+        shapes.push(this.inRoom(i, mark));
         let shown = -1;
         this.movers.push(time => {
           if (strength(time) !== shown) mark.setAttribute("opacity", String(shown = strength(time)));
         });
       }
     });
+    for (const [arrow, staysUntil] of this.arrows) {
+      shapes.push(arrow);
+      this.movers.push(time => arrow.classList.toggle("past", time > staysUntil));
+    }
     this.moving.replaceChildren(...shapes, ...drawMessages(this, view));
   }
 }

@@ -4,6 +4,8 @@ raftarium_library(ui_cluster
     badgepainting.cpp
     camera.cpp
     camera.h
+    cards.cpp
+    cardpainting.cpp
     clients.cpp
     clients.h
     clusterkeys.cpp
@@ -13,6 +15,7 @@ raftarium_library(ui_cluster
     clusterview.cpp
     clusterview.h
     explain.cpp
+    freeroom.cpp
     grids.cpp
     knownplaces.cpp
     knownplaces.h
@@ -26,11 +29,13 @@ raftarium_library(ui_cluster
     logmarks.cpp
     motion.cpp
     nodepainting.cpp
+    nodewords.cpp
     picture.cpp
     picture.h
     placement.cpp
     placement.h
-    sidepainting.cpp
+    ring.cpp
+    ruler.cpp
     sides.cpp
     sides.h
     smalllog.cpp

@@ -2,6 +2,7 @@
 #include "ui/cluster/clients.h"
 
 #include "raftcore/analysis/narration/scene.h"
+#include "ui/cluster/ruler.h"
 
 #include <QCoreApplication>
 #include <QLineF>
@@ -9,7 +10,8 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
-#include <numeric>
+#include <tuple>
+#include <utility>
 
 namespace ui::picture {
 
@@ -21,66 +23,28 @@ struct ClientsTr {
     Q_DECLARE_TR_FUNCTIONS(ui::ClusterPainter)
 };
 
-constexpr std::size_t mostRequests = 3;
 constexpr std::size_t maxNodesToAvoid = 9; // Between more, a line finds no gap.
-constexpr std::string_view user = "you";
 
-QSizeF cardSize(double width, std::size_t requests, double scale)
+std::vector<QRectF> wordsIn(const Picture& picture)
 {
-    return QSizeF(width, clientRow * (1.5 + static_cast<double>(requests))) * scale;
+    std::vector<QRectF> words;
+    for (const NodeShape& node : picture.nodes)
+        words.insert(words.end(), {picture.wordsOf(node), picture.crownOf(node)});
+    for (const SideShape& side : picture.sides)
+        words.push_back(side.labelRoom);
+    for (const Notice& notice : picture.notices)
+        words.push_back(notice.room);
+    std::erase_if(words, [](const QRectF& room) { return room.isNull(); });
+    return words;
 }
 
-// The room follows from the places alone, not from what the logs hold, so that the card never jumps. The upper
-// corners begin below the notices and the Why link.
-QRectF roomFor(const Picture& picture, double scale)
-{
-    constexpr double margin = 10;
-    QRectF best;
-    double least = 0;
-    for (const QSizeF size : {cardSize(200, mostRequests, scale), cardSize(170, 2, scale),
-                              cardSize(150, 1, scale), cardSize(78, 0, scale)}) {
-        const double right = picture.size.width() - size.width() - margin;
-        const double bottom = picture.size.height() - size.height() - margin;
-        const double top = 20 + 22 * scale;
-        for (const QPointF corner :
-             {QPointF(margin, bottom), QPointF(margin, top), QPointF(right, top), QPointF(right, bottom)}) {
-            const QRectF room(corner, size);
-            double covered = 0;
-            for (const NodeShape& node : picture.nodes) {
-                const QPointF reach = QPointF(1, 1) * node.radius * 1.1;
-                for (const QRectF& part :
-                     {QRectF(node.center - reach, node.center + reach),
-                      node.label.adjusted(0, 0, 0,
-                                          picture.labelled ? 2 * node.logRect.height() + belowLog : 0)})
-                    covered += room.intersected(part).width() * room.intersected(part).height();
-            }
-            if (covered == 0)
-                return room;
-            if (best.isNull() || covered < least)
-                std::tie(best, least) = std::pair(room, covered);
-        }
-    }
-    return best;
-}
-
-// Counts the points of the line that lie on a node, a crown or words. Those that only come near another node, where
-// they could be taken for its link, count less.
-int collisionsOf(const LinkShape& line, const NodeShape& target, const Picture& picture)
+// Counts the points of the line that lie on a node. Those that pass behind words count less, and those that only come
+// near another node, where they could be taken for its link, least.
+int collisionsOf(const LinkShape& line, const NodeShape& target, const Picture& picture,
+                 const std::vector<QRectF>& words)
 {
     constexpr int points = 32;
-    constexpr double clearance = 6;
-    std::vector<QRectF> words;
-    for (const NodeShape& node : picture.nodes) {
-        words.push_back(picture.wordsOf(node));
-        if (const QRectF crown = picture.crownOf(node); !crown.isNull())
-            words.push_back(crown);
-    }
-    for (const SideShape& side : picture.sides) { // Its label usually stands in the middle.
-        QRectF label(0, 0, picture.radius * 2.4, picture.radius * 0.5);
-        label.moveCenter(std::accumulate(side.centers.begin(), side.centers.end(), QPointF())
-                         / static_cast<double>(side.centers.size()));
-        words.push_back(label);
-    }
+    constexpr double clearance = 4;
     int collisions = 0;
     for (int i = 1; i <= points; ++i) {
         const QPointF point = line.at(static_cast<double>(i) / points);
@@ -88,45 +52,57 @@ int collisionsOf(const LinkShape& line, const NodeShape& target, const Picture& 
             const QPointF off = point - node.center;
             return QPointF::dotProduct(off, off) < std::pow(node.radius * radii, 2);
         };
-        const auto isOnNode = [&](const NodeShape& node) { return isWithin(node, 1.14); };
+        const auto isOnNode = [&](const NodeShape& node) {
+            return isWithin(node, 1.14) || picture.crownOf(node).adjusted(-3, -3, 3, 3).contains(point);
+        };
         const auto isNearOther = [&](const NodeShape& node) {
             return &node != &target && isWithin(node, 1.6);
         };
         const auto isOnWords = [point](const QRectF& room) {
             return room.adjusted(-clearance, -clearance, clearance, clearance).contains(point);
         };
-        const bool collides =
-            std::ranges::any_of(picture.nodes, isOnNode) || std::ranges::any_of(words, isOnWords);
-        collisions += collides || !picture.isInView(point, 0) ? points
+        const bool isHidden = std::ranges::any_of(picture.nodes, isOnNode) || picture.client.contains(point)
+            || !picture.isInView(point, 0);
+        collisions += isHidden                                ? points * points
+            : std::ranges::any_of(words, isOnWords)           ? points
             : std::ranges::any_of(picture.nodes, isNearOther) ? 1
                                                               : 0;
     }
     return collisions;
 }
 
-// It bends to either side as far as it must to pass what is in the way. In a crowd, it bends toward the middle of the
-// ring, where no node stands.
-LinkShape lineTo(const NodeShape& node, const Picture& picture)
+// It leaves the card at the request's row, and bends to either side as far as it must to pass what is in the way. In
+// a crowd, it bends toward the middle of the ring, where no node stands. `turn` keeps the lines to one node apart.
+LinkShape lineTo(const NodeShape& node, const QRectF& row, double turn, const Picture& picture,
+                 const std::vector<QRectF>& words)
 {
+    constexpr double leastLead =
+        28; // The line runs this far beside the card, so that its head is clearly at its row.
     const QRectF& card = picture.client;
-    const QPointF way = node.center - card.center();
-    const QPointF straight = (card.center() + node.center) / 2;
+    const bool isAcross = node.center.x() > card.left() && node.center.x() < card.right();
+    const bool leavesRight = (isAcross ? picture.middle : node.center).x() > card.center().x();
+    const QPointF start(leavesRight ? card.right() + 1 : card.left() - 1, row.center().y());
+    const QPointF way = node.center - start;
+    const QPointF straight = (start + node.center) / 2;
     const bool isCrowded = picture.nodes.size() > maxNodesToAvoid;
     LinkShape best;
     int fewest = std::numeric_limits<int>::max();
-    for (const double along : {0.0, 0.25, -0.25, 0.5, -0.5}) {
+    for (const double along : {0.0, -0.25, 0.25, -0.5, 0.5}) {
         for (const double aside : {0.0, 0.1, -0.1, 0.2, -0.2, 0.35, -0.35, 0.5, -0.5, 0.7, -0.7}) {
             LinkShape line;
+            line.start = start;
             line.control = straight + (isCrowded ? (picture.middle - straight) * 0.6 : QPointF())
                 + way * along + QPointF(-way.y(), way.x()) * aside;
-            line.start = {std::clamp(line.control.x(), card.left(), card.right()),
-                          std::clamp(line.control.y(), card.top(), card.bottom())};
+            // A line that left steeply would run along the other rows.
+            const double lead = std::max(leastLead, std::abs(line.control.y() - start.y()) * 0.6);
+            line.control.setX(leavesRight ? std::max(line.control.x(), start.x() + lead)
+                                          : std::min(line.control.x(), start.x() - lead));
             QLineF toRim(node.center, line.control);
             toRim.setLength(node.radius * 1.16);
+            toRim.setAngle(toRim.angle() + turn);
             line.end = toRim.p2();
-            // A line that bends inside of the card would end there, and the card would hide its arrowhead.
-            const int collisions = collisionsOf(line, node, picture) + (card.contains(line.control) ? 1 : 0);
-            if (collisions == 0 || isCrowded)
+            const int collisions = isCrowded ? 0 : collisionsOf(line, node, picture, words);
+            if (collisions == 0)
                 return line;
             if (collisions < fewest)
                 std::tie(best, fewest) = std::pair(line, collisions);
@@ -152,63 +128,75 @@ std::vector<QRectF> boxesAlong(const LinkShape& line)
     return boxes;
 }
 
-void addClients(Picture& picture, const ClusterState& state, const Look& look)
+void addRequests(Picture& picture, const ClusterState& state, const Look& look)
 {
     if (!look.client || !look.show.clients || picture.nodes.empty())
         return;
-    // A reply is fresh for as long as it takes to notice it. The user's own requests come before a stream's.
-    const auto isFresh = [&](const ClientRequestView& asked) {
-        return !asked.response || look.playhead - asked.changedAt < 4 * look.fade;
-    };
-    std::vector<const ClientRequestView*> shown;
-    for (const ClientView& client : state.clients) {
-        const auto latest = std::ranges::max_element(client.history, {}, &ClientRequestView::answerEvent);
-        for (const ClientRequestView& asked : client.history) {
-            if (&asked == &*latest || (client.id == user ? isFresh(asked) : &asked == &client.history.back()))
-                shown.push_back(&asked);
-        }
-    }
-    picture.clientRoom =
-        look.way < 1 && !look.clientRoom.isNull() ? look.clientRoom : roomFor(picture, look.scale);
-    const auto rows =
-        static_cast<std::size_t>(std::lround(picture.clientRoom.height() / look.scale / clientRow - 1.5));
-    std::ranges::sort(shown, std::greater(), [](const ClientRequestView* asked) {
-        return std::pair(asked->request.client == user, std::max(asked->event, asked->answerEvent));
-    });
-    shown.resize(std::min(shown.size(), std::max<std::size_t>(rows, 1)));
-    std::ranges::sort(shown, {}, &ClientRequestView::event);
-
-    const bool isOne = std::ranges::all_of(
-        shown, [&](const auto* asked) { return asked->request.client == shown.front()->request.client; });
-    picture.clientName = !isOne ? ClientsTr::tr("Clients")
-        : shown.empty() || shown.front()->request.client == user
-        ? ClientsTr::tr("Client")
-        : QString(text::plain(shown.front()->request.client, 20));
-    picture.client = picture.clientRoom;
-    const QSizeF size = cardSize(shown.empty() ? 78 : picture.client.width() / look.scale,
-                                 std::min(rows, shown.size()), look.scale);
-    picture.client.setSize(size);
-    if (picture.clientRoom.center().y() > picture.size.height() / 2)
-        picture.client.moveBottom(picture.clientRoom.bottom());
-    if (picture.clientRoom.center().x() > picture.size.width() / 2)
-        picture.client.moveRight(picture.clientRoom.right());
-
-    for (const ClientRequestView* asked : shown) {
+    const raft::Time freshSince = look.playhead - 4 * look.fade; // as long as it takes to notice a reply
+    picture.clientName = state.clients.size() > 1 ? ClientsTr::tr("Clients") : ClientsTr::tr("Client");
+    for (const ClientRequestView* asked : scene::requestsOf(state, freshSince)) {
         const scene::RequestLabel label = scene::labelOf(*asked);
         RequestShape& shape = picture.requests.emplace_back();
-        shape.what = isOne ? label.what : text::plain(asked->request.client, 8) + ": " + label.what;
+        shape.what = label.what;
+        shape.where = label.where;
         shape.state = label.state;
+        shape.event = asked->event;
         shape.mayBeStale = label.mayBeStale;
         shape.outcome = asked->response ? std::optional(asked->response->outcome) : std::nullopt;
-        const NodeState* node = state.node(asked->node);
-        if (node == nullptr || !isFresh(*asked) || !picture.flows.empty())
+        shape.isPast = asked->response && asked->changedAt <= freshSince;
+        if (scene::hasArrow(*asked, state))
+            shape.arrowAt = asked->node;
+    }
+}
+
+// Its width grows in steps, so that it does not tremble while a stream of requests passes.
+QSizeF sizeOfCard(const Picture& picture, std::size_t rows, bool hasTitle)
+{
+    constexpr double widthStep = 30, narrowest = 180;
+    const double scale = picture.cardScale;
+    const double row = clientRow * scale;
+    double width = sizeOfWords(picture.clientName, FontRole::SmallStrong, scale).width() + 2 * row;
+    for (const RequestShape& request : picture.requests) {
+        const double needed = sizeOfWords(request.what + u' ' + request.where, FontRole::Small, scale).width()
+            + sizeOfWords(request.state, FontRole::SmallStrong, scale).width() + 1.5 * row;
+        width = std::max({width, narrowest * scale, std::ceil(needed / widthStep) * widthStep});
+    }
+    return {width, row * (static_cast<double>(rows) + (hasTitle ? 1.5 : 0.5))};
+}
+
+void putCard(Picture& picture, const QRectF& room, std::size_t rows)
+{
+    picture.requests.resize(room.isNull() ? 0 : std::min(rows, picture.requests.size()));
+    if (room.isNull())
+        return;
+    std::ranges::sort(picture.requests, {}, &RequestShape::event);
+    const double height = clientRow * picture.cardScale;
+    picture.client = room.adjusted(0, 0, 0, -height * static_cast<double>(rows - picture.requests.size()));
+    QRectF row(room.left() + height / 2, room.top() + height * (picture.clientName.isEmpty() ? 0.25 : 1.25),
+               room.width() - height, height);
+    for (RequestShape& request : picture.requests) {
+        request.row = row;
+        row.translate(0, height);
+    }
+}
+
+void addArrows(Picture& picture)
+{
+    constexpr double apart = 22; // degrees
+    if (!picture.flows.empty() || picture.requests.empty())
+        return;
+    const std::vector<QRectF> words = wordsIn(picture);
+    for (auto request = picture.requests.begin(); request != picture.requests.end(); ++request) {
+        if (request->arrowAt.isEmpty())
             continue;
-        // A node that has stopped or changed its role since then would seem to be sending the reply now.
-        if (asked->response && (!node->up || node->roleSince > asked->changedAt))
-            continue;
-        shape.line = lineTo(*picture.node(asked->node), picture);
-        if (asked->response)
-            std::swap(shape.line->start, shape.line->end);
+        const NodeShape& node = *picture.node(request->arrowAt);
+        const auto above =
+            std::ranges::count(picture.requests.begin(), request, node.id, &RequestShape::arrowAt);
+        const double turn =
+            static_cast<double>(above) * (node.center.x() > picture.client.center().x() ? apart : -apart);
+        request->line = lineTo(node, request->row, turn, picture, words);
+        if (request->outcome)
+            std::swap(request->line->start, request->line->end);
     }
 }
 

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/cluster/clusterpainter.h"
 
-#include "raftcore/consensus/rulebook.h"
-#include "raftcore/analysis/narration/narrator.h"
-#include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/narration/text.h"
+#include "ui/cluster/ruler.h"
 
 #include <QCoreApplication>
 #include <QPainter>
@@ -16,8 +14,6 @@
 namespace ui::picture {
 
 namespace {
-
-constexpr QMarginsF noticeRim(12, 4, 12, 4);
 
 QPainterPath curve(QPointF start, QPointF control, QPointF end)
 {
@@ -54,22 +50,12 @@ void ClusterPainter::setTheme(const Theme& theme)
     m_sprites.reset();
     m_bodies.clear();
     m_words.clear();
-    m_wordSizes.clear();
     m_resting.reset();
 }
 
-// Qt shapes a text to measure it, which costs more than stamping it.
 QSizeF ClusterPainter::sizeOf(const QString& words, FontRole font) const
 {
-    constexpr qsizetype maxKept = 1'024; // Counts come and go.
-    if (m_wordSizes.size() > maxKept)
-        m_wordSizes.clear();
-    QSizeF& size = m_wordSizes[{words, static_cast<int>(font)}];
-    if (!size.isValid()) {
-        const QFontMetricsF metrics(m_theme.font(font));
-        size = {metrics.horizontalAdvance(words), metrics.height()};
-    }
-    return size;
+    return sizeOfWords(words, font, m_theme.scale());
 }
 
 void ClusterPainter::paint(QPainter& painter, const Picture& picture, const Highlight& highlight, double ratio)
@@ -97,16 +83,12 @@ void ClusterPainter::prepare(QPainter& painter, const Picture& picture, double r
         m_sprites.emplace(m_theme, ratio);
         m_spriteRatio = ratio;
         m_stamps = Stamps(ratio);
-        m_banner = {};
         m_bodies.clear();
         m_words.clear();
     }
     painter.setRenderHint(QPainter::Antialiasing);
-    if (m_shapesOnly)
-        placeSideLabels(picture);
-    else
+    if (!m_shapesOnly)
         keepLayer(picture, ratio);
-    placeBanner(painter, picture);
 }
 
 void ClusterPainter::drawExposed(QPainter& painter, const Picture& picture, const Highlight& highlight)
@@ -118,7 +100,7 @@ void ClusterPainter::drawExposed(QPainter& painter, const Picture& picture, cons
     drawFlows(painter, picture);
     drawRequestLines(painter, picture);
     drawTrails(painter, picture, highlight.paused);
-    drawSideLabels(painter, picture);
+    drawCards(painter, picture);
     for (const Subject* subject : {&highlight.hovered, &highlight.selected}) {
         if (const auto* ref = std::get_if<LinkRef>(subject))
             drawChosenLink(painter, picture, *ref);
@@ -127,7 +109,7 @@ void ClusterPainter::drawExposed(QPainter& painter, const Picture& picture, cons
         for (const NodeShape& node : picture.nodes) {
             const bool isLeader = node.up && node.role == raft::Role::Leader;
             const double reach = node.radius * 2.2 + node.label.width() * 1.5;
-            const bool isNear = picture.contents || isExposed(QRectF(node.center, QSizeF(0, 0)).adjusted(-reach, -reach, reach, reach)) || isExposed(node.logRect | node.counter);
+            const bool isNear = picture.contents || isExposed(QRectF(node.center, QSizeF(0, 0)).adjusted(-reach, -reach, reach, reach)) || isExposed(node.room);
             if (isLeader == leads && isNear && picture.isInView(node.center, reach))
                 drawNode(painter, node, picture, highlight);
         }
@@ -141,7 +123,6 @@ void ClusterPainter::drawExposed(QPainter& painter, const Picture& picture, cons
     drawPackets(painter, picture, highlight);
     drawCrowns(painter, picture);
     drawClient(painter, picture);
-    drawBanner(painter);
     drawDrag(painter, picture, highlight);
 }
 
@@ -168,7 +149,6 @@ void ClusterPainter::keepLayer(const Picture& picture, double ratio)
     if (m_resting == now)
         return;
     m_resting = std::move(now);
-    placeSideLabels(picture);
     m_layer = QPixmap((picture.size * ratio).toSize());
     m_layer.setDevicePixelRatio(ratio);
     QPainter painter(&m_layer);
@@ -305,114 +285,6 @@ void ClusterPainter::drawTransfer(QPainter& painter, const Picture& picture) con
     const QPointF start(from->center.x(), from->center.y() - from->radius * 1.4), end(to->center.x(), to->center.y() - to->radius * 1.4);
     painter.drawPath(curve(start, (start + end) / 2 - QPointF(0, from->radius * 1.1), end));
     drawCrownAt(painter, QPointF(to->center.x(), to->center.y() - to->radius * 1.13), to->radius, color, false);
-}
-
-// Those that safety rests on come first.
-QString ClusterPainter::wordsOfRulesOff(const std::vector<std::string>& off)
-{
-    std::vector<std::string> names = off;
-    std::stable_partition(names.begin(), names.end(), [](const std::string& name) {
-        const auto& all = raft::allRules();
-        return std::any_of(all.begin(), all.end(), [&name](const raft::RuleInfo& each) { return each.name == name && each.harm == raft::Harm::Safety; });
-    });
-    return Tr::tr("Rules off: %1").arg(rules::titles(names));
-}
-
-// In the picture itself, so that it stands in every screenshot too.
-void ClusterPainter::placeBanner(QPainter& painter, const Picture& picture)
-{
-    Banner now{{}, {}, picture.size};
-    if (!picture.rulesOff.empty())
-        now.notices.push_back({wordsOfRulesOff(picture.rulesOff), ColorRole::Fault, ColorRole::FaultSoft});
-    if (picture.broken)
-        now.notices.push_back({Tr::tr("Property violated: %1").arg(Narrator::property(*picture.broken)), ColorRole::Alarm, ColorRole::AlarmSoft});
-    for (const QString& badge : picture.badges)
-        now.notices.push_back({badge});
-    for (const NodeShape& node : picture.nodes) {
-        const double r = node.radius;
-        now.nodes.insert(now.nodes.end(), {node.label, node.logRect, node.counter, {node.center.x() - r, node.center.y() - r * crownReach, 2 * r, r * (1 + crownReach)}});
-    }
-    now.nodes.push_back(picture.clientRoom);
-    now.nodes.insert(now.nodes.end(), m_sideLabels.begin(), m_sideLabels.end());
-    if (now != m_banner) {
-        m_banner = std::move(now);
-        m_notices.clear();
-        std::vector<QRectF> taken;
-        for (const Notice& notice : m_banner.notices)
-            placeNotice(painter, notice, taken);
-    }
-}
-
-void ClusterPainter::drawBanner(QPainter& painter)
-{
-    for (const Notice& notice : m_notices) {
-        const QRectF plate = notice.room.marginsAdded(noticeRim);
-        if (!isExposed(plate.adjusted(-2, -2, 2, 2)))
-            continue;
-        stamp(painter, QString::number(static_cast<int>(notice.edge)) + notice.words, plate.adjusted(-1, -1, 1, 1), [&](QPainter& on) {
-            const bool isNeutral = notice.edge == ColorRole::Border;
-            on.setFont(m_theme.font(isNeutral ? FontRole::Small : FontRole::SmallStrong));
-            const double corner = (std::ceil(QFontMetricsF(on.font()).height()) + 8) / 2;
-            on.setPen(QPen(m_theme.color(notice.edge), 1.2));
-            on.setBrush(m_theme.color(notice.ground));
-            on.drawRoundedRect(plate, corner, corner);
-            on.setPen(m_theme.color(isNeutral ? ColorRole::TextMuted : ColorRole::Text));
-            on.drawText(notice.room, Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap, notice.words);
-        });
-    }
-}
-
-namespace {
-
-// How much of the nodes, their words and what stands there already a notice would cover.
-double covered(const std::vector<QRectF>& nodes, const std::vector<QRectF>& taken, const QRectF& room)
-{
-    const auto common = [&room](const QRectF& other) {
-        const QRectF both = room.intersected(other);
-        return both.isValid() ? both.width() * both.height() : 0.0;
-    };
-    double area = 0;
-    for (const QRectF& part : nodes)
-        area += common(part);
-    for (const QRectF& other : taken)
-        area += 100 * common(other);
-    return area;
-}
-
-} // namespace
-
-// In the corner beside the node at the top, on as many lines as it needs; on one line, or below, where that would lie upon a
-// node or its words.
-void ClusterPainter::placeNotice(QPainter& painter, Notice notice, std::vector<QRectF>& taken)
-{
-    const QString words = notice.words;
-    const bool isNeutral = notice.edge == ColorRole::Border;
-    painter.setFont(m_theme.font(isNeutral ? FontRole::Small : FontRole::SmallStrong));
-    painter.setPen(m_theme.color(ColorRole::Text)); // without a pen Qt measures nothing
-    constexpr double mostHeight = 0.3; // of the picture
-    const QFontMetricsF metrics(painter.font());
-    const double line = std::ceil(metrics.height());
-    const double widest = std::max(10.0, m_banner.size.width() / 2 - m_theme.scaled(80));
-    double top = 12, bottom = m_banner.size.height() - 12 - line;
-    for (const QRectF& other : taken) {
-        if (other.center().y() < m_banner.size.height() / 2)
-            top = other.bottom() + 8;
-        else
-            bottom = other.top() - 8 - line;
-    }
-    const auto onOneLine = [&](double y, double width) {
-        const QString shown = metrics.elidedText(words, Qt::ElideRight, width);
-        return std::pair(QRectF(20, y, metrics.horizontalAdvance(shown) + 1, line), shown);
-    };
-    std::vector<std::pair<QRectF, QString>> places{onOneLine(top, widest), onOneLine(bottom, widest)};
-    const QRectF whole = painter.boundingRect(QRectF(20, top, widest, 1e4), Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap, words);
-    if (whole.bottom() <= mostHeight * m_banner.size.height())
-        places.insert(places.begin(), {whole, words});
-    std::tie(notice.room, notice.words) = *std::min_element(places.begin(), places.end(), [&](const auto& a, const auto& b) {
-        return covered(m_banner.nodes, taken, a.first.marginsAdded(noticeRim)) < covered(m_banner.nodes, taken, b.first.marginsAdded(noticeRim));
-    });
-    taken.push_back(notice.room.marginsAdded(noticeRim));
-    m_notices.push_back(std::move(notice));
 }
 
 void ClusterPainter::drawDrag(QPainter& painter, const Picture& picture, const Highlight& highlight) const

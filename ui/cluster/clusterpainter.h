@@ -48,15 +48,15 @@ public:
     // Paints only `region`, and replaces the painter's clipping.
     void paintParts(QPainter& painter, const QRegion& region, const Picture& picture, const Highlight& highlight, double devicePixelRatio);
 
-    // These two follow from the picture and from the labels of the sides, as paint() has placed them last.
     std::vector<PacketLabel> labelsOfPackets(const Picture& picture, bool withNames) const;
     // What the packets with their tails and labels, and the entries that land, cover while time runs.
     std::vector<QRectF> boundsOfTraffic(const Picture& picture) const;
-    QRectF boundsOfCommit(const NodeShape& node) const;
+    static QRectF boundsOfCommit(const NodeShape& node);
 
     // Single symbols, for the legend.
     void drawSymbol(QPainter& painter, const NodeShape& node) const;
     void drawCell(QPainter& painter, const Cell& cell, bool showsTerm = true) const;
+    void drawStretch(QPainter& painter, const Stretch& stretch) const;
     void drawOverwritten(QPainter& painter, const Cell& cell, bool showsTerm = true) const;
     void drawBadge(QPainter& painter, const PacketShape& packet, bool showsTerms = true) const; // a large packet
     void drawLink(QPainter& painter, const LinkShape& link, const QColor& color, double width) const;
@@ -68,33 +68,18 @@ private:
         double ratio = 0;
         std::vector<std::tuple<QPointF, QPointF, bool, bool, bool>> links;
         std::vector<SideShape> sides;
-        std::vector<QRectF> clearings; // crowns and words, which the sides and their labels avoid
+        std::vector<QRectF> clearings; // crowns and words, which the sides avoid
         std::vector<std::pair<QRectF, std::string>> boxes;
         friend bool operator==(const Resting&, const Resting&) = default;
     };
 
-    struct Words { // what the kept words of a node were drawn from
-        QPointF offset;
-        QSizeF room;
-        LabelSide side = LabelSide::Below;
-        scene::NodeLabel label;
-        std::tuple<bool, bool, bool, bool, bool> is; // the flags of the node and picture that its words depend on
-        std::uint64_t hidden = 0;
-        std::vector<std::tuple<raft::Index, raft::Term, bool, bool, bool>> cells;
-        friend bool operator==(const Words&, const Words&) = default;
-    };
-
-    struct Notice {
-        QString words;
-        ColorRole edge = ColorRole::Border, ground = ColorRole::Canvas;
-        QRectF room{};
-        friend bool operator==(const Notice&, const Notice&) = default;
-    };
-    struct Banner { // what the places of the notices follow from
-        std::vector<Notice> notices;
-        std::vector<QRectF> nodes;
-        QSizeF size;
-        friend bool operator==(const Banner&, const Banner&) = default;
+    struct KeptWords { // what the kept words of a node were drawn from
+        std::vector<Words> lines;
+        std::vector<Cell> cells;
+        std::vector<Stretch> stretches;
+        QRectF room;
+        bool isDiskKnown = false, showsTerm = false;
+        friend bool operator==(const KeptWords&, const KeptWords&) = default;
     };
 
     static constexpr QMarginsF wordsRim{8, 3, 8, 3}; // how far stampWords() may draw outside of its room
@@ -102,12 +87,12 @@ private:
     void stamp(QPainter& painter, const QString& key, const QRectF& bounds, const Stamps::Draw& draw);
     bool isExposed(const QRectF& bounds) const { return m_exposed.isEmpty() || m_exposed.intersects(bounds); }
     QSizeF sizeOf(const QString& words, FontRole font) const;
-    void prepare(QPainter& painter, const Picture& picture, double ratio); // up to the layer, and the places of labels
+    void prepare(QPainter& painter, const Picture& picture, double ratio); // up to the layer
     void drawExposed(QPainter& painter, const Picture& picture, const Highlight& highlight);
     void keepLayer(const Picture& picture, double ratio);
     void drawLayer(QPainter& painter, const Picture& picture);
-    void placeSideLabels(const Picture& picture);
-    void drawSideLabels(QPainter& painter, const Picture& picture);
+    void drawCards(QPainter& painter, const Picture& picture);
+    void drawPlate(QPainter& painter, const Words& words, double scale, ColorRole edge, ColorRole ground);
     void drawRequestLines(QPainter& painter, const Picture& picture) const;
     void drawClient(QPainter& painter, const Picture& picture);
     static void drawHead(QPainter& painter, const LinkShape& link, double share, const QColor& color);
@@ -116,7 +101,6 @@ private:
     bool isHidden(const PacketShape& packet, const Picture& picture) const;
     QRectF boundsOf(const PacketShape& packet) const;
     QPolygonF tailOf(const PacketShape& packet) const; // empty if it has none
-    QRectF roomForCommitWord(const NodeShape& node) const;
     void drawTrails(QPainter& painter, const Picture& picture, bool isStill);
     void stampBadge(QPainter& painter, PacketShape packet, bool showsTerms);
     void stampWords(QPainter& painter, QRectF room, const QString& words, FontRole font, ColorRole color);
@@ -140,13 +124,8 @@ private:
     void drawCrownAt(QPainter& painter, QPointF base, double radius, const QColor& color, bool filled) const;
     void drawTransfer(QPainter& painter, const Picture& picture) const;
     void drawReceived(QPainter& painter, const NodeShape& node) const;
-    void placeBanner(QPainter& painter, const Picture& picture);
-    void drawBanner(QPainter& painter);
-    void placeNotice(QPainter& painter, Notice notice, std::vector<QRectF>& taken);
-    static QString markedName(const NodeShape& node);
-    static QString wordsOfRulesOff(const std::vector<std::string>& off);
     void drawKeptWords(QPainter& painter, const NodeShape& node, const Picture& picture, const Highlight& highlight); // name, role and log
-    void drawLabel(QPainter& painter, const NodeShape& node, bool withRole) const;
+    void drawFitted(QPainter& painter, const Words& words, double scale) const;
     void drawWords(QPainter& painter, const QRectF& room, Qt::Alignment align, const QString& words) const;
     void drawLog(QPainter& painter, const NodeShape& node, const Highlight& highlight) const;
     void drawContents(QPainter& painter, const Cell& cell) const;
@@ -163,14 +142,10 @@ private:
     std::optional<Sprites> m_sprites;
     double m_spriteRatio = 0;
     QHash<quint64, QPixmap> m_bodies;
-    std::map<raft::NodeId, std::pair<Words, QPixmap>> m_words;
+    std::map<raft::NodeId, std::pair<KeptWords, QPixmap>> m_words;
     Stamps m_stamps;
-    Banner m_banner;
-    std::vector<Notice> m_notices; // as placed
     QPixmap m_layer;
-    std::vector<QRectF> m_sideLabels; // one for each side; null where it has no room
     QRectF m_exposed;                 // what paint() repaints; empty for everything
-    mutable QHash<std::pair<QString, int>, QSizeF> m_wordSizes; // by FontRole
     std::optional<Resting> m_resting;
 };
 

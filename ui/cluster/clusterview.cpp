@@ -80,6 +80,19 @@ void ClusterView::setRetouch(std::function<void(picture::Picture&)> edit, std::f
     update();
 }
 
+void ClusterView::setLink(QWidget* link)
+{
+    m_link = link;
+    link->installEventFilter(this);
+}
+
+bool ClusterView::eventFilter(QObject* watched, QEvent* event)
+{
+    if (event->type() == QEvent::Show || event->type() == QEvent::Hide || event->type() == QEvent::Resize)
+        update();
+    return QWidget::eventFilter(watched, event);
+}
+
 void ClusterView::mirror(const ClusterView* original)
 {
     m_original = original;
@@ -290,7 +303,6 @@ picture::Picture ClusterView::rebuild()
         look.way = source.m_travel.currentValue().toDouble();
         look.before = source.m_before;
         look.radiusBefore = source.m_radiusBefore;
-        look.clientRoom = m_picture.clientRoom;
         if (m_original) { // its size may differ
             for (auto& [id, place] : look.before)
                 place = {place.x() / source.width() * width(), place.y() / source.height() * height()};
@@ -301,11 +313,14 @@ picture::Picture ClusterView::rebuild()
             look.apart.push_back(packet->packet);
     }
     // Wording the badges takes a quarter of the time, and only an event changes them.
-    const bool hasBadges = std::exchange(look.badges, false);
     if (std::exchange(m_badgesAfter, m_session.state().n) != m_session.state().n)
-        m_badges = hasBadges ? rulesets::badges(m_session.state()) : QStringList();
+        m_badges = look.badges ? rulesets::badges(m_session.state()) : QStringList();
+    look.wordedBadges = m_badges;
+    if (m_link && !m_link->isHidden())
+        look.whyLink = m_link->size();
     picture::Picture before = std::exchange(m_picture, picture::build(m_session.state(), look));
-    m_picture.badges = m_badges + m_picture.badges;
+    if (!look.whyLink.isEmpty())
+        m_link->move(m_picture.whyLink.isNull() ? QPoint(width() - m_link->width(), 0) : m_picture.whyLink.topLeft().toPoint());
     for (picture::NodeShape& node : m_picture.nodes)
         node.isRingHovered = node.hasRingButton && node.id == m_hoveredRing;
     if (m_edit)
@@ -317,7 +332,7 @@ picture::Look ClusterView::lookAt(QSizeF size, const Theme& theme) const
 {
     const ClusterView& source = m_original ? *m_original : *this;
     picture::Look look;
-    look.playhead = m_session.playhead();
+    look.playhead = source.m_session.playhead(); // The other side's own playhead stops at its last event.
     look.size = size;
     look.scale = theme.scale();
     look.fade = source.m_session.clusterTimeFor(fadeOfEnded);
@@ -326,6 +341,7 @@ picture::Look ClusterView::lookAt(QSizeF size, const Theme& theme) const
     look.badges = m_session.isOpen() && m_session.header().knows(raft::trace::Known::Rules);
     look.roles = m_session.header().knows(raft::trace::Known::Roles);
     look.votes = m_session.header().knows(raft::trace::Known::Votes);
+    look.progress = m_session.header().knows(raft::trace::Known::Progress);
     look.infersCommits = infersCommits(m_session.header());
     look.faults = m_session.header().knows(raft::trace::Known::Faults);
     look.client = m_session.isOpen() && (m_session.header().knows(raft::trace::Known::Rules) || !m_session.state().clients.empty());

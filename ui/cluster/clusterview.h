@@ -48,6 +48,9 @@ public:
     void load(const QSettings& settings); // the arrangement, and the places of nodes
     void save(QSettings& settings);
 
+    // Gives this child of the view a place where it covers nothing.
+    void setLink(QWidget* link);
+
     // Beside another picture, of another branch: stands, looks and moves as that one does. It must live longer.
     void mirror(const ClusterView* original);
 
@@ -98,6 +101,7 @@ protected:
     void focusInEvent(QFocusEvent* event) override;
     void focusOutEvent(QFocusEvent* event) override;
     bool event(QEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     enum class Gesture : std::uint8_t { None, PressedNode, PressedRing, PressedCrown, Crown, Link, Move, Line, Pan, KeyMove };
@@ -167,6 +171,7 @@ private:
     std::vector<std::pair<raft::NodeId, QPointF>> m_before;
     double m_radiusBefore = 0;
     QPushButton* m_fit;
+    QWidget* m_link = nullptr;
     const ClusterView* m_original = nullptr;
     Gesture m_gesture = Gesture::None;
     raft::NodeId m_gestureNode, m_linksOf, m_hoveredRing;

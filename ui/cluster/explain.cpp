@@ -40,6 +40,12 @@ QString ClusterView::explainMark(QPointF point) const
             if (const auto found = news.overwrites.find(node.id); found != news.overwrites.end() && i < found->second.entries.size())
                 return scene::aboutOverwritten(found->second.entries[i].first, *found->second.entries[i].second);
         }
+        for (const picture::Stretch& stretch : node.stretches) {
+            if (stretch.rect.contains(point)) {
+                return (stretch.isSnapshot ? tr("A snapshot covers the entries from index %1 to %2.") : tr("The entries from index %1 to %2 have no room here. Logs shows them."))
+                    .arg(text::of(stretch.first), text::of(stretch.last));
+            }
+        }
         for (const picture::VoteMark& vote : node.votes) {
             if (QLineF(vote.center, point).length() > node.radius * 0.16)
                 continue;

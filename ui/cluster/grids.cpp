@@ -42,7 +42,7 @@ Rows staggeredRows(std::size_t nodes, std::size_t columns)
 // What stands below a node: its words, or its short name alone.
 double heightBelow(const Letters& letters)
 {
-    return labelMargin + (letters.labelled ? letters.block() : letters.labelHeight);
+    return labelMargin + letters.block();
 }
 
 // The radius that so many rows and columns leave in a room.
@@ -86,20 +86,10 @@ void putInRows(Placement& placement, const std::vector<std::size_t>& who, const 
     }
 }
 
-constexpr Lettering fromMuchToNothing[] = {Lettering::Long, Lettering::Full, Lettering::Short, Lettering::None};
-
 // Words are worth a smaller node, down to this size.
-double leastRadius(Lettering lettering, double scale)
+double leastRadius(const Letters& letters)
 {
-    switch (lettering) {
-    case Lettering::Contents:
-    case Lettering::Large:
-    case Lettering::Long: return 30 * std::sqrt(scale);
-    case Lettering::Full: return 24 * std::sqrt(scale);
-    case Lettering::Short: return 15 * std::sqrt(scale);
-    case Lettering::None: return 0;
-    }
-    return 0;
+    return letters.labelled ? 13 * std::sqrt(letters.scale) : 0;
 }
 
 // Boxes side by side in so many bands, each as wide as its nodes need.
@@ -140,18 +130,17 @@ double titleHeight(double scale)
 Placement placeInGrid(std::size_t nodes, QSizeF size, double scale)
 {
     Placement placement;
-    // Above them stand words about the whole: what is off, and what may be asked.
-    const QRectF room = QRectF(QPointF(), size).adjusted(margin, titleHeight(scale), -margin, -margin / 2);
+    const QRectF room = QRectF(QPointF(), size).adjusted(margin, margin / 2, -margin, -margin / 2);
     std::vector<std::size_t> all(nodes);
     std::iota(all.begin(), all.end(), std::size_t{0});
     placement.centers.resize(nodes);
     placement.sides.assign(nodes, LabelSide::Below);
     placement.middle = room.center();
-    for (const Lettering lettering : fromMuchToNothing) {
-        static_cast<Letters&>(placement) = lettersOf(lettering, scale);
+    for (const Letters& letters : choicesOfLetters(nodes, scale)) {
+        static_cast<Letters&>(placement) = letters;
         double radius = 0;
         const Rows rows = bestRows(nodes, room.size(), placement, false, radius);
-        if (radius < leastRadius(lettering, scale))
+        if (radius < leastRadius(letters))
             continue;
         placement.radius = std::clamp(radius, 5.0, largestRadius * std::sqrt(scale));
         putInRows(placement, all, rows, room);
@@ -168,8 +157,8 @@ Placement placeInBoxes(const std::vector<std::vector<std::size_t>>& groups, QSiz
     best.sides.assign(nodes, LabelSide::Below);
     best.middle = QPointF(size.width() / 2, size.height() / 2);
     const double gap = 30 * std::sqrt(scale); // where a partition's wall stands
-    for (const Lettering lettering : fromMuchToNothing) {
-        static_cast<Letters&>(best) = lettersOf(lettering, scale);
+    for (const Letters& letters : choicesOfLetters(nodes, scale)) {
+        static_cast<Letters&>(best) = letters;
         best.radius = 0;
         for (std::size_t bands = 1; bands <= std::min<std::size_t>(4, groups.size()); ++bands) {
             const std::vector<QRectF> boxes = boxesIn(size, groups, bands, gap);
@@ -184,7 +173,7 @@ Placement placeInBoxes(const std::vector<std::vector<std::size_t>>& groups, QSiz
                 best.boxes = boxes;
             }
         }
-        if (best.radius >= leastRadius(lettering, scale) && !best.boxes.empty())
+        if (best.radius >= leastRadius(letters) && !best.boxes.empty())
             break;
     }
     if (best.boxes.empty())

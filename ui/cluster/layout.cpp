@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::size_t mostLabelledOnRing = 15; // beyond it there is no room for logs, unless one looks closer
 constexpr double largestNearby = 104;          // however near one looks
-constexpr double contentsFrom = 56;            // a node's radius at which one has come near
+constexpr double contentsFrom = 50;            // a node's radius at which one has come near
 
 bool contains(const std::vector<NodeId>& nodes, const NodeId& node)
 {
@@ -118,15 +118,15 @@ std::size_t layWords(Placement& placement, const QRectF& view, bool isWhole)
 void fitWords(Placement& placement, QSizeF size, double scale, bool isFree, bool isWhole)
 {
     const std::size_t allowed = isFree ? placement.centers.size() / 4 : 0; // a person may put two nodes close together
-    const bool isNear = placement.radius >= contentsFrom * std::sqrt(scale);
-    for (const Lettering lettering : {Lettering::Contents, Lettering::Large, Lettering::Long, Lettering::Full, Lettering::Short}) {
-        if ((lettering == Lettering::Contents && !isNear) || (lettering == Lettering::Large && placement.centers.size() > maxNodesWithLargeCells))
-            continue;
-        static_cast<Letters&>(placement) = lettersOf(lettering, scale);
-        if (layWords(placement, QRectF(QPointF(), size), isWhole) <= allowed)
+    std::vector<Letters> choices = choicesOfLetters(placement.centers.size(), scale);
+    if (placement.radius >= contentsFrom * std::sqrt(scale))
+        choices.insert(choices.begin(), lettersOf(Lettering::Contents, scale));
+    placement.shifts.clear();
+    for (const Letters& letters : choices) {
+        static_cast<Letters&>(placement) = letters;
+        if (!letters.labelled || layWords(placement, QRectF(QPointF(), size), isWhole) <= allowed)
             return;
     }
-    static_cast<Letters&>(placement) = lettersOf(Lettering::None, scale);
 }
 
 Placement unzoomed(const ClusterState& state, const Layout& layout, const std::vector<Datacentre>& datacentres, QSizeF size, double scale)
@@ -186,20 +186,10 @@ QRectF wordsOf(QPointF center, double r, LabelSide side, const Letters& letters)
     switch (side) {
     case LabelSide::Below: return {center.x() - width / 2, center.y() + r * labelGap + labelMargin - 2, width, block};
     case LabelSide::Above: return {center.x() - width / 2, center.y() - r * crownReach - block, width, block};
-    case LabelSide::Left: return {center.x() - r * labelGap - labelMargin - width, center.y() - block / 2, width, block};
-    case LabelSide::Right: return {center.x() + r * labelGap + labelMargin, center.y() - block / 2, width, block};
-    // Beside the first and the last node of a ring, out of the way of its links.
-    case LabelSide::UpperRight: return {center.x() + r * labelGap + labelMargin, center.y() + r * 0.2 - block, width, block};
-    case LabelSide::LowerRight: return {center.x() + r * labelGap + labelMargin, center.y() - r * 0.2, width, block};
+    case LabelSide::Left: return {center.x() - r * labelGap - labelMargin - width, center.y() - letters.head() / 2, width, block};
+    case LabelSide::Right: return {center.x() + r * labelGap + labelMargin, center.y() - letters.head() / 2, width, block};
     }
     return {};
-}
-
-QRectF labelOf(QPointF center, double r, LabelSide side, const Letters& letters)
-{
-    QRectF label = wordsOf(center, r, side, letters);
-    label.setHeight(letters.labelHeight);
-    return label;
 }
 
 Placement place(const ClusterState& state, const Layout& layout, const std::vector<Datacentre>& datacentres, QSizeF size, double scale)

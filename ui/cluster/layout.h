@@ -29,8 +29,7 @@ std::vector<Datacentre> datacentresOf(const raft::trace::ClusterState& state, co
 // Where the nodes of the state stand in the view, with as many words as have room there.
 Placement place(const raft::trace::ClusterState& state, const Layout& layout, const std::vector<Datacentre>& datacentres, QSizeF size, double scale);
 
-// The room for name and role, and for all of a node's words.
-QRectF labelOf(QPointF center, double radius, LabelSide side, const Letters& letters);
+// The room for all of a node's words.
 QRectF wordsOf(QPointF center, double radius, LabelSide side, const Letters& letters);
 
 } // namespace ui::picture

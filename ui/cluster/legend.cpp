@@ -82,6 +82,13 @@ DrawSample entrySample(bool durable, bool committed)
     };
 }
 
+DrawSample stretchSample(bool isSnapshot, const QString& words)
+{
+    return [isSnapshot, words](QPainter& painter, const Theme& theme) {
+        ClusterPainter(theme).drawStretch(painter, {{}, {}, isSnapshot, words, {-13, -8, 26, 16}});
+    };
+}
+
 void drawOverwrittenSample(QPainter& painter, const Theme& theme)
 {
     ClusterPainter(theme).drawOverwritten(painter, {{}, raft::Term(1), false, true, {-7, -7, 14, 14}, {}});
@@ -176,6 +183,8 @@ void Legend::fill()
     if (m_showsDisks)
         entries.emplace_back(entrySample(false, false), tr("Not yet on disk"));
     entries.emplace_back(drawOverwrittenSample, tr("Overwritten"));
+    entries.emplace_back(stretchSample(true, scene::rangeUpTo(raft::Index(5))), tr("Snapshot"));
+    entries.emplace_back(stretchSample(false, QStringLiteral("+3")), tr("Entries not shown"));
     addGroup(20, entries);
     addGroup(20,
              {{messageSample(MessageKind::RequestVote), tr("RequestVote")},

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "ui/cluster/logmarks.h"
 
+#include "ui/cluster/ruler.h"
+#include "ui/cluster/smalllog.h"
+
 #include <QLineF>
 
 #include <algorithm>
@@ -9,30 +12,40 @@ namespace ui::picture {
 
 namespace {
 
-// Each stands below the place that it had, as far as the room beside the node allows.
-void addOverwritten(NodeShape& node, const scene::Overwrite& overwrite, const Placement& placement,
-                    QSizeF picture)
+// They stand below the log, with a word beside them, and as near to the place that they had as the room allows.
+void addOverwritten(NodeShape& node, const scene::Overwrite& overwrite, const Letters& letters)
 {
-    if (overwrite.entries.empty())
+    if (overwrite.entries.empty() || letters.notes == 0)
         return;
-    const double pitch = placement.cellWidth + placement.gap();
-    const std::size_t count = std::min(overwrite.entries.size(), static_cast<std::size_t>(placement.cells));
-    const double column = static_cast<double>(overwrite.entries.front().first.value())
-        - static_cast<double>(node.hiddenEntries + 1);
-    const double leftmost = node.label.left();
-    const double rightmost = node.label.right() - static_cast<double>(count) * pitch + placement.gap();
-    QRectF rect(std::max(leftmost, std::min(node.logRect.left() + std::max(0.0, column) * pitch, rightmost)),
-                node.logRect.bottom() + belowLog, placement.cellWidth, placement.cell);
-    if (rect.bottom() > picture.height()) // At the lower edge of the picture, they follow the log.
-        rect.moveTopLeft(node.logRect.topRight() + QPointF(belowLog, 0));
+    const raft::Index first = overwrite.entries.front().first;
+    node.removedWord = scene::removedWord(!node.log.empty() && node.log.back().index >= first);
+    const double wordWidth = sizeOfWords(node.removedWord, FontRole::Caption, letters.scale).width();
+    const double pitch = letters.cellWidth + letters.gap();
+    const double space = 4 * letters.scale;
+    const auto fitting =
+        static_cast<std::size_t>(std::max(1.0, (node.room.width() - wordWidth - space) / pitch));
+    const std::size_t count = std::min(overwrite.entries.size(), fitting);
+    const double width = static_cast<double>(count) * pitch - letters.gap();
+
+    const auto place = std::ranges::find_if(node.log, [&](const Cell& cell) { return cell.index >= first; });
+    const double wanted = place != node.log.end() ? place->rect.left()
+        : node.logRect.isNull()                   ? leftIn(node, width)
+                                                  : node.logRect.right() + letters.gap();
+    const bool isWordLeft = node.side == LabelSide::Left;
+    const double leftmost = node.room.left() + (isWordLeft ? wordWidth + space : 0);
+    const double rightmost = node.room.right() - width - (isWordLeft ? 0 : wordWidth + space);
+    QRectF rect(std::max(leftmost, std::min(wanted, rightmost)),
+                node.room.top() + letters.head() + belowLog * letters.scale, letters.cellWidth, letters.cell);
+    node.removedRoom = {isWordLeft ? rect.left() - space - wordWidth : rect.left() + width + space,
+                        rect.top(), wordWidth, rect.height()};
     for (std::size_t i = 0; i < count; ++i) {
         const auto& [index, entry] = overwrite.entries[i];
         node.overwritten.push_back({.index = index,
                                     .term = entry->term,
                                     .durable = true,
                                     .rect = rect,
-                                    .entry = placement.contents ? entry : nullptr,
-                                    .showsTerm = placement.terms});
+                                    .entry = letters.contents ? entry : nullptr,
+                                    .showsTerm = letters.terms});
         rect.translate(pitch, 0);
     }
     node.overwriteStrength = overwrite.strength;
@@ -40,10 +53,10 @@ void addOverwritten(NodeShape& node, const scene::Overwrite& overwrite, const Pl
 
 } // namespace
 
-void addLogNews(NodeShape& node, const scene::LogNews& news, const Placement& placement, QSizeF picture)
+void addLogNews(NodeShape& node, const scene::LogNews& news, const Letters& letters)
 {
     if (const auto overwrite = news.overwrites.find(node.id); overwrite != news.overwrites.end())
-        addOverwritten(node, overwrite->second, placement, picture);
+        addOverwritten(node, overwrite->second, letters);
     const auto commit = news.commits.find(node.id);
     if (commit == news.commits.end())
         return;

@@ -61,7 +61,7 @@ std::optional<QRegion> movedBetween(Picture before, const Picture& after, const 
         if (turned > 0)
             region += cellsOver({end - reach, end + reach});
         if (node.commit != before.nodes[i].commit)
-            region += cellsOver(painter.boundsOfCommit(node));
+            region += cellsOver(ClusterPainter::boundsOfCommit(node));
     }
     return differsInMotionOnly(std::move(before), after) ? std::optional(region) : std::nullopt;
 }

@@ -2,7 +2,10 @@
 #include "ui/cluster/picture.h"
 
 #include "raftcore/analysis/index/commitcheck.h"
+#include "raftcore/analysis/narration/rules.h"
+#include "raftcore/consensus/rulebook.h"
 #include "raftcore/trace/import/importer.h"
+#include "ui/cluster/cards.h"
 #include "ui/cluster/clients.h"
 #include "ui/cluster/logmarks.h"
 #include "ui/cluster/sides.h"
@@ -135,14 +138,6 @@ void addLinks(Picture& picture, const ClusterState& state, const Look& look)
     }
 }
 
-// A label has room for a whole log. Only the part with the name and the role belongs to the node.
-QRectF textAreaOf(const NodeShape& node)
-{
-    const double spare = std::max(0.0, node.label.width() - node.label.height() * 1.8);
-    const double left = node.side == LabelSide::Left ? spare : isRight(node.side) ? 0 : spare / 2;
-    return node.label.adjusted(left, 0, left - spare, 0);
-}
-
 } // namespace
 
 bool Picture::isInView(QPointF point, double reach) const
@@ -199,11 +194,6 @@ QRectF Picture::crownOf(const NodeShape& shape) const
     return {shape.center.x() - r * 0.42, shape.center.y() - r * 1.58, r * 0.84, r * 0.5};
 }
 
-QRectF Picture::wordsOf(const NodeShape& shape) const
-{
-    return labelled ? textAreaOf(shape) | shape.logRect | shape.counter : shape.label;
-}
-
 bool Picture::isOnBody(const NodeShape& shape, QPointF point) const
 {
     return lengthOf(shape.center - point) <= shape.radius * 1.12 || crownOf(shape).contains(point);
@@ -245,7 +235,7 @@ Subject Picture::subjectAt(QPointF point) const
             if (cell.rect.adjusted(-1, -1, 1, 1).contains(point))
                 return EntryRef{n.id, cell.index};
         }
-        if (textAreaOf(n).contains(point))
+        if (n.room.contains(point) && wordsOf(n).contains(point))
             return NodeRef{n.id};
     }
     for (const LinkShape& link : links) {
@@ -276,10 +266,9 @@ QRectF roomForLoss(const PacketShape& packet, QSizeF words, double gap)
 QRectF nameOf(const NodeShape& shape, const Picture& picture, double scale)
 {
     const QSizeF room(30 * scale, 16 * scale);
-    if (shape.side == LabelSide::Left || isRight(shape.side)) {
+    if (shape.side == LabelSide::Left || shape.side == LabelSide::Right) {
         const double across = shape.radius * labelGap + room.width() / 2;
-        const double up = shape.side == LabelSide::UpperRight ? shape.radius * 0.6 : 0; // off the way to the next node
-        const QPointF at = shape.center + QPointF(shape.side == LabelSide::Left ? -across : across, -up);
+        const QPointF at = shape.center + QPointF(shape.side == LabelSide::Left ? -across : across, 0);
         return {at.x() - room.width() / 2, at.y() - room.height() / 2, room.width(), room.height()};
     }
     QPointF way = picture.arrangement == Arrangement::Ring ? shape.center - picture.middle : QPointF(0, 1);
@@ -297,35 +286,114 @@ QPointF onTheWay(const Look& look, const NodeId& id, QPointF to)
     return from == look.before.end() ? to : from->second * (1 - look.way) + to * look.way;
 }
 
-void addNodes(Picture& picture, const ClusterState& state, const Placement& placement, const Look& look)
+void addNodes(Picture& picture, const ClusterState& state, const Look& look)
 {
     const Configuration* known = state.members();
     const Configuration members = known ? *known : Configuration();
     picture.nodes.reserve(state.nodes.size());
-    for (std::size_t i = 0; i < state.nodes.size(); ++i) {
-        NodeShape shape = shapeOf(state, state.nodes[i], members, look);
-        shape.radius = placement.radius;
+    for (const NodeState& node : state.nodes) {
+        NodeShape shape = shapeOf(state, node, members, look);
         shape.isImpaired = shape.up && !shape.paused && std::any_of(state.faults.begin(), state.faults.end(), [&](const auto& active) {
             return trace::targetOf(active.fault) == shape.id && !std::holds_alternative<trace::fault::HoldTimer>(active.fault);
         });
-        shape.center = look.way < 1 ? onTheWay(look, shape.id, placement.centers[i]) : placement.centers[i];
-        shape.lacksMajority = look.faults && shape.up && shape.role == Role::Leader && !raft::index::canCommit(state, state.nodes[i]);
-        shape.side = placement.sides[i];
-        shape.label = placement.labelled ? labelOf(shape.center, shape.radius, shape.side, placement) : nameOf(shape, picture, look.scale);
-        shape.words = scene::labelOf(state.nodes[i], known, {look.roles, look.votes, shape.lacksMajority});
+        shape.lacksMajority = look.faults && shape.up && shape.role == Role::Leader && !raft::index::canCommit(state, node);
+        shape.words = scene::labelOf(node, state, {look.roles, look.votes, shape.lacksMajority});
         picture.nodes.push_back(std::move(shape));
     }
+}
+
+// Those that safety rests on come first. A long list would fill the picture, and the panel Rules has it.
+QString wordsOfRulesOff(std::vector<std::string> names)
+{
+    constexpr std::size_t mostNamed = 2;
+    std::stable_partition(names.begin(), names.end(), [](const std::string& name) {
+        const auto& all = raft::allRules();
+        return std::any_of(all.begin(), all.end(), [&name](const raft::RuleInfo& each) { return each.name == name && each.harm == raft::Harm::Safety; });
+    });
+    if (names.size() <= mostNamed)
+        return QCoreApplication::translate("ui::ClusterPainter", "Rules off: %1").arg(rules::titles(names));
+    return QCoreApplication::translate("ui::ClusterPainter", "Rules off: %1, and %2 more").arg(rules::titles({names.front()}), text::of(names.size() - 1));
+}
+
+void addNotices(Picture& picture, const ClusterState& state, const Look& look)
+{
+    const auto add = [&picture](Notice::Kind kind, const QString& words) {
+        if (!words.isEmpty())
+            picture.notices.push_back({kind, words});
+    };
+    add(Notice::Kind::Violation, scene::violationNotice(state));
+    if (const std::vector<std::string> off = rulesets::neededRulesOff(state); !off.empty())
+        add(Notice::Kind::RulesOff, wordsOfRulesOff(off));
+    add(Notice::Kind::Members, scene::jointNotice(state, look.progress));
+    for (const QString& badge : look.wordedBadges ? *look.wordedBadges : look.badges ? rulesets::badges(state) : QStringList())
+        add(Notice::Kind::Neutral, badge);
+    if (std::any_of(picture.nodes.begin(), picture.nodes.end(), [](const NodeShape& node) { return !node.isDiskKnown; }))
+        add(Notice::Kind::Neutral, QCoreApplication::translate("ui::ClusterPainter", "Timers and disks are unknown"));
+}
+
+// The nodes leave a band at the top free, unless the user has chosen their places or the view.
+Placement placeNodes(const ClusterState& state, const Look& look, const std::vector<Datacentre>& datacentres, const std::vector<Side>& sides, double band)
+{
+    const Arrangement arrangement = look.layout.arrangement;
+    const QPointF down(0, look.layout.camera.isFit() && arrangement != Arrangement::Free ? band : 0);
+    Placement placement = place(state, look.layout, datacentres, look.size - QSizeF(0, down.y()), look.scale);
+    for (QPointF& center : placement.centers)
+        center += down;
+    for (QRectF& box : placement.boxes)
+        box.translate(down);
+    placement.middle += down;
+    if (!sides.empty() && (arrangement == Arrangement::Ring || arrangement == Arrangement::Grid)) {
+        const Placement usual = placement;
+        placement.shifts.resize(state.nodes.size());
+        for (std::size_t i = 0; const std::size_t at : placesFor(sides, state.nodes.size(), arrangement == Arrangement::Ring)) {
+            placement.centers[i] = usual.centers[at];
+            placement.shifts[i] = usual.shiftOf(at);
+            placement.sides[i++] = usual.sides[at];
+        }
+    }
+    return placement;
+}
+
+void putNodes(Picture& picture, const Placement& placement, const Look& look)
+{
+    picture.labelled = placement.labelled;
+    picture.radius = placement.radius;
+    picture.middle = placement.middle;
+    picture.roles = placement.roles;
+    picture.contents = placement.contents;
+    picture.typeScale = placement.scale;
+    picture.notes = placement.notes;
+    for (std::size_t i = 0; i < picture.boxes.size(); ++i)
+        picture.boxes[i].rect = placement.boxes[i];
+    for (std::size_t i = 0; i < picture.nodes.size(); ++i) {
+        NodeShape& shape = picture.nodes[i];
+        shape.center = placement.centers[i];
+        shape.radius = placement.radius;
+        shape.side = placement.sides[i];
+        shape.room = placement.labelled ? wordsOf(shape.center, shape.radius, shape.side, placement).translated(0, placement.shiftOf(i))
+                                        : nameOf(shape, picture, look.scale);
+        shape.label = shape.room;
+        if (placement.labelled)
+            shape.label.setHeight(placement.labelHeight);
+    }
+    outlineSides(picture);
+}
+
+void addLogsAndVotes(Picture& picture, const ClusterState& state, const Letters& letters, const Look& look)
+{
+    const scene::Focus focus = letters.labelled ? scene::focusOf(state) : scene::Focus();
     for (std::size_t i = 0; i < state.nodes.size(); ++i) {
+        NodeShape& shape = picture.nodes[i];
         if (look.votes)
-            addVotes(picture.nodes[i], state.nodes[i], picture);
-        if (placement.labelled && picture.isInView(picture.nodes[i].center, placement.radius + placement.labelWidth * 1.5))
-            addLog(picture.nodes[i], state.nodes[i], placement, look.scale);
-        for (Cell& cell : picture.nodes[i].log) {
+            addVotes(shape, state.nodes[i], picture);
+        if (!letters.labelled || !picture.isInView(shape.center, shape.radius + letters.labelWidth * 1.5))
+            continue;
+        addLog(shape, state.nodes[i], letters, focus);
+        for (Cell& cell : shape.log) {
             cell.inferred = look.infersCommits && isCommitInferred(state.nodes[i], cell.index);
             cell.committed = cell.committed && !cell.inferred;
         }
-        if (!picture.nodes[i].logRect.isNull())
-            addLogNews(picture.nodes[i], look.news, placement, look.size);
+        addLogNews(shape, look.news, letters);
     }
 }
 
@@ -335,43 +403,40 @@ Picture build(const ClusterState& state, const Look& look)
 {
     Picture picture;
     picture.size = look.size;
-    const std::vector<Datacentre> datacentres =
-        look.layout.arrangement == Arrangement::Datacentres ? datacentresOf(state, look.layout.datacentres) : std::vector<Datacentre>();
-    const std::vector<Side> sides = sidesOf(state);
-    Placement placement = place(state, look.layout, datacentres, look.size, look.scale);
-    if (!sides.empty() && (look.layout.arrangement == Arrangement::Ring || look.layout.arrangement == Arrangement::Grid)) {
-        const Placement usual = placement;
-        for (std::size_t i = 0; const std::size_t at : placesFor(sides, state.nodes.size(), look.layout.arrangement == Arrangement::Ring)) {
-            placement.centers[i] = usual.centers[at];
-            placement.sides[i++] = usual.sides[at];
-        }
-    }
-    if (look.way < 1)
-        placement.radius = look.radiusBefore * (1 - look.way) + placement.radius * look.way;
     picture.arrangement = look.layout.arrangement;
-    picture.labelled = placement.labelled;
-    picture.radius = placement.radius;
-    picture.middle = placement.middle;
-    picture.roles = placement.roles;
-    picture.contents = placement.contents;
-    picture.rulesOff = rulesets::neededRulesOff(state);
-    if (look.badges)
-        picture.badges = rulesets::badges(state);
-    for (const Violated& violated : state.violations) {
-        if (!violated.assumption && !picture.broken)
-            picture.broken = violated.property;
-    }
     if (const NodeState* leader = state.leader(); leader && leader->transfer && leader->transfer->isUnderWay())
         picture.transfer = TransferMark{leader->id, leader->transfer->to, leader->transfer->what == TransferChanged::What::TimeoutNow};
-    for (std::size_t i = 0; i < placement.boxes.size(); ++i)
-        picture.boxes.push_back({datacentres[i].name, i + 1, datacentres[i].nodes, placement.boxes[i]});
-    addNodes(picture, state, placement, look);
-    if (std::any_of(picture.nodes.begin(), picture.nodes.end(), [](const NodeShape& node) { return !node.isDiskKnown; }))
-        picture.badges << QCoreApplication::translate("ui::ClusterPainter", "Timers and disks are unknown");
-    addLinks(picture, state, look);
+    const std::vector<Datacentre> datacentres =
+        look.layout.arrangement == Arrangement::Datacentres ? datacentresOf(state, look.layout.datacentres) : std::vector<Datacentre>();
+    for (std::size_t i = 0; i < datacentres.size(); ++i)
+        picture.boxes.push_back({datacentres[i].name, i + 1, datacentres[i].nodes, {}});
+    const std::vector<Side> sides = sidesOf(state);
+    addNodes(picture, state, look);
+    addNotices(picture, state, look);
     addSides(picture, state, sides);
+    addRequests(picture, state, look);
+
+    Placement placement = placeNodes(state, look, datacentres, sides, 0);
+    picture.cardScale = placement.scale;
+    putNodes(picture, placement, look);
+    Cards cards(picture, look);
+    while (!cards.place(picture)) {
+        placement = placeNodes(state, look, datacentres, sides, cards.band());
+        putNodes(picture, placement, look);
+    }
+    cards.putInto(picture);
+    if (look.way < 1) { // The cards already stand where they will stay.
+        for (std::size_t i = 0; i < state.nodes.size(); ++i)
+            placement.centers[i] = onTheWay(look, state.nodes[i].id, placement.centers[i]);
+        placement.radius = look.radiusBefore * (1 - look.way) + placement.radius * look.way;
+        putNodes(picture, placement, look);
+    }
+
+    addLogsAndVotes(picture, state, placement, look);
+    addLinks(picture, state, look);
+    addWalls(picture);
     addTraffic(picture, state, look);
-    addClients(picture, state, look);
+    addArrows(picture);
     return picture;
 }
 

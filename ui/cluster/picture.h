@@ -7,6 +7,7 @@
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/analysis/why/selection.h"
 #include "ui/cluster/layout.h"
+#include "ui/theme/theme.h"
 
 #include <QPointF>
 #include <QPolygonF>
@@ -41,10 +42,18 @@ struct Cell { // one entry of the small log under a node
     std::shared_ptr<const raft::Entry> entry; // null where there is no room for its contents
     bool inferred = false; // not seen to be committed, but Figure 2 says that it should be
     bool showsTerm = false;
+    QString title{};         // of a configuration
+    bool isViolated = false; // a property was violated at its index
     friend bool operator==(const Cell&, const Cell&) = default;
 };
 
-inline constexpr double belowLog = 7; // from a small log to what has just happened to it
+struct Stretch { // entries of the small log that are not shown one by one
+    raft::Index first, last;
+    bool isSnapshot = false;
+    QString words; // "1–20", "+12"
+    QRectF rect;
+    friend bool operator==(const Stretch&, const Stretch&) = default;
+};
 
 struct CommitMark { // around the entries that a node has just committed
     QRectF cells;   // empty if there are none
@@ -75,19 +84,20 @@ struct NodeShape {
     bool hasRingButton = false;      // in place of the timer (scene::hasRingButton)
     bool isRingHovered = false;
     std::vector<VoteMark> votes;     // while a candidate
-    std::vector<Cell> log;           // the last few entries
-    std::uint64_t hiddenEntries = 0; // how many stand before them
+    std::vector<Cell> log;           // the entries that matter (scene::stripOf) …
+    std::vector<Stretch> stretches;  // … and all others
     std::vector<Cell> landing;       // on their way from a message into the log
     std::vector<Cell> overwritten;   // a moment ago; they stand below the log
     double overwriteStrength = 0;
+    QString removedWord;             // beside them …
+    QRectF removedRoom;              // … in this room
     CommitMark commit;
-    raft::Index folded;              // entries up to here stand in a snapshot
     std::optional<double> received;  // of a snapshot that arrives: the share that is here
     std::size_t pendingWrites = 0;
     LabelSide side = LabelSide::Below;
-    QRectF label;                    // room for the name and the role, outside of the ring; without labels for a short name
+    QRectF room;                     // for all its words, outside of the ring; without labels for a short name
+    QRectF label;                    // the first line of that, with the name and the role
     QRectF logRect;
-    QRectF counter;                  // room for "+12" beside the cells, its words end at its right; empty where nothing is hidden
     friend bool operator==(const NodeShape&, const NodeShape&) = default;
 };
 
@@ -125,6 +135,7 @@ struct PacketShape {
     QSizeF size{0, 0};    // of a large one; a dot has none
     std::vector<Cell> cargo; // the entries that a large one carries, around (0, 0)
     std::size_t moreCargo = 0;
+    QString name;         // where it may be named
     QPolygonF trail;      // the way that a named one has come
     friend bool operator==(const PacketShape&, const PacketShape&) = default;
 };
@@ -150,15 +161,21 @@ struct SideShape { // one side of a partition
     QList<QPointF> strangers; // other nodes that stand inside the hull
     QString label;            // "majority, 3 of 5"
     bool hasMajority = false; // of running voters
+    QString shownLabel;       // with the names of its nodes if it stands apart from them
+    QRectF labelRoom;         // null if it has none
     friend bool operator==(const SideShape&, const SideShape&) = default;
 };
 
 inline constexpr double clientRow = 18; // of the clients' card, at scale 1
 
 struct RequestShape { // one row of that card
-    QString what, state;                          // "set x 3 → S2", "waiting…"
+    QString what, where, state;                   // "set x 3", "→ S2", "waiting…"
+    std::uint64_t event = 0;                      // of the request
+    raft::NodeId arrowAt;                         // empty if it has no line
+    QRectF row;
     std::optional<raft::trace::Outcome> outcome;  // none while it waits
-    std::optional<LinkShape> line;                // to the node while it waits, and back for a fresh reply
+    std::optional<LinkShape> line;                // to the node while it waits, and back for the reply
+    bool isPast = false;                          // the reply came a while ago, so its line is faint
     bool mayBeStale = false;
     friend bool operator==(const RequestShape&, const RequestShape&) = default;
 };
@@ -177,6 +194,15 @@ struct TransferMark { // leadership that is being handed over
     friend bool operator==(const TransferMark&, const TransferMark&) = default;
 };
 
+// A cluster that is not quite Raft says so in its picture, and so in every screenshot.
+struct Notice {
+    enum class Kind : std::uint8_t { Violation, RulesOff, Members, Neutral };
+    Kind kind = Kind::Neutral;
+    QString words;
+    QRectF room{}; // null if it has none
+    friend bool operator==(const Notice&, const Notice&) = default;
+};
+
 // What the person wants to see.
 struct Show {
     bool elections = true;
@@ -185,6 +211,14 @@ struct Show {
     bool clients = true;
     bool snapshots = true;
     friend bool operator==(const Show&, const Show&) = default;
+};
+
+struct Words {
+    QString text;
+    QRectF room; // The type shrinks a little if that is too narrow.
+    FontRole font = FontRole::Caption;
+    ColorRole color = ColorRole::Text;
+    friend bool operator==(const Words&, const Words&) = default;
 };
 
 struct Picture {
@@ -197,15 +231,17 @@ struct Picture {
     std::vector<FlowShape> flows;
     raft::Duration flowSpan{}; // how much cluster time the flows count; 0: only what is on its way now, and was just lost
     std::vector<SideShape> sides;
-    QRectF client, clientRoom; // the clients' card, and the most that it can grow to; null where there is none
-    QString clientName;
+    QRectF client;      // the clients' card; null where there is none
+    QString clientName; // its title; empty where it has no room for one
     std::vector<RequestShape> requests;
     std::vector<BoxShape> boxes;
     Arrangement arrangement = Arrangement::Ring;
     std::optional<TransferMark> transfer;
-    QStringList badges;                // the rule set, and the nodes that differ from it
-    std::vector<std::string> rulesOff; // a cluster that is not quite Raft says so in its picture …
-    std::optional<raft::trace::Property> broken; // … and what came of it: the first property of Raft that was broken
+    std::vector<Notice> notices;
+    QRectF whyLink;       // the room for Look::whyLink
+    double typeScale = 1; // of the words beside the nodes …
+    double cardScale = 1; // … and of the cards between them
+    int notes = 0;        // lines below a node's log
     bool labelled = true; // room for names beside the nodes
     bool roles = true;    // for their roles …
     bool contents = false; // … and for what their entries, timers and messages hold: one has come near
@@ -213,7 +249,8 @@ struct Picture {
     const NodeShape* node(const raft::NodeId& id) const;
     // The crown of the leader, which can be dragged to another node; empty where nobody leads.
     QRectF crownOf(const NodeShape& node) const;
-    QRectF wordsOf(const NodeShape& node) const; // the part of its label that its name, role and log usually fill
+    std::vector<Words> linesOf(const NodeShape& node) const; // its name, its role and its notes
+    QRectF wordsOf(const NodeShape& node) const;             // the part of its room that they and its log fill
     bool isOnBody(const NodeShape& node, QPointF point) const; // its disc or crown, not its label
     raft::NodeId ringButtonAt(QPointF point) const; // whose it is; empty if there is none
     bool isInView(QPointF point, double reach) const;
@@ -229,7 +266,9 @@ struct Look {
     raft::Duration fade{16'000}; // cluster time in which an ended packet fades
     Show show;
     bool allLinks = true;        // draw the mesh (up to 15 nodes)
-    bool badges = false;         // name the rule set in a corner
+    bool badges = false;         // name the rule set in a corner …
+    std::optional<QStringList> wordedBadges; // … in these words, if the caller keeps them
+    QSizeF whyLink;              // of a widget that needs room in the picture
     Layout layout;
     // What passes in one frame of the window, while the cluster's time runs: packets that fly no longer than a few of
     // them become flows. 0: nothing moves, and each can be seen.
@@ -238,12 +277,12 @@ struct Look {
     // While nodes change their places: where they stood, and which share of the way they have made.
     std::vector<std::pair<raft::NodeId, QPointF>> before;
     double radiusBefore = 0;
-    QRectF clientRoom; // stays where it was meanwhile
     double way = 1;
     scene::LogNews news;
     bool roles = true; // the trace knows who is a follower
     bool votes = true; // the trace knows every vote, so a candidate has a tally
     bool faults = true; // the trace knows its faults, so a leader without a majority is marked
+    bool progress = true; // the trace knows what a leader knows of its followers
     bool infersCommits = false;
     bool client = false;
     bool isSlow = false; // messages are large, and carry labels
@@ -251,6 +290,8 @@ struct Look {
 
 // Where a node's short name stands without labels: outside of the ring, or below the node.
 QRectF nameOf(const NodeShape& shape, const Picture& picture, double scale);
+
+QString markedName(const NodeShape& node); // with the marks of its own settings and of a fault
 
 Picture build(const raft::trace::ClusterState& state, const Look& look);
 

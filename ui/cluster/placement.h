@@ -20,11 +20,12 @@ inline constexpr double labelGap = 1.28;      // of a node's radius, and labelMa
 inline constexpr double labelMargin = 6;
 inline constexpr double crownReach = 1.62;    // of a node's radius: from its middle to above its crown
 inline constexpr double largeCell = 19;       // at scale 1; it has room for a term
-inline constexpr std::size_t maxNodesWithLargeCells = 5;
+inline constexpr std::size_t maxNodesWithLargeCells = 9;
+inline constexpr double belowLog = 5;         // at scale 1: from a log to the notes under it
+inline constexpr double noteHeight = 14;
 
 // Where a node's name and log stand: outside of the ring, where no message flies.
-enum class LabelSide : std::uint8_t { Below, Above, Left, Right, UpperRight, LowerRight };
-inline bool isRight(LabelSide side) { return side == LabelSide::Right || side == LabelSide::UpperRight || side == LabelSide::LowerRight; }
+enum class LabelSide : std::uint8_t { Below, Above, Left, Right };
 
 enum class Arrangement : std::uint8_t { Ring, Grid, Datacentres, Free };
 
@@ -36,28 +37,37 @@ struct Datacentre {
 };
 
 // How much is told beside a node, from much to nothing.
-enum class Lettering : std::uint8_t { Contents, Large, Long, Full, Short, None };
+enum class Lettering : std::uint8_t { Contents, Large, Full, Short, None };
 
 // The words and cells beside a node, in pixels. Type keeps its size however near or far one looks.
 struct Letters {
+    double scale = 1;       // of the type; less than the theme's where room is short
     double labelHeight = 0; // name and role
     double labelWidth = 0;  // name, role and log
     double cell = 0;        // height of the small log's cells, below the name …
     double cellWidth = 0;   // … and their width
     int cells = 10;         // how many of them have room
+    int notes = 0;          // lines below the log, for votes and news
     bool labelled = true;   // room for names with logs; else a short name alone
-    bool roles = true;      // room for the role under the name
+    bool roles = true;      // room for the role beside the name
     bool terms = false;     // room for an entry's term in its cell
     bool contents = false;  // room for what the entries hold
     double gap() const { return contents ? 3 : std::max(1.0, cell * 0.12); } // between cells
-    double block() const { return labelled ? labelHeight + cell * 1.2 + labelMargin : 0; } // height of it all
+    double head() const { return labelHeight + gap() + cell; }               // height of the name and the log
+    double block() const { return labelled ? head() + (belowLog + notes * noteHeight) * scale : labelHeight; }
 };
-Letters lettersOf(Lettering lettering, double scale);
+Letters lettersOf(Lettering lettering, double scale, int largeCells = 6);
+std::vector<double> typeScales(double scale); // from that one down to the smallest that can be read
+std::vector<Letters> choicesOfLetters(std::size_t nodes, double scale); // from much to nothing
+
+QRectF roomOfDisc(QPointF center, double radius); // with its timer and a crown
 
 // Where the nodes stand, in the order in which they were given.
 struct Placement : Letters {
     std::vector<QPointF> centers;
     std::vector<LabelSide> sides;
+    std::vector<double> shifts; // of each node's words, down from their usual place; may be empty
+    double shiftOf(std::size_t i) const { return i < shifts.size() ? shifts[i] : 0; }
     QPointF middle;    // of the ring
     double radius = 0; // of a node
     std::vector<QRectF> boxes; // of the datacentres, in their order; the title stands inside, at the top

@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <cmath>
 #include <numbers>
-#include <numeric>
 
 namespace ui::picture {
 
@@ -64,28 +63,29 @@ QList<QLineF> treeOf(QList<QPointF> rest)
     return tree;
 }
 
-double overlap(const QRectF& a, const QRectF& b)
-{
-    const QRectF both = a.intersected(b);
-    return both.width() * both.height();
-}
-
 } // namespace
 
 void addSides(Picture& picture, const ClusterState& state, const std::vector<Side>& sides)
 {
     for (const Side& side : sides) {
         SideShape& shape = picture.sides.emplace_back();
-        shape.reach = picture.radius * labelGap + 2;
-        QList<QPointF> others;
-        for (std::size_t i = 0; i < picture.nodes.size(); ++i) {
-            (std::ranges::binary_search(side, i) ? shape.centers : others).append(picture.nodes[i].center);
-            if (std::ranges::binary_search(side, i))
-                shape.nodes.push_back(picture.nodes[i].id);
-        }
+        for (const std::size_t i : side)
+            shape.nodes.push_back(picture.nodes[i].id);
         const Standing standing = standingOf(side, state);
         shape.label = standing.label;
         shape.hasMajority = standing.hasMajority;
+    }
+}
+
+void outlineSides(Picture& picture)
+{
+    for (SideShape& shape : picture.sides) {
+        shape.reach = picture.radius * labelGap + 2;
+        shape.centers.clear();
+        shape.strangers.clear();
+        QList<QPointF> others;
+        for (const NodeShape& node : picture.nodes)
+            (std::ranges::count(shape.nodes, node.id) > 0 ? shape.centers : others).append(node.center);
         const auto box = std::ranges::find_if(picture.boxes, [&](const BoxShape& each) {
             return std::ranges::is_permutation(each.nodes, shape.nodes);
         });
@@ -95,6 +95,10 @@ void addSides(Picture& picture, const ClusterState& state, const std::vector<Sid
         if (box == picture.boxes.end() && std::ranges::any_of(others, isInside))
             std::ranges::copy_if(others, std::back_inserter(shape.strangers), isInside);
     }
+}
+
+void addWalls(Picture& picture)
+{
     for (LinkShape& link : picture.links) {
         if (const auto border = link.cut ? borderOn(link, picture) : std::nullopt) {
             link.barrier = *border;
@@ -145,39 +149,6 @@ QPainterPath regionOf(const SideShape& side)
         }
     }
     return region;
-}
-
-QRectF roomForLabel(const SideShape& side, const Picture& picture, QSizeF size,
-                    const std::vector<QRectF>& taken)
-{
-    const QPointF middle = std::accumulate(side.centers.begin(), side.centers.end(), QPointF())
-        / static_cast<double>(side.centers.size());
-    const QPainterPath own = regionOf(side);
-    std::vector<QPointF> places{middle};
-    constexpr int around = 48;
-    for (int i = 0; i < around; ++i) {
-        const QPointF edge = own.pointAtPercent(static_cast<double>(i) / around);
-        for (const QPointF aside :
-             {QPointF(), QPointF(0.42, 0), QPointF(-0.42, 0), QPointF(0, 0.45), QPointF(0, -0.45)})
-            places.push_back(edge + QPointF(aside.x() * size.width(), aside.y() * size.height()));
-    }
-    QRectF best;
-    double least = size.width() * size.height() * 4; // A label may cover a fifth of its area at most.
-    for (const QPointF& place : places) {
-        const QRectF room(place - QPointF(size.width(), size.height()) / 2, size);
-        double cost = QLineF(place, middle).length();
-        for (const QRectF& other : taken)
-            cost += 20 * overlap(room, other);
-        for (const SideShape& other : picture.sides) {
-            if (&other != &side && other.strangers.isEmpty() && other.hull.intersects(room))
-                cost += size.width() * size.height();
-        }
-        if (cost < least && QRectF(QPointF(), picture.size).contains(room)) {
-            least = cost;
-            best = room;
-        }
-    }
-    return best;
 }
 
 } // namespace ui::picture

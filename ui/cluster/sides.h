@@ -9,15 +9,14 @@
 // The regions that show the sides of a partition.
 namespace ui::picture {
 
-// The picture must have its nodes, boxes and links. Cut links between sides are marked as walled.
+// The picture must have its nodes for the first step, their places for the second, and its links for the third.
 void addSides(Picture& picture, const raft::trace::ClusterState& state, const std::vector<Side>& sides);
+void outlineSides(Picture& picture);
+void addWalls(Picture& picture); // marks the cut links between sides
 
 // Where a lane leaves the side of its sender, if its receiver is on another one.
 std::optional<double> borderOn(const LinkShape& lane, const Picture& picture);
 
 QPainterPath regionOf(const SideShape& side);
-// The room for a side's label, clear of nodes and of what is taken. Null if there is none.
-QRectF roomForLabel(const SideShape& side, const Picture& picture, QSizeF size,
-                    const std::vector<QRectF>& taken);
 
 } // namespace ui::picture

@@ -1,73 +1,45 @@
 // SPDX-License-Identifier: MIT
 #include "ui/cluster/smalllog.h"
 
-#include <algorithm>
-#include <cmath>
-#include <string>
-
 namespace ui::picture {
 
-using raft::Index;
-using raft::trace::NodeState;
-
-namespace {
-
-// "+12" stands before the cells, if there are more entries than cells: the width of the words, and the room for them.
-double widthOfWords(std::uint64_t hidden, double scale)
+double leftIn(const NodeShape& shape, double width)
 {
-    constexpr double digit = 7.2; // and as much for what parts thousands, and the +
-    const auto digits = static_cast<double>(std::to_string(hidden).size());
-    return digit * (digits + std::floor((digits - 1) / 3) + 1) * scale;
-}
-constexpr double usualCounter = 30;
-double widthOfCounter(std::uint64_t last, double scale)
-{
-    return std::max(usualCounter * scale, widthOfWords(last, scale));
-}
-constexpr double gapToCells = 5;
-
-// A wide counter takes the place of cells: the whole keeps its width.
-std::uint64_t cellsBeside(double counter, const Placement& placement, double pitch, double scale)
-{
-    const double missing = std::max(0.0, counter - usualCounter * scale) / pitch;
-    return static_cast<std::uint64_t>(std::max(1.0, placement.cells - std::ceil(missing)));
+    const double share = shape.side == LabelSide::Right ? 0 : shape.side == LabelSide::Left ? 1 : 0.5;
+    return shape.room.left() + (shape.room.width() - width) * share;
 }
 
-} // namespace
-
-void addLog(NodeShape& shape, const NodeState& node, const Placement& placement, double scale)
+void addLog(NodeShape& shape, const raft::trace::NodeState& node, const Letters& letters, scene::Focus focus)
 {
-    const double cell = placement.cellWidth;
-    const double gap = placement.gap();
-    const std::uint64_t last = node.log.lastIndex().value();
-    double counter = widthOfCounter(last, scale);
-    const std::uint64_t mostCells = cellsBeside(counter, placement, cell + gap, scale);
-    const std::uint64_t first = std::max(node.log.firstIndex().value(), last >= mostCells ? last - mostCells + 1 : 1);
-    const auto count = static_cast<double>(last >= first ? last - first + 1 : 0);
-    shape.hiddenEntries = last >= first ? first - 1 : last;
-    shape.folded = node.log.firstIndex().previous();
-    const double width = std::max(1.0, count) * (cell + gap) - gap;
-    double left = shape.center.x() - width / 2;
-    if (shape.side == LabelSide::Left)
-        left = shape.label.right() - width;
-    if (isRight(shape.side)) { // the counter begins where the name does, and the cells follow it
-        counter = std::min(counter, widthOfWords(shape.hiddenEntries, scale) + gapToCells);
-        left = shape.label.left() + (shape.hiddenEntries > 0 ? counter : 0);
-    }
-    const double top = shape.label.bottom() + std::min(cell * 0.2, 3 * scale);
-    shape.logRect = QRectF(left, top, width, placement.cell);
-    if (shape.hiddenEntries > 0) {
-        constexpr double overhang = 4; // the words are taller than a cell
-        shape.counter = QRectF(left - counter, top - overhang, counter - gapToCells, placement.cell + 2 * overhang);
-    }
-    for (std::uint64_t i = first; i <= last; ++i) {
-        const Index index(i);
-        if (!node.log.contains(index))
+    using Kind = scene::LogPiece::Kind;
+    constexpr double letter = 6.6; // of the words in a row, at scale 1
+    const double pitch = letters.cellWidth + letters.gap();
+    const std::vector<scene::LogPiece> pieces = scene::stripOf(
+        node, focus.index, {static_cast<double>(letters.cells), letter * letters.scale / pitch, letters.terms});
+    if (pieces.empty())
+        return;
+    double width = -letters.gap();
+    for (const scene::LogPiece& piece : pieces)
+        width += piece.width * pitch;
+    shape.logRect = {leftIn(shape, width), shape.label.bottom() + letters.gap(), width, letters.cell};
+    double left = shape.logRect.left();
+    for (const scene::LogPiece& piece : pieces) {
+        const QRectF rect(left, shape.logRect.top(), piece.width * pitch - letters.gap(), letters.cell);
+        left += piece.width * pitch;
+        if (piece.kind != Kind::Entry) {
+            shape.stretches.push_back({piece.first, piece.last, piece.kind == Kind::Snapshot, piece.words, rect});
             continue;
-        const double x = left + static_cast<double>(i - first) * (cell + gap);
-        const std::shared_ptr<const raft::Entry>& entry = node.log.at(index);
-        shape.log.push_back({index, entry->term, index <= node.commitIndex, !shape.isDiskKnown || index <= node.durableIndex, QRectF(x, top, cell, placement.cell),
-                             placement.contents ? entry : nullptr, false, placement.terms});
+        }
+        const raft::EntryPtr& entry = node.log.at(piece.first);
+        shape.log.push_back({.index = piece.first,
+                             .term = entry->term,
+                             .committed = piece.first <= node.commitIndex,
+                             .durable = !shape.isDiskKnown || piece.first <= node.durableIndex,
+                             .rect = rect,
+                             .entry = letters.contents ? entry : nullptr,
+                             .showsTerm = letters.terms,
+                             .title = piece.words,
+                             .isViolated = focus.isViolation && piece.first == focus.index});
     }
 }
 

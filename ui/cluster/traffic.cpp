@@ -140,7 +140,7 @@ public:
 private:
     bool hasRoomForLarge() const
     {
-        constexpr double smallestNode = 22; // Beside smaller ones, messages would look like nodes.
+        constexpr double smallestNode = 15; // Beside smaller ones, messages would look like nodes.
         const auto isLarge = [](const auto& each) {
             return each.second.where == PacketPlace::Link && each.second.msg && !scene::isRoutine(*each.second.msg);
         };
@@ -267,11 +267,13 @@ private:
         const LinkShape& lane = m_lanes.at(number);
         shape.center = lane.at(share);
         shape.bearing = lane.bearing(share);
+        if (m_look.isSlow && packet.msg && shape.fate == Fate::InFlight)
+            shape.name = scene::nameOf(*packet.msg);
         // In a still, a message that has arrived is over, and its entries are in the log.
         const bool isArriving = shape.fate == Fate::Delivered && m_look.frame > Duration::zero();
         if (m_isLarge && packet.msg && !shape.faint && (shape.fate == Fate::InFlight || isArriving)) {
             constexpr double usualNode = 40; // Messages shrink with smaller nodes.
-            enlarge(shape, scene::cargoOf(*packet.msg), m_look.scale * std::clamp(std::round(m_picture.radius / usualNode * 10) / 10, 0.8, 1.0));
+            enlarge(shape, scene::cargoOf(*packet.msg), m_picture.typeScale * std::clamp(std::round(m_picture.radius / usualNode * 10) / 10, 0.8, 1.0));
         }
         if (m_isLarge && shape.fate == Fate::InFlight && (!shape.faint || m_look.frame <= Duration::zero())) {
             constexpr int pieces = 6;

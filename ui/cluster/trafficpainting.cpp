@@ -115,7 +115,7 @@ void drawFlowsAsLines(QPainter& painter, const Picture& picture, const Theme& th
     }
 }
 
-// Where nodes and their words stand: nothing is written there.
+// Where nodes, their words and the cards stand: nothing is written there.
 std::vector<QRectF> takenByNodes(const Picture& picture)
 {
     std::vector<QRectF> taken;
@@ -125,6 +125,11 @@ std::vector<QRectF> takenByNodes(const Picture& picture)
         taken.push_back(picture.wordsOf(node));
         taken.push_back(picture.crownOf(node));
     }
+    for (const SideShape& side : picture.sides)
+        taken.push_back(side.labelRoom);
+    for (const Notice& notice : picture.notices)
+        taken.push_back(notice.room);
+    taken.insert(taken.end(), {picture.client, picture.whyLink});
     return taken;
 }
 
@@ -274,7 +279,7 @@ void ClusterPainter::drawPackets(QPainter& painter, const Picture& picture, cons
 bool ClusterPainter::isHidden(const PacketShape& packet, const Picture& picture) const
 {
     const auto isUnder = [bounds = boundsOf(packet)](const QRectF& label) { return label.intersects(bounds); };
-    return !picture.isInView(packet.center, Sprites::sizeFor(m_theme)) || (packet.fate == Fate::Lost && std::ranges::any_of(m_sideLabels, isUnder));
+    return !picture.isInView(packet.center, Sprites::sizeFor(m_theme)) || (packet.fate == Fate::Lost && std::ranges::any_of(picture.sides, isUnder, &SideShape::labelRoom));
 }
 
 std::vector<QRectF> ClusterPainter::boundsOfTraffic(const Picture& picture) const
@@ -298,10 +303,8 @@ std::vector<PacketLabel> ClusterPainter::labelsOfPackets(const Picture& picture,
     if (std::ranges::none_of(picture.packets, [&](const PacketShape& packet) { return packet.isNamed || hasLossLabel(packet, picture); }))
         return labels;
     std::vector<QRectF> taken = takenByNodes(picture);
-    taken.insert(taken.end(), m_sideLabels.begin(), m_sideLabels.end());
-    taken.push_back(picture.client);
     for (const RequestShape& request : picture.requests) {
-        if (request.line)
+        if (request.line && !request.isPast)
             std::ranges::copy(boxesAlong(*request.line), std::back_inserter(taken));
     }
     addLossLabels(picture, taken, labels);
@@ -344,7 +347,7 @@ void ClusterPainter::addNames(const Picture& picture, std::vector<QRectF>& taken
         for (const PacketShape& packet : picture.packets) {
             if (!packet.isNamed || packet.faint != isFaint)
                 continue;
-            const QString words = scene::nameOf(packet.kind);
+            const QString& words = packet.name;
             QRectF room(QPointF(), sizeOf(words, font));
             const QSizeF apart = (room.size() + extentOf(packet)) / 2 + QSizeF(6, 2);
             // The outer side of the lane comes first, where no message flies the other way.
@@ -353,7 +356,7 @@ void ClusterPainter::addNames(const Picture& picture, std::vector<QRectF>& taken
             const bool isSteep = std::abs(outward.x()) > std::abs(outward.y());
             for (const QPointF off : {isSteep ? beside : beneath, isSteep ? beneath : beside, isSteep ? -beside : -beneath, isSteep ? -beneath : -beside}) {
                 room.moveCenter(packet.center + off);
-                if (!isFree(room, taken))
+                if (!isFree(room, taken) || !QRectF(QPointF(), picture.size).contains(room))
                     continue;
                 taken.push_back(room);
                 labels.push_back({room, words, font, isFaint ? ColorRole::TextMuted : ColorRole::Text});

@@ -2,10 +2,13 @@
 // What is told beside a node: its name, its role and its log.
 #include "raftcore/analysis/narration/text.h"
 #include "ui/cluster/clusterpainter.h"
+#include "ui/cluster/ruler.h"
 #include "ui/theme/entryfill.h"
+#include "ui/theme/subscript.h"
 
 #include <QPainter>
 
+#include <algorithm>
 #include <cmath>
 
 namespace ui::picture {
@@ -17,20 +20,19 @@ void ClusterPainter::drawKeptWords(QPainter& painter, const NodeShape& node, con
         const auto* entry = std::get_if<EntryRef>(&subject);
         return entry && entry->node == node.id;
     };
-    if (m_shapesOnly || picture.contents || isHere(highlight.hovered) || isHere(highlight.selected)) {
-        drawLabel(painter, node, picture.roles);
-        drawLog(painter, node, highlight);
-        return;
-    }
-    const double overhang = m_theme.scaled(24); // large type may stand out of its room
-    const QRectF room = node.label.united(node.logRect).united(node.counter).adjusted(-overhang, -4, overhang, 8);
+    const QRectF room = node.room.adjusted(-6, -4, 6, 4);
     if (!isExposed(room.adjusted(-1, -1, 2, 2)))
         return;
+    const std::vector<Words> lines = picture.linesOf(node);
+    const auto draw = [&](QPainter& on, const Highlight& marks) {
+        for (const Words& line : lines)
+            drawFitted(on, line, picture.typeScale);
+        drawLog(on, node, marks);
+    };
+    if (m_shapesOnly || isHere(highlight.hovered) || isHere(highlight.selected))
+        return draw(painter, highlight);
     const QPointF corner(std::floor(room.left()), std::floor(room.top()));
-    Words words{node.label.topLeft() - corner, room.size(), node.side, node.words, {node.hasOwnSettings, node.isImpaired, node.isDiskKnown, picture.roles, node.showsTerm}, node.hiddenEntries, {}};
-    words.cells.reserve(node.log.size());
-    for (const Cell& cell : node.log)
-        words.cells.emplace_back(cell.index, cell.term, cell.committed, cell.durable, cell.inferred);
+    KeptWords words{lines, node.log, node.stretches, room, node.isDiskKnown, node.showsTerm};
     auto& [drawnFrom, pixmap] = m_words[node.id];
     if (pixmap.isNull() || drawnFrom != words) {
         drawnFrom = std::move(words);
@@ -40,36 +42,27 @@ void ClusterPainter::drawKeptWords(QPainter& painter, const NodeShape& node, con
         QPainter inner(&pixmap);
         inner.setRenderHint(QPainter::Antialiasing);
         inner.translate(-corner);
-        drawLabel(inner, node, picture.roles);
-        drawLog(inner, node, {});
+        draw(inner, {});
     }
     painter.drawPixmap(corner, pixmap);
 }
 
-// The asterisk refers to the badge that lists the node's own settings.
-QString ClusterPainter::markedName(const NodeShape& node)
+// Words that are too wide for their room get smaller. Only those of users, such as a name, should be so long that
+// they must be shortened too.
+void ClusterPainter::drawFitted(QPainter& painter, const Words& words, double scale) const
 {
-    return text::of(node.id) + QLatin1String(node.hasOwnSettings ? "*" : "") + (node.isImpaired ? QStringLiteral(" ⚠") : QString());
-}
-
-void ClusterPainter::drawLabel(QPainter& painter, const NodeShape& node, bool withRole) const
-{
-    const QFont name = m_theme.font(FontRole::NodeName), small = m_theme.font(FontRole::Small);
-    const double share = withRole ? 0.54 : 1.0;
-    const QRectF upper(node.label.left(), node.label.top(), node.label.width(), node.label.height() * share);
-    const QRectF lower(node.label.left(), upper.bottom(), node.label.width(), node.label.height() - upper.height());
-    const Qt::Alignment align = Qt::AlignVCenter
-                                | (node.side == LabelSide::Left ? Qt::AlignRight
-                                   : isRight(node.side)         ? Qt::AlignLeft
-                                                                : Qt::AlignHCenter);
-    painter.setFont(name);
-    painter.setPen(m_theme.color(node.isImpaired ? ColorRole::Fault : ColorRole::Text));
-    drawWords(painter, upper, align, markedName(node));
-    if (!withRole)
-        return;
-    painter.setFont(small);
-    painter.setPen(m_theme.color(node.words.isTroubled ? ColorRole::Fault : ColorRole::TextMuted));
-    drawWords(painter, lower, align, node.words.tally.isEmpty() ? node.words.status : node.words.tally);
+    constexpr double leastSqueeze = 0.75;
+    const double width = sizeOfWords(words.text, words.font, scale).width();
+    const double squeeze = std::clamp(words.room.width() / std::max(1.0, width), leastSqueeze, 1.0);
+    const QRectF room(QPointF(), words.room.size() / squeeze);
+    painter.save();
+    painter.translate(words.room.topLeft());
+    painter.scale(squeeze, squeeze);
+    painter.setFont(fontOf(words.font, scale));
+    painter.setPen(m_theme.color(words.color));
+    drawWords(painter, room, Qt::AlignCenter,
+              room.width() + 0.5 >= width ? words.text : QFontMetricsF(painter.font()).elidedText(words.text, Qt::ElideMiddle, room.width()));
+    painter.restore();
 }
 
 // On a breath of the ground's colour, so that no line runs through the words. In large type they may stand out of their room, but are
@@ -81,7 +74,7 @@ void ClusterPainter::drawWords(QPainter& painter, const QRectF& room, Qt::Alignm
     const QPen pen = painter.pen();
     painter.setPen(Qt::NoPen);
     painter.setBrush(m_theme.color(ColorRole::Canvas, 0.72));
-    painter.drawRoundedRect(tight.adjusted(-4, 1, 4, -1), 5, 5);
+    painter.drawRoundedRect(tight.adjusted(-3, 1.5, 3, -1.5), 5, 5);
     painter.setPen(pen);
     painter.drawText(room, flags, words);
 }
@@ -122,8 +115,39 @@ void ClusterPainter::drawCell(QPainter& painter, const Cell& cell, bool showsTer
         font.setPixelSize(static_cast<int>(cell.rect.height() * (cell.term.value() > 99 ? 0.48 : 0.66)));
         painter.setFont(font);
         painter.setPen(cell.committed ? m_theme.termText(cell.term.value()) : m_theme.termFillText(cell.term.value()));
-        painter.drawText(cell.rect, Qt::AlignCenter, cell.term.isZero() ? QStringLiteral("?") : QString(text::of(cell.term)));
+        QRectF number = cell.rect;
+        if (!cell.title.isEmpty())
+            number.setWidth(number.height());
+        painter.drawText(number, Qt::AlignCenter | Qt::TextDontClip, cell.term.isZero() ? QStringLiteral("?") : QString(text::of(cell.term)));
+        if (!cell.title.isEmpty()) {
+            font.setPixelSize(static_cast<int>(cell.rect.height() * 0.66));
+            painter.setFont(font);
+            drawWithSubscript(painter, cell.rect.adjusted(number.width() * 0.9, 0, -2, 0), cell.title);
+        }
     }
+    if (cell.isViolated) {
+        painter.setPen(QPen(m_theme.color(ColorRole::Alarm), 2.2));
+        painter.setBrush(Qt::NoBrush);
+        painter.drawRoundedRect(cell.rect.adjusted(-1.6, -1.6, 1.6, 1.6), corner + 1, corner + 1);
+    }
+}
+
+// A snapshot is a solid block in no term's color, because it replaces the entries of many terms.
+void ClusterPainter::drawStretch(QPainter& painter, const Stretch& stretch) const
+{
+    constexpr double lowestWithWords = 12;
+    if (stretch.isSnapshot) {
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(m_theme.color(ColorRole::TextMuted));
+        painter.drawRoundedRect(stretch.rect, 2, 2);
+        if (stretch.rect.height() < lowestWithWords)
+            return;
+    }
+    QFont font = m_theme.font(stretch.isSnapshot ? FontRole::SmallStrong : FontRole::Caption);
+    font.setPixelSize(static_cast<int>(std::clamp(stretch.rect.height() * 0.6, 9.0, std::max(9.0, m_theme.scaled(12)))));
+    painter.setFont(font);
+    painter.setPen(m_theme.color(stretch.isSnapshot ? ColorRole::Canvas : ColorRole::TextMuted));
+    drawWithSubscript(painter, stretch.rect.adjusted(1, 0, -1, 0), stretch.words);
 }
 
 // Index and term above, what it holds below.
@@ -146,12 +170,14 @@ void ClusterPainter::drawContents(QPainter& painter, const Cell& cell) const
 // The disk: cells stand above a line, which reaches as far as the log is durable.
 void ClusterPainter::drawLog(QPainter& painter, const NodeShape& node, const Highlight& highlight) const
 {
-    if (node.log.empty())
+    if (node.log.empty() && node.stretches.empty())
         return;
     double durableEnd = node.logRect.left();
     painter.setPen(Qt::NoPen);
     painter.setBrush(m_theme.color(ColorRole::Canvas, 0.72));
     painter.drawRoundedRect(node.logRect.adjusted(-3, -2, 3, 5), 3, 3);
+    for (const Stretch& stretch : node.stretches)
+        drawStretch(painter, stretch);
     for (const Cell& cell : node.log) {
         const bool hot = highlight.hovered == Subject(EntryRef{node.id, cell.index}) || highlight.selected == Subject(EntryRef{node.id, cell.index});
         drawCell(painter, cell, node.showsTerm);
@@ -167,11 +193,6 @@ void ClusterPainter::drawLog(QPainter& painter, const NodeShape& node, const Hig
     painter.setPen(QPen(m_theme.color(ColorRole::TextFaint), 1.4));
     if (node.isDiskKnown && durableEnd > node.logRect.left())
         painter.drawLine(QPointF(node.logRect.left(), y), QPointF(durableEnd, y));
-    if (node.hiddenEntries > 0) {
-        painter.setFont(m_theme.font(FontRole::Caption));
-        painter.setPen(m_theme.color(ColorRole::TextFaint));
-        drawWords(painter, node.counter, (isRight(node.side) ? Qt::AlignLeft : Qt::AlignRight) | Qt::AlignVCenter, QStringLiteral("+%1").arg(text::of(node.hiddenEntries)));
-    }
 }
 
 } // namespace ui::picture

@@ -167,7 +167,6 @@ picture::Picture FilmScene::pictureOf(const raft::trace::ClusterState& state, do
         for (const picture::NodeShape& node : m_shown.nodes)
             m_look.before.emplace_back(node.id, node.center);
         m_look.radiusBefore = m_shown.radius;
-        m_look.clientRoom = m_shown.clientRoom;
         m_glidesSince = seconds;
     }
     const double way = m_glidesSince ? (seconds - *m_glidesSince) / glideSeconds : 1;

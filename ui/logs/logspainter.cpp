@@ -4,6 +4,7 @@
 #include "raftcore/analysis/narration/scene.h"
 #include "ui/theme/entryfill.h"
 #include "ui/theme/icons.h"
+#include "ui/theme/subscript.h"
 
 #include <QCoreApplication>
 #include <QPainter>
@@ -176,13 +177,12 @@ void LogsPainter::drawRow(const RowShape& row) const
     m_painter.save();
     m_painter.setClipRect(QRectF(m_measures.labelWidth, m_measures.headerHeight, m_size.width() - m_measures.labelWidth, m_size.height()),
                         Qt::IntersectClip);
-    drawFold(row);
+    drawSnapshot(row);
     drawArriving(row);
     for (const CellShape& cell : row.cells)
         drawCell(cell, row.node);
     for (const CellShape& cell : row.cells) // A mark reaches into the next cell.
         drawFate(m_painter, m_theme, cell.rect, cell.fate);
-    drawSnapshotEnd(row);
     // Lines and blocks of a million entries are cut at the edge: to draw what lies beyond it takes longer than all the rest.
     const double durableTo = std::min(row.durableTo, m_size.width() + 2);
     if (durableTo > row.durableFrom) {
@@ -205,19 +205,23 @@ void LogsPainter::drawRow(const RowShape& row) const
     }
 }
 
-// What a snapshot stands for, folded away; its words stay in sight however far the log is scrolled.
-void LogsPainter::drawFold(const RowShape& row) const
+// A snapshot is a block, as in the picture. The entries that the log still keeps lie on it. Its words stay in sight
+// however far the log is scrolled.
+void LogsPainter::drawSnapshot(const RowShape& row) const
 {
-    const QRectF seen = row.fold.intersected(QRectF(m_measures.labelWidth, row.top, m_size.width(), m_measures.rowHeight));
+    const double corner = m_theme.size(SizeRole::RadiusSmall);
+    const double top = row.top + (m_measures.rowHeight - m_measures.cell) / 2 - 2;
+    const double rim = row.snapshotTo > row.foldedTo ? 2.5 : 0;
+    const QRectF block(QPointF(m_measures.labelWidth - corner, top - rim),
+                       QPointF(std::min(row.snapshotEnd, m_size.width() + corner), top + m_measures.cell + rim));
+    if (row.snapshotTo.isZero() || block.width() <= corner)
+        return;
+    m_painter.setPen(Qt::NoPen);
+    m_painter.setBrush(m_theme.color(ColorRole::TextMuted));
+    m_painter.drawRoundedRect(block, corner, corner);
+    const QRectF seen = row.fold.intersected(QRectF(m_measures.labelWidth, row.top, m_size.width() - m_measures.labelWidth, m_measures.rowHeight));
     if (seen.width() <= 0)
         return;
-    const double corner = m_theme.size(SizeRole::RadiusSmall);
-    m_painter.setPen(QPen(m_theme.color(ColorRole::Outline), 1.2));
-    m_painter.setBrush(m_theme.color(ColorRole::DownFill));
-    const QRectF fold(QPointF(std::max(row.fold.left(), m_measures.labelWidth - corner), row.fold.top()),
-                      QPointF(std::min(row.fold.right(), m_size.width() + corner), row.fold.bottom()));
-    m_painter.drawRoundedRect(fold, corner, corner);
-    m_painter.setPen(Qt::NoPen);
     m_painter.setFont(m_theme.font(FontRole::Small));
     const QString to = text::of(std::uint64_t{row.foldedTo.value()});
     const QString long_ = row.snapshotTo > row.foldedTo    ? Tr::tr("compacted up to %1, snapshot up to %2").arg(to, text::of(std::uint64_t{row.snapshotTo.value()}))
@@ -254,19 +258,6 @@ void LogsPainter::drawArriving(const RowShape& row) const
     m_painter.drawRoundedRect(QRectF(seen.topLeft(), QSizeF(seen.width() * row.arriving->share, seen.height())), corner, corner);
     m_painter.setFont(m_theme.font(FontRole::Small));
     drawPlate(seen, Tr::tr("snapshot up to %1: %2%").arg(text::of(row.arriving->to)).arg(std::lround(row.arriving->share * 100)));
-}
-
-// Behind the last entry that the snapshot covers: a line under a square, which is what a snapshot looks like on its way.
-void LogsPainter::drawSnapshotEnd(const RowShape& row) const
-{
-    if (row.snapshotTo.isZero() || row.snapshotEnd < m_measures.labelWidth || row.snapshotEnd > m_size.width())
-        return;
-    const double top = row.top + (m_measures.rowHeight - m_measures.cell) / 2 - 2;
-    const double half = std::min(2.5, m_measures.cell / 5);
-    const QColor color = m_theme.color(ColorRole::Text);
-    m_painter.setPen(QPen(color, 1.4));
-    m_painter.drawLine(QPointF(row.snapshotEnd, top - half), QPointF(row.snapshotEnd, top + m_measures.cell + 1));
-    m_painter.fillRect(QRectF(row.snapshotEnd - half, top - 2 * half, 2 * half, 2 * half), color);
 }
 
 void LogsPainter::drawCell(const CellShape& cell, const raft::NodeId& node) const
@@ -392,6 +383,8 @@ void LogsPainter::drawWords(const CellShape& cell) const
     const QRectF room = isBelow ? cell.rect.adjusted(2, m_measures.cell * 0.46, -2, -2) : cell.rect.adjusted(2 * side + term, 0, -side / 2, 0);
     m_painter.setPen(cell.committed ? m_theme.termText(cell.term.value()) : m_theme.termFillText(cell.term.value()));
     m_painter.setFont(m_theme.font(FontRole::Small));
+    if (cell.configures)
+        return drawWithSubscript(m_painter, room, scene::wordsOf(*cell.entry));
     m_painter.drawText(room, static_cast<int>(Qt::AlignVCenter | (isBelow ? Qt::AlignHCenter : Qt::AlignLeft)), commandIn(scene::wordsOf(*cell.entry), QFontMetricsF(m_painter.font()), room.width()));
 }
 

@@ -46,10 +46,9 @@ private:
     void drawHeader(const Layout& layout) const;
     void drawGround(const RowShape& row) const;
     void drawRow(const RowShape& row) const;
-    void drawFold(const RowShape& row) const;
+    void drawSnapshot(const RowShape& row) const;
     void drawArriving(const RowShape& row) const;
     void drawPlate(const QRectF& seen, const QString& words) const;
-    void drawSnapshotEnd(const RowShape& row) const;
     void drawCell(const CellShape& cell, const raft::NodeId& node) const;
     void drawHalf(CellShape cell) const;
     void drawNews(const RowShape& row) const;

@@ -13,12 +13,19 @@ using raft::NodeId;
 
 namespace {
 
+// An old voter votes until joint consensus ends, although the draft, like the new configuration, does not have it.
+Group shownGroup(const NodeId& node, const ClusterState& state, const Draft& draft, const Draft& now)
+{
+    const bool isOldVoter = state.members() && holds(state.members()->outgoing, node);
+    return isOldVoter && draft.groupOf(node) == now.groupOf(node) ? Group::Voters : draft.groupOf(node);
+}
+
 Chip chipOf(const NodeState& node, const ClusterState& state, const Draft& draft, const Draft& now)
 {
     Chip chip;
     chip.node = node.id;
-    chip.group = draft.groupOf(node.id);
-    chip.moved = chip.group != now.groupOf(node.id);
+    chip.group = shownGroup(node.id, state, draft, now);
+    chip.moved = draft.groupOf(node.id) != now.groupOf(node.id);
     chip.up = node.up;
     chip.term = node.currentTerm;
     const raft::Configuration* members = state.members();
@@ -81,7 +88,7 @@ Board layOut(const ClusterState& state, const Draft& draft, const Measures& m, d
         box.heading = QRectF(m.margin, top, width - 2 * m.margin, m.heading);
         std::size_t n = 0;
         for (const NodeState& node : state.nodes) {
-            if (draft.groupOf(node.id) != group)
+            if (shownGroup(node.id, state, draft, now) != group)
                 continue;
             Chip chip = chipOf(node, state, draft, now);
             chip.rect = QRectF(m.margin + m.gap + static_cast<double>(n % perRow) * (m.chipWidth + m.gap),

@@ -10,6 +10,7 @@ raftarium_library(ui_theme COLD
     stylesheet.cpp
     textlines.cpp
     theme.cpp
+    subscript.cpp
     thememanager.cpp
     themestyle.cpp
     themestylecontrols.cpp

@@ -49,14 +49,14 @@ void WhyLink::refresh()
     setVisible(m_question.has_value());
 }
 
-// The ring leaves the upper corners free, as far as the name of the node at its top; where the question would run into it,
-// one word stands for it.
+// The picture places the link, in its upper right corner if it can. Where the question would run into the words of the
+// node at the top, one word stands for it.
 void WhyLink::settle()
 {
     if (!m_question)
         return;
     constexpr int margin = 12;
-    const int nameOfNode = fontMetrics().horizontalAdvance(QStringLiteral("mmmmmmmmmmmm"));
+    const int nameOfNode = fontMetrics().horizontalAdvance(QStringLiteral("mmmmmmmmmmmmmmmmmm"));
     const auto say = [this](const QString& words) {
         setText(tr("%1 ›", "a question that is a link").arg(words));
         adjustSize();
@@ -66,7 +66,6 @@ void WhyLink::settle()
     if (!hasRoom)
         say(tr("Why?"));
     setToolTip(hasRoom ? QString() : m_question->words);
-    move(parentWidget()->width() - width() - margin, margin / 2);
     raise();
 }
 

@@ -56,6 +56,8 @@ void RunController::start(const StartOptions& options, TourBar& tour)
     raft::cluster::LiveOptions live = options.cluster;
     raft::cluster::LabOptions lab = options.lab;
     live.rules = lab.rules = raft::rulesOf(m_ruleSet);
+    if (options.rules || !options.choosesSeed)
+        live.keptEntries = lab.keptEntries = 0; // A snapshot replaces all its entries, as in the paper.
     if (options.isLab) {
         startLab(lab, {live.rate, live.startPaused, {}});
         return;

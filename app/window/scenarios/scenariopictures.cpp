@@ -100,7 +100,7 @@ ui::picture::Picture cardOf(const ClusterState& state, ui::picture::Look look)
     }
     picture.radius = radius;
     for (ui::picture::SideShape& side : picture.sides)
-        side.label.clear(); // A card has no room for it.
+        side.shownLabel.clear(); // A card has no room for it.
     picture.arrangement = ui::picture::Arrangement::Ring;
     picture.middle = QPointF(picture.size.width() / 2, picture.size.height() * 0.57);
     picture.labelled = false;
@@ -211,7 +211,8 @@ QImage ScenarioPictures::draw(const Scene& scene, QSize pixels) const
     look.size = QSizeF(pixels) / scale;
     look.fade = fade;
     ui::picture::Picture picture = isCard ? cardOf(scene.state, look) : ui::picture::build(scene.state, look);
-    picture.rulesOff.clear(); // the words beside it name them
+    // The words beside it name the rules that are off.
+    std::erase_if(picture.notices, [isCard](const auto& notice) { return isCard || notice.kind == ui::picture::Notice::Kind::RulesOff; });
     QImage image(pixels, QImage::Format_ARGB32_Premultiplied);
     QPainter painter(&image);
     painter.scale(scale, scale);

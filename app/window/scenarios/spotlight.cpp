@@ -22,7 +22,8 @@ using ui::picture::Picture;
 void keepParts(Picture& picture, const QStringList& parts)
 {
     const auto hides = [&parts](const char* part) { return !parts.contains(QLatin1String(part)); };
-    picture.badges.clear();
+    std::erase_if(picture.notices,
+                  [](const auto& notice) { return notice.kind == ui::picture::Notice::Kind::Neutral; });
     picture.roles = picture.roles && !hides("roles");
     const auto isHidden = [&](const auto& traffic) {
         return hides(traffic.faint ? "heartbeats" : "messages");
@@ -40,14 +41,16 @@ void keepParts(Picture& picture, const QStringList& parts)
             node.timerLeft.reset();
         if (hides("votes")) {
             node.votes.clear();
-            node.words.tally.clear();
+            node.words.vote.clear();
+            node.words.denial.clear();
         }
         if (hides("logs")) {
             node.log.clear();
             node.landing.clear();
             node.overwritten.clear();
             node.commit = {};
-            node.hiddenEntries = 0;
+            node.stretches.clear();
+            node.logRect = node.removedRoom = {};
         }
     }
 }
@@ -62,6 +65,7 @@ void hideMajorities(Picture& picture)
     }
     for (ui::picture::SideShape& side : picture.sides) {
         side.label.clear();
+        side.shownLabel.clear();
         side.hasMajority = false;
     }
 }

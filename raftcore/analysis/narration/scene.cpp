@@ -1,15 +1,23 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/narration/scene.h"
 
+#include "raftcore/analysis/narration/logstrip.h"
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/trace/filler.h"
 
 #include <algorithm>
+#include <array>
+#include <utility>
 
 namespace ui::scene {
 
 using raft::MessageKind;
 using raft::Role;
+using raft::trace::ClientRequestView;
+using raft::trace::ClusterState;
+using raft::trace::NodeState;
+using raft::trace::VoteStanding;
+using raft::trace::VoteView;
 
 namespace {
 
@@ -21,15 +29,103 @@ struct RuleSetTr {
     RAFT_TR_CONTEXT(ui::rulesets)
 };
 
+constexpr std::string_view userClient = "you";
+
+bool isCampaigning(const NodeState& node)
+{
+    return node.up && (node.role == Role::Candidate || node.role == Role::PreCandidate);
+}
+
+bool isAmong(const std::vector<raft::NodeId>& nodes, const raft::NodeId& node)
+{
+    return std::ranges::find(nodes, node) != nodes.end();
+}
+
+void addTally(NodeLabel& label, const NodeState& node, const raft::Configuration& own)
+{
+    const auto hasGranted = [&node](const raft::NodeId& voter) {
+        const auto vote = std::ranges::find(node.votes, voter, &VoteView::voter);
+        return voter == node.id || (vote != node.votes.end() && vote->standing == VoteStanding::Granted);
+    };
+    const int votes =
+        1 + static_cast<int>(std::ranges::count(node.votes, VoteStanding::Granted, &VoteView::standing));
+    label.votes = static_cast<std::size_t>(votes);
+    label.vote = own.isJoint() // No single number of votes is enough.
+        ? SceneTr::tr("old %1/%2, new %3/%4", "votes of the old and of the new voters")
+              .arg(std::ranges::count_if(own.outgoing, hasGranted), own.outgoing.size(),
+                   std::ranges::count_if(own.voters, hasGranted), own.voters.size())
+        : (node.role == Role::Candidate ? SceneTr::tr("%n votes, needs %1", nullptr, votes)
+                                        : SceneTr::tr("%n pre-votes, needs %1", nullptr, votes))
+              .arg(own.voters.size() / 2 + 1);
+}
+
+Text denialText(raft::trace::Denial denial)
+{
+    using enum raft::trace::Denial;
+    switch (denial) {
+    case AlreadyVoted:
+        return SceneTr::tr("denied %1: has voted", "a candidate");
+    case LogBehind:
+        return SceneTr::tr("denied %1: log is behind", "a candidate");
+    case OldTerm:
+        return SceneTr::tr("denied %1: term is old", "a candidate");
+    case LeaderAlive:
+        return SceneTr::tr("denied %1: has a leader", "a candidate");
+    case Unknown:
+        break;
+    }
+    return SceneTr::tr("denied %1", "a candidate");
+}
+
+// A node shows its vote until it learns who has won, and its answer to the newest of the candidates.
+void addAnswers(NodeLabel& label, const NodeState& node, const ClusterState& state)
+{
+    if (node.votedFor && !node.leader && label.vote.isEmpty())
+        label.vote = SceneTr::tr("voted for %1").arg(text::of(*node.votedFor));
+    const NodeState* denied = nullptr;
+    for (const NodeState& candidate : state.nodes) {
+        if (!isCampaigning(candidate))
+            continue;
+        const auto vote = std::ranges::find(candidate.votes, node.id, &VoteView::voter);
+        if (vote == candidate.votes.end())
+            continue;
+        if (vote->denial && (denied == nullptr || candidate.roleSince > denied->roleSince)) {
+            denied = &candidate;
+            label.denial = denialText(*vote->denial).arg(text::of(candidate.id));
+        }
+        const bool isGranted =
+            vote->standing == VoteStanding::Granted || vote->standing == VoteStanding::GrantedInFlight;
+        if (isGranted && candidate.role == Role::PreCandidate && label.vote.isEmpty())
+            label.vote = SceneTr::tr("would vote for %1").arg(text::of(candidate.id));
+    }
+}
+
+Text noteOf(const NodeState& node, const raft::Configuration* members)
+{
+    if (node.up && node.incoming) {
+        const std::uint64_t percent =
+            node.incoming->total > 0 ? node.incoming->offset * 100 / node.incoming->total : 0;
+        return percent > 0 ? SceneTr::tr("receiving snapshot: %1%").arg(percent)
+                           : SceneTr::tr("receiving snapshot");
+    }
+    if (members == nullptr || !members->isJoint() || !members->isVoter(node.id))
+        return {};
+    return !isAmong(members->voters, node.id)  ? SceneTr::tr("old voter")
+        : !isAmong(members->outgoing, node.id) ? SceneTr::tr("new voter")
+                                               : SceneTr::tr("old and new voter");
+}
+
 } // namespace
 
-NodeLabel labelOf(const raft::trace::NodeState& node, const raft::Configuration* members, NodeFacts facts)
+NodeLabel labelOf(const NodeState& node, const ClusterState& state, NodeFacts facts)
 {
+    const raft::Configuration* members = state.members();
     NodeLabel label;
     label.role = !node.up                                  ? SceneTr::tr("down")
         : !facts.knowsRoles && node.role == Role::Follower ? SceneTr::tr("role unknown")
                                                            : Narrator::role(node.role);
     label.status = label.role;
+    label.note = noteOf(node, members);
     label.isTroubled = !node.up || node.paused || facts.lacksMajority;
     if (!node.up)
         return label;
@@ -38,26 +134,109 @@ NodeLabel labelOf(const raft::trace::NodeState& node, const raft::Configuration*
     // A node acts on the configuration that it has itself.
     const raft::Configuration& own =
         knowsMembers && node.configuration.voters.empty() ? *members : node.configuration;
-    if (node.paused) {
+    if (node.paused)
         label.status = SceneTr::tr("paused");
-    } else if (knowsMembers && !members->isMember(node.id)) {
+    else if (knowsMembers && !members->isMember(node.id))
         label.status = SceneTr::tr("not a member");
-    } else if (node.role == Role::Learner && own.isVoter(node.id)) { // Only a lost disk takes a voter's vote.
+    else if (node.role == Role::Learner && own.isVoter(node.id)) // Only a lost disk takes a voter's vote.
         label.status = SceneTr::tr("recovering");
-    } else if (facts.lacksMajority) {
+    else if (facts.lacksMajority)
         label.status = SceneTr::tr("no majority");
-    } else if (facts.knowsVotes && (node.role == Role::Candidate || node.role == Role::PreCandidate)) {
-        const int votes = 1
-            + static_cast<int>(std::ranges::count(node.votes, raft::trace::VoteStanding::Granted,
-                                                  &raft::trace::VoteView::standing));
-        label.votes = static_cast<std::size_t>(votes);
-        label.tally = own.isJoint() // No single number of votes is enough.
-            ? SceneTr::tr("needs two majorities")
-            : (node.role == Role::Candidate ? SceneTr::tr("%n votes, needs %1", nullptr, votes)
-                                            : SceneTr::tr("%n pre-votes, needs %1", nullptr, votes))
-                  .arg(own.voters.size() / 2 + 1);
+    if (facts.knowsVotes) {
+        if (isCampaigning(node))
+            addTally(label, node, own);
+        addAnswers(label, node, state);
     }
     return label;
+}
+
+const raft::trace::Violated* violationIn(const ClusterState& state)
+{
+    using enum raft::trace::Property;
+    constexpr std::array ofFigure3{ElectionSafety, AppendOnly, LogMatching, LeaderCompleteness,
+                                   StateMachineSafety};
+    const raft::trace::Violated* first = nullptr;
+    for (const raft::trace::Violated& each : state.violations) {
+        if (each.assumption)
+            continue;
+        if (std::ranges::count(ofFigure3, each.property) > 0)
+            return &each;
+        first = first != nullptr ? first : &each;
+    }
+    return first;
+}
+
+Text namesOf(std::span<const raft::NodeId> nodes)
+{
+    constexpr std::size_t maxNamed = 7;
+    TextList names;
+    for (const raft::NodeId& node : nodes.first(std::min(nodes.size(), maxNamed)))
+        names.push_back(text::of(node));
+    if (nodes.size() > maxNamed)
+        names.push_back("+" + Text::number(nodes.size() - maxNamed));
+    return Text::join(names, ", ");
+}
+
+Text violationNotice(const ClusterState& state)
+{
+    const raft::trace::Violated* violated = violationIn(state);
+    if (violated == nullptr)
+        return {};
+    const Text property = Narrator::property(violated->property);
+    return violated->index.isZero()
+        ? SceneTr::tr("Property violated: %1").arg(property)
+        : SceneTr::tr("Property violated at index %1: %2").arg(text::of(violated->index), property);
+}
+
+// A leader counts the acknowledgments of the entry that it must commit next, as it knows them.
+Text jointNotice(const ClusterState& state, bool knowsProgress)
+{
+    const raft::Configuration* members = state.members();
+    if (members == nullptr || !members->isJoint())
+        return {};
+    const NodeState* leader = knowsProgress ? state.leader() : nullptr;
+    const raft::Index entry =
+        leader ? std::min(leader->commitIndex.next(), leader->log.lastIndex()) : raft::Index();
+    const auto hasAcknowledged = [&](const raft::NodeId& voter) {
+        const auto progress = std::ranges::find(leader->progress, voter, &raft::trace::ProgressView::peer);
+        return voter == leader->id ? leader->durableIndex >= entry
+                                   : progress != leader->progress.end() && progress->match >= entry;
+    };
+    const auto countOf = [&](const std::vector<raft::NodeId>& voters) {
+        const std::size_t needed = raft::majorityOf(voters.size());
+        return leader ? SceneTr::tr("(%1): has %2, needs %3", "voters, their acknowledgments, a majority")
+                            .arg(namesOf(voters), std::ranges::count_if(voters, hasAcknowledged), needed)
+                      : SceneTr::tr("(%1): needs %2", "voters, a majority").arg(namesOf(voters), needed);
+    };
+    return (leader ? SceneTr::tr("Joint consensus on entry %1").arg(text::of(entry))
+                   : SceneTr::tr("Joint consensus"))
+        + "\n" + SceneTr::tr("Old %1", "voters and their count").arg(countOf(members->outgoing)) + "\n"
+        + SceneTr::tr("New %1", "voters and their count").arg(countOf(members->voters));
+}
+
+std::vector<const ClientRequestView*> requestsOf(const ClusterState& state, raft::Time freshSince)
+{
+    std::vector<const ClientRequestView*> shown;
+    for (const raft::trace::ClientView& client : state.clients) {
+        const auto latest = std::ranges::max_element(client.history, {}, &ClientRequestView::answerEvent);
+        for (const ClientRequestView& asked : client.history) {
+            const bool isFresh = !asked.response || asked.changedAt > freshSince;
+            if (&asked == &*latest || &asked == &client.history.back()
+                || (client.id == userClient && isFresh))
+                shown.push_back(&asked);
+        }
+    }
+    std::ranges::sort(shown, std::greater(), [](const ClientRequestView* asked) {
+        return std::pair(asked->request.client == userClient, std::max(asked->event, asked->answerEvent));
+    });
+    shown.resize(std::min(shown.size(), maxRequestsShown));
+    return shown;
+}
+
+bool hasArrow(const ClientRequestView& asked, const ClusterState& state)
+{
+    const NodeState* node = state.node(asked.node);
+    return node != nullptr && (!asked.response || (node->up && node->roleSince <= asked.changedAt));
 }
 
 RequestLabel labelOf(const raft::trace::ClientRequestView& asked)
@@ -67,20 +246,22 @@ RequestLabel labelOf(const raft::trace::ClientRequestView& asked)
     Text what = text::plain(request.entries.empty() ? request.query : request.entries.front(), 16);
     if (what.isEmpty())
         what = request.op == raft::trace::ClientOp::Range ? SceneTr::tr("range") : SceneTr::tr("session");
-    what += " → " + text::of(asked.node);
+    if (request.client != userClient)
+        what = text::plain(request.client, 8) + ": " + what;
+    const Text where = "→ " + text::of(asked.node);
     if (!asked.response)
-        return {what, SceneTr::tr("waiting…")};
+        return {what, where, SceneTr::tr("waiting…")};
     if (asked.response->outcome == Outcome::Refused)
-        return {what, SceneTr::tr("rejected")};
+        return {what, where, SceneTr::tr("rejected")};
     if (asked.response->outcome == Outcome::Unknown)
-        return {what, SceneTr::tr("unknown", "the outcome of a request")};
+        return {what, where, SceneTr::tr("unknown", "the outcome of a request")};
     const bool isRead = request.entries.empty() && !asked.response->result.empty();
     if (isRead && asked.response->mode == raft::ReadMode::Local)
         return {
-            what,
+            what, where,
             SceneTr::tr("%1 (local)", "the result of a read").arg(text::plain(asked.response->result, 10)),
             true};
-    return {what, isRead ? "✓ " + text::plain(asked.response->result, 10) : SceneTr::tr("accepted")};
+    return {what, where, isRead ? "✓ " + text::plain(asked.response->result, 10) : SceneTr::tr("accepted")};
 }
 
 Text datedCaption()
@@ -103,11 +284,16 @@ Text wordsOf(const raft::Entry& entry)
     case raft::EntryType::NoOp:
         return SceneTr::tr("no-op");
     case raft::EntryType::Configuration:
-        return SceneTr::tr("config");
+        return titleOf(entry);
     case raft::EntryType::Session:
         break;
     }
     return SceneTr::tr("session");
+}
+
+Text rangeUpTo(raft::Index last)
+{
+    return last > raft::Index(1) ? "1–" + text::of(last) : text::of(last);
 }
 
 Text removedWord(bool isReplaced)
@@ -153,8 +339,11 @@ bool isRoutine(const raft::Message& message)
     return raft::kindOf(message) == MessageKind::Heartbeat;
 }
 
-Text nameOf(MessageKind kind)
+Text nameOf(const raft::Message& message)
 {
+    const MessageKind kind = raft::kindOf(message);
+    if (const auto* snapshot = std::get_if<raft::InstallSnapshot>(&message))
+        return Narrator::messageName(kind) + " " + rangeUpTo(snapshot->lastIncludedIndex);
     switch (kind) {
     case MessageKind::VoteAccepted:
         return SceneTr::tr("vote");

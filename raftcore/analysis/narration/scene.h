@@ -10,8 +10,10 @@ namespace ui::scene {
 
 struct NodeLabel {
     Text role;             // "leader", also if it has no majority
-    Text status;           // the line under its name: the role, or what matters more, such as "paused"
-    Text tally;            // "2 votes, needs 3"; it takes the place of the status if it is not empty
+    Text status;           // beside its name: the role, or what matters more, such as "paused"
+    Text vote;             // during an election: "voted for S2", or a candidate's "2 votes, needs 3"
+    Text denial;           // "denied S3: log is behind", for as long as that candidate's election lasts
+    Text note;             // "old voter", "receiving snapshot: 40%"
     std::size_t votes = 0; // that a candidate has, its own included
     bool isTroubled = false;
     friend bool operator==(const NodeLabel&, const NodeLabel&) = default;
@@ -23,19 +25,40 @@ struct NodeFacts {
     bool lacksMajority = false;
 };
 
-// `members` is the configuration that counts for the cluster, and may be null.
-NodeLabel labelOf(const raft::trace::NodeState& node, const raft::Configuration* members, NodeFacts facts);
+NodeLabel labelOf(const raft::trace::NodeState& node, const raft::trace::ClusterState& state,
+                  NodeFacts facts);
+
+// What the picture says about the whole cluster. Each is empty if there is nothing to say.
+// Of several violations, it names the first of a property in Figure 3 of the paper, or else the first of all.
+const raft::trace::Violated* violationIn(const raft::trace::ClusterState& state);
+Text namesOf(std::span<const raft::NodeId> nodes); // few enough for a card
+Text violationNotice(const raft::trace::ClusterState& state);
+Text jointNotice(const raft::trace::ClusterState& state, bool knowsProgress); // three lines
+
+// The pictures write what follows the "C" as a subscript.
+inline constexpr const char* jointTitle = "C_old,new";
+inline constexpr const char* newTitle = "C_new";
 
 struct RequestLabel {
-    Text what;               // "set x 3 → S2"
+    Text what;               // "set x 3", after the client's name if that is not the user
+    Text where;              // "→ S2"
     Text state;              // "waiting…"
     bool mayBeStale = false; // The reply is to a local read, so it is not drawn as a success.
 };
 RequestLabel labelOf(const raft::trace::ClientRequestView& asked);
 
+inline constexpr std::size_t maxRequestsShown = 3;
+// Each client's latest request and latest reply, and the user's other requests that wait or were answered after
+// `freshSince`. The most important come first: the user's own before those of other clients, and then the newest.
+std::vector<const raft::trace::ClientRequestView*> requestsOf(const raft::trace::ClusterState& state,
+                                                              raft::Time freshSince);
+// False if the node has stopped or changed its role since it replied, because it would seem to reply now.
+bool hasArrow(const raft::trace::ClientRequestView& asked, const raft::trace::ClusterState& state);
+
 Text titleOf(raft::RuleSet set);
 
 Text wordsOf(const raft::Entry& entry); // few enough for a cell: "set x 3", "no-op", or none
+Text rangeUpTo(raft::Index last);       // of a snapshot: "1–20"
 Text removedWord(bool isReplaced);      // for an entry that a log had a moment ago
 Text committedWord();
 Text aboutOverwritten(raft::Index index, const raft::Entry& entry);
@@ -52,8 +75,8 @@ Text datedCaption(); // with %1 for the time and %2 for the caption
 
 // Heartbeats and their replies are many and alike, so they are drawn faintly.
 bool isRoutine(const raft::Message& message);
-Text nameOf(raft::MessageKind kind);    // a word beside the message: "vote", "denied"
-Text meaningOf(raft::MessageKind kind); // a sentence for a reader who points at it
+Text nameOf(const raft::Message& message); // a word beside the message: "vote", "denied"
+Text meaningOf(raft::MessageKind kind);    // a sentence for a reader who points at it
 
 // In slow motion, messages are large and show what they carry. Beyond these limits they would hide each other.
 inline constexpr double fastestSlowMotion = 0.05;

@@ -4,6 +4,7 @@
 #include "raftcore/analysis/index/commitcheck.h"
 #include "raftcore/analysis/narration/keymoments.h"
 #include "raftcore/analysis/narration/lognews.h"
+#include "raftcore/analysis/narration/logstrip.h"
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/scene.h"
 #include "raftcore/analysis/narration/sides.h"
@@ -114,6 +115,7 @@ Value styleOfScene()
     return Value::object({{"overwriteStays", scene::overwriteStays},
                           {"captionStaysCurrent", scene::captionStaysCurrent},
                           {"commitStays", scene::commitStays},
+                          {"snapshotWord", scene::snapshotWord()},
                           {"fadingShare", fraction(scene::fadingShare)},
                           {"fastestSlowMotion", fraction(scene::fastestSlowMotion)},
                           {"slowestLingering", fraction(ui::slowestLingering)},
@@ -238,7 +240,9 @@ private:
             || is.operator()<FaultBegan, FaultHealed, Started, Stopped, RoleChanged, TermChanged,
                              ConfigurationTaken, trace::Paused, trace::Resumed, trace::RuleSwitched,
                              trace::AdminGiven>();
-        m_hasClientNews = m_hasClientNews || is.operator()<Requested, Responded>();
+        m_hasClientNews = m_hasClientNews || is.operator()<Requested, Responded, Stopped, RoleChanged>();
+        m_hasLogNews = m_hasLogNews || m_state.violationCount > 0
+            || is.operator()<EntryAppended, LogTruncated, LogCompacted, Loaded, Started, Stopped>();
         m_touched.insert(event.node);
     }
 
@@ -256,6 +260,12 @@ private:
         shootCommitStatus();
         if (std::exchange(m_concernsAll, false))
             shootFaults();
+        if (std::exchange(m_hasLogNews, false))
+            m_focus = ui::scene::focusOf(m_state);
+        m_notices.set(frame(),
+                      {whole(m_focus.index.value()), m_focus.isViolation ? 1 : 0,
+                       textOf(ui::scene::violationNotice(m_state)),
+                       textOf(ui::scene::jointNotice(m_state, knows(Known::Progress)))});
         if (std::exchange(m_hasClientNews, false))
             shootClient();
         const NodeState* leader = leaderInForce(m_state);
@@ -297,6 +307,7 @@ private:
                               {"summary", m_summary.take()},
                               {"faults", m_faults.take()},
                               {"sides", m_sides.take()},
+                              {"notices", m_notices.take()},
                               {"client", m_client.take()},
                               {"sentences", m_sentences.take()},
                               {"keys", m_keys.take()},
@@ -313,6 +324,7 @@ private:
         return knows(fact) ? whole(value) : -1;
     }
     [[nodiscard]] Duration usualDelay() const { return std::max(m_run.header().delay, Duration(1'000)); }
+    [[nodiscard]] Duration replyStays() const { return 8 * usualDelay(); }
     [[nodiscard]] std::int64_t placeOf(const NodeId& id) const
     {
         const NodeState* node = m_state.node(id);
@@ -401,8 +413,8 @@ private:
     {
         const bool lacksMajority =
             node.up && node.role == Role::Leader && knows(Known::Rules) && !index::canCommit(m_state, node);
-        const ui::scene::NodeLabel label = ui::scene::labelOf(
-            node, m_state.members(), {knows(Known::Roles), knows(Known::Votes), lacksMajority});
+        const ui::scene::NodeLabel label =
+            ui::scene::labelOf(node, m_state, {knows(Known::Roles), knows(Known::Votes), lacksMajority});
         Text look = !node.up                                      ? "down"
             : !knows(Known::Roles) && node.role == Role::Follower ? "unknown"
                                                                   : Text(toString(node.role));
@@ -422,7 +434,8 @@ private:
             frame(),
             {textOf(look), textOf(label.status), ifKnown(Known::Terms, node.currentTerm.value()),
              textOf(votes), textOf(node.up && knows(Known::StateMachine) ? valuesOf(node) : Text()),
-             textOf(label.role), textOf(label.tally), ui::scene::hasRingButton(m_state, node) ? 1 : 0});
+             textOf(label.role), textOf(label.vote), ui::scene::hasRingButton(m_state, node) ? 1 : 0,
+             textOf(label.denial), textOf(label.note)});
         Row facts{!knows(Known::Votes) ? -1 : textOf(node.votedFor ? ui::text::of(*node.votedFor) : Text()),
                   ifKnown(Known::StateMachine, node.lastApplied.value())};
         for (const trace::ProgressView& peer : node.up&& node.role == Role::Leader && knows(Known::Progress)
@@ -439,7 +452,8 @@ private:
         const Index durable = knows(Known::Disks) ? node.durableIndex : node.log.lastIndex();
         tracks.log.set(frame(),
                        {whole(node.log.firstIndex().value()), whole(node.log.lastIndex().value()),
-                        whole(node.commitIndex.value()), whole(durable.value())});
+                        whole(node.commitIndex.value()), whole(durable.value()),
+                        whole(ui::scene::snapshotEndOf(node).value())});
     }
 
     void shootLog(const Log& log, NodeTracks& tracks)
@@ -451,7 +465,8 @@ private:
                 tracks.entries.add(frame(),
                                    {whole(index.value()), whole(entry->term.value()),
                                     entry->term == Term() ? 0 : textOf(Narrator::entry(*entry)),
-                                    entry->term == Term() ? 0 : textOf(ui::scene::wordsOf(*entry))});
+                                    entry->term == Term() ? 0 : textOf(ui::scene::wordsOf(*entry)),
+                                    textOf(ui::scene::titleOf(*entry))});
         }
         tracks.changedFrom = log.lastIndex().next();
     }
@@ -482,27 +497,22 @@ private:
         m_sides.set(frame(), row);
     }
 
-    // The user's own request comes before that of a stream.
     void shootClient()
     {
-        const trace::ClientRequestView* shown = nullptr;
-        const auto rank = [](const trace::ClientRequestView& asked) {
-            return std::pair(asked.request.client == "you", std::max(asked.event, asked.answerEvent));
-        };
-        for (const trace::ClientView& client : m_state.clients) {
-            for (const trace::ClientRequestView& asked : client.history)
-                shown = shown == nullptr || rank(asked) > rank(*shown) ? &asked : shown;
+        Row row;
+        for (const trace::ClientRequestView* asked : ui::scene::requestsOf(m_state, m_now - replyStays())) {
+            const ui::scene::RequestLabel label = ui::scene::labelOf(*asked);
+            const auto& reply = asked->response;
+            row.insert(row.end(),
+                       {textOf(label.what + " " + label.where), textOf(label.state),
+                        !reply                                     ? 0
+                            : label.mayBeStale                     ? 3
+                            : reply->outcome == trace::Outcome::Ok ? 1
+                                                                   : 2,
+                        ui::scene::hasArrow(*asked, m_state) ? placeOf(asked->node) : -1,
+                        asked->askedAt.count(), (asked->changedAt + replyStays()).count()});
         }
-        if (shown == nullptr)
-            return;
-        const ui::scene::RequestLabel label = ui::scene::labelOf(*shown);
-        const auto& reply = shown->response;
-        m_client.set(frame(),
-                     {textOf(label.what), textOf(label.state),
-                      !reply                                     ? 0
-                          : label.mayBeStale                     ? 3
-                          : reply->outcome == trace::Outcome::Ok ? 1
-                                                                 : 2});
+        m_client.set(frame(), row);
     }
 
     void followAll()
@@ -555,7 +565,7 @@ private:
                 fate == Fate::Lost ? 1 : 0,
                 packet.sentAt.count() - first,
                 whole(packet.id.number * 256 + packet.id.copies),
-                textOf(ui::scene::nameOf(kind)),
+                textOf(ui::scene::nameOf(*packet.msg)),
                 textOf(ui::scene::meaningOf(kind))};
         const ui::scene::Cargo cargo = ui::scene::cargoOf(*packet.msg);
         row.insert(row.end(), {std::ssize(cargo.entries), whole(cargo.more)});
@@ -584,7 +594,9 @@ private:
     bool m_awaitsCommit = false; // in the last frame
     bool m_concernsAll = true;   // what has happened since the last frame
     bool m_hasClientNews = true;
-    Track m_summary, m_faults, m_sides, m_client, m_packets, m_sentences, m_keys;
+    bool m_hasLogNews = true;
+    ui::scene::Focus m_focus;
+    Track m_summary, m_faults, m_sides, m_notices, m_client, m_packets, m_sentences, m_keys;
     ui::KeyMoments m_keyMoments;
     std::int64_t m_overwriteFrame = -1;
     Row m_times, m_events, m_shotAt;

@@ -225,6 +225,7 @@ private:
         options.seed = request.number("seed");
         options.rules = rulesOf(ruleSetFromString(request.text("rules")).value_or(RuleSet::Basic));
         options.firstElectionAfter = {};
+        options.keptEntries = 0; // A snapshot replaces all its entries, as in the paper.
         begin({watchedLab(options)}, false);
         return advance({});
     }

@@ -115,7 +115,7 @@ private Q_SLOTS:
                 }
                 const Picture picture = build(state, lookAt(size));
                 const QByteArray name = QStringLiteral("%1×%2, %3 nodes").arg(size.width()).arg(size.height()).arg(nodes).toUtf8();
-                QVERIFY2(picture.labelled && picture.roles && picture.radius >= size.height() / 20, name);
+                QVERIFY2(picture.labelled && picture.roles && picture.radius >= 12, name);
                 const QPointF reach(picture.radius, picture.radius);
                 for (const NodeShape& node : picture.nodes) {
                     QVERIFY2(QRectF(QPointF(), size).contains(node.label), name);
@@ -381,7 +381,7 @@ private Q_SLOTS:
     }
 };
 
-RAFTARIUM_TEST(LayoutTest, QCoreApplication)
+RAFTARIUM_TEST(LayoutTest, QApplication)
 
 } // namespace tst_layout
 

@@ -73,17 +73,17 @@ private Q_SLOTS:
     void theRulesThatAreOffStandInAPictureWithNothingElse()
     {
         const ThemeManager themes;
-        const auto drawn = [&themes](std::vector<std::string> rulesOff) {
+        const auto drawn = [&themes](std::vector<picture::Notice> notices) {
             picture::Picture picture;
             picture.size = {600, 400};
-            picture.rulesOff = std::move(rulesOff);
+            picture.notices = std::move(notices);
             QImage image(600, 400, QImage::Format_ARGB32_Premultiplied);
             QPainter painter(&image);
             painter.setPen(Qt::NoPen); // as nodes leave it
             picture::ClusterPainter(themes.theme()).paint(painter, picture, {}, 1);
             return image.copy(20, 12, 60, 12);
         };
-        QVERIFY(drawn({}) != drawn({"preVote"}));
+        QVERIFY(drawn({}) != drawn({{picture::Notice::Kind::RulesOff, "Rules off", {10, 6, 90, 24}}}));
     }
 
     void repaintingWhatMovedGivesTheWholePicture()
@@ -219,7 +219,8 @@ private Q_SLOTS:
         session.open(nullptr, observed);
         ClusterView view(session, themes, actions);
         view.grab();
-        QCOMPARE(view.shownPicture().badges, QStringList{QStringLiteral("Timers and disks are unknown")});
+        QCOMPARE(view.shownPicture().notices.size(), 1U);
+        QCOMPARE(view.shownPicture().notices[0].words, QStringLiteral("Timers and disks are unknown"));
         QVERIFY(view.shownPicture().node(id)->log.at(0).durable); // not hatched
         QCOMPARE(view.describeNode(id), QStringLiteral("S1 has not revealed its term yet.\nIts timers are unknown."));
         QVERIFY(view.explain(EntryRef{id, Index(1)}).endsWith(u"durability unknown"));

@@ -3,6 +3,8 @@
 
 #include "app/window/mainwindow.h"
 #include "raftcore/files/input.h"
+#include "tests/ui/cluster/legibility.h"
+#include "ui/cluster/clusterview.h"
 #include "ui/rules/rulesets.h"
 #include "ui/scenarios/exercisepanel.h"
 
@@ -80,6 +82,27 @@ QString layoutOf(app::MainWindow& window)
     return parts.join(u' ');
 }
 
+// The user may zoom in, move nodes onto each other, or give the picture less room than any workspace does.
+QStringList illegibleIn(const app::MainWindow& window)
+{
+    QStringList problems;
+    const auto views = window.findChildren<ui::ClusterView*>();
+    const bool isArrangedByUser = std::ranges::any_of(views, [](const ui::ClusterView* view) {
+        const ui::picture::Layout& layout = view->layoutOfNodes();
+        return !layout.camera.isFit() || layout.arrangement == ui::picture::Arrangement::Free;
+    });
+    for (ui::ClusterView* view : views) {
+        if (isArrangedByUser || !view->isVisible() || view->width() < 400 || view->height() < 220)
+            continue;
+        view->repaint();
+        if (const ui::picture::Picture& picture = view->shownPicture(); picture.nodes.size() <= 7) {
+            for (const QString& problem : legibility::problemsOf(picture, ui::Theme()))
+                problems << u"%1 at %2×%3"_s.arg(problem).arg(view->width()).arg(view->height());
+        }
+    }
+    return problems;
+}
+
 QStringList activitiesOf(app::MainWindow& window)
 {
     const ui::ActionRegistry& actions = window.actions();
@@ -109,6 +132,7 @@ Observation::Observation(app::MainWindow& window)
     , events(trace ? trace->size() : 0)
     , state(describe(window.session().state()))
     , violation(unexcusedViolation(window.session().state()))
+    , illegible(illegibleIn(window))
 {
     const ui::branches::BranchTree& tree = window.keeper().branches();
     if (trace)

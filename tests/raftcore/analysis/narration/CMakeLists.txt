@@ -1,2 +1,3 @@
 # SPDX-License-Identifier: MIT
 raftarium_test(narration_narrator SOURCES tst_narrator.cpp LINK raftcore_narration raftcore_scenario)
+raftarium_test(narration_scene SOURCES tst_scene.cpp LINK raftcore_narration raftcore_soak)

@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: MIT
+// Everything that stands between the nodes: notices, the labels of sides and the clients' card. They are placed in one
+// pass, the most important first. A card that finds no room moves to a band at the top, which the nodes leave free.
+/* global arrange, byId, freeRoom, html, labels, roomOfDisc, rowAt, svg */
+/* exported cardsOf, drawArrows, placeCards */
+"use strict";
+
+/**
+ * @typedef {{label: string, look: string, nodes: number[]}} Side
+ * @typedef {{what: string, state: string, look: string, node: number, askedAt: number, staysUntil: number}} Asked
+ * @typedef {{notices: string[][], sides: (Side & {names: string})[], requests: Asked[], isByHand: boolean}} Cards
+ * @typedef {{share: number, fill?: () => void, side?: Side}} CardForm One way to show a card, at most so wide a share
+ *     of the stage. The last form of a card is that for the band.
+ * @typedef {{element: HTMLElement, forms: CardForm[], room?: Box, isInBand?: boolean, hasTriedBand?: boolean}} Card
+ */
+
+/**
+ * What the cards say.
+ * @param {View} view
+ * @param {Side[]} sides
+ * @returns {Cards}
+ */
+function cardsOf({film, frame}, sides) {
+  const [, , violation, joint] = rowAt(film.notices, frame);
+  const [faults] = rowAt(film.faults, frame);
+  const requests = [];
+  for (const row = rowAt(film.client, frame); row.length > 0;) {
+    const [what, state, outcome, node, askedAt, staysUntil] = row.splice(0, 6);
+    requests.push({what: film.texts[what], state: film.texts[state], node, askedAt,
+      look: ["waiting", "right", "wrong", "local"][outcome], staysUntil: outcome === 0 ? Infinity : staysUntil});
+  }
+  /** @type {(side: Side) => string} */
+  const namesOf = ({nodes}) =>
+    [...nodes.slice(0, 7).map(node => film.nodes[node].name), ...nodes.length > 7 ? [`+${nodes.length - 7}`] : []]
+      .join(", ");
+  return {requests, isByHand: !byId("elections").hidden,
+    sides: sides.filter(side => side.label).map(side => ({...side, names: namesOf(side)})),
+    notices: Object.entries({violation, joint, faults}).map(([id, text]) => [id, film.texts[text || 0]])};
+}
+
+/**
+ * @param {Asked[]} requests the most important first
+ * @param {number} rows
+ * @param {boolean} hasTitle
+ */
+function fillClient(requests, rows, hasTitle) {
+  byId("client").replaceChildren(hasTitle ? html("b", "", labels.client) : "",
+    ...requests.slice(0, rows).sort((a, b) => a.askedAt - b.askedAt).map(request => {
+      const row = html("span", "request", html("span", "", request.what), html("b", request.look, request.state));
+      row.dataset.request = String(requests.indexOf(request));
+      return row;
+    }));
+}
+
+/**
+ * @param {Cards} cards
+ * @returns {Card[]}
+ */
+function makeCards({notices, sides, requests, isByHand}) {
+  const shares = [0.42, 0.33, 0.26, 1].map(share => ({share}));
+  const [violation, joint, faults] = notices.map(([id, text]) =>
+    ({element: Object.assign(byId(id), {textContent: text}), forms: text ? shares : []}));
+  const standings = sides.map(side => {
+    const element = html("p", `standing ${side.look}`);
+    /** @type {(share: number, text: string) => CardForm} */
+    const form = (share, text) => ({share, side: text === side.label ? side : undefined,
+      fill: () => element.replaceChildren(text)});
+    const named = `${side.names}: ${side.label}`;
+    return {element, forms: [form(0.5, side.label), form(0.25, side.label), form(0.4, named), form(1, named)]};
+  });
+  byId("standings").replaceChildren(...standings.map(card => card.element));
+  fillClient([], 0, false);
+  /** @type {(rows: number, hasTitle: boolean) => CardForm} */
+  const client = (rows, hasTitle) => ({share: 1, fill: () => fillClient(requests, rows, hasTitle)});
+  const clients = requests.length > 0 ? [client(3, true), client(3, false), client(2, false), client(2, false)] : [];
+  // The labels of the sides and the links show most faults too, so their list takes no room from the nodes.
+  return [{element: byId("elections"), forms: isByHand ? [{share: 1}, {share: 1}] : []}, violation, joint,
+    ...standings, {element: byId("client"), forms: clients}, {...faults, hasTriedBand: true}]
+    .filter(card => card.forms.length > 0);
+}
+
+/**
+ * A label without names must be nearer to the nodes of its own side than to all others.
+ * @param {Box} room
+ * @param {Side} side
+ * @param {Place[]} points
+ */
+function pointsAt(room, {nodes}, points) {
+  const away = points.map(({x, y}) => Math.hypot(Math.max(room.x - x, 0, x - room.x - room.width),
+    Math.max(room.y - y, 0, y - room.y - room.height)));
+  const own = Math.min(...nodes.map(node => away[node]));
+  return own < 2.5 * points[0].radius + 40 && away.every((distance, node) => nodes.includes(node) || distance > own * 1.3);
+}
+
+/**
+ * Places the nodes and the cards, and returns the rooms of the cards beside the ring.
+ * @param {Cards} contents
+ * @param {number[]} order the place of each node on the ring
+ * @param {Box} stage
+ */
+function placeCards(contents, order, stage) {
+  const area = {x: 5, y: 5, width: stage.width - 10, height: stage.height - 10};
+  const cards = makeCards(contents);
+  let ring = arrange(order.length, stage);
+  byId("stage").style.setProperty("--type", String(Math.max(0.8, ring.type)));
+  /** @type {(card: Card, form: CardForm) => {width: number, height: number}} */
+  const sizeOf = ({element}, {share, fill}) => {
+    if (fill) fill();
+    Object.assign(element.style, {maxWidth: `${area.width * share - 2}px`, visibility: ""});
+    return {width: element.offsetWidth + 1, height: element.offsetHeight + 1};
+  };
+  const band = () => cards.flatMap(card => card.isInBand && card.room ? [card.room] : []);
+  /** @type {(points: Place[]) => Card | undefined} Returns the first card that must move to the band. */
+  const tryAll = points => {
+    const taken = [...band(), ...points.flatMap(place => [roomOfDisc(place), place.room])];
+    const [[left, width], [top, height]] = [points.map(each => each.x), points.map(each => each.y)]
+      .map(all => [Math.min(...all), Math.max(...all) - Math.min(...all)]);
+    // Most messages fly here.
+    const inside = {x: left + width / 6, y: top + height / 6, width: width * 2 / 3, height: height * 2 / 3};
+    return cards.filter(card => !card.isInBand).find(card => {
+      card.forms.slice(0, -1).some(form => {
+        const {side} = form;
+        /** @type {(axis: "x" | "y") => number} */
+        const middle = axis => side ? side.nodes.reduce((sum, i) => sum + points[i][axis], 0) / side.nodes.length : 0;
+        card.room = freeRoom(sizeOf(card, form), {x: middle("x"), y: middle("y")}, area,
+          side ? taken : [...taken, inside], room => !side || pointsAt(room, side, points));
+        return card.room;
+      });
+      if (card.room) taken.push(card.room);
+      return !card.room && !card.hasTriedBand;
+    });
+  };
+  for (let card; (card = tryAll(order.map(place => ring.places[place])));) {
+    const size = sizeOf(card, card.forms[card.forms.length - 1]);
+    const bottom = () => Math.max(0, ...band().map(room => room.y + room.height));
+    // The band grows only if the card has no room beside the others.
+    card.room = [bottom(), area.height * 0.45]
+      .map(height => freeRoom(size, area, {...area, height}, band())).find(Boolean);
+    [card.isInBand, card.hasTriedBand] = [Boolean(card.room), true];
+    ring = arrange(order.length, {...stage, y: bottom(), height: stage.height - bottom()});
+  }
+  for (const {element, room} of cards) {
+    Object.assign(element.style, room ? {transform: `translate(${Math.round(room.x)}px, ${Math.round(room.y)}px)`}
+      : {visibility: "hidden"});
+  }
+  return {ring, rooms: cards.flatMap(card => card.room ? [card.room] : []),
+    client: (cards.find(card => card.element.id === "client") || {}).room};
+}
+
+/**
+ * A request that waits points from its row at its node, and a reply points back. The line bends as far as it
+ * must to pass what is in the way.
+ * @param {Asked[]} requests
+ * @param {Box} card
+ * @param {Place[]} points
+ * @param {Box[]} taken
+ * @returns {[Element, number][]} each with the time at which it fades
+ */
+function drawArrows(requests, card, points, taken) {
+  const rows = /** @type {NodeListOf<HTMLElement>} */ (byId("client").querySelectorAll(".request"));
+  return [...rows].flatMap((row, i) => {
+    const {node, look, staysUntil} = requests[Number(row.dataset.request)];
+    if (node < 0) return [];
+    const place = points[node];
+    const isAcross = place.x > card.x && place.x < card.x + card.width;
+    const way = (isAcross ? points.reduce((sum, each) => sum + each.x, 0) / points.length : place.x) >
+      card.x + card.width / 2 ? 1 : -1;
+    const start = {x: card.x + (way > 0 ? card.width : 0), y: card.y + row.offsetTop + row.offsetHeight / 2 + 1};
+    const [dx, dy] = [place.x - start.x, place.y - start.y];
+    const lines = [0.5, 0.25, 0.75].flatMap(along => [0, 0.15, -0.15, 0.35, -0.35, 0.6, -0.6].map(aside => {
+      const y = start.y + dy * along + dx * aside;
+      const lead = Math.max(28, Math.abs(y - start.y) * 0.6, (dx * along - dy * aside) * way);
+      const control = {x: start.x + way * lead, y};
+      const angle = Math.atan2(control.y - place.y, control.x - place.x) - way * 0.3 * (i - (rows.length - 1) / 2);
+      const end = {x: place.x + Math.cos(angle) * place.radius * 1.15,
+        y: place.y + Math.sin(angle) * place.radius * 1.15};
+      const hits = Array.from({length: 23}, (_, k) => (k + 1) / 24).filter(s => {
+        const [x, at] = /** @type {const} */ (["x", "y"]).map(axis =>
+          (1 - s) ** 2 * start[axis] + 2 * s * (1 - s) * control[axis] + s * s * end[axis]);
+        return at < 0 || points.some(each => Math.hypot(each.x - x, each.y - at) < each.radius * 1.1) ||
+          taken.some(box => x > box.x && x < box.x + box.width && at > box.y && at < box.y + box.height);
+      }).length;
+      return {control, end, hits};
+    }));
+    const {control, end} = lines.reduce((best, each) => each.hits < best.hits ? each : best);
+    const tip = look === "waiting" ? end : start;
+    const bearing = Math.atan2(tip.y - control.y, tip.x - control.x) * 180 / Math.PI;
+    return [/** @type {[Element, number]} */ ([svg("g", {class: `arrow ${look}`},
+      svg("path", {d: `M${start.x} ${start.y}Q${control.x} ${control.y} ${end.x} ${end.y}`}),
+      svg("path", {class: "head", d: "M0 0l-10 5v-10z", transform: `translate(${tip.x} ${tip.y}) rotate(${bearing})`})),
+    staysUntil])];
+  });
+}

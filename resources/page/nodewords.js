@@ -1,0 +1,219 @@
+// SPDX-License-Identifier: MIT
+// Draws what stands beside a node: its name and role, its log, and notes such as its vote.
+/* global CELL, HEAD, NOTE, PITCH, labels, newsAt, rowAt, svg, termClass */
+/* exported drawCell, drawLabel, drawNews, filledBy, labelOf, widthOfText */
+"use strict";
+
+/**
+ * @typedef {{index: number, term: number, isCommitted: boolean, title?: string, isViolated?: boolean}} Cell
+ * @typedef {{kind: string, words: string, width: number, index: number}} LogPiece Its width is in cells.
+ * @typedef {{side: string, width: number, name: string, status: string, notes: string[][], hasLog: boolean,
+ *            pieces: (LogPiece & {x: number, cell?: Cell})[]}} Label
+ *     Its places count from the corner of its room, at scale 1.
+ */
+
+const LOG_MIDDLE = HEAD - CELL / 2;
+const ruler = document.createElement("canvas").getContext("2d");
+
+/**
+ * @param {string} text
+ * @param {number} size
+ */
+function widthOfText(text, size, weight = 600) {
+  if (!ruler) return text.length * size;
+  ruler.font = `${weight} ${size}px Inter, system-ui, sans-serif`;
+  return ruler.measureText(text).width;
+}
+
+/**
+ * Text that shrinks if it is wider than its room. What follows a "_" in a title is a subscript.
+ * @param {Record<string, string | number>} attributes
+ * @param {string} text
+ * @param {number} size
+ * @param {number} room
+ */
+function fittedText(attributes, text, size, room) {
+  const [base, subscript] = attributes.class === "title" ? text.split("_") : [text];
+  const width = widthOfText(base, size) + widthOfText(subscript || "", size * 0.85);
+  return svg("text", {...attributes, "font-size": size * Math.min(1, room / width)}, base,
+    subscript ? svg("tspan", {"dy": 2, "font-size": "85%"}, subscript) : "");
+}
+
+/**
+ * An entry, with its middle at a point.
+ * @param {Cell} cell
+ * @param {Point} point
+ * @param {boolean} showsTerm
+ */
+function drawCell({term, isCommitted, title, isViolated}, {x, y}, showsTerm, width = CELL) {
+  const classes = `cell ${termClass(term)}${isCommitted ? " committed" : ""}`;
+  return svg("g", {class: classes, transform: `translate(${x} ${y})`},
+    svg("rect", {x: -width / 2, y: -CELL / 2, width, height: CELL, rx: 3}),
+    showsTerm ? fittedText({x: title ? (CELL - width) / 2 : 0}, String(term || "?"), 13, CELL - 1) : "",
+    title ? fittedText({class: "title", x: CELL / 2 - 2}, title, 12.5, width - CELL) : "",
+    isViolated ? svg("rect", {class: "violated", x: -width / 2 - 1.6, y: -CELL / 2 - 1.6, width: width + 3.2,
+      height: CELL + 3.2, rx: 4}) : "");
+}
+
+/**
+ * The snapshot, the entry in focus and the last entries, as raftcore/analysis/narration/logstrip.cpp chooses them.
+ * @param {View} view
+ * @param {FilmNode} node
+ * @param {number} cells
+ */
+function stripOf({film, frame}, node, cells) {
+  const [, last, , , snapshot] = rowAt(node.log, frame);
+  const [focus] = rowAt(film.notices, frame);
+  /** @type {(kind: string, words: string, index: number, beside: number) => LogPiece} */
+  const piece = (kind, words, index, beside) =>
+    ({kind, words, index, width: beside + widthOfText(words, kind === "entry" ? 11 : 12) / PITCH});
+  /** @type {(tail: number, hasTitles: boolean, snapshotWord?: string) => LogPiece[]} */
+  const piecesOf = (tail, hasTitles, snapshotWord = "") => {
+    const range = snapshot > 1 ? `1–${snapshot}` : "1";
+    const pieces = snapshot > 0 ? [piece("snapshot", snapshotWord + range, snapshot, 0.5)] : [];
+    const indexes = Array.from({length: tail}, (_, i) => last - tail + 1 + i);
+    let next = snapshot + 1;
+    for (const index of focus >= next && focus <= last - tail ? [focus, ...indexes] : indexes) {
+      if (index > next) pieces.push(piece("gap", `+${index - next}`, index - 1, 0.25));
+      pieces.push(piece("entry", film.texts[hasTitles && rowAt(node.cells.get(index) || [], frame)[4] || 0], index, 1));
+      next = index + 1;
+    }
+    return pieces;
+  };
+  /** @type {(pieces: LogPiece[]) => number} */
+  const widthOf = pieces => pieces.reduce((sum, each) => sum + each.width, 0);
+  const most = Math.min(cells, last - snapshot);
+  for (const hasTitles of [true, false]) {
+    for (let tail = most; tail >= Math.min(1, most); --tail) {
+      const found = [piecesOf(tail, hasTitles, `${film.style.snapshotWord} `), piecesOf(tail, hasTitles)]
+        .find(pieces => widthOf(pieces) <= cells);
+      if (found) return found;
+    }
+  }
+  const pieces = piecesOf(Math.min(1, most), false);
+  return pieces.map(each => ({...each, width: each.width * cells / widthOf(pieces)}));
+}
+
+/**
+ * Where something that is so wide begins, aligned in the label toward its node.
+ * @param {{side: string, width: number}} label
+ * @param {number} width
+ */
+function leftIn(label, width) {
+  return (label.width - width) * (label.side === "right" ? 0 : label.side === "left" ? 1 : 0.5);
+}
+
+/**
+ * @param {View} view
+ * @param {FilmNode} node
+ * @param {Place} place
+ * @param {Ring} ring
+ * @returns {Label}
+ */
+function labelOf(view, node, {side, room}, {type, cells}) {
+  const {film, frame, shows, isAsking} = view;
+  const [look, standing, , , values, role, vote, , denial, note] = rowAt(node.state, frame);
+  const label = {side, width: room.width / type, name: node.name, status: "", notes: [], pieces: [], hasLog: cells > 0};
+  if (look === undefined || cells === 0) return label;
+  const status = isAsking && film.texts[look].endsWith("stranded") ? role : standing;
+  const notes = Object.entries({values: shows("values") && values, vote: shows("votes") && vote,
+    denial: shows("votes") && denial, remark: note}).flatMap(([name, text]) => text ? [[name, film.texts[text]]] : []);
+  const strip = shows("logs") && film.hasLogs ? stripOf(view, node, cells) : [];
+  const [focus, isViolation] = rowAt(film.notices, frame);
+  let left = leftIn(label, strip.reduce((sum, each) => sum + each.width * PITCH, CELL - PITCH));
+  const pieces = strip.map(each => {
+    const {index, kind, words, width} = each;
+    left += width * PITCH;
+    return {...each, x: left - width * PITCH / 2 - (PITCH - CELL) / 2, cell: kind !== "entry" ? undefined : {index,
+      term: rowAt(node.cells.get(index) || [], frame)[1], isCommitted: index <= rowAt(node.log, frame)[2],
+      title: words, isViolated: isViolation === 1 && index === focus}};
+  });
+  return {...label, status: shows("roles") || film.texts[look] === "down" ? film.texts[status] : "", pieces,
+    notes: shows("logs") && newsAt(view, node).overwritten.length > 0 ? [] : notes.slice(0, 2)};
+}
+
+/**
+ * The part of its room that a label fills, or may fill with news.
+ * @param {Label} label
+ * @param {Box} room
+ * @param {number} type
+ * @returns {Box}
+ */
+function filledBy(label, room, type) {
+  const {name, status, pieces, notes} = label;
+  const width = Math.min(label.width, Math.max(widthOfText(`${name} ${status}`, 14), pieces.length > 0 ? 90 : 0,
+    pieces.reduce((sum, each) => sum + each.width * PITCH, 0), ...notes.map(([, text]) => widthOfText(text, 12.5))));
+  const height = pieces.length > 0 ? HEAD + 4 + NOTE * Math.max(notes.length, 1.4) : 18 + NOTE * notes.length;
+  return {x: room.x + leftIn(label, width) * type, y: room.y, width: width * type, height: height * type};
+}
+
+/**
+ * @param {Label} label
+ * @param {number} line
+ * @param {string} name of its class
+ * @param {string} text
+ */
+function drawNote(label, line, name, text) {
+  const y = (label.pieces.length > 0 ? HEAD + 4 : 18) + NOTE * (line + 0.5);
+  return fittedText({class: `note ${name}`, x: leftIn(label, 0), y}, text,
+    name === "denial" ? 11.5 : 12.5, label.width);
+}
+
+/**
+ * @param {Label} label
+ * @param {boolean} showsTerms
+ */
+function drawLabel(label, showsTerms) {
+  const {name, status, pieces, notes} = label;
+  const width = widthOfText(name, 14, 700) + widthOfText(` ${status}`, 14, 400);
+  return svg("g", {class: `label ${label.side}`},
+    svg("text", {"x": leftIn(label, 0), "y": 9, "font-size": 14 * Math.min(1, label.width / width)},
+      svg("tspan", {class: "name"}, name), status ? svg("tspan", {class: "role", dx: 4}, status) : ""),
+    ...pieces.map(({kind, words, width: cells, x, cell}) => {
+      const wide = cells * PITCH - PITCH + CELL;
+      return cell ? drawCell(cell, {x, y: LOG_MIDDLE}, showsTerms, wide)
+        : svg("g", {class: `stretch ${kind}`, transform: `translate(${x} ${LOG_MIDDLE})`},
+          svg("rect", {x: -wide / 2, y: -CELL / 2, width: wide, height: CELL, rx: 2}), fittedText({}, words, 12, wide));
+    }), ...notes.map(([kind, text], line) => drawNote(label, line, kind, text)));
+}
+
+/**
+ * The marks of a commit and of an overwrite, each with its strength.
+ * @param {View} view
+ * @param {FilmNode} node
+ * @param {Label} label
+ * @returns {[Element, (time: number) => number][]}
+ */
+function drawNews(view, node, label) {
+  const {overwritten, overwriteStrength, isJustCommitted, isDecision, commitStrength} = newsAt(view, node);
+  const {side, pieces, notes} = label;
+  /** @type {[Element, (time: number) => number][]} */
+  const marks = [];
+  const fresh = pieces.filter(({cell}) => cell && isJustCommitted(cell.index));
+  if (fresh.length > 0) {
+    const [first, last] = [fresh[0], fresh[fresh.length - 1]];
+    const [left, right] = [first.x - first.width * PITCH / 2 - 1, last.x + last.width * PITCH / 2 + 1];
+    const hasWord = isDecision && overwritten.length === 0 && notes.length < 2;
+    marks.push([svg("g", {class: `news commit ${side}`},
+      svg("rect", {x: left, y: HEAD - CELL - 2.5, width: right - left, height: CELL + 5, rx: 5}),
+      hasWord ? drawNote(label, notes.length, "", `✓ ${labels.justCommitted}`) : ""), commitStrength]);
+  }
+  if (overwritten.length > 0) {
+    // They stand below the log, with a word beside them, and as near to the place that they had as the room allows.
+    const word = widthOfText(labels.justOverwritten, 11) + 4;
+    const shown = overwritten.slice(0, Math.max(1, Math.floor((label.width - word) / PITCH)));
+    const width = shown.length * PITCH;
+    const place = pieces.find(({cell}) => cell && cell.index >= shown[0].index);
+    const least = side === "left" ? word : 0;
+    const left = Math.max(least, Math.min(place ? place.x - PITCH / 2 : leftIn(label, width),
+      least + label.width - word - width));
+    const [y, arm] = [HEAD + 5 + CELL / 2, CELL / 2 + 1.5];
+    marks.push([svg("g", {class: "news overwrite"}, ...shown.map(({index, term, about}, i) => {
+      const cell = drawCell({index, term, isCommitted: false}, {x: left + (i + 0.5) * PITCH, y}, view.shows("terms"));
+      cell.append(svg("path", {d: `M${-arm} ${arm}L${arm} ${-arm}`}), svg("title", {}, about));
+      return cell;
+    }), fittedText({x: side === "left" ? left - word / 2 : left + width + word / 2, y},
+      labels.justOverwritten, 11, word)), overwriteStrength]);
+  }
+  return marks;
+}

@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: MIT
+// Shares out the room of the picture by the rules of ui/cluster/ring.cpp and cards.cpp. Lengths are in pixels.
+/* exported CELL, HEAD, NOTE, PITCH, RADIUS, arrange, freeRoom, overlaps, roomOfDisc */
+"use strict";
+
+/**
+ * @typedef {{x: number, y: number}} Point
+ * @typedef {{x: number, y: number, width: number, height: number}} Box
+ * @typedef {Point & {radius: number, room: Box, side: string}} Place A node, with the room for its words.
+ * @typedef {{places: Place[], type: number, cells: number}} Ring `type` is the scale of the words, and `cells` is
+ *     the length of a node's row of entries. Without cells, a node has only its name.
+ */
+
+const RADIUS = 40; // A disc is drawn at this size, and then scaled.
+const CELL = 19; // It has room for a term.
+const PITCH = 21.5;
+const HEAD = 40; // the height of a node's name and log
+const NOTE = 15; // the height of each of the two lines below them
+const EDGE = 3;
+
+/**
+ * @param {Box} a
+ * @param {Box} b
+ */
+function overlaps(a, b) {
+  return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+}
+
+/**
+ * With its timer and a crown.
+ * @param {Place} place
+ * @returns {Box}
+ */
+function roomOfDisc({x, y, radius}) {
+  return {x: x - 1.1 * radius, y: y - 1.65 * radius, width: 2.2 * radius, height: 2.75 * radius};
+}
+
+/**
+ * The room of that size on the stage that overlaps nothing and whose middle is nearest to the wish.
+ * @param {{width: number, height: number}} size
+ * @param {Point} wish
+ * @param {Box} area
+ * @param {Box[]} taken
+ * @param {(room: Box) => boolean} isSuitable
+ */
+function freeRoom({width, height}, wish, area, taken, isSuitable = () => true) {
+  const [right, bottom] = [area.x + area.width - width, area.y + area.height - height];
+  const best = {x: Math.max(area.x, Math.min(wish.x - width / 2, right)),
+    y: Math.max(area.y, Math.min(wish.y - height / 2, bottom))};
+  const lefts = [best.x, ...taken.flatMap(box => [box.x + box.width + EDGE, box.x - EDGE - width])];
+  const tops = [best.y, ...taken.flatMap(box => [box.y + box.height + EDGE, box.y - EDGE - height])];
+  /** @type {Box | undefined} */
+  let found;
+  let nearest = Infinity;
+  for (const y of tops.filter(top => top >= area.y && top <= bottom)) {
+    for (const x of lefts.filter(left => left >= area.x && left <= right)) {
+      const [room, distance] = [{x, y, width, height}, Math.hypot(x - best.x, y - best.y)];
+      if (distance < nearest && !taken.some(box => overlaps(room, box)) && isSuitable(room))
+        [found, nearest] = [room, distance];
+    }
+  }
+  return found;
+}
+
+/**
+ * Moves the words on one side of the ring up or down until none lies on another.
+ * @param {Place[]} column
+ * @param {Box} area
+ */
+function stack(column, area) {
+  let limit = area.y + EDGE;
+  for (const {room} of column.sort((a, b) => a.y - b.y)) {
+    room.y = Math.max(room.y, limit);
+    limit = room.y + room.height + 1;
+  }
+  limit = area.y + area.height - EDGE;
+  for (const {room} of column.reverse()) {
+    room.y = Math.min(room.y, limit - room.height);
+    limit = room.y - 1;
+  }
+}
+
+/**
+ * As `tightness` rises to 1, the ring gives up its round shape and its margins for the sake of the words.
+ * @param {number} count
+ * @param {Box} area
+ * @param {{radius: number, type: number, cells: number}} sizes
+ * @param {boolean} isBeside The words stand outside of the ring, and not below the nodes.
+ * @param {number} tightness
+ * @returns {Place[]}
+ */
+function ringOf(count, area, {radius, type, cells}, isBeside, tightness) {
+  const [width, head] = [(cells > 0 ? cells * PITCH : 26) * type, (cells > 0 ? HEAD : 18) * type];
+  const height = head + (cells > 0 ? 4 + 2 * NOTE : 0) * type;
+  const gap = radius * 1.28 + 5;
+  const levels = Math.max(1, Math.floor(count / 2));
+  /** @type {(level: number) => number} */
+  const heightOf = level => -Math.cos(2 * Math.PI * level / count);
+  const units = Array.from({length: count}, (_, i) => {
+    const level = Math.min(i, count - i);
+    const y = heightOf(level) * (1 - tightness) + (-1 + (1 + heightOf(levels)) * level / levels) * tightness;
+    return {x: (level === i ? 1 : -1) * Math.sqrt(Math.max(0, 1 - y * y)), y};
+  });
+  const offLinks = isBeside ? (height - radius * 0.6) * (1 - tightness) : head / 2;
+  const top = Math.max(radius * 1.65, offLinks) + EDGE;
+  const bottom = EDGE + (isBeside ? Math.max(gap, count % 2 ? (height - head / 2) * (1 - tightness) : offLinks)
+    : gap + height);
+  const span = 1 + Math.max(...units.map(unit => unit.y));
+  const free = Math.max(0, area.height - top - bottom);
+  const tall = span > 0 ? free / span : 0;
+  const across = Math.max(0, Math.min(Math.max(250 * type, tall * 1.45), tall * 2.6,
+    (area.width / 2 - EDGE - (isBeside ? gap + width : width / 2)) / Math.max(0.01, ...units.map(unit => unit.x))));
+  const down = Math.min(tall, across * (isBeside ? 1.15 + 0.45 * tightness : 1.8));
+  const places = units.map((unit, i) => {
+    const x = area.x + area.width / 2 + across * unit.x;
+    const y = area.y + top + (free - down * span) / 2 + down * (1 + unit.y);
+    const isBottom = i > 0 && Math.abs(unit.x) < 0.01;
+    const side = !isBeside && (i > 0 || count === 1) ? "below" : isBottom || unit.x < -0.01 ? "left" : "right";
+    const above = !isBeside ? head / 2 : i === 0 ? height - radius * 0.6 : isBottom ? radius * 0.6 : head / 2;
+    return {x, y, radius, side, room: {width, height, y: side === "below" ? y + gap : y - above,
+      x: side === "below" ? x - width / 2 : side === "left" ? x - gap - width : x + gap}};
+  });
+  for (const side of isBeside ? ["left", "right"] : []) stack(places.filter(place => place.side === side), area);
+  return places;
+}
+
+/** @param {Place[]} places */
+function shortestLink(places) {
+  return Math.min(...places.flatMap((a, i) => places.slice(0, i).map(b => Math.hypot(a.x - b.x, a.y - b.y))));
+}
+
+/**
+ * Neighbors leave room for a message between them, and words stay beside their own node and clear of all else.
+ * @param {Place[]} places
+ * @param {Box} area
+ * @param {number} type
+ */
+function isClear(places, area, type) {
+  return shortestLink(places) >= Math.max(3.1 * places[0].radius, 62 * Math.min(1, type)) &&
+    places.every(({y, radius, room}, i) => room.x >= area.x && room.x + room.width <= area.x + area.width &&
+      room.y >= area.y && room.y + room.height <= area.y + area.height &&
+      room.y < y + radius * 1.3 + 6 && room.y + room.height > y - radius * 0.6 &&
+      places.every((other, k) => k === i || (!overlaps(room, other.room) && !overlaps(room, roomOfDisc(other)))));
+}
+
+/**
+ * Where room is short, the rows of entries get shorter first, then the discs shrink, and the type shrinks last.
+ * @param {number} count
+ * @param {Box} area
+ * @returns {Ring}
+ */
+function arrange(count, area) {
+  const least = Math.min(area.width, area.height);
+  const scale = Math.max(1, Math.min(1.5, least / 480)); // A projector's stage gets larger type.
+  const usual = Math.max(13, Math.min(least * 0.085, 42 * scale));
+  for (const cells of count > 1 && count <= 9 ? [12, 10, 8] : []) {
+    for (const tightness of [0, 0.5, 1]) {
+      const places = ringOf(count, area, {radius: usual, type: scale, cells}, true, tightness);
+      const halfWidth = Math.max(...places.map(place => place.x)) - area.x - area.width / 2;
+      if (isClear(places, area, scale) && (count === 2 || halfWidth >= Math.min(area.height * 0.36, 250 * scale)))
+        return {places, type: scale, cells};
+    }
+  }
+  for (let type = scale; count <= 15 && type >= 0.64; type *= 0.9) {
+    for (let radius = usual; radius >= 11; radius *= 0.9) {
+      const [beside, below] = [count > 1, false].map(isBeside => [0, 0.5, 1]
+        .map(tightness => ringOf(count, area, {radius, type, cells: 6}, isBeside, tightness))
+        .find(places => isClear(places, area, type)));
+      // Words below the nodes lie in the way of messages.
+      const places = beside && below && shortestLink(below) > 1.35 * shortestLink(beside) ? below : beside || below;
+      if (places) return {places, type, cells: 6};
+    }
+  }
+  /** @type {(radius: number) => Place[]} */
+  const plain = radius => ringOf(count, area, {radius, type: 0.8, cells: 0}, count > 1, 0);
+  return {places: plain(Math.max(4, Math.min(usual, shortestLink(plain(usual)) * 0.4))), type: 0.8, cells: 0};
+}

@@ -1,0 +1,98 @@
+# SPDX-License-Identifier: MIT
+"""Checks by geometry that the page's picture can be read. usage: picture_test.py RAFTARIUM_CLI"""
+import unittest
+
+from browser import CourseTest
+
+# Shows each caption of each lesson, and compares what the browser has really drawn.
+MEASURE = """const [language, done] = arguments;
+const boxOf = element => {
+  const {left, right, top, bottom, height} = element.getBoundingClientRect();
+  const rim = element.matches("text") ? height * 0.22 : 0.6; // A line of text is higher than its letters.
+  return {left: left + 0.6, right: right - 0.6, top: top + rim, bottom: bottom - rim, isRound: element.matches(".back"),
+    name: element.textContent.slice(0, 30) || element.getAttribute("class"), element};
+};
+const reaches = (disc, {left, right, top, bottom}) => {
+  const [x, y] = [(disc.left + disc.right) / 2, (disc.top + disc.bottom) / 2];
+  return !disc.isRound ||
+    Math.hypot(Math.max(left - x, 0, x - right), Math.max(top - y, 0, y - bottom)) < x - disc.left;
+};
+const meet = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom &&
+  reaches(a, b) && reaches(b, a);
+const PARTS = `.back, .crown, .label > text, :is(.label, .overwrite) :is(.cell, .stretch) > rect:first-child,
+  .news > text, .message .caption, #stage p, #elections`;
+function problemsOfPicture() {
+  const edges = stage.getBoundingClientRect();
+  const parts = [...stage.querySelectorAll(PARTS)].filter(each => getComputedStyle(each).visibility === "visible")
+    .map(boxOf).filter(box => box.right > box.left);
+  const lost = [...stage.querySelectorAll("p:not(:empty, #faults)")].filter(each => each.style.visibility === "hidden");
+  const tiny = [...stage.querySelectorAll(".label .cell > rect")]
+    .some(each => each.getBoundingClientRect().height < 12);
+  return [...lost.map(each => `${each.textContent} has no room`), ...tiny || !picture.layout.ring.cells ? ["tiny"] : [],
+    ...parts.filter(box => box.left < edges.left || box.right > edges.right || box.top < edges.top ||
+      box.bottom > edges.bottom || box.element.scrollWidth > box.element.offsetWidth)
+      .map(box => `${box.name} is clipped`),
+    ...parts.flatMap((a, i) => parts.slice(0, i).filter(b => meet(a, b)).map(b => `${a.name} covers ${b.name}`))];
+}
+const problems = [];
+let captions = 0;
+(async () => {
+  await speak(language);
+  for (const {id} of course.chapters.flat().filter(each => !each.isExercise)) {
+    await visit(new URLSearchParams({lesson: id, seed: 1}));
+    for (let step = 0; step < player.captions.length; ++step, ++captions) {
+      player.seekStep(step);
+      player.drawStory();
+      measureStage();
+      player.draw(true);
+      problems.push(...problemsOfPicture().map(problem => `${id}, step ${step + 1}: ${problem}`));
+    }
+  }
+})().then(() => done([captions, problems]), error => done([0, [String(error)]]))"""
+
+
+class Pictures(CourseTest):
+    def texts(self, selector):
+        return [each.get_attribute("textContent") for each in self.browser.find_elements("css selector", selector)]
+
+    def test_a_still_shows_what_its_lesson_is_about(self):
+        self.open(self.course, "lesson=02-split-vote&step=3")
+        self.assertEqual(self.texts(".vote"), ["1 vote, needs 3", "1 vote, needs 3", "voted for S1", "voted for S2"])
+        self.assertEqual(self.texts(".denial"), ["denied S2: has voted", "denied S1: has voted"])
+
+        self.follow("lesson=09-figure-8&variant=old-terms-count&step=6")
+        self.assertIn("at index 2: Leader Completeness", self.find("#violation").text)
+        self.assertEqual(self.texts(".cell:has(.violated)"), ["2", "3", "3", "3", "3"])
+
+        self.follow("lesson=25-membership-joint&step=3")
+        self.assertEqual(self.find("#joint").text.splitlines()[1:],
+                         ["Old (S1, S2, S3): has 1, needs 2", "New (S1, S2, S3, S4, S5): has 3, needs 3"])
+        self.assertEqual(self.texts("[data-node=S4] .title"), ["learners", "Cold,new"])
+
+        self.follow("lesson=26-snapshots&step=3")
+        self.assertEqual(self.texts(".stretch.snapshot"), ["snapshot 1–25"] * 2)
+        self.assertEqual(self.texts(".remark"), ["receiving snapshot"])
+
+        self.follow("lesson=24-stale-read&step=4")
+        self.assertEqual(self.texts(".request b"), ["accepted", "waiting…", "1 (local)"])
+        rows = [each.rect for each in self.browser.find_elements("css selector", ".request")]
+        starts = self.browser.execute_script("""return [...document.querySelectorAll(".arrow > :first-child")]
+          .map(line => line.getPointAtLength(0).y + stage.getBoundingClientRect().top)""")
+        self.assertEqual(len(starts), 3)
+        for row, start in zip(rows, starts):
+            self.assertAlmostEqual(start, row["y"] + row["height"] / 2, delta=3)
+
+    def test_nothing_is_covered_or_clipped_at_any_caption(self):
+        self.open(self.course)
+        self.browser.set_script_timeout(600)
+        self.maxDiff = None
+        for screen, language in (((390, 664), "de"), ((375, 700), "zh_CN"), ((1366, 654), "en"), ((1024, 700), "de")):
+            with self.subTest(screen=screen, language=language):
+                self.resize(*screen)
+                captions, problems = self.browser.execute_async_script(MEASURE, language)
+                self.assertEqual(problems, [])
+                self.assertGreater(captions, 150)
+
+
+if __name__ == "__main__":
+    unittest.main()

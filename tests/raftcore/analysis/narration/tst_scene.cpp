@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: MIT
+#include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
+
+#include "raftcore/analysis/narration/logstrip.h"
+#include "raftcore/analysis/narration/scene.h"
+#include "raftcore/scenario/soak/chaosplan.h"
+#include "tests/raftcore/cluster/labscene.h"
+#include "tests/support/testclass.h"
+
+#include <map>
+#include <set>
+
+namespace tst_scene {
+
+using namespace raft;
+using namespace std::chrono_literals;
+using trace::ClusterState;
+using trace::NodeState;
+using ui::scene::LogPiece;
+
+namespace {
+
+// Calls `check` after each event of a run with random faults, membership changes and snapshots.
+void watchRun(std::uint64_t seed, const std::function<void(const trace::Event&, const ClusterState&)>& check)
+{
+    const soak::ChaosOptions chaos{.seed = seed, .length = 3s, .most = 1s};
+    std::vector<soak::Operation> plan = soak::planChaos(chaos);
+    std::ranges::copy(soak::planClients(chaos), std::back_inserter(plan));
+    cluster::LabOptions options;
+    options.seed = seed;
+    options.snapshotEntries = 20;
+    options.keptEntries = seed % 3 * 4;
+    options.rules = rulesOf(seed % 2 == 0 ? RuleSet::Basic : RuleSet::Production);
+    options.schedule = soak::scheduleOf(plan);
+    cluster::Lab lab(options);
+    lab.runUntil(Time(3s));
+    ClusterState state(lab.trace()->header());
+    lab.trace()->forEach(1, lab.trace()->size(), [&](const trace::Event& event) {
+        state.apply(event);
+        check(event, state);
+        return !QTest::currentTestFailed();
+    });
+}
+
+std::uint64_t seeds()
+{
+    return testclass::triesEverySeed() ? 60 : 12;
+}
+
+Index firstConflictBySearch(const ClusterState& state)
+{
+    std::map<Index, std::set<Term>> terms;
+    for (const NodeState& node : state.nodes) {
+        for (Index index = node.log.firstIndex(); index <= node.log.lastIndex(); index = index.next())
+            terms[index].insert(node.log.at(index)->term);
+    }
+    const auto found = std::ranges::find_if(terms, [](const auto& each) { return each.second.size() > 1; });
+    return found != terms.end() ? found->first : Index();
+}
+
+EntryPtr entryOf(const Configuration& members)
+{
+    Entry entry;
+    entry.term = Term(1);
+    entry.type = EntryType::Configuration;
+    entry.data = encodeConfiguration(members);
+    return std::make_shared<const Entry>(entry);
+}
+
+std::vector<NodeId> idsOf(std::initializer_list<const char*> names)
+{
+    return {names.begin(), names.end()};
+}
+
+} // namespace
+
+class SceneTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void aRowOfEntriesFitsAndShowsThoseThatMatter()
+    {
+        int conflictsFarBack = 0;
+        int snapshots = 0;
+        const auto check = [&](const trace::Event& event, const ClusterState& state) {
+            if (event.n % 37 != 0 || !state.violations.empty())
+                return;
+            const Index focus = ui::scene::focusOf(state).index;
+            QCOMPARE(focus, firstConflictBySearch(state));
+            for (const NodeState& node : state.nodes) {
+                const auto cells = static_cast<double>(5 + event.n % 8);
+                Index next(1);
+                double width = 0;
+                for (const LogPiece& piece : ui::scene::stripOf(node, focus, {cells, 0.31})) {
+                    QCOMPARE(piece.first, std::exchange(next, piece.last.next()));
+                    width += piece.width;
+                    const bool isGap = piece.kind == LogPiece::Kind::Gap;
+                    QVERIFY(!isGap || focus < piece.first || focus > piece.last);
+                    QVERIFY(!isGap || piece.last < node.log.lastIndex());
+                    conflictsFarBack += isGap && !focus.isZero() && piece.first == focus.next() ? 1 : 0;
+                    snapshots += piece.kind == LogPiece::Kind::Snapshot ? 1 : 0;
+                }
+                QCOMPARE(next, node.log.lastIndex().next());
+                QVERIFY(width <= cells + 1e-9);
+            }
+        };
+        for (std::uint64_t seed = 1; seed <= seeds() && !QTest::currentTestFailed(); ++seed)
+            watchRun(seed, check);
+        QVERIFY(conflictsFarBack > 0 && snapshots > 0);
+    }
+
+    void aNodeShowsTheVoteAndTheDenialThatItHasDecided()
+    {
+        std::set<QString> reasons;
+        int votes = 0;
+        const auto check = [&](const trace::Event& event, const ClusterState& state) {
+            const auto* decided = std::get_if<VoteDecided>(&event.body);
+            if (decided == nullptr || decided->candidate == event.node)
+                return;
+            const NodeState& voter = *state.node(event.node);
+            const NodeState& candidate = *state.node(decided->candidate);
+            const ui::scene::NodeLabel label = ui::scene::labelOf(voter, state, {});
+            const QString name = ui::text::of(candidate.id);
+            if (decided->granted && !decided->pre && !voter.leader && voter.role == Role::Follower) {
+                QCOMPARE(QString(label.vote), "voted for " + name);
+                ++votes;
+            }
+            const QString denial = label.denial;
+            QVERIFY(!decided->granted || decided->term != candidate.currentTerm || decided->pre
+                    || candidate.role != Role::Candidate || !denial.startsWith("denied " + name));
+            if (decided->granted || decided->pre || candidate.role != Role::Candidate
+                || decided->term != candidate.currentTerm || !denial.startsWith("denied " + name))
+                return;
+            reasons.insert(denial.section(u':', 1));
+            QCOMPARE(denial.endsWith("log is behind"), std::holds_alternative<why::LogBehind>(decided->why));
+            QCOMPARE(denial.endsWith("has voted"), std::holds_alternative<why::AlreadyVoted>(decided->why));
+        };
+        for (std::uint64_t seed = 1; seed <= seeds() && !QTest::currentTestFailed(); ++seed)
+            watchRun(seed, check);
+        QVERIFY(votes > 0 && reasons.contains(" log is behind") && reasons.contains(" has voted"));
+    }
+
+    void jointConsensusCountsTheOldAndTheNewVotersApart()
+    {
+        trace::Header header;
+        header.nodes = idsOf({"S1", "S2", "S3", "S4", "S5"});
+        ClusterState state(header);
+        const Configuration joint{idsOf({"S3", "S4", "S5"}), idsOf({"S1", "S2", "S3"}), {}};
+        for (NodeState& node : state.nodes) {
+            node.up = true;
+            node.configuration = joint;
+            node.log.append(entryOf(joint));
+        }
+        QCOMPARE(QString(ui::scene::jointNotice(state, true)),
+                 "Joint consensus\nOld (S1, S2, S3): needs 2\nNew (S3, S4, S5): needs 2");
+        NodeState& first = state.nodes[0];
+        first.role = Role::Candidate;
+        first.votes = {{NodeId("S3"), trace::VoteStanding::Granted},
+                       {NodeId("S4"), trace::VoteStanding::GrantedInFlight}};
+        QCOMPARE(QString(ui::scene::labelOf(first, state, {}).vote), "old 2/3, new 1/3");
+
+        first.role = Role::Leader;
+        first.durableIndex = Index(1);
+        first.progress.resize(2);
+        first.progress[0].peer = NodeId("S2");
+        first.progress[0].match = Index(1);
+        first.progress[1].peer = NodeId("S4");
+        QCOMPARE(
+            QString(ui::scene::jointNotice(state, true)),
+            "Joint consensus on entry 1\nOld (S1, S2, S3): has 2, needs 2\nNew (S3, S4, S5): has 0, needs 2");
+        QStringList notes;
+        for (const NodeState& node : state.nodes)
+            notes << ui::scene::labelOf(node, state, {}).note;
+        QCOMPARE(notes.join(u'|'), "old voter|old voter|old and new voter|new voter|new voter");
+
+        QCOMPARE(QString(ui::scene::wordsOf(*entryOf(joint))), "C_old,new");
+        QCOMPARE(QString(ui::scene::wordsOf(*entryOf({joint.voters, {}, {}}))), "C_new");
+        QCOMPARE(QString(ui::scene::wordsOf(*entryOf({joint.outgoing, {}, idsOf({"S4"})}))), "learners");
+    }
+};
+
+RAFTARIUM_TEST(SceneTest, QCoreApplication)
+
+} // namespace tst_scene
+
+#include "tst_scene.moc"

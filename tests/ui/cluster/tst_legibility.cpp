@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: MIT
+#include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
+
+#include "raftcore/scenario/soak/chaosplan.h"
+#include "tests/raftcore/cluster/labscene.h"
+#include "tests/support/testclass.h"
+#include "tests/ui/cluster/legibility.h"
+
+#include <array>
+
+namespace tst_legibility {
+
+using namespace raft;
+using namespace std::chrono_literals;
+using namespace ui::picture;
+
+class LegibilityTest : public QObject {
+    Q_OBJECT
+
+    const ui::Theme m_theme{ui::ThemeKind::Light};
+
+    static Look lookAt(QSizeF size)
+    {
+        Look look;
+        look.size = size;
+        look.isSlow = look.client = look.badges = true;
+        return look;
+    }
+
+    static trace::ClusterState clusterOf(int nodes)
+    {
+        trace::Header header;
+        for (int i = 1; i <= nodes; ++i)
+            header.nodes.emplace_back("S" + std::to_string(i));
+        header.configuration = Configuration::ofVoters(header.nodes);
+        trace::ClusterState state(header);
+        Entry entry;
+        entry.term = Term(1);
+        for (trace::NodeState& node : state.nodes) {
+            node.up = true;
+            for (int i = 0; i < 20; ++i)
+                node.log.append(std::make_shared<const Entry>(entry));
+        }
+        return state;
+    }
+
+    // Keeps a picture that fails in build/pictures.
+    [[nodiscard]] QString problemsOf(const Picture& picture, const QString& name) const
+    {
+        const QStringList problems = legibility::problemsOf(picture, m_theme);
+        if (problems.isEmpty())
+            return {};
+        QImage image(picture.size.toSize(), QImage::Format_RGB32);
+        QPainter painter(&image);
+        ClusterPainter(m_theme).paint(painter, picture, {}, 1);
+        QDir().mkpath(RAFTARIUM_BINARY_DIR "/pictures");
+        image.save(RAFTARIUM_BINARY_DIR "/pictures/legibility-" + name + ".png");
+        return name + ": " + problems.join("; ") + u'\n';
+    }
+
+private Q_SLOTS:
+    void theCheckFindsWhatIsCoveredOrClipped()
+    {
+        const Picture plain = build(clusterOf(5), lookAt({800, 500}));
+        QCOMPARE(legibility::problemsOf(plain, m_theme), QStringList());
+        Picture covered = plain;
+        covered.notices.push_back({Notice::Kind::Violation, "violated", plain.nodes[1].logRect});
+        QVERIFY(legibility::problemsOf(covered, m_theme).contains("the card violated covers an entry of S2"));
+        Picture clipped = plain;
+        clipped.nodes[1].words.vote = std::string(90, 'x');
+        QCOMPARE(legibility::problemsOf(clipped, m_theme).filter("is clipped").size(), 1);
+    }
+
+    // 400×220 is the least that a workspace leaves to the picture.
+    void upToSevenNodesHaveReadableLogsInEverySize()
+    {
+        QString problems;
+        for (int nodes = 1; nodes <= 7; ++nodes) {
+            const trace::ClusterState state = clusterOf(nodes);
+            for (const int width : {400, 470, 560, 700, 950, 1500}) {
+                for (const int height : {220, 280, 360, 520, 900}) {
+                    problems += problemsOf(build(state, lookAt(QSize(width, height))),
+                                           QStringLiteral("%1-%2x%3").arg(nodes).arg(width).arg(height));
+                }
+            }
+        }
+        QVERIFY2(problems.isEmpty(), qPrintable(problems));
+    }
+
+    void nothingIsCoveredInRandomRuns()
+    {
+        constexpr std::array sizes{QSize(510, 380), QSize(680, 400), QSize(858, 460), QSize(1400, 800)};
+        QString problems;
+        for (std::uint64_t seed = 1; seed <= (testclass::triesEverySeed() ? 60U : 12U); ++seed) {
+            const soak::ChaosOptions chaos{.seed = seed, .nodes = 3 + seed % 4, .length = 3s, .most = 1s};
+            std::vector<soak::Operation> plan = soak::planChaos(chaos);
+            std::ranges::copy(soak::planClients(chaos), std::back_inserter(plan));
+            cluster::LabOptions options;
+            options.seed = seed;
+            options.nodes = chaos.nodes;
+            options.snapshotEntries = 30;
+            options.rules = rulesOf(seed % 3 == 0 ? RuleSet::Production : RuleSet::Basic);
+            options.schedule = soak::scheduleOf(plan);
+            cluster::Lab lab(options, test::judges());
+            lab.runUntil(Time(3s));
+            const trace::TraceStore& run = *lab.trace();
+            trace::ClusterState state(run.header());
+            ui::scene::NewsReader news;
+            run.forEach(1, run.size(), [&](const trace::Event& event) {
+                state.apply(event);
+                if (event.n % (run.size() / 24) != 0 || state.nodes.size() > 7)
+                    return true;
+                Look look = lookAt(sizes.at(event.n / (run.size() / 24) % sizes.size()));
+                look.playhead = event.t;
+                look.news = news.at(run, event.n, event.t, 0);
+                look.whyLink = {60, 24};
+                problems +=
+                    problemsOf(build(state, look), QStringLiteral("seed-%1-event-%2").arg(seed).arg(event.n));
+                return true;
+            });
+        }
+        QVERIFY2(problems.isEmpty(), qPrintable(problems));
+    }
+
+    void eachRequestHasItsOwnRowAndArrow()
+    {
+        for (const QSizeF size : {QSizeF(520, 400), QSizeF(858, 460), QSizeF(1500, 850)}) {
+            for (std::size_t targets = 0; targets < 125; ++targets) {
+                trace::ClusterState state = clusterOf(5);
+                for (std::size_t i = 0, rest = targets; i < 3; ++i, rest /= 5) {
+                    trace::Requested request;
+                    request.client = "you";
+                    request.serial = i + 1;
+                    request.entries = {"set x " + std::to_string(i)};
+                    state.apply({i + 1, Time(), state.nodes[rest % 5].id, request});
+                }
+                const Picture picture = build(state, lookAt(size));
+                QVERIFY(picture.requests.size() == 3 || (picture.requests.size() == 2 && size.width() < 600));
+                for (const RequestShape& request : picture.requests) {
+                    QVERIFY(request.line && picture.client.contains(request.row));
+                    QCOMPARE(request.line.value_or(LinkShape()).start.y(), request.row.center().y());
+                    const NodeShape* node = picture.node(NodeId(request.where.mid(2).toStdString()));
+                    QVERIFY(QLineF(request.line.value_or(LinkShape()).end, node->center).length()
+                            < node->radius * 1.2);
+                }
+            }
+        }
+    }
+};
+
+RAFTARIUM_TEST(LegibilityTest, QApplication)
+
+} // namespace tst_legibility
+
+#include "tst_legibility.moc"

@@ -1,0 +1,250 @@
+// SPDX-License-Identifier: MIT
+#include "ui/cluster/cards.h"
+
+#include "ui/cluster/clients.h"
+#include "ui/cluster/freeroom.h"
+#include "ui/cluster/ruler.h"
+
+#include <algorithm>
+#include <numeric>
+#include <utility>
+
+namespace ui::picture {
+
+namespace {
+
+constexpr double cardMargin = 6; // at the edges of the picture
+
+bool touches(const QRectF& room, const SideShape& side)
+{
+    for (const double across : {0.0, 0.5, 1.0}) {
+        for (const double down : {0.0, 1.0}) {
+            const QPointF point = room.topLeft() + QPointF(room.width() * across, room.height() * down);
+            const auto isNear = [&](QPointF center) { return QLineF(center, point).length() < side.reach; };
+            if (side.strangers.isEmpty() ? side.hull.containsPoint(point, Qt::OddEvenFill)
+                                         : std::ranges::any_of(side.centers, isNear))
+                return true;
+        }
+    }
+    return false;
+}
+
+// A label without names must show by its place which side it means.
+bool pointsAt(const QRectF& room, const SideShape& side, const Picture& picture)
+{
+    const auto isOther = [&](const SideShape& other) { return &other != &side && touches(room, other); };
+    return touches(room.adjusted(-6, -6, 6, 6), side) && std::ranges::none_of(picture.sides, isOther);
+}
+
+// Messages between the nodes of a side would fly over its label.
+void addLinksOf(const SideShape& side, std::vector<QRectF>& taken)
+{
+    constexpr int pieces = 5;
+    constexpr double halfWidth = 14;
+    for (qsizetype i = 0; i < side.centers.size(); ++i) {
+        for (qsizetype k = 0; k < i; ++k) {
+            const QLineF link(side.centers[i], side.centers[k]);
+            for (int piece = 1; piece < pieces; ++piece) {
+                const QPointF point = link.pointAt(static_cast<double>(piece) / pieces);
+                taken.emplace_back(point.x() - halfWidth, point.y() - halfWidth, 2 * halfWidth,
+                                   2 * halfWidth);
+            }
+        }
+    }
+}
+
+// Most messages fly here.
+QRectF insideOfRing(const Picture& picture)
+{
+    QPolygonF centers;
+    for (const NodeShape& node : picture.nodes)
+        centers << node.center;
+    const QRectF ring = centers.boundingRect();
+    return ring.adjusted(ring.width() / 6, ring.height() / 6, -ring.width() / 6, -ring.height() / 6);
+}
+
+} // namespace
+
+FontRole fontOf(Notice::Kind kind)
+{
+    return kind == Notice::Kind::Neutral || kind == Notice::Kind::Members ? FontRole::Small
+                                                                          : FontRole::SmallStrong;
+}
+
+Cards::Cards(const Picture& picture, const Look& look)
+    : m_area(QRectF(QPointF(), picture.size).adjusted(cardMargin, cardMargin, -cardMargin, -cardMargin))
+    , m_scale(picture.cardScale)
+    , m_avoidsRing(picture.arrangement == Arrangement::Ring && look.layout.camera.isFit())
+{
+    addNotices(picture, false);
+    addSides(picture);
+    addClient(picture);
+    if (!look.whyLink.isEmpty())
+        m_cards.push_back({.owner = Owner::Link, .forms = {{look.whyLink}}});
+    addNotices(picture, true);
+}
+
+// `share` of the picture's width is the most that it may take.
+Cards::Form Cards::formOf(const QString& words, FontRole font, double share, Nearness nearness) const
+{
+    const int widest =
+        std::max(1, static_cast<int>(m_area.width() * share - cardRim.left() - cardRim.right()) - 1);
+    return {(sizeOfWords(words, font, m_scale, widest) + QSizeF(1, 0)).grownBy(cardRim), nearness, words};
+}
+
+void Cards::addNotices(const Picture& picture, bool areNeutral)
+{
+    for (std::size_t i = 0; i < picture.notices.size(); ++i) {
+        const Notice& notice = picture.notices[i];
+        if ((notice.kind == Notice::Kind::Neutral) != areNeutral)
+            continue;
+        Card card{.owner = Owner::Notice, .number = i, .forms = {}};
+        for (const double share : {0.42, 0.33, 0.26})
+            card.forms.push_back(formOf(notice.words, fontOf(notice.kind), share, Nearness::Anywhere));
+        card.inBand = formOf(notice.words, fontOf(notice.kind), 1, Nearness::Anywhere);
+        m_cards.push_back(std::move(card));
+    }
+}
+
+void Cards::addSides(const Picture& picture)
+{
+    constexpr std::size_t maxNodesWithLinks = 5; // Between more, the links leave no gap.
+    constexpr std::size_t maxSidesInBand = 3;    // More would leave no room for the nodes.
+    for (std::size_t i = 0; i < picture.sides.size(); ++i) {
+        const SideShape& side = picture.sides[i];
+        Card card{.owner = Owner::Side, .number = i, .forms = {}};
+        if (side.nodes.size() <= maxNodesWithLinks)
+            card.forms.push_back(formOf(side.label, FontRole::SmallStrong, 0.5, Nearness::BesideItsLinks));
+        for (const double share : {0.5, 0.25})
+            card.forms.push_back(formOf(side.label, FontRole::SmallStrong, share, Nearness::AtItsSide));
+        const QString named = QString(scene::namesOf(side.nodes)) + QStringLiteral(": ") + side.label;
+        card.forms.push_back(formOf(named, FontRole::SmallStrong, 0.4, Nearness::Anywhere));
+        if (picture.sides.size() <= maxSidesInBand)
+            card.inBand = formOf(named, FontRole::SmallStrong, 1, Nearness::Anywhere);
+        m_cards.push_back(std::move(card));
+    }
+}
+
+// The card has room for more rows than it shows, so that it stays in its place while requests come and go.
+void Cards::addClient(const Picture& picture)
+{
+    if (picture.clientName.isEmpty())
+        return;
+    Card card{.owner = Owner::Client, .forms = {}};
+    const auto formWith = [&](std::size_t rows, const QString& title) {
+        return Form{sizeOfCard(picture, rows, !title.isEmpty()), Nearness::Anywhere, title, rows};
+    };
+    card.forms.push_back(formWith(scene::maxRequestsShown, picture.clientName));
+    card.forms.push_back(formWith(picture.requests.size(), picture.clientName));
+    if (!picture.requests.empty()) {
+        card.forms.push_back(formWith(picture.requests.size(), {}));
+        card.inBand = formWith(2, {});
+        card.forms.push_back(*card.inBand);
+    }
+    m_cards.push_back(std::move(card));
+}
+
+double Cards::band() const
+{
+    double bottom = 0;
+    for (const Card& card : m_cards)
+        bottom = card.isInBand ? std::max(bottom, card.room.bottom()) : bottom;
+    return bottom;
+}
+
+void Cards::moveToBand(Card& card)
+{
+    constexpr double maxShare = 0.45; // of the picture's height
+    std::vector<QRectF> taken;
+    for (const Card& other : m_cards) {
+        if (other.isInBand)
+            taken.push_back(other.room);
+    }
+    card.form = card.inBand.value_or(Form());
+    card.inBand.reset();
+    // The band grows only if the card has no room beside the others.
+    for (const double bottom : {band(), m_area.height() * maxShare}) {
+        QRectF area = m_area;
+        area.setBottom(bottom);
+        card.room = freeRoom(card.form.size, m_area.topLeft(), area, taken);
+        card.isInBand = !card.room.isNull();
+        if (card.isInBand)
+            return;
+    }
+}
+
+QRectF Cards::roomFor(const Card& card, const Form& form, const Picture& picture,
+                      const std::vector<QRectF>& taken) const
+{
+    std::vector<QRectF> avoided = taken;
+    if (card.owner != Owner::Side) {
+        if (m_avoidsRing)
+            avoided.push_back(insideOfRing(picture));
+        return freeRoom(form.size, card.owner == Owner::Link ? m_area.topRight() : m_area.topLeft(), m_area,
+                        avoided);
+    }
+    const SideShape& side = picture.sides[card.number];
+    const QPointF middle = std::accumulate(side.centers.begin(), side.centers.end(), QPointF())
+        / static_cast<double>(side.centers.size());
+    if (form.nearness == Nearness::Anywhere)
+        return freeRoom(form.size, middle, m_area, taken);
+    if (form.nearness == Nearness::BesideItsLinks)
+        addLinksOf(side, avoided);
+    return freeRoom(form.size, middle, m_area, avoided,
+                    [&](const QRectF& room) { return pointsAt(room, side, picture); });
+}
+
+bool Cards::place(const Picture& picture)
+{
+    std::vector<QRectF> taken;
+    for (const NodeShape& node : picture.nodes) {
+        // Every node gets the room of a crown and of a full log, so that an election moves no card.
+        if (picture.isInView(node.center, node.radius + node.room.width()))
+            taken.insert(taken.end(), {roomOfDisc(node.center, node.radius), node.room});
+    }
+    for (const BoxShape& box : picture.boxes)
+        taken.emplace_back(box.rect.topLeft(), QSizeF(box.rect.width(), titleHeight(m_scale)));
+    for (const Card& card : m_cards) {
+        if (card.isInBand)
+            taken.push_back(card.room);
+    }
+    for (Card& card : m_cards) {
+        if (card.isInBand)
+            continue;
+        card.room = {};
+        for (auto form = card.forms.begin(); form != card.forms.end() && card.room.isNull(); ++form) {
+            card.form = *form;
+            card.room = roomFor(card, *form, picture, taken);
+        }
+        if (card.room.isNull() && card.inBand) {
+            moveToBand(card);
+            return false;
+        }
+        taken.push_back(card.room);
+    }
+    return true;
+}
+
+void Cards::putInto(Picture& picture) const
+{
+    for (const Card& card : m_cards) {
+        switch (card.owner) {
+        case Owner::Notice:
+            picture.notices[card.number].room = card.room;
+            break;
+        case Owner::Side:
+            picture.sides[card.number].labelRoom = card.room;
+            picture.sides[card.number].shownLabel = card.form.words;
+            break;
+        case Owner::Client:
+            picture.clientName = card.form.words;
+            putCard(picture, card.room, card.form.rows);
+            break;
+        case Owner::Link:
+            picture.whyLink = card.room;
+            break;
+        }
+    }
+}
+
+} // namespace ui::picture
