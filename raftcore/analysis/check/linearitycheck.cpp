@@ -125,7 +125,7 @@ bool LinearityCheck::isAt(RequestBook::Handle handle, Index index) const
 }
 
 void LinearityCheck::tookEffect(const NodeMirror& node, Index index, const ChosenLog::Record& record,
-                                const trace::Applied& applied)
+                                const trace::Applied& applied, bool isOnceTooOften)
 {
     if (const std::uint64_t refused = m_book.refusalOf(record.client, record.serial))
         m_world.report({.property = Property::ExactlyOnce, .code = "refused-took-effect", .nodes = {node.id},
@@ -134,7 +134,8 @@ void LinearityCheck::tookEffect(const NodeMirror& node, Index index, const Chose
     const bool isKnown = record.client != 0 && m_book.find(record.client, record.serial, [&](auto handle) {
         return takeEffect(handle, index);
     });
-    if (!isKnown)
+    // No operation stands for a second effect of one request, so it must not explain what a client reads later.
+    if (!isKnown && !isOnceTooOften)
         takeChanges(index, applied);
 }
 

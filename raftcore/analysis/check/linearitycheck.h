@@ -24,7 +24,7 @@ public:
     void on(const trace::Started& started, bool isNewToTrace);
     // An entry was applied for the first time, by the chosen log's reckoning, and not as a duplicate.
     void tookEffect(const NodeMirror& node, Index index, const ChosenLog::Record& record,
-                    const trace::Applied& applied);
+                    const trace::Applied& applied, bool isOnceTooOften);
     bool isQuestion(ClientNumber client, std::uint64_t serial) const { return m_book.isQuestion(client, serial); }
     void conclude(); // decides what is still in doubt
 

@@ -46,6 +46,14 @@ class WhyTest(unittest.TestCase):
         self.assertEqual(self.ask("--entry 1")["question"], "Why is entry 1 committed?")
         self.assertEqual(self.call("why -", input=(self.folder / "run.raftlog").read_text()), text)
 
+    def test_a_write_that_is_applied_twice_is_not_linearizable(self):
+        self.call(["lab", "--nodes", "3", "--for", "1600ms", "--off", "sessions", "--client", "a,session", "--cut",
+                   "S3->S2@990ms", "--write", "set x 1@1s,client=a,node=S2", "--read", "get x@1050ms,client=b,node=S3",
+                   "--write", "set x 2@1100ms,client=b,node=S3", "--retry", "a:2@1200ms,node=S3", "--read",
+                   "get x@1400ms,client=b,node=S3", "--trace", "run.raftlog"], 1)
+        self.assertIn('"property":"linearizable"', (self.folder / "run.raftlog").read_text())
+        self.assertIn("VIOLATION: client operations are linearizable", self.call("trace check run.raftlog", 1))
+
     def test_time_node_and_entry_choose_the_question(self):
         self.record("lab --nodes 3 --for 3s --append 10/s --kill follower-1@1s")
         leader = self.ask("--at 900ms --node leader")["question"].split()[2]
