@@ -175,13 +175,13 @@ Result<raft::Ok> play(Lab& lab, const LabArguments& arguments, Follower& followe
     return done;
 }
 
-void summarize(const Lab& lab, Follower& follower, std::int64_t nanoseconds)
+void summarize(const Lab& lab, Follower& follower, std::uint64_t undecided, std::int64_t nanoseconds)
 {
     const raft::trace::ClusterState& state = follower.state();
     Terminal& terminal = follower.terminal();
     const double seconds = std::max(static_cast<double>(nanoseconds) / 1e9, 1e-9);
     const double cluster = static_cast<double>(lab.now().count()) / 1e6;
-    summarize(terminal, state, lab.now(), leaderText(state), follower.rulesOff(), [&] {
+    summarize(terminal, state, lab.now(), leaderText(state), follower.rulesOff(), undecided, [&] {
         terminal.line(LabTr::tr("Event hash %1").arg(QString::fromStdString(raft::trace::toHex16(follower.hash()))));
         terminal.line(LabTr::tr("Speed: %1 events per second, %2 times real time")
                           .arg(QString::number(static_cast<double>(state.n) / seconds, 'f', 0), QString::number(cluster / seconds, 'f', 0)));
@@ -232,7 +232,8 @@ int runLab(const QStringList& arguments)
     }
     if (const int code = parsed->files.check(parsed->show.style == Style::Json); code != 0)
         return code;
-    Lab lab(parsed->lab, raft::scenario::monitors());
+    std::uint64_t undecided = 0;
+    Lab lab(parsed->lab, raft::scenario::monitorsTelling(&undecided));
     std::unique_ptr<raft::trace::FileWriter> file;
     if (parsed->show.trace) {
         auto created = raft::trace::FileWriter::create(*parsed->show.trace, lab.trace()->header());
@@ -262,7 +263,7 @@ int runLab(const QStringList& arguments)
                               .arg(QString::fromStdString(lab.refusal())));
     if (done)
         done = follower.finish(lab.now());
-    summarize(lab, follower, took);
+    summarize(lab, follower, undecided, took);
     if (!done) {
         Terminal::problem(QString::fromStdString(done.error().message));
         return 3;

@@ -153,7 +153,8 @@ int runLive(const QStringList& arguments)
     files.addOutput(parsed->show.trace);
     if (const int code = files.check(parsed->show.style == Style::Json); code != 0)
         return code;
-    auto created = LiveCluster::create(parsed->cluster, raft::scenario::monitors());
+    std::uint64_t undecided = 0;
+    auto created = LiveCluster::create(parsed->cluster, raft::scenario::monitorsTelling(&undecided));
     if (!created) {
         Terminal::problem(QString::fromStdString(created.error().message));
         return 3;
@@ -190,7 +191,7 @@ int runLive(const QStringList& arguments)
     const raft::cluster::Refusals refusals = cluster->refusals();
     cluster.reset(); // the nodes stop, and the trace gets its last events
     run.readAll();
-    summarize(run.terminal(), run.state(), std::max(now, run.state().t), leaderText(running), run.rulesOff(), [&] {
+    summarize(run.terminal(), run.state(), std::max(now, run.state().t), leaderText(running), run.rulesOff(), undecided, [&] {
         if (refusals.total() > 0)
             run.terminal().line(Tr::tr("Packets rejected: %1 (%2)")
                                     .arg(ui::text::of(refusals.total()), app::refusalLines(refusals).join(QStringLiteral(", "))));

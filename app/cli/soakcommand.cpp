@@ -173,6 +173,7 @@ public:
         const soak::Found& found() const { return *outcome.found; }
     };
     const std::optional<Hit>& hit() const { return m_hit; }
+    std::uint64_t undecided() const { return m_undecided; } // runs in which the linearizability check gave up
 
     // Of the seeds up to the one that was found: which others were ready by then depends on the machine.
     void summarize()
@@ -215,6 +216,7 @@ private:
         const std::lock_guard lock(m_mutex);
         const Sums sums{1, outcome.events, outcome.hash * (2 * seed + 1), outcome.ended};
         m_all.add(sums);
+        m_undecided += outcome.isUndecided ? 1U : 0U;
         m_ready.emplace(seed, sums);
         if (outcome.found && (!m_hit || seed < m_hit->seed))
             m_hit = Hit{seed, std::move(of), std::move(outcome)};
@@ -244,6 +246,7 @@ private:
     std::uint64_t m_summed;
     std::map<std::uint64_t, Sums> m_ready; // of later seeds
     std::optional<Hit> m_hit;
+    std::uint64_t m_undecided = 0;
 };
 
 void tell(Terminal& terminal, const Seeds::Hit& hit)
@@ -349,7 +352,12 @@ int runSeeds(const QStringList& arguments, bool isSearch)
             Terminal::problem(SoakTr::tr("interrupted: not all seeds were tried"));
             return 3;
         }
-        terminal.line(isSearch ? SoakTr::tr("Not found.") : SoakTr::tr("Every property held in every run."));
+        if (isSearch)
+            terminal.line(SoakTr::tr("Not found."));
+        else if (seeds.undecided() > 0)
+            terminal.line(SoakTr::tr("No bug was found. Runs in which linearizability could not be decided for every key: %1").arg(ui::text::of(seeds.undecided())));
+        else
+            terminal.line(SoakTr::tr("Every property held in every run."));
         return isSearch ? 1 : 0;
     }
     Seeds::Hit hit = *seeds.hit();

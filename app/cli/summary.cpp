@@ -9,13 +9,15 @@ namespace cli {
 
 namespace {
 
-void tellVerdict(Terminal& terminal, const raft::trace::ClusterState& state)
+void tellVerdict(Terminal& terminal, const raft::trace::ClusterState& state, std::uint64_t undecided)
 {
     const auto excused = static_cast<int>(state.excusedCount);
     if (excused > 0)
         terminal.line(Tr::tr("An assumption was broken: %n violations follow from a fault or command outside Raft's model.", nullptr, excused));
     if (hasBug(state))
         terminal.line(Tr::tr("Safety: %n violations!", nullptr, static_cast<int>(state.violationCount - state.excusedCount)));
+    else if (undecided > 0)
+        terminal.line(Tr::tr("Safety: no bug was found, but linearizability could not be decided for every key."));
     else
         terminal.line(excused > 0 ? Tr::tr("Safety: no bug.") : Tr::tr("Safety: every property held."));
 }
@@ -31,7 +33,7 @@ QString leaderText(const raft::trace::ClusterState& state)
 bool hasBug(const raft::trace::ClusterState& state) { return state.violationCount > state.excusedCount; }
 
 void summarize(Terminal& terminal, const raft::trace::ClusterState& state, raft::Time now, const QString& leader,
-               const std::vector<std::string>& rulesOff, const std::function<void()>& between)
+               const std::vector<std::string>& rulesOff, std::uint64_t undecided, const std::function<void()>& between)
 {
     std::uint64_t writes = 0;
     for (const raft::trace::NodeState& node : state.nodes)
@@ -46,7 +48,7 @@ void summarize(Terminal& terminal, const raft::trace::ClusterState& state, raft:
         between();
     for (const QString& line : rulesWereOffBanner(rulesOff))
         terminal.line(line);
-    tellVerdict(terminal, state);
+    tellVerdict(terminal, state, undecided);
 }
 
 } // namespace cli

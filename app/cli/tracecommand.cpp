@@ -184,7 +184,7 @@ int check(const app::CommandLine& command)
         tellHistory(verdict->linearizability);
     if (verdict->holds() && verdict->judged == std::vector{raft::trace::Property::ElectionSafety})
         printLine(TraceTr::tr("No term has two leaders, as far as the log shows."));
-    else if (verdict->holds() && !verdict->judged.empty())
+    else if (verdict->holds() && (!verdict->judged.empty() || verdict->linearizability.undecided > 0))
         printLine(TraceTr::tr("Every property that could be checked held."));
     else if (verdict->holds())
         printLine(TraceTr::tr("Every property held."));

@@ -14,6 +14,9 @@ namespace raft::scenario {
 // healed.
 class MonitorObserver final : public cluster::EventObserver {
 public:
+    // At the end of the run, `undecided` gets the number of keys for which the linearizability check gave up.
+    explicit MonitorObserver(std::uint64_t* undecided = nullptr) : m_undecided(undecided) { }
+
     void begin(const trace::Header& header) override
     {
         m_monitor = std::make_unique<check::SafetyMonitor>(header);
@@ -32,20 +35,28 @@ public:
     void conclude(Time end, std::vector<trace::EventBody>& out) override
     {
         observe(trace::Event{m_seen + 1, end, NodeId(), trace::Ended{}}, out);
+        if (m_undecided != nullptr)
+            *m_undecided = m_monitor->linearizability().undecided;
     }
 
 private:
+    std::uint64_t* m_undecided;
     std::unique_ptr<check::SafetyMonitor> m_monitor;
     std::unique_ptr<check::RecoveryWatch> m_recovery;
     std::uint64_t m_seen = 0; // the number of the latest event
 };
 
 // The observers of a new cluster.
-inline std::vector<std::unique_ptr<cluster::EventObserver>> monitors()
+inline std::vector<std::unique_ptr<cluster::EventObserver>> monitorsTelling(std::uint64_t* undecided)
 {
     std::vector<std::unique_ptr<cluster::EventObserver>> observers;
-    observers.push_back(std::make_unique<MonitorObserver>());
+    observers.push_back(std::make_unique<MonitorObserver>(undecided));
     return observers;
+}
+
+inline std::vector<std::unique_ptr<cluster::EventObserver>> monitors()
+{
+    return monitorsTelling(nullptr);
 }
 
 } // namespace raft::scenario

@@ -21,6 +21,7 @@ struct Seen {
     std::optional<Found> found;
     Term term;
     Index committed;
+    std::optional<check::SafetyMonitor> safety;
     std::optional<check::LivenessMonitor> liveness;
     std::map<NodeId, Configuration> configurations; // the newest in each node's log
 };
@@ -30,7 +31,7 @@ public:
     Judge(Seen& seen, const Goal* goal) : m_seen(seen), m_goal(goal) {}
     void begin(const trace::Header& header) override
     {
-        m_monitor.emplace(header);
+        m_seen.safety.emplace(header);
         m_seen.liveness.emplace(header);
         if (m_goal != nullptr)
             m_watch.emplace(m_noSteps, std::string(scenario::standard), header).watch(m_goal->condition);
@@ -39,7 +40,7 @@ public:
     {
         const std::size_t before = out.size();
         m_latest = event.n;
-        m_monitor->observe(event, out);
+        m_seen.safety->observe(event, out);
         m_seen.liveness->observe(event);
         if (const auto* term = std::get_if<TermChanged>(&event.body))
             m_seen.term = std::max(m_seen.term, term->to);
@@ -85,7 +86,6 @@ private:
 
     Seen& m_seen;
     const Goal* m_goal;
-    std::optional<check::SafetyMonitor> m_monitor;
     scenario::Scenario m_noSteps;
     std::optional<scenario::Director> m_watch;
     std::uint64_t m_latest = 0;
@@ -339,6 +339,7 @@ Outcome run(const Case& of, const Goal* goal, std::vector<std::unique_ptr<cluste
     outcome.ended = lab.now();
     outcome.term = seen.term;
     outcome.committed = seen.committed;
+    outcome.isUndecided = seen.safety->linearizability().undecided > 0;
     outcome.schedule = lab.schedule();
     return outcome;
 }

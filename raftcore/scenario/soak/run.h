@@ -43,6 +43,7 @@ struct Outcome {
     Term term;
     Index committed;
     std::vector<cluster::Planned> schedule; // all that was given, the healing too
+    bool isUndecided = false;               // the linearizability check gave up for some key
 };
 
 // Runs a case until a property breaks, or the goal is reached, or it ends. `witnesses` see every event, too.
