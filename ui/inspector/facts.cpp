@@ -7,6 +7,7 @@
 #include "raftcore/analysis/narration/labels.h"
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/rules.h"
+#include "raftcore/analysis/narration/settings.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/trace/file.h"
 #include "ui/inspector/faulttally.h"
@@ -181,23 +182,8 @@ Section ownSettingsOf(const NodeState& node, const RaftTuning& common)
     Section section{Tr::tr("SETTINGS FOR THIS NODE ONLY"), {}};
     for (const auto& [rule, on] : node.ownRules)
         section.facts.push_back({rules::title(rule), on ? Tr::tr("on", "a rule") : Tr::tr("off", "a rule")});
-    const RaftTuning own = node.ownTuning.value_or(common);
-    const auto add = [&](const QString& label, auto field, auto format) {
-        if (own.*field != common.*field)
-            section.facts.push_back({label, format(own.*field)});
-    };
-    const auto count = [](std::uint64_t n) { return text::of(n); };
-    add(Tr::tr("min. election timeout"), &RaftTuning::electionTimeoutMin, text::duration);
-    add(Tr::tr("max. election timeout"), &RaftTuning::electionTimeoutMax, text::duration);
-    add(Tr::tr("heartbeat interval"), &RaftTuning::heartbeatInterval, text::duration);
-    add(Tr::tr("max. messages in flight"), &RaftTuning::maxInflightMessages, count);
-    add(Tr::tr("max. bytes in flight"), &RaftTuning::maxInflightBytes, text::bytes);
-    add(Tr::tr("max. uncommitted bytes"), &RaftTuning::maxUncommittedBytes, text::bytes);
-    add(Tr::tr("max. pending reads"), &RaftTuning::maxPendingReads, count);
-    add(Tr::tr("snapshot entry threshold"), &RaftTuning::snapshotEntries, count);
-    add(Tr::tr("snapshot size threshold"), &RaftTuning::snapshotBytes, text::bytes);
-    add(Tr::tr("entries kept"), &RaftTuning::keptEntries, count);
-    add(Tr::tr("max. chunks in flight"), &RaftTuning::maxInflightChunks, count);
+    for (const NamedSetting& setting : differingSettings(node.ownTuning.value_or(common), common))
+        section.facts.push_back({setting.label, setting.value});
     return section;
 }
 

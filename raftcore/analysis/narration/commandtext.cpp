@@ -3,6 +3,7 @@
 
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/rules.h"
+#include "raftcore/analysis/narration/settings.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/trace/jsonin.h"
 #include "raftcore/trace/jsonlines.h"
@@ -124,13 +125,9 @@ Text changing(const Given& x)
 
 Text tuning(const Given& x)
 {
-    if (!x.node().isEmpty())
-        return Narrator::tr("change the timers and limits of %1", "you …").arg(x.name());
-    if (!x.value<std::vector<std::string>>("only").empty())
-        return Narrator::tr("change the timers and limits of all nodes", "you …");
-    const auto wanted = x.value<RaftTuning>("tuning");
-    return Narrator::tr("set the timers and limits: election timeout %1 to %2, heartbeat every %3", "you …")
-        .arg(text::duration(wanted.electionTimeoutMin), text::duration(wanted.electionTimeoutMax), text::duration(wanted.heartbeatInterval));
+    const Text settings = settingsText(x.value<RaftTuning>("tuning"), x.value<std::vector<std::string>>("only"));
+    return x.node().isEmpty() ? Narrator::tr("change the settings of all nodes: %1", "you …").arg(settings)
+                              : Narrator::tr("change the settings of %1: %2", "you …").arg(x.name(), settings);
 }
 
 Text switching(const Given& x)
@@ -201,6 +198,18 @@ Text deedOf(std::string_view command, const trace::TraceStore* run, std::uint64_
     const Given given(lines->root(), run, n);
     const auto sentence = sentences.find(given.value<std::string>("do"));
     return sentence == sentences.end() ? Text() : sentence->second(given);
+}
+
+std::vector<std::string> fieldsTunedAt(const trace::TraceStore& run, const trace::Event& event)
+{
+    trace::Event before;
+    for (std::uint64_t n = event.n; n > 1 && run.read(n - 1, before) && before.t == event.t; --n) {
+        if (const auto* given = std::get_if<trace::CommandGiven>(&before.body)) {
+            const Result<trace::JsonLines> lines = trace::JsonLines::parse(given->command);
+            return lines && lines->root().IsObject() ? Given(lines->root(), &run, n).value<std::vector<std::string>>("only") : std::vector<std::string>();
+        }
+    }
+    return {};
 }
 
 Text deedAt(Time at, std::string_view command, const trace::TraceStore* run)

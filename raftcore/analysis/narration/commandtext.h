@@ -13,6 +13,8 @@ namespace ui {
 // Packets and faults go by numbers; with the run in which it was given, before event n, they are told as what they are.
 Text deedOf(std::string_view command, const raft::trace::TraceStore* run = nullptr, std::uint64_t n = 0);
 Text deedAt(raft::Time at, std::string_view command, const raft::trace::TraceStore* run = nullptr); // "At 0.490 s you kill the leader."
+// The timers and limits that the command behind an event has set. Empty if it has set all, or if there is no such command.
+std::vector<std::string> fieldsTunedAt(const raft::trace::TraceStore& run, const raft::trace::Event& event);
 
 Text nameOrRole(const raft::NodeId& node);          // "S2", "the leader"
 Text repeatText(const raft::trace::Repeat& repeat); // "for 200 ms every 1 s"

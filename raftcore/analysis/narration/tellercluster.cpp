@@ -7,6 +7,7 @@
 #include "raftcore/analysis/narration/violationtext.h"
 #include "raftcore/analysis/narration/reasons.h"
 #include "raftcore/analysis/narration/rules.h"
+#include "raftcore/analysis/narration/settings.h"
 #include "raftcore/analysis/narration/text.h"
 
 #include <algorithm>
@@ -196,11 +197,8 @@ Text Teller::operator()(const AdminGiven& e)
         return tr("is told to force recovery from its own log: committed entries that it lacks will be lost");
     if (e.what == "node-timeouts" && !e.tuning)
         return tr("goes back to the cluster's timers and limits");
-    if ((e.what == "timeouts" || e.what == "node-timeouts") && e.tuning) {
-        return tr("gets new timers and limits: election timeout %1 to %2, heartbeat every %3")
-            .arg(text::duration(e.tuning->electionTimeoutMin), text::duration(e.tuning->electionTimeoutMax),
-                 text::duration(e.tuning->heartbeatInterval));
-    }
+    if ((e.what == "timeouts" || e.what == "node-timeouts") && e.tuning)
+        return tr("gets new settings: %1").arg(settingsText(*e.tuning, run() ? fieldsTunedAt(*run(), m_event) : std::vector<std::string>()));
     return tr("receives a command: %1").arg(text::plain(e.what));
 }
 

@@ -297,6 +297,23 @@ private Q_SLOTS:
         }
     }
 
+    void aChangeOfSettingsNamesWhatItSets()
+    {
+        RaftTuning tuning;
+        tuning.keptEntries = 5;
+        TraceStore run(Header{});
+        run.append({}, {}, CommandGiven{0, R"({"do":"tune","tuning":{"keptEntries":5},"only":["keptEntries"]})"});
+        run.append({}, NodeId("S1"), AdminGiven{"timeouts", {}, {}, false, tuning});
+        const Narrator narrator({}, [&run] { return &run; });
+        Event event;
+        QVERIFY(run.read(1, event));
+        QCOMPARE(narrator.tell(event).sentence, QStringLiteral("change the settings of all nodes: entries kept 5"));
+        QVERIFY(run.read(2, event));
+        QCOMPARE(narrator.tell(event).sentence, QStringLiteral("gets new settings: entries kept 5"));
+        const QString alone = Narrator().tell(event).sentence;
+        QVERIFY2(alone.contains(u"heartbeat interval 50 ms") && alone.endsWith(u"entries kept 5") && !alone.contains(u"snapshot"), qPrintable(alone));
+    }
+
     // A healing bears a number only: the run knows what it was.
     void aHealingTellsWhatWasHealed()
     {
