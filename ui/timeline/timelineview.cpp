@@ -91,7 +91,8 @@ QSize TimelineView::sizeHint() const
     const auto rows = static_cast<double>(std::clamp<std::size_t>(m_model.nodes().size(), 5, mostNamed));
     const double pitch = m_themes.theme().size(SizeRole::TimelineRow) * (rows > 7 ? 0.75 : 1.0);
     const double fixed = m_measures.topMargin + m_measures.markHeight + m_measures.commitHeight + m_measures.axisHeight;
-    return {900, static_cast<int>(std::ceil(fixed + m_model.lanes() * m_measures.laneHeight + rows * pitch))};
+    constexpr int maxFullLanes = 3; // More lanes get thinner, so that they take no room from the picture.
+    return {900, static_cast<int>(std::ceil(fixed + std::min(m_model.lanes(), maxFullLanes) * m_measures.laneHeight + rows * pitch))};
 }
 
 int TimelineView::heightWith(double pitch) const

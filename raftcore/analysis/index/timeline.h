@@ -82,7 +82,8 @@ struct ReplyMark { // a request was accepted
 // The roles, elections, commits and faults of a run.
 class Timeline {
 public:
-    static constexpr int mostLanes = 3;
+    static constexpr int mostLanes =
+        8; // Further faults share the last lane, which leaves room for the nodes.
 
     const std::vector<NodeLife>& nodes() const { return m_nodes; } // a node's position here is its row
     std::optional<std::size_t> find(const NodeId& node) const;

@@ -234,6 +234,17 @@ private Q_SLOTS:
         }
     }
 
+    void fiveFaultsAtOnceDoNotCoverEachOther()
+    {
+        ui::test::SampleRun run(5);
+        for (std::size_t i = 1; i <= 5; ++i)
+            run.fault(i, raft::trace::fault::StallDisk{NodeId::numbered(i)});
+        const Layout layout = layOut(read(run.store()), measures, {1000, 200}, wholeRun(Time(1'000'000)), Time(1'000'000), 0);
+        QCOMPARE(layout.faults.size(), std::size_t{5});
+        for (std::size_t i = 1; i < layout.faults.size(); ++i)
+            QVERIFY(layout.faults[i].rect.top() >= layout.faults[i - 1].rect.bottom());
+    }
+
     void aMarkThatWasWonIsShownBeforeOneThatOnlyBegan()
     {
         ui::test::SampleRun run(3);

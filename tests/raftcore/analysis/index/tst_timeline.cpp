@@ -111,14 +111,15 @@ private Q_SLOTS:
         run.waitUntil(100);
         run.heal(1);
         run.fault(3, pause("S3")); // the upper lane is free again
-        run.fault(4, pause("S1"));
-        run.fault(5, pause("S2")); // no lane is left: the last one holds it too
+        for (FaultId id = 4; id <= 10;
+             ++id) // no lane is left for the last one, so it shares that of the one before
+            run.fault(id, pause("S1"));
         const Timeline model = read(run.store());
         std::vector<int> lanes;
         for (const FaultSpan& fault : model.faults())
             lanes.push_back(fault.lane);
-        QCOMPARE(lanes, (std::vector{0, 1, 0, 2, 2}));
-        QCOMPARE(model.lanes(), 3);
+        QCOMPARE(lanes, (std::vector{0, 1, 0, 2, 3, 4, 5, 6, 7, 7}));
+        QCOMPARE(model.lanes(), 8);
         QVERIFY(model.faults()[0].to && *model.faults()[0].to >= 100ms);
         QVERIFY(!model.faults()[1].to);
     }
