@@ -6,6 +6,7 @@
 #include "ui/theme/textlines.h"
 #include "ui/theme/thememanager.h"
 
+#include <QCoreApplication>
 #include <QHBoxLayout>
 #include <QPainter>
 #include <QStatusBar>
@@ -109,10 +110,22 @@ void StatusLine::say(const QString& words, Message kind)
     m_said = words.section(u'\n', 0, 0); // More lines would make the status bar grow.
     dress();
     show();
-    if (words.isEmpty())
+    if (words.isEmpty()) {
         m_fade.stop();
-    else
+        QCoreApplication::instance()->removeEventFilter(this);
+    } else {
         m_fade.start();
+        QCoreApplication::instance()->installEventFilter(this);
+    }
+}
+
+// A window gets each input before its widgets and shortcuts do, so what they say in reply stays.
+bool StatusLine::eventFilter(QObject* watched, QEvent* event)
+{
+    const QEvent::Type type = event->type();
+    if (watched->isWindowType() && (type == QEvent::ShortcutOverride || type == QEvent::KeyPress || type == QEvent::MouseButtonPress))
+        say({}, Message::Done);
+    return false;
 }
 
 QString StatusLine::said() const

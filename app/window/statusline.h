@@ -44,13 +44,16 @@ public:
     StatusLine(QStatusBar* bar, ui::ThemeManager& themes, QObject* parent);
 
     void addControls(QWidget* controls);
-    void say(const QString& words, Message kind);
+    void say(const QString& words, Message kind); // until the user's next key or click, which may make it untrue
     QString said() const;
     void setWaiting(const QString& words); // stands there while nothing else is said; empty: nothing waits
     void setFailures(const std::vector<ui::faults::Failure>& failures); // they stand there until the nodes are up again
     void setTimings(const QString& words);
     void setRefusals(const raft::cluster::Refusals& refusals);
     void retranslate();
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     void dress();

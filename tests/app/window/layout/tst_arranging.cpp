@@ -209,6 +209,24 @@ private Q_SLOTS:
         QTRY_VERIFY(says("heartbeat 50 ms"));
     }
 
+    void aMessageStaysUntilTheNextKeyOrClick()
+    {
+        ShownWindow shown(usualSize);
+        QVERIFY(shown.startLab({}, 1s));
+        const QString words = QStringLiteral("There is no leader.");
+        const auto isShown = [&] {
+            return std::ranges::count(shown.window.statusBar()->findChildren<QLabel*>(), words, &QLabel::text)
+                > 0;
+        };
+        Q_EMIT shown.window.session().commandRefused(words);
+        QVERIFY(isShown());
+        QTest::keyClick(shown.window.windowHandle(), Qt::Key_F24);
+        QVERIFY(!isShown());
+        Q_EMIT shown.window.session().commandRefused(words);
+        QTest::mouseClick(shown.window.windowHandle(), Qt::MiddleButton);
+        QVERIFY(!isShown());
+    }
+
     void aComparisonGivesThePanelsBack()
     {
         ShownWindow shown(usualSize);
