@@ -107,18 +107,65 @@ std::vector<Side> untangled(std::vector<Side> sides, std::size_t nodes)
     return sides;
 }
 
-// A side goes by the configuration of its own leader, which may differ from the newest one.
-const Configuration& membersOf(const Side& side, const ClusterState& state)
+// A learner that its own configuration lists as a voter has lost its disk.
+bool canVote(const NodeState& node)
 {
-    const NodeState* leader = nullptr;
-    for (const std::size_t i : side) {
+    return node.up && !node.paused && (node.role != Role::Learner || !node.configuration.isVoter(node.id));
+}
+
+bool areLinked(const ClusterState& state, const NodeId& one, const NodeId& other)
+{
+    return one == other || (!state.isCut(one, other) && !state.isCut(other, one));
+}
+
+std::pair<Term, Index> endOfLog(const NodeState& node)
+{
+    return {node.log.lastTerm(), node.log.lastIndex()};
+}
+
+// Each node uses the latest configuration in its own log (§6). A newcomer has none yet.
+const Configuration& configurationOf(const NodeState& node, const ClusterState& state)
+{
+    return node.configuration.voters.empty() ? *state.members() : node.configuration;
+}
+
+// Whether a majority on this side follows the node already, or would vote for it.
+bool canLead(const NodeState& node, const Side& side, const ClusterState& state)
+{
+    const Configuration& members = configurationOf(node, state);
+    const auto hasMajorityThat = [&](const auto& agrees) {
+        return quorumState(members,
+                           [&](const NodeId& id) {
+                               return std::ranges::any_of(side, [&](std::size_t i) {
+                                   const NodeState& voter = state.nodes[i];
+                                   return voter.id == id && canVote(voter) && areLinked(state, node.id, id)
+                                       && agrees(voter);
+                               });
+                           })
+            == QuorumState::Won;
+    };
+    const auto follows = [&](const NodeState& voter) { return voter.currentTerm <= node.currentTerm; };
+    const auto wouldVote = [&](const NodeState& voter) {
+        return endOfLog(voter) <= endOfLog(node) || !state.rulesOf(voter.id).isOn(Rule::ElectionRestriction);
+    };
+    // A voter that is being removed may still start elections (dissertation §4.2.2); its timer shows that.
+    return canVote(node)
+        && ((node.role == Role::Leader && hasMajorityThat(follows))
+            || ((members.isVoter(node.id) || node.electionTimer) && hasMajorityThat(wouldVote)));
+}
+
+// The node by whose configuration a side goes: one that can lead it, and of several the leader, or else the one with
+// the most up-to-date log.
+const NodeState& headOf(const Side& side, const ClusterState& state)
+{
+    const auto rank = [&](std::size_t i) {
         const NodeState& node = state.nodes[i];
-        if (node.up && node.role == Role::Leader
-            && (leader == nullptr || node.currentTerm > leader->currentTerm))
-            leader = &node;
-    }
-    return leader != nullptr && !leader->configuration.voters.empty() ? leader->configuration
-                                                                      : *state.members();
+        return std::tuple(canLead(node, side, state), canVote(node),
+                          node.up && node.role == Role::Leader ? node.currentTerm : Term(), endOfLog(node));
+    };
+    std::vector<decltype(rank(0))> ranks;
+    std::ranges::transform(side, std::back_inserter(ranks), rank);
+    return state.nodes[side[static_cast<std::size_t>(std::ranges::max_element(ranks) - ranks.begin())]];
 }
 
 } // namespace
@@ -187,14 +234,12 @@ std::vector<std::size_t> placesFor(const std::vector<Side>& sides, std::size_t n
 
 Standing standingOf(const Side& side, const ClusterState& state)
 {
-    const Configuration& members = membersOf(side, state);
+    const NodeState& head = headOf(side, state);
+    const Configuration& members = configurationOf(head, state);
     const auto isHere = [&](const NodeId& id) {
         return std::ranges::any_of(side, [&](std::size_t i) { return state.nodes[i].id == id; });
     };
-    const auto isRunning = [&](const NodeId& id) {
-        const NodeState* node = isHere(id) ? state.node(id) : nullptr;
-        return node != nullptr && node->up && !node->paused && node->role != Role::Learner;
-    };
+    const auto isRunning = [&](const NodeId& id) { return isHere(id) && canVote(*state.node(id)); };
     const auto share = [&](const std::vector<NodeId>& voters) {
         return SidesTr::tr("%1 of %2", "voters").arg(std::ranges::count_if(voters, isHere), voters.size());
     };
@@ -216,18 +261,14 @@ Standing standingOf(const Side& side, const ClusterState& state)
     bool hasOthers = false;
     for (const std::size_t i : side) {
         const NodeId& own = state.nodes[i].id;
-        const auto isReached = [&](const NodeId& id) {
-            return isRunning(id) && (id == own || (!state.isCut(own, id) && !state.isCut(id, own)));
-        };
-        if (isRunning(own) && quorumState(members, isReached) == QuorumState::Won)
+        if (!isRunning(own) || state.nodes[i].role == Role::Learner)
+            continue;
+        const auto isLinked = [&](const NodeId& id) { return areLinked(state, own, id); };
+        const auto isReached = [&](const NodeId& id) { return isRunning(id) && isLinked(id); };
+        if (quorumState(members, isReached) == QuorumState::Won)
             hubs.push_back(text::of(own));
         else
-            hasOthers = hasOthers || isRunning(own);
-        if (!isRunning(own))
-            continue;
-        const auto isLinked = [&](const NodeId& id) {
-            return !state.isCut(own, id) && !state.isCut(id, own);
-        };
+            hasOthers = true;
         const auto reached = static_cast<std::size_t>(std::ranges::count_if(members.voters, isLinked));
         fewestReached = std::min(fewestReached, reached);
         mostReached = std::max(mostReached, reached);
@@ -236,6 +277,8 @@ Standing standingOf(const Side& side, const ClusterState& state)
     }
     if (hubs.empty())
         return {SidesTr::tr("no node reaches a majority")};
+    if (!canLead(head, side, state))
+        return {SidesTr::tr("no node can win an election")};
     const bool hasBridge = bridges.size() == 1;
     if (hasOthers)
         return {(hasBridge && hubs == bridges ? SidesTr::tr("majority only for bridge %1", "a node")

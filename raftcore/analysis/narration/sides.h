@@ -18,7 +18,7 @@ std::vector<std::size_t> placesFor(const std::vector<Side>& sides, std::size_t n
 
 struct Standing {
     Text label;               // "majority, 3 of 5"
-    bool hasMajority = false; // of running voters
+    bool hasMajority = false; // One of its nodes leads a majority of its own voters, or can win their votes.
 };
 Standing standingOf(const Side& side, const raft::trace::ClusterState& state);
 
