@@ -14,6 +14,7 @@
 #include "raftcore/analysis/why/memberchange.h"
 #include "raftcore/analysis/why/noleader.h"
 #include "raftcore/analysis/why/replication.h"
+#include "raftcore/analysis/why/splitvote.h"
 #include "raftcore/analysis/why/unseating.h"
 
 #include <algorithm>
@@ -289,6 +290,7 @@ void answerLeads(const Evidence& evidence, const NodeId& id, Answer& answer)
     if (!before.verdict.isEmpty()) // It may be about another candidate's election.
         before.verdict = Tr::tr("Before that: %1").arg(before.verdict);
     continueWith(answer, before);
+    tellFailedElections(evidence, won, answer);
     tellOverlap(evidence, won, answer);
     leadWith(answer, story.isEmpty() ? earlyTimeoutWords(evidence, id, won) : story);
     const Text comeback = harmlessComebackWords(evidence, leader, won);
