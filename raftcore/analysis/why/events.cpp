@@ -243,6 +243,9 @@ void answerPacket(const Evidence& evidence, PacketId id, Answer& answer)
     case Trip::Fate::Lost:
         answer.verdict = Tr::tr("%1 from %2 was lost on its way to %3 at %4: %5.").arg(what, from, to, text::clock(trip.endedAt), Narrator::cause(trip.cause));
         answer.reasons.push_back(lossReason(evidence, packet->from, packet->to, trip.cause, trip.ended));
+        if (const std::uint64_t stopped = evidence.all<Stopped>(packet->to).before(trip.ended);
+            trip.cause != LossCause::ReceiverDown && stopped > evidence.all<trace::Started>(packet->to).before(trip.ended))
+            answer.reasons.push_back({Tr::tr("%1 was also down at that time.").arg(to), {}, stopped, NodeRef{packet->to}, {}, Weight::Blocks});
         answer.reasons.push_back({Tr::tr("Raft tolerates lost messages: nodes retry requests that get no reply."), cite::paper("5.1"), 0, {}, {}, Weight::Plain});
         break;
     case Trip::Fate::Delivered:

@@ -9,6 +9,7 @@
 #include "raftcore/analysis/why/events.h"
 #include "raftcore/analysis/why/leader.h"
 #include "raftcore/analysis/why/noleader.h"
+#include "raftcore/analysis/why/replication.h"
 #include "raftcore/cluster/commands/command.h"
 #include "raftcore/cluster/coresetup.h"
 
@@ -48,7 +49,8 @@ Text requestPattern(const ClusterState& state, const NodeState& node, const Node
         : Tr::tr("The request waits for %1, a leader that cannot commit.").arg(text::of(leader->id));
 }
 
-void tellLostForward(const Evidence& evidence, const trace::Event& asked, Answer& answer)
+// Returns whether it has named the cause of such a loss.
+bool tellLostForward(const Evidence& evidence, const trace::Event& asked, Answer& answer)
 {
     const auto& request = std::get<Requested>(asked.body);
     const auto forwards = [&request](const trace::Event& event) {
@@ -61,7 +63,7 @@ void tellLostForward(const Evidence& evidence, const trace::Event& asked, Answer
         evidence.all<PacketSent>(asked.node), asked.n + 1, evidence.state.n, forwards, "forward"));
     const auto packet = sent ? evidence.packet(sent->id) : std::nullopt;
     if (!packet || packet->trip.fate != Trip::Fate::Lost)
-        return;
+        return false;
     beginWith(answer, Tr::tr("The request was lost on its way to the leader."));
     answer.reasons.push_back(
         {Tr::tr("%1 forwarded it to %2, but that message was lost at %3: %4.")
@@ -72,6 +74,14 @@ void tellLostForward(const Evidence& evidence, const trace::Event& asked, Answer
          LinkRef{packet->from, packet->to},
          {},
          Weight::Blocks});
+    const Goal goal = [&](const Conditions& conditions) {
+        return Estimate{conditions.roundTrip(*evidence.state.node(packet->from),
+                                             *evidence.state.node(packet->to), MessageKind::Forward,
+                                             MessageKind::ForwardResult),
+                        usualReplicationTime(evidence)};
+    };
+    return tellDiagnosis(evidence, diagnose(evidence, goal, {asked.n, packet->trip.ended, true}),
+                         lastingSymptom(evidence, Symptom::Kind::Unanswered, {}, {}, asked.n), answer);
 }
 
 // Once the fate of the request's entry is decided, only the leader that appended it tells the client.
@@ -267,7 +277,8 @@ void answerRequest(const Evidence& evidence, std::uint64_t n, Answer& answer)
                                   NodeRef{event->node},
                                   {},
                                   Weight::Blocks});
-        tellLostForward(evidence, *event, answer); // It is not sent again, whatever blocks the node now.
+        if (tellLostForward(evidence, *event, answer)) // It is not sent again, whatever blocks the node now.
+            return;
         beginWith(answer, stuck);
         return tellWaitForLeader(evidence, node, leader, n, answer);
     }

@@ -3,6 +3,7 @@
 
 #include "raftcore/analysis/position/report.h"
 #include "raftcore/analysis/why/estimate.h"
+#include "raftcore/analysis/why/faultwords.h"
 #include "raftcore/analysis/why/prospects.h"
 
 #include <algorithm>
@@ -13,6 +14,31 @@ using namespace raft;
 using namespace raft::trace;
 
 namespace {
+
+// The faults that keep a candidate from getting the votes of these running nodes.
+TextList faultsInTheWay(const ClusterState& state, const NodeId& candidate, const std::vector<NodeId>& voters)
+{
+    const raft::index::LinkFaults links(state, state.t);
+    TextList faults;
+    for (const Fault* fault : links.all()) {
+        const auto isInTheWay = [&](const NodeId& voter) {
+            const auto stops = [&](MessageKind request, MessageKind reply) {
+                return links.effectOf({&fault, 1}, candidate, voter, request).stoppedBy != nullptr
+                    || links.effectOf({&fault, 1}, voter, candidate, reply).stoppedBy != nullptr;
+            };
+            return stops(MessageKind::RequestVote, MessageKind::VoteAccepted)
+                || (isOn(state, Rule::PreVote, candidate)
+                    && stops(MessageKind::PreVote, MessageKind::PreVoteAccepted))
+                || (targetOf(*fault) == voter && isOn(state, Rule::DurableVote, voter)
+                    && (std::holds_alternative<fault::StallDisk>(*fault)
+                        || std::holds_alternative<fault::FullDisk>(*fault)
+                        || std::holds_alternative<fault::BrokenDisk>(*fault)));
+        };
+        if (std::ranges::any_of(voters, isInTheWay))
+            faults.push_back(faultClause(*fault));
+    }
+    return faults;
+}
 
 Reason candidacyReason(const ClusterState& state, const NodeState& node, const Chance& chance)
 {
@@ -42,16 +68,18 @@ Reason candidacyReason(const ClusterState& state, const NodeState& node, const C
             continue;
         if (deniesForLog(state, voter, node))
             ahead[position::decidingPart(lastEntryOf(voter.log), lastEntryOf(node.log))].push_back(voter.id);
-        else
+        else if (!hasLostDisk(&voter))
             silent.push_back(voter.id);
     }
     for (const auto& [log, voters] : ahead)
         addSentence(reason.sentence, position::denialWords(nodesInRows(voters), log, lastEntryOf(node.log)));
-    if (!silent.empty() && !chance.voters.empty())
-        addSentence(
-            reason.sentence,
-            Tr::tr("It would get the vote of %1 too, but a fault of the network or a disk is in the way.")
-                .arg(nodesInRows(silent)));
+    if (const TextList faults = faultsInTheWay(state, node.id, silent);
+        !faults.empty() && !chance.voters.empty())
+        addSentence(reason.sentence,
+                    (faults.size() == 1
+                         ? Tr::tr("It would get the vote of %1 too, but a fault is in the way: %2.")
+                         : Tr::tr("It would get the vote of %1 too, but faults are in the way: %2."))
+                        .arg(nodesInRows(silent), Text::join(faults, Tr::tr("; ", "between causes"))));
     return reason;
 }
 
