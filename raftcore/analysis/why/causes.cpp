@@ -22,6 +22,13 @@ bool stopsNode(const Suspect& suspect)
         || std::holds_alternative<fault::Pause>(suspect.fault);
 }
 
+bool canStopNode(const Fault& fault)
+{
+    using Stopping = std::variant<fault::CrashAt, fault::FullDisk, fault::BrokenDisk, fault::Rot, fault::Wipe,
+                                  fault::RollBack>;
+    return visitSealed([]<class Kind>(const Kind&) { return AlternativeOf<Kind, Stopping>; }, fault);
+}
+
 Text withRepeat(const Text& words, const ActiveFault& active)
 {
     if (!active.repeat)
@@ -83,13 +90,14 @@ Text causeWords(const Evidence& evidence, const Diagnosis& diagnosis, const Susp
 const Suspect& spokesmanOf(const std::vector<Suspect>& causes, const Suspect& cause)
 {
     const auto explains = [&](const Suspect& other) {
-        return stopsNode(cause) && !stopsNode(other) && targetOf(other.fault) == targetOf(cause.fault);
+        return std::holds_alternative<fault::Down>(cause.fault) && canStopNode(other.fault)
+            && targetOf(other.fault) == targetOf(cause.fault);
     };
     const auto found = std::ranges::find_if(causes, explains);
     return found != causes.end() ? *found : cause;
 }
 
-// Keeps the causes that the Lab confirms. Faults that are told in the same words are tried together, and so are all
+// Keeps the causes that the Lab confirms. Likely faults that are told in the same words are tried together, and so are all
 // of one kind where there are many, which limits the number of experiments.
 Checked confirm(const Evidence& evidence, Diagnosis& diagnosis, std::vector<TimerSuspect>& timers,
                 const Symptom& symptom, Answer& answer)
@@ -108,7 +116,7 @@ Checked confirm(const Evidence& evidence, Diagnosis& diagnosis, std::vector<Time
             const Text name = causeWords(evidence, of, spokesmanOf(of.causes, cause));
             std::size_t at = first;
             while (
-                at < groups.size() && names[at] != name
+                at < groups.size() && (!isLikely || names[at] != name)
                 && std::ranges::count(claim.suspicions[at].commands, command) == 0
                 && (of.causes.size() <= mostApart || groups[at].front().fault.index() != cause.fault.index()))
                 ++at;
@@ -134,6 +142,14 @@ Checked confirm(const Evidence& evidence, Diagnosis& diagnosis, std::vector<Time
     const Estimate& estimate = diagnosis.estimate;
     const bool isOnlyLate =
         diagnosis.isOver || (estimate.takes != never && (!estimate.node || estimate.strain() < 1));
+    // Healing a fault does not give a node its office back, so only a symptom of the whole cluster can end that way.
+    const bool cannotElect = symptom.kind == Symptom::Kind::NoLeader && !isOnlyLate;
+    const auto stays = [](const Suspect& cause) { return cause.healed == 0 && !cause.repeat; };
+    if ((cannotElect || symptom.kind == Symptom::Kind::CannotCommit
+         || symptom.kind == Symptom::Kind::SlowCommit)
+        && timers.empty() && std::ranges::all_of(diagnosis.causes, stays))
+        claim.standsAt = evidence.state.n;
+    claim.isStandstill = estimate.takes == never;
     Checked checked = check(evidence, claim, faults, answer, isOnlyLate);
     std::vector<TimerSuspect> confirmed;
     for (std::size_t i = 0; i < timers.size(); ++i) {

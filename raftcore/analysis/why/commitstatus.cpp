@@ -88,15 +88,18 @@ Text whyNoLeaderBriefly(const ClusterState& state)
     const Configuration& members = *state.members();
     const auto runs = [&](const NodeId& id) { return isRunning(state.node(id)); };
     const std::vector<NodeId> voters = votersOf(members);
-    if (!voters.empty() && !isQuorum(halvesOf(members, state), runs))
-        return Tr::tr("only %1 of %2 running", "voters")
-            .arg(std::ranges::count_if(voters, runs), voters.size());
     const CommitCheck check(state);
-    const auto isViable = [&](const NodeState& node) {
-        return isRunning(&node) && check.reachesMajority(node.id, members);
-    };
+    const auto isViable =
+        [&](const NodeState& node) { // Each node goes by its own configuration, if it has one.
+            return isRunning(&node)
+                && check.reachesMajority(node.id,
+                                         node.configuration.voters.empty() ? members : node.configuration);
+        };
     if (std::ranges::none_of(state.nodes, isViable))
-        return Tr::tr("no majority anywhere");
+        return !voters.empty() && !isQuorum(halvesOf(members, state), runs)
+            ? Tr::tr("only %1 of %2 running", "voters")
+                  .arg(std::ranges::count_if(voters, runs), voters.size())
+            : Tr::tr("no majority anywhere");
     if (awaitsElectionByHand(state))
         return Tr::tr("no leader: click a ring");
     return std::ranges::any_of(state.nodes, isCampaigning) ? Tr::tr("election under way")

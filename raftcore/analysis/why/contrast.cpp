@@ -107,6 +107,8 @@ Facet facetOf(const Symptom& symptom, const TraceStore& run)
     }
     if (symptom.kind == ChangeUnfinished)
         return votersSight;
+    if (symptom.kind == SlowCommit)
+        return progressSight;
     if (symptom.kind == Violation)
         return safetySight;
     if (symptom.kind == Unstable || symptom.kind == Challenged || symptom.kind == Deposed)

@@ -127,9 +127,9 @@ Wait acknowledgmentWait(const ClusterState& state, const Conditions& conditions,
     return isOn(state, Rule::DurableEntries, follower.id) ? trip + conditions.write(follower) : trip;
 }
 
-// Returns the suspects that push the strain to the limit. Adding them one at a time shows which ones tip the
-// balance. Removing them one at a time, in reverse, leaves a minimal set that is enough. A harmless fault is in
-// neither set, and faults that could replace each other, such as four slow disks, are all in one of the two.
+// Returns the suspects that push the strain to the limit. Removing them one at a time leaves a minimal set that is
+// enough. Other suspects may take the place of one of its members, such as a fourth slow disk, or the cut of the
+// opposite direction. Adding them one at a time to the rest of the set shows which ones tip the balance again.
 std::vector<Suspect> blame(const std::vector<Suspect>& suspects, Conditions& conditions, const Goal& goal,
                            double limit)
 {
@@ -139,15 +139,22 @@ std::vector<Suspect> blame(const std::vector<Suspect>& suspects, Conditions& con
         conditions.acts[i] = false;
         conditions.acts[i] = present[i] && !isBlocked();
     }
-    const std::vector<bool> minimal = std::exchange(conditions.acts, std::vector<bool>(suspects.size()));
+    const std::vector<bool> minimal = conditions.acts;
+    std::vector<bool> isBlamed = minimal;
+    for (std::size_t member = 0; member < suspects.size(); ++member) {
+        conditions.acts = minimal;
+        conditions.acts[member] = false;
+        for (std::size_t i = 0; minimal[member] && i < suspects.size(); ++i) {
+            if (!present[i] || isBlamed[i])
+                continue;
+            conditions.acts[i] = true;
+            isBlamed[i] = isBlocked();
+            conditions.acts[i] = !isBlamed[i];
+        }
+    }
     std::vector<Suspect> causes;
     for (std::size_t i = 0; i < suspects.size(); ++i) {
-        if (!present[i])
-            continue;
-        conditions.acts[i] = true;
-        const bool tips = isBlocked();
-        conditions.acts[i] = !tips;
-        if (tips || minimal[i])
+        if (isBlamed[i])
             causes.push_back(suspects[i]);
     }
     return causes;
@@ -182,7 +189,7 @@ Goal majorityGoal(const Evidence& evidence, const NodeState& leader, Index index
             if (isEntry ? matchOf(evidence.state, leader, voter.id) >= index : &voter == &leader)
                 return Wait();
             if (&voter == &leader)
-                return conditions.write(leader);
+                return conditions.isRunning(leader) ? conditions.write(leader) : never;
             return isEntry
                 ? acknowledgmentWait(evidence.state, conditions, leader, voter)
                 : conditions.roundTrip(leader, voter, MessageKind::Heartbeat, MessageKind::EntriesAccepted);

@@ -47,8 +47,8 @@ void tellEffect(const Evidence& evidence, Answer& answer)
         return;
     }
     const Text who = text::of(leader->id);
-    const Diagnosis next = diagnose(evidence, majorityGoal(evidence, *leader, leader->log.lastIndex().next()),
-                                    {state.n, state.n});
+    Diagnosis next = diagnose(evidence, majorityGoal(evidence, *leader, leader->log.lastIndex().next()),
+                              {state.n, state.n});
     Text effect = cannotCommitWords(state, *leader);
     if (effect.isEmpty())
         effect = transferWords(*leader);
@@ -60,12 +60,30 @@ void tellEffect(const Evidence& evidence, Answer& answer)
     if (answer.question.ask == Ask::Fault)
         beginWith(answer, effect);
     addSentence(answer.verdict, effect);
+    const bool isSlow = next.estimate.takes != never;
+    if (isSlow) // Each of them would save a little time, without being a cause.
+        next.others.clear();
+    tellDiagnosis(evidence, next,
+                  lastingSymptom(evidence, isSlow ? Symptom::Kind::SlowCommit : Symptom::Kind::CannotCommit),
+                  answer);
     addSentence(answer.verdict, blockedChangeWords(state));
     for (const NodeState& node : state.nodes) {
         if (const ActiveFault* block = blockOf(state, leader->id, node.id);
             block != nullptr && &node != leader)
             answer.reasons.push_back(blockReason(*block, leader->id, node.id));
     }
+}
+
+// The Lab has confirmed causes of the cluster's trouble, and the fault of this command is none of them.
+bool blamesOnlyOthers(const Answer& answer, std::uint64_t command)
+{
+    bool hasCause = false;
+    for (const Reason& reason : answer.reasons) {
+        if (reason.experiment && std::ranges::count(reason.experiment->change.without, command) > 0)
+            return false;
+        hasCause = hasCause || reason.experiment;
+    }
+    return hasCause && command != 0;
 }
 
 void tellTolerated(const Evidence& evidence, const ActiveFault& fault, Answer& answer)
@@ -84,7 +102,19 @@ void answerFault(const Evidence& evidence, FaultId id, Answer& answer)
         answer.verdict = Tr::tr("This fault is not active at the playhead.");
         return;
     }
-    tellFault(evidence, *fault, answer);
+    Answer effect;
+    effect.question = answer.question;
+    tellEffect(evidence, effect);
+    Answer own;
+    tellFault(evidence, *fault, own);
+    if (blamesOnlyOthers(effect, commandOf(evidence, *fault))) {
+        addSentence(effect.verdict,
+                    Tr::tr("These causes do not include %1.", "a fault, as after “without”")
+                        .arg(faultNames({fault->fault})));
+        own.verdict.clear();
+        continueWith(answer, effect);
+    }
+    continueWith(answer, own);
     if (const std::uint64_t elected = lastElected(evidence);
         elected > fault->event && leaderInForce(evidence.state) != nullptr) {
         Answer loss;
@@ -95,7 +125,8 @@ void answerFault(const Evidence& evidence, FaultId id, Answer& answer)
         continueWith(answer, loss);
         tellOverlap(evidence, elected, answer);
     }
-    tellEffect(evidence, answer);
+    beginWith(answer, effect.pattern);
+    continueWith(answer, effect);
     tellTolerated(evidence, *fault, answer);
 }
 

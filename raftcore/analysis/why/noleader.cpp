@@ -57,6 +57,9 @@ bool tellTooFew(const Evidence& evidence, Answer& answer)
 {
     const ClusterState& state = evidence.state;
     const auto runs = [&](const NodeId& id) { return isRunning(state.node(id)); };
+    // A node that lacks the newest configuration goes by an older one, whose voters may be running.
+    if (std::ranges::any_of(chancesOf(evidence), &Chance::wins))
+        return false;
     for (const Half& half : halvesOf(*state.members(), state)) {
         if (countOf(half, runs) >= half.needed)
             continue;
@@ -147,12 +150,19 @@ void tellImpossible(const Evidence& evidence, Answer& answer)
         answer.verdict = Tr::tr("The nodes that could win an election never start one.");
         return;
     }
+    const auto hasOtherVoters = [&state = evidence.state](const Chance& chance) {
+        const Configuration& own = state.node(chance.candidate)->configuration;
+        return !chance.voters.empty()
+            && (own.voters != state.members()->voters || own.outgoing != state.members()->outgoing);
+    };
     if (stale.size() == 1)
         answer.verdict =
             Tr::tr("Only %1 can reach a majority, and its log is stale.").arg(nodesInRows(stale));
     else if (!stale.empty())
         answer.verdict =
             Tr::tr("Only %1 can reach a majority, and their logs are stale.").arg(nodesInRows(stale));
+    else if (std::ranges::any_of(chances, hasOtherVoters))
+        answer.verdict = Tr::tr("No node can win a majority of the voters in its own configuration.");
     else if (halves.size() > 1)
         answer.verdict = Tr::tr("No node can win a majority in both the old and the new configuration.");
     else

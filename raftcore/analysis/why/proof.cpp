@@ -36,14 +36,7 @@ public:
     // Returns false if the symptom does not show in the control.
     bool search(const Set& candidates, std::uint64_t rulesFrom)
     {
-        m_fork = m_run.size();
-        for (const std::size_t each : candidates) {
-            const Suspicion& suspicion = m_claim.suspicions[each];
-            m_fork = std::min(m_fork,
-                              suspicion.isSetting() ? rulesFrom : std::ranges::min(suspicion.commands) - 1);
-        }
-        m_known.clear();
-        m_control = lasts({});
+        forkBefore(candidates, rulesFrom);
         if (m_control == Duration::zero())
             return false;
         Set rest;
@@ -53,15 +46,38 @@ public:
             else
                 rest.push_back(each);
         }
-        if (rest.size() > 1 && cures(rest))
-            findJointCauses(rest);
+        // What remains unnamed must not be needed for the symptom.
+        for (Set cure = cureAmong(rest); !cure.empty() && findJointCauses(cure); cure = cureAmong(rest))
+            std::erase_if(rest, [this](std::size_t each) { return isNamed(each); });
         return true;
+    }
+
+    // The same cause, with an experiment in which its faults never happen, if that cures the symptom too.
+    Proof::Cause fromTheStart(const Proof::Cause& cause)
+    {
+        forkBefore(cause.suspicions, m_claim.rulesFrom);
+        return m_control != Duration::zero() && cures(cause.suspicions)
+            ? Proof::Cause{cause.suspicions, changeOf(cause.suspicions)}
+            : cause;
     }
 
     std::vector<Proof::Cause> causes;
     std::optional<Error> failure;
 
 private:
+    void forkBefore(const Set& candidates, std::uint64_t rulesFrom)
+    {
+        std::uint64_t fork = m_run.size();
+        for (const std::size_t each : candidates) {
+            const Suspicion& suspicion = m_claim.suspicions[each];
+            fork =
+                std::min(fork, suspicion.isSetting() ? rulesFrom : std::ranges::min(suspicion.commands) - 1);
+        }
+        m_fork = m_claim.standsAt != 0 ? m_claim.standsAt : fork;
+        m_known.clear();
+        m_control = lasts({});
+    }
+
     [[nodiscard]] cluster::RunChange changeOf(const Set& set) const
     {
         cluster::RunChange change{m_fork, m_claim.lastCommand};
@@ -95,6 +111,21 @@ private:
 
     bool cures(const Set& set) { return !set.empty() && 2 * lasts(set) <= m_control; }
 
+    // Healing can also do harm: a removed node that is no longer cut off disrupts the others. So if all changes
+    // together are no cure, this leaves out the unlikely ones, and then each of those in turn.
+    Set cureAmong(const Set& set)
+    {
+        Set likely = set;
+        std::erase_if(likely, [this](std::size_t each) { return !m_claim.suspicions[each].isLikely; });
+        std::vector<Set> tries{set, likely};
+        for (const std::size_t each : set) {
+            if (m_claim.standsAt != 0 && causes.empty() && !m_claim.suspicions[each].isLikely)
+                tries.push_back(without(set, each));
+        }
+        const auto found = std::ranges::find_if(tries, [this](const Set& each) { return cures(each); });
+        return found != tries.end() ? *found : Set();
+    }
+
     // The unlikely ones are listed last, so they are dropped first.
     Set smallest(Set set)
     {
@@ -105,21 +136,31 @@ private:
         return set;
     }
 
+    [[nodiscard]] bool isNamed(std::size_t suspicion) const
+    {
+        return std::ranges::any_of(causes, [&](const Proof::Cause& cause) {
+            return std::ranges::count(cause.suspicions, suspicion) > 0;
+        });
+    }
+
     // Of four cut links, any two may be needed. Each that can replace another in the smallest set is a cause too.
-    void findJointCauses(const Set& candidates)
+    bool findJointCauses(const Set& candidates)
     {
         const auto isLikely = [this](std::size_t each) { return m_claim.suspicions[each].isLikely; };
         const Set first = smallest(candidates);
-        if (std::ranges::none_of(first, isLikely))
-            return; // Any change can make a run take another course by chance.
+        // Any change can make a run take another course by chance, but chance does not end a standstill.
+        if (!(m_claim.standsAt != 0 && m_claim.isStandstill) && std::ranges::none_of(first, isLikely))
+            return false;
         causes.push_back({first, changeOf(first)});
         for (const std::size_t each : candidates) {
-            Set other = first;
-            other.back() = each;
-            if (isLikely(each) && std::ranges::count(first, each) == 0 && cures(other)
-                && smallest(other) == other)
-                causes.push_back({other, changeOf(other)});
+            for (std::size_t replaced = first.size(); replaced-- > 0 && isLikely(each) && !isNamed(each);) {
+                Set other = first;
+                other[replaced] = each;
+                if (cures(other) && smallest(other) == other)
+                    causes.push_back({other, changeOf(other)});
+            }
         }
+        return true;
     }
 
     const Claim& m_claim;
@@ -137,7 +178,8 @@ bool Claim::isSimilar(const Claim& other) const
 {
     const auto key = [](const Claim& claim) {
         const Symptom& of = claim.symptom;
-        return std::tie(of.kind, of.node, of.index, of.term, of.event, claim.suspicions, claim.lastCommand);
+        return std::tie(of.kind, of.node, of.index, of.term, of.event, claim.suspicions, claim.lastCommand,
+                        claim.isStandstill);
     };
     return key(*this) == key(other);
 }
@@ -157,7 +199,29 @@ std::optional<Proof> prove(const Claim& claim, const trace::TraceStore& run,
         if (claim.suspicions[i].isLikely)
             likely.push_back(i);
     }
-    CauseSearch search(claim, run, progress, ofProgram);
+    Claim past = claim;
+    past.standsAt = 0;
+    CauseSearch search(past, run, progress, ofProgram);
+    // A run without a fault may have another leader and other members, and then says little about what holds up this
+    // one. So faults that still act are first healed where the run stands.
+    if (trace::Event event; ofProgram == nullptr && claim.standsAt != 0 && run.read(claim.standsAt, event)) {
+        Claim present = claim;
+        if (claim.symptom.kind == Symptom::Kind::NoLeader) {
+            constexpr int patience =
+                3; // The election still lies ahead, and a few split votes must not decide.
+            present.symptom.from = event.t;
+            present.symptom.until = event.t + patience * (claim.symptom.until - event.t);
+        }
+        CauseSearch healing(present, run, progress, nullptr);
+        healing.search(all, 0);
+        Proof proof;
+        for (const Proof::Cause& cause : healing.causes)
+            proof.causes.push_back(search.fromTheStart(cause));
+        if (healing.failure)
+            search.failure = healing.failure;
+        if (!search.failure && !proof.causes.empty())
+            return proof;
+    }
     const bool isRepeated = search.search(likely, claim.rulesFrom);
     // A late fork keeps the runs close, but the damage behind a violation can be as old as the run.
     const bool isViolation = claim.symptom.kind == Symptom::Kind::Violation && ofProgram == nullptr;

@@ -25,6 +25,9 @@ struct Claim {
     std::vector<Suspicion> suspicions;
     std::uint64_t rulesFrom = 0;   // the event after which a rule or timer is changed
     std::uint64_t lastCommand = 0; // the event of the last command that is repeated
+    std::uint64_t standsAt =
+        0; // an event at which all likely faults still act, if healing them can end the symptom
+    bool isStandstill = false; // They make a step impossible, and not only slow or unlikely.
 
     // The same claim at another playhead. Its proof can differ, because the symptom is looked for at another time.
     [[nodiscard]] bool isSimilar(const Claim& other) const;

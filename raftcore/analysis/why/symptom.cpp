@@ -2,7 +2,6 @@
 #include "raftcore/analysis/why/symptom.h"
 
 #include "raftcore/analysis/check/safetymonitor.h"
-#include "raftcore/analysis/index/commitcheck.h"
 #include "raftcore/analysis/why/evidence.h"
 #include "raftcore/cluster/lab/changedrun.h"
 #include "raftcore/trace/history.h"
@@ -15,6 +14,18 @@ using namespace raft;
 using Kind = Symptom::Kind;
 
 namespace {
+
+const Raft* newestLeaderOf(const cluster::ClusterCore& core)
+{
+    const Raft* newest = nullptr;
+    for (const NodeId& id : core.nodeIds()) {
+        const auto& replica = core.node(id)->replica;
+        if (replica && replica->raft().role() == Role::Leader
+            && (newest == nullptr || replica->raft().currentTerm() > newest->currentTerm()))
+            newest = &replica->raft();
+    }
+    return newest;
+}
 
 // Looks at the nodes of a Lab after every step, and adds up the time during which they show the symptom.
 class SymptomWatch {
@@ -51,18 +62,6 @@ private:
     {
         const cluster::ServerNode* node = m_core->node(id);
         return node != nullptr && node->replica ? &node->replica->raft() : nullptr;
-    }
-
-    [[nodiscard]] const Raft* newestLeader() const
-    {
-        const Raft* newest = nullptr;
-        for (const NodeId& id : m_core->nodeIds()) {
-            const Raft* raft = raftOf(id);
-            if (raft != nullptr && raft->role() == Role::Leader
-                && (newest == nullptr || raft->currentTerm() > newest->currentTerm()))
-                newest = raft;
-        }
-        return newest;
     }
 
     // One lost heartbeat is not yet silence.
@@ -110,7 +109,7 @@ private:
     {
         const Raft* leader = raftOf(m_leader);
         if (leader == nullptr) {
-            leader = newestLeader();
+            leader = newestLeaderOf(*m_core);
             m_leader = leader != nullptr ? leader->id() : NodeId();
             m_term = leader != nullptr ? leader->currentTerm() : Term();
             return false;
@@ -125,7 +124,7 @@ private:
     bool shows()
     {
         const Raft* node = raftOf(m_symptom.node);
-        const Raft* leader = newestLeader();
+        const Raft* leader = newestLeaderOf(*m_core);
         const bool areBothUp = node != nullptr && leader != nullptr;
         switch (m_symptom.kind) {
         case Kind::NoLeader:
@@ -151,6 +150,7 @@ private:
             return node != nullptr && node->commitIndex() >= m_symptom.index;
         case Kind::Unanswered:
         case Kind::CannotCommit:
+        case Kind::SlowCommit:
         case Kind::Unstable:
         case Kind::ChangeUnfinished:
         case Kind::Violation:
@@ -180,6 +180,39 @@ Duration waitFor(const trace::Requested& request, const Symptom& symptom, const 
         return answered == symptom.until;
     });
     return answered - symptom.from;
+}
+
+// How long the newest leader takes for a few writes in a row, if no timer takes its office. One would be left to chance.
+Duration timeToCommit(cluster::Lab& lab)
+{
+    constexpr int writes = 8;
+    constexpr int maxTimeouts = 10; // A client gives up after so many election timeouts.
+    const Duration patience = maxTimeouts * lab.core().tuning().electionTimeoutMax;
+    const Raft* leader = newestLeaderOf(lab.core());
+    const NodeId id = leader != nullptr ? leader->id() : NodeId();
+    const Term term = leader != nullptr ? leader->currentTerm() : Term();
+    const auto write = [&] {
+        const cluster::ServerNode* node = lab.core().node(id);
+        if (node == nullptr || !node->replica)
+            return false;
+        const Index entry = node->replica->raft().log().lastIndex().next();
+        const auto isCommitted = [&] {
+            return node->replica && node->replica->raft().currentTerm() == term
+                && node->replica->raft().commitIndex() >= entry;
+        };
+        (void)lab.give(cluster::command::AppendCommand{id, "why", {"set why 1"}, {}, {}});
+        lab.runUntil(lab.now() + patience, isCommitted);
+        return isCommitted();
+    };
+    (void)lab.give(cluster::command::ElectionsByHand{true});
+    (void)lab.give(cluster::command::SetRule{Rule::CheckQuorum, false});
+    (void)lab.give(cluster::command::AbortTransfer{});
+    (void)lab.give(cluster::command::AbortChange{});
+    bool commits = write(); // This one may wait behind older writes, and does not count.
+    const Time start = lab.now();
+    for (int i = 0; commits && i < writes; ++i)
+        commits = write();
+    return commits ? lab.now() - start : writes * patience;
 }
 
 bool completesChange(Time since, const trace::TraceStore& run)
@@ -214,8 +247,12 @@ Result<Duration> measure(const Symptom& symptom, const trace::TraceStore& run,
                          const cluster::RunChange& change, const std::function<bool(double)>& progress)
 {
     SymptomWatch watch(symptom, run.header());
+    const bool needsWrite = symptom.kind == Kind::CannotCommit || symptom.kind == Kind::SlowCommit;
     const auto lab = cluster::runChanged(
-        run, change, {symptom.until, {}, progress, [&watch](const cluster::Lab& each) { watch.look(each); }});
+        run, change,
+        {needsWrite ? symptom.from : symptom.until, {}, progress, [&watch](const cluster::Lab& each) {
+             watch.look(each);
+         }});
     if (!lab || !*lab)
         return lab ? Error{} : lab.error();
     if (symptom.kind == Kind::Unstable) {
@@ -223,11 +260,8 @@ Result<Duration> measure(const Symptom& symptom, const trace::TraceStore& run,
         const Term before = history.stateAt(symptom.from).highestTerm;
         return Duration(history.stateAt(symptom.until).highestTerm.value() - before.value());
     }
-    if (symptom.kind == Kind::CannotCommit) {
-        trace::History history((*lab)->trace());
-        const trace::ClusterState& state = history.stateAt(symptom.until);
-        return Duration(state.leader() != nullptr && raft::index::canCommit(state, *state.leader()) ? 0 : 1);
-    }
+    if (needsWrite)
+        return timeToCommit(**lab);
     if (symptom.kind == Kind::ChangeUnfinished)
         return Duration(completesChange(symptom.from, *(*lab)->trace()) ? 0 : 1);
     trace::Event event;
@@ -262,6 +296,8 @@ Text reliefWords(const Symptom& symptom)
         return Tr::tr("%1 steps down").arg(who);
     case Kind::CannotCommit:
         return Tr::tr("the leader can commit");
+    case Kind::SlowCommit:
+        return Tr::tr("a commit takes at most half as long");
     case Kind::Unstable:
         return Tr::tr("there are at most half as many elections");
     case Kind::TermAhead:

@@ -22,7 +22,8 @@ struct Symptom {
         Unheard,     // the node is out of touch with the leader
         Unanswered,  // the request of `event` has not been accepted
         StaysLeader,
-        CannotCommit,     // the newest leader could not commit a new entry
+        CannotCommit,     // the newest leader does not commit a write that it gets at `from`
+        SlowCommit,       // it commits that write late
         Unstable,         // new terms begin; their number is measured instead of a time
         TermAhead,        // the node's term is higher than the leader's
         ChangeUnfinished, // no membership change has been completed since `from`

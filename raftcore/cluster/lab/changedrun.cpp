@@ -18,6 +18,7 @@ struct Recorded {
     std::uint64_t after = 0;   // as in trace::CommandGiven
     std::uint64_t earlier = 0; // events of its instant, without violations
     Command command;
+    std::vector<trace::Fault> begun{}; // with their selectors resolved
 };
 
 // Faults are numbered within one run, so a command that heals one by its number is made to name the fault itself.
@@ -32,6 +33,8 @@ std::vector<Recorded> commandsOf(const trace::TraceStore& run, std::uint64_t las
         seen += std::holds_alternative<trace::Violated>(event.body) ? 0U : 1U;
         if (const auto* began = std::get_if<trace::FaultBegan>(&event.body)) {
             const auto asked = commands.empty() ? std::nullopt : faultBegunBy(commands.back().command);
+            if (asked && commands.back().at == event.t)
+                commands.back().begun.push_back(began->fault);
             faults.emplace(
                 began->id,
                 began->repeat
@@ -72,6 +75,20 @@ bool undoes(const Command& given, const RunChange& change)
     const auto* set = std::get_if<command::SetRule>(&given);
     return set != nullptr
         && std::ranges::count(change.with, set->rule) + std::ranges::count(change.off, set->rule) > 0;
+}
+
+// A node that one of the faults has stopped, such as at a crash point, starts again.
+void healWhatBegan(const Recorded& recorded, Lab& lab)
+{
+    if (const auto asked = faultBegunBy(recorded.command))
+        (void)lab.give(command::HealSame{*asked}); // This also ends a repetition.
+    for (const trace::Fault& fault : recorded.begun) {
+        (void)lab.give(command::HealSame{fault});
+        using namespace trace::fault;
+        if (std::holds_alternative<CrashAt>(fault) || std::holds_alternative<FullDisk>(fault)
+            || std::holds_alternative<BrokenDisk>(fault))
+            (void)lab.give(command::StartNode{*targetOf(fault)});
+    }
 }
 
 bool isAnyNodeStarting(const Lab& lab)
@@ -178,8 +195,8 @@ Result<std::unique_ptr<Lab>> runChanged(const trace::TraceStore& run, const RunC
         if (auto* tune = std::get_if<command::Tune>(&each.command))
             setTimers(change.timers, tune->tuning);
         const bool isLeftOut = std::ranges::count(change.without, each.n) > 0;
-        if (const auto fault = faultBegunBy(each.command); fault && isLeftOut && each.n <= fork)
-            (void)lab.give(command::HealSame{*fault}); // It was given while the nodes came up.
+        if (isLeftOut && each.n <= fork)
+            healWhatBegan(each, lab);
         if (isLeftOut || each.n <= fork || each.at > options.until || undoes(each.command, change))
             continue;
         runTo(each.at, each.after, each.earlier);

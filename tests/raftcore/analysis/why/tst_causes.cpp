@@ -449,6 +449,7 @@ private Q_SLOTS:
         const QString verdict =
             firstAnswer(*store, ui::indexOf(*store), history.stateAt(1500ms), 1500ms).verdict;
         QVERIFY2(verdict.startsWith(u"The request was lost on its way to the leader."), qPrintable(verdict));
+        QVERIFY2(verdict.contains(u"Cause: the link from S1 to S4 is cut (ended"), qPrintable(verdict));
     }
 
     void aTransferQualifiesTheToolbar()

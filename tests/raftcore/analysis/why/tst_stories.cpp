@@ -143,6 +143,74 @@ private Q_SLOTS:
         QVERIFY2(text.contains(u"won the election") && !text.contains(u"healthy"), qPrintable(text));
     }
 
+    void everyFaultThatIsNeededIsNamed()
+    {
+        const Ending run(network + u"--seed 1 --nodes 3 --cut S1->S2@1s --cut S2->S1@1s --kill S3@1s"_qs, 3s);
+        const QString verdict = run.answer().verdict;
+        QVERIFY2(verdict.endsWith(u"Causes: the link from S1 to S2 is cut; the link from S2 to S1 is cut; "
+                                  "S3 is down."),
+                 qPrintable(verdict));
+    }
+
+    void aCrashIsNotBlamedForASlowDisk()
+    {
+        const Ending run(network
+                             + u"--seed 1 --rules basic --partition S4,S1,S5|others@1s "
+                               "--disk-slow S4=400ms@1100ms --kill S3@1120ms"_qs,
+                         1130ms);
+        const QString verdict = run.answer().verdict;
+        QVERIFY2(verdict.startsWith(u"Commits are slow")
+                     && verdict.contains(u"on S4, a disk write takes 400 ms")
+                     && verdict.endsWith(u"These causes do not include the crash of S3.")
+                     && !verdict.contains(u"is down"),
+                 qPrintable(verdict));
+    }
+
+    void aLeaderTellsOfTheElectionsThatFailedBeforeIt_data()
+    {
+        QTest::addColumn<QString>("options");
+        QTest::addColumn<QString>("sentence");
+        const QString stale =
+            u"--cut S4->S5,for=100ms@1s --write x@1010ms,node=S4 --kill S4@1080ms --time-out S5@1090ms"_qs;
+        QTest::newRow("split vote") << "--rules basic --partition S4,S5|others@1s"
+                                    << "In term 2, the vote was split between S2, S3, and no candidate won.";
+        QTest::newRow("stale log")
+            << "--rules figure-2 " + stale
+            << "S5 did not win term 2. S1, S2, S3 denied it a vote, because S5's log was less up-to-date.";
+    }
+
+    void aLeaderTellsOfTheElectionsThatFailedBeforeIt()
+    {
+        QFETCH(QString, options);
+        QFETCH(QString, sentence);
+        const Ending run(network + u"--seed 1 "_qs + options, 2s);
+        const ui::why::Answer answer = run.answer(ui::NodeRef{run.state.leader()->id});
+        QCOMPARE(answer.question.ask, ui::why::Ask::Leads);
+        QVERIFY2(QString(answer.verdict).contains(sentence), qPrintable(answer.toText()));
+    }
+
+    void aCandidateIsToldWhichFaultCostsItAVote()
+    {
+        const Ending run(network + u"--seed 1 --nodes 3 --cut S2->S1@1s --disk-stall S3@1s"_qs, 1010ms);
+        const auto facts = ui::indexOf(*run.lab->trace());
+        const ui::why::Evidence evidence(run.state, run.at, *run.lab->trace(), facts);
+        const QString text = ui::why::answerTo({ui::why::Ask::Winners, {}, {}, {}}, evidence).toText();
+        QVERIFY2(
+            text.contains(u"too, but faults are in the way: the link from S2 to S1 is cut; the disk of S3"),
+            qPrintable(text));
+    }
+
+    void aPacketThatIsCutOffOnItsWayToADeadNodeNamesBoth()
+    {
+        const Ending run(network + u"--seed 1 --kill S1@1s --write x@1100ms,node=S4 --cut S4->S1@1105ms"_qs,
+                         1200ms);
+        const auto lost =
+            std::ranges::find(run.state.ended, LossCause::CutInFlight, &trace::EndedPacket::lost);
+        QVERIFY(lost != run.state.ended.end());
+        const QString text = run.answer(ui::PacketRef{lost->packet.id}).toText();
+        QVERIFY2(text.contains(u"has been cut") && text.contains(u"S1 was also down"), qPrintable(text));
+    }
+
     void aLeaderOfOneMomentDoesNotHideTheComeback()
     {
         const Ending run(
