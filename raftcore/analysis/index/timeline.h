@@ -82,8 +82,7 @@ struct ReplyMark { // a request was accepted
 // The roles, elections, commits and faults of a run.
 class Timeline {
 public:
-    static constexpr int mostLanes =
-        8; // Further faults share the last lane, which leaves room for the nodes.
+    static constexpr int mostLanes = 8; // Further faults share the last lane.
 
     const std::vector<NodeLife>& nodes() const { return m_nodes; } // a node's position here is its row
     std::optional<std::size_t> find(const NodeId& node) const;
