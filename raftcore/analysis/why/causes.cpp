@@ -144,10 +144,12 @@ Checked confirm(const Evidence& evidence, Diagnosis& diagnosis, std::vector<Time
         diagnosis.isOver || (estimate.takes != never && (!estimate.node || estimate.strain() < 1));
     // Healing a fault does not give a node its office back, so only a symptom of the whole cluster can end that way.
     const bool cannotElect = symptom.kind == Symptom::Kind::NoLeader && !isOnlyLate;
-    const auto stays = [](const Suspect& cause) { return cause.healed == 0 && !cause.repeat; };
+    const auto isHealable = [](const Suspect& cause) {
+        return cause.healed == 0 && !cause.repeat && !std::holds_alternative<fault::Wipe>(cause.fault);
+    };
     if ((cannotElect || symptom.kind == Symptom::Kind::CannotCommit
          || symptom.kind == Symptom::Kind::SlowCommit)
-        && timers.empty() && std::ranges::all_of(diagnosis.causes, stays))
+        && timers.empty() && std::ranges::all_of(diagnosis.causes, isHealable))
         claim.standsAt = evidence.state.n;
     claim.isStandstill = estimate.takes == never;
     Checked checked = check(evidence, claim, faults, answer, isOnlyLate);

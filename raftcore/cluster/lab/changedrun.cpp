@@ -77,6 +77,24 @@ bool undoes(const Command& given, const RunChange& change)
         && std::ranges::count(change.with, set->rule) + std::ranges::count(change.off, set->rule) > 0;
 }
 
+// Whether it was a fault of this kind that last stopped the fault's node, and not a command to kill it.
+bool hasStoppedNode(const trace::Fault& fault, const trace::TraceStore& run)
+{
+    const bool isCrashPoint = std::holds_alternative<trace::fault::CrashAt>(fault);
+    if (!isCrashPoint && !std::holds_alternative<trace::fault::FullDisk>(fault)
+        && !std::holds_alternative<trace::fault::BrokenDisk>(fault))
+        return false;
+    bool hasStopped = false;
+    run.forEach(1, run.size(), [&](const trace::Event& event) {
+        const auto* stopped = std::get_if<trace::Stopped>(&event.body);
+        if (stopped != nullptr && event.node == targetOf(fault))
+            hasStopped = isCrashPoint ? std::holds_alternative<why::CrashedAt>(stopped->why)
+                                      : std::holds_alternative<why::DiskFailed>(stopped->why);
+        return true;
+    });
+    return hasStopped;
+}
+
 // A node that one of the faults has stopped, such as at a crash point, starts again.
 void healWhatBegan(const Recorded& recorded, Lab& lab)
 {
@@ -84,9 +102,7 @@ void healWhatBegan(const Recorded& recorded, Lab& lab)
         (void)lab.give(command::HealSame{*asked}); // This also ends a repetition.
     for (const trace::Fault& fault : recorded.begun) {
         (void)lab.give(command::HealSame{fault});
-        using namespace trace::fault;
-        if (std::holds_alternative<CrashAt>(fault) || std::holds_alternative<FullDisk>(fault)
-            || std::holds_alternative<BrokenDisk>(fault))
+        if (hasStoppedNode(fault, *lab.trace()))
             (void)lab.give(command::StartNode{*targetOf(fault)});
     }
 }

@@ -144,6 +144,14 @@ std::shared_ptr<const trace::TraceStore> repeated(const cluster::Lab& first, con
             lab.step();
         if (!isForked && lab.trace()->size() >= change.fork) {
             isForked = true;
+            std::uint64_t command = 0; // A fault that began before the fork is healed there.
+            first.trace()->forEach(1, change.fork, [&](const trace::Event& event) {
+                command = std::holds_alternative<trace::CommandGiven>(event.body) ? event.n : command;
+                const auto* began = std::get_if<trace::FaultBegan>(&event.body);
+                if (began && std::ranges::count(change.without, command) > 0)
+                    (void)lab.give(cluster::command::Heal{began->id});
+                return true;
+            });
             for (const Rule rule : change.with)
                 (void)lab.give(cluster::command::SetRule{rule, true});
             if (change.timers != cluster::TimerChange())
@@ -153,7 +161,7 @@ std::shared_ptr<const trace::TraceStore> repeated(const cluster::Lab& first, con
     };
     for (const cluster::Planned& each : first.schedule()) {
         const std::uint64_t n = each.events + 1;
-        if (n <= std::max(change.fork, change.last) && std::ranges::count(change.without, n) == 0) {
+        if (n <= change.fork || (n <= change.last && std::ranges::count(change.without, n) == 0)) {
             runTo(each.at);
             const auto* tune = std::get_if<cluster::command::Tune>(&each.command);
             (void)lab.give(tune && isForked ? cluster::Command(retuned(*tune, change.timers)) : each.command);
