@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(raftcore_narration
   ENGINE
-    citationtext.cpp commandtext.cpp faulttext.cpp keymoments.cpp labels.cpp lognews.cpp messagetext.cpp
+    citationtext.cpp commandtext.cpp decision.cpp decisionchecks.cpp faulttext.cpp keymoments.cpp labels.cpp lognews.cpp messagetext.cpp
     narrator.cpp pagereader.cpp reasons.cpp rejectiontext.cpp repeats.cpp rules.cpp scene.cpp sides.cpp
     streamnarrator.cpp teller.cpp tellercluster.cpp tellerwitness.cpp text.cpp timing.cpp probetext.cpp useraction.cpp violationtext.cpp
   LINK raftcore_index raftcore_observe raftcore_trace raftcore_wire)

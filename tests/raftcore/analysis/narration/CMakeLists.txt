@@ -1,2 +1,3 @@
 # SPDX-License-Identifier: MIT
 raftarium_test(narration_narrator SOURCES tst_narrator.cpp LINK raftcore_narration raftcore_scenario)
+raftarium_test(narration_decision SOURCES tst_decision.cpp decisionjudge.cpp LINK raftcore_narration raftcore_soak TIMEOUT 900)
