@@ -20,7 +20,7 @@
  *     advance {time}, give {command | verb, values},   these change it and return a piece
  *     undo
  *     menu, forms, why {question}, fates, logs, goal   these ask about it
- *     link, save, handIn {student, answers}
+ *     decision {packet}, link, save, handIn {student, answers}
  */
 class Engine {
   /** @param {WebAssembly.Exports} exports */

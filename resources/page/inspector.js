@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // The facts of what is selected, and Why.
 /* global button, byId, html, labels, packetsAt, rowAt, seconds, showMe */
-/* exported drawInspector, drawAnswer */
+/* exported decisionParts, drawInspector, drawAnswer */
 "use strict";
 
 /** @param {[string, string | number][]} facts */
@@ -32,11 +32,27 @@ function nodeFacts({film, frame}, node) {
 }
 
 /**
+ * The checks by which the receiver of a message decided, or why there are none.
+ * @param {{title: string, checks?: {mark: string, words: string}[], note: string, arrival: number} | null} decision
+ * @param {(event: number) => void} seek
+ * @returns {HTMLElement[]}
+ */
+function decisionParts(decision, seek) {
+  if (!decision || !decision.checks) return [];
+  const {title, checks, note, arrival} = decision;
+  const items = checks.map(({mark, words}) => mark === "✓" ? html("li", "why", html("b", "right", mark), words)
+    : html("li", "", html("b", mark === "✗" ? "wrong" : "", mark), words));
+  return [html("b", "", title), checks.length > 0 ? html("ol", "checks", ...items) : html("p", "why", note),
+    ...arrival > 0 ? [button(labels.toArrival, () => seek(arrival), "plain")] : []];
+}
+
+/**
  * @param {View} view
  * @param {boolean} isPlaying
  * @param {(subject: Subject, opener: Element) => void} select
+ * @param {HTMLElement[]} checks of the selected message, which stays selected after it has arrived
  */
-function drawInspector(view, isPlaying, select) {
+function drawInspector(view, isPlaying, select, checks) {
   const {film, frame, selected} = view;
   const flying = packetsAt(film, frame).filter(row => row[1] < 0 || frame < row[0] + row[1]);
   /** @type {(row: number[]) => string} */
@@ -46,7 +62,8 @@ function drawInspector(view, isPlaying, select) {
   const [, term, contents] = node && selected.index ? rowAt(node.cells.get(selected.index) || [], frame) : [];
   /** @type {(Node | string)[]} */
   const parts = packet ? [html("b", "", describe(packet)), factList([[labels.sent, seconds(packet[8])]])]
-    : node ? nodeFacts(view, node) : [html("p", "why", labels.inspectorHelp)];
+    : node ? nodeFacts(view, node) : checks.length > 0 ? [] : [html("p", "why", labels.inspectorHelp)];
+  parts.push(...checks.slice(packet && checks.length > 1 ? 1 : 0)); // A message in flight has its title already.
   if (contents) parts.unshift(html("p", "", `${selected.index}: ${film.texts[contents]} · ${labels.term} ${term}`));
   if (!isPlaying && flying.length > 0) {
     const list = flying.slice(0, 40).map(row => {
@@ -54,8 +71,8 @@ function drawInspector(view, isPlaying, select) {
       return item;
     });
     const wasOpen = Boolean(byId("inspector").querySelector("details[open]"));
-    parts.push(Object.assign(html("details", "", html("summary", "", `${labels.messages}: ${flying.length}`), ...list),
-      {open: wasOpen}));
+    const summary = html("summary", "", `${labels.messages}: ${flying.length}`);
+    parts.unshift(Object.assign(html("details", "", summary, ...list), {open: wasOpen}));
   }
   byId("inspector").replaceChildren(...parts);
 }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // The playhead of one run, and what is shown for it.
-/* global COMMANDS, Picture, button, byId, countWhile, drawAnswer, drawInspector, drawMarks, drawPanels, engine, extend,
-   filled, go, hideMenu, html, kept, keyMomentIn, labels, linkToVariant, notify, questionParts, remember, rowAt,
-   seconds, sequelOf, showMenu, visit */
+/* global COMMANDS, Picture, button, byId, countWhile, decisionParts, drawAnswer, drawInspector, drawMarks, drawPanels,
+   engine, extend, filled, go, hideMenu, html, kept, keyMomentIn, labels, linkToVariant, notify, questionParts,
+   remember, rowAt, seconds, sequelOf, showMenu, visit */
 /* exported Player */
 "use strict";
 
@@ -170,9 +170,14 @@ class Player {
     this.select({node, to, index: Number(index) || undefined, packet: Number(packet) || undefined}, element);
   }
 
-  askWhy(question = 0) {
+  /** @param {number} question */
+  switchQuestion(question) {
     this.question = question;
     this.pause();
+  }
+
+  askWhy() {
+    this.switchQuestion(0);
     byId("why-panel").scrollIntoView({block: "nearest"});
   }
 
@@ -435,6 +440,19 @@ class Player {
     setLabel(byId("play"), this.animation ? labels.pause : labels.play);
   }
 
+  /**
+   * The engine reads the whole run for them, so they appear only in a still.
+   * @param {View} view
+   */
+  checksOfMessage(view) {
+    if (!this.selected.packet || this.animation || !engine) return [];
+    if (view.isAsking) return [html("p", "why", labels.answerBeforeChecks)];
+    return decisionParts(this.ask("decision", this.selected), event => {
+      this.seekFrame(this.frameOf(event));
+      this.pause();
+    });
+  }
+
   draw(isForced = false) {
     const {film, frame, time, step, drawn, captions} = this;
     const caption = captions[step];
@@ -457,13 +475,15 @@ class Player {
       drawPanels(view, hasNews);
       this.drawElectionSwitch(view);
       byId("inspector-panel").hidden = !view.shows("everything");
-      if (hasNews || this.selected.node)
-        drawInspector(view, Boolean(this.animation), (subject, opener) => this.select(subject, opener));
+      if (hasNews || this.selected.node) {
+        drawInspector(view, Boolean(this.animation), (subject, opener) => this.select(subject, opener),
+          this.checksOfMessage(view));
+      }
       byId("why-panel").hidden = this.question < 0 || Boolean(this.animation);
       if (view.isAsking)
         byId("answer").replaceChildren(html("p", "why", labels.answerFirst));
       else if (!byId("why-panel").hidden)
-        drawAnswer(this.ask("why", {...this.selected, question: this.question}), each => this.askWhy(each));
+        drawAnswer(this.ask("why", {...this.selected, question: this.question}), each => this.switchQuestion(each));
     }
     picture.draw(view, hasChanged);
     const now = performance.now();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/teaching/page/player.h"
 
+#include "raftcore/analysis/narration/decision.h"
 #include "raftcore/analysis/narration/labels.h"
 #include "raftcore/analysis/narration/scene.h"
 #include "raftcore/analysis/position/notation.h"
@@ -130,6 +131,8 @@ public:
                                   {"rules", rulesOf(stateAt(request))}});
         if (ask == "why")
             return why(request);
+        if (ask == "decision")
+            return decision(request);
         if (ask == "fates")
             return fates(request);
         if (ask == "logs") {
@@ -364,6 +367,27 @@ private:
                               {"verdict", told.verdict},
                               {"reasons", reasons},
                               {"limit", told.limit}});
+    }
+
+    // What the receiver of the selected message checked. It is null if the run does not tell.
+    Value decision(const Request& request)
+    {
+        const ui::Subject subject = request.subject();
+        const auto* message = std::get_if<ui::PacketRef>(&subject);
+        if (message == nullptr)
+            return {};
+        const index::RunIndex index = ui::indexOf(events());
+        const std::optional<ui::decision::Decision> found =
+            ui::decision::Decisions(*m_history, index).ofMessage(message->packet, request.number("event"));
+        if (!found)
+            return {};
+        Values checks;
+        for (const ui::decision::Check& check : found->checks)
+            checks.push_back(Value::object({{"mark", symbolOf(check.mark)}, {"words", check.words}}));
+        return Value::object({{"title", found->title},
+                              {"checks", checks},
+                              {"note", found->note},
+                              {"arrival", found->arrival}});
     }
 
     // For each node, those of its last entries that it does not know to be committed.

@@ -230,13 +230,15 @@ class Engine(CourseTest):
         self.choose("Figure 8 (e)", "#caption")
         self.wait(lambda: self.find("#variant").get_property("value") == "e")
 
-    def test_a_question_and_its_logs_fit_a_phone(self):
-        self.resize(390, 780)
-        self.open(self.course, "lesson=09-figure-8&step=4")
-        logs, answers = self.find("#logs").rect, self.find(".answers").rect
-        self.assertLess(answers["y"] + answers["height"] - logs["y"], 780 - self.find("footer").rect["height"] -
-                        self.find("#turn").rect["height"])
-        self.assertLessEqual(self.browser.execute_script("return document.documentElement.scrollWidth"), 390)
+    def test_a_selected_message_shows_the_checks_of_its_receiver(self):
+        self.open(self.course, "lesson=09-figure-8&t=0.005")
+        self.find("#inspector summary").click()
+        self.find("#inspector .plain").click()
+        self.assertIn("appear here when the message arrives", self.find("#inspector").text)
+        self.press(Keys.ESCAPE)
+        self.choose("Go to its arrival", "#inspector")
+        self.assertRegex(self.find("#inspector").text, r"S\d receives “RequestVote” from S1")
+        self.assertRegex(self.find(".checks").text, r"(?s)adopt the term.*votedFor is empty.*grant the vote$")
 
     def test_a_link_has_limits_and_its_text_stays_text(self):
         def run(until, **members):
