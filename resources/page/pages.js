@@ -79,6 +79,8 @@ function present(shown) {
   holdScrolling();
   document.body.classList.toggle("contents", !player);
   byId("player").hidden = false;
+  byId("player").classList.toggle("lesson", Boolean(player && shown.lesson));
+  byId("player").classList.remove("told");
   byId("player").classList.toggle("exercise", Boolean(shown.exercise));
   byId("chapters").hidden = Boolean(player);
   byId("link").hidden = byId("summary").hidden = !player;
@@ -112,10 +114,10 @@ function measureStage() {
   picture.aspect = (byId("stage").clientWidth || 1) / (byId("stage").clientHeight || 1);
 }
 
-/** Says so while a part of an exercise is below the edge of its area, or behind the buttons. */
+/** Says so while a part of a caption or an exercise is below the edge of its area, or behind the buttons. */
 function pointBelow() {
   const hiddenHeight = byId("caption").getBoundingClientRect().bottom - byId("turn").getBoundingClientRect().top;
-  byId("below").hidden = !player || !player.exercise || hiddenHeight < 6;
+  byId("below").hidden = !player || hiddenHeight < 6;
 }
 
 /**

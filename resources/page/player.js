@@ -87,7 +87,10 @@ class Player {
     if (reply.error) return reply.error;
     this.lingering = undefined;
     if (reply.isAsked) return void this.turn();
-    if (!this.isLive) [this.leftAt, this.captions, this.isLive] = [this.step, [], true];
+    if (!this.isLive) {
+      [this.leftAt, this.captions, this.isLive] = [this.step, [], true];
+      scrollTo(0, 0); // On a short phone, the commands return to their place above the picture.
+    }
     this.film = extend(reply.isNew ? undefined : this.film, reply.film);
     this.seek(Infinity);
     this.drawn.step = -2;
@@ -416,6 +419,7 @@ class Player {
     // A question has room for its feedback from the start, so that its answers stay where they are.
     byId("story").className = exercise || (caption && caption.question) ? "tall"
       : !lesson ? "short" : isOwn ? "narration" : "";
+    byId("player").classList.toggle("told", Boolean(lesson) && !exercise && !isOwn);
     byId("previous").classList.toggle("unused", this.isLive);
     if (lesson) {
       byId("next").textContent = isOwn ? labels.resume : isOver ? sequelOf(lesson, story).label

@@ -96,6 +96,7 @@ class Engine(CourseTest):
         self.assertFalse(self.find("#by-hand").is_displayed())
 
     def test_an_experiment_in_a_lesson_is_narrated_and_gets_the_room_of_the_caption(self):
+        self.resize(900, 800)  # In a wider window, the caption stands beside the picture.
         self.open(self.course, "lesson=09-figure-8&step=1")
         height = self.find("#stage").rect["height"]
         self.press("l")
