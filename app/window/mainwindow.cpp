@@ -23,6 +23,7 @@
 #include "raftcore/analysis/position/notation.h"
 #include "raftcore/teaching/page/runlink.h"
 #include "ui/actions/focuspolicy.h"
+#include "ui/alight/pageview.h"
 #include "ui/charts/chartsview.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/inspector/inspectorview.h"
@@ -94,8 +95,9 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     makeCenter();
     makePanels();
     m_lessons = std::make_unique<LessonController>(m_context);
-    connect(m_lessons.get(), &LessonController::toolbarChanged, this, [this, why = findChild<ui::WhyView*>()] {
+    connect(m_lessons.get(), &LessonController::toolbarChanged, this, [this, why = findChild<ui::WhyView*>(), page = findChild<ui::PageView*>()] {
         why->setWithheld(m_lessons->hasOpenQuestion());
+        page->setWithheld(m_lessons->hasOpenQuestion());
         m_logs->setWithheld(m_lessons->hasOpenQuestion() || (m_lessons->playing() && m_lessons->playing()->isPractice));
     });
     m_branches->setLessons(m_lessons.get());

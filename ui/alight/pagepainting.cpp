@@ -27,6 +27,8 @@ QFont PageView::fontOf(Kind kind) const
     const Theme& theme = m_themes.theme();
     switch (kind) {
     case Kind::Heading: return theme.font(FontRole::Section);
+    case Kind::Title: return theme.font(FontRole::SmallStrong);
+    case Kind::Check:
     case Kind::Line:
     case Kind::Use:
     case Kind::Next:
@@ -41,7 +43,7 @@ double PageView::addRow(Row row, double y, double width, std::vector<Row>& rows)
 {
     const Theme& theme = m_themes.theme();
     const bool isLine = row.kind == Kind::Line;
-    const bool isInside = row.kind == Kind::Use || row.kind == Kind::Next || row.kind == Kind::Switch || row.kind == Kind::Note;
+    const bool isInside = row.kind == Kind::Use || row.kind == Kind::Next || row.kind == Kind::Switch || row.kind == Kind::Note || row.kind == Kind::Check;
     const double left = theme.scaled(isLine || isInside ? lampRoom : 0) + theme.scaled(isInside ? 6 : 0);
     const double padding = theme.scaled(isLine ? 4 : isInside ? 2 : 0);
     const auto height = [&](Kind kind, const QString& text) {
@@ -56,8 +58,8 @@ double PageView::addRow(Row row, double y, double width, std::vector<Row>& rows)
     row.textHeight = height(row.kind, row.text);
     double needs = row.textHeight + 2 * padding;
     if (isLine) {
-        needs += height(Kind::Note, smallPrint(row.line)) + theme.scaled(1);
-        if (const QString off = switchedOff(row.line); !off.isEmpty())
+        needs += height(Kind::Note, smallPrint(*row.line)) + theme.scaled(1);
+        if (const QString off = switchedOff(*row.line); !off.isEmpty())
             needs += height(Kind::Note, off);
     }
     row.rect = QRectF(isLine ? 0 : left, y, isLine ? width : width - left, needs);
@@ -101,6 +103,32 @@ double PageView::layGroup(Group group, double width, std::vector<Row>& rows) con
     return y;
 }
 
+// Returns the bottom of its box. A run that has had no decision yet needs no box.
+double PageView::layDecision(double width)
+{
+    const Theme& theme = m_themes.theme();
+    const double margin = theme.size(SizeRole::PanelMargin), padding = theme.scaled(8);
+    if (m_decision) {
+        const double inside = width - 2 * padding;
+        double y = addRow({Kind::Title, {}, m_decision->title}, 2 * padding, inside, m_rows) + theme.scaled(3);
+        for (const decision::Check& check : m_decision->checks)
+            y = addRow({.kind = Kind::Check, .rect = {}, .text = check.words, .line = check.line, .mark = check.mark}, y, inside, m_rows);
+        if (!m_decision->note.isEmpty())
+            y = addRow({Kind::Note, {}, m_decision->note}, y, inside, m_rows);
+        if (m_decision->arrival != 0)
+            y = addRow({Kind::Next, {}, tr("Go to its arrival ›"), {}, m_decision->arrival}, y, inside, m_rows);
+        m_decisionBox = QRectF(margin, padding, width, std::max(m_decisionBox.height(), y));
+    }
+    for (std::size_t i = 0; i < m_rows.size(); ++i) {
+        m_rows[i].rect.translate(margin + padding, 0);
+        m_items.push_back(i);
+    }
+    if (m_current >= m_decisionItems)
+        m_current += itemCount() - m_decisionItems;
+    m_decisionItems = itemCount();
+    return m_decisionBox.bottom();
+}
+
 void PageView::lay()
 {
     const Theme& theme = m_themes.theme();
@@ -110,13 +138,14 @@ void PageView::lay()
     const double width = (whole - (columns - 1) * gutter) / columns;
     if (const double key = width + theme.scale() * 1e5; key != m_heightsWidth) {
         m_heights.clear();
+        m_decisionBox = {};
         m_heightsWidth = key;
     }
     const std::size_t former = m_items.size();
     m_rows.clear();
     m_items.clear();
-    const double top = addRow({Kind::Intro, {}, introduction()}, theme.scaled(8), whole, m_rows);
-    m_rows.front().rect.translate(margin, 0);
+    const double top = addRow({Kind::Intro, {}, introduction()}, layDecision(whole) + theme.scaled(8), whole, m_rows);
+    m_rows.back().rect.translate(margin, 0);
     double bottom = top;
     if (m_session.isOpen()) {
         struct Block {
@@ -169,6 +198,11 @@ void PageView::paintEvent(QPaintEvent*)
     painter.setRenderHint(QPainter::Antialiasing);
     painter.translate(0, -verticalScrollBar()->value());
     const QRectF sight = QRectF(viewport()->rect()).translated(0, verticalScrollBar()->value());
+    if (m_decision) {
+        painter.setBrush(theme.color(ColorRole::Raised));
+        painter.setPen(theme.color(ColorRole::Border));
+        painter.drawRoundedRect(m_decisionBox, theme.size(SizeRole::Radius), theme.size(SizeRole::Radius));
+    }
     for (std::size_t i = 0; i < m_rows.size(); ++i) {
         if (!m_rows[i].rect.intersects(sight))
             continue;
@@ -190,15 +224,23 @@ void PageView::paintRow(QPainter& painter, const Row& row, bool isHovered, bool 
     if (row.kind == Kind::Line) {
         paintLine(painter, row, isHovered);
     } else {
-        if (isHovered) {
+        if (isHovered && (row.line || row.event != 0)) {
             painter.setPen(Qt::NoPen);
             painter.setBrush(theme.color(ColorRole::Hover));
             painter.drawRoundedRect(row.rect.adjusted(-4, 0, 0, 0), 4, 4);
         }
         const bool isLink = row.kind == Kind::Use || row.kind == Kind::Next || row.kind == Kind::Switch;
-        const double padding = isLink ? theme.scaled(2) : 0;
+        const bool isCheck = row.kind == Kind::Check;
+        const double padding = isLink || isCheck ? theme.scaled(2) : 0;
         painter.setFont(fontOf(row.kind));
-        painter.setPen(theme.color(isLink ? ColorRole::Hyperlink : row.kind == Kind::Heading ? ColorRole::TextFaint : ColorRole::TextMuted));
+        if (isCheck) {
+            using enum decision::Mark;
+            const QRectF place(row.rect.left() - theme.scaled(lampRoom + 6), row.rect.top() + padding, theme.scaled(lampRoom), row.rect.height());
+            painter.setPen(theme.color(row.mark == Refused ? ColorRole::Fault : row.mark == Passed ? ColorRole::Good : ColorRole::Text));
+            painter.drawText(place, Qt::AlignHCenter, decision::symbolOf(row.mark));
+        }
+        const bool isStrong = row.kind == Kind::Title || (isCheck && row.mark != decision::Mark::Passed);
+        painter.setPen(theme.color(isLink ? ColorRole::Hyperlink : isStrong ? ColorRole::Text : row.kind == Kind::Heading ? ColorRole::TextFaint : ColorRole::TextMuted));
         painter.drawText(row.rect.adjusted(0, padding, 0, padding + 2), wrapped, row.text);
     }
     if (isCurrent) {
@@ -212,8 +254,8 @@ void PageView::paintRow(QPainter& painter, const Row& row, bool isHovered, bool 
 void PageView::paintLine(QPainter& painter, const Row& row, bool isHovered) const
 {
     const Theme& theme = m_themes.theme();
-    const double light = glow(row.line);
-    const alight::Standing& now = standing(row.line);
+    const double light = glow(*row.line);
+    const alight::Standing& now = standing(*row.line);
     const std::uint64_t term = now.term.value();
     const QColor ground = theme.color(isHovered || m_open == row.line ? ColorRole::Hover : ColorRole::Surface);
     QColor text = theme.color(now.count > 0 ? ColorRole::Text : ColorRole::TextMuted), small = theme.color(ColorRole::TextMuted);
@@ -242,8 +284,8 @@ void PageView::paintLine(QPainter& painter, const Row& row, bool isHovered) cons
     painter.setFont(font);
     painter.setPen(small);
     QRectF used;
-    painter.drawText(QRectF(left, y, width, row.rect.bottom() - y + 2), wrapped, smallPrint(row.line), &used);
-    if (const QString off = switchedOff(row.line); !off.isEmpty()) {
+    painter.drawText(QRectF(left, y, width, row.rect.bottom() - y + 2), wrapped, smallPrint(*row.line), &used);
+    if (const QString off = switchedOff(*row.line); !off.isEmpty()) {
         painter.setPen(light > 0.5 && !theme.reducedMotion() ? text : theme.color(ColorRole::Fault));
         painter.drawText(QRectF(left, used.bottom(), width, row.rect.bottom() - used.bottom() + 2), wrapped, off);
     }

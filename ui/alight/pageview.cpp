@@ -35,6 +35,11 @@ PageView::PageView(Session& session, ThemeManager& themes, QWidget* parent)
     connect(&m_session, &Session::opened, this, &PageView::reopen);
     connect(&m_session, &Session::refreshed, this, &PageView::refresh);
     connect(&m_session, &Session::frameChanged, this, &PageView::updateGlows);
+    connect(&m_session, &Session::selectionChanged, this, [this] {
+        refresh();
+        if (std::holds_alternative<PacketRef>(m_session.selected()))
+            verticalScrollBar()->setValue(0);
+    });
     connect(&m_themes, &ThemeManager::changed, this, &PageView::lay);
     reopen();
 }
@@ -45,6 +50,8 @@ void PageView::reopen()
     m_lastUsesAt = 0;
     m_standings = {};
     m_glows = {};
+    m_history.reset();
+    m_decisionBox = {};
     refresh();
 }
 
@@ -68,8 +75,32 @@ void PageView::refresh()
             m_openUses.push_back(use);
         m_openNext = uses.after(n);
     }
+    m_decision = decisionToShow();
     lay();
     updateGlows();
+}
+
+// A selected event or node narrows "the last step" down to that event's or that node's.
+std::optional<decision::Decision> PageView::decisionToShow()
+{
+    if (!m_session.isOpen())
+        return std::nullopt;
+    if (m_isWithheld)
+        return decision::Decision{tr("Answer the lesson's question first, so that the checks do not give it away.").toStdString(), {}, {}};
+    if (!m_history)
+        m_history.emplace(m_session.siblingHistory());
+    const raft::index::RunIndex& run = m_session.index();
+    decision::Decisions decisions(*m_history, run);
+    const std::uint64_t playhead = m_session.state().n;
+    if (const auto* message = std::get_if<PacketRef>(&m_session.selected()))
+        return decisions.ofMessage(message->packet, playhead);
+    const auto* selected = std::get_if<EventRef>(&m_session.selected());
+    raft::trace::Event event;
+    if (selected == nullptr || selected->n > playhead || !m_session.trace()->read(selected->n, event))
+        return decisions.latest(playhead, m_session.selectedNode().value_or(raft::NodeId()));
+    if (const auto listed = run.packets().ofEvent(event.n))
+        return decisions.ofMessage(run.packets()[*listed].packet(), playhead);
+    return decisions.latest(event.n, event.node);
 }
 
 // A pure function of the playhead: the light of a line fades with the cluster's time since its last use.
@@ -146,10 +177,10 @@ QString PageView::itemName(int item) const
     const Row& row = rowOf(item);
     if (row.kind != Kind::Line)
         return row.text;
-    QStringList parts{row.text, smallPrint(row.line)};
-    if (glow(row.line) > 0)
-        parts << tr("in use now, term %1").arg(text::of(standing(row.line).term));
-    if (const QString off = switchedOff(row.line); !off.isEmpty())
+    QStringList parts{row.text, smallPrint(*row.line)};
+    if (glow(*row.line) > 0)
+        parts << tr("in use now, term %1").arg(text::of(standing(*row.line).term));
+    if (const QString off = switchedOff(*row.line); !off.isEmpty())
         parts << off;
     return parts.join(QStringLiteral(", "));
 }
@@ -161,6 +192,15 @@ QRect PageView::itemRect(int item) const
     if (item < 0 || item >= itemCount())
         return {};
     return rowOf(item).rect.translated(viewport()->pos()).translated(0, -verticalScrollBar()->value()).toAlignedRect();
+}
+
+int PageView::itemOf(Line line) const
+{
+    for (int i = 0; i < itemCount(); ++i) {
+        if (rowOf(i).kind == Kind::Line && rowOf(i).line == line)
+            return i;
+    }
+    return -1;
 }
 
 void PageView::showItem(int item)
@@ -190,26 +230,35 @@ void PageView::setOpen(std::optional<Line> line)
     refresh();
 }
 
+void PageView::setWithheld(bool isWithheld)
+{
+    m_isWithheld = isWithheld;
+    refresh();
+}
+
 void PageView::activate(int item)
 {
     if (item < 0 || item >= itemCount())
         return;
     const Row row = rowOf(item);
     switch (row.kind) {
-    case Kind::Line: {
-        setOpen(m_open == row.line ? std::nullopt : std::optional(row.line));
-        for (int i = 0; i < itemCount(); ++i) { // what was open above it has closed
-            if (rowOf(i).kind == Kind::Line && rowOf(i).line == row.line)
-                m_current = i;
+    case Kind::Line:
+        setOpen(m_open == row.line ? std::nullopt : row.line);
+        m_current = itemOf(*row.line); // what was open above it has closed
+        return;
+    case Kind::Check:
+        if (row.line) {
+            setOpen(row.line);
+            selectItem(itemOf(*row.line));
         }
         return;
-    }
     case Kind::Use:
     case Kind::Next:
         m_session.seekEvent(row.event);
         m_session.select(EventRef{row.event});
         return;
     case Kind::Switch: Q_EMIT ruleWanted(*row.rule); return;
+    case Kind::Title:
     case Kind::Intro:
     case Kind::Heading:
     case Kind::Note: return;
@@ -240,7 +289,7 @@ void PageView::mousePressEvent(QMouseEvent* event)
 void PageView::mouseMoveEvent(QMouseEvent* event)
 {
     const int item = itemAt(event->position().toPoint());
-    viewport()->setCursor(item < 0 ? Qt::ArrowCursor : Qt::PointingHandCursor);
+    viewport()->setCursor(item >= 0 && (rowOf(item).line || rowOf(item).event != 0) ? Qt::PointingHandCursor : Qt::ArrowCursor);
     if (item == m_hovered)
         return;
     m_hovered = item;
@@ -280,10 +329,7 @@ void PageView::keyPressEvent(QKeyEvent* event)
     else if ((event->key() == Qt::Key_Left || event->key() == Qt::Key_Escape) && m_open && m_current >= 0) {
         const Line line = *m_open;
         setOpen(std::nullopt);
-        for (int i = 0; i < itemCount(); ++i) {
-            if (rowOf(i).line == line)
-                selectItem(i);
-        }
+        selectItem(itemOf(line));
     } else
         QAbstractScrollArea::keyPressEvent(event);
 }

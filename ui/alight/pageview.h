@@ -4,6 +4,7 @@
 #include <QAbstractScrollArea> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 #include <QHash>
 
+#include "raftcore/analysis/narration/decision.h"
 #include "raftcore/analysis/narration/narrator.h"
 #include "ui/accessible/items.h"
 #include "ui/alight/uses.h"
@@ -16,6 +17,7 @@ class ThemeManager;
 
 // Raft on a page: every line lights up in the colour of the term when an event at the playhead acted on it, and fades
 // with the cluster's time. A click opens a line: its last uses, to go there, and its switch in the rule book.
+// Above the lines stand the checks by which a node decided about the selected message, or else in the last step.
 class PageView : public QAbstractScrollArea, public accessible::Items {
     Q_OBJECT
 
@@ -27,8 +29,9 @@ public:
     const alight::Standing& standing(alight::Line line) const { return m_standings[static_cast<std::size_t>(line)]; }
     std::optional<alight::Line> open() const { return m_open; }
     void setOpen(std::optional<alight::Line> line);
+    void setWithheld(bool isWithheld); // shows no decision while a lesson has an open question
 
-    // One item a line of the page, and in the open one one for each link.
+    // One item for each row of the decision, each line of the page, and each link of the open line.
     int itemCount() const override { return static_cast<int>(m_items.size()); }
     QString itemName(int item) const override;
     QRect itemRect(int item) const override;
@@ -55,21 +58,24 @@ protected:
     bool viewportEvent(QEvent* event) override;
 
 private:
-    enum class Kind : std::uint8_t { Intro, Heading, Line, Use, Next, Switch, Note };
+    enum class Kind : std::uint8_t { Title, Check, Intro, Heading, Line, Use, Next, Switch, Note };
     struct Row {
         Kind kind = Kind::Intro;
         QRectF rect; // in the contents
         QString text;
-        alight::Line line = alight::Line::Term;
+        std::optional<alight::Line> line{}; // Line and the rows under it always have one
         std::uint64_t event = 0;            // of Use and Next
         std::optional<raft::Rule> rule{};   // of Switch
         double textHeight = 0;              // of Line: what follows is its small print
+        decision::Mark mark{};              // of Check
     };
 
     void reopen();
     void refresh();      // counts, names, the open line
     void updateGlows();  // with every frame
+    std::optional<decision::Decision> decisionToShow();
     void lay();
+    double layDecision(double width);
     double layGroup(alight::Group group, double width, std::vector<Row>& rows) const;
     void layOpen(alight::Line line, double width, double& y, std::vector<Row>& rows) const;
     double addRow(Row row, double y, double width, std::vector<Row>& rows) const;
@@ -82,12 +88,18 @@ private:
     void paintLine(QPainter& painter, const Row& row, bool isHovered) const;
     void paintLamp(QPainter& painter, QPointF at, double glow, raft::Term term) const;
     int itemAt(QPoint point) const;
+    int itemOf(alight::Line line) const;
     void showItem(int item);
     const Row& rowOf(int item) const { return m_rows[m_items[static_cast<std::size_t>(item)]]; }
 
     Session& m_session;
     ThemeManager& m_themes;
     Narrator m_narrator;
+    std::optional<raft::trace::History> m_history; // for the state before a step
+    std::optional<decision::Decision> m_decision;
+    QRectF m_decisionBox; // It only grows, so that the lines below it stay in place from step to step.
+    int m_decisionItems = 0;
+    bool m_isWithheld = false;
     std::array<alight::Standing, alight::lineCount> m_standings;
     std::array<double, alight::lineCount> m_glows{};
     std::array<std::optional<raft::Time>, alight::lineCount> m_lastUses; // up to event m_lastUsesAt

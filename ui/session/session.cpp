@@ -142,6 +142,11 @@ const raft::trace::ClusterState& Session::state() const
     return m_history ? m_history->current() : emptyState();
 }
 
+raft::trace::History Session::siblingHistory() const
+{
+    return m_history->sibling();
+}
+
 const raft::index::RunIndex& Session::index() const
 {
     static const raft::index::RunIndex empty;

@@ -81,6 +81,7 @@ public:
 
     // What every view draws: the state after the last event at or before the playhead. Never null once open.
     const raft::trace::ClusterState& state() const;
+    raft::trace::History siblingHistory() const; // for a view that needs the state at another event; only while open
     // What was found out about the whole run, beside what its events tell; whoever opens a recording judges it.
     const Judgement& judgement() const { return m_judgement; }
     void setJudgement(Judgement judgement);

@@ -70,6 +70,15 @@ QString namesOf(const std::set<Line>& lines)
     return names.join(QLatin1Char('\n'));
 }
 
+int itemOf(const ui::PageView& view, Line line)
+{
+    for (int i = 0; i < view.itemCount(); ++i) {
+        if (view.itemName(i).startsWith(ui::alight::words(line)))
+            return i;
+    }
+    return -1;
+}
+
 #define LIT(lines, ...) QVERIFY2(((lines) == std::set<Line>{__VA_ARGS__}), qPrintable(namesOf(lines)))
 
 Event at(std::uint64_t n, const char* node, EventBody body)
@@ -348,9 +357,9 @@ private Q_SLOTS:
         QVERIFY(QTest::qWaitForWindowExposed(&view));
         QTRY_COMPARE(session.index().size(), run.trace()->size());
         const int lines = view.itemCount();
-        QCOMPARE(static_cast<std::size_t>(lines), ui::alight::lineCount);
         view.setFocus();
-        QTest::keyClick(&view, Qt::Key_Down);
+        for (int i = 0; i <= itemOf(view, Line::Term); ++i)
+            QTest::keyClick(&view, Qt::Key_Down);
         QTest::keyClick(&view, Qt::Key_Return);
         QCOMPARE(view.open(), std::optional(Line::Term));
         QVERIFY(view.itemCount() > lines);
@@ -359,12 +368,43 @@ private Q_SLOTS:
         QCOMPARE(session.state().n, std::uint64_t(usesOf(session.index(), Line::Term).before(UINT64_MAX)));
         QTest::keyClick(&view, Qt::Key_Escape);
         QVERIFY(!view.open());
-        QVERIFY(view.isItemSelected(0));
+        QVERIFY(view.isItemSelected(itemOf(view, Line::Term)));
         for (int i = 0; i < view.itemCount(); ++i) {
             QTest::keyClick(&view, i == 0 ? Qt::Key_Home : Qt::Key_Down);
             QVERIFY(view.isItemSelected(i));
             QVERIFY(view.viewport()->rect().intersects(view.itemRect(i)));
         }
+    }
+
+    void theViewShowsTheChecksOfTheSelectedMessageOrElseOfTheLastStep()
+    {
+        cluster::Lab run(lab(3, RuleBook::paper()));
+        run.runUntil(Time(2'000'000));
+        ui::ThemeManager themes;
+        ui::Session session;
+        session.open(nullptr, run.trace());
+        ui::PageView view(session, themes);
+        view.resize(420, 500);
+        view.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&view));
+        QTRY_COMPARE(session.index().size(), run.trace()->size());
+        const auto lastCheck = [&view] { return view.itemName(itemOf(view, Line::Term) - 1); };
+        session.seekEvent(usesOf(session.index(), Line::Win).at(0));
+        QTRY_VERIFY2(lastCheck().endsWith(QStringLiteral(": become leader")), qPrintable(lastCheck()));
+
+        const raft::index::Packet request = session.index().packets()[0];
+        session.seekEvent(request.sentN);
+        session.select(ui::PacketRef{request.packet()});
+        QCOMPARE(lastCheck(), QStringLiteral("Go to its arrival ›"));
+        view.activate(itemOf(view, Line::Term) - 1);
+        QCOMPARE(session.state().n, std::uint64_t(request.endN));
+        QCOMPARE(view.itemName(1), QStringLiteral("term is 1, currentTerm is 0: adopt the term"));
+        QCOMPARE(view.itemName(2), QStringLiteral("votedFor is empty: go on"));
+        QVERIFY(lastCheck().endsWith(QStringLiteral(": grant the vote")));
+
+        view.activate(2);
+        QCOMPARE(view.open(), std::optional(Line::VoteTaken));
+        QVERIFY(view.viewport()->rect().contains(view.itemRect(itemOf(view, Line::VoteTaken))));
     }
 
     void aRuleThatIsOffSaysSoAndReducedMotionKeepsAPlainMark()
@@ -388,8 +428,8 @@ private Q_SLOTS:
         QTRY_COMPARE(view.glow(Line::Win), 1.0); // it does not fade
         session.seek(event.t + session.clusterTimeFor(std::chrono::milliseconds(3'000)));
         QTRY_COMPARE(view.glow(Line::Win), 0.0);
-        QTRY_VERIFY(view.itemName(static_cast<int>(Line::Win)).contains(QStringLiteral("Turned off")));
-        QVERIFY(!view.itemName(static_cast<int>(Line::Yield)).contains(QStringLiteral("Turned off")));
+        QTRY_VERIFY(view.itemName(itemOf(view, Line::Win)).contains(QStringLiteral("Turned off")));
+        QVERIFY(!view.itemName(itemOf(view, Line::Yield)).contains(QStringLiteral("Turned off")));
     }
 };
 

@@ -12,6 +12,7 @@
 #include "tests/app/window/answers.h"
 #include "tests/app/window/scenarios/lessonroom.h"
 #include "tests/support/testclass.h"
+#include "ui/alight/pageview.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/export/film.h"
 #include "ui/export/filmdialog.h"
@@ -107,6 +108,16 @@ private Q_SLOTS:
             room.picture.grab();
             QVERIFY(std::ranges::none_of(shown.sides, [](const auto& side) { return side.label.isEmpty(); }));
         }
+    }
+
+    void theChecksWaitForAnOpenQuestion()
+    {
+        Room room;
+        const auto* page = room.window.findChild<ui::PageView*>();
+        QVERIFY(room.open("09-figure-8") && room.window.actions().trigger("view.dock.page") && room.goTo(3));
+        QVERIFY(page->itemName(0).startsWith("Answer the lesson's question first"));
+        QVERIFY(room.story.revealAnswer());
+        QVERIFY2(page->itemName(1).contains("currentTerm is"), qPrintable(page->itemName(1)));
     }
 
     void theLastCaptionOffersTheOtherEndings()
