@@ -78,17 +78,22 @@ FaultForm::FaultForm(Session& session, ThemeManager& themes, QWidget* parent)
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(6);
+    // The button stands beside the heading, where it is in view however long the form is.
+    m_head = new QHBoxLayout;
+    m_head->addWidget(m_add, 0, Qt::AlignRight);
+    layout->addLayout(m_head);
     layout->addWidget(m_kind);
+    layout->addWidget(m_obstacle);
     layout->addWidget(m_meaning);
     layout->addWidget(m_questions);
-    layout->addWidget(m_add);
-    layout->addWidget(m_obstacle);
     connect(m_kind, &QComboBox::currentIndexChanged, this, &FaultForm::showKind);
     connect(m_add, &QPushButton::clicked, this, [this] { m_session.submit(currentCommand()); });
     connect(&m_session, &Session::policyChanged, this, &FaultForm::showObstacle);
     connect(&m_themes, &ThemeManager::changed, this, &FaultForm::showKindAnew);
     retranslate();
 }
+
+void FaultForm::setHeading(QWidget* heading) { m_head->insertWidget(0, heading, 1); }
 
 raft::cluster::Command FaultForm::currentCommand() const
 {

@@ -11,6 +11,7 @@
 #include <vector>
 
 class QComboBox;
+class QHBoxLayout;
 class QLabel;
 class QPushButton;
 
@@ -26,6 +27,7 @@ class FaultForm : public QWidget {
 public:
     FaultForm(Session& session, ThemeManager& themes, QWidget* parent = nullptr);
 
+    void setHeading(QWidget* heading);
     void choose(const QString& kind); // by FaultKind::id
     // What the form says now.
     std::optional<raft::trace::Fault> fault() const;
@@ -56,6 +58,7 @@ private:
     ThemeManager& m_themes;
     std::vector<faults::FaultKind> m_kinds;
     std::vector<raft::NodeId> m_nodes; // that can be chosen
+    QHBoxLayout* m_head = nullptr;
     QComboBox* m_kind = nullptr;
     QLabel* m_meaning = nullptr;
     QWidget* m_questions = nullptr;

@@ -86,10 +86,12 @@ FaultsPanel::FaultsPanel(Session& session, ThemeManager& themes, QWidget* parent
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(14, 8, 14, 12);
     layout->setSpacing(6);
-    m_linksHeading = addHeading(layout);
+    m_linksHeading = makeHeading();
+    layout->addWidget(m_linksHeading);
     m_matrix = new LinkMatrix(session, themes, this);
     layout->addWidget(m_matrix);
-    m_networkHeading = addHeading(layout);
+    m_networkHeading = makeHeading();
+    layout->addWidget(m_networkHeading);
     auto* knobs = new QGridLayout;
     knobs->setVerticalSpacing(2);
     knobs->setColumnStretch(1, 1);
@@ -102,9 +104,9 @@ FaultsPanel::FaultsPanel(Session& session, ThemeManager& themes, QWidget* parent
     makeKnob(m_jitter, knobs, mostJitterMs, [this] { sendDelay(); });
     makeKnob(m_loss, knobs, mostLossPercent, [this] { sendLoss(); });
     makeKnob(m_duplicates, knobs, mostDuplicatesPercent, [this] { sendDuplicates(); });
-    layout->addSpacing(8);
-    m_addHeading = addHeading(layout);
     m_form = new FaultForm(session, themes, this);
+    m_addHeading = makeHeading();
+    m_form->setHeading(m_addHeading);
     layout->addWidget(m_form);
     layout->addSpacing(8);
     m_sums = new QLabel(this);
@@ -122,12 +124,11 @@ FaultsPanel::FaultsPanel(Session& session, ThemeManager& themes, QWidget* parent
     dress();
 }
 
-QLabel* FaultsPanel::addHeading(QVBoxLayout* layout)
+QLabel* FaultsPanel::makeHeading()
 {
     auto* heading = new QLabel(this);
     heading->setProperty("kind", QStringLiteral("section"));
     heading->setWordWrap(true);
-    layout->addWidget(heading);
     return heading;
 }
 

@@ -8,7 +8,6 @@
 class QGridLayout;
 class QLabel;
 class QSlider;
-class QVBoxLayout;
 
 namespace ui {
 
@@ -40,7 +39,7 @@ private:
     };
 
     void makeKnob(Knob& knob, QGridLayout* grid, int most, std::function<void()> send);
-    QLabel* addHeading(QVBoxLayout* layout);
+    QLabel* makeHeading();
     template <class T>
     void mendAll(); // takes away what acts on all links
     void sendDelay();
