@@ -427,7 +427,10 @@ void StoryPanel::answer(int chosen)
     m_isRevealed = false;
     tell();
     // In a low window the explanation may lie below the visible part. Its place is known after the next layout.
-    QTimer::singleShot(0, this, [this] { m_scroll->ensureWidgetVisible(m_verdict, 0, 0); });
+    // The question stays in view, even if the end of the explanation then has to be scrolled to.
+    QTimer::singleShot(0, this, [this] {
+        m_scroll->verticalScrollBar()->setValue(std::min(m_question->y(), m_verdict->geometry().bottom() + 1 - m_scroll->viewport()->height()));
+    });
     if (const QString variant = present()->question->refutations.value(chosen); !variant.isEmpty() && chosen != present()->question->right)
         Q_EMIT endingWanted(variant);
 }
@@ -487,7 +490,7 @@ void StoryPanel::fit()
     m_scroll->setHeights(line, std::max(line, std::min(wanted, room) - below));
 }
 
-// With its question still open. An explanation may have to be scrolled to, except in front of a class.
+// An explanation fits together with its question. It may push the caption out of view, except in front of a class.
 int StoryPanel::heightOf(const Caption& caption, int wide) const
 {
     const auto heightIn = [wide](const QLabel* label, const QString& text) {
@@ -509,8 +512,9 @@ int StoryPanel::heightOf(const Caption& caption, int wide) const
         }
         left -= needed;
     }
-    const int revealed = m_isPresenting ? heightIn(m_verdict, revealedWords(*caption.question)) + takeaway : 0;
-    return words + heightIn(m_question, caption.question->text) + std::max(answers, revealed);
+    const int question = heightIn(m_question, caption.question->text);
+    const int explanation = heightIn(m_verdict, revealedWords(*caption.question));
+    return question + (m_isPresenting ? words + std::max(answers, explanation + takeaway) : answers + std::max(words, explanation));
 }
 
 void StoryPanel::dress()
