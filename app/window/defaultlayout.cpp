@@ -6,6 +6,7 @@
 #include "ui/theme/thememanager.h"
 
 #include <QStatusBar>
+#include <QTabBar>
 
 #include <algorithm>
 #include <array>
@@ -27,6 +28,18 @@ Qt::DockWidgetArea areaOf(PanelSpec::Place place)
     return place == Left  ? Qt::LeftDockWidgetArea
         : place == Bottom ? Qt::BottomDockWidgetArea
                           : Qt::RightDockWidgetArea;
+}
+
+// The width of the row of tabs that the dock is in, or 0 if it has no tab.
+int widthOfTabs(const QMainWindow& window, const QDockWidget& dock)
+{
+    for (const QTabBar* bar : window.findChildren<QTabBar*>(QString(), Qt::FindDirectChildrenOnly)) {
+        for (int tab = 0; bar->isVisible() && tab < bar->count(); ++tab) {
+            if (bar->tabText(tab) == dock.windowTitle())
+                return bar->sizeHint().width();
+        }
+    }
+    return 0;
 }
 
 } // namespace
@@ -179,9 +192,10 @@ void DefaultLayout::addWidths(const Shape& shape, QList<QDockWidget*>& docks, QL
         const bool showsSource =
             hasInspector && !m_context.session.header().knows(raft::trace::Known::Inputs);
         docks << left.first();
-        widths << (showsSource                     ? share(34, 620)
-                       : isAnalyze || hasInspector ? share(26, 520)
-                                                   : std::max(scaled(240), share(21, 380)));
+        const int wanted = showsSource  ? share(34, 620)
+            : isAnalyze || hasInspector ? share(26, 520)
+                                        : std::max(scaled(240), share(21, 380));
+        widths << std::max(wanted, std::min(widthOfTabs(m_window, *left.first()), share(30, 620)));
     }
     if (const QList<QDockWidget*> right = openAt(Place::UpperRight, shape) + openAt(Place::LowerRight, shape);
         !right.isEmpty()) {

@@ -34,6 +34,7 @@ TopBar::TopBar(ui::Session& session, ui::ThemeManager& themes, ui::ActionRegistr
     m_line->setMaxLength(4096);
     m_line->setText(QStringLiteral("set x 3"));
     m_target->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    m_target->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed); // Qt would keep the least width of the first language.
     ui::setKind(m_find, "pill");
     m_find->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
 

@@ -236,7 +236,7 @@ void ClientsPanel::refreshNodes()
         return;
     m_nodes = std::move(nodes);
     m_node->clear();
-    m_node->addItem(tr("to any node"));
+    m_node->addItem(tr("anywhere"));
     for (const raft::NodeId& node : m_nodes)
         m_node->addItem(tr("to %1").arg(text::of(node)));
     m_shown.reset();

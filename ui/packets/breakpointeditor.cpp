@@ -61,7 +61,8 @@ BreakpointEditor::BreakpointEditor(QWidget* parent)
             line->addWidget(widget, stretch);
         rows->addLayout(line);
     };
-    row({{m_when, 3}, {m_what, 2}});
+    row({{m_when, 1}});
+    row({{m_what, 1}});
     row({{m_fromTitle, 0}, {m_from, 1}, {m_nodeTitle, 0}, {m_node, 1}});
     row({{m_numberTitle, 0}, {m_number, 1}, {m_add, 0}});
     m_fromTitle->setBuddy(m_from);

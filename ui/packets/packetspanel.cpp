@@ -175,6 +175,13 @@ void PacketsPanel::makeRows()
     m_list->header()->setSectionResizeMode(QHeaderView::ResizeToContents); // a number that is cut says nothing …
     m_list->header()->setSectionResizeMode(PacketsModel::Type, QHeaderView::Stretch); // … and the name of a message gives way
     m_list->header()->setStretchLastSection(false);
+    connect(m_list->header(), &QHeaderView::geometriesChanged, this, [this] {
+        // Below this width, the other columns would leave the name of a message only a few letters.
+        constexpr int widthForAllColumns = 400;
+        const bool isNarrow = m_list->width() < m_themes.theme().scaled(widthForAllColumns);
+        for (const int column : {PacketsModel::Term, PacketsModel::Age})
+            m_list->setColumnHidden(column, isNarrow);
+    });
     m_list->header()->setResizeContentsPrecision(0); // measures only the visible rows
     m_list->installEventFilter(this);
     setFocusProxy(m_list); // whoever comes here wants the packets, and Space still stops the time

@@ -138,6 +138,7 @@ void StoryPanel::makeHead(QVBoxLayout* layout)
     m_back = new QPushButton(this);
     m_back->setFocusPolicy(Qt::TabFocus);
     connect(m_back, &QPushButton::clicked, this, &StoryPanel::backToStoryWanted);
+    m_title->setObjectName(QStringLiteral("storyTitle"));
     m_title->setTextFormat(Qt::PlainText);
     m_head = new QHBoxLayout;
     m_head->setSpacing(6);
@@ -454,12 +455,16 @@ void StoryPanel::fitAnswers()
 void StoryPanel::fitHead()
 {
     const bool isStory = m_position.place == Place::Story;
-    m_title->setVisible(width() >= m_themes.theme().scaled(440));
     m_previous->setVisible(true);
     m_count->setVisible(isStory);
     m_back->setVisible(!isStory);
     m_close->setVisible(true);
     const QMargins margins = layout()->contentsMargins();
+    // A lesson's title is shown whole or not at all. It has two lines beside the buttons.
+    m_head->invalidate();
+    const int others = m_head->sizeHint().width() + (m_title->isHidden() ? m_head->spacing() : -m_title->sizeHint().width());
+    const int room = std::max(1, width() - margins.left() - margins.right() - others);
+    m_title->setVisible(width() >= m_themes.theme().scaled(440) && (!isStory || inLines(m_title->text(), m_title->font(), room).size() <= 2));
     for (QWidget* each : {static_cast<QWidget*>(m_count), static_cast<QWidget*>(m_back), static_cast<QWidget*>(m_close)}) {
         m_head->invalidate();
         if (m_head->minimumSize().width() <= width() - margins.left() - margins.right())

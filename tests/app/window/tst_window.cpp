@@ -9,6 +9,7 @@
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/storage/clusterdirectory.h"
 #include "tests/app/window/answers.h"
+#include "tests/app/window/clippedtext.h"
 #include "tests/support/testclass.h"
 #include "ui/cluster/clusterview.h"
 
@@ -31,30 +32,7 @@ namespace command = raft::cluster::command;
 
 namespace {
 
-QString nameOf(const QWidget& widget)
-{
-    const auto* label = qobject_cast<const QLabel*>(&widget);
-    const auto* button = qobject_cast<const QAbstractButton*>(&widget);
-    const QString words = label ? label->text() : button ? button->text() : widget.objectName();
-    return QStringLiteral("%1 “%2” in %3").arg(QString::fromLatin1(widget.metaObject()->className()), words,
-                                               widget.parentWidget() ? QString::fromLatin1(widget.parentWidget()->metaObject()->className()) : QString());
-}
-
-// Its words have more width, or more lines, than it has.
-bool isCut(const QWidget& widget)
-{
-    if (const auto* label = qobject_cast<const QLabel*>(&widget)) {
-        const bool givesWay = dynamic_cast<const app::ElidedLabel*>(label) != nullptr; // and says so with "…"
-        if (givesWay || label->text().isEmpty())
-            return false;
-        return label->wordWrap() ? label->heightForWidth(label->width()) > label->height() : label->sizeHint().width() > label->width();
-    }
-    const auto* button = qobject_cast<const QAbstractButton*>(&widget);
-    const auto* tool = qobject_cast<const QToolButton*>(&widget);
-    if (!button || button->text().isEmpty() || (tool && tool->toolButtonStyle() == Qt::ToolButtonIconOnly))
-        return false;
-    return button->fontMetrics().size(Qt::TextShowMnemonic, button->text()).width() > button->width();
-}
+using clippedtext::nameOf;
 
 void collect(const QLayout& layout, std::vector<const QWidget*>& widgets)
 {
@@ -192,12 +170,11 @@ private Q_SLOTS:
         const QString folder = QStringLiteral(RAFTARIUM_BINARY_DIR "/pictures/"); // to be looked at
         QVERIFY(QDir().mkpath(folder) && picture.save(folder + QStringLiteral("window-%1.png").arg(QString::fromLatin1(QTest::currentDataTag()))));
 
-        QStringList cut, upon = overlapping(partsOf(window));
+        const QStringList cut = clippedtext::findIn(window);
+        QStringList upon = overlapping(partsOf(window));
         for (const QWidget* widget : window.findChildren<QWidget*>()) {
             if (!widget->isVisible())
                 continue;
-            if (isCut(*widget))
-                cut << nameOf(*widget);
             if (widget->layout()) {
                 std::vector<const QWidget*> inside;
                 collect(*widget->layout(), inside);

@@ -6,16 +6,19 @@
 #include "app/window/topbar.h"
 #include "raftcore/consensus/snapshot.h"
 #include "raftcore/trace/file.h"
+#include "tests/app/window/clippedtext.h"
 #include "tests/app/window/layout/shownwindow.h"
 #include "tests/support/testclass.h"
 #include "ui/actions/actionbutton.h"
 #include "ui/charts/chartcanvas.h"
 #include "ui/charts/chartpane.h"
 #include "ui/charts/chartsview.h"
+#include "ui/clients/clientspanel.h"
 #include "ui/clients/historyview.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/events/eventlist.h"
 #include "ui/faults/activefaults.h"
+#include "ui/faults/faultform.h"
 #include "ui/faults/linkmatrix.h"
 #include "ui/inspector/inspectorview.h"
 #include "ui/logs/logsview.h"
@@ -182,10 +185,58 @@ private Q_SLOTS:
         check("faults", [&] {
             return Amounts{
                 {"the matrix", isWhole(view<ui::LinkMatrix>()) ? 1 : 0, 1},
+                {"Inject", wholeOnes(view<ui::FaultForm>().findChildren<QPushButton*>()), 1},
                 {"the faults", wholeOnes(view<ui::ActiveFaults>().findChildren<QPushButton*>()), faults},
                 {"the events", wholeItems(view<ui::EventList>()), 10},
                 {"the logs", wholeItems(view<ui::LogsView>()), 5}};
         });
+    }
+
+    void fillInTheFirstFault()
+    {
+        QVERIFY(m_shown->run("view.workspace.faults") && m_shown->startLab({}, 1s));
+        check("form", [&] {
+            const auto& form = view<ui::FaultForm>();
+            return Amounts{{"Inject", wholeOnes(form.findChildren<QPushButton*>()), 1},
+                           {"the fault's kind and ends", wholeOnes(form.findChildren<QComboBox*>()), 3}};
+        });
+    }
+
+    void readAClientsRequests()
+    {
+        QVERIFY(m_shown->startLab(troubledRun(), 3s));
+        const QTreeView& list = *view<ui::ClientsPanel>().findChild<QTreeView*>();
+        for (const QString workspace : {"faults", "analyze"}) {
+            QVERIFY(m_shown->run("view.workspace." + workspace));
+            m_shown->dock("clients").raise();
+            check("clients-" + workspace, [&] {
+                const QRect seen = list.viewport()->visibleRegion().boundingRect();
+                const QRect row = list.visualRect(list.model()->index(0, 0));
+                return Amounts{{"the first request", !row.isEmpty() && seen.contains(row) ? 1 : 0, 1}};
+            });
+        }
+    }
+
+    void noPanelClipsItsText()
+    {
+        QVERIFY(m_shown->startLab(troubledRun(), 3s));
+        QStringList clipped;
+        for (const QSize size : {QSize(1024, 700), QSize(1366, 768)}) {
+            m_shown->resize(size);
+            for (const QString workspace : {"learn", "faults", "analyze"}) {
+                QVERIFY(m_shown->run("view.workspace." + workspace));
+                for (QDockWidget* dock : m_shown->window.findChildren<QDockWidget*>()) {
+                    if (dock->isHidden())
+                        continue;
+                    dock->raise();
+                    ShownWindow::settle();
+                    for (const QString& text : clippedtext::findIn(m_shown->window))
+                        clipped << QStringLiteral("%1 at %2: %3").arg(workspace).arg(size.width()).arg(text);
+                }
+            }
+        }
+        clipped.removeDuplicates();
+        QVERIFY2(clipped.isEmpty(), qPrintable(clipped.join(u'\n')));
     }
 
     void deliverPacketsAfterABreakpoint()

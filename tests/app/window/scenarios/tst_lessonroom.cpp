@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: MIT
+#include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
+
+#include "raftcore/files/output.h"
+#include "raftcore/scenario/library.h"
+#include "raftcore/scenario/practice.h"
+#include "tests/app/window/clippedtext.h"
+#include "tests/app/window/scenarios/lessonroom.h"
+#include "tests/support/testclass.h"
+
+#include <QScrollArea>
+
+namespace tst_lessonroom {
+
+using namespace lessonroom;
+
+// Every text of a lesson must be readable in a small window, in each language.
+class LessonRoomTest : public QObject {
+    Q_OBJECT
+
+    QTemporaryDir m_folder;
+
+    // The window draws other logs each time, so the test fixes them in a file.
+    [[nodiscard]] QString practiceFile(const raft::scenario::Scenario& practice, std::uint64_t seed) const
+    {
+        raft::scenario::Scenario drawn = raft::scenario::drawPractice(practice, seed);
+        drawn.isPractice = false;
+        const QString path = m_folder.filePath(
+            QStringLiteral("%1-%2.json").arg(QLatin1String(QTest::currentTestFunction())).arg(seed));
+        return raft::files::writeFile(path.toStdString(), raft::scenario::toJson(drawn)) ? path : QString();
+    }
+
+    [[nodiscard]] QStringList lessons() const
+    {
+        QStringList names;
+        for (const raft::scenario::Shipped& each : raft::scenario::shipped()) {
+            const auto lesson = raft::scenario::find(each.name);
+            if (!lesson->isPractice)
+                names << QString::fromStdString(each.name);
+            for (std::uint64_t seed = 1; lesson->isPractice && seed <= 4; ++seed)
+                names << practiceFile(*lesson, seed);
+        }
+        return names;
+    }
+
+    // The texts of the story that would have to be scrolled to, except those that `mayHide`.
+    static QStringList outOfView(const Room& room, const std::function<bool(const QWidget&)>& mayHide)
+    {
+        const QWidget& viewport = *room.story.findChild<QScrollArea*>()->viewport();
+        QStringList hidden;
+        for (const QWidget* widget : viewport.findChildren<QWidget*>()) {
+            const QRect place(widget->mapTo(&viewport, QPoint()), widget->size());
+            if (widget->isVisible() && !clippedtext::textOf(*widget).isEmpty() && !mayHide(*widget)
+                && !viewport.rect().contains(place))
+                hidden << clippedtext::nameOf(*widget).left(80) + QStringLiteral(" is out of view");
+        }
+        return hidden;
+    }
+
+    static QStringList problemsOf(Room& room, const ui::scenarios::Caption& caption)
+    {
+        QStringList problems =
+            clippedtext::findIn(room.window) + outOfView(room, [](const QWidget&) { return false; });
+        if (!caption.question)
+            return problems;
+        const auto answers = room.story.findChild<QScrollArea*>()->findChildren<QPushButton*>();
+        answers.at(caption.question->right)->click();
+        settle();
+        const auto isNotQuestion = [&](const QWidget& widget) {
+            return qobject_cast<const QLabel*>(&widget) != nullptr
+                && clippedtext::textOf(widget) != caption.question->text;
+        };
+        return problems + clippedtext::findIn(room.window) + outOfView(room, isNotQuestion);
+    }
+
+    void checkEveryCaption(const char* language)
+    {
+        Room room(language);
+        const QStringList names = lessons();
+        QVERIFY(!names.contains(QString()));
+        QStringList problems;
+        for (const QSize size : {QSize(1024, 700), QSize(1366, 768)}) {
+            room.window.resize(size);
+            for (const QString& name : names) {
+                QVERIFY2(room.open(name), qPrintable(name));
+                const auto captions = room.teller.story().captions;
+                for (std::size_t i = 0; i < captions.size(); ++i) {
+                    QVERIFY(room.goTo(i));
+                    for (const QString& problem : problemsOf(room, captions[i]))
+                        problems << QStringLiteral("%1, caption %2, at %3: %4")
+                                        .arg(name, QString::number(i + 1), QString::number(size.width()),
+                                             problem);
+                }
+                QCOMPARE(room.window.size(), size);
+            }
+        }
+        problems.removeDuplicates();
+        QTextStream(stdout) << problems.join(u'\n'); // Qt Test would cut a long message short.
+        QCOMPARE(problems.size(), 0);
+    }
+
+private Q_SLOTS:
+    void init()
+    {
+        QCoreApplication::setOrganizationName("lesson room");
+        QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, m_folder.path());
+        QSettings().clear();
+    }
+
+    // These are no data rows, because Qt Test limits the time of all rows together.
+    void everyEnglishCaptionIsWhole() { checkEveryCaption("en"); }
+    void everyGermanCaptionIsWhole() { checkEveryCaption("de"); }
+    void everyChineseCaptionIsWhole() { checkEveryCaption("zh_CN"); }
+};
+
+RAFTARIUM_TEST(LessonRoomTest, QApplication)
+
+} // namespace tst_lessonroom
+
+#include "tst_lessonroom.moc"
