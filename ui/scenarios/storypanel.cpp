@@ -138,6 +138,7 @@ void StoryPanel::makeHead(QVBoxLayout* layout)
     m_back = new QPushButton(this);
     m_back->setFocusPolicy(Qt::TabFocus);
     connect(m_back, &QPushButton::clicked, this, &StoryPanel::backToStoryWanted);
+    m_title->setObjectName(QStringLiteral("storyTitle"));
     m_title->setTextFormat(Qt::PlainText);
     m_head = new QHBoxLayout;
     m_head->setSpacing(6);
@@ -427,7 +428,10 @@ void StoryPanel::answer(int chosen)
     m_isRevealed = false;
     tell();
     // In a low window the explanation may lie below the visible part. Its place is known after the next layout.
-    QTimer::singleShot(0, this, [this] { m_scroll->ensureWidgetVisible(m_verdict, 0, 0); });
+    // The question stays in view, even if the end of the explanation then has to be scrolled to.
+    QTimer::singleShot(0, this, [this] {
+        m_scroll->verticalScrollBar()->setValue(std::min(m_question->y(), m_verdict->geometry().bottom() + 1 - m_scroll->viewport()->height()));
+    });
     if (const QString variant = present()->question->refutations.value(chosen); !variant.isEmpty() && chosen != present()->question->right)
         Q_EMIT endingWanted(variant);
 }
@@ -451,12 +455,16 @@ void StoryPanel::fitAnswers()
 void StoryPanel::fitHead()
 {
     const bool isStory = m_position.place == Place::Story;
-    m_title->setVisible(width() >= m_themes.theme().scaled(440));
     m_previous->setVisible(true);
     m_count->setVisible(isStory);
     m_back->setVisible(!isStory);
     m_close->setVisible(true);
     const QMargins margins = layout()->contentsMargins();
+    // A lesson's title is shown whole or not at all. It has two lines beside the buttons.
+    m_head->invalidate();
+    const int others = m_head->sizeHint().width() + (m_title->isHidden() ? m_head->spacing() : -m_title->sizeHint().width());
+    const int room = std::max(1, width() - margins.left() - margins.right() - others);
+    m_title->setVisible(width() >= m_themes.theme().scaled(440) && (!isStory || inLines(m_title->text(), m_title->font(), room).size() <= 2));
     for (QWidget* each : {static_cast<QWidget*>(m_count), static_cast<QWidget*>(m_back), static_cast<QWidget*>(m_close)}) {
         m_head->invalidate();
         if (m_head->minimumSize().width() <= width() - margins.left() - margins.right())
@@ -487,7 +495,7 @@ void StoryPanel::fit()
     m_scroll->setHeights(line, std::max(line, std::min(wanted, room) - below));
 }
 
-// With its question still open. An explanation may have to be scrolled to, except in front of a class.
+// An explanation fits together with its question. It may push the caption out of view, except in front of a class.
 int StoryPanel::heightOf(const Caption& caption, int wide) const
 {
     const auto heightIn = [wide](const QLabel* label, const QString& text) {
@@ -509,8 +517,9 @@ int StoryPanel::heightOf(const Caption& caption, int wide) const
         }
         left -= needed;
     }
-    const int revealed = m_isPresenting ? heightIn(m_verdict, revealedWords(*caption.question)) + takeaway : 0;
-    return words + heightIn(m_question, caption.question->text) + std::max(answers, revealed);
+    const int question = heightIn(m_question, caption.question->text);
+    const int explanation = heightIn(m_verdict, revealedWords(*caption.question));
+    return question + (m_isPresenting ? words + std::max(answers, explanation + takeaway) : answers + std::max(words, explanation));
 }
 
 void StoryPanel::dress()
