@@ -178,9 +178,7 @@ void PacketsPanel::makeRows()
     connect(m_list->header(), &QHeaderView::geometriesChanged, this, [this] {
         // Below this width, the other columns would leave the name of a message only a few letters.
         constexpr int widthForAllColumns = 400;
-        const bool isNarrow = m_list->width() < m_themes.theme().scaled(widthForAllColumns);
-        for (const int column : {PacketsModel::Term, PacketsModel::Age})
-            m_list->setColumnHidden(column, isNarrow);
+        m_list->setColumnHidden(PacketsModel::Term, m_list->width() < m_themes.theme().scaled(widthForAllColumns));
     });
     m_list->header()->setResizeContentsPrecision(0); // measures only the visible rows
     m_list->installEventFilter(this);
