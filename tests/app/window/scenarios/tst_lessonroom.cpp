@@ -83,9 +83,10 @@ class LessonRoomTest : public QObject {
             room.window.resize(size);
             for (const QString& name : names) {
                 QVERIFY2(room.open(name), qPrintable(name));
+                room.window.session().pause(); // Otherwise, the lesson also plays to its first caption.
                 const auto captions = room.teller.story().captions;
                 for (std::size_t i = 0; i < captions.size(); ++i) {
-                    QVERIFY(room.goTo(i));
+                    QVERIFY2(room.goTo(i), qPrintable(QStringLiteral("%1, caption %2").arg(name).arg(i + 1)));
                     for (const QString& problem : problemsOf(room, captions[i]))
                         problems << QStringLiteral("%1, caption %2, at %3: %4")
                                         .arg(name, QString::number(i + 1), QString::number(size.width()),
@@ -107,7 +108,6 @@ private Q_SLOTS:
         QSettings().clear();
     }
 
-    // These are no data rows, because Qt Test limits the time of all rows together.
     void everyEnglishCaptionIsWhole() { checkEveryCaption("en"); }
     void everyGermanCaptionIsWhole() { checkEveryCaption("de"); }
     void everyChineseCaptionIsWhole() { checkEveryCaption("zh_CN"); }

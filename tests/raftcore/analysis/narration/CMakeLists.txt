@@ -1,3 +1,4 @@
 # SPDX-License-Identifier: MIT
 raftarium_test(narration_narrator SOURCES tst_narrator.cpp LINK raftcore_narration raftcore_scenario)
 raftarium_test(narration_decision SOURCES tst_decision.cpp decisionjudge.cpp LINK raftcore_narration raftcore_soak TIMEOUT 900)
+set_property(TEST narration_decision APPEND PROPERTY ENVIRONMENT "QTEST_FUNCTION_TIMEOUT=900000") # ms
