@@ -124,6 +124,9 @@ void ClientsPanel::makeRows()
     m_limit->setValue(usualLimit);
     m_limit->setGroupSeparatorShown(true);
     m_limitTitle->setBuddy(m_limit);
+    QSizePolicy keepsRow = m_limit->sizePolicy();
+    keepsRow.setRetainSizeWhenHidden(true); // Otherwise, the check box that shows this row would move.
+    m_limit->setSizePolicy(keepsRow);
     setKind(m_line, "mono");
     setKind(m_send, "primary");
     setKind(m_sums, "caption");
