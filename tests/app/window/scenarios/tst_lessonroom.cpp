@@ -7,6 +7,7 @@
 #include "tests/app/window/clippedtext.h"
 #include "tests/app/window/scenarios/lessonroom.h"
 #include "tests/support/testclass.h"
+#include "tests/ui/cluster/legibility.h"
 
 #include <QScrollArea>
 
@@ -14,7 +15,7 @@ namespace tst_lessonroom {
 
 using namespace lessonroom;
 
-// Every text of a lesson must be readable in a small window, in each language.
+// Every text of a lesson and of its picture must be readable in a small window, in each language.
 class LessonRoomTest : public QObject {
     Q_OBJECT
 
@@ -61,6 +62,8 @@ class LessonRoomTest : public QObject {
     {
         QStringList problems =
             clippedtext::findIn(room.window) + outOfView(room, [](const QWidget&) { return false; });
+        room.picture.repaint();
+        problems += legibility::problemsOf(room.picture.shownPicture(), room.themes.theme());
         if (!caption.question)
             return problems;
         const auto answers = room.story.findChild<QScrollArea*>()->findChildren<QPushButton*>();
@@ -80,6 +83,8 @@ class LessonRoomTest : public QObject {
         QVERIFY(!names.contains(QString()));
         QStringList problems;
         for (const QSize size : {QSize(1024, 700), QSize(1366, 768)}) {
+            if (size.width() > 1024 && !testclass::triesEverySeed())
+                continue;
             room.window.resize(size);
             for (const QString& name : names) {
                 QVERIFY2(room.open(name), qPrintable(name));
