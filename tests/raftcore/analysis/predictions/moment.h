@@ -168,7 +168,9 @@ inline bool winsElection(cluster::Lab& lab, const NodeId& id)
         lab.runUntil(lab.now() + patience, hasWon);
         return hasWon();
     };
-    return campaign() || campaign();
+    if (campaign())
+        return true;
+    return campaign();
 }
 
 enum class Health : std::uint8_t { Well, Ailing, Stuck };
