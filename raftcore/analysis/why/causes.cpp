@@ -97,8 +97,13 @@ const Suspect& spokesmanOf(const std::vector<Suspect>& causes, const Suspect& ca
     return found != causes.end() ? *found : cause;
 }
 
-// Keeps the causes that the Lab confirms. Likely faults that are told in the same words are tried together, and so are all
-// of one kind where there are many, which limits the number of experiments.
+// Faults of links are alike if they are of one kind. Those of nodes also need the same numbers or crash point.
+bool areAlike(const Fault& one, const Fault& other)
+{
+    return targetOf(one) ? onNode(one, {}) == onNode(other, {}) : one.index() == other.index();
+}
+
+// Keeps the causes that the Lab confirms. Likely faults that are told in the same words are tried together, and so are all alike ones where there are many, which limits the number of experiments.
 Checked confirm(const Evidence& evidence, Diagnosis& diagnosis, std::vector<TimerSuspect>& timers,
                 const Symptom& symptom, Answer& answer)
 {
@@ -115,10 +120,9 @@ Checked confirm(const Evidence& evidence, Diagnosis& diagnosis, std::vector<Time
                 continue;
             const Text name = causeWords(evidence, of, spokesmanOf(of.causes, cause));
             std::size_t at = first;
-            while (
-                at < groups.size() && (!isLikely || names[at] != name)
-                && std::ranges::count(claim.suspicions[at].commands, command) == 0
-                && (of.causes.size() <= mostApart || groups[at].front().fault.index() != cause.fault.index()))
+            while (at < groups.size() && (!isLikely || names[at] != name)
+                   && std::ranges::count(claim.suspicions[at].commands, command) == 0
+                   && (of.causes.size() <= mostApart || !areAlike(groups[at].front().fault, cause.fault)))
                 ++at;
             if (at == groups.size()) {
                 groups.emplace_back();
