@@ -103,7 +103,8 @@ bool areAlike(const Fault& one, const Fault& other)
     return targetOf(one) ? onNode(one, {}) == onNode(other, {}) : one.index() == other.index();
 }
 
-// Keeps the causes that the Lab confirms. Likely faults that are told in the same words are tried together, and so are all alike ones where there are many, which limits the number of experiments.
+// Keeps the causes that the Lab confirms. Likely faults that are told in the same words are tried together, and so are
+// alike ones where there are many, which limits the number of experiments.
 Checked confirm(const Evidence& evidence, Diagnosis& diagnosis, std::vector<TimerSuspect>& timers,
                 const Symptom& symptom, Answer& answer)
 {
