@@ -6471,6 +6471,14 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>Entry %1 from term %2</source>
         <translation>Eintrag %1 aus Term %2</translation>
     </message>
+    <message>
+        <source>Go to its arrival ›</source>
+        <translation>Zur Ankunft springen ›</translation>
+    </message>
+    <message>
+        <source>Answer the lesson&apos;s question first, so that the checks do not give it away.</source>
+        <translation>Beantworten Sie zuerst die Frage der Lektion, damit die Prüfungen die Lösung nicht verraten.</translation>
+    </message>
 </context>
 <context>
     <name>app::scenarios</name>
@@ -9078,6 +9086,10 @@ Exit-Code: 0 = beantwortet, 1 = --scenario hat keinen Lauf zu schreiben, 2 = ung
         <source>Write the run from empty disks to this file, as a scenario.</source>
         <translation>Den Lauf ab leeren Platten als Szenario in diese Datei schreiben.</translation>
     </message>
+    <message>
+        <source>Safety: no bug was found, but linearizability could not be decided for every key.</source>
+        <translation>Safety: kein Fehler gefunden, aber die Linearisierbarkeit ließ sich nicht für jeden Schlüssel entscheiden.</translation>
+    </message>
 </context>
 <context>
     <name>cli::scenario</name>
@@ -9358,6 +9370,10 @@ Exit-Code: 0 = geschrieben, 2 = ungültige Argumente oder Dateien, 3 = Seite nic
     <message>
         <source>Shrinking, run</source>
         <translation>Minimieren, Lauf</translation>
+    </message>
+    <message>
+        <source>No bug was found. Runs in which linearizability could not be decided for every key: %1</source>
+        <translation>Kein Fehler gefunden. Läufe, in denen sich die Linearisierbarkeit nicht für jeden Schlüssel entscheiden ließ: %1</translation>
     </message>
 </context>
 <context>
@@ -12985,10 +13001,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <translation>Sie</translation>
     </message>
     <message>
-        <source>to any node</source>
-        <translation>an beliebigen Knoten</translation>
-    </message>
-    <message>
         <source>to %1</source>
         <translation>an %1</translation>
     </message>
@@ -13091,6 +13103,10 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     <message>
         <source>Requests are unknown.</source>
         <translation>Die Anfragen sind unbekannt.</translation>
+    </message>
+    <message>
+        <source>anywhere</source>
+        <translation>beliebig</translation>
     </message>
 </context>
 <context>
@@ -13539,6 +13555,10 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <source>New %1</source>
         <comment>voters and their count</comment>
         <translation>Neu %1</translation>
+    </message>
+    <message>
+        <source>no node can win an election</source>
+        <translation>kein Knoten kann eine Wahl gewinnen</translation>
     </message>
 </context>
 <context>
@@ -15459,11 +15479,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         </translation>
     </message>
     <message>
-        <source>set the timers and limits: election timeout %1 to %2, heartbeat every %3</source>
-        <comment>you …</comment>
-        <translation>setzen Timer und Limits: Wahl-Timeout %1 bis %2, Heartbeat alle %3</translation>
-    </message>
-    <message>
         <source>kill the leader</source>
         <comment>you …</comment>
         <translation>lassen den Leader abstürzen</translation>
@@ -15546,16 +15561,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <source>change the membership: %1</source>
         <comment>you …</comment>
         <translation>ändern die Konfiguration: %1</translation>
-    </message>
-    <message>
-        <source>change the timers and limits of %1</source>
-        <comment>you …</comment>
-        <translation>ändern Timer und Limits von %1</translation>
-    </message>
-    <message>
-        <source>change the timers and limits of all nodes</source>
-        <comment>you …</comment>
-        <translation>ändern Timer und Limits aller Knoten</translation>
     </message>
     <message>
         <source>turn on the rule “%1” for %2</source>
@@ -16536,10 +16541,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <translation>nutzt wieder die Timer und Limits des Clusters</translation>
     </message>
     <message>
-        <source>gets new timers and limits: election timeout %1 to %2, heartbeat every %3</source>
-        <translation>erhält neue Timer und Limits: Wahl-Timeout %1 bis %2, Heartbeat alle %3</translation>
-    </message>
-    <message>
         <source>receives a command: %1</source>
         <translation>erhält einen Befehl: %1</translation>
     </message>
@@ -17075,6 +17076,64 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
             <numerusform>%1 und geben %n weiteren Befehl</numerusform>
             <numerusform>%1 und geben %n weitere Befehle</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>change the settings of all nodes: %1</source>
+        <comment>you …</comment>
+        <translation>ändern die Einstellungen aller Knoten: %1</translation>
+    </message>
+    <message>
+        <source>change the settings of %1: %2</source>
+        <comment>you …</comment>
+        <translation>ändern die Einstellungen von %1: %2</translation>
+    </message>
+    <message>
+        <source>min. election timeout</source>
+        <translation>min. Wahl-Timeout</translation>
+    </message>
+    <message>
+        <source>max. election timeout</source>
+        <translation>max. Wahl-Timeout</translation>
+    </message>
+    <message>
+        <source>heartbeat interval</source>
+        <translation>Heartbeat-Intervall</translation>
+    </message>
+    <message>
+        <source>max. messages in flight</source>
+        <translation>max. offene Nachrichten</translation>
+    </message>
+    <message>
+        <source>max. bytes in flight</source>
+        <translation>max. offene Bytes</translation>
+    </message>
+    <message>
+        <source>max. uncommitted bytes</source>
+        <translation>max. Bytes ohne Commit</translation>
+    </message>
+    <message>
+        <source>max. pending reads</source>
+        <translation>max. offene Lesezugriffe</translation>
+    </message>
+    <message>
+        <source>snapshot entry threshold</source>
+        <translation>Snapshot-Schwelle (Einträge)</translation>
+    </message>
+    <message>
+        <source>snapshot size threshold</source>
+        <translation>Snapshot-Schwelle (Größe)</translation>
+    </message>
+    <message>
+        <source>entries kept</source>
+        <translation>behaltene Einträge</translation>
+    </message>
+    <message>
+        <source>max. chunks in flight</source>
+        <translation>max. offene Blöcke</translation>
+    </message>
+    <message>
+        <source>gets new settings: %1</source>
+        <translation>erhält neue Einstellungen: %1</translation>
     </message>
 </context>
 <context>
@@ -17650,6 +17709,14 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <source>%1 · use unknown</source>
         <comment>section of the paper</comment>
         <translation>%1 · Anwendung unbekannt</translation>
+    </message>
+    <message>
+        <source>Go to its arrival ›</source>
+        <translation>Zur Ankunft springen ›</translation>
+    </message>
+    <message>
+        <source>Answer the lesson&apos;s question first, so that the checks do not give it away.</source>
+        <translation>Beantworten Sie zuerst die Frage der Lektion, damit die Prüfungen die Lösung nicht verraten.</translation>
     </message>
 </context>
 <context>
@@ -19701,6 +19768,261 @@ ab %2</translation>
     </message>
 </context>
 <context>
+    <name>ui::decision</name>
+    <message>
+        <source>%1 receives “%2” from %3 at %4</source>
+        <translation>%1 empfängt „%2“ von %3 bei %4</translation>
+    </message>
+    <message>
+        <source>%1&apos;s %2 expires at %3</source>
+        <translation>Der %2 von %1 läuft bei %3 ab</translation>
+    </message>
+    <message>
+        <source>%1&apos;s disk finishes a write at %2</source>
+        <translation>Die Platte von %1 beendet bei %2 einen Schreibvorgang</translation>
+    </message>
+    <message>
+        <source>“%1” from %2 to %3</source>
+        <translation>„%1“ von %2 an %3</translation>
+    </message>
+    <message>
+        <source>The checks of %1 appear here when the message arrives.</source>
+        <translation>Was %1 prüft, steht hier, sobald die Nachricht ankommt.</translation>
+    </message>
+    <message>
+        <source>There are no checks to show for this message.</source>
+        <translation>Zu dieser Nachricht gibt es keine Prüfungen anzuzeigen.</translation>
+    </message>
+    <message>
+        <source>The message was lost, so %1 checked nothing.</source>
+        <translation>Die Nachricht ging verloren, also hat %1 nichts geprüft.</translation>
+    </message>
+    <message>
+        <source>%1 is %2</source>
+        <comment>a variable, its value</comment>
+        <translation>%1 ist %2</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <comment>two facts</comment>
+        <translation>%1, %2</translation>
+    </message>
+    <message>
+        <source>go on</source>
+        <translation>weiter</translation>
+    </message>
+    <message>
+        <source>its role is %1</source>
+        <translation>seine Rolle ist %1</translation>
+    </message>
+    <message>
+        <source>the log ends at index %1</source>
+        <translation>das Log endet bei Index %1</translation>
+    </message>
+    <message>
+        <source>and the old voters have a majority too</source>
+        <translation>und auch die alten Voter haben eine Mehrheit</translation>
+    </message>
+    <message>
+        <source>%1: %2 (“%3” is off)</source>
+        <comment>facts, outcome, rule</comment>
+        <translation>%1: %2 („%3“ ist aus)</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>facts, outcome</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>ignore the message</source>
+        <translation>die Nachricht ignorieren</translation>
+    </message>
+    <message>
+        <source>deny the vote</source>
+        <translation>die Stimme verweigern</translation>
+    </message>
+    <message>
+        <source>reject</source>
+        <translation>ablehnen</translation>
+    </message>
+    <message>
+        <source>adopt the term and step down</source>
+        <translation>den Term übernehmen und Follower werden</translation>
+    </message>
+    <message>
+        <source>adopt the term</source>
+        <translation>den Term übernehmen</translation>
+    </message>
+    <message>
+        <source>deny the pre-vote</source>
+        <translation>das Pre-Vote verweigern</translation>
+    </message>
+    <message>
+        <source>it knows of no other active leader</source>
+        <translation>er kennt keinen anderen aktiven Leader</translation>
+    </message>
+    <message>
+        <source>votedFor is empty</source>
+        <translation>votedFor ist leer</translation>
+    </message>
+    <message>
+        <source>the candidate&apos;s log ends at index %1 in term %2, its own at index %3 in term %4</source>
+        <translation>das Log des Kandidaten endet bei Index %1 in Term %2, das eigene bei Index %3 in Term %4</translation>
+    </message>
+    <message>
+        <source>grant the pre-vote</source>
+        <translation>das Pre-Vote geben</translation>
+    </message>
+    <message>
+        <source>grant the vote</source>
+        <translation>die Stimme geben</translation>
+    </message>
+    <message>
+        <source>the pre-votes of %1 are not enough</source>
+        <translation>die Pre-Votes von %1 reichen nicht</translation>
+    </message>
+    <message>
+        <source>the votes of %1 are not enough</source>
+        <translation>die Stimmen von %1 reichen nicht</translation>
+    </message>
+    <message>
+        <source>wait</source>
+        <translation>warten</translation>
+    </message>
+    <message>
+        <source>start an election in term %1</source>
+        <translation>eine Wahl in Term %1 beginnen</translation>
+    </message>
+    <message>
+        <source>become leader</source>
+        <translation>Leader werden</translation>
+    </message>
+    <message>
+        <source>become a follower</source>
+        <translation>Follower werden</translation>
+    </message>
+    <message>
+        <source>accept without a change, because committed entries always match</source>
+        <translation>ohne Änderung annehmen, denn committete Einträge stimmen immer überein</translation>
+    </message>
+    <message>
+        <source>the new entry&apos;s term is %1</source>
+        <translation>der neue Eintrag hat Term %1</translation>
+    </message>
+    <message>
+        <source>delete the entries from index %1 on</source>
+        <translation>die Einträge ab Index %1 löschen</translation>
+    </message>
+    <message>
+        <source>no entry conflicts with a new one</source>
+        <translation>kein Eintrag steht im Konflikt mit einem neuen</translation>
+    </message>
+    <message>
+        <source>the request has no new entries</source>
+        <translation>die Anfrage enthält keine neuen Einträge</translation>
+    </message>
+    <message>
+        <source>entry %1 is not in the log</source>
+        <translation>Eintrag %1 fehlt im Log</translation>
+    </message>
+    <message>
+        <source>append it</source>
+        <translation>ihn anhängen</translation>
+    </message>
+    <message>
+        <source>entries %1 to %2 are not in the log</source>
+        <translation>die Einträge %1 bis %2 fehlen im Log</translation>
+    </message>
+    <message>
+        <source>append them</source>
+        <translation>sie anhängen</translation>
+    </message>
+    <message>
+        <source>the request ends at index %1</source>
+        <translation>die Anfrage endet bei Index %1</translation>
+    </message>
+    <message>
+        <source>set commitIndex to %1 and accept</source>
+        <translation>commitIndex auf %1 setzen und annehmen</translation>
+    </message>
+    <message>
+        <source>accept</source>
+        <translation>annehmen</translation>
+    </message>
+    <message>
+        <source>all chunks have arrived</source>
+        <translation>alle Blöcke sind angekommen</translation>
+    </message>
+    <message>
+        <source>replace the log with the snapshot</source>
+        <translation>das Log durch den Snapshot ersetzen</translation>
+    </message>
+    <message>
+        <source>chunks are still missing</source>
+        <translation>es fehlen noch Blöcke</translation>
+    </message>
+    <message>
+        <source>the reply confirms index %1</source>
+        <translation>die Antwort bestätigt Index %1</translation>
+    </message>
+    <message>
+        <source>set %1 to %2</source>
+        <translation>%1 auf %2 setzen</translation>
+    </message>
+    <message>
+        <source>leave %1 at %2</source>
+        <translation>%1 bei %2 lassen</translation>
+    </message>
+    <message>
+        <source>entry %1 is stored on %2, which is no majority of the voters</source>
+        <translation>Eintrag %1 liegt auf %2, also auf keiner Mehrheit der Voter</translation>
+    </message>
+    <message>
+        <source>entry %1 is stored on %2, which is a majority</source>
+        <translation>Eintrag %1 liegt auf %2, also auf einer Mehrheit</translation>
+    </message>
+    <message>
+        <source>do not commit</source>
+        <translation>nicht committen</translation>
+    </message>
+    <message>
+        <source>the reply rejects prevLogIndex %1</source>
+        <translation>die Antwort lehnt prevLogIndex %1 ab</translation>
+    </message>
+    <message>
+        <source>set %1 to %2 and retry</source>
+        <translation>%1 auf %2 setzen und erneut senden</translation>
+    </message>
+    <message>
+        <source>the reply confirms %1 of the snapshot</source>
+        <translation>die Antwort bestätigt %1 des Snapshots</translation>
+    </message>
+    <message>
+        <source>continue the transfer</source>
+        <translation>die Übertragung fortsetzen</translation>
+    </message>
+    <message>
+        <source>send heartbeats</source>
+        <translation>Heartbeats senden</translation>
+    </message>
+    <message>
+        <source>ask the voters that have not replied</source>
+        <translation>die Voter fragen, die noch nicht geantwortet haben</translation>
+    </message>
+    <message>
+        <source>ask for pre-votes for term %1</source>
+        <translation>um Pre-Votes für Term %1 bitten</translation>
+    </message>
+    <message>
+        <source>since it set the timer, it has heard from %1</source>
+        <translation>seit dem Stellen des Timers hat er von %1 gehört</translation>
+    </message>
+    <message>
+        <source>remain leader</source>
+        <translation>Leader bleiben</translation>
+    </message>
+</context>
+<context>
     <name>ui::exports</name>
     <message>
         <source>There is not enough memory for this picture. Choose a smaller size.</source>
@@ -20580,50 +20902,6 @@ ab %2</translation>
         <source>off</source>
         <comment>a rule</comment>
         <translation>aus</translation>
-    </message>
-    <message>
-        <source>min. election timeout</source>
-        <translation>min. Wahl-Timeout</translation>
-    </message>
-    <message>
-        <source>max. election timeout</source>
-        <translation>max. Wahl-Timeout</translation>
-    </message>
-    <message>
-        <source>heartbeat interval</source>
-        <translation>Heartbeat-Intervall</translation>
-    </message>
-    <message>
-        <source>max. messages in flight</source>
-        <translation>max. offene Nachrichten</translation>
-    </message>
-    <message>
-        <source>max. bytes in flight</source>
-        <translation>max. offene Bytes</translation>
-    </message>
-    <message>
-        <source>max. uncommitted bytes</source>
-        <translation>max. Bytes ohne Commit</translation>
-    </message>
-    <message>
-        <source>max. pending reads</source>
-        <translation>max. offene Lesezugriffe</translation>
-    </message>
-    <message>
-        <source>snapshot entry threshold</source>
-        <translation>Snapshot-Schwelle (Einträge)</translation>
-    </message>
-    <message>
-        <source>snapshot size threshold</source>
-        <translation>Snapshot-Schwelle (Größe)</translation>
-    </message>
-    <message>
-        <source>entries kept</source>
-        <translation>behaltene Einträge</translation>
-    </message>
-    <message>
-        <source>max. chunks in flight</source>
-        <translation>max. offene Blöcke</translation>
     </message>
     <message>
         <source>not in the log of %1 at this time</source>
@@ -26498,8 +26776,41 @@ ab %2</translation>
         <translation>Angenommen, bei einem Absturz gehen die laufenden Schreibvorgänge von %1 verloren.</translation>
     </message>
     <message>
-        <source>It would get the vote of %1 too, but a fault of the network or a disk is in the way.</source>
-        <translation>Er bekäme auch die Stimme von %1, aber ein Fehler des Netzwerks oder einer Platte verhindert das.</translation>
+        <source>%1 was also down at that time.</source>
+        <translation>Außerdem war %1 zu dieser Zeit ausgefallen.</translation>
+    </message>
+    <message>
+        <source>These causes do not include %1.</source>
+        <comment>a fault, as after “without”</comment>
+        <translation>Diese Ursachen schließen %1 nicht ein.</translation>
+    </message>
+    <message>
+        <source>No node can win a majority of the voters in its own configuration.</source>
+        <translation>Kein Knoten kann eine Mehrheit der Voter seiner eigenen Konfiguration gewinnen.</translation>
+    </message>
+    <message>
+        <source>In term %1, the vote was split between %2, and no candidate won.</source>
+        <translation>In Term %1 waren die Stimmen zwischen %2 geteilt, und kein Kandidat gewann.</translation>
+    </message>
+    <message>
+        <source>%1 did not win term %2. %3 denied it a vote, because %1&apos;s log was less up-to-date.</source>
+        <translation>%1 hat die Wahl für Term %2 nicht gewonnen. Von %3 bekam er keine Stimme, weil das Log von %1 weniger aktuell war.</translation>
+    </message>
+    <message>
+        <source>%1 did not become a candidate for term %2. %3 denied it a pre-vote, because %1&apos;s log was less up-to-date.</source>
+        <translation>%1 wurde nicht Kandidat für Term %2. Von %3 bekam er kein Pre-Vote, weil das Log von %1 weniger aktuell war.</translation>
+    </message>
+    <message>
+        <source>a commit takes at most half as long</source>
+        <translation>dauert ein Commit höchstens halb so lange</translation>
+    </message>
+    <message>
+        <source>It would get the vote of %1 too, but a fault is in the way: %2.</source>
+        <translation>Er bekäme auch die Stimme von %1, aber eine Störung verhindert das: %2.</translation>
+    </message>
+    <message>
+        <source>It would get the vote of %1 too, but faults are in the way: %2.</source>
+        <translation>Er bekäme auch die Stimme von %1, aber Störungen verhindern das: %2.</translation>
     </message>
 </context>
 </TS>

@@ -6463,6 +6463,14 @@ The file may have been moved or changed since the import.</source>
         <source>Entry %1 from term %2</source>
         <translation>任期 %2 的条目 %1</translation>
     </message>
+    <message>
+        <source>Go to its arrival ›</source>
+        <translation>跳到消息到达时 ›</translation>
+    </message>
+    <message>
+        <source>Answer the lesson&apos;s question first, so that the checks do not give it away.</source>
+        <translation>请先回答课程中的问题，以免检查过程透露答案。</translation>
+    </message>
 </context>
 <context>
     <name>app::scenarios</name>
@@ -9065,6 +9073,10 @@ Exit code: 0 = answered, 1 = --scenario has no run to write, 2 = invalid argumen
         <source>Write the run from empty disks to this file, as a scenario.</source>
         <translation>把从空磁盘开始的运行作为场景写入此文件。</translation>
     </message>
+    <message>
+        <source>Safety: no bug was found, but linearizability could not be decided for every key.</source>
+        <translation>安全性：未发现缺陷，但部分键的线性一致性无法判定。</translation>
+    </message>
 </context>
 <context>
     <name>cli::scenario</name>
@@ -9343,6 +9355,10 @@ Exit code: 0 = written, 2 = invalid arguments or files, 3 = the page could not b
     <message>
         <source>Shrinking, run</source>
         <translation>正在精简，运行</translation>
+    </message>
+    <message>
+        <source>No bug was found. Runs in which linearizability could not be decided for every key: %1</source>
+        <translation>未发现缺陷。部分键的线性一致性无法判定的运行次数：%1</translation>
     </message>
 </context>
 <context>
@@ -12964,10 +12980,6 @@ forked from %2 at %3, ends at %4</source>
         <translation>你</translation>
     </message>
     <message>
-        <source>to any node</source>
-        <translation>发往任意节点</translation>
-    </message>
-    <message>
         <source>to %1</source>
         <translation>发往 %1</translation>
     </message>
@@ -13070,6 +13082,10 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>Requests are unknown.</source>
         <translation>请求未知。</translation>
+    </message>
+    <message>
+        <source>anywhere</source>
+        <translation>任意节点</translation>
     </message>
 </context>
 <context>
@@ -13516,6 +13532,10 @@ forked from %2 at %3, ends at %4</source>
         <source>New %1</source>
         <comment>voters and their count</comment>
         <translation>新%1</translation>
+    </message>
+    <message>
+        <source>no node can win an election</source>
+        <translation>没有节点能赢得选举</translation>
     </message>
 </context>
 <context>
@@ -15432,11 +15452,6 @@ forked from %2 at %3, ends at %4</source>
         </translation>
     </message>
     <message>
-        <source>set the timers and limits: election timeout %1 to %2, heartbeat every %3</source>
-        <comment>you …</comment>
-        <translation>设置定时器和上限：选举超时 %1 至 %2，心跳间隔 %3</translation>
-    </message>
-    <message>
         <source>kill the leader</source>
         <comment>you …</comment>
         <translation>终止领导者</translation>
@@ -15519,16 +15534,6 @@ forked from %2 at %3, ends at %4</source>
         <source>change the membership: %1</source>
         <comment>you …</comment>
         <translation>变更成员：%1</translation>
-    </message>
-    <message>
-        <source>change the timers and limits of %1</source>
-        <comment>you …</comment>
-        <translation>更改 %1 的定时器和上限</translation>
-    </message>
-    <message>
-        <source>change the timers and limits of all nodes</source>
-        <comment>you …</comment>
-        <translation>更改所有节点的定时器和上限</translation>
     </message>
     <message>
         <source>turn on the rule “%1” for %2</source>
@@ -16492,10 +16497,6 @@ forked from %2 at %3, ends at %4</source>
         <translation>恢复使用集群的定时器和上限</translation>
     </message>
     <message>
-        <source>gets new timers and limits: election timeout %1 to %2, heartbeat every %3</source>
-        <translation>采用新的定时器和上限：选举超时 %1 至 %2，心跳间隔 %3</translation>
-    </message>
-    <message>
         <source>receives a command: %1</source>
         <translation>收到命令：%1</translation>
     </message>
@@ -17043,6 +17044,64 @@ forked from %2 at %3, ends at %4</source>
         <translation>
             <numerusform>%1，并发出另外 %n 条命令</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>change the settings of all nodes: %1</source>
+        <comment>you …</comment>
+        <translation>更改所有节点的设置：%1</translation>
+    </message>
+    <message>
+        <source>change the settings of %1: %2</source>
+        <comment>you …</comment>
+        <translation>更改 %1 的设置：%2</translation>
+    </message>
+    <message>
+        <source>min. election timeout</source>
+        <translation>最小选举超时</translation>
+    </message>
+    <message>
+        <source>max. election timeout</source>
+        <translation>最大选举超时</translation>
+    </message>
+    <message>
+        <source>heartbeat interval</source>
+        <translation>心跳间隔</translation>
+    </message>
+    <message>
+        <source>max. messages in flight</source>
+        <translation>在途消息上限</translation>
+    </message>
+    <message>
+        <source>max. bytes in flight</source>
+        <translation>在途字节上限</translation>
+    </message>
+    <message>
+        <source>max. uncommitted bytes</source>
+        <translation>未提交字节上限</translation>
+    </message>
+    <message>
+        <source>max. pending reads</source>
+        <translation>待处理读取上限</translation>
+    </message>
+    <message>
+        <source>snapshot entry threshold</source>
+        <translation>快照条目数阈值</translation>
+    </message>
+    <message>
+        <source>snapshot size threshold</source>
+        <translation>快照大小阈值</translation>
+    </message>
+    <message>
+        <source>entries kept</source>
+        <translation>保留的条目</translation>
+    </message>
+    <message>
+        <source>max. chunks in flight</source>
+        <translation>在途快照块上限</translation>
+    </message>
+    <message>
+        <source>gets new settings: %1</source>
+        <translation>采用新的设置：%1</translation>
     </message>
 </context>
 <context>
@@ -17616,6 +17675,14 @@ forked from %2 at %3, ends at %4</source>
         <source>%1 · use unknown</source>
         <comment>section of the paper</comment>
         <translation>%1 · 使用情况未知</translation>
+    </message>
+    <message>
+        <source>Go to its arrival ›</source>
+        <translation>跳到消息到达时 ›</translation>
+    </message>
+    <message>
+        <source>Answer the lesson&apos;s question first, so that the checks do not give it away.</source>
+        <translation>请先回答课程中的问题，以免检查过程透露答案。</translation>
     </message>
 </context>
 <context>
@@ -19659,6 +19726,261 @@ since %2</source>
     </message>
 </context>
 <context>
+    <name>ui::decision</name>
+    <message>
+        <source>%1 receives “%2” from %3 at %4</source>
+        <translation>%1 在 %4 收到 %3 的“%2”</translation>
+    </message>
+    <message>
+        <source>%1&apos;s %2 expires at %3</source>
+        <translation>%1 的%2在 %3 到期</translation>
+    </message>
+    <message>
+        <source>%1&apos;s disk finishes a write at %2</source>
+        <translation>%1 的磁盘在 %2 完成一次写入</translation>
+    </message>
+    <message>
+        <source>“%1” from %2 to %3</source>
+        <translation>%2 发给 %3 的“%1”</translation>
+    </message>
+    <message>
+        <source>The checks of %1 appear here when the message arrives.</source>
+        <translation>消息到达后，这里会显示 %1 的检查。</translation>
+    </message>
+    <message>
+        <source>There are no checks to show for this message.</source>
+        <translation>这条消息没有可显示的检查。</translation>
+    </message>
+    <message>
+        <source>The message was lost, so %1 checked nothing.</source>
+        <translation>消息已丢失，因此 %1 没有做任何检查。</translation>
+    </message>
+    <message>
+        <source>%1 is %2</source>
+        <comment>a variable, its value</comment>
+        <translation>%1 为 %2</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <comment>two facts</comment>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>go on</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>its role is %1</source>
+        <translation>它的角色是%1</translation>
+    </message>
+    <message>
+        <source>the log ends at index %1</source>
+        <translation>日志止于索引 %1</translation>
+    </message>
+    <message>
+        <source>and the old voters have a majority too</source>
+        <translation>旧投票成员也达到多数派</translation>
+    </message>
+    <message>
+        <source>%1: %2 (“%3” is off)</source>
+        <comment>facts, outcome, rule</comment>
+        <translation>%1：%2（“%3”已关闭）</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>facts, outcome</comment>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>ignore the message</source>
+        <translation>忽略该消息</translation>
+    </message>
+    <message>
+        <source>deny the vote</source>
+        <translation>拒绝投票</translation>
+    </message>
+    <message>
+        <source>reject</source>
+        <translation>拒绝</translation>
+    </message>
+    <message>
+        <source>adopt the term and step down</source>
+        <translation>采用该任期并成为跟随者</translation>
+    </message>
+    <message>
+        <source>adopt the term</source>
+        <translation>采用该任期</translation>
+    </message>
+    <message>
+        <source>deny the pre-vote</source>
+        <translation>拒绝预投票</translation>
+    </message>
+    <message>
+        <source>it knows of no other active leader</source>
+        <translation>它不知道有其他活跃的领导者</translation>
+    </message>
+    <message>
+        <source>votedFor is empty</source>
+        <translation>votedFor 为空</translation>
+    </message>
+    <message>
+        <source>the candidate&apos;s log ends at index %1 in term %2, its own at index %3 in term %4</source>
+        <translation>候选者的日志止于索引 %1（任期 %2），自己的止于索引 %3（任期 %4）</translation>
+    </message>
+    <message>
+        <source>grant the pre-vote</source>
+        <translation>同意预投票</translation>
+    </message>
+    <message>
+        <source>grant the vote</source>
+        <translation>同意投票</translation>
+    </message>
+    <message>
+        <source>the pre-votes of %1 are not enough</source>
+        <translation>%1 的预投票还不够</translation>
+    </message>
+    <message>
+        <source>the votes of %1 are not enough</source>
+        <translation>%1 的选票还不够</translation>
+    </message>
+    <message>
+        <source>wait</source>
+        <translation>等待</translation>
+    </message>
+    <message>
+        <source>start an election in term %1</source>
+        <translation>发起任期 %1 的选举</translation>
+    </message>
+    <message>
+        <source>become leader</source>
+        <translation>成为领导者</translation>
+    </message>
+    <message>
+        <source>become a follower</source>
+        <translation>成为跟随者</translation>
+    </message>
+    <message>
+        <source>accept without a change, because committed entries always match</source>
+        <translation>接受但不做改动，因为已提交的条目总是一致的</translation>
+    </message>
+    <message>
+        <source>the new entry&apos;s term is %1</source>
+        <translation>新条目的任期为 %1</translation>
+    </message>
+    <message>
+        <source>delete the entries from index %1 on</source>
+        <translation>删除从索引 %1 起的条目</translation>
+    </message>
+    <message>
+        <source>no entry conflicts with a new one</source>
+        <translation>没有条目与新条目冲突</translation>
+    </message>
+    <message>
+        <source>the request has no new entries</source>
+        <translation>请求中没有新条目</translation>
+    </message>
+    <message>
+        <source>entry %1 is not in the log</source>
+        <translation>日志中没有条目 %1</translation>
+    </message>
+    <message>
+        <source>append it</source>
+        <translation>追加该条目</translation>
+    </message>
+    <message>
+        <source>entries %1 to %2 are not in the log</source>
+        <translation>日志中没有条目 %1 至 %2</translation>
+    </message>
+    <message>
+        <source>append them</source>
+        <translation>追加这些条目</translation>
+    </message>
+    <message>
+        <source>the request ends at index %1</source>
+        <translation>请求止于索引 %1</translation>
+    </message>
+    <message>
+        <source>set commitIndex to %1 and accept</source>
+        <translation>将 commitIndex 设为 %1 并接受</translation>
+    </message>
+    <message>
+        <source>accept</source>
+        <translation>接受</translation>
+    </message>
+    <message>
+        <source>all chunks have arrived</source>
+        <translation>所有块都已到达</translation>
+    </message>
+    <message>
+        <source>replace the log with the snapshot</source>
+        <translation>用快照取代日志</translation>
+    </message>
+    <message>
+        <source>chunks are still missing</source>
+        <translation>还有块未到达</translation>
+    </message>
+    <message>
+        <source>the reply confirms index %1</source>
+        <translation>响应确认到索引 %1</translation>
+    </message>
+    <message>
+        <source>set %1 to %2</source>
+        <translation>将 %1 设为 %2</translation>
+    </message>
+    <message>
+        <source>leave %1 at %2</source>
+        <translation>%1 保持为 %2</translation>
+    </message>
+    <message>
+        <source>entry %1 is stored on %2, which is no majority of the voters</source>
+        <translation>条目 %1 已存储在 %2 上，未达到投票成员的多数派</translation>
+    </message>
+    <message>
+        <source>entry %1 is stored on %2, which is a majority</source>
+        <translation>条目 %1 已存储在 %2 上，已达到多数派</translation>
+    </message>
+    <message>
+        <source>do not commit</source>
+        <translation>不提交</translation>
+    </message>
+    <message>
+        <source>the reply rejects prevLogIndex %1</source>
+        <translation>响应拒绝了 prevLogIndex %1</translation>
+    </message>
+    <message>
+        <source>set %1 to %2 and retry</source>
+        <translation>将 %1 设为 %2 并重试</translation>
+    </message>
+    <message>
+        <source>the reply confirms %1 of the snapshot</source>
+        <translation>响应确认已收到快照的 %1</translation>
+    </message>
+    <message>
+        <source>continue the transfer</source>
+        <translation>继续传输</translation>
+    </message>
+    <message>
+        <source>send heartbeats</source>
+        <translation>发送心跳</translation>
+    </message>
+    <message>
+        <source>ask the voters that have not replied</source>
+        <translation>再次询问尚未响应的投票成员</translation>
+    </message>
+    <message>
+        <source>ask for pre-votes for term %1</source>
+        <translation>为任期 %1 请求预投票</translation>
+    </message>
+    <message>
+        <source>since it set the timer, it has heard from %1</source>
+        <translation>设置定时器以来，它收到过 %1 的响应</translation>
+    </message>
+    <message>
+        <source>remain leader</source>
+        <translation>继续担任领导者</translation>
+    </message>
+</context>
+<context>
     <name>ui::exports</name>
     <message>
         <source>There is not enough memory for this picture. Choose a smaller size.</source>
@@ -20536,50 +20858,6 @@ since %2</source>
         <source>off</source>
         <comment>a rule</comment>
         <translation>关闭</translation>
-    </message>
-    <message>
-        <source>min. election timeout</source>
-        <translation>最小选举超时</translation>
-    </message>
-    <message>
-        <source>max. election timeout</source>
-        <translation>最大选举超时</translation>
-    </message>
-    <message>
-        <source>heartbeat interval</source>
-        <translation>心跳间隔</translation>
-    </message>
-    <message>
-        <source>max. messages in flight</source>
-        <translation>在途消息上限</translation>
-    </message>
-    <message>
-        <source>max. bytes in flight</source>
-        <translation>在途字节上限</translation>
-    </message>
-    <message>
-        <source>max. uncommitted bytes</source>
-        <translation>未提交字节上限</translation>
-    </message>
-    <message>
-        <source>max. pending reads</source>
-        <translation>待处理读取上限</translation>
-    </message>
-    <message>
-        <source>snapshot entry threshold</source>
-        <translation>快照条目数阈值</translation>
-    </message>
-    <message>
-        <source>snapshot size threshold</source>
-        <translation>快照大小阈值</translation>
-    </message>
-    <message>
-        <source>entries kept</source>
-        <translation>保留的条目</translation>
-    </message>
-    <message>
-        <source>max. chunks in flight</source>
-        <translation>在途快照块上限</translation>
     </message>
     <message>
         <source>not in the log of %1 at this time</source>
@@ -26442,8 +26720,41 @@ since %2</source>
         <translation>假设 %1 因崩溃而丢失了未完成的写入。</translation>
     </message>
     <message>
-        <source>It would get the vote of %1 too, but a fault of the network or a disk is in the way.</source>
-        <translation>它本来还能得到 %1 的选票，但网络或磁盘的故障阻止了这一点。</translation>
+        <source>%1 was also down at that time.</source>
+        <translation>而且 %1 当时已宕机。</translation>
+    </message>
+    <message>
+        <source>These causes do not include %1.</source>
+        <comment>a fault, as after “without”</comment>
+        <translation>这些原因不包括%1。</translation>
+    </message>
+    <message>
+        <source>No node can win a majority of the voters in its own configuration.</source>
+        <translation>没有节点能在自己的配置中获得多数选票。</translation>
+    </message>
+    <message>
+        <source>In term %1, the vote was split between %2, and no candidate won.</source>
+        <translation>在任期 %1 中，选票被 %2 瓜分，没有候选人获胜。</translation>
+    </message>
+    <message>
+        <source>%1 did not win term %2. %3 denied it a vote, because %1&apos;s log was less up-to-date.</source>
+        <translation>%1 没有赢得任期 %2 的选举。%3 拒绝投票，因为 %1 的日志不够新。</translation>
+    </message>
+    <message>
+        <source>%1 did not become a candidate for term %2. %3 denied it a pre-vote, because %1&apos;s log was less up-to-date.</source>
+        <translation>%1 没有成为任期 %2 的候选人。%3 拒绝了它的预投票请求，因为 %1 的日志不够新。</translation>
+    </message>
+    <message>
+        <source>a commit takes at most half as long</source>
+        <translation>提交耗时至少减半</translation>
+    </message>
+    <message>
+        <source>It would get the vote of %1 too, but a fault is in the way: %2.</source>
+        <translation>它本来还能得到 %1 的选票，但有一个故障阻止了这一点：%2。</translation>
+    </message>
+    <message>
+        <source>It would get the vote of %1 too, but faults are in the way: %2.</source>
+        <translation>它本来还能得到 %1 的选票，但这些故障阻止了这一点：%2。</translation>
     </message>
 </context>
 </TS>
