@@ -39,13 +39,12 @@ function cardsOf({film, frame}, sides) {
 }
 
 /**
- * @param {Asked[]} requests the most important first
- * @param {number} rows
+ * @param {Asked[]} requests
  * @param {boolean} hasTitle
  */
-function fillClient(requests, rows, hasTitle) {
+function fillClient(requests, hasTitle) {
   byId("client").replaceChildren(hasTitle ? html("b", "", labels.client) : "",
-    ...requests.slice(0, rows).sort((a, b) => a.askedAt - b.askedAt).map(request => {
+    ...requests.slice().sort((a, b) => a.askedAt - b.askedAt).map(request => {
       const row = html("span", "request", html("span", "", request.what), html("b", request.look, request.state));
       row.dataset.request = String(requests.indexOf(request));
       return row;
@@ -59,7 +58,8 @@ function fillClient(requests, rows, hasTitle) {
 function makeCards({notices, sides, requests, isByHand}) {
   const shares = [0.42, 0.33, 0.26, 1].map(share => ({share}));
   const [violation, joint, faults] = notices.map(([id, text]) =>
-    ({element: Object.assign(byId(id), {textContent: text}), forms: text ? shares : []}));
+    ({element: Object.assign(byId(id), {textContent: text}),
+      forms: !text ? [] : id === "joint" ? [{share: 1}, {share: 1}] : shares}));
   const standings = sides.map(side => {
     const element = html("p", `standing ${side.look}`);
     /** @type {(share: number, text: string) => CardForm} */
@@ -69,14 +69,14 @@ function makeCards({notices, sides, requests, isByHand}) {
     return {element, forms: [form(0.5, side.label), form(0.25, side.label), form(0.4, named), form(1, named)]};
   });
   byId("standings").replaceChildren(...standings.map(card => card.element));
-  fillClient([], 0, false);
-  /** @type {(rows: number, hasTitle: boolean) => CardForm} */
-  const client = (rows, hasTitle) => ({share: 1, fill: () => fillClient(requests, rows, hasTitle)});
-  const clients = requests.length > 0 ? [client(3, true), client(3, false), client(2, false), client(2, false)] : [];
+  fillClient([], false);
+  /** @type {(hasTitle: boolean) => CardForm} */
+  const client = hasTitle => ({share: 1, fill: () => fillClient(requests, hasTitle)});
+  const clients = requests.length > 0 ? [client(true), client(false), client(false)] : [];
   // The labels of the sides and the links show most faults too, so their list takes no room from the nodes.
-  return [{element: byId("elections"), forms: isByHand ? [{share: 1}, {share: 1}] : []}, violation, joint,
-    ...standings, {element: byId("client"), forms: clients}, {...faults, hasTriedBand: true}]
-    .filter(card => card.forms.length > 0);
+  const elections = {element: byId("elections"), forms: isByHand ? [{share: 1}, {share: 1}] : []};
+  return [elections, violation, joint, ...standings, {element: byId("client"), forms: clients},
+    {...faults, hasTriedBand: true}].filter(card => card.forms.length > 0);
 }
 
 /**
@@ -89,7 +89,8 @@ function pointsAt(room, {nodes}, points) {
   const away = points.map(({x, y}) => Math.hypot(Math.max(room.x - x, 0, x - room.x - room.width),
     Math.max(room.y - y, 0, y - room.y - room.height)));
   const own = Math.min(...nodes.map(node => away[node]));
-  return own < 2.5 * points[0].radius + 40 && away.every((distance, node) => nodes.includes(node) || distance > own * 1.3);
+  return own < 2.5 * points[0].radius + 40 &&
+    away.every((distance, node) => nodes.includes(node) || distance > own * 1.3);
 }
 
 /**
@@ -115,15 +116,16 @@ function placeCards(contents, order, stage) {
     const taken = [...band(), ...points.flatMap(place => [roomOfDisc(place), place.room])];
     const [[left, width], [top, height]] = [points.map(each => each.x), points.map(each => each.y)]
       .map(all => [Math.min(...all), Math.max(...all) - Math.min(...all)]);
-    // Most messages fly here.
-    const inside = {x: left + width / 6, y: top + height / 6, width: width * 2 / 3, height: height * 2 / 3};
+    /** @type {(room: Box) => boolean} The messages fly there. */
+    const isInRing = room => Math.hypot((room.x + room.width / 2 - left) / width - 0.5,
+      (room.y + room.height / 2 - top) / height - 0.5) < 0.5;
     return cards.filter(card => !card.isInBand).find(card => {
       card.forms.slice(0, -1).some(form => {
         const {side} = form;
         /** @type {(axis: "x" | "y") => number} */
         const middle = axis => side ? side.nodes.reduce((sum, i) => sum + points[i][axis], 0) / side.nodes.length : 0;
-        card.room = freeRoom(sizeOf(card, form), {x: middle("x"), y: middle("y")}, area,
-          side ? taken : [...taken, inside], room => !side || pointsAt(room, side, points));
+        card.room = freeRoom(sizeOf(card, form), {x: middle("x"), y: middle("y")}, area, taken,
+          room => side ? pointsAt(room, side, points) : !isInRing(room));
         return card.room;
       });
       if (card.room) taken.push(card.room);
@@ -137,7 +139,10 @@ function placeCards(contents, order, stage) {
     card.room = [bottom(), area.height * 0.45]
       .map(height => freeRoom(size, area, {...area, height}, band())).find(Boolean);
     [card.isInBand, card.hasTriedBand] = [Boolean(card.room), true];
-    ring = arrange(order.length, {...stage, y: bottom(), height: stage.height - bottom()});
+    const lower = arrange(order.length, {...stage, y: bottom(), height: stage.height - bottom()});
+    // On a phone, the logs matter more than the clients' card.
+    if (card.element.id === "client" && lower.cells === 0 && ring.cells > 0) card.isInBand = false;
+    else ring = lower;
   }
   for (const {element, room} of cards) {
     Object.assign(element.style, room ? {transform: `translate(${Math.round(room.x)}px, ${Math.round(room.y)}px)`}

@@ -144,6 +144,24 @@ function isClear(places, area, type) {
 }
 
 /**
+ * Longer rows get only the room that a round ring leaves.
+ * @param {Ring} ring
+ * @param {Box} area
+ */
+function withLongerRows(ring, area) {
+  const {type, places: [{radius}], places: {length: count}} = ring;
+  for (const cells of count > 1 ? [12, 10, 8] : []) {
+    for (const tightness of [0, 0.5, 1]) {
+      const places = ringOf(count, area, {radius, type, cells}, true, tightness);
+      const halfWidth = Math.max(...places.map(place => place.x)) - area.x - area.width / 2;
+      const isRound = halfWidth >= Math.min(Math.max(area.height * 0.36, 150 * type), 250 * type);
+      if ((isRound || count === 2) && isClear(places, area, type)) return {places, type, cells};
+    }
+  }
+  return ring;
+}
+
+/**
  * Where room is short, the rows of entries get shorter first, then the discs shrink, and the type shrinks last.
  * @param {number} count
  * @param {Box} area
@@ -153,24 +171,22 @@ function arrange(count, area) {
   const least = Math.min(area.width, area.height);
   const scale = Math.max(1, Math.min(1.5, least / 480)); // A projector's stage gets larger type.
   const usual = Math.max(13, Math.min(least * 0.085, 42 * scale));
-  for (const cells of count > 1 && count <= 9 ? [12, 10, 8] : []) {
-    for (const tightness of [0, 0.5, 1]) {
-      const places = ringOf(count, area, {radius: usual, type: scale, cells}, true, tightness);
-      const halfWidth = Math.max(...places.map(place => place.x)) - area.x - area.width / 2;
-      if (isClear(places, area, scale) && (count === 2 || halfWidth >= Math.min(area.height * 0.36, 250 * scale)))
-        return {places, type: scale, cells};
-    }
-  }
-  for (let type = scale; count <= 15 && type >= 0.64; type *= 0.9) {
-    for (let radius = usual; radius >= 11; radius *= 0.9) {
+  /** @type {Ring | undefined} */
+  let first;
+  for (let type = scale; count <= 15 && type >= (first ? 0.8 * scale : 0.64); type *= 0.9) {
+    let places;
+    for (let radius = usual; !places && radius >= 11; radius *= 0.9) {
       const [beside, below] = [count > 1, false].map(isBeside => [0, 0.5, 1]
         .map(tightness => ringOf(count, area, {radius, type, cells: 6}, isBeside, tightness))
-        .find(places => isClear(places, area, type)));
+        .find(each => isClear(each, area, type)));
       // Words below the nodes lie in the way of messages.
-      const places = beside && below && shortestLink(below) > 1.35 * shortestLink(beside) ? below : beside || below;
-      if (places) return {places, type, cells: 6};
+      places = beside && below && shortestLink(below) > 1.35 * shortestLink(beside) ? below : beside || below;
     }
+    // Roomy links are worth a slightly smaller type.
+    if (places && shortestLink(places) >= 90) return withLongerRows({places, type, cells: 6}, area);
+    first = first || (places && {places, type, cells: 6});
   }
+  if (first) return withLongerRows(first, area);
   /** @type {(radius: number) => Place[]} */
   const plain = radius => ringOf(count, area, {radius, type: 0.8, cells: 0}, count > 1, 0);
   return {places: plain(Math.max(4, Math.min(usual, shortestLink(plain(usual)) * 0.4))), type: 0.8, cells: 0};

@@ -6,6 +6,7 @@
 #include "ui/cluster/ruler.h"
 
 #include <algorithm>
+#include <cmath>
 #include <numeric>
 #include <utility>
 
@@ -53,14 +54,16 @@ void addLinksOf(const SideShape& side, std::vector<QRectF>& taken)
     }
 }
 
-// Most messages fly here.
-QRectF insideOfRing(const Picture& picture)
+// The messages fly there.
+bool isInRing(const QRectF& room, const Picture& picture)
 {
-    QPolygonF centers;
-    for (const NodeShape& node : picture.nodes)
-        centers << node.center;
-    const QRectF ring = centers.boundingRect();
-    return ring.adjusted(ring.width() / 6, ring.height() / 6, -ring.width() / 6, -ring.height() / 6);
+    QPointF radii(1, 1);
+    for (const NodeShape& node : picture.nodes) {
+        const QPointF off = node.center - picture.middle;
+        radii = {std::max(radii.x(), std::abs(off.x())), std::max(radii.y(), std::abs(off.y()))};
+    }
+    const QPointF off = room.center() - picture.middle;
+    return std::hypot(off.x() / radii.x(), off.y() / radii.y()) < 1;
 }
 
 } // namespace
@@ -79,8 +82,6 @@ Cards::Cards(const Picture& picture, const Look& look)
     addNotices(picture, false);
     addSides(picture);
     addClient(picture);
-    if (!look.whyLink.isEmpty())
-        m_cards.push_back({.owner = Owner::Link, .forms = {{look.whyLink}}});
     addNotices(picture, true);
 }
 
@@ -99,7 +100,9 @@ void Cards::addNotices(const Picture& picture, bool areNeutral)
         if ((notice.kind == Notice::Kind::Neutral) != areNeutral)
             continue;
         Card card{.owner = Owner::Notice, .number = i, .forms = {}};
-        for (const double share : {0.42, 0.33, 0.26})
+        // The counts of joint consensus are a table, whose lines must not wrap.
+        const bool wraps = notice.kind != Notice::Kind::Members;
+        for (const double share : wraps ? std::vector{0.42, 0.33, 0.26} : std::vector{1.0})
             card.forms.push_back(formOf(notice.words, fontOf(notice.kind), share, Nearness::Anywhere));
         card.inBand = formOf(notice.words, fontOf(notice.kind), 1, Nearness::Anywhere);
         m_cards.push_back(std::move(card));
@@ -176,18 +179,16 @@ void Cards::moveToBand(Card& card)
 QRectF Cards::roomFor(const Card& card, const Form& form, const Picture& picture,
                       const std::vector<QRectF>& taken) const
 {
-    std::vector<QRectF> avoided = taken;
     if (card.owner != Owner::Side) {
-        if (m_avoidsRing)
-            avoided.push_back(insideOfRing(picture));
-        return freeRoom(form.size, card.owner == Owner::Link ? m_area.topRight() : m_area.topLeft(), m_area,
-                        avoided);
+        return freeRoom(form.size, m_area.topLeft(), m_area, taken,
+                        [&](const QRectF& room) { return !m_avoidsRing || !isInRing(room, picture); });
     }
     const SideShape& side = picture.sides[card.number];
     const QPointF middle = std::accumulate(side.centers.begin(), side.centers.end(), QPointF())
         / static_cast<double>(side.centers.size());
     if (form.nearness == Nearness::Anywhere)
         return freeRoom(form.size, middle, m_area, taken);
+    std::vector<QRectF> avoided = taken;
     if (form.nearness == Nearness::BesideItsLinks)
         addLinksOf(side, avoided);
     return freeRoom(form.size, middle, m_area, avoided,
@@ -240,11 +241,24 @@ void Cards::putInto(Picture& picture) const
             picture.clientName = card.form.words;
             putCard(picture, card.room, card.form.rows);
             break;
-        case Owner::Link:
-            picture.whyLink = card.room;
-            break;
         }
     }
+}
+
+void placeWhyLink(Picture& picture, QSizeF size)
+{
+    if (size.isEmpty())
+        return;
+    std::vector<QRectF> taken{picture.client};
+    for (const NodeShape& node : picture.nodes)
+        taken.insert(taken.end(), {roomOfDisc(node.center, node.radius), picture.wordsOf(node)});
+    for (const SideShape& side : picture.sides)
+        taken.push_back(side.labelRoom);
+    for (const Notice& notice : picture.notices)
+        taken.push_back(notice.room);
+    const QRectF area =
+        QRectF(QPointF(), picture.size).adjusted(cardMargin, cardMargin, -cardMargin, -cardMargin);
+    picture.whyLink = freeRoom(size, area.topRight(), area, taken);
 }
 
 } // namespace ui::picture

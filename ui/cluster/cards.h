@@ -4,7 +4,7 @@
 #include "ui/cluster/picture.h"
 #include "ui/theme/theme.h"
 
-// Everything that stands between the nodes: notices, the labels of sides, the clients' card and the Why link. They
+// Everything that stands between the nodes: notices, the labels of sides and the clients' card. They
 // are placed in one pass, the most important first, each in room that nothing else has taken. A card that finds none
 // moves to a band at the top of the picture, which the nodes must then leave free.
 namespace ui::picture {
@@ -23,7 +23,7 @@ public:
     void putInto(Picture& picture) const;
 
 private:
-    enum class Owner : std::uint8_t { Notice, Side, Client, Link };
+    enum class Owner : std::uint8_t { Notice, Side, Client };
     enum class Nearness : std::uint8_t { Anywhere, AtItsSide, BesideItsLinks };
     struct Form { // one way to show a card
         QSizeF size;
@@ -54,5 +54,8 @@ private:
     bool m_avoidsRing;
     std::vector<Card> m_cards;
 };
+
+// The link comes and goes with the selection, so it moves no card and no node. It takes the room that is really left.
+void placeWhyLink(Picture& picture, QSizeF size);
 
 } // namespace ui::picture

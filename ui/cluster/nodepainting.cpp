@@ -190,7 +190,8 @@ void ClusterPainter::drawBody(QPainter& painter, const NodeShape& node) const
     // With larger type a node is smaller, since its words need room: its number then takes more of it.
     const double larger = std::clamp(m_theme.scale(), 1.0, node.term.value() > 999 ? 1.2 : node.term.value() > 99 ? 1.4 : 1.9);
     QFont font = m_theme.font(FontRole::NodeTerm);
-    font.setPixelSize(std::max(9, static_cast<int>(node.radius * larger * (node.term.value() > 999 ? 0.36 : 0.5))));
+    const int least = node.term.value() <= 99 && node.radius >= 13 ? 12 : 9;
+    font.setPixelSize(std::max(least, static_cast<int>(node.radius * larger * (node.term.value() > 999 ? 0.36 : 0.5))));
     painter.setFont(font);
     painter.setPen(node.up ? m_theme.termFillText(node.term.value()) : m_theme.color(ColorRole::TextMuted));
     if (node.up && node.showsTerm) // what is down has its cross there

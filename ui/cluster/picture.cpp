@@ -433,6 +433,7 @@ Picture build(const ClusterState& state, const Look& look)
     }
 
     addLogsAndVotes(picture, state, placement, look);
+    placeWhyLink(picture, look.whyLink);
     addLinks(picture, state, look);
     addWalls(picture);
     addTraffic(picture, state, look);

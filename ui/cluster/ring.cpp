@@ -189,32 +189,49 @@ std::optional<Placement> bestRing(const Placement& plain, std::size_t nodes, QSi
     return best;
 }
 
-std::optional<Placement> readableRing(std::size_t nodes, QSizeF size, double scale)
+// Longer rows get only the room that a round ring leaves.
+Placement withLongerRows(const Placement& ring, QSizeF size)
 {
-    constexpr double shareOfPicture = 0.08, largestDisc = 42, step = 0.9;
-    const double usual = std::clamp(std::min(size.width(), size.height()) * shareOfPicture, smallestDisc,
-                                    std::max(smallestDisc, largestDisc * std::sqrt(scale)));
+    const std::size_t nodes = ring.centers.size();
     Placement plain;
-    // Longer rows get only the room that a round ring leaves.
+    plain.radius = ring.radius;
     for (const int cells : {12, 10, 8}) {
-        static_cast<Letters&>(plain) = lettersOf(Lettering::Large, scale, cells);
-        plain.radius = usual;
+        static_cast<Letters&>(plain) = lettersOf(Lettering::Large, ring.scale, cells);
         for (const double tightness : {0.0, 0.5, 1.0}) {
             const Placement tried = withWordsBeside(plain, nodes, size, tightness);
             const double halfWidth = std::ranges::max(tried.centers, {}, &QPointF::x).x() - tried.middle.x();
-            const bool isRound = nodes == 2 || halfWidth >= std::min(size.height() * 0.36, 250 * scale);
-            if (nodes > 1 && isRound && isClear(tried, size))
+            const bool isRound =
+                halfWidth >= std::min(std::max(size.height() * 0.36, 150 * ring.scale), 250 * ring.scale);
+            if (nodes > 1 && (isRound || nodes == 2) && isClear(tried, size))
                 return tried;
         }
     }
+    return ring;
+}
+
+std::optional<Placement> readableRing(std::size_t nodes, QSizeF size, double scale)
+{
+    constexpr double shareOfPicture = 0.08, largestDisc = 42, step = 0.9;
+    constexpr double roomyLink = 90; // It is worth a slightly smaller type.
+    const double usual = std::clamp(std::min(size.width(), size.height()) * shareOfPicture, smallestDisc,
+                                    std::max(smallestDisc, largestDisc * std::sqrt(scale)));
+    std::optional<Placement> first;
     for (const double type : typeScales(scale)) {
+        if (first && type < scale * 0.8)
+            break;
+        Placement plain;
         static_cast<Letters&>(plain) = lettersOf(Lettering::Large, type);
-        for (plain.radius = usual; plain.radius >= smallestDisc * step; plain.radius *= step) {
-            if (auto ring = bestRing(plain, nodes, size))
-                return ring;
+        std::optional<Placement> ring;
+        plain.radius = usual;
+        while (!ring && plain.radius >= smallestDisc * step) {
+            ring = bestRing(plain, nodes, size);
+            plain.radius *= step;
         }
+        if (ring && shortestLink(*ring) >= roomyLink)
+            return withLongerRows(*ring, size);
+        first = first ? first : ring;
     }
-    return std::nullopt;
+    return first ? std::optional(withLongerRows(*first, size)) : std::nullopt;
 }
 
 // Many nodes: the words stand outside of the ring, at its sides, or above and below where it is flat.

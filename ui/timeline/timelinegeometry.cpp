@@ -55,7 +55,7 @@ void layOutFaults(const Timeline& model, const Range& range, Time edge, Layout& 
             continue;
         lane = std::max({lane, left + 1, right - 1});
         const double top = frame.faults.top() + fault.lane * frame.lane;
-        const double gap = frame.lane >= 12 ? 2 : 1;
+        const double gap = frame.lane >= 12 ? 2 : std::min(1.0, frame.lane / 3);
         layout.faults.push_back({QRectF(left, top, std::max(2.0, right - left), frame.lane - gap), i, !fault.to});
     }
 }
@@ -139,7 +139,8 @@ Frame frameOf(const Timeline& model, const Measures& measures, QSizeF size)
     const double lanes = model.lanes();
     const double bottom = size.height() - measures.axisHeight - measures.commitHeight;
     const double all = std::max(0.0, bottom - measures.topMargin - measures.markHeight);
-    frame.lane = std::clamp(std::floor((all - count * measures.comfortPitch) / lanes), measures.thinLane, measures.laneHeight);
+    const double thinnest = std::min(measures.thinLane, maxFullLanes * measures.thinLane / lanes);
+    frame.lane = std::clamp(std::floor((all - count * measures.comfortPitch) / lanes), thinnest, measures.laneHeight);
     frame.faults = QRectF(frame.left, measures.topMargin, width, lanes * frame.lane);
     frame.marks = QRectF(frame.left, frame.faults.bottom(), width, measures.markHeight);
     const double room = std::max(0.0, bottom - frame.marks.bottom());

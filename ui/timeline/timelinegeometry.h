@@ -23,6 +23,8 @@ using raft::index::ViolationMark;
 // The timeline as plain data. Only what is visible is laid out, and what is narrower than a pixel is merged, so that a
 // long run costs no more than a short one. Lengths in pixels.
 
+inline constexpr int maxFullLanes = 3; // More lanes of faults get thinner, so that they take no room from the picture.
+
 struct Measures {
     double labelWidth = 62;
     double rightMargin = 16;

@@ -91,8 +91,7 @@ QSize TimelineView::sizeHint() const
     const auto rows = static_cast<double>(std::clamp<std::size_t>(m_model.nodes().size(), 5, mostNamed));
     const double pitch = m_themes.theme().size(SizeRole::TimelineRow) * (rows > 7 ? 0.75 : 1.0);
     const double fixed = m_measures.topMargin + m_measures.markHeight + m_measures.commitHeight + m_measures.axisHeight;
-    constexpr int maxFullLanes = 3; // More lanes get thinner, so that they take no room from the picture.
-    return {900, static_cast<int>(std::ceil(fixed + std::min(m_model.lanes(), maxFullLanes) * m_measures.laneHeight + rows * pitch))};
+    return {900, static_cast<int>(std::ceil(fixed + std::min(m_model.lanes(), timeline::maxFullLanes) * m_measures.laneHeight + rows * pitch))};
 }
 
 int TimelineView::heightWith(double pitch) const
@@ -103,7 +102,7 @@ int TimelineView::heightWith(double pitch) const
     const double least = nodes <= mostNamed && !m_measures.isCrowded ? m_measures.smallestPitch : m_measures.thinnestPitch;
     const double all = std::max(rows * pitch, static_cast<double>(std::min<std::size_t>(nodes, 50)) * least);
     const double rounding = 2; // a dock may get a pixel less than it asks for, and all would scroll by that
-    return static_cast<int>(std::ceil(fixed + m_model.lanes() * m_measures.thinLane + (m_measures.hasRows ? all : 0) + rounding));
+    return static_cast<int>(std::ceil(fixed + std::min(m_model.lanes(), timeline::maxFullLanes) * m_measures.thinLane + (m_measures.hasRows ? all : 0) + rounding));
 }
 
 int TimelineView::readableHeight() const

@@ -32,7 +32,7 @@ private Q_SLOTS:
         QCOMPARE(QString(live.error).remove(vain), QString());
         for (const char* told : {"*** Rules of Raft are off", "fastBacktracking (§5.3)", "“bob” to open a session", "(lease)",
                                  "(local, may be stale)", "(ReadIndex)", "(through the log)", "is added as a new node",
-                                 "enters joint consensus", "steps down so that", "takes a snapshot", "heartbeat every 20 ms",
+                                 "enters joint consensus", "steps down so that", "takes a snapshot", "heartbeat interval 20 ms",
                                  "make a single-server change", "is told to forget its leader", "turn off the rule",
                                  "nearly over", "every property held"})
             QVERIFY2(live.output.contains(QString::fromUtf8(told)), told);

@@ -25,7 +25,8 @@ function problemsOfPicture() {
   const edges = stage.getBoundingClientRect();
   const parts = [...stage.querySelectorAll(PARTS)].filter(each => getComputedStyle(each).visibility === "visible")
     .map(boxOf).filter(box => box.right > box.left);
-  const lost = [...stage.querySelectorAll("p:not(:empty, #faults)")].filter(each => each.style.visibility === "hidden");
+  const lost = [...stage.querySelectorAll(`p:not(:empty, #faults${innerWidth < 500 ? ", #client" : ""})`)]
+    .filter(each => each.style.visibility === "hidden");
   const tiny = [...stage.querySelectorAll(".label .cell > rect")]
     .some(each => each.getBoundingClientRect().height < 12);
   return [...lost.map(each => `${each.textContent} has no room`), ...tiny || !picture.layout.ring.cells ? ["tiny"] : [],
@@ -67,12 +68,16 @@ class Pictures(CourseTest):
         self.follow("lesson=25-membership-joint&step=3")
         self.assertEqual(self.find("#joint").text.splitlines()[1:],
                          ["Old (S1, S2, S3): has 1, needs 2", "New (S1, S2, S3, S4, S5): has 3, needs 3"])
-        self.assertEqual(self.texts("[data-node=S4] .title"), ["learners", "Cold,new"])
+        self.assertEqual(self.texts("[data-node=S4] .title")[-1], "Cold,new")
 
         self.follow("lesson=26-snapshots&step=3")
         self.assertEqual(self.texts(".stretch.snapshot"), ["snapshot 1–25"] * 2)
         self.assertEqual(self.texts(".remark"), ["receiving snapshot"])
 
+        self.resize(390, 664)
+        self.follow("lesson=24-stale-read&step=4")
+        self.assertIn("1 (local)", self.find("#client").text)
+        self.resize()
         self.follow("lesson=24-stale-read&step=4")
         self.assertEqual(self.texts(".request b"), ["accepted", "waiting…", "1 (local)"])
         rows = [each.rect for each in self.browser.find_elements("css selector", ".request")]

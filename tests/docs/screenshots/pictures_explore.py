@@ -10,8 +10,8 @@ from first_steps import Recording  # studio has put its folder on the path
 
 ABOVE_TIMELINE = (0, 80, 858, 460)  # the picture and its caption, in the workspace Learn
 LOGS = (860, 80, 420, 292)
-NODES = {"S1": (428, 165), "S5": (216, 310)}  # while the timeline is closed
-RING_RADIUS = 52
+NODES = {"S1": (428, 150), "S5": (233, 306)}  # while the timeline is closed
+RING_RADIUS = 45
 CONTROLS = {"Elections by hand": (1040, 18), "Append": (390, 57), "Kill leader": (490, 57), "Heal all": (700, 57)}
 NODE_MENU = {"Append": 21, "Isolate": 163}  # from the top of a leader's menu
 PAUSED_LAB = ("--lab", "--seed", 1, "--rules", "basic", "--paused")
@@ -106,12 +106,12 @@ def explore_partition(studio):
     give(studio, "append s4")
     studio.key("c")
     studio.take("explore-commit", ABOVE_TIMELINE)
-    take_marks(studio, accepted=(392, 348, 70, 46))
+    take_marks(studio, accepted=(392, 358, 70, 46))
     partition_leader(studio)
     give(studio, "append s4", "append s1")
     studio.key("c")
     studio.take("explore-partition", ABOVE_TIMELINE)
-    take_marks(studio, minority=(185, 298, 116, 34), majority=(495, 240, 118, 34))
+    take_marks(studio, minority=(298, 290, 116, 30), majority=(363, 253, 116, 30))
     studio.key("w")
     time.sleep(2)  # Why checks its causes in the background.
     studio.take("explore-why", (860, 306, 420, 390))
@@ -233,6 +233,7 @@ def turn_rule_off(studio):
     confirm(studio)
     time.sleep(2)
     studio.take("explore-comparison")
+    take_marks(studio, violated=(1142, 308, 56, 30))
     studio.click(945, 94)  # Outcomes
     studio.take("panel-outcomes", (858, 80, 422, 400))
     studio.click(1256, 94)  # closes that panel
@@ -248,16 +249,16 @@ def scene_marks(studio):
     studio.start(*PAUSED_LAB)
     studio.desktop.do("mousemove", 700, 15)
     studio.key("shift+l", "a", "c", "a", "period", "period", "period")
-    take_marks(studio, follower=(371, 102, 184, 124), leader=(145, 466, 211, 136), append_entries=(352, 538, 100, 60),
-               heartbeat=(420, 445, 80, 42), request=(455, 358, 90, 50), just_committed=(148, 545, 90, 52))
-    take_marks(studio, committed=(870, 507, 28, 24), uncommitted=(1074, 507, 28, 24),  # from the legend
-               not_durable=(870, 534, 28, 24), overwritten=(1074, 534, 28, 24))
+    take_marks(studio, follower=(376, 96, 190, 106), leader=(165, 488, 200, 122), append_entries=(352, 552, 100, 56),
+               heartbeat=(420, 454, 80, 36), request=(452, 364, 70, 48), just_committed=(166, 555, 92, 46))
+    take_marks(studio, committed=(870, 507, 28, 24), uncommitted=(1070, 507, 28, 24),  # from the legend
+               not_durable=(870, 534, 28, 20), overwritten=(1070, 534, 28, 20), hidden=(1070, 555, 28, 20))
     give(studio, "pause s2", "kill s3", "fsync s5 400ms", "cut s1 s3", "cut s2 -> s5", "hold from s1 to s5",
          "loss 30% s1 s2", "transfer s5")
     studio.key("period")
-    take_marks(studio, down=(500, 485, 175, 120), paused=(580, 250, 180, 120), warning=(100, 275, 58, 65),
-               transfer=(180, 226, 70, 40), held=(283, 205, 60, 40), one_way=(385, 275, 110, 28),
-               faulty_link=(510, 195, 70, 50), cut=(452, 335, 80, 42))
+    take_marks(studio, down=(498, 508, 175, 102), paused=(574, 254, 182, 104), warning=(80, 284, 100, 48),
+               transfer=(200, 232, 66, 34), held=(292, 197, 60, 40), one_way=(400, 277, 110, 24),
+               faulty_link=(490, 180, 70, 44), cut=(452, 335, 74, 36))
 
     studio.start(*PAUSED_LAB)
     studio.key("shift+l")
@@ -265,13 +266,27 @@ def scene_marks(studio):
     studio.key("c")
     give(studio, "restart s2", "restart s3", "delay 30ms from s3 to s1", "cut s4 s2", "cut s4 s3", "start election s3")
     studio.key(*"mmmm")
-    take_marks(studio, request_vote=(458, 228, 112, 42), denied=(422, 470, 58, 50), granted=(525, 458, 65, 32),
-               rejected=(198, 356, 60, 46), lost=(388, 546, 80, 44), no_majority=(145, 460, 215, 142),
-               client=(6, 116, 209, 56))
+    take_marks(studio, request_vote=(452, 216, 112, 34), denied=(420, 480, 58, 50), granted=(508, 479, 68, 31),
+               rejected=(210, 346, 62, 44), lost=(388, 560, 80, 42), no_majority=(154, 488, 206, 122),
+               client=(2, 82, 230, 62), voted=(678, 285, 84, 38), denial=(42, 285, 138, 64))
     studio.key(*"mm")
-    take_marks(studio, candidate=(495, 480, 238, 125))
+    take_marks(studio, candidate=(496, 506, 216, 104))
     give(studio, "add node")
-    take_marks(studio, non_member=(55, 202, 220, 116))
+    take_marks(studio, non_member=(62, 200, 224, 104))
+
+
+def scene_marks_of_lessons(studio):
+    def go_to(lesson, caption):
+        studio.start("--scenario", lesson)
+        studio.desktop.do("mousemove", 700, 15)
+        for _ in range(caption - 1):
+            studio.find_action("next caption")
+            studio.settle()
+
+    go_to("25-membership-joint", 3)
+    take_marks(studio, joint=(272, 82, 262, 58), configuration=(604, 100, 94, 26), ring_button=(648, 190, 72, 74))
+    go_to("26-snapshots", 2)
+    take_marks(studio, snapshot=(116, 388, 106, 46))
 
 
 def scene_panels(studio):

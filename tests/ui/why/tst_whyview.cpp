@@ -123,7 +123,7 @@ private Q_SLOTS:
         QVERIFY(link.text().contains(QStringLiteral("no leader")));
         QVERIFY(picture.rect().contains(link.geometry()));
         picture.resize(300, 400); // the name of the node at the top keeps its room
-        QTRY_VERIFY(link.x() > picture.width() / 2 + 20);
+        QTRY_VERIFY(link.width() < picture.width() / 2 - 20);
         QVERIFY(link.toolTip().contains(QStringLiteral("no leader")));
         link.click();
         QCOMPARE(asked.count(), 1);

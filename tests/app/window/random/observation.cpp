@@ -83,23 +83,20 @@ QString layoutOf(app::MainWindow& window)
 }
 
 // The user may zoom in, move nodes onto each other, or give the picture less room than any workspace does.
-QStringList illegibleIn(const app::MainWindow& window)
+QStringList illegibleIn(app::MainWindow& window)
 {
-    QStringList problems;
-    const auto views = window.findChildren<ui::ClusterView*>();
-    const bool isArrangedByUser = std::ranges::any_of(views, [](const ui::ClusterView* view) {
-        const ui::picture::Layout& layout = view->layoutOfNodes();
-        return !layout.camera.isFit() || layout.arrangement == ui::picture::Arrangement::Free;
-    });
-    for (ui::ClusterView* view : views) {
-        if (isArrangedByUser || !view->isVisible() || view->width() < 400 || view->height() < 220)
-            continue;
-        view->repaint();
-        if (const ui::picture::Picture& picture = view->shownPicture(); picture.nodes.size() <= 7) {
-            for (const QString& problem : legibility::problemsOf(picture, ui::Theme()))
-                problems << u"%1 at %2×%3"_s.arg(problem).arg(view->width()).arg(view->height());
-        }
-    }
+    const auto& view =
+        *window.centralWidget()->findChild<ui::ClusterView*>(QString(), Qt::FindDirectChildrenOnly);
+    const ui::picture::Layout& layout = view.layoutOfNodes();
+    const raft::trace::ClusterState& state = window.session().state();
+    if (!layout.camera.isFit() || layout.arrangement == ui::picture::Arrangement::Free || view.width() < 400
+        || view.height() < 220 || state.nodes.size() > 7)
+        return {};
+    const ui::Theme theme;
+    QStringList problems =
+        legibility::problemsOf(ui::picture::build(state, view.lookAt(view.size(), theme)), theme);
+    for (QString& problem : problems)
+        problem += u" at %1×%2"_s.arg(view.width()).arg(view.height());
     return problems;
 }
 

@@ -37,7 +37,7 @@ struct Observation {
     QSet<QString> work;     // those captions, and the commands of all branches as "microseconds JSON"
     QString violation;      // one that no rule and no fault excuses
     QString wrongDivergence;
-    QStringList illegible; // what is covered or clipped in the pictures
+    QStringList illegible; // what is covered or clipped in the picture
 
     QMap<QString, QByteArray> files; // saved runs, lessons, submissions and the settings
     QString recoveryCopies;
