@@ -66,6 +66,11 @@ bool isInRing(const QRectF& room, const Picture& picture)
     return std::hypot(off.x() / radii.x(), off.y() / radii.y()) < 1;
 }
 
+QRectF areaForCards(const Picture& picture)
+{
+    return QRectF(QPointF(), picture.size).adjusted(cardMargin, cardMargin, -cardMargin, -cardMargin);
+}
+
 } // namespace
 
 FontRole fontOf(Notice::Kind kind)
@@ -75,7 +80,7 @@ FontRole fontOf(Notice::Kind kind)
 }
 
 Cards::Cards(const Picture& picture, const Look& look)
-    : m_area(QRectF(QPointF(), picture.size).adjusted(cardMargin, cardMargin, -cardMargin, -cardMargin))
+    : m_area(areaForCards(picture))
     , m_scale(picture.cardScale)
     , m_avoidsRing(picture.arrangement == Arrangement::Ring && look.layout.camera.isFit())
 {
@@ -245,6 +250,14 @@ void Cards::putInto(Picture& picture) const
     }
 }
 
+void addRoomsOfSidesAndNotices(std::vector<QRectF>& taken, const Picture& picture)
+{
+    for (const SideShape& side : picture.sides)
+        taken.push_back(side.labelRoom);
+    for (const Notice& notice : picture.notices)
+        taken.push_back(notice.room);
+}
+
 void placeWhyLink(Picture& picture, QSizeF size)
 {
     if (size.isEmpty())
@@ -252,12 +265,8 @@ void placeWhyLink(Picture& picture, QSizeF size)
     std::vector<QRectF> taken{picture.client};
     for (const NodeShape& node : picture.nodes)
         taken.insert(taken.end(), {roomOfDisc(node.center, node.radius), picture.wordsOf(node)});
-    for (const SideShape& side : picture.sides)
-        taken.push_back(side.labelRoom);
-    for (const Notice& notice : picture.notices)
-        taken.push_back(notice.room);
-    const QRectF area =
-        QRectF(QPointF(), picture.size).adjusted(cardMargin, cardMargin, -cardMargin, -cardMargin);
+    addRoomsOfSidesAndNotices(taken, picture);
+    const QRectF area = areaForCards(picture);
     picture.whyLink = freeRoom(size, area.topRight(), area, taken);
 }
 

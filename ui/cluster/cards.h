@@ -55,6 +55,8 @@ private:
     std::vector<Card> m_cards;
 };
 
+void addRoomsOfSidesAndNotices(std::vector<QRectF>& taken, const Picture& picture);
+
 // The link comes and goes with the selection, so it moves no card and no node. It takes the room that is really left.
 void placeWhyLink(Picture& picture, QSizeF size);
 

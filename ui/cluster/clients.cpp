@@ -2,6 +2,7 @@
 #include "ui/cluster/clients.h"
 
 #include "raftcore/analysis/narration/scene.h"
+#include "ui/cluster/cards.h"
 #include "ui/cluster/ruler.h"
 
 #include <QCoreApplication>
@@ -30,10 +31,7 @@ std::vector<QRectF> wordsIn(const Picture& picture)
     std::vector<QRectF> words;
     for (const NodeShape& node : picture.nodes)
         words.insert(words.end(), {picture.wordsOf(node), picture.crownOf(node)});
-    for (const SideShape& side : picture.sides)
-        words.push_back(side.labelRoom);
-    for (const Notice& notice : picture.notices)
-        words.push_back(notice.room);
+    addRoomsOfSidesAndNotices(words, picture);
     std::erase_if(words, [](const QRectF& room) { return room.isNull(); });
     return words;
 }

@@ -2,6 +2,7 @@
 // The packets and flows of the picture, and the words beside them.
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/text.h"
+#include "ui/cluster/cards.h"
 #include "ui/cluster/clients.h"
 #include "ui/cluster/clusterpainter.h"
 
@@ -125,10 +126,7 @@ std::vector<QRectF> takenByNodes(const Picture& picture)
         taken.push_back(picture.wordsOf(node));
         taken.push_back(picture.crownOf(node));
     }
-    for (const SideShape& side : picture.sides)
-        taken.push_back(side.labelRoom);
-    for (const Notice& notice : picture.notices)
-        taken.push_back(notice.room);
+    addRoomsOfSidesAndNotices(taken, picture);
     taken.insert(taken.end(), {picture.client, picture.whyLink});
     return taken;
 }

@@ -56,7 +56,7 @@ void addTally(NodeLabel& label, const NodeState& node, const raft::Configuration
                    std::ranges::count_if(own.voters, hasGranted), own.voters.size())
         : (node.role == Role::Candidate ? SceneTr::tr("%n votes, needs %1", nullptr, votes)
                                         : SceneTr::tr("%n pre-votes, needs %1", nullptr, votes))
-              .arg(own.voters.size() / 2 + 1);
+              .arg(raft::majorityOf(own.voters.size()));
 }
 
 Text denialText(raft::trace::Denial denial)

@@ -107,7 +107,7 @@ Text namesOf(const std::vector<NodeId>& candidates)
 struct Failure {
     Text words;
     bool isSplit = false;
-    std::vector<std::uint64_t> events; // the denial, or else the own votes of the candidates
+    std::vector<std::uint64_t> events; // the denial, or else the candidates' votes for themselves
 };
 
 std::optional<Failure> splitVoteOf(Term term, const Candidacies& candidacies)

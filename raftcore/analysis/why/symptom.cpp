@@ -186,7 +186,7 @@ Duration waitFor(const trace::Requested& request, const Symptom& symptom, const 
 Duration timeToCommit(cluster::Lab& lab)
 {
     constexpr int writes = 8;
-    constexpr int maxTimeouts = 10; // A client gives up after so many election timeouts.
+    constexpr int maxTimeouts = 10; // A client gives up after this many election timeouts.
     const Duration patience = maxTimeouts * lab.core().tuning().electionTimeoutMax;
     const Raft* leader = newestLeaderOf(lab.core());
     const NodeId id = leader != nullptr ? leader->id() : NodeId();
