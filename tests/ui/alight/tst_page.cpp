@@ -357,6 +357,7 @@ private Q_SLOTS:
         QVERIFY(QTest::qWaitForWindowExposed(&view));
         QTRY_COMPARE(session.index().size(), run.trace()->size());
         const int lines = view.itemCount();
+        QCOMPARE(static_cast<std::size_t>(lines - itemOf(view, Line::Term)), ui::alight::lineCount);
         view.setFocus();
         for (int i = 0; i <= itemOf(view, Line::Term); ++i)
             QTest::keyClick(&view, Qt::Key_Down);
