@@ -156,10 +156,9 @@ class Server(unittest.TestCase):
     def test_lost_files_and_forced_recovery(self):
         processes = [self.start(name, FOUNDERS, host="localhost") for name in FOUNDERS]
         self.insist("S1", "transfer S1")
+        self.stop(processes[2])  # Otherwise the followers could commit the write before it reaches the leader's disk.
         self.insist("S1", "set x 1")
-        for process in processes:
-            process.kill()
-            process.wait()
+        self.stop(*processes)
         for name in ("S2", "S3"):
             self.start(name, FOUNDERS, "--data", "empty", "--lost-file")
             self.assertIn("recovering=yes", self.answer(name, "status"))
