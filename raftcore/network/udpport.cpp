@@ -150,7 +150,11 @@ bool UdpPort::readOne()
 // What the kernel holds when this begins fits its buffer, so a flood cannot keep it busy for ever.
 void UdpPort::drain()
 {
-    const std::size_t most = m_backlog.size() + 16 * 1'024;
+    read(m_backlog.size() + 16 * 1'024);
+}
+
+void UdpPort::read(std::size_t most)
+{
     for (std::size_t taken = 0; taken < most && readOne(); ++taken) { }
     reportOverflow();
 }

@@ -51,6 +51,7 @@ public:
     void setReceived(Received received) { m_received = std::move(received); }
     // Takes everything that the kernel holds now. No need to call it, but for who cannot wait for the event loop.
     void drain();
+    void read(std::size_t most); // like drain(), but no more datagrams than this
     // False: the kernel did not take it, which is a loss and no failure.
     bool send(std::string_view datagram, const UdpAddress& to);
 

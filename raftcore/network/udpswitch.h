@@ -26,6 +26,7 @@ public:
     void setArrived(Arrived arrived) { m_arrived = std::move(arrived); }
     void setRefused(std::function<void(wire::Cause)> refused) { m_refused = std::move(refused); } // each time
     void drain() { m_port.drain(); }
+    void read(std::size_t most) { m_port.read(most); }
     void makeRoomFor(std::size_t bytes) { m_port.makeRoomFor(bytes); }
     void setOverflowed(std::function<void(const QString&)> overflowed) { m_port.setOverflowed(std::move(overflowed)); }
     bool send(const NodeId& to, std::string_view datagram);

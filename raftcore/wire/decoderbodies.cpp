@@ -41,13 +41,13 @@ void checkSequence(BodyReader& in, const Entries& entries, Term before, Term mes
     for (std::size_t i = 0; i < entries.size(); ++i) {
         const Entry& entry = *entries[i];
         const bool last = i + 1 == entries.size();
-        const std::string which = "entry " + std::to_string(i + 1);
+        const auto which = [i] { return "entry " + std::to_string(i + 1); };
         if (entry.term < before)
-            in.refuse(Cause::NotContiguous, which + " has a term below that of the entry before it");
+            in.refuse(Cause::NotContiguous, which() + " has a term below that of the entry before it");
         if (entry.term > messageTerm)
-            in.refuse(Cause::NotContiguous, which + " has a term above the message's");
+            in.refuse(Cause::NotContiguous, which() + " has a term above the message's");
         if (last ? entry.more != 0 : entry.more != 0 && entries[i + 1]->more != entry.more - 1)
-            in.refuse(Cause::NotContiguous, which + " belongs to a batch that is not whole");
+            in.refuse(Cause::NotContiguous, which() + " belongs to a batch that is not whole");
         before = entry.term;
     }
 }

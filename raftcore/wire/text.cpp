@@ -54,7 +54,8 @@ constexpr std::string_view base64Suffix = "_base64";
 
 void appendText(std::string& out, std::string_view comma, std::string_view name, std::string_view text)
 {
-    out.append(comma).append(1, '"').append(name).append("\":\"");
+    out.append(comma).push_back('"');
+    out.append(name).append("\":\"");
     appendEscaped(out, text);
     out += '"';
 }

@@ -175,6 +175,7 @@ private:
     std::uint64_t eventAt(raft::Time time) const;
     void wake();
     void moveTo(raft::Time time);
+    void showAt(raft::Time time); // the history is already there
     bool moveNearer(raft::Time time);
     void leavePresent();
     void onFollowingFrame();

@@ -17,6 +17,9 @@ namespace {
 
 // A frame that comes later than this (a dialog was dragged, the machine slept) counts as this long.
 constexpr double longestFrameSeconds = 0.1;
+// Nobody can follow more events in a second than this, so fewer frames lose nothing and leave a live cluster more time.
+constexpr double crowdedEventsPerSecond = 30'000;
+constexpr int crowdedFrameMs = 50;
 // While the trace grows faster than it can be folded, frames come less often, and each folds for so long at most: the
 // rest of the time belongs to the person.
 constexpr int busyFrameMs = 33;
@@ -263,6 +266,7 @@ void Session::onFrame()
 {
     const double wall = std::min(longestFrameSeconds, static_cast<double>(m_wall.nsecsElapsed()) / 1e9);
     m_wall.start();
+    const std::uint64_t before = state().n;
     if (m_following && m_cluster && !m_holds) {
         onFollowingFrame();
     } else if (m_playing) {
@@ -273,7 +277,8 @@ void Session::onFrame()
     }
     if (m_cluster && m_history)
         m_cluster->watched(m_history->current().n);
-    if (const int interval = m_catchingUp ? busyFrameMs : usualFrameMs; m_frameTimer.interval() != interval)
+    const bool isCrowded = m_cluster && !isLab() && state().n > before + static_cast<std::uint64_t>(crowdedEventsPerSecond * wall);
+    if (const int interval = m_catchingUp ? busyFrameMs : isCrowded ? crowdedFrameMs : usualFrameMs; m_frameTimer.interval() != interval)
         m_frameTimer.setInterval(interval);
 }
 
@@ -319,10 +324,15 @@ std::uint64_t Session::eventAt(Time time) const
 
 void Session::moveTo(Time time)
 {
+    m_history->stateAfter(eventAt(time));
+    showAt(time);
+}
+
+void Session::showAt(Time time)
+{
     const bool moved = time != m_playhead || m_pinnedToEvent;
     m_playhead = time;
     m_pinnedToEvent = false;
-    m_history->stateAfter(eventAt(time));
     showState(moved);
 }
 
@@ -348,9 +358,9 @@ bool Session::moveNearer(Time time)
         m_catchingUp = !isThere;
         Q_EMIT transportChanged();
     }
-    if (isThere) // A late cluster has added events before that instant meanwhile.
-        m_history->walkTo(std::max(eventAt(time), m_history->current().n));
-    moveTo(isThere ? time : m_history->current().t);
+    const Time reached = isThere ? time : m_history->current().t;
+    m_history->walkTo(eventAt(reached)); // A late cluster has added events before that instant meanwhile.
+    showAt(reached);
     m_foldedTo = std::max(m_foldedTo, m_history->current().n);
     return isThere;
 }

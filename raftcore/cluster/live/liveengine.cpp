@@ -29,7 +29,7 @@ LiveEngine::LiveEngine(Parts parts)
       m_world(codecOptions(m_parts),
               {[this](Item item) { post(std::move(item)); },
                [this](const NodeId& node, WriteToken token) {
-                   m_core.writeFinished(stamp(), node, token);
+                   m_core.writeFinished(arrival(), node, token);
                    wakeSoon();
                },
                [this](PacketId id, LossCause cause) { m_core.losePacket(id, cause); },
@@ -150,20 +150,23 @@ void LiveEngine::startNodes()
 
 // ---------------------------------------------------------------- time
 
-// A late cluster sets its clock back, while earlier packets still wait in the queue. If new ones overtook them, a slow
-// computer would reorder a link, and the leader would send the same entries again just when time is scarce. Other
-// links do not wait, because that would draw out elections.
-Time LiveEngine::arrivalOf(const Item& item)
+std::optional<Wall> LiveEngine::attend()
 {
-    Time* last = nullptr;
-    if (const auto* atSwitch = std::get_if<item::PacketAtNetwork>(&item))
-        last = &m_lastAtSwitch[{atSwitch->from, atSwitch->to}];
-    else if (const auto* atNode = std::get_if<item::PacketAtNode>(&item))
-        last = &m_lastAtNode[{atNode->from, atNode->node}];
-    if (last == nullptr || isPaused())
-        return stamp();
-    *last = std::max(*last, stamp());
-    return *last;
+    m_world.readSwitch();
+    return m_world.expireHops();
+}
+
+// The instant of a packet or a finished write. The backlog of a slow computer must not count as their delay: a leader
+// would send each entry many times, just when time is scarce. So they wait a millisecond at most, which keeps the clock
+// moving. They also keep their order when a late cluster sets its clock back.
+Time LiveEngine::arrival()
+{
+    constexpr Duration longestWait{1'000};
+    const Time time = stamp();
+    if (isPaused())
+        return time;
+    m_lastArrival = std::max(m_lastArrival, std::min(time, nextTime().value_or(time) + longestWait));
+    return m_lastArrival;
 }
 
 // Something has come in from outside. Nothing reaches a node but from the queue; only what decides a packet's fate
@@ -184,8 +187,7 @@ void LiveEngine::post(Item item)
     if (isPaused() && isOfTheWorld) {
         m_core.handle(std::move(item));
     } else {
-        const Time arrived = arrivalOf(item);
-        m_core.add(arrived, std::move(item));
+        m_core.add(arrival(), std::move(item));
     }
     wakeSoon();
 }

@@ -41,12 +41,12 @@ private:
     std::optional<PacketFacts> nextDelivery() override { return cluster::nextDelivery(m_core); }
     std::optional<PacketFacts> factsOf(PacketId id) override { return cluster::factsOf(m_core, id); }
     bool isReady() const override { return !m_ready; }
-    std::optional<Wall> attend() override { return m_world.expireHops(); }
+    std::optional<Wall> attend() override;
     bool isOpening() const override { return m_core.isOpening(); }
     bool isSettled() const override { return !m_world.isCarrying() && !m_core.isWriting() && !m_core.isOpening(); }
 
     void post(Item item);
-    Time arrivalOf(const Item& item);
+    Time arrival();
     Result<std::unique_ptr<storage::Disk>> makeDisk(const NodeId& node);
     bool replacesDisk(const NodeId& node);
     void replaceDisk(const NodeId& node);
@@ -59,7 +59,7 @@ private:
     Recorder m_recorder;
     LiveWorld m_world;
     ClusterCore m_core;
-    std::map<std::pair<NodeId, NodeId>, Time> m_lastAtSwitch, m_lastAtNode; // the newest arrivals, by sender and receiver
+    Time m_lastArrival{};
     std::function<void(Result<Ok>)> m_ready; // until the first disks are open
     std::vector<item::DiskOpened> m_firstDisks;
     std::vector<NodeId> m_lostDisks; // likewise

@@ -45,6 +45,8 @@ public:
 
     // Datagrams that are in the kernel now.
     bool isCarrying() const { return !m_hops.empty(); }
+    // The switch gets every node's packets, so one socket's share of the event loop is too little for it.
+    void readSwitch() { m_switch.read(m_hops.size()); }
     // Gives up those that have been there too long; when to come back for the others.
     std::optional<Wall> expireHops();
 

@@ -27,7 +27,7 @@ private Q_SLOTS:
     void aNodeBehindTheLogGetsTheSnapshotInChunksThroughBadWeather();
     void aSnapshotOnRequestSurvivesARestart();
     void timersAndLimitsAreThoseOfEveryNodeAlsoOfThoseThatWerePausedOrDown();
-    void aSlowComputerReordersNoPackets();
+    void aSlowComputerNeitherReordersNorDelaysPackets();
 
 private:
     void killTheLeaderBeforeItAnswers(LiveScene& scene, const NodeId& leader, const std::string& text);
@@ -318,7 +318,7 @@ void LiveClientsTest::timersAndLimitsAreThoseOfEveryNodeAlsoOfThoseThatWerePause
     QCOMPARE(scene.violations(), QString());
 }
 
-void LiveClientsTest::aSlowComputerReordersNoPackets()
+void LiveClientsTest::aSlowComputerNeitherReordersNorDelaysPackets()
 {
     // A request comes every 5 ms and takes 12, so the clock is set back again and again.
     struct Slowness final : EventObserver {
@@ -331,19 +331,34 @@ void LiveClientsTest::aSlowComputerReordersNoPackets()
     };
     std::vector<std::unique_ptr<EventObserver>> observers;
     observers.push_back(std::make_unique<Slowness>());
-    const auto made = LiveCluster::create(fastOptions(5), std::move(observers));
+    const auto made = LiveCluster::create(fastOptions(50), std::move(observers));
     QVERIFY(made);
     TraceWaiter waiter(*made.value());
     const std::optional<NodeId> leader = waiter.waitForLeader();
     QVERIFY(leader);
     made.value()->submit(command::AppendStream{*leader, "stream", 200});
+    int requests = 0;
+    QVERIFY(waiter.waitForBody<trace::Requested>([&](const NodeId&, const trace::Requested&) { return ++requests == 100; }));
+
     std::map<std::pair<NodeId, NodeId>, std::uint64_t> newest;
-    int delivered = 0, overtaken = 0;
-    QVERIFY(waiter.waitForBody<trace::PacketDelivered>([&](const NodeId& to, const trace::PacketDelivered& packet) {
-        overtaken += std::exchange(newest[{packet.from, to}], packet.id.number) > packet.id.number ? 1 : 0;
-        return ++delivered == 300;
-    }));
+    std::map<PacketId, Time> sentAt;
+    std::vector<Duration> delays;
+    int overtaken = 0;
+    const auto trace = made.value()->trace();
+    trace->forEach(1, trace->size(), [&](const trace::Event& event) {
+        if (const auto* sent = std::get_if<trace::PacketSent>(&event.body))
+            sentAt[sent->id] = event.t;
+        if (const auto* packet = std::get_if<trace::PacketDelivered>(&event.body)) {
+            overtaken += std::exchange(newest[{packet->from, event.node}], packet->id.number) > packet->id.number ? 1 : 0;
+            delays.push_back(event.t - sentAt.at(packet->id));
+        }
+        return true;
+    });
     QCOMPARE(overtaken, 0);
+    // The links have no delay. On each of its two hops, a packet waits for two requests at most.
+    std::ranges::sort(delays);
+    const Duration median = delays.at(delays.size() / 2);
+    QVERIFY2(median < std::chrono::milliseconds(25), qPrintable(QString::number(median.count())));
 }
 
 RAFTARIUM_TEST(LiveClientsTest, QCoreApplication)
