@@ -158,6 +158,9 @@ struct NodeState {
     Index durableIndex; // the log is durable up to here
     Configuration configuration; // the latest in its log, committed or not; joint while `outgoing` holds anybody
     Index configurationIndex;    // 0 = the bootstrap configuration; uncommitted while above commitIndex
+    // Each node acts on the latest configuration in its own log (§6). A newcomer has none yet.
+    const Configuration& configurationOr(const Configuration& members) const { return configuration.voters.empty() ? members : configuration; }
+    bool hasLostDisk() const { return role == Role::Learner && configuration.isVoter(id); } // nothing else takes a voter's vote
     std::optional<ArmedTimer> electionTimer, heartbeatTimer, quorumTimer, transferTimer, requestTimer;
     // While a candidate or a pre-candidate (kept for the leader it became): one for each other voter. While
     // `role` is PreCandidate these are the pre-votes.

@@ -9,6 +9,7 @@
 #include <QPainter>
 
 #include <algorithm>
+#include <numeric>
 #include <utility>
 
 namespace ui::picture {
@@ -75,22 +76,29 @@ void ClusterPainter::drawCards(QPainter& painter, const Picture& picture)
 }
 
 // A request that waits points at its node, and a reply points at the client.
-void ClusterPainter::drawRequestLines(QPainter& painter, const Picture& picture) const
+void ClusterPainter::drawRequestLines(QPainter& painter, const Picture& picture)
 {
     for (const RequestShape& request : picture.requests) {
-        if (!request.line || std::ranges::none_of(boxesAlong(*request.line), [this](const QRectF& box) {
-                return isExposed(box);
-            }))
+        if (!request.line)
             continue;
-        QPainterPath path(request.line->start);
-        path.quadTo(request.line->control, request.line->end);
+        const LinkShape& line = *request.line;
+        const std::vector<QRectF> boxes = boxesAlong(line);
+        if (std::ranges::none_of(boxes, [this](const QRectF& box) { return isExposed(box); }))
+            continue;
         const QColor color = mixed(m_theme.color(colorOf(request)), m_theme.color(ColorRole::Canvas),
                                    request.isPast ? 0.65 : 0);
-        painter.setPen(QPen(color, request.isPast ? 1 : 1.8, request.outcome ? Qt::SolidLine : Qt::DashLine,
-                            Qt::RoundCap));
-        painter.setBrush(Qt::NoBrush);
-        painter.drawPath(path);
-        drawHead(painter, *request.line, 1, color);
+        const QPen pen(color, request.isPast ? 1 : 1.8, request.outcome ? Qt::SolidLine : Qt::DashLine,
+                       Qt::RoundCap);
+        const QRectF bounds = std::accumulate(boxes.begin(), boxes.end(), QRectF(), std::bit_or());
+        QString key = color.name() + QChar(pen.style()) + QChar(request.isPast ? 1 : 0);
+        for (const QPointF point : {line.start, line.control, line.end})
+            key += QStringLiteral(" %1 %2").arg(qRound(point.x() * 8)).arg(qRound(point.y() * 8));
+        stamp(painter, key, bounds, [&](QPainter& on) {
+            QPainterPath path(line.start);
+            path.quadTo(line.control, line.end);
+            on.strokePath(path, pen);
+            drawHead(on, line, 1, color);
+        });
     }
 }
 

@@ -93,7 +93,7 @@ private:
     void drawLayer(QPainter& painter, const Picture& picture);
     void drawCards(QPainter& painter, const Picture& picture);
     void drawPlate(QPainter& painter, const Words& words, double scale, ColorRole edge, ColorRole ground);
-    void drawRequestLines(QPainter& painter, const Picture& picture) const;
+    void drawRequestLines(QPainter& painter, const Picture& picture);
     void drawClient(QPainter& painter, const Picture& picture);
     static void drawHead(QPainter& painter, const LinkShape& link, double share, const QColor& color);
     void addLossLabels(const Picture& picture, std::vector<QRectF>& taken, std::vector<PacketLabel>& labels) const;

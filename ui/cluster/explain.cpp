@@ -84,7 +84,7 @@ QString ClusterView::describeNode(const raft::NodeId& id) const
     if (const raft::Configuration* members = m_session.state().members(); members && !members->voters.empty()) {
         if (!members->isMember(id))
             lines << tr("It is not a member of the cluster.");
-        else if (node->role == raft::Role::Learner && node->configuration.isVoter(id))
+        else if (node->hasLostDisk())
             lines << tr("It lost its disk and cannot vote until a leader readmits it.");
         else if (node->role == raft::Role::Learner)
             lines << tr("A learner receives the log but does not vote.");

@@ -50,9 +50,8 @@ NodeShape shapeOf(const ClusterState& state, const NodeState& node, const Config
     shape.hasOwnSettings = !node.ownRules.empty() || node.ownTuning;
     shape.pendingWrites = node.disk.pending.size();
     if (!members.voters.empty()) {
-        const Configuration& own = node.configuration.voters.empty() ? members : node.configuration; // what its role follows from
         shape.member = members.isMember(node.id);
-        shape.voter = shape.member && own.isVoter(node.id);
+        shape.voter = shape.member && node.configurationOr(members).isVoter(node.id);
     }
     if (node.incoming && node.incoming->total > 0)
         shape.received = std::clamp(static_cast<double>(node.incoming->offset) / static_cast<double>(node.incoming->total), 0.0, 1.0);
@@ -370,8 +369,7 @@ void putNodes(Picture& picture, const Placement& placement, const Look& look)
         shape.center = placement.centers[i];
         shape.radius = placement.radius;
         shape.side = placement.sides[i];
-        shape.room = placement.labelled ? wordsOf(shape.center, shape.radius, shape.side, placement).translated(0, placement.shiftOf(i))
-                                        : nameOf(shape, picture, look.scale);
+        shape.room = placement.labelled ? wordsAt(placement, i) : nameOf(shape, picture, look.scale);
         shape.label = shape.room;
         if (placement.labelled)
             shape.label.setHeight(placement.labelHeight);

@@ -73,6 +73,8 @@ struct Placement : Letters {
     std::vector<QRectF> boxes; // of the datacentres, in their order; the title stands inside, at the top
 };
 
+QRectF wordsAt(const Placement& placement, std::size_t i); // the room for a node's name, log and notes
+
 // On an ellipse that fills the room, the first one at the top, clockwise. `labelled`: names and logs are wanted; where they
 // would run into each other they are left out.
 Placement placeOnRing(std::size_t nodes, QSizeF size, double scale, bool labelled);

@@ -63,12 +63,6 @@ void spread(Placement& placement, const std::vector<QPointF>& places, QSizeF siz
         placement.centers.push_back(placement.middle + QPointF(across * place.x(), down * place.y()));
 }
 
-QRectF wordsAt(const Placement& placement, std::size_t i)
-{
-    return wordsOf(placement.centers[i], placement.radius, placement.sides[i], placement)
-        .translated(0, placement.shiftOf(i));
-}
-
 double shortestLink(const Placement& placement)
 {
     double shortest = std::numeric_limits<double>::infinity();
@@ -227,7 +221,7 @@ std::optional<Placement> readableRing(std::size_t nodes, QSizeF size, double sca
             ring = bestRing(plain, nodes, size);
             plain.radius *= step;
         }
-        if (ring && shortestLink(*ring) >= roomyLink)
+        if (ring && shortestLink(*ring) >= roomyLink * std::max(1.0, scale))
             return withLongerRows(*ring, size);
         first = first ? first : ring;
     }
@@ -265,6 +259,12 @@ Placement crowdedRing(std::size_t nodes, QSizeF size, double scale, Lettering le
 }
 
 } // namespace
+
+QRectF wordsAt(const Placement& placement, std::size_t i)
+{
+    return wordsOf(placement.centers[i], placement.radius, placement.sides[i], placement)
+        .translated(0, placement.shiftOf(i));
+}
 
 Placement placeOnRing(std::size_t nodes, QSizeF size, double scale, bool labelled)
 {

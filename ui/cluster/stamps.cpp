@@ -23,8 +23,11 @@ QImage clearImage(QSize size, double ratio)
 
 void Stamps::stamp(QPainter& painter, const QString& key, const QRectF& bounds, const Draw& draw)
 {
-    if (m_images.size() > 1024) // places come and go while nodes move
+    constexpr qsizetype maxBytes = 32 << 20;
+    if (m_images.size() > 1024 || m_bytes > maxBytes) { // places come and go while nodes move
         m_images.clear();
+        m_bytes = 0;
+    }
     const QRectF exact(bounds.topLeft() * m_ratio, bounds.size() * m_ratio);
     const QRect pixels = exact.toAlignedRect();
     const QPointF corner = QPointF(pixels.topLeft()) / m_ratio;
@@ -32,6 +35,7 @@ void Stamps::stamp(QPainter& painter, const QString& key, const QRectF& bounds, 
         m_images[{key, {exact.x() - pixels.x(), exact.y() - pixels.y(), exact.width(), exact.height()}}];
     if (image.isNull()) {
         image = clearImage(pixels.size(), m_ratio);
+        m_bytes += image.sizeInBytes();
         QPainter inner(&image);
         inner.setRenderHint(QPainter::Antialiasing);
         inner.translate(-corner);

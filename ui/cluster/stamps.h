@@ -40,6 +40,7 @@ private:
 
     double m_ratio;
     std::map<std::pair<QString, Geometry>, QImage> m_images;
+    qsizetype m_bytes = 0; // of those
     std::map<Geometry, Ring> m_rings;
 };
 

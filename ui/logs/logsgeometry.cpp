@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/logs/logsgeometry.h"
 
+#include "raftcore/analysis/narration/logstrip.h"
+
 #include <algorithm>
 #include <cmath>
 #include <tuple>
@@ -104,7 +106,7 @@ Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, dou
         row.isLeader = leader && leader->id == node.id;
         row.top = top;
         row.foldedTo = node.log.baseIndex();
-        row.snapshotTo = std::max(row.foldedTo, node.snapshot ? node.snapshot->index : Index());
+        row.snapshotTo = scene::snapshotEndOf(node);
         top += m.rowHeight;
         if (row.top + m.rowHeight < m.headerHeight || row.top > viewport.height()) {
             layout.rows.push_back(std::move(row));

@@ -7,6 +7,18 @@ namespace raft::index {
 
 using namespace trace;
 
+namespace {
+
+template <class Kind>
+bool suffers(const LinkFaults& faults, const NodeId& node)
+{
+    return std::ranges::any_of(faults.all(), [&](const Fault* what) {
+        return std::holds_alternative<Kind>(*what) && targetOf(*what) == node;
+    });
+}
+
+} // namespace
+
 CommitCheck::CommitCheck(Nodes nodes, LinkFaults faults)
     : m_nodes(std::move(nodes))
     , m_faults(std::move(faults))
@@ -16,8 +28,7 @@ CommitCheck::CommitCheck(const ClusterState& state)
     : m_nodes([&state, common = state.rules()](const NodeId& id) {
         const NodeState* node = state.node(id);
         return node == nullptr ? Node()
-                               : Node{node->currentTerm, node->up, node->paused,
-                                      node->role == Role::Learner && node->configuration.isVoter(id),
+                               : Node{node->currentTerm, node->up, node->paused, node->hasLostDisk(),
                                       node->ownRules.empty() ? common : state.rulesOf(id)};
     })
     , m_faults(state, state.t)
@@ -26,9 +37,6 @@ CommitCheck::CommitCheck(const ClusterState& state)
 Obstacle CommitCheck::obstacle(const NodeId& leader, const NodeId& voter) const
 {
     const Node node = m_nodes(voter);
-    const auto isActive = [this](const auto& test) {
-        return std::ranges::any_of(m_faults.all(), [&](const Fault* what) { return test(*what); });
-    };
     if (!node.up)
         return Obstacle::Down;
     if (node.paused)
@@ -39,17 +47,16 @@ Obstacle CommitCheck::obstacle(const NodeId& leader, const NodeId& voter) const
         || m_faults.effectOn(voter, leader, MessageKind::EntriesAccepted).stoppedBy != nullptr)
         return Obstacle::Link;
     if (node.rules.isOn(voter == leader ? Rule::OwnDiskCounts : Rule::DurableEntries)
-        && isActive([&](const Fault& what) {
-               return std::holds_alternative<fault::StallDisk>(what) && targetOf(what) == voter;
-           }))
+        && suffers<fault::StallDisk>(m_faults, voter))
         return Obstacle::StalledDisk;
-    if (isActive([&](const Fault& what) {
-            return (std::holds_alternative<fault::FullDisk>(what)
-                    || std::holds_alternative<fault::BrokenDisk>(what))
-                && targetOf(what) == voter;
-        }))
+    if (hasFailingDisk(voter))
         return Obstacle::FailingDisk;
     return node.term > m_nodes(leader).term ? Obstacle::LaterTerm : Obstacle::None;
+}
+
+bool CommitCheck::hasFailingDisk(const NodeId& node) const
+{
+    return suffers<fault::FullDisk>(m_faults, node) || suffers<fault::BrokenDisk>(m_faults, node);
 }
 
 bool CommitCheck::isMajority(const NodeId& leader, const Configuration& configuration,
@@ -64,9 +71,9 @@ bool CommitCheck::isMajority(const NodeId& leader, const Configuration& configur
 bool CommitCheck::canCommit(const NodeId& leader, const Configuration& configuration) const
 {
     const Node own = m_nodes(leader);
-    return own.up && !own.paused && isMajority(leader, configuration, [&](const NodeId& voter) {
-               return obstacle(leader, voter) == Obstacle::None;
-           });
+    return own.up && !own.paused && !hasFailingDisk(leader)
+        && isMajority(leader, configuration,
+                      [&](const NodeId& voter) { return obstacle(leader, voter) == Obstacle::None; });
 }
 
 bool CommitCheck::reaches(const NodeId& node, const NodeId& voter) const
@@ -80,9 +87,30 @@ bool CommitCheck::reachesMajority(const NodeId& node, const Configuration& confi
     return isMajority(node, configuration, [&](const NodeId& voter) { return reaches(node, voter); });
 }
 
+Configuration configurationNeeded(const NodeState& leader, const std::function<bool(const NodeId&)>& answers)
+{
+    Configuration needed = leader.configuration;
+    const auto willHold = [&](const NodeId& voter) {
+        const auto known = std::ranges::find(leader.progress, voter, &ProgressView::peer);
+        return answers(voter)
+            || (known != leader.progress.end() && known->match >= leader.configurationIndex
+                && leader.log.termAt(known->match) == leader.currentTerm);
+    };
+    if (quorumState(needed, answers) != QuorumState::Won && quorumState(needed, willHold) == QuorumState::Won)
+        needed.outgoing.clear();
+    return needed;
+}
+
 bool canCommit(const ClusterState& state, const NodeState& node)
 {
-    return node.role == Role::Leader && CommitCheck(state).canCommit(node.id, node.configuration);
+    if (node.role != Role::Leader)
+        return false;
+    const CommitCheck check(state);
+    const auto answers = [&](const NodeId& voter) {
+        return check.obstacle(node.id, voter) == Obstacle::None;
+    };
+    return check.canCommit(
+        node.id, node.configuration.isJoint() ? configurationNeeded(node, answers) : node.configuration);
 }
 
 bool reachesMajority(const ClusterState& state, const NodeState& node)

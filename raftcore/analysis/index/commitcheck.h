@@ -36,6 +36,7 @@ public:
     explicit CommitCheck(const trace::ClusterState& state); // The state must outlive this object.
 
     [[nodiscard]] Obstacle obstacle(const NodeId& leader, const NodeId& voter) const;
+    [[nodiscard]] bool hasFailingDisk(const NodeId& node) const; // It stops at its next write.
     // The leader's own configuration counts, because a removed node may restart with an older one.
     [[nodiscard]] bool canCommit(const NodeId& leader, const Configuration& configuration) const;
     // Whether the two exchange messages, whatever their terms are and whether or not their disks keep up.
@@ -48,6 +49,11 @@ private:
     Nodes m_nodes;
     LinkFaults m_faults;
 };
+
+// The configuration whose majority a leader needs for its next entry, given which voters still answer. A leader
+// in joint consensus needs the old voters no longer once enough of them have stored the joint entry.
+Configuration configurationNeeded(const trace::NodeState& leader,
+                                  const std::function<bool(const NodeId&)>& answers);
 
 // False for a node that does not lead.
 bool canCommit(const trace::ClusterState& state, const trace::NodeState& node);

@@ -131,9 +131,7 @@ NodeLabel labelOf(const NodeState& node, const ClusterState& state, NodeFacts fa
         return label;
 
     const bool knowsMembers = members != nullptr && !members->voters.empty();
-    // A node acts on the configuration that it has itself.
-    const raft::Configuration& own =
-        knowsMembers && node.configuration.voters.empty() ? *members : node.configuration;
+    const raft::Configuration& own = knowsMembers ? node.configurationOr(*members) : node.configuration;
     if (node.paused)
         label.status = SceneTr::tr("paused");
     else if (knowsMembers && !members->isMember(node.id))

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/narration/sides.h"
 
+#include "raftcore/analysis/index/commitcheck.h"
+
 #include <algorithm>
 #include <map>
 #include <numeric>
@@ -107,10 +109,9 @@ std::vector<Side> untangled(std::vector<Side> sides, std::size_t nodes)
     return sides;
 }
 
-// A learner that its own configuration lists as a voter has lost its disk.
 bool canVote(const NodeState& node)
 {
-    return node.up && !node.paused && (node.role != Role::Learner || !node.configuration.isVoter(node.id));
+    return node.up && !node.paused && !node.hasLostDisk();
 }
 
 bool areLinked(const ClusterState& state, const NodeId& one, const NodeId& other)
@@ -123,24 +124,31 @@ std::pair<Term, Index> endOfLog(const NodeState& node)
     return {node.log.lastTerm(), node.log.lastIndex()};
 }
 
-// Each node uses the latest configuration in its own log (§6). A newcomer has none yet.
-const Configuration& configurationOf(const NodeState& node, const ClusterState& state)
+bool isReachedOn(const Side& side, const NodeState& node, const NodeState& voter, const ClusterState& state)
 {
-    return node.configuration.voters.empty() ? *state.members() : node.configuration;
+    return isOn(side, static_cast<std::size_t>(&voter - state.nodes.data())) && canVote(voter)
+        && areLinked(state, node.id, voter.id);
+}
+
+Configuration configurationOf(const NodeState& node, const Side& side, const ClusterState& state)
+{
+    if (node.role != Role::Leader || !node.configuration.isJoint())
+        return node.configurationOr(*state.members());
+    return raft::index::configurationNeeded(node, [&](const NodeId& id) {
+        return state.node(id) != nullptr && isReachedOn(side, node, *state.node(id), state);
+    });
 }
 
 // Whether a majority on this side follows the node already, or would vote for it.
 bool canLead(const NodeState& node, const Side& side, const ClusterState& state)
 {
-    const Configuration& members = configurationOf(node, state);
+    const Configuration members = configurationOf(node, side, state);
     const auto hasMajorityThat = [&](const auto& agrees) {
         return quorumState(members,
                            [&](const NodeId& id) {
-                               return std::ranges::any_of(side, [&](std::size_t i) {
-                                   const NodeState& voter = state.nodes[i];
-                                   return voter.id == id && canVote(voter) && areLinked(state, node.id, id)
-                                       && agrees(voter);
-                               });
+                               const NodeState* voter = state.node(id);
+                               return voter != nullptr && isReachedOn(side, node, *voter, state)
+                                   && agrees(*voter);
                            })
             == QuorumState::Won;
     };
@@ -235,7 +243,7 @@ std::vector<std::size_t> placesFor(const std::vector<Side>& sides, std::size_t n
 Standing standingOf(const Side& side, const ClusterState& state)
 {
     const NodeState& head = headOf(side, state);
-    const Configuration& members = configurationOf(head, state);
+    const Configuration members = configurationOf(head, side, state);
     const auto isHere = [&](const NodeId& id) {
         return std::ranges::any_of(side, [&](std::size_t i) { return state.nodes[i].id == id; });
     };

@@ -53,7 +53,7 @@ Blockage blockageOf(const ClusterState& state, const NodeState& leader)
     if (voters == std::vector{leader.id} && blocks(Obstacle::StalledDisk))
         return {Tr::tr("%1's disk is stalled").arg(who),
                 Tr::tr("%1 cannot commit, because its disk is stalled.").arg(who)};
-    if (voters == std::vector{leader.id} && blocks(Obstacle::FailingDisk))
+    if (check.hasFailingDisk(leader.id))
         return {Tr::tr("%1's disk is failing").arg(who),
                 Tr::tr("%1 cannot commit, because its disk is full or broken.").arg(who)};
     if (blocks(Obstacle::StalledDisk))
@@ -89,12 +89,9 @@ Text whyNoLeaderBriefly(const ClusterState& state)
     const auto runs = [&](const NodeId& id) { return isRunning(state.node(id)); };
     const std::vector<NodeId> voters = votersOf(members);
     const CommitCheck check(state);
-    const auto isViable =
-        [&](const NodeState& node) { // Each node goes by its own configuration, if it has one.
-            return isRunning(&node)
-                && check.reachesMajority(node.id,
-                                         node.configuration.voters.empty() ? members : node.configuration);
-        };
+    const auto isViable = [&](const NodeState& node) {
+        return isRunning(&node) && check.reachesMajority(node.id, node.configurationOr(members));
+    };
     if (std::ranges::none_of(state.nodes, isViable))
         return !voters.empty() && !isQuorum(halvesOf(members, state), runs)
             ? Tr::tr("only %1 of %2 running", "voters")

@@ -356,7 +356,7 @@ bool leadsItsTerm(const NodeState& node)
 
 bool hasLostDisk(const NodeState* node)
 {
-    return node && node->role == Role::Learner && node->configuration.isVoter(node->id);
+    return node && node->hasLostDisk();
 }
 
 Reason lostDisk(const NodeId& node)

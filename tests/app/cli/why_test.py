@@ -46,11 +46,20 @@ class WhyTest(unittest.TestCase):
         self.assertEqual(self.ask("--entry 1")["question"], "Why is entry 1 committed?")
         self.assertEqual(self.call("why -", input=(self.folder / "run.raftlog").read_text()), text)
 
+    def apply_a_write_twice(self, *more):
+        self.call(["lab", "--nodes", "3", "--for", "1600ms", "--off", "sessions", "--client", "a,session",
+                   "--cut", "S3->S2@990ms", "--write", "set x 1@1s,client=a,node=S2", "--read",
+                   "get x@1050ms,client=b,node=S3", "--write", "set x 2@1100ms,client=b,node=S3", "--retry",
+                   "a:2@1200ms,node=S3", "--read", "get x@1400ms,client=b,node=S3", "--trace", "run.raftlog",
+                   *more], 1)
+
+    def test_a_linearizability_check_that_gave_up_says_so(self):
+        unanswered = [f"--write=cas x {2 + k % 6} {2 + k // 6}@1030ms,client=c{k},node=S2" for k in range(36)]
+        self.apply_a_write_twice("--cut=S2->S3@1020ms", *unanswered)
+        self.assertIn("reached its limit without a result: 1", self.call("trace check run.raftlog", 1))
+
     def test_a_write_that_is_applied_twice_is_not_linearizable(self):
-        self.call(["lab", "--nodes", "3", "--for", "1600ms", "--off", "sessions", "--client", "a,session", "--cut",
-                   "S3->S2@990ms", "--write", "set x 1@1s,client=a,node=S2", "--read", "get x@1050ms,client=b,node=S3",
-                   "--write", "set x 2@1100ms,client=b,node=S3", "--retry", "a:2@1200ms,node=S3", "--read",
-                   "get x@1400ms,client=b,node=S3", "--trace", "run.raftlog"], 1)
+        self.apply_a_write_twice()
         self.assertIn('"property":"linearizable"', (self.folder / "run.raftlog").read_text())
         self.assertIn("VIOLATION: client operations are linearizable", self.call("trace check run.raftlog", 1))
 

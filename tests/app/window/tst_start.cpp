@@ -82,6 +82,30 @@ private Q_SLOTS:
         QVERIFY(!app::parseStartOptions({QStringLiteral("raftarium"), QStringLiteral("--rules=paxos")}));
     }
 
+    void aFollowerThatIsBehindASnapshotGetsIt()
+    {
+        namespace command = raft::cluster::command;
+        Program program(pausedLab);
+        ui::Session& session = program.window.session();
+        const auto runFor = [&](int ms) {
+            const raft::Time until = session.playhead() + std::chrono::milliseconds(ms);
+            program.window.keeper().lab()->runTo(until);
+            return QTest::qWaitFor([&] { return session.playhead() == until; }, patience);
+        };
+        QVERIFY(runFor(2000) && session.state().leader() != nullptr);
+        const raft::NodeId leader = session.state().leader()->id;
+        const raft::NodeId follower(leader.view() == "S1" ? "S2" : "S1");
+        session.submit(command::KillNode{follower});
+        session.submit(command::AppendCommand{leader, "you", {"set x 1", "set x 2"}, {}, {}});
+        QVERIFY(runFor(200));
+        session.submit(command::TakeSnapshot{leader});
+        QVERIFY(runFor(200));
+        session.submit(command::StartNode{follower});
+        QVERIFY(runFor(500));
+        QVERIFY(session.state().node(follower)->snapshot.has_value());
+        QCOMPARE(session.state().node(follower)->lastApplied, session.state().node(leader)->commitIndex);
+    }
+
     void theChosenRuleSetAppliesAndIsRemembered()
     {
         Program first(pausedLab);

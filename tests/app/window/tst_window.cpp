@@ -451,6 +451,14 @@ private Q_SLOTS:
         const auto* comparison = lab.window.findChild<app::Comparison*>();
         QTRY_VERIFY(says(*comparison, "No difference so far."));
         QVERIFY(!says(*comparison, "Different now"));
+
+        // Between two events, both sides draw their packets for the same instant.
+        const raft::Time between(3'012'345);
+        lab.window.session().seek(between);
+        const auto sides = lab.window.findChildren<ui::ClusterView*>();
+        QCOMPARE(sides.size(), 2);
+        for (const ui::ClusterView* side : sides)
+            QTRY_COMPARE(side->lookAt({800, 600}, lab.themes.theme()).playhead, between);
     }
 
     void whatWasUndoneIsNamedBesideTheRunThatHasIt()

@@ -103,6 +103,19 @@ private Q_SLOTS:
         }
     }
 
+    void anOldVoterStandsAmongTheVotersUntilJointConsensusEnds()
+    {
+        ClusterState state = fourServers();
+        const auto groupOfLeader = [&state] {
+            return layOut(state, Draft::of(*state.members()), Measures(), 300).chip(NodeId("S1"))->group;
+        };
+        Configuration& members = state.nodes.front().configuration;
+        members.outgoing = std::exchange(members.voters, {NodeId("S2"), NodeId("S3"), NodeId("S4")});
+        QCOMPARE(groupOfLeader(), Group::Voters);
+        members.outgoing.clear();
+        QCOMPARE(groupOfLeader(), Group::Outside);
+    }
+
     void keysMoveTheChosenServerAndTheDraftIsGivenOnlyOnRequest()
     {
         ui::ThemeManager themes;

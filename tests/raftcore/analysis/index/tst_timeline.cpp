@@ -111,8 +111,8 @@ private Q_SLOTS:
         run.waitUntil(100);
         run.heal(1);
         run.fault(3, pause("S3")); // the upper lane is free again
-        for (FaultId id = 4; id <= 10;
-             ++id) // no lane is left for the last one, so it shares that of the one before
+        // No lane is left for the last one, so it shares that of the one before.
+        for (FaultId id = 4; id <= 10; ++id)
             run.fault(id, pause("S1"));
         const Timeline model = read(run.store());
         std::vector<int> lanes;

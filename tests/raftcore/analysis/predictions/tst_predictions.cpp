@@ -63,15 +63,16 @@ struct View {
     std::set<std::uint64_t> blamed; // the commands whose faults Why has named for something that lasts
 };
 
-// A statement about votes is about the present logs. Entries that are on their way can overtake it.
-bool hasLogChanged(const cluster::Lab& lab, std::uint64_t since)
+// A statement about votes is about the present logs. Entries that are on their way can overtake it, and so can
+// those of a rival that wins first.
+bool hasLogChanged(const cluster::Lab& lab, std::uint64_t since, const NodeId& candidate)
 {
     bool hasChanged = false;
     lab.trace()->forEach(since + 1, lab.trace()->size(), [&](const trace::Event& event) {
         const auto* role = std::get_if<RoleChanged>(&event.body);
         hasChanged = std::holds_alternative<EntryAppended>(event.body)
             || std::holds_alternative<SnapshotNoted>(event.body);
-        return !hasChanged && (role == nullptr || role->to != Role::Leader);
+        return !hasChanged && (role == nullptr || role->to != Role::Leader || event.node != candidate);
     });
     return hasChanged;
 }
@@ -108,7 +109,7 @@ void judgeSides(const Moment& moment, Tally& tally)
             const NodeId& id = state.nodes[i].id;
             const auto lab = forkOfSide(moment, state, side);
             const bool isLeader = leads(*lab, id) || winsElection(*lab, id);
-            isOvertaken = isOvertaken || hasLogChanged(*lab, state.n);
+            isOvertaken = isOvertaken || hasLogChanged(*lab, state.n, id);
             // A leader whose term is over can win the next one.
             commits =
                 isLeader && (timeToCommit(*lab, id) || (winsElection(*lab, id) && timeToCommit(*lab, id)));
@@ -154,7 +155,7 @@ void judgeWinners(const Moment& moment, Tally& tally)
         stopElections(*lab);
         const bool wins = winsElection(*lab, node->node);
         const bool canWin = reason.weight == ui::why::Reason::Weight::Helps;
-        if (!hasLogChanged(*lab, view.state.n))
+        if (!hasLogChanged(*lab, view.state.n, node->node))
             tally.judge(canWin ? "can win" : "cannot win", wins == canWin, reason.sentence);
     }
 }
@@ -348,6 +349,27 @@ private Q_SLOTS:
     void aNodeThatCanWinDoes() { judgeSeeds(judgeWinners, 2); }
     void theCausesOfAStandstillAreNamed() { judgeSeeds(judgeStandstill, 4); }
     void theCausesOfSlowCommitsAreNamed() { judgeSeeds(judgeEffect, 3); }
+
+    // The old voters that are cut off have stored the joint entry. It waits only for the leader's slow disk.
+    void aLeaderThatLeavesJointConsensusNeedsOnlyTheNewVoters()
+    {
+        Tally tally;
+        tally.seed = 794;
+        judgeSides(Moment(tally.seed), tally);
+        judgeCommits(Moment(tally.seed), tally);
+        QCOMPARE(tally.wrong, QStringList());
+        QCOMPARE(tally.judged.value("can commit"), 1);
+    }
+
+    // Its followers are a majority without it, but it stops at its next write.
+    void aLeaderWithAFullDiskCannotCommit()
+    {
+        Tally tally;
+        for (const std::uint64_t seed : {1274U, 1983U})
+            judgeCommits(Moment(seed), tally);
+        QCOMPARE(tally.wrong, QStringList());
+        QCOMPARE(tally.judged.value("cannot commit"), 2);
+    }
 
     // The joint configuration has not reached S2 and S3, so they go by the old one.
     void aSideGoesByTheConfigurationOfItsOwnNodes()
