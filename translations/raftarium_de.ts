@@ -13342,10 +13342,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <translation>überschrieben</translation>
     </message>
     <message>
-        <source>committed</source>
-        <translation>committet</translation>
-    </message>
-    <message>
         <source>Entry %1 of term %2 has just been removed from this log: %3</source>
         <translation>Eintrag %1 aus Term %2 wurde soeben aus diesem Log entfernt: %3</translation>
     </message>

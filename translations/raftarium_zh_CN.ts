@@ -13319,10 +13319,6 @@ forked from %2 at %3, ends at %4</source>
         <translation>已被覆盖</translation>
     </message>
     <message>
-        <source>committed</source>
-        <translation>已提交</translation>
-    </message>
-    <message>
         <source>Entry %1 of term %2 has just been removed from this log: %3</source>
         <translation>任期 %2 的条目 %1 刚从此日志中删除：%3</translation>
     </message>

@@ -196,7 +196,7 @@ function drawNews(view, node, label) {
     const hasWord = isDecision && overwritten.length === 0 && notes.length < 2;
     marks.push([svg("g", {class: `news commit ${side}`},
       svg("rect", {x: left, y: HEAD - CELL - 2.5, width: right - left, height: CELL + 5, rx: 5}),
-      hasWord ? drawNote(label, notes.length, "", `✓ ${labels.justCommitted}`) : ""), commitStrength]);
+      hasWord ? drawNote(label, notes.length, "", `✓ commitIndex ${last.cell?.index}`) : ""), commitStrength]);
   }
   if (overwritten.length > 0) {
     // They stand below the log, with a word beside them, and as near to the place that they had as the room allows.

@@ -64,6 +64,7 @@ void addLogNews(NodeShape& node, const scene::LogNews& news, const Letters& lett
         if (cell.committed && cell.index >= commit->second.first && cell.index <= commit->second.last)
             node.commit.cells |= cell.rect;
     }
+    node.commit.last = commit->second.last;
     node.commit.isDecision = commit->second.isDecision;
     node.commit.strength = commit->second.strength;
 }

@@ -55,8 +55,10 @@ std::vector<Words> Picture::linesOf(const NodeShape& node) const
     add(node.words.vote, FontRole::SmallStrong, ColorRole::Text);
     add(node.words.denial, FontRole::Caption, ColorRole::Text);
     add(node.words.note, FontRole::SmallStrong, ColorRole::Accent);
-    add(hasCommitted ? QString("✓ " + scene::committedWord()) : QString(), FontRole::SmallStrong,
-        ColorRole::Good);
+    const QString committed =
+        hasCommitted ? QStringLiteral("✓ commitIndex ") + text::of(node.commit.last) : QString();
+    if (widthOf(committed, FontRole::SmallStrong) <= node.room.width())
+        add(committed, FontRole::SmallStrong, ColorRole::Good);
     return lines;
 }
 

@@ -57,6 +57,7 @@ struct Stretch { // entries of the small log that are not shown one by one
 
 struct CommitMark { // around the entries that a node has just committed
     QRectF cells;   // empty if there are none
+    raft::Index last;
     bool isDecision = false;
     double strength = 0;
     friend bool operator==(const CommitMark&, const CommitMark&) = default;

@@ -108,7 +108,9 @@ Text noteOf(const NodeState& node, const raft::Configuration* members)
         return percent > 0 ? SceneTr::tr("receiving snapshot: %1%").arg(percent)
                            : SceneTr::tr("receiving snapshot");
     }
-    if (members == nullptr || !members->isJoint() || !members->isVoter(node.id))
+    // A node that lacks the joint entry still goes by the old configuration alone.
+    if (members == nullptr || !members->isJoint() || !members->isVoter(node.id)
+        || node.configuration != *members)
         return {};
     return !isAmong(members->voters, node.id)  ? SceneTr::tr("old voter")
         : !isAmong(members->outgoing, node.id) ? SceneTr::tr("new voter")
@@ -297,11 +299,6 @@ Text rangeUpTo(raft::Index last)
 Text removedWord(bool isReplaced)
 {
     return isReplaced ? SceneTr::tr("overwritten") : SceneTr::tr("deleted");
-}
-
-Text committedWord()
-{
-    return SceneTr::tr("committed");
 }
 
 Text aboutOverwritten(raft::Index index, const raft::Entry& entry)

@@ -60,7 +60,6 @@ Text titleOf(raft::RuleSet set);
 Text wordsOf(const raft::Entry& entry); // few enough for a cell: "set x 3", "no-op", or none
 Text rangeUpTo(raft::Index last);       // of a snapshot: "1–20"
 Text removedWord(bool isReplaced);      // for an entry that a log had a moment ago
-Text committedWord();
 Text aboutOverwritten(raft::Index index, const raft::Entry& entry);
 Text aboutNextIndex();
 Text aboutTimer();

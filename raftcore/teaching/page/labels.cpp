@@ -17,7 +17,6 @@ Value labels()
         {"uncommitted", PageTr::tr("Not known to be committed")},
         {"gone", PageTr::tr("Overwritten")},
         {"justOverwritten", ui::scene::removedWord(true)},
-        {"justCommitted", ui::scene::committedWord()},
         {"aboutNextIndex", ui::scene::aboutNextIndex()},
         {"aboutTimer", ui::scene::aboutTimer()},
         {"aboutRingButton", ui::scene::aboutRingButton()},

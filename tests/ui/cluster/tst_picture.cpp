@@ -563,6 +563,7 @@ private Q_SLOTS:
         };
         const NodeShape node = shown(Time(10), 0.04);
         QVERIFY(node.commit.isDecision && node.commit.cells == node.log.at(1).rect);
+        QCOMPARE(node.commit.last, node.log.at(1).index);
         QVERIFY(shown(Time(10), 0.5).commit.cells.isEmpty());
         QVERIFY(shown(Time(10) + ui::scene::commitStays, 0.04).commit.cells.isEmpty());
     }

@@ -172,6 +172,8 @@ private Q_SLOTS:
         for (const NodeState& node : state.nodes)
             notes << ui::scene::labelOf(node, state, {}).note;
         QCOMPARE(notes.join(u'|'), "old voter|old voter|old and new voter|new voter|new voter");
+        state.nodes[1].configuration = Configuration::ofVoters(joint.outgoing);
+        QVERIFY(ui::scene::labelOf(state.nodes[1], state, {}).note.isEmpty());
 
         QCOMPARE(QString(ui::scene::wordsOf(*entryOf(joint))), "C_old,new");
         QCOMPARE(QString(ui::scene::wordsOf(*entryOf({joint.voters, {}, {}}))), "C_new");
