@@ -13441,6 +13441,10 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <translation>%1 (lokal)</translation>
     </message>
     <message>
+        <source>no such key</source>
+        <translation>kein Wert</translation>
+    </message>
+    <message>
         <source>Earlier, at %1: %2</source>
         <comment>a time, what happened</comment>
         <translation>Zuvor, bei %1: %2</translation>
@@ -13452,11 +13456,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     <message>
         <source>Rules off: %1, and %2 more</source>
         <translation>Regeln aus: %1 und %2 weitere</translation>
-    </message>
-    <message>
-        <source>learners</source>
-        <comment>a configuration that has some</comment>
-        <translation>Learner</translation>
     </message>
     <message>
         <source>snapshot</source>
@@ -16611,6 +16610,10 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <translation>sendet weiter seinen Snapshot an %3: %1 von %2 übertragen</translation>
     </message>
     <message>
+        <source>learns that %1 has received the whole snapshot (%2)</source>
+        <translation>erfährt, dass %1 den ganzen Snapshot erhalten hat (%2)</translation>
+    </message>
+    <message>
         <source>installs a snapshot from %1, replacing its log up to index %2 (term %3, %4)</source>
         <translation>installiert einen Snapshot von %1 und ersetzt sein Log bis Index %2 (Term %3, %4)</translation>
     </message>
@@ -16669,6 +16672,10 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     <message>
         <source>changes the membership in one step with entry %1</source>
         <translation>ändert mit Eintrag %1 die Konfiguration in einem Schritt</translation>
+    </message>
+    <message>
+        <source>first adds the new nodes as learners with entry %1: the voters stay the same</source>
+        <translation>nimmt die neuen Knoten mit Eintrag %1 zuerst als Learner auf: Die Voter bleiben dieselben</translation>
     </message>
     <message>
         <source>leaves joint consensus with entry %1: only the new voters count from now on</source>
@@ -19996,6 +20003,10 @@ ab %2</translation>
     <message>
         <source>continue the transfer</source>
         <translation>die Übertragung fortsetzen</translation>
+    </message>
+    <message>
+        <source>wait until the follower has it on disk</source>
+        <translation>warten, bis der Follower ihn auf der Platte hat</translation>
     </message>
     <message>
         <source>send heartbeats</source>
@@ -24701,6 +24712,14 @@ ab %2</translation>
         <translation>%1 erreicht %2 von %3</translation>
     </message>
     <message>
+        <source>%1 reaches %2 of %3 new</source>
+        <translation>%1 erreicht %2 von %3 neuen</translation>
+    </message>
+    <message>
+        <source>%1 reaches %2 of %3 old</source>
+        <translation>%1 erreicht %2 von %3 alten</translation>
+    </message>
+    <message>
         <source>%1 cannot commit, because it is cut off from the majority.</source>
         <translation>%1 kann nicht committen, weil er von der Mehrheit getrennt ist.</translation>
     </message>
@@ -25466,8 +25485,8 @@ ab %2</translation>
         <translation>Warum lehnt %1 Schreibanfragen ab?</translation>
     </message>
     <message>
-        <source>the cluster has a working leader</source>
-        <translation>hat der Cluster einen arbeitsfähigen Leader</translation>
+        <source>the cluster soon has a working leader</source>
+        <translation>hat der Cluster bald einen arbeitsfähigen Leader</translation>
     </message>
     <message>
         <source>the entry gets committed</source>
@@ -26730,6 +26749,10 @@ ab %2</translation>
     <message>
         <source>%1 cannot win, because it cannot store its own vote.</source>
         <translation>%1 kann nicht gewinnen, weil er seine eigene Stimme nicht speichern kann.</translation>
+    </message>
+    <message>
+        <source>%1 cannot win: it gets no vote, and its own does not count.</source>
+        <translation>%1 kann nicht gewinnen: Er bekommt keine Stimme, und seine eigene zählt nicht.</translation>
     </message>
     <message>
         <source>%1 can win: its votes (%2) are a majority of the old and of the new voters.</source>

@@ -13418,6 +13418,10 @@ forked from %2 at %3, ends at %4</source>
         <translation>%1（本地）</translation>
     </message>
     <message>
+        <source>no such key</source>
+        <translation>键不存在</translation>
+    </message>
+    <message>
         <source>Earlier, at %1: %2</source>
         <comment>a time, what happened</comment>
         <translation>此前（%1）：%2</translation>
@@ -13429,11 +13433,6 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>Rules off: %1, and %2 more</source>
         <translation>已关闭规则：%1，另有 %2 条</translation>
-    </message>
-    <message>
-        <source>learners</source>
-        <comment>a configuration that has some</comment>
-        <translation>学习者</translation>
     </message>
     <message>
         <source>snapshot</source>
@@ -16563,6 +16562,10 @@ forked from %2 at %3, ends at %4</source>
         <translation>继续向 %3 发送快照：已完成 %1 / %2</translation>
     </message>
     <message>
+        <source>learns that %1 has received the whole snapshot (%2)</source>
+        <translation>得知 %1 已收到完整快照（%2）</translation>
+    </message>
+    <message>
         <source>installs a snapshot from %1, replacing its log up to index %2 (term %3, %4)</source>
         <translation>安装来自 %1 的快照，取代截至索引 %2 的日志（任期 %3，%4）</translation>
     </message>
@@ -16621,6 +16624,10 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>changes the membership in one step with entry %1</source>
         <translation>通过条目 %1 一步变更成员</translation>
+    </message>
+    <message>
+        <source>first adds the new nodes as learners with entry %1: the voters stay the same</source>
+        <translation>先通过条目 %1 将新节点加为学习者：投票成员不变</translation>
     </message>
     <message>
         <source>leaves joint consensus with entry %1: only the new voters count from now on</source>
@@ -19954,6 +19961,10 @@ since %2</source>
     <message>
         <source>continue the transfer</source>
         <translation>继续传输</translation>
+    </message>
+    <message>
+        <source>wait until the follower has it on disk</source>
+        <translation>等待跟随者将其写入磁盘</translation>
     </message>
     <message>
         <source>send heartbeats</source>
@@ -24650,6 +24661,14 @@ since %2</source>
         <translation>%1 只能联系 %3 个中的 %2 个</translation>
     </message>
     <message>
+        <source>%1 reaches %2 of %3 new</source>
+        <translation>%1 只连通 %2/%3 个新成员</translation>
+    </message>
+    <message>
+        <source>%1 reaches %2 of %3 old</source>
+        <translation>%1 只连通 %2/%3 个旧成员</translation>
+    </message>
+    <message>
         <source>%1 cannot commit, because it is cut off from the majority.</source>
         <translation>%1 与多数派隔离，因此无法提交。</translation>
     </message>
@@ -25410,8 +25429,8 @@ since %2</source>
         <translation>为什么 %1 拒绝写入？</translation>
     </message>
     <message>
-        <source>the cluster has a working leader</source>
-        <translation>集群有可用的领导者</translation>
+        <source>the cluster soon has a working leader</source>
+        <translation>集群很快就有可用的领导者</translation>
     </message>
     <message>
         <source>the entry gets committed</source>
@@ -26674,6 +26693,10 @@ since %2</source>
     <message>
         <source>%1 cannot win, because it cannot store its own vote.</source>
         <translation>%1 不能胜出，因为它无法保存自己的投票。</translation>
+    </message>
+    <message>
+        <source>%1 cannot win: it gets no vote, and its own does not count.</source>
+        <translation>%1 不能胜出：它得不到任何投票，而它自己的票不计入。</translation>
     </message>
     <message>
         <source>%1 can win: its votes (%2) are a majority of the old and of the new voters.</source>

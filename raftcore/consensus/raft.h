@@ -240,6 +240,7 @@ public:
     Term currentTerm() const;
     std::optional<NodeId> votedFor() const;
     std::optional<NodeId> leader() const; // whom this node believes to lead its term; itself included
+    bool hasHeard(const NodeId& leader, Time since) const { return m_heard && m_heard->leader == leader && m_heard->at >= since; }
     Index commitIndex() const;
     Index lastApplied() const;
     Index durableIndex() const;           // what its own disk holds of the present log

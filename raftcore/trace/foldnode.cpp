@@ -342,8 +342,11 @@ void Fold::on(NodeState& me, const VoteDecided& event)
 {
     if (event.granted && !event.pre && event.term == me.currentTerm)
         me.votedFor = event.candidate;
-    if (event.candidate == me.id)
+    if (event.candidate == me.id) {
+        if (event.pre) // A pre-candidate begins each round without a change of role.
+            resetVotes(me);
         return;
+    }
     // Decided; the answer leaves once the vote is durable.
     VoteView* vote = voteAt(known(event.candidate), me.id, event.term, event.pre, event.granted);
     if (!vote || vote->standing == VoteStanding::Granted)

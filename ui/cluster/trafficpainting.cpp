@@ -267,7 +267,7 @@ void ClusterPainter::drawPackets(QPainter& painter, const Picture& picture, cons
             drawArrow(painter, packet);
     }
     for (const PacketLabel& label : labelsOfPackets(picture, !picture.contents || !highlight.paused)) {
-        painter.setOpacity(label.opacity);
+        painter.setOpacity(highlight.paused ? 1.0 : label.opacity);
         stampWords(painter, label.room, label.words, label.font, label.color);
     }
     painter.setOpacity(1.0);

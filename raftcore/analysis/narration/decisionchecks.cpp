@@ -526,9 +526,12 @@ private:
 
     void handle(const raft::SnapshotReceived& reply)
     {
+        const raft::trace::ProgressView* before = progressBefore(m_from);
+        const bool isWhole = before != nullptr && before->chunks && before->chunks->total == reply.offset;
         if (checkRole() && !isIgnored())
             add(Mark::Acted, tr("the reply confirms %1 of the snapshot").arg(text::bytes(reply.offset)),
-                tr("continue the transfer"), Line::SendSnapshot);
+                isWhole ? tr("wait until the follower has it on disk") : tr("continue the transfer"),
+                Line::SendSnapshot);
     }
 
     // ------------------------------------------------------------ timers

@@ -118,7 +118,7 @@ Text titleOf(const raft::Entry& entry)
     return !members                 ? StripTr::tr("config")
         : members->isJoint()        ? Text(jointTitle)
         : members->learners.empty() ? Text(newTitle)
-                                    : StripTr::tr("learners", "a configuration that has some");
+                                    : Text("C_learners");
 }
 
 Text snapshotWord()

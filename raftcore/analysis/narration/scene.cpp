@@ -47,8 +47,9 @@ void addTally(NodeLabel& label, const NodeState& node, const raft::Configuration
         const auto vote = std::ranges::find(node.votes, voter, &VoteView::voter);
         return voter == node.id || (vote != node.votes.end() && vote->standing == VoteStanding::Granted);
     };
-    const int votes =
-        1 + static_cast<int>(std::ranges::count(node.votes, VoteStanding::Granted, &VoteView::standing));
+    const bool countsItself = own.voters.empty() || own.isVoter(node.id); // A node that is leaving does not.
+    const int votes = (countsItself ? 1 : 0)
+        + static_cast<int>(std::ranges::count(node.votes, VoteStanding::Granted, &VoteView::standing));
     label.votes = static_cast<std::size_t>(votes);
     label.vote = own.isJoint() // No single number of votes is enough.
         ? SceneTr::tr("old %1/%2, new %3/%4", "votes of the old and of the new voters")
@@ -134,9 +135,13 @@ NodeLabel labelOf(const NodeState& node, const ClusterState& state, NodeFacts fa
 
     const bool knowsMembers = members != nullptr && !members->voters.empty();
     const raft::Configuration& own = knowsMembers ? node.configurationOr(*members) : node.configuration;
+    const bool isOutsider = knowsMembers && !members->isMember(node.id);
+    const bool keepsRole = node.role == Role::Leader || isCampaigning(node);
+    if (isOutsider && keepsRole && label.note.isEmpty())
+        label.note = SceneTr::tr("not a member");
     if (node.paused)
         label.status = SceneTr::tr("paused");
-    else if (knowsMembers && !members->isMember(node.id))
+    else if (isOutsider && !keepsRole)
         label.status = SceneTr::tr("not a member");
     else if (node.role == Role::Learner && own.isVoter(node.id)) // Only a lost disk takes a voter's vote.
         label.status = SceneTr::tr("recovering");
@@ -256,12 +261,12 @@ RequestLabel labelOf(const raft::trace::ClientRequestView& asked)
     if (asked.response->outcome == Outcome::Unknown)
         return {what, where, SceneTr::tr("unknown", "the outcome of a request")};
     const bool isRead = request.entries.empty() && !asked.response->result.empty();
+    const Text result = asked.response->result.starts_with("error: no such key")
+        ? SceneTr::tr("no such key")
+        : text::plain(asked.response->result, 10);
     if (isRead && asked.response->mode == raft::ReadMode::Local)
-        return {
-            what, where,
-            SceneTr::tr("%1 (local)", "the result of a read").arg(text::plain(asked.response->result, 10)),
-            true};
-    return {what, where, isRead ? "✓ " + text::plain(asked.response->result, 10) : SceneTr::tr("accepted")};
+        return {what, where, SceneTr::tr("%1 (local)", "the result of a read").arg(result), true};
+    return {what, where, isRead ? "✓ " + result : SceneTr::tr("accepted")};
 }
 
 Text datedCaption()

@@ -340,6 +340,8 @@ Text Teller::operator()(const SnapshotNoted& e)
         return tr("takes a snapshot up to index %1 (term %2, %3): %4")
             .arg(text::of(e.index), text::of(e.term), text::bytes(e.bytes), why);
     case SnapshotNoted::What::Sending:
+        if (e.offset > 0 && e.offset == e.bytes)
+            return tr("learns that %1 has received the whole snapshot (%2)").arg(text::of(e.peer), text::bytes(e.bytes));
         return e.offset == 0
                    ? tr("starts sending %1 its snapshot up to index %2 (%3): %4")
                          .arg(text::of(e.peer), text::of(e.index), text::bytes(e.bytes), why)
@@ -382,6 +384,21 @@ Text Teller::operator()(const TransferChanged& e)
     return {};
 }
 
+// The core records the entry that adds learners like a single-server change, right after it has named them.
+static bool addsLearners(const Event& single, const TraceStore* run)
+{
+    constexpr std::uint64_t reach = 4; // events; the entry is appended in between
+    bool followsCatchingUp = false;
+    if (run == nullptr || single.n <= reach)
+        return false;
+    run->forEach(single.n - reach, single.n - 1, [&](const Event& event) {
+        if (const auto* change = std::get_if<MembersChanging>(&event.body); change && event.node == single.node)
+            followsCatchingUp = change->what == MembersChanging::What::CatchingUp && event.t == single.t;
+        return true;
+    });
+    return followsCatchingUp;
+}
+
 Text Teller::operator()(const MembersChanging& e)
 {
     const Text peer = text::of(e.peer), entry = text::of(e.target), why = reason();
@@ -400,6 +417,10 @@ Text Teller::operator()(const MembersChanging& e)
     case MembersChanging::What::Joint:
         return tr("enters joint consensus with entry %1: decisions now need majorities of both the old and the new voters").arg(entry);
     case MembersChanging::What::Single:
+        if (addsLearners(m_event, run())) {
+            m_story.citation = cite::dissertation("4.2.1");
+            return tr("first adds the new nodes as learners with entry %1: the voters stay the same").arg(entry);
+        }
         m_story.citation = cite::dissertation("4.1");
         return tr("changes the membership in one step with entry %1").arg(entry);
     case MembersChanging::What::Final:

@@ -291,7 +291,7 @@ Text campaignWords(const Evidence& evidence, const Campaign& campaign)
 
 Reason campaignReason(const Evidence& evidence, const Campaign& campaign)
 {
-    return {campaignWords(evidence, campaign), citationOf(campaign), campaign.began, NodeRef{campaign.candidate}, {}, Weight::Plain};
+    return {campaignWords(evidence, campaign), campaign.configuration.isJoint() ? cite::paper("6") : citationOf(campaign), campaign.began, NodeRef{campaign.candidate}, {}, Weight::Plain};
 }
 
 std::optional<Reason> endOf(const Evidence& evidence, const Campaign& campaign)

@@ -67,9 +67,15 @@ Blockage blockageOf(const ClusterState& state, const NodeState& leader)
                 Tr::tr("%1 cannot commit, because it does not hear from a majority.").arg(who)};
     if (!check.reachesMajority(leader.id, leader.configuration) && count(Obstacle::Link) > 0
         && !reachesInVain(state, leader)) {
+        const Configuration& own = leader.configuration;
+        const bool lacksNew = !check.reachesMajority(leader.id, Configuration::ofVoters(own.voters));
+        const std::vector<NodeId>& half = lacksNew ? own.voters : own.outgoing;
         const auto reached =
-            std::ranges::count_if(voters, [&](const NodeId& id) { return check.reaches(leader.id, id); });
-        return {Tr::tr("%1 reaches %2 of %3").arg(who, reached, voters.size()),
+            std::ranges::count_if(half, [&](const NodeId& id) { return check.reaches(leader.id, id); });
+        const Text brief = !own.isJoint() ? Tr::tr("%1 reaches %2 of %3")
+            : lacksNew                    ? Tr::tr("%1 reaches %2 of %3 new")
+                                          : Tr::tr("%1 reaches %2 of %3 old");
+        return {brief.arg(who, reached, half.size()),
                 Tr::tr("%1 cannot commit, because it is cut off from the majority.").arg(who)};
     }
     if (count(Obstacle::LaterTerm) > 0)

@@ -84,7 +84,9 @@ Wait majorityWait(const ClusterState& state, const Conditions& conditions, const
 // A voter that is being removed may still start elections (dissertation §4.2.2); its timer shows that.
 bool mayStartElection(const NodeState& node)
 {
-    return node.configuration.isVoter(node.id) || node.electionTimer;
+    // A leader that removes itself has no timer, but gets one if it steps down before that is committed.
+    return node.configuration.isVoter(node.id) || node.electionTimer
+        || (node.role == Role::Leader && node.configurationIndex > node.commitIndex);
 }
 
 // §5.4.1: the later last term wins, then the longer log.

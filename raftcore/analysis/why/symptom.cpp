@@ -65,12 +65,15 @@ private:
     }
 
     // One lost heartbeat is not yet silence.
+    [[nodiscard]] Time freshSince(const Raft& node) const
+    {
+        return m_core->node(node.id())->localNow() - 2 * node.options().heartbeatInterval - m_roundTrip;
+    }
+
     [[nodiscard]] bool isFresh(const Raft& leader, const PeerProgress& peer) const
     {
         const Raft* follower = raftOf(peer.peer);
-        const Time since =
-            m_core->node(leader.id())->localNow() - 2 * leader.options().heartbeatInterval - m_roundTrip;
-        return peer.heardAt >= since && (follower == nullptr || !follower->hasForgotten());
+        return peer.heardAt >= freshSince(leader) && (follower == nullptr || !follower->hasForgotten());
     }
 
     [[nodiscard]] bool hasMajority(const Raft* leader) const
@@ -85,12 +88,9 @@ private:
         return quorumState(leader->configuration(), isHeard) == QuorumState::Won;
     }
 
-    [[nodiscard]] bool isInTouch(const Raft& node, const Raft& leader) const
+    [[nodiscard]] bool hears(const Raft& node, const Raft& leader) const
     {
-        const std::vector<PeerProgress> peers = leader.progress();
-        const auto peer = std::ranges::find(peers, node.id(), &PeerProgress::peer);
-        return &node == &leader
-            || (node.currentTerm() == leader.currentTerm() && peer != peers.end() && isFresh(leader, *peer));
+        return &node == &leader || node.hasHeard(leader.id(), freshSince(node));
     }
 
     [[nodiscard]] bool lags(const Raft& node, const Raft& leader) const
@@ -138,7 +138,7 @@ private:
         case Kind::Unaware:
             return !areBothUp || lags(*node, *leader);
         case Kind::Unheard:
-            return !areBothUp || !isInTouch(*node, *leader);
+            return !areBothUp || !hears(*node, *leader);
         case Kind::StaysLeader:
             return node != nullptr && node->role() == Role::Leader;
         case Kind::TermAhead:
@@ -280,7 +280,7 @@ Text reliefWords(const Symptom& symptom)
     const Text who = text::of(symptom.node);
     switch (symptom.kind) {
     case Kind::NoLeader:
-        return Tr::tr("the cluster has a working leader");
+        return Tr::tr("the cluster soon has a working leader");
     case Kind::NoMajority:
         return Tr::tr("%1 hears from a majority").arg(who);
     case Kind::Uncommitted:

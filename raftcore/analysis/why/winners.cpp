@@ -47,8 +47,11 @@ Reason candidacyReason(const ClusterState& state, const NodeState& node, const C
                   0,  NodeRef{node.id},
                   {}, chance.wins ? Reason::Weight::Helps : Reason::Weight::Blocks};
     const std::vector<Half> halves = halvesOf(node.configuration, state, node.id);
-    if (chance.voters.empty())
+    const bool lacksOwnVote = chance.voters.empty() && node.configuration.isVoter(node.id);
+    if (lacksOwnVote)
         reason.sentence = Tr::tr("%1 cannot win, because it cannot store its own vote.").arg(who);
+    else if (chance.voters.empty())
+        reason.sentence = Tr::tr("%1 cannot win: it gets no vote, and its own does not count.").arg(who);
     else if (halves.size() > 1)
         reason.sentence =
             (chance.wins
@@ -73,8 +76,7 @@ Reason candidacyReason(const ClusterState& state, const NodeState& node, const C
     }
     for (const auto& [log, voters] : ahead)
         addSentence(reason.sentence, position::denialWords(nodesInRows(voters), log, lastEntryOf(node.log)));
-    if (const TextList faults = faultsInTheWay(state, node.id, silent);
-        !faults.empty() && !chance.voters.empty())
+    if (const TextList faults = faultsInTheWay(state, node.id, silent); !faults.empty() && !lacksOwnVote)
         addSentence(reason.sentence,
                     (faults.size() == 1
                          ? Tr::tr("It would get the vote of %1 too, but a fault is in the way: %2.")

@@ -313,6 +313,7 @@ const std::vector<Pattern>& outcomes()
         {"do not commit", [](C c) { return c->after.commitIndex == c->before.commitIndex; }},
         {R"(set nextIndex\[(\w+)\] to (\d+) and retry)",
          [](C c) { return c.effect<ProgressChanged>()->next == c.index(2) && c.effect<trace::PacketSent>() != nullptr; }},
+        {"wait until the follower has it on disk", [](C c) { return !c.sends(MessageKind::InstallSnapshot); }},
         {"continue the transfer",
          [](C c) { // The trace has no progress of a node that is leaving.
              return Claim::progressOf(c->after, c->from).state == ProgressState::Snapshot

@@ -156,6 +156,11 @@ private Q_SLOTS:
                               "log[2].term is 2, currentTerm is 4: do not commit"}));
     }
 
+    void aSnapshotThatHasArrivedIsNotSentOn()
+    {
+        QVERIFY(!firstEndingIn("26-snapshots", "wait until the follower has it on disk").isEmpty());
+    }
+
     void aMessageHasChecksOnlyOnceItHasArrived()
     {
         Asked asked(chaosRun(1, RuleBook()));

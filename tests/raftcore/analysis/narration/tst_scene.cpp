@@ -140,6 +140,40 @@ private Q_SLOTS:
         QVERIFY(votes > 0 && reasons.contains(" log is behind") && reasons.contains(" has voted"));
     }
 
+    void eachRoundOfPreVotesBeginsWithoutAnswers()
+    {
+        int laterRounds = 0;
+        const auto check = [&](const trace::Event& event, const ClusterState& state) {
+            const auto* decided = std::get_if<VoteDecided>(&event.body);
+            if (decided == nullptr || decided->candidate != event.node || !decided->pre)
+                return;
+            const NodeState& node = *state.node(event.node);
+            laterRounds += node.roleSince < event.t ? 1 : 0;
+            for (const trace::VoteView& vote : node.votes)
+                QVERIFY(vote.standing == trace::VoteStanding::Unknown);
+        };
+        for (std::uint64_t seed = 1; seed <= seeds() && !QTest::currentTestFailed(); ++seed)
+            watchRun(seed, check);
+        QVERIFY(laterRounds > 0);
+    }
+
+    void aCandidateThatIsLeavingDoesNotCountItself()
+    {
+        trace::Header header;
+        header.nodes = idsOf({"S1", "S2", "S3", "S4"});
+        ClusterState state(header);
+        for (NodeState& node : state.nodes) {
+            node.up = true;
+            node.configuration = Configuration::ofVoters(idsOf({"S2", "S3", "S4"}));
+        }
+        NodeState& leaving = state.nodes[0];
+        leaving.role = Role::Candidate;
+        leaving.votes = {{NodeId("S2"), trace::VoteStanding::Granted}};
+        const ui::scene::NodeLabel label = ui::scene::labelOf(leaving, state, {});
+        QCOMPARE(label.votes, 1U);
+        QCOMPARE(QString(label.status) + ", " + QString(label.note), "candidate, not a member");
+    }
+
     void jointConsensusCountsTheOldAndTheNewVotersApart()
     {
         trace::Header header;
@@ -177,7 +211,7 @@ private Q_SLOTS:
 
         QCOMPARE(QString(ui::scene::wordsOf(*entryOf(joint))), "C_old,new");
         QCOMPARE(QString(ui::scene::wordsOf(*entryOf({joint.voters, {}, {}}))), "C_new");
-        QCOMPARE(QString(ui::scene::wordsOf(*entryOf({joint.outgoing, {}, idsOf({"S4"})}))), "learners");
+        QCOMPARE(QString(ui::scene::wordsOf(*entryOf({joint.outgoing, {}, idsOf({"S4"})}))), "C_learners");
     }
 };
 

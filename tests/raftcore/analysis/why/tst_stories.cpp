@@ -200,6 +200,45 @@ private Q_SLOTS:
             qPrintable(text));
     }
 
+    void aNodeThatIsLeavingIsNotSaidToLackADisk()
+    {
+        const Ending run(
+            network
+                + u"--seed 1 --nodes 3 --rules basic --elections-by-hand on@900ms --transfer S1@500ms "
+                  "--write x@800ms --members-single S2,S3@1s --cut S1->S2@1001ms --cut S1->S3@1001ms"_qs,
+            1100ms);
+        const auto facts = ui::indexOf(*run.lab->trace());
+        const ui::why::Evidence evidence(run.state, run.at, *run.lab->trace(), facts);
+        const QString text = ui::why::answerTo({ui::why::Ask::Winners, {}, {}, {}}, evidence).toText();
+        QVERIFY2(text.contains(u"S1 cannot win: it gets no vote, and its own does not count. It would get"),
+                 qPrintable(text));
+    }
+
+    void onlyTheCutTowardAFollowerKeepsItFromHearing()
+    {
+        const Ending run(network + u"--seed 1 --transfer S1@500ms --cut S1->S2@1s --cut S2->S1@1s"_qs,
+                         1500ms);
+        const QString verdict = run.answer(ui::NodeRef{NodeId("S2")}).verdict;
+        QVERIFY2(verdict.endsWith(u"Cause: the link from S1 to S2 is cut."), qPrintable(verdict));
+    }
+
+    void learnersAreNotAddedByASingleServerChange()
+    {
+        const Ending run(network + u"--seed 1 --nodes 3 --add S4@1s --members-single S1,S2,S3,S4@1100ms"_qs,
+                         2s);
+        const trace::TraceStore& trace = *run.lab->trace();
+        const ui::Narrator narrator({}, [&trace] { return &trace; });
+        QStringList told;
+        trace.forEach(1, trace.size(), [&](const trace::Event& event) {
+            const auto* change = std::get_if<MembersChanging>(&event.body);
+            if (change != nullptr && change->what == MembersChanging::What::Single)
+                told << QString(narrator.tell(event).sentence).section(u" with"_qs, 0, 0);
+            return true;
+        });
+        QCOMPARE(told,
+                 (QStringList{"first adds the new nodes as learners", "changes the membership in one step"}));
+    }
+
     void aPacketThatIsCutOffOnItsWayToADeadNodeNamesBoth()
     {
         const Ending run(network + u"--seed 1 --kill S1@1s --write x@1100ms,node=S4 --cut S4->S1@1105ms"_qs,
