@@ -16488,6 +16488,10 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <translation>meldet „%1“, dass das Ergebnis unbekannt ist: %2</translation>
     </message>
     <message>
+        <source>has stopped before it could reply to “%1”; the outcome is unknown</source>
+        <translation>wurde beendet, bevor er „%1“ antworten konnte; das Ergebnis ist unbekannt</translation>
+    </message>
+    <message>
         <source>has its election timer triggered manually</source>
         <translation>erhält einen manuell ausgelösten Wahl-Timeout</translation>
     </message>
@@ -21474,8 +21478,8 @@ ab %2</translation>
         <translation>Aktueller ist das Log mit dem höheren letzten Term, bei Gleichstand das längere. So hat ein neuer Leader sicher alle committeten Einträge.</translation>
     </message>
     <message>
-        <source>it has already voted for this candidate, and repeats its reply</source>
-        <translation>er hat schon für diesen Kandidaten gestimmt und wiederholt seine Antwort</translation>
+        <source>it has already voted for this candidate in this term</source>
+        <translation>er hat in diesem Term schon für diesen Kandidaten gestimmt</translation>
     </message>
     <message>
         <source>it has already voted for %1 in this term</source>
@@ -25182,6 +25186,14 @@ ab %2</translation>
         <translation>Die Anfrage wartet bei %1, der abgeschnitten ist.</translation>
     </message>
     <message>
+        <source>Send the request to a member. Without a session, it could then be applied twice.</source>
+        <translation>Senden Sie die Anfrage an ein Mitglied. Ohne Session könnte sie dann zweimal angewendet werden.</translation>
+    </message>
+    <message>
+        <source>The request waits at %1, which is not a member.</source>
+        <translation>Die Anfrage wartet bei %1, der kein Mitglied ist.</translation>
+    </message>
+    <message>
         <source>The request waits for a leader.</source>
         <translation>Die Anfrage wartet auf einen Leader.</translation>
     </message>
@@ -25341,8 +25353,8 @@ ab %2</translation>
         <translation>erfährt %1, dass der Eintrag committet ist</translation>
     </message>
     <message>
-        <source>None of these changes is enough by itself.</source>
-        <translation>Keine dieser Änderungen genügt allein.</translation>
+        <source>That takes all of them together.</source>
+        <translation>Dazu braucht es sie alle zusammen.</translation>
     </message>
     <message>
         <source>%1&apos;s disk is stalled</source>
@@ -26749,6 +26761,14 @@ ab %2</translation>
     <message>
         <source>%1 cannot win, because it cannot store its own vote.</source>
         <translation>%1 kann nicht gewinnen, weil er seine eigene Stimme nicht speichern kann.</translation>
+    </message>
+    <message>
+        <source>But that takes an estimated %1, and its election timer expires first.</source>
+        <translation>Das dauert aber schätzungsweise %1, und sein Wahl-Timer läuft vorher ab.</translation>
+    </message>
+    <message>
+        <source>%1 could get enough votes, but those would arrive after the election timeout.</source>
+        <translation>Für %1 gäbe es genug Stimmen, aber sie kämen erst nach dem Wahl-Timeout an.</translation>
     </message>
     <message>
         <source>%1 cannot win: it gets no vote, and its own does not count.</source>

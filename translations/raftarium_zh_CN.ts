@@ -16444,6 +16444,10 @@ forked from %2 at %3, ends at %4</source>
         <translation>告知“%1”结果未知：%2</translation>
     </message>
     <message>
+        <source>has stopped before it could reply to “%1”; the outcome is unknown</source>
+        <translation>在回复“%1”之前已停止；结果未知</translation>
+    </message>
+    <message>
         <source>has its election timer triggered manually</source>
         <translation>的选举定时器被手动触发</translation>
     </message>
@@ -21424,8 +21428,8 @@ since %2</source>
         <translation>候选者的日志（最后任期 %1，索引 %2）不如自己的（最后任期 %3，索引 %4）新</translation>
     </message>
     <message>
-        <source>it has already voted for this candidate, and repeats its reply</source>
-        <translation>已投票给此候选者，现重发响应</translation>
+        <source>it has already voted for this candidate in this term</source>
+        <translation>本任期已投票给此候选者</translation>
     </message>
     <message>
         <source>it has already voted for %1 in this term</source>
@@ -25127,6 +25131,14 @@ since %2</source>
         <translation>请求在被隔离的 %1 上等待。</translation>
     </message>
     <message>
+        <source>Send the request to a member. Without a session, it could then be applied twice.</source>
+        <translation>请将请求发给某个成员。若没有会话，它可能被应用两次。</translation>
+    </message>
+    <message>
+        <source>The request waits at %1, which is not a member.</source>
+        <translation>请求在 %1 等待，而它不是成员。</translation>
+    </message>
+    <message>
         <source>The request waits for a leader.</source>
         <translation>请求在等待领导者。</translation>
     </message>
@@ -25285,7 +25297,7 @@ since %2</source>
         <translation>%1 会得知该条目已提交</translation>
     </message>
     <message>
-        <source>None of these changes is enough by itself.</source>
+        <source>That takes all of them together.</source>
         <translation>这些改动缺一不可。</translation>
     </message>
     <message>
@@ -26693,6 +26705,14 @@ since %2</source>
     <message>
         <source>%1 cannot win, because it cannot store its own vote.</source>
         <translation>%1 不能胜出，因为它无法保存自己的投票。</translation>
+    </message>
+    <message>
+        <source>But that takes an estimated %1, and its election timer expires first.</source>
+        <translation>但这估计需要 %1，它的选举计时器会先到期。</translation>
+    </message>
+    <message>
+        <source>%1 could get enough votes, but those would arrive after the election timeout.</source>
+        <translation>%1 本可得到足够的票，但这些票会在选举超时之后才到达。</translation>
     </message>
     <message>
         <source>%1 cannot win: it gets no vote, and its own does not count.</source>

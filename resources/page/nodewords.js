@@ -194,9 +194,10 @@ function drawNews(view, node, label) {
     const [first, last] = [fresh[0], fresh[fresh.length - 1]];
     const [left, right] = [first.x - first.width * PITCH / 2 - 1, last.x + last.width * PITCH / 2 + 1];
     const hasWord = isDecision && overwritten.length === 0 && notes.length < 2;
+    const words = `✓ commitIndex ${last.cell && last.cell.index}`;
     marks.push([svg("g", {class: `news commit ${side}`},
       svg("rect", {x: left, y: HEAD - CELL - 2.5, width: right - left, height: CELL + 5, rx: 5}),
-      hasWord ? drawNote(label, notes.length, "", `✓ commitIndex ${last.cell?.index}`) : ""), commitStrength]);
+      hasWord ? drawNote(label, notes.length, "", words) : ""), commitStrength]);
   }
   if (overwritten.length > 0) {
     // They stand below the log, with a word beside them, and as near to the place that they had as the room allows.

@@ -142,8 +142,8 @@ public:
     }
     Info operator()(const why::VoteRepeated&) const
     {
-        return {say(RAFT_TR_NOOP("it has already voted for this candidate, and repeats its reply")),
-                cite::paper("5.2"), Rule::OneVoteATerm};
+        return {say(RAFT_TR_NOOP("it has already voted for this candidate in this term")), cite::paper("5.2"),
+                Rule::OneVoteATerm};
     }
     Info operator()(const why::AlreadyVoted& w) const
     {

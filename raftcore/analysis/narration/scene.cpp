@@ -81,7 +81,7 @@ Text denialText(raft::trace::Denial denial)
 // A node shows its vote until it learns who has won, and its answer to the newest of the candidates.
 void addAnswers(NodeLabel& label, const NodeState& node, const ClusterState& state)
 {
-    if (node.votedFor && !node.leader && label.vote.isEmpty())
+    if (node.votedFor && node.votedFor != node.id && !node.leader && label.vote.isEmpty())
         label.vote = SceneTr::tr("voted for %1").arg(text::of(*node.votedFor));
     const NodeState* denied = nullptr;
     for (const NodeState& candidate : state.nodes) {

@@ -162,6 +162,8 @@ Text Teller::operator()(const Responded& e)
         m_story.subject = text::data(e.client, 40);
         return tr("stops waiting for a reply from %1; the outcome is unknown").arg(text::of(m_event.node));
     }
+    if (e.why && std::holds_alternative<why::NodeStopped>(*e.why))
+        return tr("has stopped before it could reply to “%1”; the outcome is unknown").arg(client);
     return tr("tells “%1” that the outcome is unknown: %2").arg(client, why);
 }
 

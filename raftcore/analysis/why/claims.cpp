@@ -113,7 +113,7 @@ Reason experimentReason(const Claim& claim, const Proof::Cause& cause, const Sus
     reason.sentence =
         Tr::tr("Checked in the Lab: %1, %2.", "a change, what happens then").arg(change, outcome);
     if (cause.suspicions.size() > 1)
-        addSentence(reason.sentence, Tr::tr("None of these changes is enough by itself."));
+        addSentence(reason.sentence, Tr::tr("That takes all of them together."));
     Symptom timeless = claim.symptom; // Otherwise the answer would differ at each step of the playhead.
     timeless.from = timeless.until = {};
     reason.experiment = Experiment{cause.change, change, timeless};

@@ -297,7 +297,8 @@ std::vector<Chance> chancesOf(const Evidence& evidence)
                 (deniesForLog(state, voter, node) ? chance.ahead : chance.voters).push_back(voter.id);
         }
         const std::vector<Half> halves = halvesOf(node.configuration, state, node.id);
-        chance.wins = electionWait(state, conditions, node) != never;
+        chance.takes = electionWait(state, conditions, node);
+        chance.wins = chance.takes != never;
         chance.reachesMajority = isQuorum(halves, [&](const NodeId& id) {
             return isAmong(chance.voters, id) || isAmong(chance.ahead, id);
         });

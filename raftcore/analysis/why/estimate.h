@@ -53,7 +53,8 @@ struct Chance {
     std::vector<raft::NodeId> voters; // including itself
     std::vector<raft::NodeId> ahead;  // voters that it reaches, but whose logs are more up-to-date
     bool reachesMajority = false;
-    bool wins = false;
+    bool wins = false; // if its timer leaves it the time
+    Wait takes = never;
 };
 std::vector<Chance> chancesOf(const Evidence& evidence); // the best first
 

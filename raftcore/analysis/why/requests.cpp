@@ -49,6 +49,25 @@ Text requestPattern(const ClusterState& state, const NodeState& node, const Node
         : Tr::tr("The request waits for %1, a leader that cannot commit.").arg(text::of(leader->id));
 }
 
+// Whatever becomes of the request's entry, no leader tells a node that it has removed.
+bool tellNotAMember(const NodeState& node, const NodeState* leader, Answer& answer)
+{
+    if (leader == nullptr || leader == &node || leader->configuration.voters.empty()
+        || leader->configuration.isMember(node.id) || node.leader == leader->id)
+        return false;
+    const Text who = text::of(node.id);
+    beginWith(answer, Tr::tr("The request waits at %1, which is not a member.").arg(who));
+    answer.reasons.push_back({Tr::tr("%1 is not in %2's configuration, so %2 does not replicate to it.")
+                                  .arg(who, text::of(leader->id)),
+                              cite::paper("6"),
+                              0,
+                              NodeRef{leader->id},
+                              {},
+                              Weight::Blocks});
+    answer.help = Tr::tr("Send the request to a member. Without a session, it could then be applied twice.");
+    return true;
+}
+
 // Returns whether it has named the cause of such a loss.
 bool tellLostForward(const Evidence& evidence, const trace::Event& asked, Answer& answer)
 {
@@ -254,6 +273,8 @@ void answerRequest(const Evidence& evidence, std::uint64_t n, Answer& answer)
     if (needsLeader && leader && leader->id != event->node && !isRunning(leader))
         answer.reasons.push_back(notRunning(evidence, *leader));
     if (!needsLeader)
+        return;
+    if (isRunning(node) && tellNotAMember(*node, evidence.state.leader(), answer))
         return;
     const Text stuck = node ? requestPattern(evidence.state, *node, leader) : Text();
     if (!isThroughLog) {

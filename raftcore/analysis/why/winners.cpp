@@ -2,6 +2,7 @@
 #include "raftcore/analysis/why/winners.h"
 
 #include "raftcore/analysis/position/report.h"
+#include "raftcore/analysis/why/causes.h"
 #include "raftcore/analysis/why/estimate.h"
 #include "raftcore/analysis/why/faultwords.h"
 #include "raftcore/analysis/why/prospects.h"
@@ -135,6 +136,7 @@ void answerWinners(const Evidence& evidence, Answer& answer)
                              [](const NodeState* node) { return lastEntryOf(node->log); });
     const std::vector<Chance> chances = chancesOf(evidence);
     std::vector<NodeId> winners;
+    std::vector<NodeId> tooSlow;
     for (const NodeState* node : ranked) {
         const auto chance = std::ranges::find(chances, node->id, &Chance::candidate);
         if (!isRunning(node)) {
@@ -151,8 +153,14 @@ void answerWinners(const Evidence& evidence, Answer& answer)
                  Reason::Weight::Blocks});
         } else {
             answer.reasons.push_back(candidacyReason(state, *node, *chance));
+            const bool isTooSlow = chance->wins && !state.electionsByHand
+                && chance->takes > state.tuningOf(node->id).electionTimeoutMax;
+            if (isTooSlow)
+                addSentence(answer.reasons.back().sentence,
+                            Tr::tr("But that takes an estimated %1, and its election timer expires first.")
+                                .arg(waitWords(chance->takes)));
             if (chance->wins)
-                winners.push_back(node->id);
+                (isTooSlow ? tooSlow : winners).push_back(node->id);
         }
     }
     beginWith(
@@ -160,6 +168,10 @@ void answerWinners(const Evidence& evidence, Answer& answer)
         winners.empty()
             ? Tr::tr("No node can win an election now.")
             : Tr::tr("These nodes can win an election in a new term: %1.").arg(nodesInOrder(state, winners)));
+    if (!tooSlow.empty())
+        addSentence(answer.verdict,
+                    Tr::tr("%1 could get enough votes, but those would arrive after the election timeout.")
+                        .arg(nodesInOrder(state, tooSlow)));
     addSentence(answer.verdict,
                 Tr::tr("The nodes follow in order, from the most up-to-date log to the least."));
     if (!isOn(state, Rule::ElectionRestriction, {}))

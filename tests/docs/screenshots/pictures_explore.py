@@ -249,8 +249,8 @@ def scene_marks(studio):
     studio.start(*PAUSED_LAB)
     studio.desktop.do("mousemove", 700, 15)
     studio.key("shift+l", "a", "c", "a", "period", "period", "period")
-    take_marks(studio, follower=(376, 96, 190, 106), leader=(165, 488, 200, 122), append_entries=(352, 552, 100, 56),
-               heartbeat=(420, 454, 80, 36), request=(452, 364, 70, 48), just_committed=(166, 555, 92, 46))
+    take_marks(studio, follower=(376, 96, 190, 106), leader=(140, 488, 225, 122), append_entries=(352, 552, 100, 56),
+               heartbeat=(420, 454, 80, 36), request=(452, 364, 70, 48), just_committed=(140, 555, 118, 46))
     take_marks(studio, committed=(870, 507, 28, 24), uncommitted=(1070, 507, 28, 24),  # from the legend
                not_durable=(870, 534, 28, 20), overwritten=(1070, 534, 28, 20), hidden=(1070, 555, 28, 20))
     give(studio, "pause s2", "kill s3", "fsync s5 400ms", "cut s1 s3", "cut s2 -> s5", "hold from s1 to s5",
@@ -267,7 +267,7 @@ def scene_marks(studio):
     give(studio, "restart s2", "restart s3", "delay 30ms from s3 to s1", "cut s4 s2", "cut s4 s3", "start election s3")
     studio.key(*"mmmm")
     take_marks(studio, request_vote=(452, 216, 112, 34), denied=(420, 480, 58, 50), granted=(508, 479, 68, 31),
-               rejected=(210, 346, 62, 44), lost=(388, 560, 80, 42), no_majority=(154, 488, 206, 122),
+               rejected=(210, 346, 62, 44), lost=(388, 560, 80, 42), no_majority=(140, 488, 220, 122),
                client=(2, 82, 230, 62), voted=(678, 285, 84, 38), denial=(42, 285, 138, 64))
     studio.key(*"mm")
     take_marks(studio, candidate=(496, 506, 216, 104))

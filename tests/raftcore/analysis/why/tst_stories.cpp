@@ -79,6 +79,13 @@ struct Ending {
     trace::ClusterState state;
 };
 
+QString winnersIn(const Ending& run)
+{
+    const auto facts = ui::indexOf(*run.lab->trace());
+    const ui::why::Evidence evidence(run.state, run.at, *run.lab->trace(), facts);
+    return ui::why::answerTo({ui::why::Ask::Winners, {}, {}, {}}, evidence).toText();
+}
+
 // The whole answer at the end of a run that the monitors have watched.
 QString watchedAnswer(const QString& options, Time until, const ui::Subject& subject)
 {
@@ -192,9 +199,7 @@ private Q_SLOTS:
     void aCandidateIsToldWhichFaultCostsItAVote()
     {
         const Ending run(network + u"--seed 1 --nodes 3 --cut S2->S1@1s --disk-stall S3@1s"_qs, 1010ms);
-        const auto facts = ui::indexOf(*run.lab->trace());
-        const ui::why::Evidence evidence(run.state, run.at, *run.lab->trace(), facts);
-        const QString text = ui::why::answerTo({ui::why::Ask::Winners, {}, {}, {}}, evidence).toText();
+        const QString text = winnersIn(run);
         QVERIFY2(
             text.contains(u"too, but faults are in the way: the link from S2 to S1 is cut; the disk of S3"),
             qPrintable(text));
@@ -207,11 +212,29 @@ private Q_SLOTS:
                 + u"--seed 1 --nodes 3 --rules basic --elections-by-hand on@900ms --transfer S1@500ms "
                   "--write x@800ms --members-single S2,S3@1s --cut S1->S2@1001ms --cut S1->S3@1001ms"_qs,
             1100ms);
-        const auto facts = ui::indexOf(*run.lab->trace());
-        const ui::why::Evidence evidence(run.state, run.at, *run.lab->trace(), facts);
-        const QString text = ui::why::answerTo({ui::why::Ask::Winners, {}, {}, {}}, evidence).toText();
+        const QString text = winnersIn(run);
         QVERIFY2(text.contains(u"S1 cannot win: it gets no vote, and its own does not count. It would get"),
                  qPrintable(text));
+    }
+
+    void votesThatComeAfterTheTimeoutWinNoElection()
+    {
+        const Ending run(
+            network + u"--seed 1 --nodes 3 --transfer S1@500ms --disk-slow S3=400ms@1s --kill S1@1s"_qs,
+            1010ms);
+        const QString text = winnersIn(run);
+        QVERIFY2(text.contains(u"No node can win an election now. S2, S3 could get enough votes, but"),
+                 qPrintable(text));
+    }
+
+    void aRequestAtARemovedNodeWaitsInVain()
+    {
+        const Ending run(network
+                             + u"--seed 1 --nodes 3 --rules basic --transfer S3@500ms --isolate S3@900ms "
+                               "--write x@950ms,node=S3 --members-single S1,S2@1600ms"_qs,
+                         1900ms);
+        const QString verdict = run.answer(ui::EventRef{run.state.requests.at(0).event}).verdict;
+        QVERIFY2(verdict.startsWith(u"The request waits at S3, which is not a member."), qPrintable(verdict));
     }
 
     void onlyTheCutTowardAFollowerKeepsItFromHearing()
