@@ -17,7 +17,7 @@ namespace {
 
 // A frame that comes later than this (a dialog was dragged, the machine slept) counts as this long.
 constexpr double longestFrameSeconds = 0.1;
-// Nobody can follow more events in a second than this, so fewer frames lose nothing and leave a live cluster more time.
+// Above this rate, single events cannot be seen anyway, and fewer frames leave a live cluster more CPU time.
 constexpr double crowdedEventsPerSecond = 30'000;
 constexpr int crowdedFrameMs = 50;
 // While the trace grows faster than it can be folded, frames come less often, and each folds for so long at most: the

@@ -59,7 +59,7 @@ void tellElectionsByHand(const Evidence& evidence, Answer& answer)
         return;
     std::vector<NodeId> winners;
     for (const Chance& chance : chancesOf(evidence)) {
-        if (chance.wins && state.node(chance.candidate)->role != Role::Leader)
+        if (chance.wins() && state.node(chance.candidate)->role != Role::Leader)
             winners.push_back(chance.candidate);
     }
     if (winners.empty())

@@ -510,7 +510,7 @@ void answerBehind(const Evidence& evidence, const NodeId& id, Answer& answer)
     if (!isRunning(&node))
         return;
     if (!leader->configuration.isMember(id))
-        answer.reasons.push_back({Tr::tr("%1 is not in %2's configuration, so %2 does not replicate to it.").arg(text::of(id), text::of(leader->id)), cite::paper("6"), 0, NodeRef{leader->id}, {}, Weight::Blocks});
+        answer.reasons.push_back(notInConfiguration(id, leader->id));
     if (lacks) {
         auto talks = talksAbout(evidence, *leader, next);
         answer.reasons.push_back(entryWaits(evidence, *leader, node, next, talks[id]));

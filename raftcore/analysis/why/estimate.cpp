@@ -298,7 +298,6 @@ std::vector<Chance> chancesOf(const Evidence& evidence)
         }
         const std::vector<Half> halves = halvesOf(node.configuration, state, node.id);
         chance.takes = electionWait(state, conditions, node);
-        chance.wins = chance.takes != never;
         chance.reachesMajority = isQuorum(halves, [&](const NodeId& id) {
             return isAmong(chance.voters, id) || isAmong(chance.ahead, id);
         });

@@ -53,8 +53,8 @@ struct Chance {
     std::vector<raft::NodeId> voters; // including itself
     std::vector<raft::NodeId> ahead;  // voters that it reaches, but whose logs are more up-to-date
     bool reachesMajority = false;
-    bool wins = false; // if its timer leaves it the time
-    Wait takes = never;
+    Wait takes = never;                                        // to collect a majority of votes
+    [[nodiscard]] bool wins() const { return takes != never; } // if its timer leaves it the time
 };
 std::vector<Chance> chancesOf(const Evidence& evidence); // the best first
 

@@ -359,6 +359,11 @@ bool hasLostDisk(const NodeState* node)
     return node && node->hasLostDisk();
 }
 
+Reason notInConfiguration(const NodeId& node, const NodeId& leader)
+{
+    return {Tr::tr("%1 is not in %2's configuration, so %2 does not replicate to it.").arg(text::of(node), text::of(leader)), cite::paper("6"), 0, NodeRef{leader}, {}, Reason::Weight::Blocks};
+}
+
 Reason lostDisk(const NodeId& node)
 {
     return {Tr::tr("%1 lost its disk and does not count toward a majority until it has recovered.").arg(text::of(node)), {}, 0, NodeRef{node}, {}, Reason::Weight::Blocks};

@@ -151,6 +151,7 @@ Reason notRunning(const Evidence& evidence, const raft::trace::NodeState& node);
 // It came up with an empty disk, and counts for no majority until it has caught up.
 bool hasLostDisk(const raft::trace::NodeState* node);
 Reason lostDisk(const raft::NodeId& node);
+Reason notInConfiguration(const raft::NodeId& node, const raft::NodeId& leader);
 // A vote waits for the disk: one that stalls gives none.
 const raft::trace::ActiveFault* stallOf(const raft::trace::ClusterState& state, const raft::NodeId& node);
 Reason stalledDisk(const raft::trace::ActiveFault& stall, const raft::NodeId& node);

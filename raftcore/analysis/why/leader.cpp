@@ -238,7 +238,7 @@ void answerNoLeaderHere(const Evidence& evidence, const NodeId& id, Answer& answ
             addOnce(answer.reasons, faultReason(*stall));
     }
     if (!leader->configuration.isMember(id))
-        answer.reasons.push_back({Tr::tr("%1 is not in %2's configuration, so %2 does not replicate to it.").arg(who, leads), cite::paper("6"), 0, NodeRef{leader->id}, {}, Weight::Blocks});
+        answer.reasons.push_back(notInConfiguration(id, leader->id));
     if (const auto campaign = lastCampaign(evidence, id); campaign && isCampaigning(node)) {
         answer.reasons.push_back(campaignReason(evidence, *campaign));
         tellBallots(evidence, *campaign, answer.reasons);

@@ -28,7 +28,7 @@ using Weight = Reason::Weight;
 bool mayWin(const ClusterState& state, const std::vector<Chance>& chances, const NodeState& node)
 {
     const auto chance = std::ranges::find(chances, node.id, &Chance::candidate);
-    return chance != chances.end() && chance->wins
+    return chance != chances.end() && chance->wins()
         && isQuorum(halvesOf(node.configuration, state, node.id), [&](const NodeId& id) {
                return isAmong(chance->voters, id) && state.node(id)->currentTerm <= node.currentTerm;
            });
@@ -141,7 +141,7 @@ void tellImpossible(const Evidence& evidence, Answer& answer)
     const std::vector<Half> halves = halvesOf(*evidence.state.members(), evidence.state);
     std::vector<NodeId> stale;
     for (const Chance& chance : chances) {
-        if (chance.reachesMajority && !chance.wins) {
+        if (chance.reachesMajority && !chance.wins()) {
             stale.push_back(chance.candidate);
             tellStaleLog(evidence, chance, answer.reasons);
         }
@@ -245,11 +245,11 @@ void tellTimers(const Evidence& evidence, Answer& answer)
     std::vector<NodeId> winners;
     for (const Chance& chance : chancesOf(evidence)) {
         const NodeState& node = *evidence.state.node(chance.candidate);
-        if (chance.wins)
+        if (chance.wins())
             winners.push_back(node.id);
         if (const ActiveFault* hold = faultOf<fault::HoldTimer>(evidence.state, node.id))
             held.push_back(faultReason(*hold));
-        else if (chance.wins && node.electionTimer
+        else if (chance.wins() && node.electionTimer
                  && (!next || node.electionTimer->deadline < next->electionTimer->deadline))
             next = &node;
     }
@@ -336,7 +336,7 @@ bool tellElection(const Evidence& evidence, Answer& answer)
     for (const Chance& chance : chances) {
         if (chance.candidate == campaign->candidate && !chance.reachesMajority && isOpen)
             tellHopeless(evidence.state, chance.candidate, answer);
-        if (chance.candidate == campaign->candidate && chance.reachesMajority && !chance.wins) {
+        if (chance.candidate == campaign->candidate && chance.reachesMajority && !chance.wins()) {
             const Text stale =
                 Tr::tr("%1 cannot win, because its log is stale.").arg(text::of(chance.candidate));
             if (isOpen)

@@ -55,15 +55,8 @@ bool tellNotAMember(const NodeState& node, const NodeState* leader, Answer& answ
     if (leader == nullptr || leader == &node || leader->configuration.voters.empty()
         || leader->configuration.isMember(node.id) || node.leader == leader->id)
         return false;
-    const Text who = text::of(node.id);
-    beginWith(answer, Tr::tr("The request waits at %1, which is not a member.").arg(who));
-    answer.reasons.push_back({Tr::tr("%1 is not in %2's configuration, so %2 does not replicate to it.")
-                                  .arg(who, text::of(leader->id)),
-                              cite::paper("6"),
-                              0,
-                              NodeRef{leader->id},
-                              {},
-                              Weight::Blocks});
+    beginWith(answer, Tr::tr("The request waits at %1, which is not a member.").arg(text::of(node.id)));
+    answer.reasons.push_back(notInConfiguration(node.id, leader->id));
     answer.help = Tr::tr("Send the request to a member. Without a session, it could then be applied twice.");
     return true;
 }

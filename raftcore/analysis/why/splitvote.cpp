@@ -188,8 +188,9 @@ bool tellRivals(const Evidence& evidence, Answer& answer)
         return voter != nullptr && voter->currentTerm == term ? voter->votedFor.value_or(NodeId()) : NodeId();
     };
     std::vector<Chance> chances = chancesOf(evidence);
-    std::erase_if(chances,
-                  [&](const Chance& each) { return !each.wins || voteOf(each.candidate) != each.candidate; });
+    std::erase_if(chances, [&](const Chance& each) {
+        return !each.wins() || voteOf(each.candidate) != each.candidate;
+    });
     if (chances.size() < 2)
         return false;
     std::ranges::sort(chances, {}, &Chance::candidate);

@@ -298,9 +298,7 @@ Text tellUnseating(const Evidence& evidence, std::uint64_t elected, Answer& answ
     if (unseating.comeback) {
         tellDiagnosis(evidence, unseating.diagnosis, deposed(), answer);
     } else if (!unseating.leader->configuration.isMember(challenger)) {
-        addSentence(answer.verdict,
-                    Tr::tr("%1 is not in %2's configuration, so %2 does not replicate to it.")
-                        .arg(text::of(challenger), text::of(unseating.leader->id)));
+        addSentence(answer.verdict, notInConfiguration(challenger, unseating.leader->id).sentence);
     } else if (followsOneLostHeartbeat(evidence.state, unseating)) {
         tellHeartbeatGap(evidence.state, unseating, answer);
         tellDiagnosis(evidence, unseating.diagnosis, challenged, answer);

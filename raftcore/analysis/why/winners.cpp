@@ -46,7 +46,7 @@ Reason candidacyReason(const ClusterState& state, const NodeState& node, const C
     const Text who = text::of(node.id);
     Reason reason{{}, cite::paper("5.4.1"),
                   0,  NodeRef{node.id},
-                  {}, chance.wins ? Reason::Weight::Helps : Reason::Weight::Blocks};
+                  {}, chance.wins() ? Reason::Weight::Helps : Reason::Weight::Blocks};
     const std::vector<Half> halves = halvesOf(node.configuration, state, node.id);
     const bool lacksOwnVote = chance.voters.empty() && node.configuration.isVoter(node.id);
     if (lacksOwnVote)
@@ -55,13 +55,13 @@ Reason candidacyReason(const ClusterState& state, const NodeState& node, const C
         reason.sentence = Tr::tr("%1 cannot win: it gets no vote, and its own does not count.").arg(who);
     else if (halves.size() > 1)
         reason.sentence =
-            (chance.wins
+            (chance.wins()
                  ? Tr::tr("%1 can win: its votes (%2) are a majority of the old and of the new voters.")
                  : Tr::tr("%1 cannot win: its votes (%2) are not a majority of both the old and the new "
                           "voters."))
                 .arg(who, nodesInRows(chance.voters));
     else
-        reason.sentence = position::votesWords(chance.wins)
+        reason.sentence = position::votesWords(chance.wins())
                               .arg(who, chance.voters.size(), halves.front().voters.size(),
                                    nodesInRows(chance.voters), halves.front().needed);
     // A log comes first as the reason, because healing a fault would not bring that vote.
@@ -153,13 +153,13 @@ void answerWinners(const Evidence& evidence, Answer& answer)
                  Reason::Weight::Blocks});
         } else {
             answer.reasons.push_back(candidacyReason(state, *node, *chance));
-            const bool isTooSlow = chance->wins && !state.electionsByHand
+            const bool isTooSlow = chance->wins() && !state.electionsByHand
                 && chance->takes > state.tuningOf(node->id).electionTimeoutMax;
             if (isTooSlow)
                 addSentence(answer.reasons.back().sentence,
                             Tr::tr("But that takes an estimated %1, and its election timer expires first.")
                                 .arg(waitWords(chance->takes)));
-            if (chance->wins)
+            if (chance->wins())
                 (isTooSlow ? tooSlow : winners).push_back(node->id);
         }
     }
