@@ -2,6 +2,7 @@
 #include "app/support/recording.h"
 
 #include "raftcore/files/errortext.h"
+#include "raftcore/scenario/saved/oldwarnings.h"
 #include "raftcore/scenario/saved/savedrun.h"
 
 #include <algorithm>
@@ -25,6 +26,7 @@ Result<Recording> loadRecording(const QString& path, const std::function<bool(do
     auto loaded = raft::scenario::isSavedRun(path) ? raft::scenario::loadRun(path, reads) : raft::trace::openFile(path.toStdString(), reads);
     if (!loaded)
         return loaded.error();
+    loaded->store = raft::scenario::withUnconfirmedAsWarnings(std::move(loaded->store));
     Recording recording{std::move(*loaded), nullptr, raft::files::Reservation::forInput(path.toStdString())};
     if (!recording.trace.store->loading().isDone)
         return recording;

@@ -6,6 +6,12 @@ namespace raft::check {
 using trace::Known;
 using trace::Property;
 
+trace::Witnessed warningFor(const trace::Violated& suspected, std::uint64_t n)
+{
+    return {std::string(trace::witness::unconfirmed), suspected.index, suspected.term, n, suspected.why.code,
+            suspected.nodes.back().toString()};
+}
+
 bool ObservedMonitor::isNeededFor(const trace::Header& header)
 {
     return !header.knows(Known::Disks) || !header.knows(Known::Votes) || !header.knows(Known::Messages);
@@ -91,12 +97,8 @@ void ObservedMonitor::setAsideUnconfirmed(const trace::Event& event, std::vector
         return isUnconfirmed;
     });
     m_warner.into(nullptr);
-    for (const trace::EventBody& body : m_unconfirmed) {
-        const auto& suspected = std::get<trace::Violated>(body);
-        out.emplace_back(trace::Witnessed{std::string(trace::witness::unconfirmed), suspected.index,
-                                          suspected.term, event.n, suspected.why.code,
-                                          suspected.nodes.back().toString()});
-    }
+    for (const trace::EventBody& body : m_unconfirmed)
+        out.emplace_back(warningFor(std::get<trace::Violated>(body), event.n));
 }
 
 void ObservedMonitor::conclude(std::vector<trace::EventBody>& out)

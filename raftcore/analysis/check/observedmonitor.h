@@ -9,6 +9,9 @@
 
 namespace raft::check {
 
+// The warning that event `n` suggests a violation which nothing confirms.
+trace::Witnessed warningFor(const trace::Violated& suspected, std::uint64_t n);
+
 // The safety monitor for a run that reveals only some facts (Header::knows). For a course lab it also adds warnings
 // (witness::unconfirmed and witness::disagrees) to `out`.
 class ObservedMonitor {

@@ -5,6 +5,7 @@
 #include "raftcore/files/errortext.h"
 #include "raftcore/files/linereader.h"
 #include "raftcore/scenario/clustersetup.h"
+#include "raftcore/scenario/saved/oldwarnings.h"
 #include "raftcore/trace/blake2b.h"
 #include "raftcore/trace/jsonreader.h"
 
@@ -346,8 +347,12 @@ trace::LoadedTrace shownRecording(const SavedRun& run)
 
 Result<trace::LoadedTrace> loadRun(const QString& path, const SaveProgress& progress)
 {
-    if (!isSavedRun(path))
-        return trace::loadFile(path.toStdString(), progress);
+    if (!isSavedRun(path)) {
+        auto loaded = trace::loadFile(path.toStdString(), progress);
+        if (loaded)
+            loaded->store = withUnconfirmedAsWarnings(loaded->store);
+        return loaded;
+    }
     const auto run = readSavedRun(path, progress);
     if (!run)
         return run.error();

@@ -2,6 +2,7 @@
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
 #include "app/support/recording.h"
+#include "raftcore/analysis/check/verdict.h"
 #include "tests/support/synthetictrace.h"
 #include "tests/support/testclass.h"
 
@@ -41,6 +42,26 @@ private Q_SLOTS:
         const auto recording = app::loadRecording(path, [&](double) { return ++asked < 3; });
         QVERIFY(!recording);
         QCOMPARE(asked, 3);
+    }
+
+    void anEarlierReleasesViolationsAreThoseThatCountToday()
+    {
+        int warnings = 0, violations = 0;
+        const QDir folder(QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/diagnosis/recordings"));
+        for (const QFileInfo& file : folder.entryInfoList({"a*.gz", "f*.gz", "state-*.gz", "two-*.gz"})) {
+            const auto stored = raft::trace::loadFile(file.filePath().toStdString());
+            const auto opened = app::loadRecording(file.filePath());
+            QVERIFY(stored && opened);
+            const raft::check::Verdict before = raft::check::checkTrace(*stored->store);
+            const raft::check::Verdict after = raft::check::checkTrace(*opened->trace.store);
+            QCOMPARE(after.events, before.events);
+            QVERIFY2(after.violations == before.violations, qPrintable(file.fileName()));
+            QVERIFY2(after.recorded == std::min<std::uint64_t>(before.recorded, before.violations.size()), qPrintable(file.fileName()));
+            QCOMPARE(opened->history->current().violationCount, after.recorded);
+            warnings += before.recorded > after.recorded ? 1 : 0;
+            violations += after.recorded > 0 ? 1 : 0;
+        }
+        QVERIFY(warnings > 3 && violations > 3);
     }
 
     void aMissingFileIsNamed()
