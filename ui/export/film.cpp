@@ -152,7 +152,7 @@ void FilmScene::readHeadline(std::uint64_t last)
     });
     if (newest && m_history.store().read(captionFor(newest->n, last, m_history.store()), *newest)) {
         const Story story = m_narrator.tell(*newest);
-        m_headline = QString(story.subject + QLatin1Char(' ') + story.sentence).trimmed();
+        m_headline = story.line();
         m_headlineAt = newest->t;
     }
     m_read = std::max(m_read, last);

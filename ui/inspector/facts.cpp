@@ -282,7 +282,7 @@ Facts factsOfEvent(const EventRef& ref, const TraceStore* store, const raft::ind
     const Story story = narrator.tell(event);
     facts.title = Tr::tr("Event %1").arg(text::of(ref.n));
     facts.subtitle = text::clock(event.t);
-    facts.sections.push_back({Tr::tr("DESCRIPTION"), {{QString(story.subject + QLatin1Char(' ') + story.sentence).trimmed(), {}, true}}});
+    facts.sections.push_back({Tr::tr("DESCRIPTION"), {{story.line(), {}, true}}});
     if (!story.citation.isEmpty())
         facts.sections.back().facts.push_back({Tr::tr("reference"), text::fullCitation(story.citation)});
     if (const auto* violated = std::get_if<Violated>(&event.body))

@@ -93,7 +93,7 @@ void InspectorView::addOutsideFacts(const Subject& subject, inspector::Facts& fa
         if (violated->events.empty() || violated->events.back() != selected->n)
             continue;
         const Story story = Narrator({}, [this] { return m_session.trace().get(); }).tell({happened.n, happened.t, {}, *violated});
-        const Section what{tr("VIOLATION"), {{story.subject + u' ' + story.sentence, {}, true}}};
+        const Section what{tr("VIOLATION"), {{story.line(), {}, true}}};
         facts.sections.insert(facts.sections.begin(), {what, inspector::proofOf(*violated, *m_session.trace())});
     }
     const std::vector<std::string>& files = m_session.header().sources;

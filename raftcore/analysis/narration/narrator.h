@@ -29,6 +29,8 @@ struct Story {
     Text sentence; // what happened and why, with the numbers; begins in lower case behind the subject
     Text section;  // the citation as text, "§5.2"
     raft::Citation citation{}; // empty if neither the paper nor the dissertation covers the event
+
+    Text line() const { return subject.isEmpty() ? sentence : subject + Text(" ") + sentence; }
 };
 
 // Who sent a packet and what it carried; empty and null when that is not known.

@@ -89,7 +89,7 @@ public:
     std::vector<Mark> changes; // of links, and of nodes going up or down
     std::map<NodeId, std::vector<Mark>> starts;
     std::map<NodeId, Mark> lastMessages;
-    // They are judged anew, so that an older recording gets today's checks and loses its false alarms. One that is
+    // They are judged again, so that an older recording gets today's checks and loses its false alarms. One that is
     // not confirmed is among them only while nothing speaks against it: there are no probes, and no hook disagrees.
     std::vector<Violation> violations;
     std::optional<Violation> firstUnconfirmed;

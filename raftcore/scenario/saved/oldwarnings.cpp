@@ -18,9 +18,14 @@ std::shared_ptr<trace::TraceStore> withUnconfirmedAsWarnings(std::shared_ptr<tra
             std::array{"raftarium 0.2.", "raftarium 0.3.", "raftarium 0.4.", "raftarium 0.5."}, isOf))
         return store;
     store->waitUntilLoaded();
-    const check::Verdict verdict = check::checkTrace(*store);
-    if (verdict.recorded == 0)
+    bool hasViolation = false;
+    store->forEach(1, store->size(), [&hasViolation](const trace::Event& event) {
+        hasViolation = std::holds_alternative<trace::Violated>(event.body);
+        return !hasViolation;
+    });
+    if (!hasViolation)
         return store;
+    const check::Verdict verdict = check::checkTrace(*store);
     auto revised = std::make_shared<trace::TraceStore>(header);
     store->forEach(1, store->size(), [&](const trace::Event& event) {
         const auto* stored = std::get_if<trace::Violated>(&event.body);

@@ -6,6 +6,7 @@
 #include "raftcore/files/errortext.h"
 #include "raftcore/scenario/moves.h"
 #include "raftcore/teaching/course/submission.h"
+#include "raftcore/trace/history.h"
 
 #include <cassert>
 
@@ -28,12 +29,8 @@ class StartCensus {
 public:
     void add(const Assignment& assignment)
     {
-        const auto run = startLab(assignment)->trace();
-        trace::ClusterState state(run->header());
-        run->forEach(1, assignment.startEvent, [&state](const trace::Event& event) {
-            state.apply(event);
-            return true;
-        });
+        trace::History history(startLab(assignment)->trace());
+        const trace::ClusterState& state = history.stateAfter(assignment.startEvent);
         std::array<std::uint64_t, FactCount> facts{};
         for (const trace::NodeState& node : state.nodes) {
             facts[Leaders] += node.up && node.role == Role::Leader ? 1U : 0U;
