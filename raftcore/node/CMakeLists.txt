@@ -5,6 +5,6 @@ raftarium_library(raftcore_node
     replicasnapshots.cpp requests.cpp sessiontable.cpp snapshotcodec.cpp
   SOURCES
     addressbook.cpp administrator.cpp administratorleading.cpp adminorder.cpp embeddednode.cpp embeddednodehost.cpp
-    fragments.cpp health.cpp keepalive.cpp loghistory.cpp marks.cpp noderecorder.cpp operatorlog.cpp peers.cpp
-    peershistories.cpp peersreceiving.cpp raftnode.cpp roster.cpp subscriptions.cpp udpnode.cpp
+    fragments.cpp health.cpp keepalive.cpp loghistory.cpp marks.cpp newcluster.cpp noderecorder.cpp operatorlog.cpp
+    peers.cpp peershistories.cpp peersreceiving.cpp raftnode.cpp roster.cpp subscriptions.cpp udpnode.cpp
   LINK raftcore_consensus raftcore_wire raftcore_storage raftcore_network raftcore_trace Qt6::Core Qt6::Network)

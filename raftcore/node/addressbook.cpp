@@ -2,6 +2,7 @@
 #include "raftcore/node/addressbook.h"
 
 #include "raftcore/node/bytes.h"
+#include "raftcore/node/keyvaluemachine.h"
 
 #include <sstream>
 
@@ -22,6 +23,10 @@ void readAddresses(const std::string& text, Addresses& addresses)
 }
 
 } // namespace
+
+AddressBook::AddressBook(const std::function<std::unique_ptr<StateMachine>()>& makeMachine)
+    : m_machine(makeMachine ? makeMachine() : std::make_unique<KeyValueMachine>())
+{ }
 
 std::string AddressBook::entryFor(const NodeId& id, const UdpAddress& address)
 {
@@ -79,7 +84,7 @@ bool AddressBook::restore(std::string_view snapshot)
 
 std::unique_ptr<StateMachine> AddressBook::clone() const
 {
-    auto copy = std::make_unique<AddressBook>(m_machine->clone());
+    auto copy = std::make_unique<AddressBook>([this] { return m_machine->clone(); });
     copy->m_addresses = m_addresses;
     return copy;
 }

@@ -13,11 +13,13 @@ using Addresses = std::map<NodeId, UdpAddress>;
 // snapshots. Until a member is added, the snapshots are those of the user's machine alone.
 class AddressBook final : public StateMachine {
 public:
-    explicit AddressBook(std::unique_ptr<StateMachine> machine) : m_machine(std::move(machine)) { }
+    // Without `makeMachine`, it wraps a KeyValueMachine.
+    explicit AddressBook(const std::function<std::unique_ptr<StateMachine>()>& makeMachine);
 
     static std::string entryFor(const NodeId& id, const UdpAddress& address);
     // Like a configuration, an address takes effect when it is in the log, whether or not it is committed.
     Addresses latest(const Log& log, Index applied) const;
+    void forgetAddresses() { m_addresses.clear(); }
 
     ApplyResult apply(const Entry& entry) override;
     std::string query(std::string_view question) const override { return m_machine->query(question); }

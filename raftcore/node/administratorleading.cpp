@@ -207,6 +207,9 @@ std::optional<Why> Administrator::reasonToTakeBack(Time now, const Task& task) c
         return why::BadMembers{newcomer + " has the file of another cluster" + advice};
     if (kinship == Roster::Kinship::OtherHistory)
         return why::BadMembers{newcomer + " has entries that this cluster lacks" + advice};
+    if (kinship == Roster::Kinship::Unproven && now - task.beganAt >= m_timeout / 2)
+        return why::BadMembers{newcomer + " has a log that this cluster cannot recognize as its own"
+                               + advice};
     if (kinship == Roster::Kinship::OtherFounders)
         return why::BadMembers{newcomer + " was started as a founder" + advice + ", to join"};
     // An address that was mistyped must not hold up the other requests.

@@ -3,7 +3,6 @@
 
 #include "raftcore/consensus/assertions.h"
 #include "raftcore/network/coin.h"
-#include "raftcore/node/keyvaluemachine.h"
 
 #include <algorithm>
 #include <utility>
@@ -83,12 +82,6 @@ ReplicaOptions EmbeddedNode::replicaOptions(const std::vector<NodeId>& founders)
     return options;
 }
 
-std::unique_ptr<AddressBook> EmbeddedNode::makeMachine() const
-{
-    return std::make_unique<AddressBook>(m_options.stateMachine ? m_options.stateMachine()
-                                                                : std::make_unique<KeyValueMachine>());
-}
-
 Result<Ok> EmbeddedNode::start(storage::Contents contents)
 {
     // A joiner may have the name of an earlier member, whose vote a node with an old configuration would still count.
@@ -104,8 +97,8 @@ Result<Ok> EmbeddedNode::start(storage::Contents contents)
         return roster.error();
     ReplicaOptions options = replicaOptions(roster->founders());
     if (!m_options.recordings.isEmpty()) {
-        if (auto started =
-                m_recorder.start(m_options, options.raft, restored, contents.diskId, *makeMachine());
+        AddressBook scratch(m_options.stateMachine);
+        if (auto started = m_recorder.start(m_options, options.raft, restored, contents.diskId, scratch);
             !started)
             return started;
     }
@@ -115,7 +108,7 @@ Result<Ok> EmbeddedNode::start(storage::Contents contents)
     restored.incarnation = Incarnation(incarnation.value() + crc32(m_randomness.client));
     m_written = {WriteToken(), restored.currentTerm, restored.votedFor, restored.log.lastIndex()};
     m_wasRecovering = restored.hasForgotten;
-    std::unique_ptr<AddressBook> machine = makeMachine();
+    auto machine = std::make_unique<AddressBook>(m_options.stateMachine);
     const AddressBook& book = *machine;
     ReplicaHost& host = *this;
     const std::uint64_t timeoutSeed = m_options.seed != 0 ? m_options.seed : m_randomness.seed;
@@ -212,7 +205,8 @@ void EmbeddedNode::settle()
     publishStatus(true);
     m_recorder.flush();
     reportChanges();
-    arm(m_subscriptions.deliver(m_replica->raft().log(), m_replica->appliedIndex()));
+    arm(m_subscriptions.deliver(m_replica->raft().log(), m_replica->appliedIndex(),
+                                m_peers->wasRestored() ? m_peers->identity() : std::string_view()));
     if (m_keepAlive.endInput()) {
         m_callbackTime = m_io.clock() - m_lostTime - m_now;
         publishStatus(true);
@@ -391,12 +385,14 @@ void EmbeddedNode::forceRecovery()
     handle([this] {
         if (m_replica->raft().configuration().voters.empty())
             return m_log.cannotForce();
-        m_forcing = m_forcing.value_or(Forcing{.since = m_now});
+        if (!m_forcing)
+            m_forcing = Forcing{.since = m_now, .isRepeated = m_peers->noteForcing(m_now)};
     });
 }
 
 // A new epoch shuts out every member with a better log, so it begins only if the cluster cannot do without. That is
 // the case when a majority has been running for some elections, has found no leader, and has no newer log.
+// Nobody may have meant a request that is left over in a start script, so that one gives up no voter's log unseen.
 void EmbeddedNode::pursueForcedRecovery()
 {
     using enum Forcing::State;
@@ -407,14 +403,18 @@ void EmbeddedNode::pursueForcedRecovery()
         state = HasLeader;
     else if (newer)
         state = HasNewerMember;
+    else if (m_forcing->isRepeated && !m_peers->hearsAllVoters(m_now))
+        state = LacksVoter;
     if (state != m_forcing->state || m_peers->epoch() != m_forcing->epoch)
-        m_forcing = {state, m_now, m_peers->epoch()};
+        m_forcing = {state, m_now, m_peers->epoch(), m_forcing->isRepeated};
     // Members with equal logs take turns, in case all of them were told to force.
     const int elections = electionsBeforeForcing + (state == IsNeeded ? m_peers->equalLogsBefore(m_now) : 0);
     if (m_now < m_forcing->since + elections * m_options.electionTimeoutMax)
         return;
     if (state == LacksMajority)
         return m_log.forcingWaits(m_now, m_peers->unfitMembers(m_now));
+    if (state == LacksVoter)
+        return m_log.forcingRepeated(m_now);
     m_forcing.reset();
     if (state == HasLeader)
         return m_log.forcingIgnored();

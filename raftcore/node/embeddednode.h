@@ -69,7 +69,6 @@ private:
 
     std::vector<NodeId> founders() const;
     ReplicaOptions replicaOptions(const std::vector<NodeId>& founders) const;
-    std::unique_ptr<AddressBook> makeMachine() const;
     bool isAlive() const { return m_replica && !m_failure && !m_isStopped; }
     template <class Input>
     void handle(const Input& input); // if the node is alive
@@ -92,10 +91,11 @@ private:
     };
 
     struct Forcing { // a forced recovery that has not begun
-        enum class State : std::uint8_t { HasLeader, HasNewerMember, LacksMajority, IsNeeded };
+        enum class State : std::uint8_t { HasLeader, HasNewerMember, LacksMajority, LacksVoter, IsNeeded };
         State state = State::LacksMajority;
         Time since{};
         std::uint64_t epoch = 0;
+        bool isRepeated = false; // the previous start had it too
     };
 
     NodeOptions m_options;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/node/health.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace raft {
@@ -25,16 +26,40 @@ void Health::review(Time now, Duration step)
         giveWay(now);
 }
 
+// How long the oldest entry that was not applied before this step has waited for steps, or this step if it is longer.
+Duration Health::longestWait(Duration step)
+{
+    const Raft& raft = m_replica.raft();
+    const Index last = raft.log().lastIndex();
+    while (!m_waiting.empty() && m_waiting.back().last > last) // The log was truncated.
+        m_waiting.pop_back();
+    if (last > (m_waiting.empty() ? m_applied : m_waiting.back().last))
+        m_waiting.push_back({last, m_busy});
+    // The short steps of a node that is cut off would add up for ever.
+    const Index applied = m_replica.appliedIndex();
+    if (std::exchange(m_applied, applied) == applied && step < raft.options().heartbeatInterval)
+        return step;
+    m_busy += step;
+    const Duration wait = m_waiting.empty() ? step : m_busy - m_waiting.front().busy;
+    while (!m_waiting.empty() && m_waiting.front().last <= applied)
+        m_waiting.pop_front();
+    return wait;
+}
+
 // One slow step may be an accident, which NodeOptions::maxStall is there to bridge.
 bool Health::reviewStep(Time now, Duration step)
 {
     constexpr Duration memory = std::chrono::minutes(1);
     while (!m_slowSteps.empty() && now - m_slowSteps.front().first > memory)
         m_slowSteps.pop_front();
-    if (step <= m_slow)
+    const Duration wait = longestWait(step);
+    if (wait <= m_slow)
         return false;
-    m_log.slowStep(now, step);
-    m_slowSteps.emplace_back(now, step);
+    if (step > m_slow)
+        m_log.slowStep(now, step);
+    else
+        m_log.slowRequests(now, wait);
+    m_slowSteps.emplace_back(now, std::min(wait, m_busy - std::exchange(m_counted, m_busy)));
     Duration total{};
     for (const auto& [end, duration] : m_slowSteps)
         total += duration;

@@ -2,19 +2,26 @@
 #include "raftcore/node/loghistory.h"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 namespace raft {
 
 namespace {
 
-// A member that has been away for more terms than this, and whose entries are compacted here, gets a snapshot. That
-// replaces its state, whatever it was.
-constexpr std::size_t maxCommittedStarts = 64;
+// A member that has been away for more terms than this needs a new file. The notes are rewritten once a second, and
+// grow by about 30 bytes for each term.
+constexpr std::size_t maxCommittedStarts = 1'024;
+constexpr std::ptrdiff_t maxPastStarts = 16; // in one greeting
 
 Index indexOfStart(const wire::TermStart& start)
 {
     return start.first.index;
+}
+
+Term termOfStart(const wire::TermStart& start)
+{
+    return start.first.term;
 }
 
 void keepNewest(std::vector<wire::TermStart>& starts, std::size_t count)
@@ -32,6 +39,29 @@ bool hasPassedOver(const wire::History& log, const wire::LogPoint& entry)
     };
     return (log.last.term > entry.term && log.last.index <= entry.index)
         || std::ranges::any_of(log.starts, skips);
+}
+
+bool hasStart(const wire::History& log, Term term)
+{
+    return std::ranges::binary_search(log.starts, term, {}, termOfStart);
+}
+
+bool hasEnd(const wire::History& log, Term term)
+{
+    return std::ranges::count(log.starts, term, &wire::TermStart::before) > 0;
+}
+
+// Two logs that share a leader's first entry are equal up to it (§5.3). So `log` holds the newest commit of `other` if
+// they share a later term, or if they share that commit's term and hasPassedOver() can see where it ends in `log`.
+bool holdsCommit(const wire::History& log, const wire::History& other,
+                 const std::function<bool(Term)>& isShared)
+{
+    const Term term = other.committed.term;
+    if (other.committed.index.isZero() || log.last.term <= term || (hasEnd(log, term) && isShared(term)))
+        return true;
+    const auto isLaterAndShared = [&](Term each) { return each > term && isShared(each); };
+    return isLaterAndShared(other.last.term)
+        || std::ranges::any_of(other.starts, isLaterAndShared, termOfStart);
 }
 
 } // namespace
@@ -112,17 +142,42 @@ void LogHistory::readNewTerms(const Log& log)
     ++m_version;
 }
 
-void LogHistory::learn(const wire::History& other)
+bool LogHistory::learn(const wire::History& other)
 {
-    for (const wire::TermStart& start : other.starts) {
+    std::vector<wire::TermStart> starts = other.starts;
+    std::erase_if(starts, [&other](const auto& start) { return start.first.index > other.committed.index; });
+    return learn(starts);
+}
+
+bool LogHistory::learn(const std::vector<wire::TermStart>& committedStarts)
+{
+    const std::size_t known = m_own.starts.size();
+    for (const wire::TermStart& start : committedStarts) {
         const Index index = start.first.index;
         const auto place = std::ranges::lower_bound(m_own.starts, index, {}, indexOfStart);
-        if (index > std::min(m_settled, other.committed.index)
-            || (place != m_own.starts.end() && place->first.index == index))
-            continue;
-        m_own.starts.insert(place, start);
-        m_hasChanged = true;
+        if (index <= m_settled && (place == m_own.starts.end() || place->first.index != index))
+            m_own.starts.insert(place, start);
     }
+    m_hasChanged = m_hasChanged || m_own.starts.size() > known;
+    return m_own.starts.size() > known;
+}
+
+Term LogHistory::provesAfter() const
+{
+    Term term = m_own.last.term;
+    std::size_t count = 0;
+    for (auto start = m_own.starts.rbegin(); start != m_own.starts.rend() && start->first.term == term;
+         ++start, ++count)
+        term = start->before;
+    return count < maxCommittedStarts ? term : Term();
+}
+
+std::vector<wire::TermStart> LogHistory::pastUpTo(Term term) const
+{
+    const auto last = std::ranges::lower_bound(m_own.starts, term, {}, termOfStart);
+    if (last == m_own.starts.end() || last->first.term != term || last->first.index > m_settled)
+        return {};
+    return {last - std::min(last - m_own.starts.begin(), maxPastStarts - 1), last + 1};
 }
 
 void LogHistory::enter(const wire::Epoch& epoch)
@@ -136,9 +191,8 @@ void LogHistory::enter(const wire::Epoch& epoch)
 
 wire::History LogHistory::outline() const
 {
-    wire::History outline = m_own;
-    keepNewest(outline.starts, wire::History::maxStarts);
-    return outline;
+    const auto count = static_cast<std::ptrdiff_t>(std::min(wire::History::maxStarts, m_own.starts.size()));
+    return {m_own.epoch, m_own.last, m_own.committed, {m_own.starts.end() - count, m_own.starts.end()}};
 }
 
 bool LogHistory::contradicts(const wire::History& other) const
@@ -153,10 +207,24 @@ bool LogHistory::contradicts(const wire::History& other) const
         || hasPassedOver(m_own, other.committed);
 }
 
-bool LogHistory::isFarBehind(const wire::History& other) const
+// A term without a tag, which only a leader of 0.4.0 or earlier leaves, can be compared only by its number. So can one
+// whose start the other node has not seen.
+bool LogHistory::continues(const wire::History& other) const
 {
-    return other.last.term > m_own.last.term && !m_own.committed.index.isZero()
-        && (other.starts.empty() || other.starts.front().before >= m_own.committed.term);
+    return holdsCommit(m_own, other, [&](Term term) {
+        const auto isTagged = [term](const wire::TermStart& start) {
+            return start.first.term == term && start.tag != 0;
+        };
+        return hasStart(m_own, term)
+            || (std::ranges::none_of(other.starts, isTagged)
+                && (term == m_own.last.term || hasEnd(m_own, term)));
+    });
+}
+
+bool LogHistory::isContinuedBy(const wire::History& other) const
+{
+    return holdsCommit(other, m_own,
+                       [&](Term term) { return hasStart(other, term) && hasStart(m_own, term); });
 }
 
 bool hasCommittedInEpoch(const wire::History& history)

@@ -24,7 +24,7 @@ struct NodeOptions {
     QString file{};               // the node's database; empty: in memory, and gone with the node
     // The node was a member before, and its file is lost: it may have forgotten votes and entries, so it has no vote until
     // it has caught up. The new file remembers that over restarts; where a whole file is there, this is ignored. If more than
-    // half of the nodes have lost their files, the cluster stops until NodeChannel::forceRecovery(). Members that knew the
+    // half of the nodes have lost their files, the cluster stops, and RaftNode::restore() makes a new one. Members that knew the
     // old file notice the loss without this option, but they may all be down.
     bool lostFile = false;
     Duration electionTimeoutMin{150'000}, electionTimeoutMax{300'000}, heartbeatInterval{50'000};

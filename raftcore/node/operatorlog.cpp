@@ -73,6 +73,18 @@ void OperatorLog::wrongAddress(Time now, const NodeId& sender, const UdpAddress&
                     .arg(nameOf(sender), from.toString()));
 }
 
+void OperatorLog::unproven(Time now, const NodeId& member, bool hasLeader)
+{
+    QString line = tr("Rejected %1, because this node cannot prove that their two logs belong together. One "
+                      "of the two has been away for very many terms, or was left out of a restore.")
+                       .arg(nameOf(member));
+    if (hasLeader)
+        line += u' '
+            + tr("Move the files of %1 to a safe place, and start it with lostFile.").arg(nameOf(member));
+    if (isDue(now, line.toStdString()))
+        write(line);
+}
+
 void OperatorLog::ownAddressDiffers(Time now, const UdpAddress& known, const UdpAddress& own)
 {
     if (isDue(now, "own address"))
@@ -173,11 +185,12 @@ void OperatorLog::recoveryWaits(Time now, const std::vector<NodeId>& absent,
         sentences += tr("First start these members if they still have their files, because they may hold the "
                         "newest writes: %1.")
                          .arg(namesOf(absent));
-    sentences += newestLog
-        ? tr("If most members have lost their files, use forceRecovery at %1, because no running member has "
-             "a newer log.")
-              .arg(nameOf(*newestLog))
-        : tr("If most members have lost their files, use forceRecovery at the member with the newest log.");
+    sentences += newestLog ? tr("If most members have lost their files, stop all nodes and restore a new "
+                                "cluster from the file of %1, because no running member has "
+                                "a newer log.")
+                                 .arg(nameOf(*newestLog))
+                           : tr("If most members have lost their files, stop all nodes and restore a new "
+                                "cluster from the file with the newest log.");
     // Other advice is worth a line at once.
     const QString line = sentences.join(u' ');
     if (isDue(now, line.toStdString()))
@@ -187,10 +200,10 @@ void OperatorLog::recoveryWaits(Time now, const std::vector<NodeId>& absent,
 void OperatorLog::strangersRun(Time now, const std::vector<NodeId>& strangers)
 {
     if (isDue(now, "strangers"))
-        write(tr("There is no leader, and these running members belong to another cluster: %1. If starting "
-                 "the remaining members does not help, choose whose data to keep. Move the files of the "
-                 "other side to a safe place, start its nodes with lostFile, and force a recovery at a node "
-                 "that has the wanted data.")
+        write(tr("There is no leader, and these running members belong to another cluster or have another "
+                 "history: %1. If starting "
+                 "the remaining members does not help, choose whose data to keep. Stop all nodes, and "
+                 "restore a new cluster from the file of a node that has the wanted data.")
                   .arg(namesOf(strangers)));
 }
 
@@ -199,8 +212,7 @@ void OperatorLog::noDataHeard(Time now)
     if (isDue(now, "no data"))
         write(
             tr("This node cannot recover, because it hears no member that has data. Start the other members, "
-               "including those that were added later, or restore a backup. A forced recovery would begin "
-               "with an empty state."));
+               "including those that were added later, or restore a new cluster from a backup."));
 }
 
 void OperatorLog::recovered()
@@ -246,6 +258,14 @@ void OperatorLog::forcingWaits(Time now, const std::vector<NodeId>& unfit)
         write(line);
 }
 
+void OperatorLog::forcingRepeated(Time now)
+{
+    if (isDue(now, "repeated"))
+        endForcing(tr("The forced recovery waits until all voters are running, because the previous start "
+                      "had forceRecovery too. If a voter is gone for good, stop all nodes, and restore a new "
+                      "cluster from the file with the newest log."));
+}
+
 void OperatorLog::forcingIgnored()
 {
     endForcing(tr("forceRecovery is ignored, because the cluster has a leader."));
@@ -253,11 +273,11 @@ void OperatorLog::forcingIgnored()
 
 void OperatorLog::forcingRefused(const NodeId& newer)
 {
-    endForcing(tr("forceRecovery is refused, because %1 is running and has a newer log. Start all members "
-                  "that still have their files. If the cluster then finds no leader, use forceRecovery at "
-                  "%1, which keeps that log. To go on with this node's data instead, move the files of %1 to "
-                  "a safe place, start it with lostFile, and force the recovery here again.")
-                   .arg(nameOf(newer)));
+    endForcing(
+        tr("forceRecovery is refused, because %1 is running and has a newer log. Start all members "
+           "that still have their files. If the cluster then finds no leader, stop all nodes, and restore a "
+           "new cluster from the file of %1, or from this node's if you want to give up the newer writes.")
+            .arg(nameOf(newer)));
 }
 
 void OperatorLog::forcingSuperseded(Time now, const NodeId& member)
@@ -292,6 +312,14 @@ void OperatorLog::slowStep(Time now, Duration step)
                   .arg(millisecondsOf(step)));
 }
 
+void OperatorLog::slowRequests(Time now, Duration wait)
+{
+    if (isDue(now, "requests"))
+        write(tr("A request has waited %1 ms for the state machine or a callback. Requests can time out "
+                 "meanwhile.")
+                  .arg(millisecondsOf(wait)));
+}
+
 void OperatorLog::diskStalled(Time now, Duration since, bool isNews)
 {
     if (isDue(now, "own disk") || isNews)
@@ -324,8 +352,8 @@ std::string OperatorLog::withChoice(const QString& problem, const NodeId& leader
 {
     const QStringList sentences{
         problem, tr("Do not delete this node's files, because they may be the only copy of their data."),
-        tr("To go on with this node's data, stop the other members, move their files to a safe place, start "
-           "them with lostFile, and start this node again with forceRecovery."),
+        tr("To go on with this node's data, stop all nodes, and restore a new cluster from this node's "
+           "file."),
         tr("To go on with the data of %1, move this node's files to a safe place and start it with lostFile.")
             .arg(nameOf(leader))};
     return sentences.join(u' ').toStdString();

@@ -28,6 +28,7 @@ public:
     void otherCluster(Time now, const NodeId& sender, const UdpAddress& from);
     void otherFounders(Time now, const NodeId& sender, const UdpAddress& from);
     void otherHistory(Time now, const NodeId& sender, const UdpAddress& from);
+    void unproven(Time now, const NodeId& member, bool hasLeader);
     void ownAddressDiffers(Time now, const UdpAddress& known, const UdpAddress& own);
     void lostDisk(Time now, const NodeId& sender);
     void moved(Time now, const NodeId& member, const UdpAddress& to);
@@ -46,11 +47,13 @@ public:
     void forcingWaits(Time now, const std::vector<NodeId>& unfit);
     void forcingRefused(const NodeId& newer);
     void forcingSuperseded(Time now, const NodeId& member);
+    void forcingRepeated(Time now);
     void forcingIgnored();
     void removed();
     void stalled(Duration limit); // from any thread
     void resumed();
     void slowStep(Time now, Duration step);
+    void slowRequests(Time now, Duration wait);
     void diskStalled(Time now, Duration since, bool isNews);
     void diskResumed();
     void givesWay(Time now, const NodeId& successor, bool isForDisk);

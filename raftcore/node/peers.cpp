@@ -159,9 +159,12 @@ void Peers::sendDisks(const NodeId& to, Time now, bool asks)
     m_roster.history().update(m_node.replica.raft());
     disks.history = m_roster.history().outline();
     link.greetedTerm = disks.history->last.term;
-    if (link.history)
+    if (link.history && (!fits(to, link) || canVouchFor(link)))
         disks.verdict = {link.history->last, fits(to, link)};
     disks.declines = m_declines;
+    disks.provesAfter = m_roster.history().provesAfter();
+    if (hasReadTheirs && link.provesAfter)
+        disks.past = m_roster.history().pastUpTo(*link.provesAfter);
     std::vector<wire::TermStart>& starts = disks.history->starts;
     const std::vector<wire::DiskRecord> records = m_roster.records();
     std::size_t perDatagram = wire::Disks::maxRecords;
@@ -170,6 +173,8 @@ void Peers::sendDisks(const NodeId& to, Time now, bool asks)
         disks.records.assign(first, end);
         if (sendLink(to, disks))
             first = end;
+        else if (disks.past.size() > 1 || (perDatagram == 1 && !disks.past.empty()))
+            disks.past.erase(disks.past.begin(), disks.past.end() - std::ssize(disks.past) / 2);
         else if (perDatagram == 1 && !starts.empty())
             starts.erase(starts.begin());
         else
@@ -246,9 +251,17 @@ void Peers::tick(Time now)
         m_roster.marks().advance();
     if (hasWritten || m_hasNewMarks)
         storeNotes();
+    if (now >= startTime && !m_wasForcedAtStart)
+        m_roster.setForcedAtStart(std::nullopt);
     const Raft& raft = m_node.replica.raft();
     for (const NodeId& member : raft.configuration().members())
         watchSilence(member, now);
+    // A proof may take a few greetings, so only a lack that lasts is worth a line.
+    for (auto& [peer, link] : m_links) {
+        const bool isUnproven = kinshipSince(peer, now - greetingTime) == Roster::Kinship::Unproven;
+        if (std::exchange(link.wasUnproven, isUnproven) && isUnproven)
+            m_node.log.unproven(now, peer, hasLeader(now, m_node.options.electionTimeoutMax));
+    }
     const auto isGone = [&](const auto& each) { return now - linkTo(each.first, now).heardAt > maxSilence; };
     m_areAddressesStale = std::erase_if(m_provisional, isGone) > 0 || m_areAddressesStale;
     const Duration patience = std::max(maxSilence, 10 * m_node.options.electionTimeoutMax);
@@ -265,13 +278,19 @@ void Peers::adviseWithoutLeader(Time now)
         m_node.log.ownAddressDiffers(now, known, own);
     const Configuration& members = raft.configuration();
     const auto isStranger = [&](const NodeId& id) {
-        return kinshipSince(id, now - maxSilence) == Roster::Kinship::OtherCluster;
+        using enum Roster::Kinship;
+        const std::optional<Roster::Kinship> kinship = kinshipSince(id, now - maxSilence);
+        if (kinship != OtherHistory || !m_links.at(id).history)
+            return kinship == OtherCluster || kinship == Unproven;
+        // An epoch without a commit has no data of its own.
+        return hasCommittedInEpoch(*m_links.at(id).history)
+            && hasCommittedInEpoch(m_roster.history().outline());
     };
     std::vector<NodeId> strangers = members.members();
     std::erase_if(strangers, std::not_fn(isStranger));
     if (!strangers.empty())
         m_node.log.strangersRun(now, strangers);
-    // While most voters are away, or are of another cluster, a forced recovery would be the wrong advice.
+    // While most voters are away, or are of another cluster, a restore would be the wrong advice.
     const auto runs = [&](const NodeId& id) { return isRunning(id, now); };
     if (!members.isVoter(self) || quorumState(members, runs) != QuorumState::Won
         || (!raft.hasForgotten() && hearsMajority(now)))
@@ -280,7 +299,7 @@ void Peers::adviseWithoutLeader(Time now)
     std::erase_if(absent, [&](const NodeId& id) { return runs(id) || isStranger(id); });
     const std::map<NodeId, wire::History> logs = runningLogs(now);
     const auto hidesLog = [&](const auto& each) { return runs(each.first) && !logs.contains(each.first); };
-    // The logs of two clusters cannot be compared.
+    // The logs of two clusters, or of two histories, cannot be compared.
     const std::optional<NodeId> newest =
         !strangers.empty() || std::ranges::any_of(m_links, hidesLog) ? std::nullopt : newestMember(now);
     if (newest && logs.at(*newest).last.index.isZero())
@@ -319,6 +338,25 @@ bool Peers::canBeElected(Time now) const
     };
     const Configuration& members = m_node.replica.raft().configuration();
     return !members.isMember(m_node.options.id) || quorumState(members, mayAnswer) == QuorumState::Won;
+}
+
+bool Peers::hearsAllVoters(Time now) const
+{
+    const Configuration& members = m_node.replica.raft().configuration();
+    return std::ranges::all_of(members.members(),
+                               [&](const NodeId& id) { return !members.isVoter(id) || isRunning(id, now); });
+}
+
+// Once the log has grown, the failure for which the flag was given is over.
+bool Peers::noteForcing(Time now)
+{
+    if (now >= startTime)
+        return false;
+    m_wasForcedAtStart = true;
+    const wire::LogPoint last = m_roster.history().last();
+    const wire::LogPoint first = std::min(last, m_roster.forcedAtStart().value_or(last));
+    m_roster.setForcedAtStart(first);
+    return first < last;
 }
 
 void Peers::watchSilence(const NodeId& member, Time now)

@@ -51,6 +51,7 @@ public:
     void logChanged() { m_areAddressesStale = true; }
 
     const std::string& identity() const { return m_roster.identity(); }
+    bool wasRestored() const { return m_roster.wasRestored(); }
     const Addresses& addresses();
     std::uint64_t addressesVersion() const
     {
@@ -64,6 +65,8 @@ public:
         Time now) const; // a running one, whose writes a recovery here would give up
     std::vector<NodeId> unfitMembers(Time now) const; // they run, but could not enter an epoch of this node
     int equalLogsBefore(Time now) const;              // of running members with a smaller id
+    bool hearsAllVoters(Time now) const;
+    bool noteForcing(Time now); // true if the request may be left over from the previous start
     void beginEpoch(Time now);
     std::uint64_t epoch() const { return m_roster.history().epoch().number; }
 
@@ -83,6 +86,10 @@ public:
 private:
     static constexpr Duration disksInterval{1'000'000};
     static constexpr Duration maxSilence = 3 * disksInterval; // so one lost Disks, or two, mean nothing
+    static constexpr Duration greetingTime =
+        3 * disksInterval / 2; // Every running member greets within this time.
+    static constexpr Duration startTime =
+        2 * disksInterval; // A request within this time belongs to the start.
 
     struct Start {
         std::string disk;
@@ -110,6 +117,9 @@ private:
         std::optional<wire::LogPoint> last{};   // of its log, whatever its identity
         bool declines = false;
         bool knewFormerDisk = false; // of this node
+        std::optional<Term> provesAfter{};
+        bool wasUnproven = false;                 // at the last tick
+        std::optional<UdpAddress> otherAddress{}; // from which a greeting came that fits this node's history
     };
     struct Provisional { // an address that only a datagram has given
         UdpAddress address;
@@ -132,6 +142,8 @@ private:
 
     // peershistories.cpp
     bool fits(const NodeId& peer, const Link& link) const;
+    bool isProven(const Link& link) const;
+    bool canVouchFor(const Link& link) const;
     Roster::Kinship compareHistories(const NodeId& peer, const Link& link) const;
     Roster::Kinship meetHistory(Time now, Link& link, const NodeId& peer);
     void enterEpoch(Time now, const wire::Epoch& epoch);
@@ -144,7 +156,8 @@ private:
 
     // peersreceiving.cpp
     bool admits(Time now, const wire::Envelope& envelope, const Message* body, const UdpAddress& from);
-    bool showsMove(const wire::Envelope& envelope, const Message& body) const;
+    bool showsMove(Time now, const wire::Envelope& envelope, const Message& body, const UdpAddress& from);
+    void refuse(const NodeId& peer, const UdpAddress& address, bool asks);
     void turnAway(Time now, const wire::Envelope& envelope, const wire::Disks* disks, bool isLeader,
                   const UdpAddress& from);
     void meetStart(Time now, Link& link, const wire::Envelope& envelope);
@@ -155,6 +168,7 @@ private:
     void takeDisks(Time now, Link& link, const wire::Envelope& envelope, const wire::Disks& disks,
                    const UdpAddress& from);
     void checkOwnDisk(Time now, const NodeId& witness, const wire::Disks& disks);
+    void beginRecovery(Time now);
     void renameOwnDisk();
     void takeFragment(Time now, Link& link, const NodeId& from, wire::Fragment fragment);
     void deliver(Time now, const wire::Datagram& datagram);
@@ -178,6 +192,7 @@ private:
     Time m_tickDue{}, m_disksDue{};
     std::uint64_t m_reviewedVersion = 0; // of the history
     bool m_declines = false;
+    bool m_wasForcedAtStart = false;
     bool m_isForced = false; // the replica may still count recovering nodes as votes
 
     bool m_hasWritten = false;                            // since the last mark

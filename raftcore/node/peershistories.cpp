@@ -3,6 +3,7 @@
 //
 // A forced recovery begins a new epoch. A member enters it when a node of that epoch has found that the member's log
 // is no more up to date than the forced one, which is Raft's own condition for a vote. Any other member stays outside.
+// A member that enters has no vote until it has caught up.
 //
 // An epoch is final only with its first commit. Until then, a newer log supersedes it, and the members that hold none
 // of its entries return to their former epoch. A commit needs a majority that holds one, so those that return cannot
@@ -31,6 +32,25 @@ bool Peers::fits(const NodeId& peer, const Link& link) const
         || (!link.knewFormerDisk && std::ranges::any_of(m_links, runsEarlierRelease));
 }
 
+// Release 0.5.0 gives no proofs and asks for none. Within one epoch, it is believed as it believes others.
+bool Peers::canVouchFor(const Link& link) const
+{
+    const LogHistory& own = m_roster.history();
+    return own.continues(*link.history) || (!link.provesAfter && link.history->epoch == own.epoch());
+}
+
+// Whether neither log has gone on without the other's newest commit.
+bool Peers::isProven(const Link& link) const
+{
+    const LogHistory& own = m_roster.history();
+    // A node that has only entered an epoch, with a shorter log, knows nothing about the log that was forced.
+    if (link.history->epoch.number > own.epoch().number && link.history->last < own.committed())
+        return false;
+    const bool isVouchedFor = link.verdict && link.verdict->fits && link.verdict->last >= own.committed()
+        && (link.provesAfter || link.history->epoch == own.epoch());
+    return canVouchFor(link) && (isVouchedFor || own.isContinuedBy(*link.history));
+}
+
 // SameCluster with a peer of a later epoch means that this node may enter that epoch.
 Roster::Kinship Peers::compareHistories(const NodeId& peer, const Link& link) const
 {
@@ -44,12 +64,11 @@ Roster::Kinship Peers::compareHistories(const NodeId& peer, const Link& link) co
     const bool isJudged = link.verdict && link.verdict->last == own.last();
     if (!fits(peer, link) || (isJudged && !link.verdict->fits))
         return OtherHistory;
-    if (const std::uint64_t theirs = link.history->epoch.number; theirs != own.epoch().number)
-        return theirs > own.epoch().number && isJudged ? SameCluster : Undecided;
-    // This node must not believe what such a peer says of its disk, before that peer has compared the two logs.
-    const bool wasAccepted = link.verdict && link.verdict->fits && link.verdict->last.term == own.last().term;
-    return link.kinship != SameCluster && own.isFarBehind(*link.history) && !wasAccepted ? Undecided
-                                                                                         : SameCluster;
+    if (!isProven(link))
+        return Unproven;
+    const std::uint64_t theirs = link.history->epoch.number;
+    return theirs == own.epoch().number || (theirs > own.epoch().number && isJudged) ? SameCluster
+                                                                                     : Undecided;
 }
 
 Roster::Kinship Peers::meetHistory(Time now, Link& link, const NodeId& peer)
@@ -62,6 +81,9 @@ Roster::Kinship Peers::meetHistory(Time now, Link& link, const NodeId& peer)
     if (link.history->epoch != own.epoch()) {
         if (superseder(link.history->epoch, now))
             return Roster::Kinship::Undecided;
+        // This file may be an older copy, of a node that has voted and acknowledged entries in that epoch already.
+        if (!m_node.replica.raft().hasForgotten())
+            beginRecovery(now);
         enterEpoch(now, link.history->epoch);
     }
     own.learn(*link.history);
@@ -169,7 +191,7 @@ std::vector<NodeId> Peers::unfitMembers(Time now) const
             continue;
         wire::History log = link.history.value_or(wire::History());
         log.epoch = own.epoch(); // A new epoch replaces both.
-        if (!link.history || log.last > own.last() || own.contradicts(log))
+        if (!link.history || log.last > own.last() || own.contradicts(log) || !own.continues(log))
             unfit.push_back(peer);
     }
     return unfit;

@@ -103,9 +103,12 @@ bool Peers::admits(Time now, const wire::Envelope& envelope, const Message* body
     const Raft& raft = m_node.replica.raft();
     const bool isFirstGreeting =
         body == nullptr && !isKnown && (raft.log().lastIndex().isZero() || envelope.identity == identity());
-    if (!(isRequest || isFirstGreeting) || hasLeader(now, m_node.options.electionTimeoutMin)
+    // After a restore, members of the old cluster may still call at a joiner's address. Those that it lists come first.
+    const bool awaitsListed =
+        m_node.options.joins && m_node.options.members.size() > 1 && identity().empty() && now < greetingTime;
+    if (!(isRequest || isFirstGreeting) || awaitsListed || hasLeader(now, m_node.options.electionTimeoutMin)
         || m_roster.isForeign(envelope, raft) || m_provisional.size() >= maxProvisional
-        || (isKnown && !showsMove(envelope, *body)))
+        || (isKnown && !showsMove(now, envelope, *body, from)))
         return false;
     const auto listed = isKnown ? std::optional(known->second) : std::nullopt;
     m_provisional.try_emplace(envelope.src, Provisional{from, listed}).first->second.address = from;
@@ -118,10 +121,15 @@ bool Peers::admits(Time now, const wire::Envelope& envelope, const Message* body
 // Fixed addresses keep a second process from voting under a member's id, so only these two cases count as a move. A
 // leader was elected by a majority that knows it at its address. A candidate must have joined, and hold entries that
 // this node lacks, as it does if this node has missed its addition.
-bool Peers::showsMove(const wire::Envelope& envelope, const Message& body) const
+//
+// A copy of the cluster can claim both. So the member must also be silent at its old address, and must have greeted
+// from the new one with this node's epoch and history.
+bool Peers::showsMove(Time now, const wire::Envelope& envelope, const Message& body, const UdpAddress& from)
 {
     const Raft& raft = m_node.replica.raft();
-    if (identity().empty() || envelope.identity != identity())
+    const Link& link = linkTo(envelope.src, now);
+    if (identity().empty() || envelope.identity != identity() || now - link.heardAt < greetingTime
+        || !link.otherAddress || !link.otherAddress->isSame(from.host, from.port))
         return false;
     const auto* request = std::get_if<RequestVote>(&body);
     if (request == nullptr)
@@ -144,17 +152,34 @@ void Peers::turnAway(Time now, const wire::Envelope& envelope, const wire::Disks
             return m_node.host.failed(OperatorLog::strayFile(envelope.src));
         // A leader that wants to add this node must learn why it cannot. The answer to a greeting asks for none, so it
         // ends there.
-        wire::Disks refusal;
-        refusal.refuses = true;
-        refusal.asks = isLeader && isAlone;
-        if ((refusal.asks || (disks != nullptr && disks->asks))
-            && m_codec.encodeAny(envelopeTo(envelope.src, 0), refusal, m_datagram))
-            m_node.io.send(m_datagram, from);
-    } else if (const auto known = addresses().find(envelope.src); known != m_addresses.end()) {
-        m_node.log.wrongAddress(now, envelope.src, from, known->second);
-    } else {
-        m_node.log.noMember(now, envelope.src, from);
+        if ((isLeader && isAlone) || (disks != nullptr && disks->asks))
+            refuse(envelope.src, from, isLeader && isAlone);
+        return;
     }
+    // A node that waits to join learns from the answer which cluster it waits for.
+    if (disks != nullptr && disks->founders.empty() && disks->history && disks->history->last.index.isZero()
+        && envelope.identity == wire::noIdentity && !identity().empty())
+        refuse(envelope.src, from, false);
+    const auto known = addresses().find(envelope.src);
+    if (known == m_addresses.end())
+        return m_node.log.noMember(now, envelope.src, from);
+    m_node.log.wrongAddress(now, envelope.src, from, known->second);
+    if (disks != nullptr) {
+        const LogHistory& own = m_roster.history();
+        const bool fits = disks->history
+            ? disks->history->epoch == own.epoch() && !own.contradicts(*disks->history)
+            : epoch() == 0;
+        linkTo(envelope.src, now).otherAddress = fits ? std::optional(from) : std::nullopt;
+    }
+}
+
+void Peers::refuse(const NodeId& peer, const UdpAddress& address, bool asks)
+{
+    wire::Disks refusal;
+    refusal.refuses = true;
+    refusal.asks = asks;
+    if (m_codec.encodeAny(envelopeTo(peer, 0), refusal, m_datagram))
+        m_node.io.send(m_datagram, address);
 }
 
 // ---------------------------------------------------------------- the greeting
@@ -168,6 +193,7 @@ void Peers::meetStart(Time now, Link& link, const wire::Envelope& envelope)
     link.peerClock = 0;
     link.history.reset();
     link.verdict.reset();
+    link.provesAfter.reset();
     link.sender.startOver(now);
 }
 
@@ -236,13 +262,17 @@ void Peers::takeDisks(Time now, Link& link, const wire::Envelope& envelope, cons
             each.kinship.reset();
         kinship = SameCluster;
     }
+    if (kinship == SameCluster && disks.refuses && disks.records.empty()) // It is no greeting.
+        return;
     const bool hadHistory = link.history.has_value();
+    const std::optional<Term> provedAfter = link.provesAfter;
     if (disks.clock >= link.peerClock) { // Greetings overtake each other.
         link.peerClock = disks.clock;
         link.history = envelope.identity == identity() ? disks.history : std::nullopt;
         link.verdict = disks.verdict;
         link.last = disks.history ? std::optional(disks.history->last) : std::nullopt;
         link.declines = disks.declines;
+        link.provesAfter = disks.provesAfter;
         link.knewFormerDisk =
             disks.seen && (disks.seen->disk != m_roster.own().disk || !disks.seen->formerDisks.empty());
     }
@@ -282,7 +312,12 @@ void Peers::takeDisks(Time now, Link& link, const wire::Envelope& envelope, cons
                 storeNotes();
         }
     }
-    if (isNews)
+    // The two go on exchanging greetings for as long as one of them learns old terms from the other.
+    LogHistory& history = m_roster.history();
+    const bool hasLearned = isTrusted && history.learn(disks.past);
+    const bool canTeach = isTrusted && link.provesAfter && link.provesAfter != provedAfter
+        && !history.pastUpTo(*link.provesAfter).empty();
+    if (isNews || hasLearned || canTeach)
         sendDisks(envelope.src, now);
     else if (disks.asks || (kinship == SameCluster && !isTrusted))
         greetAgain(now, link, envelope.src, false);
@@ -298,6 +333,11 @@ void Peers::checkOwnDisk(Time now, const NodeId& witness, const wire::Disks& dis
         m_node.log.ownDiskLost(witness);
     else
         return;
+    beginRecovery(now);
+}
+
+void Peers::beginRecovery(Time now)
+{
     m_node.keepAlive.clear();
     m_node.replica.beginRecovery(now, m_node.host);
     renameOwnDisk(); // The disk gets this only after the write that begins the recovery.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/node/raftnode.h"
 
+#include "raftcore/node/newcluster.h"
 #include "raftcore/node/udpnode.h"
 #include "raftcore/storage/backup.h"
 
@@ -80,7 +81,6 @@ public:
     UdpAddress address;
     std::string client;
     QString file;
-    std::mutex backupMutex; // two backups to one path would share a temporary file
     QThread thread;
     QObject context; // lives on the thread
     std::unique_ptr<UdpNode> node;
@@ -238,8 +238,7 @@ Result<Index> NodeChannel::backUp(const QString& path)
                                                              "writes (%1). Try again, or stop the node and copy its files.")
                          .arg(QString::fromStdString(std::string(codeOf(rejected->reason)))).toStdString()};
     }
-    const std::lock_guard lock(m_impl->backupMutex);
-    return storage::backUp(m_impl->file, path);
+    return storage::backUp(m_impl->file, path, &Roster::notesForBackup);
 }
 
 void NodeChannel::forceRecovery()
@@ -288,6 +287,39 @@ Result<std::unique_ptr<NodeChannel>> RaftNode::spinUp(NodeOptions options)
     if (const Result<Ok> result = begun.get_future().get(); !result)
         return result.error();
     return channel;
+}
+
+Result<Restoration> RaftNode::restore(const QString& from, const NodeOptions& options)
+{
+    if (const Result<Ok> fair = check(options); !fair)
+        return fair.error();
+    if (options.members.size() > 1 || options.joins)
+        return fault(QT_TRANSLATE_NOOP("RaftNode", "A restore makes a cluster of one node. List only that node as a member, and do not "
+                                                   "let it join. Add the other members once it runs."));
+    if (options.file.isEmpty())
+        return fault(QT_TRANSLATE_NOOP("RaftNode", "A restore needs a file to write to."));
+    Restoration restoration;
+    const auto convert = [&](const storage::Inspected& source) -> Result<storage::Inspected> {
+        QRandomGenerator& random = *QRandomGenerator::system();
+        const auto sinceEpoch = std::chrono::duration_cast<Duration>(std::chrono::system_clock::now().time_since_epoch());
+        auto cluster = makeNewCluster(source.snapshot, source.log, options, random.generate64(), sinceEpoch);
+        if (!cluster)
+            return cluster.error();
+        restoration = {cluster->identity, source.log.lastIndex()};
+        storage::Inspected file;
+        // It counts as started once, so that lostFile does not take it for an empty one.
+        file.meta = {options.id.toString(), options.cluster, randomId(random.generate64()), 1};
+        file.log = std::move(cluster->restored.log);
+        file.snapshot = cluster->restored.snapshot;
+        file.notes = cluster->notes;
+        file.state.currentTerm = file.state.lastTerm = file.state.baseTerm = file.snapshot->term;
+        file.state.lastIndex = file.state.snapshotIndex = file.snapshot->index;
+        file.state.firstIndex = file.log.firstIndex();
+        return file;
+    };
+    if (const auto made = storage::restore(from, options.file, options.lostFile, convert); !made)
+        return made.error();
+    return restoration;
 }
 
 } // namespace raft

@@ -46,11 +46,11 @@ public:
 
     // Any thread but the node's, because it waits. Copies the node's database into the new file `path` while the node runs,
     // and returns the index of its last entry. The copy has every write that was acknowledged before this call, so it fails
-    // without a leader. A node that is started on the copy recovers, as with NodeOptions::restoredFile.
+    // without a leader. The copy has the database's permissions. RaftNode::restore() makes a cluster of it.
     Result<Index> backUp(const QString& path);
 
-    // Any thread. Restarts a cluster that stopped because more than half of its nodes lost their files: this node
-    // becomes leader and gives the others its log. Acknowledged entries that this log lacks are lost for good, so call
+    // Any thread. Prefer RaftNode::restore(). This restarts a cluster that stopped because more than half of its nodes lost their
+    // files: this node becomes leader and gives the others its log. Acknowledged entries that this log lacks are lost for good, so call
     // it on one node only, the one with the most up-to-date log, while all nodes run (docs/recovery.md). It waits until
     // a majority of the voters is running, and does nothing if they have a leader or a running member has a newer log.
     // NodeOptions::log says which. Do not call it at every start.
@@ -70,12 +70,22 @@ private:
     std::unique_ptr<Impl> m_impl;
 };
 
+struct Restoration {
+    std::string identity; // of the new cluster
+    Index lastIndex;      // of the last entry that was read, as the old cluster counted it
+};
+
 // One server of a Raft cluster inside your program. A QCoreApplication (or QApplication) must exist.
 class RaftNode {
 public:
     // Starts the node on a thread of its own and waits until its socket and disk are open. The error says what is
     // wrong with them, or with the options.
     static Result<std::unique_ptr<NodeChannel>> spinUp(NodeOptions options);
+
+    // Makes a new cluster from `from`, which is a backup or the database of a stopped node, and is not changed. The
+    // cluster has that state and those sessions, a new identity, and `options.id` as its only member. This only writes
+    // `options.file`, whole or not at all, where no file of that node may be. Pass the same options to spinUp() then.
+    static Result<Restoration> restore(const QString& from, const NodeOptions& options);
 };
 
 } // namespace raft

@@ -20,6 +20,8 @@ namespace {
 
 constexpr std::string_view proposalLead = "identity ";
 constexpr char upgradeSign = 'u'; // begins the identity of a cluster that is older than its identity
+constexpr char restoreSign = 'r'; // begins the identity of a cluster that a restore has made
+constexpr std::string_view forcedNote = "\nforced "; // It is the last line.
 
 // Empty if the sender knows none. A sender that states no disk is of a release without identities.
 std::string_view identityOf(const wire::Envelope& envelope)
@@ -93,11 +95,17 @@ Error otherFounders(const QString& problem)
 
 } // namespace
 
-std::string Roster::firstNotes(const std::vector<NodeId>& founders)
+std::string Roster::firstNotes(const std::vector<NodeId>& founders, const std::string& identity)
 {
     Roster roster;
     roster.m_founders = founders;
+    roster.m_identity = identity;
     return roster.notes();
+}
+
+std::string Roster::notesForBackup(const std::string& notes)
+{
+    return notes.substr(0, notes.find(forcedNote));
 }
 
 // One fact a line: "founders S1 S2", "disks S1 d41f first S2 07aa replaced", and then those that apply.
@@ -106,7 +114,9 @@ std::string Roster::notes() const
     return "founders " + wire::toString(m_founders) + "\ndisks " + wire::toString(records())
         + (m_isUpgraded ? "\nupgraded" : "") + (m_identity.empty() ? "" : "\nidentity " + m_identity)
         + (m_joinedFounders.empty() ? "" : "\njoined " + wire::toString(m_joinedFounders)) + m_marks.notes()
-        + m_history.notes();
+        + m_history.notes()
+        + (m_forcedAtStart ? std::string(forcedNote) + wire::toString(wire::History{{}, *m_forcedAtStart, {}})
+                           : "");
 }
 
 void Roster::readNotes(const std::string& notes)
@@ -124,6 +134,8 @@ void Roster::readNotes(const std::string& notes)
                 wire::nodesFromString(rest).value_or(std::vector<NodeId>());
         if (kind == "identity")
             m_identity = rest;
+        if (const auto forced = kind == "forced" ? wire::historyFromString(rest) : std::nullopt)
+            m_forcedAtStart = forced->last;
         m_marks.readNote(kind, rest);
         m_history.readNote(kind, rest);
         if (const auto records = kind == "disks" ? wire::diskRecordsFromString(rest) : std::nullopt) {
@@ -180,7 +192,22 @@ std::vector<wire::DiskRecord> Roster::records() const
     return all;
 }
 
+void Roster::setForcedAtStart(const std::optional<wire::LogPoint>& last)
+{
+    m_hasChanged = std::exchange(m_forcedAtStart, last) != last || m_hasChanged;
+}
+
 // ---------------------------------------------------------------- the identity
+
+std::string Roster::restoredIdentity(std::uint64_t random)
+{
+    return restoreSign + randomId(random);
+}
+
+bool Roster::wasRestored() const
+{
+    return m_identity.starts_with(restoreSign);
+}
 
 std::string Roster::proposal(std::string_view random, bool hasPast)
 {
@@ -216,7 +243,7 @@ bool Roster::isForeign(const wire::Envelope& envelope, const Raft& raft) const
 
 bool Roster::wasFoundedHere(const wire::Disks& disks) const
 {
-    return m_founders == std::vector{m_self} && disks.founders == m_founders
+    return !wasRestored() && m_founders == std::vector{m_self} && disks.founders == m_founders
         && std::ranges::any_of(disks.records, [this](const auto& record) { return showsOwnLoss(record); });
 }
 

@@ -27,10 +27,12 @@ public:
         OtherCluster,
         OtherFounders,
         OtherHistory, // of this cluster, but see LogHistory
+        Unproven,     // no contradiction shows, but neither does a proof that the two logs belong together
     };
 
     // The notes for a new file. A node that joins has no founders.
-    static std::string firstNotes(const std::vector<NodeId>& founders);
+    static std::string firstNotes(const std::vector<NodeId>& founders, const std::string& identity = {});
+    static std::string notesForBackup(const std::string& notes); // without forcedAtStart()
     // Fails if `founders` are not those of the file.
     static Result<Roster> open(const std::string& notes, const Restored& restored,
                                const std::vector<NodeId>& founders, const NodeId& self,
@@ -53,7 +55,13 @@ public:
     // is known has been accepted in this epoch.
     void enterEpoch(const wire::Epoch& epoch, const std::function<bool(const NodeId&)>& isIncluded);
 
+    // The end of the log when this node was first told, at a start, to force a recovery. None after a start without that.
+    const std::optional<wire::LogPoint>& forcedAtStart() const { return m_forcedAtStart; }
+    void setForcedAtStart(const std::optional<wire::LogPoint>& last);
+
     const std::string& identity() const { return m_identity; } // empty: not known yet
+    static std::string restoredIdentity(std::uint64_t random); // of a cluster that a restore makes
+    bool wasRestored() const;
     // The data of a no-op entry that proposes an identity. `hasPast`: the log had entries before the proposal.
     static std::string proposal(std::string_view random, bool hasPast);
     void applied(const Entry& noOp);
@@ -62,7 +70,7 @@ public:
     bool sharesIdentity(const wire::Envelope& envelope, const Log& log);
     // Whether the sender names an identity that cannot be this node's, as far as an envelope shows.
     bool isForeign(const wire::Envelope& envelope, const Raft& raft) const;
-    // Whether the sender's cluster was founded by this node alone, with another file.
+    // Whether the sender's cluster was founded by this node alone, with a file that it has lost unknowingly.
     bool wasFoundedHere(const wire::Disks& disks) const;
     // Decides whether the sender is of this node's cluster. This node may take the sender's identity.
     Kinship meet(const wire::Envelope& envelope, const wire::Disks& disks, const Raft& raft);
@@ -92,6 +100,7 @@ private:
     std::map<NodeId, wire::DiskRecord> m_disks;
     Marks m_marks;
     LogHistory m_history;
+    std::optional<wire::LogPoint> m_forcedAtStart;
     bool m_hasChanged = true;
 };
 

@@ -22,14 +22,18 @@ void Subscriptions::endAll(const Why& reason)
         end(m_subscribers.begin()->first, reason);
 }
 
-bool Subscriptions::deliver(const Log& log, Index applied)
+bool Subscriptions::deliver(const Log& log, Index applied, std::string_view restoredAs)
 {
     constexpr std::uint64_t largestBatch = 4'096; // a long backlog must not delay heartbeats
     bool isBehind = false;
     for (auto it = m_subscribers.begin(); it != m_subscribers.end();) {
         auto& [id, subscriber] = *it++;
         if (subscriber.next < log.firstIndex()) {
-            end(id, why::BadRequest{"the log begins at index " + std::to_string(log.firstIndex().value())});
+            const std::string cluster =
+                restoredAs.empty() ? "" : " of the restored cluster " + std::string(restoredAs);
+            end(id,
+                why::BadRequest{"the log begins at index " + std::to_string(log.firstIndex().value())
+                                + cluster});
         } else if (subscriber.next <= applied) {
             const Index last = std::min(applied, subscriber.next + (largestBatch - 1));
             subscriber.receiver(RequestAccepted{log.slice(subscriber.next, last), last, {}});

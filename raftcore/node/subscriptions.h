@@ -18,7 +18,8 @@ public:
     void end(std::uint64_t id, const Why& reason);
     void endAll(const Why& reason);
     // Delivers one batch to each subscriber. True if one of them is still behind.
-    bool deliver(const Log& log, Index applied);
+    // `restoredAs` is the identity of a cluster that a restore has made, and otherwise empty.
+    bool deliver(const Log& log, Index applied, std::string_view restoredAs);
 
 private:
     struct Subscriber {

@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/storage/backup.h"
 
-#include "raftcore/storage/databasereader.h"
 #include "raftcore/storage/databasewriter.h"
+#include "raftcore/storage/durablefiles.h"
+#include "raftcore/storage/filelock.h"
 #include "raftcore/storage/messages.h"
+#include "raftcore/storage/witness.h"
 
+#include <QCoreApplication>
 #include <QFileInfo>
+#include <QTemporaryDir>
 
 #include <cerrno>
 
@@ -13,41 +17,155 @@ namespace raft::storage {
 
 namespace {
 
+bool isTaken(const QString& path)
+{
+    const QFileInfo info(path);
+    return info.exists() || info.isSymLink();
+}
+
+// SQLite follows a symbolic link, and keeps the write-ahead log beside the real file.
+QString walOf(const QString& database)
+{
+    const QFileInfo info(database);
+    return (info.isSymLink() ? info.canonicalFilePath() : database) + QStringLiteral("-wal");
+}
+
 // One read transaction sees the file as of one write, and does not delay the later ones.
-Result<Inspected> inspectInUse(const QString& database)
+Result<Inspected> inspectAtOnce(const QString& database, SqliteConnection::Access access)
 {
     SqliteConnection connection(database);
-    if (const auto opened = connection.open(SqliteConnection::Access::ReadOnly); !opened)
+    if (const auto opened = connection.open(access); !opened)
         return opened.error();
     if (const auto begun = connection.execute(QStringLiteral("BEGIN")); !begun)
         return begun.error();
     return inspect(connection, {});
 }
 
+// Even a reader writes to the index of a write-ahead log, so SQLite gets copies of the files.
+Result<Inspected> inspectUntouched(const QString& database, const QString& besideFile)
+{
+    if (QFileInfo(walOf(database)).size() == 0)
+        return inspectAtOnce(database, SqliteConnection::Access::Alone);
+    const QTemporaryDir scratch(temporaryNameFor(besideFile));
+    if (!scratch.isValid())
+        return message::cannotWrite(besideFile, scratch.errorString());
+    const QString copy = scratch.filePath(QStringLiteral("copy"));
+    for (const auto& [from, to] : {std::pair(database, copy), std::pair(walOf(database), walOf(copy))}) {
+        if (QFile file(from); !file.copy(to))
+            return message::cannotRestore(from, message::systemReason(file));
+    }
+    auto found = inspectAtOnce(copy, SqliteConnection::Access::ReadOnly);
+    if (found)
+        return found;
+    return message::renamed(found.error(), copy, database);
+}
+
+bool lacksWrites(const QString& database, const Inspected& found)
+{
+    Witness::Claim claim;
+    if (found.meta.rejoining && !found.isMarkedOpen) // It is a backup, and a witness beside it is another's.
+        return false;
+    if (Witness(database).read(claim) == Witness::State::Valid && claim.diskId == found.meta.disk)
+        return claim.writes > found.state.writes;
+    return found.isMarkedOpen && QFileInfo(walOf(database)).size() == 0;
+}
+
+Result<Inspected> readSource(const QString& from, const QString& to, bool acceptsLoss)
+{
+    const QFileInfo source(from);
+    if (!source.isFile() || !source.isReadable())
+        return message::cannotRestore(from,
+                                      message::systemReason(source.isDir()        ? EISDIR
+                                                                : source.exists() ? EACCES
+                                                                                  : ENOENT));
+    if (FileLock::isHeld(from + QStringLiteral(".lock"))
+        || FileLock::isHeld(source.canonicalFilePath() + QStringLiteral(".lock")))
+        return message::sourceRuns(from);
+    auto found = inspectUntouched(from, to);
+    if (hasForeignWal(from, found, false))
+        return message::foreignWal(from, walOf(from));
+    if (!found)
+        return message::withoutAdvice(found.error());
+    if (!acceptsLoss && lacksWrites(from, *found))
+        return message::sourceIncomplete(from, walOf(from));
+    if (found->log.lastIndex().isZero())
+        return message::cannotRestore(from, QCoreApplication::translate("raft::storage", "it holds no data"));
+    return found;
+}
+
+Result<Ok> writeCopy(const QString& to, QFileDevice::Permissions permissions, const Inspected& contents)
+{
+    const Log& log = contents.log;
+    return makeCopy(to, permissions, contents.meta, [&](DatabaseWriter& writer, schema::State& state) {
+        state = contents.state;
+        auto done = writer.insert(log.firstIndex(), log.slice(log.firstIndex(), log.lastIndex()));
+        if (done && contents.snapshot)
+            done = writer.setSnapshot(*contents.snapshot);
+        return done && !contents.notes.empty() ? writer.setNotes(contents.notes) : done;
+    });
+}
+
 } // namespace
 
-Result<Index> backUp(const QString& database, const QString& to)
+Result<Index> backUp(const QString& database, const QString& to, const EditNotes& editNotes)
 {
     const QFileInfo target(to);
-    if (target.exists() || target.isSymLink())
+    if (isTaken(to))
         return message::cannotWrite(to, message::systemReason(EEXIST));
     if (target.fileName().isEmpty() || !QFileInfo(target.path()).isDir())
         return message::cannotWrite(to, message::systemReason(ENOENT));
-    auto found = inspectInUse(database);
+    auto found = inspectAtOnce(database, SqliteConnection::Access::ReadOnly);
     if (!found)
         return found.error();
     found->meta.rejoining = true;
-    const Log& log = found->log;
-    const auto made = makeDatabase(to, found->meta, [&](DatabaseWriter& writer, schema::State& state) {
-        state = found->state;
-        auto done = writer.insert(log.firstIndex(), log.slice(log.firstIndex(), log.lastIndex()));
-        if (done && found->snapshot)
-            done = writer.setSnapshot(*found->snapshot);
-        return done && !found->notes.empty() ? writer.setNotes(found->notes) : done;
-    });
-    if (!made)
+    found->notes = editNotes(found->notes);
+    if (const auto made = writeCopy(to, QFile::permissions(database), *found); !made)
         return made.error();
-    return log.lastIndex();
+    return found->log.lastIndex();
+}
+
+// Since 0.4.0, a node marks its database as open before it writes an entry, and moves that mark out of the write-ahead
+// log. So no entry is in the write-ahead log of an unmarked database, unless an outside reader has held the mark back.
+// Only a copy is judged, because its node recovers, and so breaks no promise if the verdict is wrong.
+bool hasForeignWal(const QString& database, const Result<Inspected>& together, bool isRestored)
+{
+    SqliteConnection connection(database);
+    if (QFileInfo(walOf(database)).size() == 0 || !connection.open(SqliteConnection::Access::Alone))
+        return false;
+    const auto meta = readMeta(connection);
+    const auto state = readState(connection);
+    if (!meta || !state || !(meta->rejoining || isRestored) || meta->incarnation == 0
+        || Statement(connection,
+                     "SELECT 1 FROM meta WHERE key = 'open' OR (key = 'program' AND value GLOB 'Raftarium "
+                     "0.[0-3].*')")
+               .next())
+        return false;
+    return !together || together->state.lastIndex != state->lastIndex
+        || together->state.lastTerm != state->lastTerm;
+}
+
+Result<Ok> restore(const QString& from, const QString& to, bool acceptsLoss, const Convert& convert)
+{
+    const QString directory = QFileInfo(to).path();
+    if (!QFileInfo(directory).isDir())
+        return message::noSuchDirectory(directory);
+    for (const QString& file : {to, QString(to + QStringLiteral("-wal")),
+                                QString(to + QStringLiteral("-shm")), Witness(to).path()}) {
+        if (isTaken(file))
+            return message::placeTaken(file);
+    }
+    const auto lock =
+        FileLock::acquire(to + QStringLiteral(".lock"), to); // No node may start there meanwhile.
+    if (!lock)
+        return lock.error();
+    auto found = readSource(from, to, acceptsLoss);
+    if (!found)
+        return found.error();
+    const auto converted = convert(std::move(*found));
+    if (!converted)
+        return message::cannotRestore(from, QString::fromStdString(converted.error().message));
+    return writeCopy(to, QFile::permissions(from) | QFileDevice::ReadOwner | QFileDevice::WriteOwner,
+                     *converted);
 }
 
 } // namespace raft::storage

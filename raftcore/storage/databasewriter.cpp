@@ -3,8 +3,10 @@
 
 #include "raftcore/storage/checksum.h"
 #include "raftcore/storage/durablefiles.h"
+#include "raftcore/storage/messages.h"
 
 #include <QFile>
+#include <QFileInfo>
 
 namespace raft::storage {
 
@@ -195,13 +197,13 @@ Result<Ok> fillNewDatabase(const SqliteConnection& connection, const schema::Met
     return writer.commit();
 }
 
-Result<Ok> makeUnnamed(const QString& path, const schema::Meta& meta, const FillDatabase& fill)
+Result<Ok> makeUnnamed(const QString& path, const schema::Meta& meta, const FillDatabase& fill, bool usesWal)
 {
     SqliteConnection connection(path);
     if (const auto opened = connection.open(SqliteConnection::Access::ReadWrite); !opened)
         return opened.error();
-    if (const auto filled = fillNewDatabase(connection, meta, fill); !filled)
-        return filled.error();
+    if (const auto filled = fillNewDatabase(connection, meta, fill); !filled || !usesWal)
+        return filled;
     return connection.execute(QStringLiteral("PRAGMA journal_mode = WAL")); // kept in the header from here on
 }
 
@@ -209,14 +211,34 @@ Result<Ok> makeUnnamed(const QString& path, const schema::Meta& meta, const Fill
 
 Result<Ok> makeDatabase(const QString& path, const schema::Meta& meta, const FillDatabase& fill)
 {
-    const QString unnamed = path + QStringLiteral(".new");
-    QFile::remove(unnamed); // left by a crash
-    auto made = makeUnnamed(unnamed, meta, fill);
+    const QString unnamed = temporaryNameFor(path);
+    auto made = makeUnnamed(unnamed, meta, fill, true);
     if (made)
         made = moveDurably(unnamed, path);
-    if (!made)
-        QFile::remove(unnamed);
-    return made;
+    if (made)
+        return made;
+    QFile::remove(unnamed);
+    return message::renamed(made.error(), unnamed, path);
+}
+
+Result<Ok> makeCopy(const QString& path, QFileDevice::Permissions permissions, const schema::Meta& meta, const FillDatabase& fill)
+{
+    const QString unnamed = temporaryNameFor(path);
+    QFile file(unnamed);
+    if (!file.open(QIODevice::WriteOnly | QIODevice::NewOnly, QFileDevice::ReadOwner | QFileDevice::WriteOwner))
+        return message::cannotWrite(path, message::systemReason(file));
+    file.close();
+    auto made = makeUnnamed(unnamed, meta, fill, false);
+    if (made) {
+        file.setPermissions(permissions); // Some file systems have none.
+        made = syncPath(unnamed);
+    }
+    if (made && !file.rename(path)) // which never replaces a file
+        made = message::cannotWrite(path, message::systemReason(file));
+    if (made)
+        return syncPath(QFileInfo(path).path());
+    file.remove();
+    return message::renamed(made.error(), unnamed, path);
 }
 
 } // namespace raft::storage

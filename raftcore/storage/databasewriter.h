@@ -4,6 +4,8 @@
 #include "raftcore/storage/schema.h"
 #include "raftcore/storage/statement.h"
 
+#include <QFileDevice>
+
 #include <span>
 
 namespace raft::storage {
@@ -38,5 +40,7 @@ private:
 // `fill` may add to the log before the state is written and changes the state to match.
 using FillDatabase = std::function<Result<Ok>(DatabaseWriter&, schema::State&)>;
 Result<Ok> makeDatabase(const QString& path, const schema::Meta& meta, const FillDatabase& fill = {});
+// The same, but it fails if `path` exists. SQLite makes no other file beside the copy until a node starts on it.
+Result<Ok> makeCopy(const QString& path, QFileDevice::Permissions permissions, const schema::Meta& meta, const FillDatabase& fill);
 
 } // namespace raft::storage

@@ -46,6 +46,11 @@ Result<Ok> rewriteDurably(const QString& path)
     return Ok{};
 }
 
+QString temporaryNameFor(const QString& path)
+{
+    return QFileInfo(path).path() + QStringLiteral("/.raftarium-") + newRandomId();
+}
+
 QString newRandomId()
 {
     return QStringLiteral("%1").arg(QRandomGenerator::system()->generate64(), 16, 16, QLatin1Char('0'));

@@ -12,6 +12,7 @@ Result<Ok> syncPath(const QString& path); // a file or a directory
 Result<Ok> moveDurably(const QString& from,
                        const QString& to); // replaces `to`; syncs both file and directory
 QString newRandomId();                     // 16 hex digits from the system's generator
+QString temporaryNameFor(const QString& path); // in the same directory; it is random, so it is nobody else's
 
 // Writes a file's own bytes over it and syncs it. After a failed fsync, a second fsync alone would write nothing.
 Result<Ok> rewriteDurably(const QString& path);

@@ -5,6 +5,7 @@
 #include "raftcore/storage/messages.h"
 
 #include <QCoreApplication>
+#include <QFile>
 #include <QLockFile>
 #include <QSysInfo>
 
@@ -13,6 +14,14 @@
 namespace raft::storage {
 
 FileLock::FileLock(const QString& path) : m_file(path.toStdString()) { }
+
+bool FileLock::isHeld(const QString& path)
+{
+    if (!QFile::exists(path))
+        return false;
+    const platform::LockFile file(path.toStdString());
+    return file.isOpen() && !file.lock() && errno == EWOULDBLOCK;
+}
 
 Result<std::unique_ptr<FileLock>> FileLock::acquire(const QString& path, const QString& subject)
 {

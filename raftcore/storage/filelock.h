@@ -17,6 +17,7 @@ class FileLock {
 public:
     // Errors name `subject`, the file or directory that the lock protects.
     static Result<std::unique_ptr<FileLock>> acquire(const QString& path, const QString& subject);
+    static bool isHeld(const QString& path); // It changes no file.
 
 private:
     explicit FileLock(const QString& path);

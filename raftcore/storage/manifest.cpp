@@ -103,8 +103,7 @@ Result<Ok> writeManifest(const QString& directory, const Manifest& manifest)
         return message::cannotWrite(path, message::systemReason(EACCES));
     const QString target = old.exists() ? old.canonicalFilePath() : path;
     const QByteArray bytes = QJsonDocument(object).toJson();
-    QFile file(target + QStringLiteral(".new"));
-    file.remove(); // left by a crash
+    QFile file(temporaryNameFor(target));
     if (!file.open(QIODevice::WriteOnly | QIODevice::NewOnly | QIODevice::Unbuffered))
         return message::cannotWrite(path, message::systemReason(file));
     if (old.exists())

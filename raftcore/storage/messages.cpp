@@ -32,6 +32,18 @@ bool advisesEmptyDisk(const Error& error)
     return error.message.ends_with(startEmpty().toStdString());
 }
 
+Error withoutAdvice(Error error)
+{
+    if (advisesEmptyDisk(error))
+        error.message.resize(error.message.size() - startEmpty().toStdString().size());
+    return Error{QString::fromStdString(error.message).trimmed().toStdString()};
+}
+
+Error renamed(const Error& cause, const QString& temporary, const QString& path)
+{
+    return error(QString::fromStdString(cause.message).replace(forPerson(temporary), forPerson(path)));
+}
+
 QString systemReason(int errorNumber)
 {
     return QString::fromStdString(files::systemReason(errorNumber));
@@ -117,6 +129,41 @@ Error movedAlone(const QString& path, const QString& witness)
                                              "%1 may lack its newest writes: it was not closed, and %2 and %3 are "
                                              "missing. If you moved it, move them too. %4")
                      .arg(forPerson(path), forPerson(path + QStringLiteral("-wal")), forPerson(witness), startEmpty()));
+}
+
+Error foreignWal(const QString& path, const QString& wal)
+{
+    return error(QCoreApplication::translate("raft::storage",
+                                             "%1 is a copy, but %2 belongs to the database that was there before, and would "
+                                             "change it. Nothing was changed. Move %2 elsewhere.")
+                     .arg(forPerson(path), forPerson(wal)));
+}
+
+Error sourceRuns(const QString& path)
+{
+    return error(QCoreApplication::translate("raft::storage", "%1 is the database of a running node. Stop that node, or restore a backup of it.")
+                     .arg(forPerson(path)));
+}
+
+Error sourceIncomplete(const QString& path, const QString& wal)
+{
+    return error(QCoreApplication::translate("raft::storage",
+                                             "%1 may lack its newest writes, because %2 is missing or damaged. If you have "
+                                             "that file, put it there. To restore without it, add the option lostFile.")
+                     .arg(forPerson(path), forPerson(wal)));
+}
+
+Error placeTaken(const QString& path)
+{
+    return error(QCoreApplication::translate("raft::storage",
+                                             "%1 exists, and a restore replaces no file. Choose another directory, or move all "
+                                             "files of that node to a safe place.")
+                     .arg(forPerson(path)));
+}
+
+Error cannotRestore(const QString& path, const QString& detail)
+{
+    return error(QCoreApplication::translate("raft::storage", "%1 cannot be restored: %2.").arg(forPerson(path), detail));
 }
 
 Error diskLost(const QString& path)

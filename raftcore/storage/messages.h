@@ -18,6 +18,11 @@ Error damaged(const QString& path, const QString& detail);
 Error writesMissing(const QString& path, quint64 found, quint64 promised);
 Error databaseMissing(const QString& path, const QString& left);
 Error movedAlone(const QString& path, const QString& witness);
+Error foreignWal(const QString& path, const QString& wal);
+Error sourceRuns(const QString& path);
+Error sourceIncomplete(const QString& path, const QString& wal);
+Error placeTaken(const QString& path);
+Error cannotRestore(const QString& path, const QString& detail);
 Error diskLost(const QString& path); // all of its files
 Error readOnlyFile(const QString& path);
 Error readOnlyDirectory(const QString& path);
@@ -36,6 +41,8 @@ Error cancelled(const QString& path); // saving to it
 Error openingCancelled();
 
 bool advisesEmptyDisk(const Error& error); // one way out that it names is to remove the node's files
+Error withoutAdvice(Error error);          // without that advice
+Error renamed(const Error& error, const QString& temporary, const QString& path); // names `path` in place of `temporary`
 
 QString systemReason(int errorNumber); // translated
 QString systemReason(const QFileDevice& file);

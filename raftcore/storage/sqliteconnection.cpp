@@ -5,6 +5,7 @@
 #include "raftcore/storage/statement.h"
 
 #include <QCoreApplication>
+#include <QFileInfo>
 
 #include <cerrno>
 #include <sqlite3.h>
@@ -43,8 +44,14 @@ SqliteConnection::~SqliteConnection()
 Result<Ok> SqliteConnection::open(Access access)
 {
     close();
-    const int mode = access == Access::ReadOnly ? SQLITE_OPEN_READONLY : SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE;
-    const int code = sqlite3_open_v2(m_path.toUtf8().constData(), &m_handle, mode | SQLITE_OPEN_NOMUTEX | SQLITE_OPEN_PRIVATECACHE, nullptr);
+    int mode = access == Access::ReadWrite ? SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE : SQLITE_OPEN_READONLY;
+    QByteArray name = m_path.toUtf8();
+    if (access == Access::Alone) {
+        const QByteArray whole = QFileInfo(m_path).absoluteFilePath().toUtf8().toPercentEncoding("/:");
+        name = (whole.startsWith('/') ? "file://" : "file:///") + whole + "?immutable=1";
+        mode |= SQLITE_OPEN_URI;
+    }
+    const int code = sqlite3_open_v2(name.constData(), &m_handle, mode | SQLITE_OPEN_NOMUTEX | SQLITE_OPEN_PRIVATECACHE, nullptr);
     if (code != SQLITE_OK) {
         const Error error = explain(code);
         close();

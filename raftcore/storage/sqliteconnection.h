@@ -14,7 +14,8 @@ namespace raft::storage {
 // on one thread; every Statement made from it must be gone before it.
 class SqliteConnection {
 public:
-    enum class Access { ReadOnly, ReadWrite };
+    // Alone: it reads the database without its write-ahead log, and neither makes nor locks any file.
+    enum class Access { ReadOnly, ReadWrite, Alone };
 
     explicit SqliteConnection(QString path);
     ~SqliteConnection();

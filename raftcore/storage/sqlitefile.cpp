@@ -2,6 +2,7 @@
 #include "raftcore/storage/sqlitefile.h"
 
 #include "raftcore/platform/paths.h"
+#include "raftcore/storage/backup.h"
 #include "raftcore/storage/durablefiles.h"
 #include "raftcore/storage/messages.h"
 
@@ -56,9 +57,13 @@ Result<Contents> SqliteFile::open()
         if (const auto made = makeIfMissing(); !made)
             return made.error();
         auto found = inspectReadOnly();
+        if (m_options.marksOpen && hasForeignWal(m_options.path, found, m_options.isRestored))
+            return message::foreignWal(m_options.path, m_options.path + QStringLiteral("-wal"));
         if (!found)
             return found.error();
-        if (const auto whole = compareWithWitness(*found, contents.remarks); !whole)
+        // A node that recovers on a copy promises nothing about its past, whatever the former database's witness says.
+        const bool isCopy = m_options.marksOpen && (found->meta.rejoining || m_options.isRestored);
+        if (const auto whole = isCopy ? Ok{} : compareWithWitness(*found, contents.remarks); !whole)
             return whole.error();
         const bool isAlone = QFileInfo(m_options.path + QStringLiteral("-wal")).size() == 0 && !QFile::exists(m_witness->path());
         if (found->isMarkedOpen && isAlone) {

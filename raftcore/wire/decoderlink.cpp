@@ -53,6 +53,12 @@ std::optional<Rejection> readLinkBody(const Parsed& parsed, LinkMessage& out)
         if (in.has(BodyKey::Verdict) && !disks.verdict)
             in.refuse(Cause::BadField, R"("verdict" is not a term, an index, and "fits" or "differs")");
         disks.declines = in.flagOrFalse(BodyKey::Declines);
+        if (in.has(BodyKey::ProvesAfter))
+            disks.provesAfter = Term(in.number(BodyKey::ProvesAfter));
+        if (auto past = in.has(BodyKey::Past) ? termStartsFromString(in.text(BodyKey::Past)) : disks.past)
+            disks.past = std::move(*past);
+        else
+            in.refuse(Cause::BadField, R"("past" is not four numbers for each term)");
         out = std::move(disks);
     } else {
         in.refuse(Cause::BadField, R"("known" is not a list of nodes, disks and states)");

@@ -221,6 +221,10 @@ public:
             m_out.append(R"(,"verdict":")").append(toString(*m.verdict)).append(1, '"');
         if (m.declines)
             flag(R"(,"declines":)", true);
+        if (m.provesAfter)
+            number(R"(,"proves_after":)", *m.provesAfter);
+        if (!m.past.empty())
+            m_out.append(R"(,"past":")").append(toString(m.past)).append(1, '"');
     }
 
     void entry(const Entry& e)

@@ -2,6 +2,7 @@
 #include "raftcore/wire/link.h"
 
 #include <algorithm>
+#include <span>
 #include <sstream>
 
 namespace raft::wire {
@@ -19,6 +20,28 @@ bool readMark(std::istream& in, Mark& mark)
 std::string textOf(const LogPoint& point)
 {
     return std::to_string(point.term.value()) + ' ' + std::to_string(point.index.value());
+}
+
+std::optional<std::vector<std::uint64_t>> numbersOf(std::string_view text)
+{
+    std::vector<std::uint64_t> numbers;
+    std::istringstream in{std::string(text)};
+    while (!in.eof()) {
+        if (!(in >> numbers.emplace_back()) || numbers.back() >= Term::limit)
+            return std::nullopt;
+    }
+    return numbers;
+}
+
+std::optional<std::vector<TermStart>> startsOf(std::span<const std::uint64_t> numbers)
+{
+    constexpr std::size_t startNumbers = 4;
+    if (numbers.size() % startNumbers != 0)
+        return std::nullopt;
+    std::vector<TermStart> starts;
+    for (; !numbers.empty(); numbers = numbers.subspan(startNumbers))
+        starts.push_back({{Term(numbers[0]), Index(numbers[1])}, Term(numbers[2]), numbers[3]});
+    return starts;
 }
 
 } // namespace
@@ -122,30 +145,36 @@ std::string toString(const History& history)
     std::string text = std::to_string(epoch.number) + ' ' + std::to_string(epoch.name);
     for (const LogPoint& point : {epoch.forcedLog, history.last, history.committed})
         text.append(" ").append(textOf(point));
-    for (const TermStart& start : history.starts) {
-        text.append(" ").append(textOf(start.first));
+    return history.starts.empty() ? text : text + ' ' + toString(history.starts);
+}
+
+std::optional<History> historyFromString(std::string_view text)
+{
+    constexpr std::size_t headNumbers = 8;
+    const std::vector<std::uint64_t> numbers = numbersOf(text).value_or(std::vector<std::uint64_t>());
+    auto starts =
+        numbers.size() < headNumbers ? std::nullopt : startsOf(std::span(numbers).subspan(headNumbers));
+    if (!starts)
+        return std::nullopt;
+    const auto pointAt = [&](std::size_t k) { return LogPoint{Term(numbers[k]), Index(numbers[k + 1])}; };
+    return History{{numbers[0], numbers[1], pointAt(2)}, pointAt(4), pointAt(6), std::move(*starts)};
+}
+
+std::string toString(const std::vector<TermStart>& starts)
+{
+    std::string text;
+    for (const TermStart& start : starts) {
+        text.append(text.empty() ? "" : " ").append(textOf(start.first));
         text.append(" ").append(std::to_string(start.before.value()));
         text.append(" ").append(std::to_string(start.tag));
     }
     return text;
 }
 
-std::optional<History> historyFromString(std::string_view text)
+std::optional<std::vector<TermStart>> termStartsFromString(std::string_view text)
 {
-    constexpr std::size_t headNumbers = 8, startNumbers = 4;
-    std::vector<std::uint64_t> numbers;
-    std::istringstream in{std::string(text)};
-    while (!in.eof()) {
-        if (!(in >> numbers.emplace_back()) || numbers.back() >= Term::limit)
-            return std::nullopt;
-    }
-    if (numbers.size() < headNumbers || (numbers.size() - headNumbers) % startNumbers != 0)
-        return std::nullopt;
-    const auto pointAt = [&](std::size_t k) { return LogPoint{Term(numbers[k]), Index(numbers[k + 1])}; };
-    History history{{numbers[0], numbers[1], pointAt(2)}, pointAt(4), pointAt(6)};
-    for (std::size_t k = headNumbers; k < numbers.size(); k += startNumbers)
-        history.starts.push_back({pointAt(k), Term(numbers[k + 2]), numbers[k + 3]});
-    return history;
+    const auto numbers = numbersOf(text);
+    return numbers ? startsOf(*numbers) : std::nullopt;
 }
 
 std::string toString(const Verdict& verdict)

@@ -106,6 +106,9 @@ struct Disks {
     std::optional<History> history{};
     std::optional<Verdict> verdict{};
     bool declines = false; // the sender would be a poor leader now
+    // The sender knows where each later term of its log begins. Only a sender whose verdicts are proofs says this.
+    std::optional<Term> provesAfter{};
+    std::vector<TermStart> past{}; // committed starts that the receiver lacks, oldest first
     friend bool operator==(const Disks&, const Disks&) = default;
 };
 
@@ -133,6 +136,9 @@ std::optional<Sighting> sightingFromString(std::string_view text);
 // "1 90210 2 7 3 12 3 11 3 8 2 77": the epoch, the last and the committed entry, and four numbers for each start
 std::string toString(const History& history);
 std::optional<History> historyFromString(std::string_view text);
+// "3 8 2 77": four numbers for each start
+std::string toString(const std::vector<TermStart>& starts);
+std::optional<std::vector<TermStart>> termStartsFromString(std::string_view text);
 // "3 12 fits" or "3 12 differs"
 std::string toString(const Verdict& verdict);
 std::optional<Verdict> verdictFromString(std::string_view text);

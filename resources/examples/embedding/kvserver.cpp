@@ -238,17 +238,20 @@ raft::Result<raft::NodeOptions> readOptions(QCommandLineParser& parser)
     parser.addHelpOption();
     parser.addPositionalArgument("ID", "This node.");
     parser.addPositionalArgument("ID=HOST:PORT...", "The UDP address of each member, including this node.");
-    parser.addOptions({{"data", "Keep the database in this directory.", "DIR", "."},
-                       {"join", "Wait to be added to a running cluster."},
-                       {"lost-file", "This member's database was lost or deleted."},
-                       {"restored-file", "This member's database is an older copy. Use it once."},
-                       {"moved", "This member has a new address. Give it to every member.", "ID=HOST:PORT"},
-                       {"force-recovery",
-                        "Lead although most members lost their databases. This can lose writes. Use it once, "
-                        "on the node with the best log, while all others run."},
-                       {"datagram-size", "Send no larger datagrams than this.", "BYTES"},
-                       {"key", "Authenticate messages with this key.", "FILE"},
-                       {"record", "Write a recording to this directory.", "DIR"}});
+    parser.addOptions(
+        {{"data", "Keep the database in this directory.", "DIR", "."},
+         {"join", "Wait to be added to a running cluster."},
+         {"restore",
+          "Make a new cluster of this node alone from a backup or a stopped node's database, and exit.",
+          "FILE"},
+         {"lost-file", "This member's database was lost or deleted."},
+         {"restored-file", "This member's database is an older copy. Use it once."},
+         {"moved", "This member has a new address. Give it to every member.", "ID=HOST:PORT"},
+         {"force-recovery",
+          "Lead although most members lost their databases. This can lose writes, so prefer --restore."},
+         {"datagram-size", "Send no larger datagrams than this.", "BYTES"},
+         {"key", "Authenticate messages with this key.", "FILE"},
+         {"record", "Write a recording to this directory.", "DIR"}});
     parser.process(*qApp);
     const QStringList arguments = parser.positionalArguments();
     if (arguments.size() < 2)
@@ -286,6 +289,18 @@ raft::Result<raft::NodeOptions> readOptions(QCommandLineParser& parser)
     return options;
 }
 
+int restore(const QString& from, const raft::NodeOptions& options)
+{
+    const raft::Result<raft::Restoration> restored = raft::RaftNode::restore(from, options);
+    if (!restored) {
+        report(restored.error().message);
+        return 1;
+    }
+    std::cout << "Restored the entries up to index " << restored->lastIndex.value() << " as the new cluster "
+              << restored->identity << ". Start " << options.id.view() << " without --restore.\n";
+    return 0;
+}
+
 } // namespace
 
 int main(int argc, char** argv)
@@ -293,6 +308,8 @@ int main(int argc, char** argv)
     const QCoreApplication application(argc, argv);
     QCommandLineParser parser;
     const auto options = readOptions(parser);
+    if (options && parser.isSet("restore"))
+        return restore(parser.value("restore"), *options);
     auto channel = options ? raft::RaftNode::spinUp(*options) : options.error();
     if (!channel) {
         report(channel.error().message);

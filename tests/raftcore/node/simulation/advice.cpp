@@ -28,7 +28,7 @@ void Operator::mend(const Knowledge& known)
 
 void Operator::followAdvice(const Knowledge& known)
 {
-    for (Host* host : m_members) {
+    for (Host* host : Hosts(m_members)) { // A restore changes their order.
         while (!host->unread.empty()) {
             const std::string line = host->unread.front();
             host->unread.pop_front();
@@ -49,13 +49,16 @@ void Operator::followStop(Host& host, const Knowledge& known)
 {
     const std::string message = *host.failure;
     note("The operator reads: " + message);
-    if (&host == known.onlyCopy && says(message, "To go on with this node's data, stop the other members")) {
+    if (&host == known.onlyCopy && says(message, "restore a new cluster from this node's file")) {
+        if (m_dice.oneIn(2))
+            return restoreAt(host, *host.file);
+        note("The operator forces a recovery instead, as with earlier releases.");
         for (Host* other : allBut(host))
             m_world.kill(*other);
         for (Host* other : allBut(host))
             moveFilesAway(*other, known);
         restart(host);
-        m_world.forceRecovery(host);
+        forceDeliberately(host);
     } else if (says(message, "start it with lostFile")) {
         moveFilesAway(host, known);
     } else {
@@ -77,14 +80,21 @@ void Operator::followLine(Host& host, const std::string& line, const Knowledge& 
         return skipMessages();
     }
     const std::size_t unfit = line.find("These members do not count");
-    for (Host* member : m_members) {
+    for (Host* member : Hosts(m_members)) {
         const std::string id = ' ' + member->id().toString();
         if (unfit != std::string::npos
             && (says(line.substr(unfit), id + ',') || says(line.substr(unfit), id + '.')))
             moveFilesAway(*member, known);
-        if (says(line, "use forceRecovery at " + member->id().toString() + ',')) {
+        if (says(line, "cannot prove") && says(line, "Move the files of" + id + ' ')) {
             note("The operator reads: " + line);
-            m_world.forceRecovery(*member);
+            moveFilesAway(*member, known);
+        }
+        if (says(line, "restore a new cluster from the file of" + id + ',') && member->file) {
+            note("The operator reads: " + line);
+            if (m_dice.oneIn(2))
+                return restoreAt(*member, *member->file);
+            note("The operator forces a recovery instead, as with earlier releases.");
+            forceDeliberately(*member);
         }
     }
     const auto isAdvised = [&line](const auto& move) {

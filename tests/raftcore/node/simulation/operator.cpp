@@ -21,6 +21,15 @@ std::vector<Operator::Slip> Operator::slips()
             {"interrupted-force", &Operator::interruptForce},
             {"empty-force", &Operator::forceEmptyLog},
             {"declared-restore", &Operator::declareRestore},
+            {"new-cluster", &Operator::restoreAsNewCluster},
+            {"drill", &Operator::drill},
+            {"forced-drill", &Operator::drillByForce},
+            {"repeated-restores", &Operator::restoreRepeatedly},
+            {"copy-after-restore", &Operator::putBackCopyAfterRestore},
+            {"leftover-force", &Operator::leaveForceInScript},
+            {"long-absence", &Operator::stayAwayForLong},
+            {"long-fork", &Operator::returnFromLongFork},
+            {"slow-requests", &Operator::slowRequests},
             {"anything", &Operator::breakEverything},
             {"only-founder", &Operator::loseOnlyFounder},
             {"new-addresses", &Operator::moveAddedMembers},
@@ -83,8 +92,8 @@ Outcome Operator::run(std::uint64_t seed, std::string_view only)
 void Operator::play(std::string_view only)
 {
     const Release oldest = m_dice.oneIn(3)
-        ? m_dice.pick(
-              std::array{Release::WithoutDisks, Release::WithoutIdentities, Release::WithoutHistories})
+        ? m_dice.pick(std::array{Release::WithoutDisks, Release::WithoutIdentities, Release::WithoutHistories,
+                                 Release::WithoutProofs})
         : Release::Current;
     if (oldest == Release::WithoutDisks)
         m_common.datagramSize = 0; // as docs/upgrading.md demands

@@ -95,6 +95,7 @@ private:
     // restoreslips.cpp
     std::string writeKeepsake();
     void requireKeepsake(const std::string& key);
+    std::string read(Host& at, const std::string& key);
     void elect(const Hosts& among, std::size_t times);
     void requireStrangersHarmless(const Hosts& healthy, const Hosts& strangers);
     void growFromOneFounder(std::size_t added);
@@ -109,6 +110,25 @@ private:
     bool loseOnlyFounder();
     bool moveAddedMembers();
 
+    // newclusterslips.cpp
+    void makeFounderOfRestore(Host& host, const File& source);
+    void restoreAt(Host& first,
+                   const File& source); // All members get new files, and keep their ids and addresses.
+    bool restoreAsNewCluster();
+    bool drill();
+    bool drillByForce();
+
+    // historyslips.cpp
+    void makeThreeFounders();
+    File backUp(Host& host);
+    void forceDeliberately(Host& host);
+    void forceRestore(Host& source, const File& backup, const Hosts& others);
+    bool restoreRepeatedly();
+    bool putBackCopyAfterRestore();
+    bool leaveForceInScript();
+    bool stayAwayForLong();
+    bool returnFromLongFork();
+
     // fileslips.cpp
     bool setUpAgain();
     bool addLoneNode();
@@ -121,6 +141,7 @@ private:
     bool blockLeader();
     bool slowStep();
     bool slowEveryStep();
+    bool slowRequests();
     bool hangDisk();
     bool giveWrongOption();
     bool giveWrongFounders();

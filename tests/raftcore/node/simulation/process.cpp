@@ -28,6 +28,8 @@ private:
 
 std::string notesOf(Release release, const std::string& notes)
 {
+    if (release == Release::WithoutProofs)
+        return withNewestTerms(Roster::notesForBackup(notes), 64);
     if (release == Release::WithoutHistories)
         return notes.substr(0, notes.find("\nhistory"));
     if (release != Release::WithoutIdentities)
@@ -50,7 +52,7 @@ Process::Process(World& world, Host& host)
     , m_client(host.id().toString() + '-' + randomId(world.dice.next()).substr(5))
     , m_node(optionsOf(host),
              {m_client, host.release >= Release::WithoutHistories ? randomId(world.dice.next()) : "",
-              world.dice.next(), host.release == Release::Current ? randomId(world.dice.next()) : ""},
+              world.dice.next(), host.release >= Release::WithoutProofs ? randomId(world.dice.next()) : ""},
              *this, m_status)
 { }
 

@@ -19,14 +19,19 @@ std::string Operator::writeKeepsake()
 void Operator::requireKeepsake(const std::string& key)
 {
     requireService(m_members);
+    const std::string value = read(awaitLeader(), key);
+    require(value == "yes", "the restored data is gone: " + value);
+}
+
+std::string Operator::read(Host& at, const std::string& key)
+{
     const auto result = std::make_shared<std::string>();
-    m_world.submit(awaitLeader(), ReadRequest{"get " + key, ReadMode::ReadIndex},
-                   [result](const Answer& answer) {
-                       const auto* accepted = std::get_if<RequestAccepted>(&answer);
-                       *result = accepted != nullptr ? accepted->result : outcomeOf(answer);
-                   });
+    m_world.submit(at, ReadRequest{"get " + key, ReadMode::ReadIndex}, [result](const Answer& answer) {
+        const auto* accepted = std::get_if<RequestAccepted>(&answer);
+        *result = accepted != nullptr ? accepted->result : outcomeOf(answer);
+    });
     await([&] { return !result->empty(); }, "a read gets no answer");
-    require(*result == "yes", "the restored data is gone: " + *result);
+    return *result;
 }
 
 // Each leader commits a write, so each term is in the logs.
@@ -89,7 +94,7 @@ bool Operator::restoreCluster()
         source.file->restored.hasForgotten = m_dice.oneIn(2); // as in a copy that backUp() has made
         for (Host* host : included)
             host == &source ? m_world.start(source) : giveNewFile(*host);
-        m_world.forceRecovery(source);
+        forceDeliberately(source);
         await(
             [&] { return std::ranges::all_of(included, [this](const Host* host) { return isWell(*host); }); },
             "a forced recovery fails");
@@ -198,13 +203,10 @@ bool Operator::forgetTooSoon()
     m_world.run(200ms);
     requireStrangersHarmless({&host, &behind}, {&third});
     // Its file shows by then that it has commits that the others lack, so it must not drop them silently.
-    // But a member that has skipped many terms with a snapshot cannot see that, and passes the snapshot on.
-    const bool mustStop = isLong && laterTerms < wire::History::maxStarts;
     const auto hasStopped = [&] {
         return third.failure.value_or("").find("gone on without") != std::string::npos;
     };
-    await([&] { return !mustStop || hasStopped(); },
-          "the node with the lost writes does not stop and say so");
+    await([&] { return !isLong || hasStopped(); }, "the node with the lost writes does not stop and say so");
     skipMessages();
     mend({});
     requireService(m_members);

@@ -20,8 +20,8 @@ bool Operator::changeRelease()
     m_world.run(m_dice.between(0ms, 500ms));
     m_world.kill(host);
     if (host.release == Release::Current)
-        host.release = Release::WithoutHistories;
-    else if (host.release == Release::WithoutHistories)
+        host.release = m_dice.pick(std::array{Release::WithoutHistories, Release::WithoutProofs});
+    else if (host.release >= Release::WithoutHistories)
         host.release = Release::Current;
     else
         host.release =
@@ -58,7 +58,7 @@ bool Operator::blockLeader()
 bool Operator::slowStep()
 {
     const Term term = awaitLeader().status().term;
-    if (leader()->log.find("for one step") != std::string::npos)
+    if (leader()->log.find("Requests can time out") != std::string::npos)
         return false; // It is not the first.
     for (Host* host : m_dice.oneIn(2) ? m_members : Hosts{m_dice.pick(m_members)})
         host->nextStall = m_dice.between(300ms, m_common.maxStall - 50ms);
@@ -94,6 +94,35 @@ bool Operator::slowEveryStep()
             areAllSlow ? "a slow leader gives way to a slow member" : "a slow leader stays in office");
     if (!areAllSlow)
         awaitLine({&slow}, "is too slow");
+    for (Host* host : m_members) {
+        host->everyStall = {};
+        host->options.maxStall = m_common.maxStall;
+        restart(*host);
+    }
+    m_clients.setBusy(true);
+    return true;
+}
+
+// No step is slow, but requests come faster than the leader applies them.
+bool Operator::slowRequests()
+{
+    if (!allAre(Release::Current))
+        return false;
+    for (Host* host : m_members) {
+        host->options.maxStall = NodeOptions().maxStall;
+        restart(*host);
+        host->log.clear();
+    }
+    requireService(m_members);
+    m_clients.setBusy(false);
+    m_world.run(500ms);
+    Host& slow = awaitLeader();
+    slow.everyStall = m_dice.between(700ms, 1450ms);
+    const Duration pause = slow.everyStall / 2;
+    for (Time end = m_world.now() + 12s; m_world.now() < end && leader() == &slow; m_world.run(pause))
+        m_clients.write(*m_dice.pick(m_members));
+    require(leader() != &slow, "a leader whose requests time out stays in office");
+    awaitLine({&slow}, "Requests can time out");
     for (Host* host : m_members) {
         host->everyStall = {};
         host->options.maxStall = m_common.maxStall;

@@ -14,7 +14,7 @@ namespace {
 // What is left of a datagram that a node of `release` writes or reads; empty if nothing is.
 std::string asIn(Release release, const std::string& datagram, const NodeOptions& sender)
 {
-    if (release == Release::WithoutHistories && datagram.find(R"("type":"disks")") == std::string::npos)
+    if (release >= Release::WithoutHistories && datagram.find(R"("type":"disks")") == std::string::npos)
         return datagram;
     wire::CodecOptions options = codecOptionsOf(sender);
     options.self.reset();
@@ -32,9 +32,13 @@ std::string asIn(Release release, const std::string& datagram, const NodeOptions
         return encode(*whole);
     auto& link = std::get<wire::LinkDatagram>(decoded);
     if (auto* disks = std::get_if<wire::Disks>(&link.body)) {
-        disks->history.reset();
-        disks->verdict.reset();
-        disks->declines = false;
+        disks->provesAfter.reset();
+        disks->past.clear();
+        if (release < Release::WithoutProofs) {
+            disks->history.reset();
+            disks->verdict.reset();
+            disks->declines = false;
+        }
         if (release < Release::WithoutHistories)
             *disks = {disks->records};
     }
@@ -42,6 +46,18 @@ std::string asIn(Release release, const std::string& datagram, const NodeOptions
 }
 
 } // namespace
+
+std::string withNewestTerms(std::string notes, std::size_t count)
+{
+    constexpr std::string_view lead = "\nhistory ";
+    if (notes.find(lead) == std::string::npos)
+        return notes;
+    const std::size_t begin = notes.find(lead) + lead.size(), size = notes.find('\n', begin) - begin;
+    wire::History history = *wire::historyFromString(notes.substr(begin, size));
+    std::vector<wire::TermStart>& starts = history.starts;
+    starts.erase(starts.begin(), starts.end() - static_cast<std::ptrdiff_t>(std::min(count, starts.size())));
+    return notes.replace(begin, size, wire::toString(history));
+}
 
 std::uint64_t Dice::next()
 {

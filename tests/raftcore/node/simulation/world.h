@@ -35,6 +35,7 @@ enum class Release : std::uint8_t {
     WithoutDisks /* 0.2.0 */,
     WithoutIdentities /* 0.3.0 */,
     WithoutHistories /* 0.4.0 */,
+    WithoutProofs /* 0.5.0 */,
     Current
 };
 
@@ -42,6 +43,9 @@ struct File {
     Restored restored;
     std::string diskId, notes;
 };
+
+// The notes of a node that remembers only so many terms.
+std::string withNewestTerms(std::string notes, std::size_t count);
 
 class Process;
 

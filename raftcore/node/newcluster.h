@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/consensus/raft.h"
+#include "raftcore/consensus/result.h"
+#include "raftcore/node/nodeoptions.h"
+
+namespace raft {
+
+// What the file of the only voter of a restored cluster holds.
+struct NewCluster {
+    std::string identity;
+    Restored restored; // a snapshot, and no entry
+    std::string notes;
+};
+
+// Applies all entries of `log` to `snapshot`, which may be null, and makes a cluster of the result. It keeps the state
+// and the sessions, and nothing else: no member, address, term or history.
+//
+// Clients remember indexes: a subscriber its position, and a session its id. The old cluster has gone on after the
+// backup, so an index that the new one used again would mean two things. The new log therefore begins at `sinceEpoch`,
+// the microseconds since 1970. No cluster commits a million entries a second, so that is beyond all earlier indexes.
+Result<NewCluster> makeNewCluster(const SnapshotPtr& snapshot, const Log& log, const NodeOptions& options,
+                                  std::uint64_t random, Duration sinceEpoch);
+
+} // namespace raft
