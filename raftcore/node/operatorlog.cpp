@@ -200,11 +200,11 @@ void OperatorLog::recoveryWaits(Time now, const std::vector<NodeId>& absent,
 void OperatorLog::strangersRun(Time now, const std::vector<NodeId>& strangers)
 {
     if (isDue(now, "strangers"))
-        write(tr("There is no leader, and these running members belong to another cluster or have another "
-                 "history: %1. If starting "
-                 "the remaining members does not help, choose whose data to keep. Stop all nodes, and "
-                 "restore a new cluster from the file of a node that has the wanted data.")
-                  .arg(namesOf(strangers)));
+        write(
+            tr("There is no leader, and these running members have another history or belong to another "
+               "cluster: %1. If starting the remaining members does not help, choose whose data to keep. "
+               "Stop all nodes, and restore a new cluster from the file of a node that has the wanted data.")
+                .arg(namesOf(strangers)));
 }
 
 void OperatorLog::noDataHeard(Time now)

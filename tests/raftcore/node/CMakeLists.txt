@@ -9,6 +9,8 @@ raftarium_test(embedded_test SOURCES embedded_test.cpp LINK raftcore_node raftco
 raftarium_test(embedded_disks_test SOURCES embedded_disks_test.cpp LINK raftcore_node raftcore_check TIMEOUT 300)
 raftarium_test(embedded_load_test SOURCES embedded_load_test.cpp LINK raftcore_node raftcore_check TIMEOUT 300)
 raftarium_test(fragments_test SOURCES fragments_test.cpp LINK raftcore_node)
+raftarium_test(loghistory_test SOURCES loghistory_test.cpp LINK raftcore_node)
+raftarium_test(restore_test SOURCES restore_test.cpp LINK raftcore_node raftcore_check TIMEOUT 300)
 add_subdirectory(simulation)
 
 add_subdirectory(${PROJECT_SOURCE_DIR}/resources/examples/embedding examples)

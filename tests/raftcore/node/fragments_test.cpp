@@ -220,7 +220,7 @@ private Q_SLOTS:
             a, b, {}, longest, disk, Incarnation(count), random, record.state, 'u' + disk};
         wire::Codec codec({longest, random, QByteArray("key"), wire::smallestDatagramLimit, b, {}});
         const wire::Mark mark{count, random, count};
-        const wire::LogPoint last{Term(999'999'999), Index(count)};
+        const wire::LogPoint last{Term(999'999'999), Index(random)}; // as in a restored cluster
         const wire::Disks greeting{{record},
                                    random,
                                    true,
@@ -230,7 +230,8 @@ private Q_SLOTS:
                                    wire::Sighting{disk, mark, {wire::Sighting::maxFormerDisks, disk}},
                                    wire::History{{999, random, last}, last, last},
                                    wire::Verdict{last, false},
-                                   true};
+                                   true,
+                                   last.term};
         const std::string data(wire::fragmentBudget(codec.options()), '\xff');
         for (const wire::LinkMessage& message :
              {wire::LinkMessage(greeting), {wire::Fragment{random, count, count, true, data, count}}}) {
@@ -247,6 +248,9 @@ private Q_SLOTS:
             QVERIFY2(!wire::historyFromString(text), text);
         for (const char* text : {"", "1 2", "1 2 yes", "1 2 fits 3", "-1 2 fits"})
             QVERIFY2(!wire::verdictFromString(text), text);
+        for (const char* text : {"", "3 8 2", "3 8 2 x", "3 8 2 77 4"})
+            QVERIFY2(!wire::termStartsFromString(text), text);
+        QCOMPARE(wire::toString(wire::termStartsFromString("3 8 2 77 4 9 3 5").value()), "3 8 2 77 4 9 3 5");
         const char* history = "1 90210 2 7 3 12 3 11 3 8 2 77";
         QCOMPARE(wire::toString(wire::historyFromString(history).value()), history);
     }

@@ -174,6 +174,29 @@ class Server(unittest.TestCase):
             process.kill()
             process.wait()
 
+    def test_a_survivor_carries_on_as_a_new_cluster(self):
+        processes = [self.start(name, FOUNDERS) for name in FOUNDERS]
+        self.stop(processes[2])
+        self.insist("S1", "set x 1")
+        self.stop(*processes)
+        restore = [BIN / "kvserver", "S1", f"S1=127.0.0.1:{self.ports['S1']}", "--data", "new", "--restore", "S2.db"]
+        made, again = (subprocess.run(restore, cwd=self.place, capture_output=True, text=True) for _ in range(2))
+        self.assertEqual((made.returncode, again.returncode), (0, 1))
+        self.assertIn("a restore replaces no file", again.stderr)
+        self.start("S3", FOUNDERS)  # It calls at the addresses of both new members.
+        processes = [self.start("S1", ["S1"], "--data", "new", "--record", "new"),
+                     self.start("S2", ["S1", "S2"], "--data", "new", "--record", "new", "--join")]
+        self.insist("S1", f"add S2 127.0.0.1:{self.ports['S2']}")
+        self.assertEqual(self.answer("S2", "get x"), "1")
+        identity = re.search(r"new cluster (\w+)", made.stdout)[1]
+        self.assertIn(f"identity={identity} ", self.answer("S2", "progress"))
+        self.assertRegex(self.answer("S2", "watch 3"), f"^refused bad-request: .*restored cluster {identity}$")
+        self.stop(*processes)
+        # The indexes of its recordings are very large.
+        recordings = list((self.place / "new").glob("*.raftlog"))
+        for command in ["merge", *recordings, "-o", "all.raftlog"], ["check", "all.raftlog"]:
+            subprocess.run([BIN / "raftarium-cli", "trace", *command], cwd=self.place, check=True, timeout=60)
+
     def test_a_member_that_a_restore_left_out_stops(self):
         processes = [self.start(name, FOUNDERS) for name in FOUNDERS]
         self.insist("S1", "transfer S1")
@@ -204,7 +227,7 @@ class Server(unittest.TestCase):
         self.start("S2", FOUNDERS, "--data", "other")
         first = self.start("S1", FOUNDERS, "--data", "one", stderr=subprocess.PIPE)
         advice = next(line for line in first.stderr if b"There is no leader" in line)
-        self.assertRegex(advice.decode(), "belong to another cluster: S2. .*safe place.*--lost-file")
+        self.assertRegex(advice.decode(), "belong to another cluster: S2. .*restore a new cluster")
 
     def test_a_declared_restore_loses_no_write(self):
         processes = [self.start(name, FOUNDERS) for name in FOUNDERS]

@@ -168,7 +168,7 @@ bool Operator::loseMostFiles()
     m_clients.forget();
     note("Forced recovery at " + survivor.id().toString()
          + ", since this does not hold: " + std::string(mostFilesAreKept));
-    m_world.forceRecovery(survivor);
+    forceDeliberately(survivor);
     return true;
 }
 

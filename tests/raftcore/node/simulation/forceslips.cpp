@@ -84,7 +84,7 @@ bool Operator::interruptForce()
     m_world.start(behind);
     const std::uint64_t epoch = behind.status().epoch;
     const Index lastIndex = behind.file->restored.log.lastIndex();
-    m_world.forceRecovery(behind);
+    forceDeliberately(behind);
     await([&] { return behind.status().epoch > epoch; }, "a forced recovery does not begin");
     const auto isElected = [&] { return behind.status().lastIndex > lastIndex; };
     if (m_dice.oneIn(3)) { // It is elected unseen, so it cannot return to the former epoch.
@@ -92,7 +92,7 @@ bool Operator::interruptForce()
         behind.side = 1;
         for (Host* host : kept)
             m_world.start(*host);
-        m_world.forceRecovery(*kept.front());
+        forceDeliberately(*kept.front());
         // A member that has got its first entry cannot return either, and the messages say what to do with it.
         skipMessages();
         for (int round = 0; round < 40; ++round, m_world.run(100ms))

@@ -1,0 +1,340 @@
+// SPDX-License-Identifier: MIT
+// Backups, and the new clusters that are restored from them.
+#include "tests/raftcore/node/members.h"
+
+#include "raftcore/node/keyvaluemachine.h"
+#include "tests/support/testclass.h"
+
+namespace restore_test {
+
+using namespace raft;
+using namespace raft::test;
+
+namespace {
+
+using Files = std::map<QString, QByteArray>;
+
+Files filesIn(const QString& directory)
+{
+    Files files;
+    for (const QFileInfo& info :
+         QDir(directory).entryInfoList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot)) {
+        QFile file(info.filePath());
+        files[info.fileName()] = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }
+    return files;
+}
+
+void put(const QString& path, const QByteArray& bytes)
+{
+    QFile file(path);
+    QVERIFY(file.open(QIODevice::WriteOnly));
+    QCOMPARE(file.write(bytes), bytes.size());
+}
+
+// One node in a directory of its own.
+struct Alone {
+    QTemporaryDir place;
+    NodeOptions options;
+
+    explicit Alone(const NodeId& id = s1)
+    {
+        options.id = id;
+        options.members = {{id, *UdpPort().bind(QHostAddress::LocalHost, 0)}};
+        options.file = place.filePath(QStringLiteral("node.db"));
+        options.log = [](const std::string&) { };
+    }
+
+    Texts start() const
+    {
+        auto channel = RaftNode::spinUp(options);
+        if (!channel)
+            qFatal("%s", channel.error().message.c_str());
+        return Texts(std::move(*channel));
+    }
+
+    QString restore(const QString& from) const
+    {
+        const auto restored = RaftNode::restore(from, options);
+        return restored ? QStringLiteral("ok") : QString::fromStdString(restored.error().message);
+    }
+
+    Files files() const { return filesIn(place.path()); }
+};
+
+std::string ask(Texts& node, const client::Request<std::string>& request)
+{
+    Reply reply;
+    settled(
+        [&] { return std::async(std::launch::deferred, [&] { return reply = node.send(request).get(); }); });
+    return resultOf(reply);
+}
+
+// A backup with x = good, and the files that a kill leaves after x = bad.
+struct Killed {
+    Alone node;
+    QTemporaryDir elsewhere;
+    QString backup = elsewhere.filePath(QStringLiteral("backup"));
+
+    Killed()
+    {
+        Files files;
+        {
+            Texts running = node.start();
+            IS(ask(running, Append{{"set x good"}}), "ok");
+            QVERIFY(running.channel().backUp(backup));
+            IS(ask(running, Append{{"set x bad"}}), "ok");
+            files = node.files();
+        }
+        for (const auto& [name, bytes] : files)
+            put(node.place.filePath(name), bytes);
+    }
+};
+
+std::string restoredValue(const QString& from)
+{
+    const Alone target;
+    if (const QString result = target.restore(from); result != QLatin1String("ok"))
+        return result.toStdString();
+    Texts node = target.start();
+    return ask(node, client::Read{"get x"});
+}
+
+} // namespace
+
+class RestoreTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void theNewClusterHasTheStateAndTheSessionsAndNoOldMember_data()
+    {
+        QTest::addColumn<int>("snapshotEntries");
+        QTest::newRow("only a log") << 0;
+        QTest::newRow("a snapshot and a log") << 3;
+    }
+
+    void theNewClusterHasTheStateAndTheSessionsAndNoOldMember()
+    {
+        QFETCH(int, snapshotEntries);
+        Members old([=](NodeOptions& options) {
+            options.snapshotEntries = static_cast<std::uint64_t>(snapshotEntries);
+        });
+        old.start(s4);
+        IS(old.ask(s1, client::AddMember{s4, old.addresses.at(s4)}), "ok");
+        IS(old.append(s1, "set x 0"), "ok");
+        auto session = std::get<0>(client::Session<std::string>::open(old.nodes.at(s2)));
+        std::uint64_t serial = 0;
+        session.append(old.nodes.at(s2), {"cas x 0 1"}, &serial).wait();
+        IS(settled([&] { return session.retry(old.nodes.at(s2), serial, {"cas x 0 1"}); }), "ok");
+        const QString backup = old.place.filePath("backup");
+        const auto backedUp = old.nodes.at(s2).channel().backUp(backup);
+        QVERIFY(backedUp);
+        IS(old.append(s1, "set x later"), "ok");
+
+        Alone first(NodeId("N1")), second(s4);
+        const auto restored = RaftNode::restore(backup, first.options);
+        QVERIFY(restored);
+        QVERIFY(restored->lastIndex == *backedUp);
+        QCOMPARE(first.files().size(), 1);
+        QVERIFY(!first.files().at("node.db").contains(old.addresses.at(s4).toString().toUtf8()));
+        Texts node = first.start();
+        IS(ask(node, client::Read{"get x"}), "1");
+        QVERIFY(node.status().identity == restored->identity);
+        QVERIFY(restored->identity != old.nodes.at(s1).status().identity);
+        QCOMPARE(node.status().members.size(), 1);
+
+        // An old member's id is free, at any address.
+        second.options.members.insert(*first.options.members.begin());
+        second.options.joins = true;
+        Texts joiner = second.start();
+        IS(settled([&] { return node.administer(client::AddMember{s4, second.options.members.at(s4)}); }),
+           "ok");
+        IS(ask(joiner, client::Read{"get x"}), "1");
+        IS(resultOf(session.retry(joiner, serial, {"cas x 0 1"}).get()),
+           "ok"); // A second execution would fail.
+        IS(old.result(s3, client::Read{"get x"}), "later");
+    }
+
+    void aWatcherCannotResumeUnawares()
+    {
+        const Killed source;
+        const Alone target, again;
+        Index seen(4); // the old cluster's last entry
+        QString from = source.backup;
+        for (const Alone* place : {&target, &again}) {
+            QCOMPARE(place->restore(from), "ok");
+            Texts node = place->start();
+            from = place->place.filePath("backup");
+            QVERIFY(node.channel().backUp(from));
+            for (int i = 0; i < 10; ++i)
+                IS(ask(node, Append{{"set x new"}}), "ok");
+            std::promise<Reply> first;
+            node.subscribe(seen.next(), [&first, isFirst = true](const Reply& reply) mutable {
+                if (std::exchange(isFirst, false))
+                    first.set_value(reply);
+            });
+            const Reply reply = first.get_future().get();
+            IS(test::codeOf(reply), "bad-request");
+            QVERIFY(std::get<why::BadRequest>(std::get<client::Rejected>(reply).reason)
+                        .detail.ends_with(node.status().identity));
+            seen = node.status().lastIndex;
+        }
+    }
+
+    void noFileOfTheSourceChanges()
+    {
+        const Killed source;
+        const Files ofNode = source.node.files(), ofBackup = filesIn(source.elsewhere.path());
+        QVERIFY(!ofNode.at("node.db-wal").isEmpty());
+        IS(restoredValue(source.node.options.file), "bad");
+        IS(restoredValue(source.backup), "good");
+        QCOMPARE(source.node.files(), ofNode);
+        QCOMPARE(filesIn(source.elsewhere.path()), ofBackup);
+
+        source.node.start(); // and stop it in order
+        const Files closed = source.node.files();
+        IS(restoredValue(source.node.options.file), "bad");
+        QCOMPARE(source.node.files(), closed);
+    }
+
+    void aNameIsNoUri()
+    {
+        const Killed source;
+        const QString odd = source.elsewhere.filePath(QStringLiteral("a b%41#c&ä"));
+        QVERIFY(QFile::copy(source.backup, odd));
+        IS(restoredValue(odd), "good");
+    }
+
+    void aPlaceWithFilesOfTheNodeIsRefused()
+    {
+        const Killed source;
+        for (const char* name : {"node.db", "node.db-wal", "node.db-shm", "node.witness"}) {
+            const Alone target;
+            put(target.place.filePath(name), "mine");
+            QVERIFY2(target.restore(source.backup).contains(QLatin1String(name) + "” exists"), name);
+            QCOMPARE(target.files(), (Files{{name, "mine"}}));
+        }
+    }
+
+    void aRefusalNamesTheCauseAndLeavesNothing()
+    {
+        const Killed source;
+        Alone target;
+        const auto refuses = [&](const QString& from, const char* cause) {
+            const QString message = target.restore(from);
+            QVERIFY2(message.contains(QLatin1String(cause)), qPrintable(message));
+            QVERIFY2(!message.contains("Do not restore") && !message.contains(".raftarium-"),
+                     qPrintable(message));
+            QCOMPARE(target.files(), Files());
+        };
+        const QString other = source.elsewhere.filePath("other");
+        refuses(other, "cannot be restored");
+        refuses(source.elsewhere.path(), "cannot be restored");
+        put(other, QByteArray(5'000, 'x'));
+        refuses(other, "not a database");
+        put(other, filesIn(source.elsewhere.path()).at("backup").replace("x good", "x gOod"));
+        refuses(other, "damaged");
+        {
+            const Alone running;
+            const Texts node = running.start();
+            refuses(running.options.file, "running node");
+        }
+        target.options.members[s2] = {QHostAddress::LocalHost, 1};
+        refuses(source.backup, "cluster of one node");
+        target.options.members.erase(s2);
+
+        struct Other : KeyValueMachine {
+            bool restore(std::string_view) override { return false; }
+        };
+        const Alone withSnapshot;
+        QCOMPARE(withSnapshot.restore(source.backup), "ok");
+        target.options.stateMachine = [] { return std::make_unique<Other>(); };
+        refuses(withSnapshot.options.file, "another state machine");
+    }
+
+    void aLostWriteAheadLogMustBeDeclared()
+    {
+        const Alone source;
+        const Killed origin;
+        QCOMPARE(source.restore(origin.backup), "ok");
+        Files files;
+        {
+            Texts node = source.start();
+            IS(ask(node, Append{{"set x newest"}}), "ok");
+            files = source.files();
+        }
+        for (const bool hasWitness : {true, false}) {
+            const QTemporaryDir moved;
+            put(moved.filePath("node.db"), files.at("node.db"));
+            if (hasWitness)
+                put(moved.filePath("node.witness"), files.at("node.witness"));
+            Alone target;
+            QVERIFY(target.restore(moved.filePath("node.db")).contains("may lack its newest writes"));
+            target.options.lostFile = true;
+            QCOMPARE(target.restore(moved.filePath("node.db")), "ok");
+            Texts node = target.start();
+            IS(ask(node, client::Read{"get x"}), "good");
+        }
+    }
+
+    void aBackupBesideTheFormerFilesIsNotMixedWithThem()
+    {
+        const Killed source;
+        const QString database = source.node.options.file;
+        put(database, filesIn(source.elsewhere.path()).at("backup"));
+        const auto refused = RaftNode::spinUp(source.node.options);
+        QVERIFY(!refused);
+        for (const std::string& message : {refused.error().message, restoredValue(database)})
+            QVERIFY2(message.find("belongs to the database that was there before") != std::string::npos,
+                     message.c_str());
+        QVERIFY(QFile::remove(database + "-wal")); // The witness stays.
+        IS(restoredValue(database), "good");
+        Texts node = source.node.start();
+        node.channel().forceRecovery();
+        IS(ask(node, client::Read{"get x"}), "good");
+    }
+
+    void aBackupIsOneFileWithTheDatabasesPermissions()
+    {
+        const Alone source;
+        Texts node = source.start();
+        IS(ask(node, Append{{"set x 1"}}), "ok");
+        for (const QFile::Permissions more :
+             {QFile::Permissions(), QFile::Permissions(QFile::ReadGroup | QFile::WriteGroup)}) {
+            QVERIFY(QFile::setPermissions(source.options.file, QFile::ReadOwner | QFile::WriteOwner | more));
+            const QTemporaryDir place;
+            const QString backup = place.filePath("F");
+            Files expected{{"F.new", "mine"}, {"F.new-wal", "mine"}, {"F.tmp", "mine"}};
+            for (const auto& [name, bytes] : expected)
+                put(place.filePath(name), bytes);
+            QVERIFY(node.channel().backUp(backup));
+            const Alone target;
+            QCOMPARE(target.restore(backup), "ok");
+            Files found = filesIn(place.path());
+            QCOMPARE(found.erase("F"), 1);
+            QCOMPARE(found, expected);
+            QCOMPARE(QFile::permissions(backup), QFile::permissions(source.options.file));
+            QCOMPARE(QFile::permissions(target.options.file), QFile::permissions(source.options.file));
+        }
+    }
+
+    void ofTwoBackupsToOneNameOneSucceeds()
+    {
+        const Alone source;
+        Texts node = source.start();
+        IS(ask(node, Append{{"set x 1"}}), "ok");
+        const QTemporaryDir place;
+        const auto backUp = [&] { return node.channel().backUp(place.filePath("F")) ? 1 : 0; };
+        auto other = std::async(std::launch::async, backUp);
+        const int own = backUp();
+        QCOMPARE(own + other.get(), 1);
+        QCOMPARE(filesIn(place.path()).size(), 1);
+        IS(restoredValue(place.filePath("F")), "1");
+    }
+};
+
+RAFTARIUM_TEST(RestoreTest, QCoreApplication)
+
+} // namespace restore_test
+
+#include "restore_test.moc"
