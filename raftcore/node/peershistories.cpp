@@ -46,8 +46,9 @@ bool Peers::isProven(const Link& link) const
     // A node that has only entered an epoch, with a shorter log, knows nothing about the log that was forced.
     if (link.history->epoch.number > own.epoch().number && link.history->last < own.committed())
         return false;
+    // The verdict may be on an earlier state of this log, or on the log of a file that this one has replaced.
     const bool isVouchedFor = link.verdict && link.verdict->fits && link.verdict->last >= own.committed()
-        && (link.provesAfter || link.history->epoch == own.epoch());
+        && link.verdict->last <= own.last() && (link.provesAfter || link.history->epoch == own.epoch());
     return canVouchFor(link) && (isVouchedFor || own.isContinuedBy(*link.history));
 }
 

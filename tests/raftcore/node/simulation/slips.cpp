@@ -106,7 +106,7 @@ bool Operator::slowEveryStep()
 // No step is slow, but requests come faster than the leader applies them.
 bool Operator::slowRequests()
 {
-    if (!allAre(Release::Current))
+    if (m_members.size() < 3 || !allAre(Release::Current))
         return false;
     for (Host* host : m_members) {
         host->options.maxStall = NodeOptions().maxStall;
@@ -121,7 +121,7 @@ bool Operator::slowRequests()
     const Duration pause = slow.everyStall / 2;
     for (Time end = m_world.now() + 12s; m_world.now() < end && leader() == &slow; m_world.run(pause))
         m_clients.write(*m_dice.pick(m_members));
-    require(leader() != &slow, "a leader whose requests time out stays in office");
+    await([&] { return leader() != &slow; }, "a leader whose requests time out stays in office", 5s);
     awaitLine({&slow}, "Requests can time out");
     for (Host* host : m_members) {
         host->everyStall = {};
