@@ -62,7 +62,8 @@ std::function<std::string()> AddressBook::snapshotLater() const
             return state;
         std::string out(addressesMark);
         bytes::putText(out, lines);
-        return out + state;
+        state.insert(0, out);
+        return state;
     };
 }
 

@@ -12,10 +12,11 @@ constexpr std::uint64_t version = 1;
 std::function<std::string()> encodeStateLater(const StateMachine& machine, const SessionTable& sessions)
 {
     return [table = sessions.snapshot(), state = machine.snapshotLater()] {
-        std::string out;
-        bytes::putNumber(out, version);
-        bytes::putText(out, table);
-        bytes::putText(out, state());
+        std::string out = state(), head;
+        bytes::putNumber(head, version);
+        bytes::putText(head, table);
+        bytes::putNumber(head, out.size());
+        out.insert(0, head); // in place if there is room, because fresh memory for a large state is slow
         return out;
     };
 }

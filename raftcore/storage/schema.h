@@ -37,7 +37,7 @@ std::uint32_t checksum(const State& state);
 std::uint32_t checksum(Index index, const Entry& entry);
 std::uint32_t checksum(const Snapshot& snapshot); // of all but its data, which has a checksum of its own
 
-inline constexpr std::size_t snapshotPart = 1U << 20U; // bytes of a snapshot's data in one row
+inline constexpr std::size_t snapshotPart = 1U << 20U; // bytes of a snapshot's data in one row, at most
 // In a file of format 3: the condition under which a row of `snapshotData` belongs to the snapshot.
 inline constexpr std::string_view isSnapshotPart = "(part >= (SELECT CAST(value AS INTEGER) FROM meta WHERE key = 'firstPart') AND "
                                                    "part < (SELECT CAST(value AS INTEGER) FROM meta WHERE key = 'endPart'))";

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/storage/slicedwriter.h"
 
+#include <algorithm>
 #include <chrono>
 
 namespace raft::storage {
@@ -18,9 +19,13 @@ void SlicedWriter::stage(SnapshotPtr snapshot)
     m_stagedBytes = 0;
 }
 
-Result<Ok> SlicedWriter::writeSlice(Index firstIndex)
+// A request can wait for two slices, and each is written and synced twice, so slices are small. But a snapshot must
+// reach the disk faster than the log grows.
+Result<Ok> SlicedWriter::writeSlice(Index firstIndex, std::size_t entryBytes)
 {
-    return m_isSwept ? stagePart() : sweep(firstIndex); // sweeping first frees pages for the new parts
+    constexpr std::size_t minSliceBytes = 256U << 10U;
+    const std::size_t bytes = std::clamp(2 * entryBytes, minSliceBytes, schema::snapshotPart);
+    return m_isSwept ? stagePart(bytes) : sweep(firstIndex); // sweeping first frees pages for the new parts
 }
 
 Result<std::uint64_t> SlicedWriter::number(const std::string& query) const
@@ -51,7 +56,7 @@ Result<Ok> SlicedWriter::setParts(std::uint64_t first, std::uint64_t end)
         .run({first, end});
 }
 
-Result<Ok> SlicedWriter::stagePart()
+Result<Ok> SlicedWriter::stagePart(std::size_t bytes)
 {
     if (m_stagedBytes == 0) {
         if (auto done = allowLeftovers(); !done)
@@ -62,7 +67,7 @@ Result<Ok> SlicedWriter::stagePart()
         m_stagedFirst = m_stagedEnd = *end;
     }
     const std::string_view data =
-        std::string_view(m_staged->data).substr(m_stagedBytes, schema::snapshotPart);
+        std::string_view(m_staged->data).substr(m_stagedBytes, bytes);
     m_stagedBytes += data.size();
     return m_writer.insertPart(m_stagedEnd++, data);
 }

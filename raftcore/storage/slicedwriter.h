@@ -17,7 +17,7 @@ public:
     void stage(SnapshotPtr snapshot);
     bool isStaging() const { return m_staged && m_stagedBytes < m_staged->data.size(); }
     bool hasSlices() const { return isStaging() || !m_isSwept; }
-    Result<Ok> writeSlice(Index firstIndex);
+    Result<Ok> writeSlice(Index firstIndex, std::size_t entryBytes); // `entryBytes` were written since the last slice
 
     Result<Ok> setSnapshot(const Snapshot& snapshot); // short if it was staged
     Result<Ok> dropBefore(Index first);               // leaves the rest to later slices
@@ -26,7 +26,7 @@ private:
     Result<std::uint64_t> number(const std::string& query) const;
     Result<Ok> allowLeftovers();
     Result<Ok> setParts(std::uint64_t first, std::uint64_t end);
-    Result<Ok> stagePart();
+    Result<Ok> stagePart(std::size_t bytes);
     Result<bool> dropSomeBefore(Index first); // true: none is left
     Result<Ok> sweep(Index firstIndex);
 

@@ -309,9 +309,9 @@ void SqliteFile::stage(SnapshotPtr snapshot)
 
 Result<Ok> SqliteFile::writeSlice()
 {
-    if (const auto done = transact([this] { return m_slices->writeSlice(m_state.firstIndex); }); !done)
+    if (const auto done = transact([this] { return m_slices->writeSlice(m_state.firstIndex, m_bytesSinceSlice); }); !done)
         return done.error();
-    m_pagesSinceCheckpoint = 0;
+    m_pagesSinceCheckpoint = m_bytesSinceSlice = 0;
     const auto checkpointed = checkpoint();
     return checkpointed ? Result<Ok>(Ok{}) : checkpointed.error();
 }
@@ -360,6 +360,7 @@ Result<Ok> SqliteFile::writeRows(std::span<const Persist> batch, schema::State& 
         bytes += snapshot->data.size();
     }
     ++state.writes;
+    m_bytesSinceSlice = bytes; // A slice follows each write, if there is one.
     m_pagesSinceCheckpoint += 2 + bytes / pageBytes;
     return m_writer->setState(state);
 }

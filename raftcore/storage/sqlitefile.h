@@ -87,6 +87,7 @@ private:
     schema::State m_state;                  // as it is in the file
     schema::Meta m_meta;                    // likewise
     std::size_t m_pagesSinceCheckpoint = 0; // estimated
+    std::size_t m_bytesSinceSlice = 0;
     bool m_isMarked = false;
 };
 
