@@ -471,18 +471,6 @@
         <translation>Starten Sie zuerst diese Mitglieder, falls sie ihre Dateien noch haben, denn sie könnten die neuesten Schreibvorgänge enthalten: %1.</translation>
     </message>
     <message>
-        <source>If most members have lost their files, use forceRecovery at %1, because no running member has a newer log.</source>
-        <translation>Wenn die meisten Mitglieder ihre Dateien verloren haben, verwenden Sie forceRecovery auf %1, denn kein laufendes Mitglied hat ein neueres Log.</translation>
-    </message>
-    <message>
-        <source>If most members have lost their files, use forceRecovery at the member with the newest log.</source>
-        <translation>Wenn die meisten Mitglieder ihre Dateien verloren haben, verwenden Sie forceRecovery auf dem Mitglied mit dem neuesten Log.</translation>
-    </message>
-    <message>
-        <source>This node cannot recover, because it hears no member that has data. Start the other members, including those that were added later, or restore a backup. A forced recovery would begin with an empty state.</source>
-        <translation>Dieser Knoten kann nicht wiederhergestellt werden, weil er kein Mitglied mit Daten hört. Starten Sie die anderen Mitglieder, auch die später hinzugefügten, oder spielen Sie eine Sicherung ein. Eine erzwungene Wiederherstellung würde mit leerem Zustand beginnen.</translation>
-    </message>
-    <message>
         <source>The forced recovery waits until a majority of the voters is running. Start those that have lost their files with lostFile.</source>
         <translation>Die erzwungene Wiederherstellung wartet, bis eine Mehrheit der stimmberechtigten Mitglieder läuft. Starten Sie diejenigen, die ihre Dateien verloren haben, mit lostFile.</translation>
     </message>
@@ -513,10 +501,6 @@
     <message>
         <source>Do not delete this node&apos;s files, because they may be the only copy of their data.</source>
         <translation>Löschen Sie die Dateien dieses Knotens nicht, denn sie sind vielleicht die einzige Kopie ihrer Daten.</translation>
-    </message>
-    <message>
-        <source>To go on with this node&apos;s data, stop the other members, move their files to a safe place, start them with lostFile, and start this node again with forceRecovery.</source>
-        <translation>Um mit den Daten dieses Knotens weiterzuarbeiten, beenden Sie die anderen Mitglieder, verschieben Sie deren Dateien an einen sicheren Ort, starten Sie sie mit lostFile und starten Sie diesen Knoten mit forceRecovery neu.</translation>
     </message>
     <message>
         <source>To go on with the data of %1, move this node&apos;s files to a safe place and start it with lostFile.</source>
@@ -571,10 +555,6 @@
         <translation>Diese Mitglieder zählen nicht, weil ihre Logs nicht zu dem dieses Knotens passen: %1. Um ohne ihre Daten weiterzuarbeiten, verschieben Sie ihre Dateien an einen sicheren Ort und starten Sie sie mit lostFile.</translation>
     </message>
     <message>
-        <source>forceRecovery is refused, because %1 is running and has a newer log. Start all members that still have their files. If the cluster then finds no leader, use forceRecovery at %1, which keeps that log. To go on with this node&apos;s data instead, move the files of %1 to a safe place, start it with lostFile, and force the recovery here again.</source>
-        <translation>forceRecovery wird abgelehnt, weil %1 läuft und ein neueres Log hat. Starten Sie alle Mitglieder, die ihre Dateien noch haben. Wenn der Cluster dann keinen Leader findet, verwenden Sie forceRecovery auf %1; so bleibt dieses Log erhalten. Um stattdessen mit den Daten dieses Knotens weiterzuarbeiten, verschieben Sie die Dateien von %1 an einen sicheren Ort, starten Sie ihn mit lostFile und erzwingen Sie die Wiederherstellung hier erneut.</translation>
-    </message>
-    <message>
         <source>This node gives up a forced recovery that has not finished, because %1 has a newer log or takes part in another one.</source>
         <translation>Dieser Knoten gibt eine nicht abgeschlossene erzwungene Wiederherstellung auf, weil %1 ein neueres Log hat oder an einer anderen teilnimmt.</translation>
     </message>
@@ -583,8 +563,60 @@
         <translation>Die Datei dieses Knotens passt nicht zu dem Cluster, den %1 führt, und enthält keine Daten. Verschieben Sie die Dateien des Knotens und starten Sie ihn mit lostFile.</translation>
     </message>
     <message>
-        <source>There is no leader, and these running members belong to another cluster: %1. If starting the remaining members does not help, choose whose data to keep. Move the files of the other side to a safe place, start its nodes with lostFile, and force a recovery at a node that has the wanted data.</source>
-        <translation>Es gibt keinen Leader, und diese laufenden Mitglieder gehören zu einem anderen Cluster: %1. Wenn es nicht hilft, die übrigen Mitglieder zu starten, entscheiden Sie, wessen Daten bleiben sollen. Verschieben Sie die Dateien der anderen Seite an einen sicheren Ort, starten Sie deren Knoten mit lostFile, und erzwingen Sie die Wiederherstellung auf einem Knoten mit den gewünschten Daten.</translation>
+        <source>its snapshot is of another state machine</source>
+        <translation>ihr Snapshot stammt von einer anderen Zustandsmaschine</translation>
+    </message>
+    <message>
+        <source>its state is larger than 1 GiB</source>
+        <translation>ihr Zustand ist größer als 1 GiB</translation>
+    </message>
+    <message>
+        <source>Rejected %1, because this node cannot prove that their two logs belong together. One of the two has been away for very many terms, or was left out of a restore.</source>
+        <translation>%1 wurde abgewiesen, weil dieser Knoten nicht beweisen kann, dass ihre beiden Logs zusammengehören. Einer der beiden war sehr viele Terms lang fort oder wurde bei einer Wiederherstellung ausgelassen.</translation>
+    </message>
+    <message>
+        <source>Move the files of %1 to a safe place, and start it with lostFile.</source>
+        <translation>Verschieben Sie die Dateien von %1 an einen sicheren Ort, und starten Sie ihn mit lostFile.</translation>
+    </message>
+    <message>
+        <source>If most members have lost their files, stop all nodes and restore a new cluster from the file of %1, because no running member has a newer log.</source>
+        <translation>Wenn die meisten Mitglieder ihre Dateien verloren haben, beenden Sie alle Knoten und stellen Sie aus der Datei von %1 einen neuen Cluster her, denn kein laufendes Mitglied hat ein neueres Log.</translation>
+    </message>
+    <message>
+        <source>If most members have lost their files, stop all nodes and restore a new cluster from the file with the newest log.</source>
+        <translation>Wenn die meisten Mitglieder ihre Dateien verloren haben, beenden Sie alle Knoten und stellen Sie aus der Datei mit dem neuesten Log einen neuen Cluster her.</translation>
+    </message>
+    <message>
+        <source>There is no leader, and these running members have another history or belong to another cluster: %1. If starting the remaining members does not help, choose whose data to keep. Stop all nodes, and restore a new cluster from the file of a node that has the wanted data.</source>
+        <translation>Es gibt keinen Leader, und diese laufenden Mitglieder haben eine andere Vorgeschichte oder gehören zu einem anderen Cluster: %1. Wenn es nicht hilft, die übrigen Mitglieder zu starten, entscheiden Sie, wessen Daten bleiben sollen. Beenden Sie alle Knoten, und stellen Sie aus der Datei eines Knotens mit den gewünschten Daten einen neuen Cluster her.</translation>
+    </message>
+    <message>
+        <source>This node cannot recover, because it hears no member that has data. Start the other members, including those that were added later, or restore a new cluster from a backup.</source>
+        <translation>Dieser Knoten kann nicht wiederhergestellt werden, weil er kein Mitglied mit Daten hört. Starten Sie die anderen Mitglieder, auch die später hinzugefügten, oder stellen Sie aus einer Sicherung einen neuen Cluster her.</translation>
+    </message>
+    <message>
+        <source>The forced recovery waits until all voters are running, because the previous start had forceRecovery too. If a voter is gone for good, stop all nodes, and restore a new cluster from the file with the newest log.</source>
+        <translation>Die erzwungene Wiederherstellung wartet, bis alle stimmberechtigten Mitglieder laufen, weil auch der vorige Start forceRecovery hatte. Wenn eines davon endgültig fehlt, beenden Sie alle Knoten und stellen Sie aus der Datei mit dem neuesten Log einen neuen Cluster her.</translation>
+    </message>
+    <message>
+        <source>forceRecovery is refused, because %1 is running and has a newer log. Start all members that still have their files. If the cluster then finds no leader, stop all nodes, and restore a new cluster from the file of %1, or from this node&apos;s if you want to give up the newer writes.</source>
+        <translation>forceRecovery wird abgelehnt, weil %1 läuft und ein neueres Log hat. Starten Sie alle Mitglieder, die ihre Dateien noch haben. Wenn der Cluster dann keinen Leader findet, beenden Sie alle Knoten und stellen Sie aus der Datei von %1 einen neuen Cluster her, oder aus der Datei dieses Knotens, wenn Sie die neueren Schreibvorgänge aufgeben wollen.</translation>
+    </message>
+    <message>
+        <source>A request has waited %1 ms for the state machine or a callback. Requests can time out meanwhile.</source>
+        <translation>Eine Anfrage hat %1 ms auf die Zustandsmaschine oder einen Callback gewartet. Währenddessen können Anfragen ihr Zeitlimit überschreiten.</translation>
+    </message>
+    <message>
+        <source>To go on with this node&apos;s data, stop all nodes, and restore a new cluster from this node&apos;s file.</source>
+        <translation>Um mit den Daten dieses Knotens weiterzuarbeiten, beenden Sie alle Knoten und stellen Sie aus der Datei dieses Knotens einen neuen Cluster her.</translation>
+    </message>
+    <message>
+        <source>A restore makes a cluster of one node. List only that node as a member, and do not let it join. Add the other members once it runs.</source>
+        <translation>Aus einer Sicherung entsteht ein Cluster mit einem einzigen Knoten. Nennen Sie nur diesen Knoten als Mitglied, und lassen Sie ihn nicht beitreten. Fügen Sie die anderen Mitglieder hinzu, sobald er läuft.</translation>
+    </message>
+    <message>
+        <source>A restore needs a file to write to.</source>
+        <translation>Zum Wiederherstellen wird eine Zieldatei benötigt.</translation>
     </message>
 </context>
 <context>
@@ -12553,6 +12585,30 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>Nothing was changed. Do not restore an older copy: the node would forget votes and entries unnoticed. Move all files of this node elsewhere. It then starts with an empty disk and has to recover.</source>
         <translation>Es wurde nichts geändert. Spielen Sie keine ältere Kopie ein: Der Knoten würde unbemerkt Stimmen und Einträge vergessen. Verschieben Sie alle Dateien dieses Knotens. Er startet dann mit leerer Festplatte und muss wiederhergestellt werden.</translation>
+    </message>
+    <message>
+        <source>it holds no data</source>
+        <translation>sie enthält keine Daten</translation>
+    </message>
+    <message>
+        <source>%1 is a copy, but %2 belongs to the database that was there before, and would change it. Nothing was changed. Move %2 elsewhere.</source>
+        <translation>%1 ist eine Kopie, aber %2 gehört zu der Datenbank, die vorher dort lag, und würde die Kopie verändern. Es wurde nichts geändert. Verschieben Sie %2 an einen anderen Ort.</translation>
+    </message>
+    <message>
+        <source>%1 is the database of a running node. Stop that node, or restore a backup of it.</source>
+        <translation>%1 ist die Datenbank eines laufenden Knotens. Beenden Sie diesen Knoten, oder verwenden Sie eine Sicherung von ihm.</translation>
+    </message>
+    <message>
+        <source>%1 may lack its newest writes, because %2 is missing or damaged. If you have that file, put it there. To restore without it, add the option lostFile.</source>
+        <translation>In %1 fehlen möglicherweise die neuesten Schreibvorgänge, weil %2 fehlt oder beschädigt ist. Wenn Sie diese Datei haben, legen Sie sie dorthin. Um ohne sie wiederherzustellen, geben Sie zusätzlich die Option lostFile an.</translation>
+    </message>
+    <message>
+        <source>%1 exists, and a restore replaces no file. Choose another directory, or move all files of that node to a safe place.</source>
+        <translation>%1 existiert bereits, und beim Wiederherstellen wird keine Datei ersetzt. Wählen Sie ein anderes Verzeichnis, oder verschieben Sie alle Dateien dieses Knotens an einen sicheren Ort.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be restored: %2.</source>
+        <translation>%1 kann nicht wiederhergestellt werden: %2.</translation>
     </message>
 </context>
 <context>

@@ -471,18 +471,6 @@
         <translation>如果下列成员的文件还在，请先启动它们，因为其中可能有最新的写入：%1。</translation>
     </message>
     <message>
-        <source>If most members have lost their files, use forceRecovery at %1, because no running member has a newer log.</source>
-        <translation>如果多数成员丢失了文件，请在 %1 上使用 forceRecovery，因为正在运行的成员中没有比它更新的日志。</translation>
-    </message>
-    <message>
-        <source>If most members have lost their files, use forceRecovery at the member with the newest log.</source>
-        <translation>如果多数成员丢失了文件，请在日志最新的成员上使用 forceRecovery。</translation>
-    </message>
-    <message>
-        <source>This node cannot recover, because it hears no member that has data. Start the other members, including those that were added later, or restore a backup. A forced recovery would begin with an empty state.</source>
-        <translation>本节点联系不到任何有数据的成员，无法恢复。请启动其他成员（包括后来添加的成员），或还原备份。此时强制恢复会从空状态开始。</translation>
-    </message>
-    <message>
         <source>The forced recovery waits until a majority of the voters is running. Start those that have lost their files with lostFile.</source>
         <translation>强制恢复要等到多数投票者运行后才会开始。请用 lostFile 启动丢失了文件的投票者。</translation>
     </message>
@@ -513,10 +501,6 @@
     <message>
         <source>Do not delete this node&apos;s files, because they may be the only copy of their data.</source>
         <translation>请勿删除本节点的文件，它们可能是这些数据的唯一副本。</translation>
-    </message>
-    <message>
-        <source>To go on with this node&apos;s data, stop the other members, move their files to a safe place, start them with lostFile, and start this node again with forceRecovery.</source>
-        <translation>若要沿用本节点的数据，请停止其他成员，把它们的文件移到安全的位置，用 lostFile 启动它们，再用 forceRecovery 重新启动本节点。</translation>
     </message>
     <message>
         <source>To go on with the data of %1, move this node&apos;s files to a safe place and start it with lostFile.</source>
@@ -571,10 +555,6 @@
         <translation>以下成员的日志与本节点的不相符，因此不计入：%1。若不再使用它们的数据，请把它们的文件移到安全的位置，再用 lostFile 启动它们。</translation>
     </message>
     <message>
-        <source>forceRecovery is refused, because %1 is running and has a newer log. Start all members that still have their files. If the cluster then finds no leader, use forceRecovery at %1, which keeps that log. To go on with this node&apos;s data instead, move the files of %1 to a safe place, start it with lostFile, and force the recovery here again.</source>
-        <translation>%1 正在运行且日志更新，因此拒绝 forceRecovery。请先启动所有仍有文件的成员。如果集群仍选不出领导者，请在 %1 上使用 forceRecovery，以保留该日志。若要改用本节点的数据，请把 %1 的文件移到安全的位置，用 lostFile 启动它，再在本节点重新强制恢复。</translation>
-    </message>
-    <message>
         <source>This node gives up a forced recovery that has not finished, because %1 has a newer log or takes part in another one.</source>
         <translation>%1 的日志更新，或正在参与另一次强制恢复，因此本节点放弃尚未完成的强制恢复。</translation>
     </message>
@@ -583,8 +563,60 @@
         <translation>本节点的文件与 %1 领导的集群不相符，且不含数据。请移走本节点的文件，再用 lostFile 启动它。</translation>
     </message>
     <message>
-        <source>There is no leader, and these running members belong to another cluster: %1. If starting the remaining members does not help, choose whose data to keep. Move the files of the other side to a safe place, start its nodes with lostFile, and force a recovery at a node that has the wanted data.</source>
-        <translation>当前没有领导者，且以下运行中的成员属于另一个集群：%1。如果启动其余成员仍无济于事，请决定保留哪一方的数据。将另一方的文件移到安全的位置，用 lostFile 启动其节点，然后在持有所需数据的节点上强制恢复。</translation>
+        <source>its snapshot is of another state machine</source>
+        <translation>其快照来自另一种状态机</translation>
+    </message>
+    <message>
+        <source>its state is larger than 1 GiB</source>
+        <translation>其状态大于 1 GiB</translation>
+    </message>
+    <message>
+        <source>Rejected %1, because this node cannot prove that their two logs belong together. One of the two has been away for very many terms, or was left out of a restore.</source>
+        <translation>已拒绝 %1，因为本节点无法证明双方的日志同属一段历史。其中一方已离开了非常多个任期，或在一次还原中被遗漏。</translation>
+    </message>
+    <message>
+        <source>Move the files of %1 to a safe place, and start it with lostFile.</source>
+        <translation>请把 %1 的文件移到安全的位置，再用 lostFile 启动它。</translation>
+    </message>
+    <message>
+        <source>If most members have lost their files, stop all nodes and restore a new cluster from the file of %1, because no running member has a newer log.</source>
+        <translation>如果多数成员丢失了文件，请停止所有节点，并从 %1 的文件还原出一个新集群，因为没有哪个运行中的成员有更新的日志。</translation>
+    </message>
+    <message>
+        <source>If most members have lost their files, stop all nodes and restore a new cluster from the file with the newest log.</source>
+        <translation>如果多数成员丢失了文件，请停止所有节点，并从日志最新的文件还原出一个新集群。</translation>
+    </message>
+    <message>
+        <source>There is no leader, and these running members have another history or belong to another cluster: %1. If starting the remaining members does not help, choose whose data to keep. Stop all nodes, and restore a new cluster from the file of a node that has the wanted data.</source>
+        <translation>当前没有领导者，而这些运行中的成员有不同的历史或属于另一个集群：%1。如果启动其余成员仍无济于事，请决定保留哪一方的数据。停止所有节点，再从拥有所需数据的节点的文件还原出一个新集群。</translation>
+    </message>
+    <message>
+        <source>This node cannot recover, because it hears no member that has data. Start the other members, including those that were added later, or restore a new cluster from a backup.</source>
+        <translation>本节点无法恢复，因为它联系不到任何有数据的成员。请启动其他成员（包括后来添加的成员），或从备份还原出一个新集群。</translation>
+    </message>
+    <message>
+        <source>The forced recovery waits until all voters are running, because the previous start had forceRecovery too. If a voter is gone for good, stop all nodes, and restore a new cluster from the file with the newest log.</source>
+        <translation>强制恢复会等到所有投票成员都在运行，因为上一次启动也使用了 forceRecovery。如果某个投票成员已无法找回，请停止所有节点，并从日志最新的文件还原出一个新集群。</translation>
+    </message>
+    <message>
+        <source>forceRecovery is refused, because %1 is running and has a newer log. Start all members that still have their files. If the cluster then finds no leader, stop all nodes, and restore a new cluster from the file of %1, or from this node&apos;s if you want to give up the newer writes.</source>
+        <translation>forceRecovery 被拒绝，因为 %1 正在运行且日志更新。请启动所有仍有文件的成员。如果集群仍选不出领导者，请停止所有节点，并从 %1 的文件还原出一个新集群；若愿意放弃较新的写入，也可以用本节点的文件。</translation>
+    </message>
+    <message>
+        <source>A request has waited %1 ms for the state machine or a callback. Requests can time out meanwhile.</source>
+        <translation>有请求等待状态机或回调达 %1 ms。在此期间请求可能超时。</translation>
+    </message>
+    <message>
+        <source>To go on with this node&apos;s data, stop all nodes, and restore a new cluster from this node&apos;s file.</source>
+        <translation>若要沿用本节点的数据，请停止所有节点，并从本节点的文件还原出一个新集群。</translation>
+    </message>
+    <message>
+        <source>A restore makes a cluster of one node. List only that node as a member, and do not let it join. Add the other members once it runs.</source>
+        <translation>还原得到的集群只有一个节点。请只把该节点列为成员，并且不要让它以加入方式启动。等它运行后再添加其他成员。</translation>
+    </message>
+    <message>
+        <source>A restore needs a file to write to.</source>
+        <translation>还原需要指定要写入的文件。</translation>
     </message>
 </context>
 <context>
@@ -12533,6 +12565,30 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>Nothing was changed. Do not restore an older copy: the node would forget votes and entries unnoticed. Move all files of this node elsewhere. It then starts with an empty disk and has to recover.</source>
         <translation>未作任何修改。请勿还原较旧的副本：节点会在无人察觉的情况下丢失投票和条目。请移走此节点的所有文件。移走后节点将以空磁盘启动，并需要恢复。</translation>
+    </message>
+    <message>
+        <source>it holds no data</source>
+        <translation>其中没有数据</translation>
+    </message>
+    <message>
+        <source>%1 is a copy, but %2 belongs to the database that was there before, and would change it. Nothing was changed. Move %2 elsewhere.</source>
+        <translation>%1 是副本，但 %2 属于原先在此处的数据库，会改变这个副本。未做任何更改。请把 %2 移到别处。</translation>
+    </message>
+    <message>
+        <source>%1 is the database of a running node. Stop that node, or restore a backup of it.</source>
+        <translation>%1 是一个运行中的节点的数据库。请停止该节点，或改用它的备份来还原。</translation>
+    </message>
+    <message>
+        <source>%1 may lack its newest writes, because %2 is missing or damaged. If you have that file, put it there. To restore without it, add the option lostFile.</source>
+        <translation>%1 可能缺少最新的写入，因为 %2 缺失或已损坏。如果还有该文件，请把它放回原处。若要在没有它的情况下还原，请加上选项 lostFile。</translation>
+    </message>
+    <message>
+        <source>%1 exists, and a restore replaces no file. Choose another directory, or move all files of that node to a safe place.</source>
+        <translation>%1 已存在，而还原不会替换任何文件。请选择其他目录，或把该节点的所有文件移到安全的位置。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be restored: %2.</source>
+        <translation>无法还原 %1：%2。</translation>
     </message>
 </context>
 <context>
