@@ -618,6 +618,26 @@
         <source>A restore needs a file to write to.</source>
         <translation>Zum Wiederherstellen wird eine Zieldatei benötigt.</translation>
     </message>
+    <message>
+        <source>Warning: the source of this restore may lack writes. That can be ruled out only if its -wal and .witness files both lie beside it.</source>
+        <translation>Warnung: In der Quelle dieser Wiederherstellung können Schreibvorgänge fehlen. Das lässt sich nur ausschließen, wenn ihre -wal- und ihre .witness-Datei daneben liegen.</translation>
+    </message>
+    <message>
+        <source>Warning: the source of this restore is from a cluster named %1. Check that it ran the same state machine.</source>
+        <translation>Warnung: Die Quelle dieser Wiederherstellung stammt aus einem Cluster namens %1. Prüfen Sie, ob er dieselbe Zustandsmaschine verwendet hat.</translation>
+    </message>
+    <message>
+        <source>This node cannot recover, because its file names no other voter. If members were added later, start them. Otherwise stop this node, and restore a new cluster from its file.</source>
+        <translation>Dieser Knoten kann nicht wiederhergestellt werden, weil seine Datei kein anderes stimmberechtigtes Mitglied nennt. Wenn später Mitglieder hinzugekommen sind, starten Sie diese. Beenden Sie andernfalls diesen Knoten, und stellen Sie aus seiner Datei einen neuen Cluster her.</translation>
+    </message>
+    <message>
+        <source>The node&apos;s file is of a restored cluster, whose only founder is %1. List no other member in its options, and add the others once it runs.</source>
+        <translation>Die Datei des Knotens gehört zu einem wiederhergestellten Cluster, dessen einziges Gründungsmitglied %1 ist. Nennen Sie in seinen Optionen kein anderes Mitglied, und fügen Sie die anderen hinzu, sobald er läuft.</translation>
+    </message>
+    <message>
+        <source>If no other member has the data, restore a new cluster from these files or from a backup instead.</source>
+        <translation>Wenn kein anderes Mitglied die Daten hat, stellen Sie stattdessen aus diesen Dateien oder aus einer Sicherung einen neuen Cluster her.</translation>
+    </message>
 </context>
 <context>
     <name>Scenario</name>
@@ -12599,16 +12619,20 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>%1 ist die Datenbank eines laufenden Knotens. Beenden Sie diesen Knoten, oder verwenden Sie eine Sicherung von ihm.</translation>
     </message>
     <message>
-        <source>%1 may lack its newest writes, because %2 is missing or damaged. If you have that file, put it there. To restore without it, add the option lostFile.</source>
-        <translation>In %1 fehlen möglicherweise die neuesten Schreibvorgänge, weil %2 fehlt oder beschädigt ist. Wenn Sie diese Datei haben, legen Sie sie dorthin. Um ohne sie wiederherzustellen, geben Sie zusätzlich die Option lostFile an.</translation>
-    </message>
-    <message>
         <source>%1 exists, and a restore replaces no file. Choose another directory, or move all files of that node to a safe place.</source>
         <translation>%1 existiert bereits, und beim Wiederherstellen wird keine Datei ersetzt. Wählen Sie ein anderes Verzeichnis, oder verschieben Sie alle Dateien dieses Knotens an einen sicheren Ort.</translation>
     </message>
     <message>
         <source>%1 cannot be restored: %2.</source>
         <translation>%1 kann nicht wiederhergestellt werden: %2.</translation>
+    </message>
+    <message>
+        <source>it is not a database, and may be compressed</source>
+        <translation>sie ist keine Datenbank und möglicherweise komprimiert</translation>
+    </message>
+    <message>
+        <source>%1 may lack its newest writes, because %2 is missing or damaged. If you have that file, put it there, together with %3. To restore without it, add the option lostFile.</source>
+        <translation>In %1 fehlen möglicherweise die neuesten Schreibvorgänge, weil %2 fehlt oder beschädigt ist. Wenn Sie diese Datei haben, legen Sie sie zusammen mit %3 dorthin. Um ohne sie wiederherzustellen, geben Sie zusätzlich die Option lostFile an.</translation>
     </message>
 </context>
 <context>

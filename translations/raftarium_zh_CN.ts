@@ -618,6 +618,26 @@
         <source>A restore needs a file to write to.</source>
         <translation>还原需要指定要写入的文件。</translation>
     </message>
+    <message>
+        <source>Warning: the source of this restore may lack writes. That can be ruled out only if its -wal and .witness files both lie beside it.</source>
+        <translation>警告：本次还原的来源可能缺少部分写入。只有它的 -wal 和 .witness 文件都在旁边时，才能排除这种可能。</translation>
+    </message>
+    <message>
+        <source>Warning: the source of this restore is from a cluster named %1. Check that it ran the same state machine.</source>
+        <translation>警告：本次还原的来源属于名为 %1 的集群。请确认它运行的是同一种状态机。</translation>
+    </message>
+    <message>
+        <source>This node cannot recover, because its file names no other voter. If members were added later, start them. Otherwise stop this node, and restore a new cluster from its file.</source>
+        <translation>本节点无法恢复，因为它的文件中没有其他投票成员。如果后来添加过成员，请启动它们；否则请停止本节点，并从它的文件还原出一个新集群。</translation>
+    </message>
+    <message>
+        <source>The node&apos;s file is of a restored cluster, whose only founder is %1. List no other member in its options, and add the others once it runs.</source>
+        <translation>该节点的文件属于一个还原出的集群，其唯一的初始成员是 %1。请不要在选项中列出其他成员，等它运行后再添加它们。</translation>
+    </message>
+    <message>
+        <source>If no other member has the data, restore a new cluster from these files or from a backup instead.</source>
+        <translation>如果其他成员都没有这些数据，请改从这些文件或备份还原出一个新集群。</translation>
+    </message>
 </context>
 <context>
     <name>Scenario</name>
@@ -12579,16 +12599,20 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>%1 是一个运行中的节点的数据库。请停止该节点，或改用它的备份来还原。</translation>
     </message>
     <message>
-        <source>%1 may lack its newest writes, because %2 is missing or damaged. If you have that file, put it there. To restore without it, add the option lostFile.</source>
-        <translation>%1 可能缺少最新的写入，因为 %2 缺失或已损坏。如果还有该文件，请把它放回原处。若要在没有它的情况下还原，请加上选项 lostFile。</translation>
-    </message>
-    <message>
         <source>%1 exists, and a restore replaces no file. Choose another directory, or move all files of that node to a safe place.</source>
         <translation>%1 已存在，而还原不会替换任何文件。请选择其他目录，或把该节点的所有文件移到安全的位置。</translation>
     </message>
     <message>
         <source>%1 cannot be restored: %2.</source>
         <translation>无法还原 %1：%2。</translation>
+    </message>
+    <message>
+        <source>it is not a database, and may be compressed</source>
+        <translation>它不是数据库，可能经过了压缩</translation>
+    </message>
+    <message>
+        <source>%1 may lack its newest writes, because %2 is missing or damaged. If you have that file, put it there, together with %3. To restore without it, add the option lostFile.</source>
+        <translation>%1 可能缺少最新的写入，因为 %2 缺失或已损坏。如果还有该文件，请把它连同 %3 一起放回原处。若要在没有它的情况下还原，请加上选项 lostFile。</translation>
     </message>
 </context>
 <context>

@@ -171,6 +171,26 @@ void OperatorLog::restoredFileTaken()
            "the next start."));
 }
 
+void OperatorLog::sourceUnchecked()
+{
+    write(tr("Warning: the source of this restore may lack writes. That can be ruled out only if its -wal "
+             "and .witness files both lie beside it."));
+}
+
+void OperatorLog::sourceOfOtherName(const std::string& cluster)
+{
+    write(tr("Warning: the source of this restore is from a cluster named %1. Check that it ran the same "
+             "state machine.")
+              .arg(QString::fromStdString(cluster)));
+}
+
+void OperatorLog::soleVoterRecovers(Time now)
+{
+    if (isDue(now, "sole voter"))
+        write(tr("This node cannot recover, because its file names no other voter. If members were added "
+                 "later, start them. Otherwise stop this node, and restore a new cluster from its file."));
+}
+
 void OperatorLog::lostFileIgnored()
 {
     write(tr("The option lostFile is ignored, because this node has a whole file. If that file is an older "

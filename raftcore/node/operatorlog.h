@@ -37,6 +37,9 @@ public:
     void ownDiskLost(const NodeId& witness);
     void ownDiskOutdated(const NodeId& witness);
     void restoredFileTaken();
+    void sourceUnchecked(); // of a restore
+    void sourceOfOtherName(const std::string& cluster);
+    void soleVoterRecovers(Time now);
     void lostFileIgnored();
     void recoveryWaits(Time now, const std::vector<NodeId>& absent, const std::optional<NodeId>& newestLog);
     void strangersRun(Time now, const std::vector<NodeId>& strangers); // members of another cluster

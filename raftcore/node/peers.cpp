@@ -304,6 +304,8 @@ void Peers::adviseWithoutLeader(Time now)
         !strangers.empty() || std::ranges::any_of(m_links, hidesLog) ? std::nullopt : newestMember(now);
     if (newest && logs.at(*newest).last.index.isZero())
         m_node.log.noDataHeard(now);
+    else if (members.voters.size() == 1 && newest == self)
+        m_node.log.soleVoterRecovers(now);
     else
         m_node.log.recoveryWaits(now, absent, newest);
 }

@@ -299,12 +299,17 @@ Result<Restoration> RaftNode::restore(const QString& from, const NodeOptions& op
     if (options.file.isEmpty())
         return fault(QT_TRANSLATE_NOOP("RaftNode", "A restore needs a file to write to."));
     Restoration restoration;
-    const auto convert = [&](const storage::Inspected& source) -> Result<storage::Inspected> {
+    OperatorLog log(options.id, options.log);
+    const auto convert = [&](const storage::Inspected& source, bool isWhole) -> Result<storage::Inspected> {
         QRandomGenerator& random = *QRandomGenerator::system();
         const auto sinceEpoch = std::chrono::duration_cast<Duration>(std::chrono::system_clock::now().time_since_epoch());
         auto cluster = makeNewCluster(source.snapshot, source.log, options, random.generate64(), sinceEpoch);
         if (!cluster)
             return cluster.error();
+        if (!isWhole)
+            log.sourceUnchecked();
+        if (source.meta.cluster != options.cluster)
+            log.sourceOfOtherName(source.meta.cluster);
         restoration = {cluster->identity, source.log.lastIndex()};
         storage::Inspected file;
         // It counts as started once, so that lostFile does not take it for an empty one.

@@ -164,6 +164,14 @@ Result<Roster> Roster::open(const std::string& notes, const Restored& restored,
         return otherFounders(QCoreApplication::translate(
             "RaftNode", "The node's file was made to join a cluster, but the options make it a founder."));
     } else if (!founders.empty() && founders != roster.m_founders) {
+        if (roster.wasRestored()) {
+            return Error{QCoreApplication::translate(
+                             "RaftNode",
+                             "The node's file is of a restored cluster, whose only founder is %1. List no "
+                             "other member in its options, and add the others once it runs.")
+                             .arg(QString::fromStdString(wire::toString(roster.m_founders)))
+                             .toStdString()};
+        }
         return otherFounders(
             QCoreApplication::translate("RaftNode",
                                         "The node's file names the founders %1, but the options name %2.")

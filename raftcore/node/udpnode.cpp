@@ -28,7 +28,8 @@ Error withAdvice(Error error)
 {
     if (storage::message::advisesEmptyDisk(error))
         error.message += ' ' + QCoreApplication::translate("RaftNode", "Start it with lostFile then, or acknowledged entries can be lost.").toStdString()
-            + ' ' + QCoreApplication::translate("RaftNode", "Keep the old files in a safe place until the node has recovered.").toStdString();
+            + ' ' + QCoreApplication::translate("RaftNode", "Keep the old files in a safe place until the node has recovered.").toStdString()
+            + ' ' + QCoreApplication::translate("RaftNode", "If no other member has the data, restore a new cluster from these files or from a backup instead.").toStdString();
     return error;
 }
 

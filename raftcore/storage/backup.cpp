@@ -60,36 +60,50 @@ Result<Inspected> inspectUntouched(const QString& database, const QString& besid
     return message::renamed(found.error(), copy, database);
 }
 
-bool lacksWrites(const QString& database, const Inspected& found)
+// Only the witness can tell whether a write-ahead log is whole.
+enum class Writes : std::uint8_t { All, Unknown, Missing };
+
+Writes writesOf(const QString& database, const Inspected& found)
 {
     Witness::Claim claim;
     if (found.meta.rejoining && !found.isMarkedOpen) // It is a backup, and a witness beside it is another's.
-        return false;
+        return Writes::All;
     if (Witness(database).read(claim) == Witness::State::Valid && claim.diskId == found.meta.disk)
-        return claim.writes > found.state.writes;
-    return found.isMarkedOpen && QFileInfo(walOf(database)).size() == 0;
+        return claim.writes > found.state.writes ? Writes::Missing : Writes::All;
+    if (QFileInfo(walOf(database)).size() > 0)
+        return Writes::Unknown;
+    return found.isMarkedOpen ? Writes::Missing : Writes::All;
 }
 
-Result<Inspected> readSource(const QString& from, const QString& to, bool acceptsLoss)
+Result<Ok> checkSource(const QString& from)
 {
     const QFileInfo source(from);
-    if (!source.isFile() || !source.isReadable())
-        return message::cannotRestore(from,
-                                      message::systemReason(source.isDir()        ? EISDIR
-                                                                : source.exists() ? EACCES
-                                                                                  : ENOENT));
-    if (FileLock::isHeld(from + QStringLiteral(".lock"))
-        || FileLock::isHeld(source.canonicalFilePath() + QStringLiteral(".lock")))
+    if (!source.exists())
+        return message::cannotRestore(from, message::systemReason(ENOENT));
+    if (!source.isFile())
+        return message::cannotRestore(from, QCoreApplication::translate("raft::storage", "it is not a file"));
+    const QString ending = QStringLiteral(".lock");
+    if (FileLock::isHeld(from + ending) || FileLock::isHeld(source.canonicalFilePath() + ending))
         return message::sourceRuns(from);
+    QFile file(from);
+    if (!file.open(QIODevice::ReadOnly))
+        return message::cannotRestore(from, message::systemReason(file));
+    if (constexpr QByteArrayView magic = "SQLite format 3"; file.read(magic.size()) != magic)
+        return message::cannotRestore(
+            from,
+            QCoreApplication::translate("raft::storage", "it is not a database, and may be compressed"));
+    return Ok{};
+}
+
+Result<Inspected> readSource(const QString& from, const QString& to)
+{
+    if (const auto checked = checkSource(from); !checked)
+        return checked.error();
     auto found = inspectUntouched(from, to);
     if (hasForeignWal(from, found, false))
         return message::foreignWal(from, walOf(from));
     if (!found)
         return message::withoutAdvice(found.error());
-    if (!acceptsLoss && lacksWrites(from, *found))
-        return message::sourceIncomplete(from, walOf(from));
-    if (found->log.lastIndex().isZero())
-        return message::cannotRestore(from, QCoreApplication::translate("raft::storage", "it holds no data"));
     return found;
 }
 
@@ -158,10 +172,15 @@ Result<Ok> restore(const QString& from, const QString& to, bool acceptsLoss, con
         FileLock::acquire(to + QStringLiteral(".lock"), to); // No node may start there meanwhile.
     if (!lock)
         return lock.error();
-    auto found = readSource(from, to, acceptsLoss);
+    const auto found = readSource(from, to);
     if (!found)
         return found.error();
-    const auto converted = convert(std::move(*found));
+    const Writes writes = writesOf(from, *found);
+    if (writes == Writes::Missing && !acceptsLoss)
+        return message::sourceIncomplete(from, walOf(from), Witness(from).path());
+    if (found->log.lastIndex().isZero())
+        return message::cannotRestore(from, QCoreApplication::translate("raft::storage", "it holds no data"));
+    const auto converted = convert(*found, writes == Writes::All);
     if (!converted)
         return message::cannotRestore(from, QString::fromStdString(converted.error().message));
     return writeCopy(to, QFile::permissions(from) | QFileDevice::ReadOwner | QFileDevice::WriteOwner,

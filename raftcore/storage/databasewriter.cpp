@@ -197,12 +197,12 @@ Result<Ok> fillNewDatabase(const SqliteConnection& connection, const schema::Met
     return writer.commit();
 }
 
-Result<Ok> makeUnnamed(const QString& path, const schema::Meta& meta, const FillDatabase& fill, bool usesWal)
+Result<Ok> makeUnnamed(const QString& path, const schema::Meta& meta, const FillDatabase& fill, bool isOfNode)
 {
-    SqliteConnection connection(path);
+    SqliteConnection connection(path, isOfNode);
     if (const auto opened = connection.open(SqliteConnection::Access::ReadWrite); !opened)
         return opened.error();
-    if (const auto filled = fillNewDatabase(connection, meta, fill); !filled || !usesWal)
+    if (const auto filled = fillNewDatabase(connection, meta, fill); !filled || !isOfNode)
         return filled;
     return connection.execute(QStringLiteral("PRAGMA journal_mode = WAL")); // kept in the header from here on
 }

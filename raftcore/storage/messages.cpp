@@ -145,12 +145,12 @@ Error sourceRuns(const QString& path)
                      .arg(forPerson(path)));
 }
 
-Error sourceIncomplete(const QString& path, const QString& wal)
+Error sourceIncomplete(const QString& path, const QString& wal, const QString& witness)
 {
     return error(QCoreApplication::translate("raft::storage",
                                              "%1 may lack its newest writes, because %2 is missing or damaged. If you have "
-                                             "that file, put it there. To restore without it, add the option lostFile.")
-                     .arg(forPerson(path), forPerson(wal)));
+                                             "that file, put it there, together with %3. To restore without it, add the option lostFile.")
+                     .arg(forPerson(path), forPerson(wal), forPerson(witness)));
 }
 
 Error placeTaken(const QString& path)

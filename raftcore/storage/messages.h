@@ -20,7 +20,7 @@ Error databaseMissing(const QString& path, const QString& left);
 Error movedAlone(const QString& path, const QString& witness);
 Error foreignWal(const QString& path, const QString& wal);
 Error sourceRuns(const QString& path);
-Error sourceIncomplete(const QString& path, const QString& wal);
+Error sourceIncomplete(const QString& path, const QString& wal, const QString& witness);
 Error placeTaken(const QString& path);
 Error cannotRestore(const QString& path, const QString& detail);
 Error diskLost(const QString& path); // all of its files

@@ -66,8 +66,7 @@ Result<Ok> SlicedWriter::stagePart(std::size_t bytes)
             return end.error();
         m_stagedFirst = m_stagedEnd = *end;
     }
-    const std::string_view data =
-        std::string_view(m_staged->data).substr(m_stagedBytes, bytes);
+    const std::string_view data = std::string_view(m_staged->data).substr(m_stagedBytes, bytes);
     m_stagedBytes += data.size();
     return m_writer.insertPart(m_stagedEnd++, data);
 }

@@ -17,7 +17,8 @@ public:
     void stage(SnapshotPtr snapshot);
     bool isStaging() const { return m_staged && m_stagedBytes < m_staged->data.size(); }
     bool hasSlices() const { return isStaging() || !m_isSwept; }
-    Result<Ok> writeSlice(Index firstIndex, std::size_t entryBytes); // `entryBytes` were written since the last slice
+    Result<Ok> writeSlice(Index firstIndex,
+                          std::size_t entryBytes); // `entryBytes` were written since the last slice
 
     Result<Ok> setSnapshot(const Snapshot& snapshot); // short if it was staged
     Result<Ok> dropBefore(Index first);               // leaves the rest to later slices

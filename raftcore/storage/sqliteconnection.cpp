@@ -34,7 +34,7 @@ int lackOfRoom(sqlite3* connection)
 
 } // namespace
 
-SqliteConnection::SqliteConnection(QString path) : m_path(std::move(path)) { }
+SqliteConnection::SqliteConnection(QString path, bool isOfNode) : m_path(std::move(path)), m_isOfNode(isOfNode) { }
 
 SqliteConnection::~SqliteConnection()
 {
@@ -81,10 +81,11 @@ Result<QVariant> SqliteConnection::value(const QString& sql) const
 
 Error SqliteConnection::explain(int code) const
 {
-    if (m_handle != nullptr && (code == SQLITE_IOERR || code == SQLITE_CANTOPEN)) {
-        if (const int cause = lackOfRoom(m_handle); cause != 0)
-            return message::full(m_path, message::systemReason(cause));
-    }
+    const int cause = m_handle != nullptr && (code == SQLITE_IOERR || code == SQLITE_CANTOPEN) ? lackOfRoom(m_handle) : 0;
+    if (!m_isOfNode)
+        return message::cannotWrite(m_path, message::systemReason(cause != 0 ? cause : code == SQLITE_FULL ? ENOSPC : EIO));
+    if (cause != 0)
+        return message::full(m_path, message::systemReason(cause));
     switch (code) {
     case SQLITE_BUSY:
     case SQLITE_LOCKED:

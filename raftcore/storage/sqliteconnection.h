@@ -17,7 +17,7 @@ public:
     // Alone: it reads the database without its write-ahead log, and neither makes nor locks any file.
     enum class Access { ReadOnly, ReadWrite, Alone };
 
-    explicit SqliteConnection(QString path);
+    explicit SqliteConnection(QString path, bool isOfNode = true); // Only errors of a node's file advise a restart.
     ~SqliteConnection();
     Q_DISABLE_COPY_MOVE(SqliteConnection)
 
@@ -33,6 +33,7 @@ public:
 
 private:
     QString m_path;
+    bool m_isOfNode;
     sqlite3* m_handle = nullptr;
 };
 

@@ -297,7 +297,8 @@ int restore(const QString& from, const raft::NodeOptions& options)
         return 1;
     }
     std::cout << "Restored the entries up to index " << restored->lastIndex.value() << " as the new cluster "
-              << restored->identity << ". Start " << options.id.view() << " without --restore.\n";
+              << restored->identity << " in " << options.file.toStdString()
+              << ".\nRun the same command without --restore to start it.\n";
     return 0;
 }
 

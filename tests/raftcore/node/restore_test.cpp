@@ -277,6 +277,45 @@ private Q_SLOTS:
         }
     }
 
+    void whatCannotBeCheckedIsAWarning()
+    {
+        const Killed source;
+        const auto warningsOf = [&](const std::string& cluster) {
+            Alone target;
+            QString lines;
+            target.options.cluster = cluster;
+            target.options.log = [&](const std::string& line) { lines += QString::fromStdString(line); };
+            const QString result = target.restore(source.node.options.file);
+            return result + lines;
+        };
+        QCOMPARE(warningsOf("raft"), "ok");
+        QVERIFY(warningsOf("other").startsWith(
+            "okS1: Warning: the source of this restore is from a cluster named raft."));
+        QVERIFY(QFile::remove(source.node.place.filePath("node.witness")));
+        QVERIFY(warningsOf("raft").startsWith("okS1: Warning: the source of this restore may lack writes."));
+    }
+
+    void aWrongStartAfterTheRestoreIsExplained()
+    {
+        const Killed source;
+        Alone target;
+        QCOMPARE(target.restore(source.backup), "ok");
+        NodeOptions options = target.options;
+        options.members[s2] = {QHostAddress::LocalHost, 1};
+        QVERIFY(RaftNode::spinUp(options).error().message.find("whose only founder is S1")
+                != std::string::npos);
+        std::atomic<bool> isAdvised = false;
+        target.options.restoredFile = true;
+        target.options.log = [&](const std::string& line) {
+            isAdvised = isAdvised || line.ends_with("restore a new cluster from its file.");
+        };
+        {
+            const Texts node = target.start();
+            QTRY_VERIFY_WITH_TIMEOUT(isAdvised, patienceMs);
+        }
+        IS(restoredValue(target.options.file), "good");
+    }
+
     void aBackupBesideTheFormerFilesIsNotMixedWithThem()
     {
         const Killed source;

@@ -79,6 +79,8 @@ void Operator::followLine(Host& host, const std::string& line, const Knowledge& 
         note("The operator has read: " + line);
         return skipMessages();
     }
+    if (says(line, "If members were added later, start them") && startThoseWithFiles())
+        return skipMessages();
     const std::size_t unfit = line.find("These members do not count");
     for (Host* member : Hosts(m_members)) {
         const std::string id = ' ' + member->id().toString();
