@@ -113,7 +113,8 @@ private Q_SLOTS:
             QVERIFY(disk.write({}, snapshot));
             disk.finishSlices();
             QCOMPARE(disk.check(), 2);
-            QCOMPARE(disk.count("snapshotData"), parts);
+            // The slice after the large write is a whole part, and the others are a quarter of one.
+            QCOMPARE(disk.count("snapshotData"), 1 + 4 * (parts - 1));
             QCOMPARE(disk.count("log"), distance(snapshot->index, disk.model.state.log.lastIndex()));
         }
     }
