@@ -587,10 +587,6 @@
         <translation>Wenn die meisten Mitglieder ihre Dateien verloren haben, beenden Sie alle Knoten und stellen Sie aus der Datei mit dem neuesten Log einen neuen Cluster her.</translation>
     </message>
     <message>
-        <source>There is no leader, and these running members have another history or belong to another cluster: %1. If starting the remaining members does not help, choose whose data to keep. Stop all nodes, and restore a new cluster from the file of a node that has the wanted data.</source>
-        <translation>Es gibt keinen Leader, und diese laufenden Mitglieder haben eine andere Vorgeschichte oder gehören zu einem anderen Cluster: %1. Wenn es nicht hilft, die übrigen Mitglieder zu starten, entscheiden Sie, wessen Daten bleiben sollen. Beenden Sie alle Knoten, und stellen Sie aus der Datei eines Knotens mit den gewünschten Daten einen neuen Cluster her.</translation>
-    </message>
-    <message>
         <source>This node cannot recover, because it hears no member that has data. Start the other members, including those that were added later, or restore a new cluster from a backup.</source>
         <translation>Dieser Knoten kann nicht wiederhergestellt werden, weil er kein Mitglied mit Daten hört. Starten Sie die anderen Mitglieder, auch die später hinzugefügten, oder stellen Sie aus einer Sicherung einen neuen Cluster her.</translation>
     </message>
@@ -619,10 +615,6 @@
         <translation>Zum Wiederherstellen wird eine Zieldatei benötigt.</translation>
     </message>
     <message>
-        <source>Warning: the source of this restore may lack writes. That can be ruled out only if its -wal and .witness files both lie beside it.</source>
-        <translation>Warnung: In der Quelle dieser Wiederherstellung können Schreibvorgänge fehlen. Das lässt sich nur ausschließen, wenn ihre -wal- und ihre .witness-Datei daneben liegen.</translation>
-    </message>
-    <message>
         <source>Warning: the source of this restore is from a cluster named %1. Check that it ran the same state machine.</source>
         <translation>Warnung: Die Quelle dieser Wiederherstellung stammt aus einem Cluster namens %1. Prüfen Sie, ob er dieselbe Zustandsmaschine verwendet hat.</translation>
     </message>
@@ -637,6 +629,18 @@
     <message>
         <source>If no other member has the data, restore a new cluster from these files or from a backup instead.</source>
         <translation>Wenn kein anderes Mitglied die Daten hat, stellen Sie stattdessen aus diesen Dateien oder aus einer Sicherung einen neuen Cluster her.</translation>
+    </message>
+    <message>
+        <source>Warning: the source of this restore may lack writes, because its -wal or .witness file is missing or damaged.</source>
+        <translation>Warnung: In der Quelle dieser Wiederherstellung können Schreibvorgänge fehlen, weil ihre -wal- oder .witness-Datei fehlt oder beschädigt ist.</translation>
+    </message>
+    <message>
+        <source>There is no leader that this node accepts, and these running members have another history or belong to another cluster: %1. If they serve without this node, read their logs first. Otherwise start the remaining members. If that does not help, choose whose data to keep, stop all nodes, and restore a new cluster from the file of a node that has that data.</source>
+        <translation>Es gibt keinen Leader, den dieser Knoten anerkennt, und diese laufenden Mitglieder haben eine andere Vorgeschichte oder gehören zu einem anderen Cluster: %1. Wenn sie ohne diesen Knoten arbeiten, lesen Sie zuerst ihre Meldungen. Starten Sie andernfalls die übrigen Mitglieder. Wenn das nicht hilft, entscheiden Sie, wessen Daten bleiben sollen, beenden Sie alle Knoten, und stellen Sie aus der Datei eines Knotens mit diesen Daten einen neuen Cluster her.</translation>
+    </message>
+    <message>
+        <source>Members that were added later may hold newer writes too, and this node may not know them.</source>
+        <translation>Auch später hinzugefügte Mitglieder können neuere Schreibvorgänge haben, und dieser Knoten kennt sie möglicherweise nicht.</translation>
     </message>
 </context>
 <context>

@@ -587,10 +587,6 @@
         <translation>如果多数成员丢失了文件，请停止所有节点，并从日志最新的文件还原出一个新集群。</translation>
     </message>
     <message>
-        <source>There is no leader, and these running members have another history or belong to another cluster: %1. If starting the remaining members does not help, choose whose data to keep. Stop all nodes, and restore a new cluster from the file of a node that has the wanted data.</source>
-        <translation>当前没有领导者，而这些运行中的成员有不同的历史或属于另一个集群：%1。如果启动其余成员仍无济于事，请决定保留哪一方的数据。停止所有节点，再从拥有所需数据的节点的文件还原出一个新集群。</translation>
-    </message>
-    <message>
         <source>This node cannot recover, because it hears no member that has data. Start the other members, including those that were added later, or restore a new cluster from a backup.</source>
         <translation>本节点无法恢复，因为它联系不到任何有数据的成员。请启动其他成员（包括后来添加的成员），或从备份还原出一个新集群。</translation>
     </message>
@@ -619,10 +615,6 @@
         <translation>还原需要指定要写入的文件。</translation>
     </message>
     <message>
-        <source>Warning: the source of this restore may lack writes. That can be ruled out only if its -wal and .witness files both lie beside it.</source>
-        <translation>警告：本次还原的来源可能缺少部分写入。只有它的 -wal 和 .witness 文件都在旁边时，才能排除这种可能。</translation>
-    </message>
-    <message>
         <source>Warning: the source of this restore is from a cluster named %1. Check that it ran the same state machine.</source>
         <translation>警告：本次还原的来源属于名为 %1 的集群。请确认它运行的是同一种状态机。</translation>
     </message>
@@ -637,6 +629,18 @@
     <message>
         <source>If no other member has the data, restore a new cluster from these files or from a backup instead.</source>
         <translation>如果其他成员都没有这些数据，请改从这些文件或备份还原出一个新集群。</translation>
+    </message>
+    <message>
+        <source>Warning: the source of this restore may lack writes, because its -wal or .witness file is missing or damaged.</source>
+        <translation>警告：本次还原的来源可能缺少部分写入，因为它的 -wal 或 .witness 文件缺失或已损坏。</translation>
+    </message>
+    <message>
+        <source>There is no leader that this node accepts, and these running members have another history or belong to another cluster: %1. If they serve without this node, read their logs first. Otherwise start the remaining members. If that does not help, choose whose data to keep, stop all nodes, and restore a new cluster from the file of a node that has that data.</source>
+        <translation>当前没有本节点认可的领导者，且以下运行中的成员有不同的历史或属于另一个集群：%1。如果它们在没有本节点的情况下仍能提供服务，请先查看它们输出的消息；否则请启动其余成员。如果仍无济于事，请决定保留哪一方的数据，停止所有节点，再从持有这些数据的节点的文件还原出一个新集群。</translation>
+    </message>
+    <message>
+        <source>Members that were added later may hold newer writes too, and this node may not know them.</source>
+        <translation>后来添加的成员也可能持有更新的写入，而本节点未必知道它们。</translation>
     </message>
 </context>
 <context>

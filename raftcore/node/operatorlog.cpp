@@ -173,8 +173,8 @@ void OperatorLog::restoredFileTaken()
 
 void OperatorLog::sourceUnchecked()
 {
-    write(tr("Warning: the source of this restore may lack writes. That can be ruled out only if its -wal "
-             "and .witness files both lie beside it."));
+    write(tr("Warning: the source of this restore may lack writes, because its -wal or .witness file is "
+             "missing or damaged."));
 }
 
 void OperatorLog::sourceOfOtherName(const std::string& cluster)
@@ -205,6 +205,8 @@ void OperatorLog::recoveryWaits(Time now, const std::vector<NodeId>& absent,
         sentences += tr("First start these members if they still have their files, because they may hold the "
                         "newest writes: %1.")
                          .arg(namesOf(absent));
+    sentences +=
+        tr("Members that were added later may hold newer writes too, and this node may not know them.");
     sentences += newestLog ? tr("If most members have lost their files, stop all nodes and restore a new "
                                 "cluster from the file of %1, because no running member has "
                                 "a newer log.")
@@ -220,11 +222,11 @@ void OperatorLog::recoveryWaits(Time now, const std::vector<NodeId>& absent,
 void OperatorLog::strangersRun(Time now, const std::vector<NodeId>& strangers)
 {
     if (isDue(now, "strangers"))
-        write(
-            tr("There is no leader, and these running members have another history or belong to another "
-               "cluster: %1. If starting the remaining members does not help, choose whose data to keep. "
-               "Stop all nodes, and restore a new cluster from the file of a node that has the wanted data.")
-                .arg(namesOf(strangers)));
+        write(tr("There is no leader that this node accepts, and these running members have another history "
+                 "or belong to another cluster: %1. If they serve without this node, read their logs first. "
+                 "Otherwise start the remaining members. If that does not help, choose whose data to keep, "
+                 "stop all nodes, and restore a new cluster from the file of a node that has that data.")
+                  .arg(namesOf(strangers)));
 }
 
 void OperatorLog::noDataHeard(Time now)

@@ -306,7 +306,7 @@ void Peers::adviseWithoutLeader(Time now)
         m_node.log.noDataHeard(now);
     else if (members.voters.size() == 1 && newest == self)
         m_node.log.soleVoterRecovers(now);
-    else
+    else if (strangers.empty() || !absent.empty())
         m_node.log.recoveryWaits(now, absent, newest);
 }
 

@@ -83,7 +83,8 @@ Roster::Kinship Peers::meetHistory(Time now, Link& link, const NodeId& peer)
         if (superseder(link.history->epoch, now))
             return Roster::Kinship::Undecided;
         // This file may be an older copy, of a node that has voted and acknowledged entries in that epoch already.
-        if (!m_node.replica.raft().hasForgotten())
+        // A log with entries of the epoch is no such copy: its node has followed before it could learn the epoch.
+        if (!m_node.replica.raft().hasForgotten() && own.last() <= link.history->epoch.forcedLog)
             beginRecovery(now);
         enterEpoch(now, link.history->epoch);
     }

@@ -149,7 +149,9 @@ bool Operator::forceEmptyLog()
     m_world.forceRecovery(empty);
     awaitLine({&empty}, "forces a recovery with an empty log");
     await([&] { return !empty.status().identity.empty(); }, "a forced recovery fails");
-    m_world.run(200ms);
+    m_world.run(2s);
+    require(std::ranges::all_of(m_members, [this](const Host* host) { return isWell(*host); }),
+            "a forced recovery does not last");
     for (Host* host : m_members)
         m_world.kill(*host);
     m_clients.forget();
