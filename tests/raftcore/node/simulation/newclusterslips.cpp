@@ -32,6 +32,7 @@ void Operator::restoreAt(Host& first, const File& source)
     first.cluster = ++m_cluster;
     m_members = {&first};
     m_world.start(first);
+    m_world.run(m_dice.between(0ms, 2500ms));
     for (Host* host : others) {
         host->file.reset();
         host->options.members = {{first.id(), first.address()}, {host->id(), host->address()}};
@@ -41,6 +42,7 @@ void Operator::restoreAt(Host& first, const File& source)
         host->release = Release::Current;
         host->cluster = m_cluster;
         host->side = first.side;
+        m_world.pause(first, m_dice.between(0ms, 1200ms)); // so that an old member may call first
         m_world.start(*host);
         add(*host);
     }
@@ -50,7 +52,8 @@ void Operator::restoreAt(Host& first, const File& source)
 // Some members of the old cluster go on running, and call at the addresses that the new members have taken over.
 bool Operator::restoreAsNewCluster()
 {
-    if (m_dice.oneIn(4))
+    const bool hadOneFounder = m_dice.oneIn(3);
+    if (hadOneFounder)
         growFromOneFounder(2);
     const std::string keepsake = writeKeepsake();
     const File backup = *m_dice.pick(m_members)->file;
@@ -60,7 +63,7 @@ bool Operator::restoreAsNewCluster()
     Hosts strangers;
     // A member of 0.3.0 or earlier cannot tell two clusters apart, so the manual says to stop it.
     for (Host* host : Hosts(m_members.begin() + 1, m_members.end())) {
-        if (host->release >= Release::WithoutHistories && m_dice.oneIn(2)) {
+        if (host->release >= Release::WithoutHistories && (hadOneFounder || m_dice.oneIn(2))) {
             strangers.push_back(host);
             std::erase(m_members, host);
         }

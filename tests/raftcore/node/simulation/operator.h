@@ -140,6 +140,8 @@ private:
     bool onlyStorm();
     bool blockLeader();
     bool slowStep();
+    void beginSlowness();
+    void endSlowness();
     bool slowEveryStep();
     bool slowRequests();
     bool hangDisk();

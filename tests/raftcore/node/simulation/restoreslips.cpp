@@ -84,7 +84,7 @@ bool Operator::restoreCluster()
             if (host->side == 0 || m_dice.oneIn(2))
                 m_world.kill(*host);
         }
-        const bool isOld = m_dice.oneIn(4) && !leftOut.front()->process;
+        const bool isOld = m_dice.oneIn(2) && !leftOut.front()->process;
         leftOut.front()->release = isOld ? Release::WithoutHistories : Release::Current;
         m_world.run(200ms);
         m_clients.forget();
@@ -99,6 +99,8 @@ bool Operator::restoreCluster()
             [&] { return std::ranges::all_of(included, [this](const Host* host) { return isWell(*host); }); },
             "a forced recovery fails");
         elect(included, m_dice.oneIn(2) ? 0 : m_dice.below(8));
+        for (Host* host : included)
+            host->log.clear();
         requireStrangersHarmless(included, leftOut);
         if (isOld) {
             awaitLine(included, "left out of a forced recovery");

@@ -67,11 +67,8 @@ bool Operator::slowStep()
     return true;
 }
 
-// No step is long enough for an election, but together they let the requests time out.
-bool Operator::slowEveryStep()
+void Operator::beginSlowness()
 {
-    if (!allAre(Release::Current))
-        return false;
     for (Host* host : m_members) {
         host->options.maxStall = NodeOptions().maxStall;
         restart(*host);
@@ -80,6 +77,24 @@ bool Operator::slowEveryStep()
     requireService(m_members);
     m_clients.setBusy(false);
     m_world.run(500ms);
+}
+
+void Operator::endSlowness()
+{
+    for (Host* host : m_members) {
+        host->everyStall = {};
+        host->options.maxStall = m_common.maxStall;
+        restart(*host);
+    }
+    m_clients.setBusy(true);
+}
+
+// No step is long enough for an election, but together they let the requests time out.
+bool Operator::slowEveryStep()
+{
+    if (!allAre(Release::Current))
+        return false;
+    beginSlowness();
     Host& slow = awaitLeader();
     const bool areAllSlow = m_dice.oneIn(3);
     const Duration step = m_dice.between(3100ms, 4800ms);
@@ -94,12 +109,7 @@ bool Operator::slowEveryStep()
             areAllSlow ? "a slow leader gives way to a slow member" : "a slow leader stays in office");
     if (!areAllSlow)
         awaitLine({&slow}, "is too slow");
-    for (Host* host : m_members) {
-        host->everyStall = {};
-        host->options.maxStall = m_common.maxStall;
-        restart(*host);
-    }
-    m_clients.setBusy(true);
+    endSlowness();
     return true;
 }
 
@@ -108,14 +118,7 @@ bool Operator::slowRequests()
 {
     if (m_members.size() < 3 || !allAre(Release::Current))
         return false;
-    for (Host* host : m_members) {
-        host->options.maxStall = NodeOptions().maxStall;
-        restart(*host);
-        host->log.clear();
-    }
-    requireService(m_members);
-    m_clients.setBusy(false);
-    m_world.run(500ms);
+    beginSlowness();
     Host& slow = awaitLeader();
     slow.everyStall = m_dice.between(700ms, 1450ms);
     const Duration pause = slow.everyStall / 2;
@@ -123,12 +126,7 @@ bool Operator::slowRequests()
         m_clients.write(*m_dice.pick(m_members));
     await([&] { return leader() != &slow; }, "a leader whose requests time out stays in office", 5s);
     awaitLine({&slow}, "Requests can time out");
-    for (Host* host : m_members) {
-        host->everyStall = {};
-        host->options.maxStall = m_common.maxStall;
-        restart(*host);
-    }
-    m_clients.setBusy(true);
+    endSlowness();
     return true;
 }
 
