@@ -292,7 +292,7 @@ private Q_SLOTS:
         QVERIFY(warningsOf("other").startsWith(
             "okS1: Warning: the source of this restore is from a cluster named raft."));
         QVERIFY(QFile::remove(source.node.place.filePath("node.witness")));
-        QVERIFY(warningsOf("raft").startsWith("okS1: Warning: the source of this restore may lack writes."));
+        QVERIFY(warningsOf("raft").startsWith("okS1: Warning: the source of this restore may lack writes"));
     }
 
     void aWrongStartAfterTheRestoreIsExplained()
