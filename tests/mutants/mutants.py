@@ -284,6 +284,8 @@ def judges(path):
     if path.startswith(N) and stem != "sessiontable":
         yield "simulation_test", "simulation_test", ["aMemberStopsIfARecoveryGaveUpItsEntries"], 60
         yield "simulation_test", "simulation_test", ["noSlipLosesAWriteOrStopsTheMajority"], 600
+        # Some bugs need a rare release together with a rare slip.
+        yield "simulation_test, more seeds", "simulation_test", ["RAFTARIUM_SEEDS=301-1500", "noSlipLosesAWriteOrStopsTheMajority"], 900
         return
     if path.startswith(C):
         for name in sorted(CONSENSUS, key=lambda each: not each.startswith(stem)):
@@ -344,7 +346,8 @@ class Workshop:
         first = next(k for k, word in enumerate(command) if word.endswith(archive))
         command[first:] = self.library(path, mutant) + [word for word in command[first:] if not word.endswith(archive)]
         subprocess.run(command, cwd=self.build, check=True)
-        return quietly([program] + arguments, seconds, self.work) == 0
+        settings = [word for word in arguments if word.startswith("RAFTARIUM_")]
+        return quietly(["env", "QTEST_FUNCTION_TIMEOUT=900000", *settings, program, *arguments[len(settings):]], seconds, self.work) == 0
 
     @functools.cache
     def passes_unchanged(self, path, target, arguments, seconds):
