@@ -9780,6 +9780,10 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <source>Other branch “%1”: events: %2, violations: %3</source>
         <translation>Weiterer Zweig „%1“: Ereignisse: %2, Verletzungen: %3</translation>
     </message>
+    <message>
+        <source>%1 events, %2 of cluster time, committed up to index %3</source>
+        <translation>Ereignisse: %1, Clusterzeit: %2, committet bis Index %3</translation>
+    </message>
 </context>
 <context>
     <name>cli::values</name>

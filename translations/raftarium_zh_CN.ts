@@ -9760,6 +9760,10 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <source>Other branch “%1”: events: %2, violations: %3</source>
         <translation>其他分支“%1”：事件：%2，违反性质：%3</translation>
     </message>
+    <message>
+        <source>%1 events, %2 of cluster time, committed up to index %3</source>
+        <translation>%1 个事件，集群时间 %2，已提交到索引 %3</translation>
+    </message>
 </context>
 <context>
     <name>cli::values</name>

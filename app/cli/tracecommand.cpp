@@ -16,6 +16,7 @@
 
 #include <QCoreApplication>
 
+#include <climits>
 #include <optional>
 
 namespace cli {
@@ -154,8 +155,10 @@ int check(const app::CommandLine& command)
     if (!found)
         return 3;
     const raft::check::Verdict* verdict = &found->verdict;
-    printLine(TraceTr::tr("%1 events, %2 of cluster time, %Ln entries committed", nullptr, static_cast<int>(verdict->chosenIndex.value()))
-              .arg(ui::text::of(verdict->events), ui::text::duration(verdict->last - verdict->first)));
+    const QString summary = verdict->chosenIndex.value() <= INT_MAX // A restored cluster's indexes count no entries.
+        ? TraceTr::tr("%1 events, %2 of cluster time, %Ln entries committed", nullptr, static_cast<int>(verdict->chosenIndex.value()))
+        : TraceTr::tr("%1 events, %2 of cluster time, committed up to index %3").replace(QLatin1String("%3"), ui::text::of(verdict->chosenIndex));
+    printLine(summary.arg(ui::text::of(verdict->events), ui::text::duration(verdict->last - verdict->first)));
     for (const QString& line : rulesWereOffBanner(verdict->rulesOff))
         printLine(line);
     if (!verdict->importedFrom.empty())

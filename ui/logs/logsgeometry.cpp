@@ -16,7 +16,8 @@ namespace {
 
 double leftOf(Index index, const Measures& m, double scrollX)
 {
-    return m.labelWidth + static_cast<double>(index.value() - 1) * m.pitch() - scrollX;
+    const double column = index.value() > m.skipped ? static_cast<double>(index.value() - m.skipped - 1) : -1;
+    return m.labelWidth + column * m.pitch() - scrollX;
 }
 
 // An overwritten entry stays in its column, in the lower half of the row. The entry that has replaced it keeps the upper half.
@@ -80,14 +81,20 @@ Index lastIndexOf(const ClusterState& state)
 
 double contentWidth(Index last, const Measures& measures)
 {
-    return measures.labelWidth + (static_cast<double>(last.value()) + measures.emptyColumns) * measures.pitch();
+    return measures.labelWidth + (static_cast<double>(last.value() - measures.skipped) + measures.emptyColumns) * measures.pitch();
+}
+
+std::uint64_t skippedFor(Index last)
+{
+    constexpr std::uint64_t step = 4'000'000; // The columns shift only this rarely.
+    return last.value() < 4 * step ? 0 : (last.value() / step - 1) * step;
 }
 
 Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, double scrollX, double scrollY, const scene::LogNews& news)
 {
     Layout layout;
     const double room = std::max(0.0, viewport.width() - m.labelWidth);
-    const auto firstColumn = static_cast<std::uint64_t>(std::max(0.0, std::floor(scrollX / m.pitch())));
+    const auto firstColumn = m.skipped + static_cast<std::uint64_t>(std::max(0.0, std::floor(scrollX / m.pitch())));
     const auto columns = static_cast<std::uint64_t>(std::ceil(room / m.pitch())) + 1;
     layout.first = Index(firstColumn + 1);
     layout.last = Index(firstColumn + columns);

@@ -29,6 +29,7 @@ struct Measures {
     double rowHeight = 44;
     double type = 12;      // height of a term's number
     double emptyColumns = 3; // behind the last entry
+    std::uint64_t skipped = 0; // indexes before the first column; see skippedFor()
     double padding() const { return std::min(cell, 1.5 * type) / 5; } // beside a term that a command follows
     double pitch() const { return cellWidth + gap; }
     bool hasTerms() const { return cellWidth >= 0.6 * cell && cell >= type; } // there is room for a term in a cell …
@@ -90,6 +91,9 @@ const raft::trace::NodeState* comparedWith(const raft::trace::ClusterState& stat
 std::vector<const raft::trace::NodeState*> rowsOf(const raft::trace::ClusterState& state);
 // The width in pixels of all entries up to `last`, with room for a few more.
 double contentWidth(raft::Index last, const Measures& measures);
+// A scroll bar counts pixels in an int. So of very large indexes, as a restored cluster has them, only the newest
+// millions get a column.
+std::uint64_t skippedFor(raft::Index last);
 raft::Index lastIndexOf(const raft::trace::ClusterState& state);
 // `scrollX`, `scrollY`: how far the content is scrolled, in pixels.
 Layout layOut(const raft::trace::ClusterState& state, const Measures& measures, QSizeF viewport, double scrollX, double scrollY,

@@ -32,7 +32,7 @@ void LogsView::makeMinimap()
     connect(m_minimap, &MinimapView::wanted, this, [this](double index, double row) {
         const double room = viewport()->width() - m_measures.labelWidth;
         QScrollBar* across = horizontalScrollBar();
-        across->setValue(static_cast<int>(std::clamp((index - 1) * m_measures.pitch() - room / 2, 0.0, static_cast<double>(across->maximum()))));
+        across->setValue(static_cast<int>(std::clamp((index - 1 - static_cast<double>(m_measures.skipped)) * m_measures.pitch() - room / 2, 0.0, static_cast<double>(across->maximum()))));
         verticalScrollBar()->setValue(static_cast<int>(row * m_measures.rowHeight - (viewport()->height() - m_measures.headerHeight) / 2));
         m_following = across->value() >= across->maximum();
     });
@@ -78,7 +78,7 @@ void LogsView::showInMinimap()
 {
     if (m_minimap->isHidden() || !isVisible())
         return;
-    const double left = horizontalScrollBar()->value() / m_measures.pitch();
+    const double left = static_cast<double>(m_measures.skipped) + horizontalScrollBar()->value() / m_measures.pitch();
     const double top = verticalScrollBar()->value() / m_measures.rowHeight;
     const auto rows = static_cast<double>(m_session.state().nodes.size());
     m_minimap->show({1 + left, 1 + left + (viewport()->width() - m_measures.labelWidth) / m_measures.pitch(), top,
@@ -90,7 +90,7 @@ void LogsView::showInMinimap()
 void LogsView::makeField()
 {
     m_field->hide();
-    m_field->setValidator(new QRegularExpressionValidator(QRegularExpression(QStringLiteral("\\d{1,15}")), m_field));
+    m_field->setValidator(new QRegularExpressionValidator(QRegularExpression(QStringLiteral("\\d{1,16}")), m_field));
     m_field->installEventFilter(this);
     connect(m_field, &QLineEdit::returnPressed, this, [this] { endAsking(true); });
 }

@@ -136,6 +136,7 @@ void LogsView::measure()
     const bool scrollsDown = usual.headerHeight + static_cast<double>(rows) * usual.rowHeight > room;
     const QSizeF whole(width() - 2 * frameWidth(), room + (m_zoom > 0 ? 0 : map - 4)); // Logs that fit need no strip.
     m_measures = scrollsDown ? usual : logs::grown(usual, m_zoom, rows, logs::lastIndexOf(m_session.state()), whole, commandWidth(m_session.state(), m_themes.theme()));
+    m_measures.skipped = logs::skippedFor(logs::lastIndexOf(m_session.state()));
 }
 
 void LogsView::updateScrollBars()
@@ -186,7 +187,7 @@ void LogsView::resizeEvent(QResizeEvent* event)
 void LogsView::goTo(raft::Index index)
 {
     m_following = false;
-    const double x = (static_cast<double>(index.value()) - 0.5) * m_measures.pitch();
+    const double x = (static_cast<double>(std::max(index.value(), m_measures.skipped) - m_measures.skipped) - 0.5) * m_measures.pitch();
     horizontalScrollBar()->setValue(static_cast<int>(std::min(2e9, x - (viewport()->width() - m_measures.labelWidth) / 2)));
     viewport()->update();
 }
@@ -254,7 +255,8 @@ void LogsView::drawEmpty(QPainter& painter) const
 // Whole rows, and whole columns from the left; where they are higher than the picture, smaller.
 void LogsView::drawOn(QPainter& painter, QSizeF size, const Theme& theme) const
 {
-    const logs::Measures measures = logs::grown(measuresFor(m_session.state(), theme, m_zoom), m_zoom, m_session.state().nodes.size(), logs::lastIndexOf(m_session.state()), size, commandWidth(m_session.state(), theme));
+    logs::Measures measures = logs::grown(measuresFor(m_session.state(), theme, m_zoom), m_zoom, m_session.state().nodes.size(), logs::lastIndexOf(m_session.state()), size, commandWidth(m_session.state(), theme));
+    measures.skipped = logs::skippedFor(logs::lastIndexOf(m_session.state()));
     const double height = measures.headerHeight + static_cast<double>(m_session.state().nodes.size()) * measures.rowHeight;
     const double share = std::min(1.0, size.height() / std::max(1.0, height));
     const QSizeF room = size / share;
@@ -343,7 +345,7 @@ void LogsView::moveSelection(int columns, int rows)
     }
     const raft::Index chosen(static_cast<std::uint64_t>(std::clamp<std::int64_t>(wanted, 1, last)));
     m_session.select(EntryRef{node.id, chosen});
-    const double x = m_measures.labelWidth + static_cast<double>(chosen.value() - 1) * m_measures.pitch() - horizontalScrollBar()->value();
+    const double x = m_measures.labelWidth + static_cast<double>(chosen.value() - 1 - m_measures.skipped) * m_measures.pitch() - horizontalScrollBar()->value();
     if (x < m_measures.labelWidth || x + m_measures.cell > viewport()->width())
         goTo(chosen);
 }

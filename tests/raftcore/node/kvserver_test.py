@@ -195,7 +195,8 @@ class Server(unittest.TestCase):
         # The indexes of its recordings are very large.
         recordings = list((self.place / "new").glob("*.raftlog"))
         for command in ["merge", *recordings, "-o", "all.raftlog"], ["check", "all.raftlog"]:
-            subprocess.run([BIN / "raftarium-cli", "trace", *command], cwd=self.place, check=True, timeout=60)
+            text = subprocess.check_output([BIN / "raftarium-cli", "trace", *command], cwd=self.place, timeout=60)
+        self.assertRegex(text, rb"committed up to index \d{16}\n")
 
     def test_a_member_that_a_restore_left_out_stops(self):
         processes = [self.start(name, FOUNDERS) for name in FOUNDERS]

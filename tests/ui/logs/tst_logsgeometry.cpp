@@ -150,6 +150,24 @@ private Q_SLOTS:
         QVERIFY(layout.ticks.size() <= 16);
     }
 
+    void theEndOfALogWithVeryLargeIndexesCanBeReached()
+    {
+        ClusterState state = cluster(1);
+        const Index base(1'798'572'518'098'578);
+        state.nodes[0].log = Log(base, Term(1));
+        for (int i = 0; i < 3; ++i)
+            state.nodes[0].log.append(entryOf(1));
+        Measures measures;
+        measures.skipped = skippedFor(lastIndexOf(state));
+        const double width = contentWidth(lastIndexOf(state), measures);
+        QVERIFY(width < 1e9);
+        const Layout layout = layOut(state, measures, {440, 300}, width - 440, 0);
+        QCOMPARE(layout.rows[0].cells.size(), 3);
+        QCOMPARE(layout.rows[0].cells[0].index, base.next());
+        QCOMPARE(layout.rows[0].cells[0].rect.left(), 440 - (3 + measures.emptyColumns) * measures.pitch());
+        QCOMPARE(skippedFor(Index(10'000'000)), 0);
+    }
+
     void fiftyLongLogsCostNoMoreThanWhatIsInSight()
     {
         const ClusterState state = ui::test::longLogs(50, 1'000'000);
