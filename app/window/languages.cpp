@@ -13,7 +13,7 @@ namespace app {
 
 namespace {
 
-const QString folder = QStringLiteral(":/i18n");
+const QString catalogFolder = QStringLiteral(":/i18n");
 const QString prefix = QStringLiteral("raftarium_");
 
 } // namespace
@@ -28,7 +28,7 @@ Languages::~Languages() = default;
 QList<std::pair<QString, QString>> Languages::available()
 {
     QList<std::pair<QString, QString>> list{{QString(), tr("System default")}, {QStringLiteral("en"), QStringLiteral("English")}};
-    const QStringList files = QDir(folder).entryList({prefix + QStringLiteral("*.qm")});
+    const QStringList files = QDir(catalogFolder).entryList({prefix + QStringLiteral("*.qm")});
     for (const QString& file : files) {
         const QString code = file.mid(prefix.size()).chopped(3);
         if (code != QLatin1String("en"))
@@ -72,9 +72,9 @@ void Languages::install()
     };
     QLocale locale = m_preference.isEmpty() ? QLocale::system() : QLocale(m_preference);
     const QLocale english(QLocale::English); // for who speaks a language that we do not; with its plural forms
-    QString spoken = add(locale, QStringLiteral("raftarium"), folder);
+    QString spoken = add(locale, QStringLiteral("raftarium"), catalogFolder);
     if (spoken.isEmpty())
-        spoken = add(english, QStringLiteral("raftarium"), folder);
+        spoken = add(english, QStringLiteral("raftarium"), catalogFolder);
     // Lists, numbers and Qt's own buttons speak the language of the sentences around them.
     if (const QLocale language = spoken.isEmpty() ? english : QLocale(spoken); language.language() != locale.language())
         locale = language;

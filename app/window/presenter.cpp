@@ -24,7 +24,7 @@ namespace app {
 namespace {
 
 constexpr int hintMs = 6'000;
-constexpr int soon = 150; // ms
+constexpr int resizedSoon = 150; // ms
 constexpr double larger = 1.5;             // than the type that the person has chosen …
 constexpr QSizeF slide(910, 560);         // … and growing with the screen, as if it showed a slide of this size
 
@@ -101,7 +101,7 @@ void Presenter::showPanels()
             m_window.addDockWidget(Qt::RightDockWidgetArea, dock, Qt::Vertical);
         dock->show();
     }
-    for (const int after : {0, soon}) // the window system makes the window larger when it likes
+    for (const int after : {0, resizedSoon}) // the window system makes the window larger when it likes
         QTimer::singleShot(after, this, &Presenter::giveRoom);
 }
 

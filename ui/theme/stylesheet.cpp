@@ -55,7 +55,7 @@ QToolBar { background: @surface; border: none; border-bottom: 1px solid @border;
 QToolBar::separator { background: @border; width: 1px; height: 1px; margin: $4px $6px; }
 )";
 
-constexpr auto buttons = R"(
+constexpr auto buttonRules = R"(
 QPushButton { background: @raised; color: @text; border: 1px solid @border; border-radius: $7px;
     padding: $5px $12px; min-height: $16px; outline: none; }
 QPushButton:hover { background: @hover; border-color: @outline; }
@@ -234,7 +234,7 @@ QString styleSheet(const Theme& theme)
 {
     static const QRegularExpression placeholder(QStringLiteral(R"(@([A-Za-z]+)|([$%])(\d+)|&(\d+),(\d+))"));
     const QString source = QString::fromLatin1(frames) + QString::fromLatin1(menus)
-        + QString::fromLatin1(buttons) + QString::fromLatin1(fields) + QString::fromLatin1(views)
+        + QString::fromLatin1(buttonRules) + QString::fromLatin1(fields) + QString::fromLatin1(views)
         + QString::fromLatin1(labels);
     const auto names = colorNames();
     QString result;

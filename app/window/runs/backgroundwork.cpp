@@ -12,7 +12,7 @@ namespace {
 
 constexpr int whole = 1'000;
 constexpr int worthADialogMs = 400;
-constexpr int lookMs = 60;
+constexpr int workLookMs = 60;
 
 } // namespace
 
@@ -42,7 +42,7 @@ void BackgroundWork::showDialog(const QString& title, const QString& label)
     }, Qt::QueuedConnection);
     auto* look = new QTimer(m_dialog);
     connect(look, &QTimer::timeout, m_dialog, [this] { m_dialog->setValue(m_permille); });
-    look->start(lookMs);
+    look->start(workLookMs);
     m_dialog->setValue(0); // from now on it counts the time
 }
 

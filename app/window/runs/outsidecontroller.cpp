@@ -276,7 +276,7 @@ void OutsideController::takeRuns()
 
 void OutsideController::addRun(std::shared_ptr<raft::outside::OutsideCluster> cluster)
 {
-    const std::size_t mostRuns = m_options.untilFailure ? 10 : 100;
+    const std::size_t mostKept = m_options.untilFailure ? 10 : 100;
     const Run run = std::make_shared<JudgedRun>();
     run->cluster = std::move(cluster);
     const auto fail = [this, weak = std::weak_ptr(run)](const QString& problem) {
@@ -298,7 +298,7 @@ void OutsideController::addRun(std::shared_ptr<raft::outside::OutsideCluster> cl
     const auto dull = std::find_if(m_runs.begin(), m_runs.end(), [this](const Run& each) {
         return each != m_shown && each->isJudged() && !each->isBad();
     });
-    if (m_runs.size() >= mostRuns && dull != m_runs.end())
+    if (m_runs.size() >= mostKept && dull != m_runs.end())
         m_runs.erase(dull);
     m_runs.push_back(run);
     if (movesOn)

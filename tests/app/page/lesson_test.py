@@ -3,7 +3,7 @@
 import unittest
 from urllib.parse import quote_plus
 
-from browser import CourseTest
+from browser import TRIES_EVERY_SEED, CourseTest
 
 # For each screen, the least width and height of the picture.
 SCREENS = {(390, 664): (390, 235), (375, 700): (375, 270), (1366, 654): (640, 470)}
@@ -57,6 +57,8 @@ class Lessons(CourseTest):
         self.browser.set_script_timeout(600)
         # German is the longest, and 770 pixels is the least height at which a phone shows all its bars.
         cases = [(*each, language) for each in SCREENS.items() for language in ("de", "zh_CN", "en")]
+        if not TRIES_EVERY_SEED:
+            cases = cases[::4]  # Each screen comes once, and so does each language.
         for screen, picture, language in [((390, 770), (390, 235), "de"), *cases]:
             with self.subTest(screen=screen, language=language):
                 self.resize(*screen)

@@ -2,7 +2,7 @@
 """Checks by geometry that the page's picture can be read. usage: picture_test.py RAFTARIUM_CLI"""
 import unittest
 
-from browser import CourseTest
+from browser import TRIES_EVERY_SEED, CourseTest
 
 # Shows each caption of each lesson, and compares what the browser has really drawn.
 MEASURE = """const [language, done] = arguments;
@@ -91,7 +91,8 @@ class Pictures(CourseTest):
         self.open(self.course)
         self.browser.set_script_timeout(600)
         self.maxDiff = None
-        for screen, language in (((390, 664), "de"), ((375, 700), "zh_CN"), ((1366, 654), "en"), ((1024, 700), "de")):
+        cases = ((390, 664), "de"), ((375, 700), "zh_CN"), ((1366, 654), "en"), ((1024, 700), "de")
+        for screen, language in cases[::1 if TRIES_EVERY_SEED else 2]:
             with self.subTest(screen=screen, language=language):
                 self.resize(*screen)
                 captions, problems = self.browser.execute_async_script(MEASURE, language)

@@ -155,8 +155,10 @@ private Q_SLOTS:
     void initTestCase_data()
     {
         QTest::addColumn<QString>("language");
-        for (const char* language : {"en", "de", "zh_CN"})
-            QTest::newRow(language) << QString::fromLatin1(language);
+        for (const QString language : {"en", "de", "zh_CN"}) {
+            if (language == "de" || testclass::triesEverySeed()) // German is the longest.
+                QTest::newRow(qPrintable(language)) << language;
+        }
     }
     void init()
     {

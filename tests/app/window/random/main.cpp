@@ -122,7 +122,7 @@ void print(const QString& source, Report report)
 bool playSeeds(User& user)
 {
     const QString range =
-        qEnvironmentVariable("RAFTARIUM_SEEDS", testclass::triesEverySeed() ? u"1-120"_s : u"1-30"_s);
+        qEnvironmentVariable("RAFTARIUM_SEEDS", testclass::triesEverySeed() ? u"1-120"_s : u"1-12"_s);
     const uint first = range.section(u'-', 0, 0).toUInt(), last = range.section(u'-', -1).toUInt();
     if (first == 0 || last < first) {
         print(u"RAFTARIUM_SEEDS must be a seed such as 17, or a range such as 1-2000."_s);

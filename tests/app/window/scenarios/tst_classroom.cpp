@@ -11,6 +11,7 @@
 #include "raftcore/scenario/library.h"
 #include "raftcore/teaching/course/review.h"
 #include "tests/app/window/answers.h"
+#include "tests/support/testclass.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/dialogs/scenariosdialog.h"
 
@@ -554,7 +555,7 @@ private Q_SLOTS:
             nodes.sort();
             return QString("%1, commit %2").arg(nodes.join(' ')).arg(state.highestCommit.value());
         };
-        for (const int seed : {1, 4}) {
+        for (const int seed : testclass::triesEverySeed() ? QList{1, 4} : QList{4}) {
             const auto fixed = scenario::fromJson(QString(R"({"scenario": 1, "title": "t", "steps": [%1],
                     "cluster": {"seed": %2, "rules": "basic", "firstElection": "2ms"},
                     "exercise": {"goal": [{"term": 99}], "allow": ["kill"], "within": "1s"}})")

@@ -76,7 +76,8 @@ class LessonRoomTest : public QObject {
         return problems + clippedtext::findIn(room.window) + outOfView(room, isNotQuestion);
     }
 
-    void checkEveryCaption(const char* language)
+    // The sample takes every third lesson, from `first` on, so that each lesson is seen in one language.
+    void checkEveryCaption(const char* language, qsizetype first)
     {
         Room room(language);
         const QStringList names = lessons();
@@ -86,7 +87,9 @@ class LessonRoomTest : public QObject {
             if (size.width() > 1024 && !testclass::triesEverySeed())
                 continue;
             room.window.resize(size);
-            for (const QString& name : names) {
+            const qsizetype stride = testclass::triesEverySeed() ? 1 : 3;
+            for (qsizetype k = first % stride; k < names.size(); k += stride) {
+                const QString& name = names[k];
                 QVERIFY2(room.open(name), qPrintable(name));
                 room.window.session().pause(); // Otherwise, the lesson also plays to its first caption.
                 const auto captions = room.teller.story().captions;
@@ -113,9 +116,9 @@ private Q_SLOTS:
         QSettings().clear();
     }
 
-    void everyEnglishCaptionIsWhole() { checkEveryCaption("en"); }
-    void everyGermanCaptionIsWhole() { checkEveryCaption("de"); }
-    void everyChineseCaptionIsWhole() { checkEveryCaption("zh_CN"); }
+    void everyEnglishCaptionIsWhole() { checkEveryCaption("en", 0); }
+    void everyGermanCaptionIsWhole() { checkEveryCaption("de", 1); }
+    void everyChineseCaptionIsWhole() { checkEveryCaption("zh_CN", 2); }
 };
 
 RAFTARIUM_TEST(LessonRoomTest, QApplication)

@@ -181,8 +181,10 @@ private Q_SLOTS:
     void presentingShowsThePictureAndTheWholeCaption_data()
     {
         QTest::addColumn<QByteArray>("language");
-        for (const char* language : {"en", "de", "zh_CN"})
-            QTest::newRow(language) << QByteArray(language);
+        for (const QByteArray language : {"en", "de", "zh_CN"}) {
+            if (language == "de" || testclass::triesEverySeed()) // German is the longest.
+                QTest::newRow(language) << language;
+        }
     }
 
     void presentingShowsThePictureAndTheWholeCaption()

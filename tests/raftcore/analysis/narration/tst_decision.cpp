@@ -107,7 +107,7 @@ private Q_SLOTS:
         std::vector<std::pair<QString, RuleBook>> books;
         for (const RuleSet set : allRuleSets) {
             const QString name = QString::fromStdString(std::string(toString(set)));
-            books.insert(books.end(), 12, {name, rulesOf(set)});
+            books.insert(books.end(), testclass::triesEverySeed() ? 12 : 4, {name, rulesOf(set)});
             for (const Rule rule : {Rule::StepDownOnHigherTerm, Rule::IgnoreStaleReplies, Rule::OneVoteATerm,
                                     Rule::ElectionRestriction, Rule::CountVotersOnce, Rule::StrictMajority,
                                     Rule::TruncateOnConflictOnly, Rule::CommitWithinMatch,

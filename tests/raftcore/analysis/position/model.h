@@ -3,6 +3,7 @@
 
 #include "raftcore/analysis/position/notation.h"
 #include "raftcore/analysis/position/report.h"
+#include "tests/support/testclass.h"
 
 #include <QtGlobal>
 
@@ -17,9 +18,9 @@ using raft::position::Terms;
 // RAFTARIUM_SEEDS makes a test run longer.
 inline unsigned seedsOr(unsigned usual)
 {
-    return qEnvironmentVariableIsSet("RAFTARIUM_SEEDS")
-        ? static_cast<unsigned>(qEnvironmentVariableIntValue("RAFTARIUM_SEEDS"))
-        : usual;
+    if (qEnvironmentVariableIsSet("RAFTARIUM_SEEDS"))
+        return static_cast<unsigned>(qEnvironmentVariableIntValue("RAFTARIUM_SEEDS"));
+    return testclass::triesEverySeed() ? usual : usual / 3;
 }
 
 inline raft::position::Position read(const std::string& text)

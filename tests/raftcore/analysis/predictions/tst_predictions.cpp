@@ -319,8 +319,7 @@ void printStory(const Moment& moment)
 void judgeSeeds(void (*judge)(const Moment&, Tally&), qsizetype kinds)
 {
     const QStringList range =
-        qEnvironmentVariable("RAFTARIUM_SEEDS",
-                             QLatin1String(testclass::triesEverySeed() ? "1-500" : "1-200"))
+        qEnvironmentVariable("RAFTARIUM_SEEDS", QLatin1String(testclass::triesEverySeed() ? "1-500" : "1-80"))
             .split(u'-');
     const std::uint64_t first = range.front().toULongLong();
     const std::uint64_t last = range.back().toULongLong();

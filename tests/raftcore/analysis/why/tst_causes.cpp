@@ -264,7 +264,7 @@ private Q_SLOTS:
         QStringList wrong;
         const QRegularExpression templated(
             QStringLiteral(R"(same for|any node to|_res\b|without “|about \d| \| )"));
-        const int runs = testclass::triesEverySeed() ? 1'000 : 100;
+        const int runs = testclass::triesEverySeed() ? 1'000 : 40;
         for (int i = 0; i < runs; ++i) {
             const QString options = generatedOptions(prng);
             const Time at = 1400ms + static_cast<int>(prng.below(900)) * 1ms;

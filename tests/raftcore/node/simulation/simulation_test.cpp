@@ -2,6 +2,7 @@
 // RAFTARIUM_SEEDS=FIRST-LAST chooses other seeds, and RAFTARIUM_SLIP=NAME makes only that slip. A single seed prints
 // its story.
 #include "tests/raftcore/node/simulation/operator.h"
+#include "tests/support/testclass.h"
 
 #include <QFile>
 #include <QTest>
@@ -31,7 +32,9 @@ class SimulationTest : public QObject {
 private Q_SLOTS:
     void noSlipLosesAWriteOrStopsTheMajority()
     {
-        const QStringList range = qEnvironmentVariable("RAFTARIUM_SEEDS", "1-300").split('-');
+        const QStringList range =
+            qEnvironmentVariable("RAFTARIUM_SEEDS", testclass::triesEverySeed() ? "1-300" : "1-100")
+                .split('-');
         const std::uint64_t first = range.first().toULongLong(), last = range.last().toULongLong();
         const std::string only = qgetenv("RAFTARIUM_SLIP").toStdString();
         const std::vector<std::string_view> slips = Operator::slipNames();

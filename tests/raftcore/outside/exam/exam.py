@@ -14,7 +14,7 @@ import time
 import unittest
 from xml.etree import ElementTree
 
-from case import CLI, EXAMPLE, HERE, Case, events_of, violations
+from case import CLI, EXAMPLE, HERE, TRIES_EVERY_SEED, Case, events_of, violations
 from variants import (EMPTY_HEARTBEATS, GO_BUGS, GO_STYLES, GO_STYLES_WITHOUT_SNAPSHOTS, PYTHON_BUGS, PYTHON_STYLES,
                       patched)
 
@@ -188,7 +188,7 @@ class OurNodes(ExamCase):
         # The window plays an item with its own seed, so that one must be staged.
         self.assertEqual([item for item in report["items"] if (item["result"], item["attempts"]) != ("passed", 1)], [])
         self.assertGreaterEqual(report["passed"], 45)
-        for seed in "10", "20":
+        for seed in ["10", "20"] if TRIES_EVERY_SEED else []:
             self.assert_fails_nothing(self.results("--ours", "--seed", seed), [])
 
     def test_they_fail_without_a_rule(self):
@@ -314,7 +314,7 @@ class Verdicts(ExamCase):
 
 class GoLabs(ExamCase):
     def test_each_bug_fails_its_item(self):
-        for name in BUGS.keys() if TRIES_ALL else sorted(SAMPLE & BUGS.keys()):
+        for name in BUGS.keys() if TRIES_ALL else sorted(SAMPLE & BUGS.keys())[::1 if TRIES_EVERY_SEED else 3]:
             self.lab(name, BUGS[name])
             for seed in SEEDS:
                 with self.subTest(name, seed=seed):

@@ -88,7 +88,9 @@ QString violationIn(const trace::TraceStore& run)
 // Each misreading takes every nth item or test, and the next one begins elsewhere.
 std::size_t strideFor(std::size_t usual)
 {
-    return qEnvironmentVariableIsSet("RAFTARIUM_ALL_VARIANTS") ? 1 : usual;
+    if (qEnvironmentVariableIsSet("RAFTARIUM_ALL_VARIANTS"))
+        return 1;
+    return testclass::triesEverySeed() ? usual : 3 * usual;
 }
 
 } // namespace
