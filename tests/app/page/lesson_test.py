@@ -57,9 +57,8 @@ class Lessons(CourseTest):
         self.browser.set_script_timeout(600)
         # German is the longest, and 770 pixels is the least height at which a phone shows all its bars.
         cases = [(*each, language) for each in SCREENS.items() for language in ("de", "zh_CN", "en")]
-        if not TRIES_EVERY_SEED:
-            cases = cases[::4]  # Each screen comes once, and so does each language.
-        for screen, picture, language in [((390, 770), (390, 235), "de"), *cases]:
+        cases = [((390, 770), (390, 235), "de"), *cases] if TRIES_EVERY_SEED else [cases[0], cases[-1]]
+        for screen, picture, language in cases:
             with self.subTest(screen=screen, language=language):
                 self.resize(*screen)
                 captions, problems = self.browser.execute_async_script(MEASURE, self.links(), language, picture)

@@ -241,7 +241,7 @@ private Q_SLOTS:
         const auto facts = ui::indexOf(*store);
         const ui::Subject selected =
             *run.selected ? ui::Subject(ui::NodeRef{NodeId(run.selected)}) : ui::Subject();
-        for (Time at = from; at <= to; at += (to - from) / 7) {
+        for (Time at = from; at <= to; at += (to - from) / (testclass::triesEverySeed() ? 7 : 1)) {
             const ui::why::Answer answer = firstAnswer(*store, facts, history.stateAt(at), at, selected);
             const QString text = ui::text::clock(at) + u' ' + answer.toText();
             QVERIFY2(!first || answer.verdict.contains(ui::why::faultClause(*first))
@@ -563,6 +563,8 @@ private Q_SLOTS:
                     continue;
                 const trace::ClusterState& state = history.stateAfter(moment.n);
                 for (const trace::NodeState& node : state.nodes) {
+                    if (!testclass::triesEverySeed() && &node != &state.nodes[moment.n % state.nodes.size()])
+                        continue;
                     const ui::why::Answer answer =
                         firstAnswer(history.store(), facts, state, state.t, ui::NodeRef{node.id});
                     const QString text = answer.toText();

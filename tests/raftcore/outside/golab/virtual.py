@@ -285,8 +285,8 @@ class Hangs(VirtualCase):
 
     def test_endless_loops_and_deadlocks_are_diagnosed(self):
         line = self.source.read_text().split(GET_STATE)[0].count("\n") + 2
-        for code in "for rf.me >= 0 {}", "for i := 1; rf.me >= 0; i++ {}", "again: if rf.me >= 0 { goto again }", \
-                    "rf.mu.Lock()":
+        loops = "for rf.me >= 0 {}", "for i := 1; rf.me >= 0; i++ {}", "again: if rf.me >= 0 { goto again }"
+        for code in *loops[::1 if TRIES_EVERY_SEED else 3], "rf.mu.Lock()":
             with self.subTest(code):
                 self.plant([(GET_STATE, f"{GET_STATE} rf.mu.Lock()\n{code}\nrf.mu.Unlock()")])
                 output = self.tap(1, "TestElection", "--seed", "1").stdout
