@@ -283,7 +283,7 @@ def judges(path):
     stem = os.path.splitext(os.path.basename(path))[0]
     if path.startswith(N) and stem != "sessiontable":
         yield "simulation_test", "simulation_test", ["aMemberStopsIfARecoveryGaveUpItsEntries"], 60
-        yield "simulation_test", "simulation_test", ["noSlipLosesAWriteOrStopsTheMajority"], 600
+        yield "simulation_test", "simulation_test", ["RAFTARIUM_SEEDS=1-300", "noSlipLosesAWriteOrStopsTheMajority"], 600
         # Some bugs need a rare release together with a rare slip.
         yield "simulation_test, more seeds", "simulation_test", ["RAFTARIUM_SEEDS=301-1500", "noSlipLosesAWriteOrStopsTheMajority"], 900
         return
