@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/manual/manualwindow.h"
 
+#include "ui/manual/pagestyle.h"
 #include "ui/manual/pageview.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/kind.h"
@@ -12,6 +13,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
+#include <QRegularExpression>
 #include <QScreen>
 #include <QScrollBar>
 #include <QShortcut>
@@ -186,7 +188,11 @@ void ManualWindow::findAll()
     const QTextDocument& text = *m_view->document();
     m_matches.clear();
     m_match = -1;
-    for (QTextCursor at = text.find(m_find->text()); !at.isNull(); at = text.find(m_find->text(), at))
+    const QString comma = QRegularExpression::escape(u","_s);
+    const QRegularExpression wanted(
+        QRegularExpression::escape(m_find->text()).replace(comma, comma + invisibleBreak + u'?'),
+        QRegularExpression::CaseInsensitiveOption);
+    for (QTextCursor at = text.find(wanted); at.hasSelection(); at = text.find(wanted, at))
         m_matches << at;
     markMatches();
 }

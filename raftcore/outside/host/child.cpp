@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/outside/host/child.h"
 
+#include "raftcore/files/errortext.h"
 #include "raftcore/outside/host/supervisor.h"
 #include "raftcore/outside/host/tr.h"
 #include "raftcore/platform/process.h"
@@ -8,7 +9,26 @@
 #include <QDir>
 #include <QStandardPaths>
 
+#include <array>
+#include <cerrno>
+
 namespace raft::outside {
+
+namespace {
+
+// If Qt finds no descriptors for a program's pipes, it reports the error of a later call.
+QString whyNotStarted(const QProcess& process)
+{
+    std::array<QFile, 16> spares;
+    for (QFile& spare : spares) {
+        spare.setFileName(QProcess::nullDevice());
+        if (!spare.open(QIODevice::ReadOnly) && spare.error() == QFileDevice::ResourceError)
+            return QString::fromStdString(files::systemReason(EMFILE));
+    }
+    return process.errorString();
+}
+
+} // namespace
 
 Result<Ok> checkCanRunPrograms()
 {
@@ -129,7 +149,7 @@ Result<std::unique_ptr<Child>> Child::start(Setup setup)
         process.setProcessChannelMode(QProcess::MergedChannels);
     if (!startSupervised(process, impl->supervision, QStringList{*path} + impl->setup.command.mid(1)))
         return Error{
-            OutsideText::tr("“%1” could not start: %2").arg(name, process.errorString()).toStdString()};
+            OutsideText::tr("“%1” could not start: %2").arg(name, whyNotStarted(process)).toStdString()};
     QObject::connect(&process, &QProcess::readyReadStandardOutput, &process, [impl] { impl->read(false); });
     QObject::connect(&process, &QProcess::readyReadStandardError, &process,
                      [impl] { impl->keep(impl->process.readAllStandardError()); });

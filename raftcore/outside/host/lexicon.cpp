@@ -119,7 +119,7 @@ std::optional<Lexicon::Answer> learnAnswer(const std::vector<Evidence>& evidence
         // Between two fields with equally many values, a flag or a word beats a number.
         const qint64 cost =
             2 * (std::ssize(answer.yes) + std::ssize(answer.no)) + (answer.yes.front().isDouble() ? 1 : 0);
-        best.offer(std::move(answer), -cost);
+        best.offer(answer, -cost);
     }
     return best.result();
 }

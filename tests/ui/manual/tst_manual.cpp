@@ -208,6 +208,15 @@ private Q_SLOTS:
         QVERIFY(view().extraSelections().isEmpty() && m_window->isVisible());
     }
 
+    void findTakesJsonLiterally()
+    {
+        write(u"json.md"_s, "```\n{\"a\":[1],\"b\":2}\n```\n\nAlso [1],\"B\", but not 1,\"b\".\n");
+        QVERIFY(view().follow(QUrl(u"json.md"_s)));
+        QTest::keyClick(&view(), Qt::Key_F, Qt::ControlModifier);
+        QTest::keyClicks(m_window->focusWidget(), u"[1],\"b"_s);
+        QCOMPARE(view().extraSelections().size(), 2);
+    }
+
     void aWidePictureShrinksSmoothly()
     {
         QVERIFY(view().follow(QUrl(u"picture.md"_s)));
