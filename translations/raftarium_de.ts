@@ -23180,10 +23180,10 @@ ab %2</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n more voters did not reply: %1.</source>
+        <source>There is no reply from %n more voters: %1.</source>
         <translation>
-            <numerusform>%n weiterer Voter hat nicht geantwortet: %1.</numerusform>
-            <numerusform>%n weitere Voter haben nicht geantwortet: %1.</numerusform>
+            <numerusform>Von %n weiteren Voter liegt keine Antwort vor: %1.</numerusform>
+            <numerusform>Von %n weiteren Votern liegt keine Antwort vor: %1.</numerusform>
         </translation>
     </message>
     <message>

@@ -461,10 +461,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n more voters did not reply: %1.</source>
+        <source>There is no reply from %n more voters: %1.</source>
         <translation>
-            <numerusform>%n more voter did not reply: %1.</numerusform>
-            <numerusform>%n more voters did not reply: %1.</numerusform>
+            <numerusform>There is no reply from %n more voter: %1.</numerusform>
+            <numerusform>There is no reply from %n more voters: %1.</numerusform>
         </translation>
     </message>
     <message numerus="yes">

@@ -23126,9 +23126,9 @@ since %2</source>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n more voters did not reply: %1.</source>
+        <source>There is no reply from %n more voters: %1.</source>
         <translation>
-            <numerusform>另有 %n 个投票成员没有响应：%1。</numerusform>
+            <numerusform>另有 %n 个投票成员的响应未收到：%1。</numerusform>
         </translation>
     </message>
     <message>

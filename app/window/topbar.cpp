@@ -24,6 +24,17 @@ namespace app {
 
 namespace command = raft::cluster::command;
 
+namespace {
+
+std::optional<int> valueOfX(const QString& entry)
+{
+    bool isNumber = false;
+    const int value = entry.mid(6).toInt(&isNumber);
+    return isNumber && entry.startsWith(QLatin1String("set x ")) ? std::optional(value) : std::nullopt;
+}
+
+} // namespace
+
 TopBar::TopBar(ui::Session& session, ui::ThemeManager& themes, ui::ActionRegistry& actions, QWidget* parent)
     : QWidget(parent), m_session(session), m_themes(themes), m_mode(new QLabel(this)), m_line(new QLineEdit(this)),
       m_target(new QComboBox(this)), m_status(new RunStatus(session, themes, this)), m_find(new QToolButton(this))
@@ -110,6 +121,7 @@ void TopBar::refresh()
     m_line->setEnabled(noAppend.isEmpty());
     m_target->setEnabled(noAppend.isEmpty());
     m_line->setToolTip(noAppend.isEmpty() ? tr("Type a command and press Return to append it. Examples: set x 3, get x, del x, cas x 3 4.") : noAppend);
+    skipRequestedValues();
     refreshMode();
 }
 
@@ -193,17 +205,28 @@ void TopBar::appendAt(const raft::NodeId& node)
     append.entries = {entry.toStdString()};
     m_session.submit(append);
     const bool isGiven = m_session.isFollowing() || m_session.isLab(); // else the person, who was looking back, has thought better of it
-    if (isGiven && entry.startsWith(QLatin1String("set x ")))
+    if (isGiven)
         suggestNext();
 }
 
 // "set x 3" becomes "set x 4", so that pressing A again shows something new.
 void TopBar::suggestNext()
 {
-    bool isNumber = false;
-    const int value = m_line->text().mid(6).toInt(&isNumber);
-    if (isNumber)
-        m_line->setText(QStringLiteral("set x %1").arg(value + 1));
+    if (const auto value = valueOfX(m_line->text()))
+        m_line->setText(QStringLiteral("set x %1").arg(*value + 1LL));
+}
+
+// In a run that was opened again, a suggestion that is already in the log would look like a retry.
+void TopBar::skipRequestedValues()
+{
+    const raft::trace::ClientView* user = m_session.state().client(command::AppendCommand().client);
+    if (!user || m_line->isModified() || m_line->hasFocus())
+        return;
+    for (const raft::trace::ClientRequestView& each : user->history) {
+        const auto requested = each.request.entries.size() == 1 ? valueOfX(QString::fromStdString(each.request.entries.front())) : std::nullopt;
+        if (const auto suggested = valueOfX(m_line->text()); requested && suggested && *suggested <= *requested)
+            m_line->setText(QStringLiteral("set x %1").arg(*requested + 1LL));
+    }
 }
 
 QSize TopBar::minimumSizeHint() const

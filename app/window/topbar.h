@@ -54,6 +54,7 @@ private:
     void retranslate();
     void dress();
     void suggestNext();
+    void skipRequestedValues();
     void fit();
     void fold(int level);
 

@@ -279,7 +279,10 @@ void ClusterPainter::drawVotes(QPainter& painter, const NodeShape& node) const
     const QColor color = m_theme.termFillText(node.term.value());
     const QColor term = m_theme.termColor(node.term.value());
     const double r = voteRadius(node.radius);
+    const bool isCrowded = r * static_cast<double>(node.votes.size()) > 3 * node.radius;
     for (const VoteMark& vote : node.votes) {
+        if (isCrowded && vote.standing == VoteStanding::Unknown) // The empty rings would merge into a blot.
+            continue;
         const double thin = std::max(1.1, r * 0.28);
         painter.setPen(QPen(color, thin));
         painter.setBrush(Qt::NoBrush);

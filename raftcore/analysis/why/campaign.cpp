@@ -170,7 +170,7 @@ Reason furtherOnes(const Campaign& campaign, Standing standing, const std::vecto
         reason.sentence = Tr::tr("%n more voters denied the request: %1.", nullptr, count).arg(who);
         reason.weight = Weight::Blocks;
         break;
-    case Standing::NotHeard: reason.sentence = Tr::tr("%n more voters did not reply: %1.", nullptr, count).arg(who); break;
+    case Standing::NotHeard: reason.sentence = Tr::tr("There is no reply from %n more voters: %1.", nullptr, count).arg(who); break;
     }
     return reason;
 }

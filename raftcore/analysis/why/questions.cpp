@@ -351,7 +351,7 @@ std::vector<Question> questionsFor(const Subject& subject, const ClusterState& s
     if (state.n > 0 && !state.nodes.empty() && store.header().knows(Known::Logs))
         list.push_back(make(Ask::Winners, {}, position::questionOfElection()));
     constexpr Time lately{1'000'000};
-    if (state.n > 0)
+    if (state.t > Time())
         list.push_back(aboutSpan({std::max(Time(), state.t - lately), state.t}));
     return list;
 }

@@ -158,6 +158,19 @@ private Q_SLOTS:
         EVENTUALLY(m_window->branchNames().contains(u"Branch 2"));
     }
 
+    void aReopenedRunGoesOnWithNewValues()
+    {
+        QVERIFY(startLab() && m_window->run("cluster.append") && m_window->pass(100ms));
+        QVERIFY(m_window->saveAs(pathOf("values.raftrun")));
+        startAnew();
+        QVERIFY(m_window->reopen(pathOf("values.raftrun")) && m_window->pass(100ms));
+        QVERIFY(m_window->run("cluster.append") && m_window->pass(100ms));
+        std::vector<std::string> requested;
+        for (const auto& each : m_window->session().state().client("you")->history)
+            requested.push_back(each.request.entries.front());
+        QCOMPARE(requested, std::vector<std::string>({"set x 3", "set x 4"}));
+    }
+
     void aLiveRunContinuesInTheLab()
     {
         raft::cluster::LiveOptions options;
