@@ -31,7 +31,8 @@ using namespace std::chrono_literals;
 namespace command = raft::cluster::command;
 namespace scenario = raft::scenario;
 
-#define EVENTUALLY(condition) QVERIFY(QTest::qWaitFor([&] { return bool(condition); }, 60'000))
+// Under a sanitizer, the check of 200 students takes minutes.
+#define EVENTUALLY(condition) QVERIFY(QTest::qWaitFor([&] { return bool(condition); }, 240'000))
 
 namespace {
 
