@@ -3,9 +3,6 @@
 
 #include "raftcore/analysis/position/notation.h"
 #include "raftcore/analysis/position/report.h"
-#include "tests/support/testclass.h"
-
-#include <QtGlobal>
 
 #include <algorithm>
 #include <random>
@@ -14,14 +11,6 @@
 namespace model {
 
 using raft::position::Terms;
-
-// RAFTARIUM_SEEDS makes a test run longer.
-inline unsigned seedsOr(unsigned usual)
-{
-    if (qEnvironmentVariableIsSet("RAFTARIUM_SEEDS"))
-        return static_cast<unsigned>(qEnvironmentVariableIntValue("RAFTARIUM_SEEDS"));
-    return testclass::triesEverySeed() ? usual : usual / 3;
-}
 
 inline raft::position::Position read(const std::string& text)
 {

@@ -8,6 +8,7 @@
 #include "raftcore/scenario/runner.h"
 #include "raftcore/trace/history.h"
 #include "tests/raftcore/analysis/position/model.h"
+#include "tests/raftcore/analysis/position/seeds.h"
 #include "tests/support/testclass.h"
 
 #include <set>

@@ -3,6 +3,7 @@
 
 #include "raftcore/analysis/position/report.h"
 #include "tests/raftcore/analysis/position/model.h"
+#include "tests/raftcore/analysis/position/seeds.h"
 #include "tests/support/testclass.h"
 
 #include <set>

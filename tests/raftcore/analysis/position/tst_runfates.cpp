@@ -11,6 +11,7 @@
 #include "raftcore/scenario/runner.h"
 #include "raftcore/trace/history.h"
 #include "tests/raftcore/analysis/position/model.h"
+#include "tests/raftcore/analysis/position/seeds.h"
 #include "tests/support/testclass.h"
 
 namespace tst_runfates {
