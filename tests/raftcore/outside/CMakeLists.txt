@@ -4,7 +4,8 @@ raftarium_test(tst_lockstep SOURCES golab/tst_lockstep.cpp LINK raftcore_outside
   LABELS outside TIMEOUT 300)
 raftarium_test(tst_misreading SOURCES golab/tst_misreading.cpp LINK raftcore_exam LABELS outside TIMEOUT 900)
 add_test(NAME tst_misreading_long COMMAND ${tst_misreading_command})
-set_tests_properties(tst_misreading_long PROPERTIES TIMEOUT 3600 LABELS long ENVIRONMENT RAFTARIUM_ALL_VARIANTS=1)
+set_tests_properties(tst_misreading_long PROPERTIES TIMEOUT 3600 LABELS long
+  ENVIRONMENT "RAFTARIUM_ALL_VARIANTS=1;QTEST_FUNCTION_TIMEOUT=3600000")
 test_needs(tst_misreading_long test_raftcore_outside)
 add_subdirectory(diagnosis)
 add_subdirectory(etcd)
