@@ -206,14 +206,15 @@ void TopBar::appendAt(const raft::NodeId& node)
     m_session.submit(append);
     const bool isGiven = m_session.isFollowing() || m_session.isLab(); // else the person, who was looking back, has thought better of it
     if (isGiven)
-        suggestNext();
+        suggestAfter(entry);
 }
 
 // "set x 3" becomes "set x 4", so that pressing A again shows something new.
-void TopBar::suggestNext()
+void TopBar::suggestAfter(const QString& requested)
 {
-    if (const auto value = valueOfX(m_line->text()))
-        m_line->setText(QStringLiteral("set x %1").arg(*value + 1LL));
+    const auto used = valueOfX(requested), suggested = valueOfX(m_line->text());
+    if (used && suggested && *suggested <= *used)
+        m_line->setText(QStringLiteral("set x %1").arg(*used + 1LL));
 }
 
 // In a run that was opened again, a suggestion that is already in the log would look like a retry.
@@ -223,9 +224,8 @@ void TopBar::skipRequestedValues()
     if (!user || m_line->isModified() || m_line->hasFocus())
         return;
     for (const raft::trace::ClientRequestView& each : user->history) {
-        const auto requested = each.request.entries.size() == 1 ? valueOfX(QString::fromStdString(each.request.entries.front())) : std::nullopt;
-        if (const auto suggested = valueOfX(m_line->text()); requested && suggested && *suggested <= *requested)
-            m_line->setText(QStringLiteral("set x %1").arg(*requested + 1LL));
+        if (each.request.entries.size() == 1)
+            suggestAfter(QString::fromStdString(each.request.entries.front()));
     }
 }
 

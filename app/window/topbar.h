@@ -53,7 +53,7 @@ private:
     void refreshMode();
     void retranslate();
     void dress();
-    void suggestNext();
+    void suggestAfter(const QString& requested);
     void skipRequestedValues();
     void fit();
     void fold(int level);
