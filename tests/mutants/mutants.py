@@ -329,38 +329,38 @@ class Workshop:
     def unchanged(self, folder, *paths):
         return self.compile(folder, paths[0], "".join(f'#include "{path}"\n' for path in paths))
 
-    def library(self, path, mutant=None):
-        """The objects of the library that holds `path`. Files without mutants are compiled as one."""
-        folder = os.path.dirname(path)
+    def library(self, folder, changed):
+        """The objects of the library in `folder`, with those in `changed` for their files. Files without mutants are compiled as one."""
         files = sorted(f"{folder}/{name}" for name in os.listdir(os.path.join(self.source, folder)) if name.endswith(".cpp"))
         mutable = {each for _, each, *_ in MUTANTS}
         objects = [self.unchanged(folder, *(each for each in files if each not in mutable))]
-        objects += [self.unchanged(folder, each) for each in files if each in mutable and each != path]
-        return objects + [mutant or self.unchanged(folder, path)]
+        return objects + [changed.get(each) or self.unchanged(folder, each) for each in files if each in mutable]
 
-    def passes(self, path, mutant, target, arguments, seconds):
+    def passes(self, folder, changed, target, arguments, seconds):
         program = os.path.join(self.work, target)
-        archive = "lib" + os.path.dirname(path).replace("/", "_") + ".a"
+        archive = "lib" + folder.replace("/", "_") + ".a"
         command = list(self.link_command(target))
         command[command.index("-o") + 1] = program
         first = next(k for k, word in enumerate(command) if word.endswith(archive))
-        command[first:] = self.library(path, mutant) + [word for word in command[first:] if not word.endswith(archive)]
+        command[first:] = self.library(folder, changed) + [word for word in command[first:] if not word.endswith(archive)]
         subprocess.run(command, cwd=self.build, check=True)
         settings = [word for word in arguments if word.startswith("RAFTARIUM_")]
-        return quietly(["env", "QTEST_FUNCTION_TIMEOUT=900000", *settings, program, *arguments[len(settings):]], seconds, self.work) == 0
+        environment = ["env", "QTEST_FUNCTION_TIMEOUT=900000", "RAFTARIUM_FIRST_FAILURE=1", *settings]
+        return quietly([*environment, program, *arguments[len(settings):]], seconds, self.work) == 0
 
     @functools.cache
-    def passes_unchanged(self, path, target, arguments, seconds):
-        return self.passes(path, None, target, list(arguments), seconds)
+    def passes_unchanged(self, folder, target, arguments, seconds):
+        return self.passes(folder, {}, target, list(arguments), seconds)
 
     def judge(self, path, text, replacement):
         """The first judge that fails with the change and passes without it."""
+        folder = os.path.dirname(path)
         with open(os.path.join(self.source, path), encoding="utf-8") as file:
-            mutant = self.compile(os.path.dirname(path), "mutant", file.read().replace(text, replacement))
+            mutant = self.compile(folder, "mutant", file.read().replace(text, replacement))
         for name, target, arguments, seconds in judges(path):
-            if self.passes(path, mutant, target, arguments, seconds):
+            if self.passes(folder, {path: mutant}, target, arguments, seconds):
                 continue
-            if not self.passes_unchanged(path, target, tuple(arguments), seconds):
+            if not self.passes_unchanged(folder, target, tuple(arguments), seconds):
                 sys.exit(f"the unchanged sources fail already: {name}")
             return name
         return None

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // RAFTARIUM_SEEDS=FIRST-LAST chooses other seeds, and RAFTARIUM_SLIP=NAME makes only that slip. A single seed prints
-// its story.
+// its story. With RAFTARIUM_FIRST_FAILURE=1, the first seed that fails is the last.
 #include "tests/raftcore/node/simulation/operator.h"
 #include "tests/support/testclass.h"
 
@@ -41,7 +41,8 @@ private Q_SLOTS:
         QVERIFY2(first >= 1 && first <= last, "RAFTARIUM_SEEDS must be FIRST-LAST");
         QVERIFY2(only.empty() || std::ranges::count(slips, only) == 1, "RAFTARIUM_SLIP names no slip");
         std::map<std::string_view, std::uint64_t> made;
-        constexpr std::uint64_t maxFailures = 3; // The rest is likely to show the same fault.
+        // The rest is likely to show the same fault.
+        const std::uint64_t maxFailures = qEnvironmentVariableIsSet("RAFTARIUM_FIRST_FAILURE") ? 1 : 3;
         std::uint64_t runs = 0, failed = 0, excused = 0, acknowledged = 0;
         raft::Duration duration{};
         for (std::uint64_t seed = first; seed <= last && failed < maxFailures; ++seed) {
