@@ -14,6 +14,9 @@ std::string toName(const std::filesystem::path& path); // with "/" between its p
 // On Windows, these wait up to a second for a file that another program has open, as virus scanners often do.
 bool moveFile(const std::string& from,
               const std::string& to); // or a directory; it replaces a file in one step
+// It never replaces a file, but fails with EEXIST: of several calls for one name, one succeeds. QFile::rename does not
+// ensure that, because it copies the file over a name that was taken after its check.
+bool moveToFreeName(const std::string& from, const std::string& to);
 bool removeFile(const std::string& path);
 
 bool shellExpandsWildcards(); // Windows leaves "*.log" to the program.

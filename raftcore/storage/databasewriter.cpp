@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/storage/databasewriter.h"
 
+#include "raftcore/platform/paths.h"
 #include "raftcore/storage/checksum.h"
 #include "raftcore/storage/durablefiles.h"
 #include "raftcore/storage/messages.h"
 
 #include <QFile>
 #include <QFileInfo>
+
+#include <cerrno>
 
 namespace raft::storage {
 
@@ -233,8 +236,8 @@ Result<Ok> makeCopy(const QString& path, QFileDevice::Permissions permissions, c
         file.setPermissions(permissions); // Some file systems have none.
         made = syncPath(unnamed);
     }
-    if (made && !file.rename(path)) // which never replaces a file
-        made = message::cannotWrite(path, message::systemReason(file));
+    if (made && !platform::moveToFreeName(unnamed.toStdString(), path.toStdString()))
+        made = message::cannotWrite(path, message::systemReason(errno));
     if (made)
         return syncPath(QFileInfo(path).path());
     file.remove();

@@ -182,6 +182,11 @@ void aScannerIsWaitedFor()
         scanner.emplace(scanned);
         REQUIRE(moveFile("from", "to") && pauses == 3 && contents("to") == "new");
     }
+    REQUIRE(put("from", "newer") && !moveToFreeName("from", "to") && errno == EEXIST);
+    pauses = 0;
+    scanner.emplace("from");
+    REQUIRE(moveToFreeName("from", "free") && pauses == 3 && contents("to") == "new");
+    REQUIRE(contents("free") == "newer" && removeFile("free"));
     pauses = 0;
     scanner.emplace("to");
     REQUIRE(removeFile("to") && pauses == 3 && fileNames().empty());

@@ -29,6 +29,14 @@ bool moveFile(const std::string& from, const std::string& to)
                                   [&] { return MoveFileExW(source.c_str(), target.c_str(), flags) != 0; });
 }
 
+bool moveToFreeName(const std::string& from, const std::string& to)
+{
+    const std::wstring source = win32::systemName(from), target = win32::systemName(to);
+    return win32::retryWhileInUse(win32::Denial::MayPass, [&] {
+        return MoveFileExW(source.c_str(), target.c_str(), MOVEFILE_WRITE_THROUGH) != 0;
+    });
+}
+
 bool removeFile(const std::string& path)
 {
     const auto remove = [name = win32::systemName(path)] { return DeleteFileW(name.c_str()) != 0; };

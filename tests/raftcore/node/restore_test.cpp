@@ -3,7 +3,11 @@
 #include "tests/raftcore/node/members.h"
 
 #include "raftcore/node/keyvaluemachine.h"
+#include "raftcore/platform/paths.h"
 #include "tests/support/testclass.h"
+
+#include <atomic>
+#include <thread>
 
 namespace restore_test {
 
@@ -369,6 +373,30 @@ private Q_SLOTS:
         QCOMPARE(own + other.get(), 1);
         QCOMPARE(filesIn(place.path()).size(), 1);
         IS(restoredValue(place.filePath("F")), "1");
+    }
+
+    // The last step of a backup. Two whole backups seldom reach it at the same moment.
+    void ofTwoMovesToOneNameOneSucceeds()
+    {
+        for (int round = 0; round < 500; ++round) {
+            const QTemporaryDir place;
+            std::atomic<int> ready = 0;
+            const auto moves = [&](const char* name) {
+                QFile file(place.filePath(name));
+                const bool isWritten = file.open(QIODevice::WriteOnly) && file.write(name) == 1;
+                file.close();
+                const std::string from = file.fileName().toStdString();
+                const std::string to = place.filePath("F").toStdString();
+                for (++ready; ready < 2;)
+                    std::this_thread::yield();
+                return isWritten && platform::moveToFreeName(from, to);
+            };
+            auto other = std::async(std::launch::async, moves, "b");
+            const bool isFirst = moves("a");
+            QCOMPARE(other.get(), !isFirst);
+            const Files expected = isFirst ? Files{{"F", "a"}, {"b", "b"}} : Files{{"F", "b"}, {"a", "a"}};
+            QVERIFY(filesIn(place.path()) == expected);
+        }
     }
 };
 
