@@ -191,6 +191,20 @@ class OurNodes(ExamCase):
         for seed in ["10", "20"] if TRIES_EVERY_SEED else []:
             self.assert_fails_nothing(self.results("--ours", "--seed", seed), [])
 
+    def test_no_item_needs_their_forwarding(self):
+        """Other programs need not forward a request, so a write to fixed nodes goes to every node that may lead."""
+        unreachable = {"04-silent-peer": {"S3"}}
+        left_out = []
+        for path in sorted((HERE.parents[2] / "resources/exam").glob("*.json")):
+            item = json.loads(path.read_text("utf-8"))
+            nodes = {f"S{k + 1}" for k in range(item["cluster"]["nodes"])} - unreachable.get(path.stem, set())
+            for step in item["steps"]:
+                asked = {command["node"] for command in step.get("do", []) if command["do"] == "append"}
+                if asked & nodes:
+                    left_out.append((path.stem, nodes - asked))
+        self.assertGreater(len(left_out), 20)
+        self.assertEqual([each for each in left_out if each[1]], [])
+
     def test_they_fail_without_a_rule(self):
         for rule, items in ITEM_OF_RULE.items():
             for item in items.split(","):
