@@ -254,7 +254,9 @@ void StoryTeller::skipTo(int wanted)
     if (m_session.isFollowing() && m_session.state().n > 0)
         m_session.seekEvent(m_session.state().n); // the Lab waits from now on
     m_lab->submit(command::Pause{});
-    m_lab->runTo(caption.at);
+    m_lab->waitForCommands();
+    // The pause may leave the clock at the caption's instant, whose events are then still to come.
+    m_lab->runTo(std::max(caption.at, m_lab->clock().now + raft::Duration(1)));
 }
 
 void StoryTeller::arrive()

@@ -41,12 +41,13 @@ std::unique_ptr<ScenarioPlayer> prepared(const std::string& name, const std::str
 
 // What the window has: a session that shows the Lab of a scenario, and who tells it.
 struct Theatre {
-    explicit Theatre(const std::string& name, double rate = LabCluster::fastest)
+    explicit Theatre(const std::string& name, double rate = LabCluster::fastest) : Theatre(name, {rate, false, {}}) {}
+    Theatre(const std::string& name, LabCluster::Pace pace)
     {
         auto player = prepared(name);
         LabCluster::Observers observers;
         observers.push_back(std::make_unique<MonitorObserver>());
-        lab = std::move(*LabCluster::create(player->options(), {rate, false, {}}, std::move(observers)));
+        lab = std::move(*LabCluster::create(player->options(), pace, std::move(observers)));
         session.open(lab, lab->trace());
         teller.begin(std::move(player), lab);
     }
@@ -324,6 +325,20 @@ private Q_SLOTS:
         QTRY_COMPARE(theatre.teller.position().place, StoryPanel::Place::OwnRun);
         theatre.session.seekEvent(theatre.placeOf(0));
         QCOMPARE(theatre.teller.position().place, StoryPanel::Place::Story);
+    }
+
+    // A pause leaves the Lab there when it comes just as that instant is due.
+    void aCaptionIsReachedFromItsOwnInstant()
+    {
+        for (const char* name : {"2", "7", "9"}) {
+            const auto captions = Theatre(name).teller.story().captions;
+            for (std::size_t i = 0; i < captions.size(); ++i) {
+                Theatre theatre(name, {.paused = true, .from = captions[i].at});
+                theatre.teller.skipTo(static_cast<int>(i));
+                QTRY_COMPARE(theatre.teller.position().caption, static_cast<int>(i));
+                QCOMPARE(theatre.shown(), captions[i].n);
+            }
+        }
     }
 
     void fromARunOfOnesOwnItGoesBackToTheLastCaptionThatCame()
