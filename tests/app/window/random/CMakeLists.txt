@@ -9,6 +9,13 @@ raftarium_test(app_window_random SOURCES main.cpp chooser.cpp dialogs.cpp observ
   LINK app_window GUI TIMEOUT 900)
 set_target_properties(app_window_random PROPERTIES UNITY_BUILD ${RAFTARIUM_UNITY})
 
+# A play that takes more processor time counts as an endless loop. The slowest script checks an exercise for 200 students.
+set(processor_seconds 100)
+if(RAFTARIUM_SANITIZE)
+  set(processor_seconds 500)
+endif()
+target_compile_definitions(app_window_random PRIVATE RAFTARIUM_PROCESSOR_SECONDS=${processor_seconds})
+
 add_test(NAME app_window_random_scripts COMMAND app_window_random ${CMAKE_CURRENT_SOURCE_DIR}/scripts)
 set_tests_properties(app_window_random_scripts PROPERTIES TIMEOUT 900)
 test_needs(app_window_random_scripts app_window_random)

@@ -80,7 +80,7 @@ Report playInChild(User& user, const Plan& plan)
     if (child < 0)
         qFatal("Cannot start a process: %s", std::strerror(errno));
     if (child == 0) {
-        constexpr rlimit processorSeconds{100, 101}; // for an endless loop
+        constexpr rlimit processorSeconds{RAFTARIUM_PROCESSOR_SECONDS, RAFTARIUM_PROCESSOR_SECONDS + 1};
         setrlimit(RLIMIT_CPU, &processorSeconds);
         alarm(600); // for a deadlock
         QDir::setCurrent(u"files"_s);
