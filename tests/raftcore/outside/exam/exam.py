@@ -479,9 +479,23 @@ class MaelstromNodes(ExamCase):
     """These run in real time."""
 
     def test_each_bug_fails_its_item(self):
-        for name in PYTHON_BUGS if TRIES_ALL else ["heartbeat-skips-check", "commit-beyond-long-request"]:
+        for name in PYTHON_BUGS if TRIES_ALL else ["heartbeat-skips-check"]:
             with self.subTest(name):
                 self.assert_fails(ITEMS_OF_BUG.get(name), *self.node(PYTHON_BUGS[name]))
+
+    def test_a_bug_is_found_although_the_leader_is_late(self):
+        """When a long log commits at once, a write can time out, and the followers can hear of the commit late."""
+        late = [
+            ("self.sent = 0", "self.sent, self.late_until = 0, 0"),
+            ("while self.commit_index < index:",
+             "if self.leader == self.name and index > self.commit_index + 100:\n"
+             "            self.late_until = time.monotonic() + 1\n        while self.commit_index < index:"),
+            ("self.reply(request, **result)",
+             'if time.monotonic() > self.late_until or result["type"] != "write_ok":\n'
+             "                    self.reply(request, **result)"),
+            ("leader_commit=self.commit_index",
+             "leader_commit=self.commit_index if time.monotonic() > self.late_until else 0")]
+        self.assert_fails("short-requests", *self.node(PYTHON_BUGS["commit-beyond-long-request"] + late))
 
     def test_correct_styles_fail_nothing(self):
         styles = {"own-spelling": OWN_SPELLING, **(PYTHON_STYLES if TRIES_ALL else {})}
