@@ -79,7 +79,7 @@ void Lockstep::repeat(const std::vector<Command>& commands)
         return;
     const auto right = m_context.keeper.labOf(m_comparison.other());
     if (right)
-        (void)right->schedule(); // This waits for its thread, so that its clock is final.
+        right->waitForCommands(); // Its clock is final after this.
     if (right && right->clock().now <= at)
         deliver(*right);
     else

@@ -196,7 +196,7 @@ void StoryTeller::goTo(int caption)
     if (m_lab && wanted && wanted->at > m_session.playhead()) { // between two events, with messages on their way
         m_lab->submit(command::Pause{});
         m_lab->runTo(wanted->at);
-        (void)m_lab->schedule(); // waits for the Lab
+        m_lab->waitForCommands();
         m_session.seek(wanted->at - raft::Duration(1)); // The next event may have the caption's own time.
     }
     m_pinned = caption;
