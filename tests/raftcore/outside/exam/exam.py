@@ -16,7 +16,7 @@ from xml.etree import ElementTree
 
 from case import CLI, EXAMPLE, HERE, TRIES_EVERY_SEED, Case, events_of, violations
 from variants import (EMPTY_HEARTBEATS, GO_BUGS, GO_STYLES, GO_STYLES_WITHOUT_SNAPSHOTS, PYTHON_BUGS, PYTHON_STYLES,
-                      patched)
+                      before, patched)
 
 TRIES_ALL = bool(os.environ.get("RAFTARIUM_ALL_VARIANTS"))
 SEEDS = [str(seed + 1) for seed in range(int(os.environ.get("RAFTARIUM_EXAM_SEEDS", 3 if TRIES_ALL else 1)))]
@@ -479,7 +479,7 @@ class MaelstromNodes(ExamCase):
     """These run in real time."""
 
     def test_each_bug_fails_its_item(self):
-        for name in PYTHON_BUGS if TRIES_ALL else ["heartbeat-skips-check"]:
+        for name in PYTHON_BUGS if TRIES_ALL else ["heartbeat-skips-check", "commit-beyond-long-request"]:
             with self.subTest(name):
                 self.assert_fails(ITEMS_OF_BUG.get(name), *self.node(PYTHON_BUGS[name]))
 
@@ -487,9 +487,9 @@ class MaelstromNodes(ExamCase):
         """When a long log commits at once, a write can time out, and the followers can hear of the commit late."""
         late = [
             ("self.sent = 0", "self.sent, self.late_until = 0, 0"),
-            ("while self.commit_index < index:",
-             "if self.leader == self.name and index > self.commit_index + 100:\n"
-             "            self.late_until = time.monotonic() + 1\n        while self.commit_index < index:"),
+            before("while self.commit_index < index:",
+                   "if self.leader == self.name and index > self.commit_index + 100:\n"
+                   "            self.late_until = time.monotonic() + 1\n        "),
             ("self.reply(request, **result)",
              'if time.monotonic() > self.late_until or result["type"] != "write_ok":\n'
              "                    self.reply(request, **result)"),
