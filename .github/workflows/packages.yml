@@ -31,7 +31,7 @@ jobs:
           name: debian-${{ matrix.debian }}
           path: build/packages/*.deb
           if-no-files-found: error
-  linux: # Windows and macOS need this job, so it does nothing else that could fail.
+  linux:
     runs-on: ubuntu-24.04
     container: debian:12
     timeout-minutes: 60
@@ -43,8 +43,20 @@ jobs:
           name: linux
           path: build/packages/*.tar.gz
           if-no-files-found: error
+  shared: # The fonts and the engine. Windows and macOS need this job, so it builds no program for Linux.
+    runs-on: ubuntu-24.04
+    container: debian:12
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+      - run: ./run --shared
+      - uses: actions/upload-artifact@v7
+        with:
+          name: shared
+          path: build/packages/*.tar.gz
+          if-no-files-found: error
   windows:
-    needs: linux # for the fonts and the engine
+    needs: shared
     runs-on: windows-2025
     timeout-minutes: 120
     defaults:
@@ -59,16 +71,16 @@ jobs:
       - run: .ci/msys2
       - uses: actions/download-artifact@v8
         with:
-          name: linux
-          path: build/linux
-      - run: ./resources/packaging/windows.sh build build/linux/raftarium-[0-9]*.tar.gz build/packages
+          name: shared
+          path: build/shared
+      - run: ./resources/packaging/windows.sh build build/shared/*.tar.gz build/packages
       - uses: actions/upload-artifact@v7
         with:
           name: windows
           path: build/packages/*.zip
           if-no-files-found: error
   macos:
-    needs: linux # for the fonts and the engine
+    needs: shared
     runs-on: macos-15
     timeout-minutes: 60
     steps:
@@ -78,9 +90,9 @@ jobs:
       - run: .ci/smoke build/bin
       - uses: actions/download-artifact@v8
         with:
-          name: linux
-          path: build/linux
-      - run: ./resources/packaging/macos.sh build build/linux/raftarium-[0-9]*.tar.gz build/packages
+          name: shared
+          path: build/shared
+      - run: ./resources/packaging/macos.sh build build/shared/*.tar.gz build/packages
       - uses: actions/upload-artifact@v7
         with:
           name: macos

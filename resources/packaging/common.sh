@@ -33,16 +33,16 @@ add_qt_translations() {
     done
 }
 
-# take_shared_files LINUX_ARCHIVE TOP: the fonts and the engine are the same on every system, and neither MSYS2 nor
+# take_shared_files ARCHIVE TOP: the fonts and the engine are the same on every system, and neither MSYS2 nor
 # Homebrew has all that they need. Debian's notices come along, because they cover both and hold the text of the GPL.
 take_shared_files() {
     local linux=$stage/linux/raftarium/share
-    [[ -f $1 ]] || fail "There is no $1. ./run --portable makes this archive on Debian."
-    [[ ${1##*/} == raftarium-$version-linux-* ]] ||
-        fail "The engine must come from the window's archive of the same version, raftarium-$version-linux-*.tar.gz."
+    [[ -f $1 ]] || fail "There is no $1. ./run --shared makes this archive on Debian."
+    [[ ${1##*/} == raftarium-$version-shared* || ${1##*/} == raftarium-$version-linux-* ]] ||
+        fail "The engine must come from the same version: raftarium-$version-shared.tar.gz, or the window's archive for Linux."
     mkdir -p "$stage/linux" "$2/share/raftarium" "$2/share/licenses"
     tar -xzf - -C "$stage/linux" raftarium/share/raftarium raftarium/share/licenses <"$1"
-    [[ -f $linux/raftarium/engine.wasm ]] || fail "$1 has no engine. Make it with ./run --portable."
+    [[ -f $linux/raftarium/engine.wasm ]] || fail "$1 has no engine. Make it with ./run --shared."
     cp -R "$linux/raftarium/fonts" "$linux/raftarium/engine.wasm" "$2/share/raftarium"
     cp -R "$linux/licenses" "$2/share/licenses/debian"
 }

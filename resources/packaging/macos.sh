@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: MIT
 # Packs both programs of a build with Homebrew's libraries into Raftarium.app, and prints the path of its zip.
-# The fonts and the engine come from the window's archive for Linux. The icon needs Homebrew's librsvg.
-# usage: macos.sh BUILD_DIRECTORY LINUX_ARCHIVE OUTPUT_DIRECTORY
+# The fonts and the engine come from the archive of ./run --shared, or from the window's archive for Linux.
+# The icon needs Homebrew's librsvg.
+# usage: macos.sh BUILD_DIRECTORY ARCHIVE OUTPUT_DIRECTORY
 set -euo pipefail
 build=${1:?name the build directory}
-linux_archive=${2:?name the archive of the window for Linux}
+shared=${2:?name the archive with the fonts and the engine}
 output=${3:?name the output directory}
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=resources/packaging/common.sh
@@ -16,7 +17,7 @@ frameworks=@executable_path/../Frameworks
 homebrew=$(brew --prefix)
 linked_formulas=(qtbase qtsvg qtcharts giflib libb2 libzip)
 
-take_shared_files "$linux_archive" "$top"
+take_shared_files "$shared" "$top"
 install_component "$build" raftarium "$top"
 install_component "$build" raftarium-cli "$top"
 mv "$top/bin" "$top/MacOS"

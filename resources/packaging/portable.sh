@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: MIT
 # Packs two archives for any Linux, and prints their paths: one of raftarium-cli alone, and one of both programs.
 # Each has its libraries, their loader and their licenses.
-# usage: portable.sh BUILD_DIRECTORY OUTPUT_DIRECTORY
+# With --shared, it packs only the fonts and the engine, for windows.sh and macos.sh. That needs neither program.
+# usage: portable.sh BUILD_DIRECTORY OUTPUT_DIRECTORY [--shared]
 set -euo pipefail
 build=${1:?name the build directory}
 output=${2:?name the output directory}
@@ -79,26 +80,40 @@ add_plugins() {
 
 qt_folder() { /usr/lib/qt6/bin/qtpaths --query "$1"; }
 
+add_fonts() {
+    mkdir -p "$top/share/raftarium/fonts"
+    install -m 644 "${fonts[@]/#//usr/share/fonts/}" "$top/share/raftarium/fonts"
+    credit "${fonts[@]/#//usr/share/fonts/}"
+}
+
+# The engine for web pages has these libraries compiled in.
+credit_engine() {
+    local status package
+    while read -r status package; do
+        [[ $status != ii ]] || packages+=("$package")
+    done < <(dpkg-query --show -f '${db:Status-Abbrev} ${Package}\n' wasi-libc 'lib*-dev-wasm32')
+}
+
 # The desktop's own copies of these files may be missing, in another place, or too new for our libraries.
 # portableenvironment.cpp tells the libraries where ours are.
 add_desktop_data() {
     local translations
-    mkdir -p "$top/share/raftarium/fonts" "$top/share/fontconfig" "$top/share/X11"
-    install -m 644 "${fonts[@]/#//usr/share/fonts/}" "$top/share/raftarium/fonts"
+    add_fonts
+    mkdir -p "$top/share/fontconfig" "$top/share/X11"
     cp "$here/portable-fonts.conf" "$top/share/fontconfig/fonts.conf"
     cp -RL /usr/share/X11/{xkb,locale} "$top/share/X11"
     sed -i 's|^include "/usr/share/X11/locale/|include "%S/|' "$top"/share/X11/locale/*/Compose # %S is that folder
     translations=$(qt_folder QT_INSTALL_TRANSLATIONS)
     add_qt_translations "$translations" "$top"
-    credit "${fonts[@]/#//usr/share/fonts/}" /usr/share/X11/{xkb/rules/evdev,locale/compose.dir} "$translations/qtbase_de.qm"
+    credit /usr/share/X11/{xkb/rules/evdev,locale/compose.dir} "$translations/qtbase_de.qm"
     install -m 755 "$build/resources/libportableenvironment.so" "$top/lib"
     patchelf --add-needed libportableenvironment.so "$top/libexec/raftarium"
 }
 
-# pack: completes the licenses and the NOTICE, and makes the archive of $top.
+# pack SYSTEM: completes the licenses and the NOTICE, and makes the archive of $top.
 pack() {
     local package archive name=${top##*/}
-    archive=$stage/$name-$version-linux-$(uname -m).tar.gz
+    archive=$stage/$name-$version-$1.tar.gz
     mkdir -p "$top/share/licenses"
     cp "$sources/LICENSE" "$top/LICENSE"
     cp -RL /usr/share/common-licenses "$top/share/licenses" # The packages' notices refer to these texts.
@@ -111,15 +126,23 @@ pack() {
 }
 
 system=$(sed -n 's/^PRETTY_NAME=//p' /etc/os-release)
+linux=linux-$(uname -m)
+
+if [[ ${3:-} == --shared ]]; then
+    top=$stage/raftarium
+    [[ -f $build/share/raftarium/engine.wasm ]] || fail "$build has no engine. ./run --shared builds it."
+    add_fonts
+    cp "$build/share/raftarium/engine.wasm" "$top/share/raftarium"
+    credit_engine
+    printf '%s\n' "The fonts and the engine's libraries are from $system. There, these commands download the sources:" "" \
+        >"$top/NOTICE"
+    pack shared
+    exit
+fi
 
 add_program raftarium-cli
 add_libraries "$top/libexec/raftarium-cli"
-# The engine for web pages has these libraries compiled in.
-if [[ -e $top/share/raftarium/engine.wasm ]]; then
-    while read -r status package; do
-        [[ $status != ii ]] || packages+=("$package")
-    done < <(dpkg-query --show -f '${db:Status-Abbrev} ${Package}\n' wasi-libc 'lib*-dev-wasm32')
-fi
+[[ ! -e $top/share/raftarium/engine.wasm ]] || credit_engine
 cat >"$top/NOTICE" <<END
 Raftarium is under the MIT license (LICENSE). It uses Qt under the LGPL-3 and the GNU C Library under the LGPL-2.1.
 share/licenses has the notice of each library, and share/licenses/common-licenses the texts that these refer to.
@@ -130,7 +153,7 @@ Whoever distributes this archive must also offer the sources of those under the 
 On that system, these commands download the sources:
 
 END
-pack
+pack "$linux"
 
 mv "$top" "$stage/raftarium"
 top=$stage/raftarium
@@ -141,4 +164,4 @@ add_desktop_data
     offer_source "$top" share/licenses/common-licenses/GPL-3
     printf '%s\n' "The libraries and fonts are from $system. There, these commands download the sources:" ""
 } >"$top/NOTICE"
-pack
+pack "$linux"

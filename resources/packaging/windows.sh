@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: MIT
 # Packs both programs of a build in MSYS2 into a zip for any Windows, and prints its path.
-# The fonts and the engine come from the window's archive for Linux.
-# usage: windows.sh BUILD_DIRECTORY LINUX_ARCHIVE OUTPUT_DIRECTORY
+# The fonts and the engine come from the archive of ./run --shared, or from the window's archive for Linux.
+# usage: windows.sh BUILD_DIRECTORY ARCHIVE OUTPUT_DIRECTORY
 set -euo pipefail
 build=${1:?name the build directory}
-linux_archive=${2:?name the archive of the window for Linux}
+shared=${2:?name the archive with the fonts and the engine}
 output=${3:?name the output directory}
 prefix=${MINGW_PREFIX:?run this in the UCRT64 shell of MSYS2}
 system32=${SYSTEMROOT:?run this on Windows}/system32
@@ -45,7 +45,7 @@ add_licenses() {
     done <<<"$files"
 }
 
-take_shared_files "$linux_archive" "$top"
+take_shared_files "$shared" "$top"
 for program in raftarium raftarium-cli; do
     install_component "$build" "$program" "$top"
     add_libraries "$top/bin/$program.exe"

@@ -26,8 +26,8 @@ class Case(unittest.TestCase):
         self.variables = {"PATH": f"{self.place}/tools:{os.environ['PATH']}"}
         for name in (*SHARED, "licenses/common-licenses/GPL-3"):
             self.write(f"raftarium/share/{name}")
-        self.linux = f"raftarium-{VERSION}-linux-x86_64.tar.gz"
-        subprocess.run(["tar", "-czf", self.linux, "raftarium"], cwd=self.place, check=True)
+        self.shared = f"raftarium-{VERSION}-shared.tar.gz"
+        subprocess.run(["tar", "-czf", self.shared, "raftarium"], cwd=self.place, check=True)
         self.play("cmake", f'[ "$1" = --install ] || exec {CMAKE} "$@"; cp -R build/. "$7"')
 
     def write(self, name, text=""):
@@ -40,7 +40,7 @@ class Case(unittest.TestCase):
         self.write(f"tools/{name}", f"#!/bin/bash\n{script}\n")
 
     def pack(self, code=0):
-        done = subprocess.run([SOURCE / "resources/packaging" / self.script, "build", self.linux, "out"],
+        done = subprocess.run([SOURCE / "resources/packaging" / self.script, "build", self.shared, "out"],
                               cwd=self.place, env=self.variables, text=True, capture_output=True, check=False)
         self.assertEqual(done.returncode, code, done.stderr)
         self.assertEqual((self.place / "out").exists(), code == 0)
@@ -92,8 +92,12 @@ class Windows(Case):
         (self.place / "ucrt/bin/harfbuzz.dll").unlink()
         self.assertIn("freetype.dll needs harfbuzz.dll", self.pack(code=1))
 
+    def test_the_portable_archive_serves_too(self):
+        self.shared = shutil.move(self.place / self.shared, self.place / f"raftarium-{VERSION}-linux-x86_64.tar.gz")
+        self.assert_has(self.pack(), "Raftarium")
+
     def test_the_engine_of_another_version_is_refused(self):
-        self.linux = shutil.move(self.place / self.linux, self.place / "raftarium-0.0.1-linux-x86_64.tar.gz")
+        self.shared = shutil.move(self.place / self.shared, self.place / "raftarium-0.0.1-shared.tar.gz")
         self.assertIn("same version", self.pack(code=1))
 
 

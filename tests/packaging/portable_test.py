@@ -120,6 +120,15 @@ class Archive(Case):
         self.assertEqual({file.name for file in TOP.rglob("LICENSE*")},
                          {"LICENSE", "LICENSE.protozero", "LICENSE.rapidjson"})
 
+    def test_the_shared_files_need_no_program_and_are_those_of_the_window(self):
+        (self.place / "share").symlink_to(BUILD / "share")
+        packed = call(SOURCE / "resources/packaging/portable.sh", self.place, self.place, "--shared").strip()
+        self.assertEqual(Path(packed).name, archive("raftarium").name.partition("-linux-")[0] + "-shared.tar.gz")
+        shared, window = (set(call("tar", "-tzf", file).splitlines()) for file in (packed, archive("raftarium")))
+        self.assertLessEqual(shared, window)
+        wanted = re.compile(r"engine\.wasm|/fonts[/-]|wasi-libc|wasm32|common-licenses")
+        self.assertEqual(set(filter(wanted.search, window)) - shared, set())
+
 
 class Window(unittest.TestCase):
     @classmethod

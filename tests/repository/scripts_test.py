@@ -169,22 +169,29 @@ class ScriptsTest(unittest.TestCase):
             self.assertEqual(set(re.findall(r"-(\d+)\b", self.calls())), {str(chosen)})
 
     def test_only_the_engine_needs_clang(self):
-        for option in ("--web", "--portable"):
+        for option in ("--web", "--portable", "--shared"):
             self.assertIn("needs Clang (one of 22 ", self.run_with_clang(option, "14").stderr)
             self.assertNotIn(" install ", self.calls())
         self.run_with_clang("--build-only", "14")
         self.assertTrue(self.calls().endswith("recommends cmake ninja-build zlib1g-dev\ncmake\n"), self.calls())
 
-    def test_portable_builds_both_programs_and_packs_them(self):
+    def pack(self, option):
         shutil.copy(TOP / "run", self.top / "run")
-        self.play("../resources/packaging/portable.sh", 'echo "$2/archive"')
+        self.play("../resources/packaging/portable.sh", 'echo "$2/archive$3"')
         self.play("dpkg-query", "for name in cmake ninja-build zlib1g-dev; do echo $name ii; done")
         self.play("cmake", f'echo "cmake $*" >> {self.top}/calls')
         self.play("nproc", "echo 1")
-        done = subprocess.run([str(self.bin / "bash"), str(self.top / "run"), "--portable"], text=True,
+        done = subprocess.run([str(self.bin / "bash"), str(self.top / "run"), option], text=True,
                               env={"PATH": str(self.bin)}, capture_output=True, check=False)
         self.assertEqual(done.returncode, 0, done.stderr)
-        self.assertIn("/build/packages/archive\n", done.stderr)
+        return done.stderr
+
+    def test_shared_builds_no_program(self):
+        self.assertIn("/build/packages/archive--shared\n", self.pack("--shared"))
+        self.assertEqual(re.findall("--target (.*) -- ", self.calls()), ["webassembly"])
+
+    def test_portable_builds_both_programs_and_packs_them(self):
+        self.assertIn("/build/packages/archive\n", self.pack("--portable"))
         self.assertRegex(self.calls(), "-DRAFTARIUM_WEB=ON\n.* --target raftarium raftarium-cli .*\n.* portableenvironment ")
 
     def test_an_optional_package_is_installed_where_apt_knows_it(self):
@@ -258,7 +265,7 @@ class ScriptsTest(unittest.TestCase):
         self.play_pacman(status=1)
         self.assertIn('Open "MSYS2 UCRT64"', refusal(MSYSTEM="MSYS", MINGW_PACKAGE_PREFIX=""))
         self.assertIn("pacman -Suy", refusal(missing="ucrt-cc"))
-        for option in ("--web", "--packages", "--portable"):
+        for option in ("--web", "--packages", "--portable", "--shared"):
             self.assertIn("WSL", refusal(option))
 
     def test_help_installs_and_builds_nothing(self):

@@ -45,6 +45,13 @@ class Workflows(unittest.TestCase):
             self.assertRegex(command, r"^(\./|\.ci/)[^;&|{]+$")
             self.assertTrue(os.access(SOURCE / command.split()[0], os.X_OK), command)
 
+    def test_no_system_waits_for_another(self):
+        text = (SOURCE / ".github/workflows/packages.yml").read_text().partition("\njobs:\n")[2]
+        jobs = dict(re.findall(r"^  (\w+):.*\n((?:    .*\n)+)", text, re.M))
+        self.assertEqual(set(jobs), {"debian", "linux", "shared", "windows", "macos"})
+        self.assertEqual(set(re.findall(r"needs: (.*)", text)), {"shared"})
+        self.assertEqual(re.findall(r"run: (.*)", jobs["shared"]), ["./run --shared"])
+
     def test_the_short_run(self):
         self.assertIn("The short run passed.", self.script("smoke", BIN).stderr)
         self.script("smoke", self.place, code=127)
