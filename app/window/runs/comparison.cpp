@@ -5,6 +5,7 @@
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/analysis/narration/useraction.h"
+#include "raftcore/cluster/live/livecluster.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/branches/statedifference.h"
 #include "ui/cluster/clusterview.h"
@@ -273,6 +274,21 @@ void Comparison::followBranches()
 
 // ------------------------------------------------------------ in lockstep
 
+std::shared_ptr<raft::cluster::Cluster> Comparison::otherCluster() const
+{
+    if (m_keeper.isLive(m_other))
+        return m_keeper.liveCluster();
+    return m_keeper.labOf(m_other);
+}
+
+raft::Time Comparison::otherTime() const
+{
+    if (m_keeper.labOf(m_other)) // It keeps pace.
+        return m_session.playhead();
+    const auto cluster = otherCluster();
+    return cluster ? std::min(m_session.playhead(), cluster->clock().now) : m_second.playhead();
+}
+
 void Comparison::keepPace()
 {
     if (!m_other || !m_second.isOpen() || !m_session.isOpen())
@@ -425,11 +441,11 @@ void Comparison::tell()
 // A fork has its own commands, which are what it is about.
 void Comparison::listCommands()
 {
-    const auto lab = m_keeper.labOf(m_other);
+    const auto cluster = otherCluster();
     std::vector<ui::branches::CommandDifference> found;
-    if (lab && !isDemonstration() && m_keeper.branches().lastCommon(m_current, m_other) == 0)
+    if (cluster && !isDemonstration() && m_keeper.branches().lastCommon(m_current, m_other) == 0)
         found = ui::branches::differingCommands({*m_session.trace(), m_session.index()}, {*m_second.trace(), m_second.index()},
-                                                std::min(m_session.liveEdge(), lab->clock().now));
+                                                std::min(m_session.liveEdge(), cluster->clock().now));
     if (found == m_listed)
         return;
     m_listed = std::move(found);

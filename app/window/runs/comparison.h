@@ -46,6 +46,7 @@ public:
     ui::ClusterView* otherPicture() const { return m_picture; }
     const ui::Session& otherSession() const { return m_second; } // open while two branches are compared
     ui::Session& otherSession() { return m_second; }
+    raft::Time otherTime() const; // The right playhead stops at its last event, but a cluster there has run beyond it.
     bool sharesCommands() const;
     void setPicture(const ui::ClusterView* picture); // of the branch shown: the other one stands and looks as it does
     void compareWith(BranchId other);
@@ -71,6 +72,7 @@ private:
     void begin(BranchId other);
     void giveBack();
     void followBranches();
+    std::shared_ptr<raft::cluster::Cluster> otherCluster() const; // null for a recording
     void keepPace();
     void pointAlike();
     void look();

@@ -15,11 +15,22 @@ using raft::cluster::Command;
 
 namespace {
 
-std::optional<raft::cluster::Planned> lastByHand(const raft::cluster::LabCluster& lab)
+// When the commands that were just submitted took effect. A running clock has gone on since then.
+raft::Time timeOfLastAction(const ui::Session& session, const raft::cluster::LabCluster* lab)
 {
-    const std::vector<raft::cluster::Planned> all = lab.schedule();
-    const auto last = std::find_if(all.rbegin(), all.rend(), [](const auto& each) { return each.byHand; });
-    return last == all.rend() ? std::nullopt : std::optional(*last);
+    session.cluster()->waitForCommands();
+    raft::Time at = session.cluster()->clock().now;
+    if (lab != nullptr) {
+        for (const raft::cluster::Planned& each : lab->schedule())
+            at = each.byHand ? each.at : at;
+        return at;
+    }
+    const raft::trace::TraceStore& run = *session.trace();
+    run.forEach(session.state().n + 1, run.size(), [&at](const raft::trace::Event& event) {
+        at = std::holds_alternative<raft::trace::CommandGiven>(event.body) ? event.t : at;
+        return true;
+    });
+    return at;
 }
 
 // Packets and faults are numbered within one run, so the same number means something else in another.
@@ -60,9 +71,7 @@ void Lockstep::repeat(const std::vector<Command>& commands)
     if (!m_comparison.sharesCommands()
         || std::all_of(commands.begin(), commands.end(), &raft::cluster::isOfTheClock))
         return;
-    const auto left = m_context.keeper.lab();
-    const auto given = left ? lastByHand(*left) : std::nullopt;
-    const raft::Time at = given ? given->at : m_context.session.cluster()->clock().now;
+    const raft::Time at = timeOfLastAction(m_context.session, m_context.keeper.lab().get());
     std::vector<Command> action;
     for (const Command& each : commands) {
         if (raft::cluster::isOfTheClock(each))

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/runs/outcomespanel.h"
 
-#include "app/window/runs/clusterkeeper.h"
 #include "app/window/runs/comparison.h"
 #include "app/window/verdict.h"
 #include "raftcore/analysis/index/indexer.h"
@@ -90,9 +89,7 @@ void OutcomesPanel::fill(int column, const ui::Session& session, std::unique_ptr
     const bool isCounting = summary->size() < n;
     if (isCounting)
         m_soon.start();
-    // The right playhead stops at its last event, but a Lab there has run as long as the left side.
-    const bool keepsPace = m_comparison.isOn() && m_context.keeper.labOf(m_comparison.other());
-    const raft::Time until = (keepsPace ? m_context.session : session).playhead();
+    const raft::Time until = &session == &m_context.session ? session.playhead() : m_comparison.otherTime();
     const auto rows = raft::index::outcomeOf(*summary, safetyAtPlayhead(session), until);
     setRowCount(static_cast<int>(rows.size()));
     int row = 0;

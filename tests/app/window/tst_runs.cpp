@@ -9,6 +9,7 @@
 #include "app/window/startoptions.h"
 #include "app/window/topbar.h"
 #include "raftcore/analysis/narration/rules.h"
+#include "raftcore/analysis/narration/text.h"
 #include "raftcore/consensus/ruleset.h"
 #include "raftcore/files/input.h"
 #include "raftcore/files/output.h"
@@ -29,6 +30,7 @@
 #include <QClipboard>
 #include <QDockWidget>
 #include <QLineEdit>
+#include <QListWidget>
 #include <QMessageBox>
 #include <QMimeData>
 #include <QPlainTextEdit>
@@ -199,6 +201,42 @@ private Q_SLOTS:
         QVERIFY(!whyNot("view.workspace.faults").isEmpty());
         comparison().end();
         QVERIFY(topBar().contains(u"SAFETY"));
+    }
+
+    // The live clock runs in real time, so it goes on between a command and its copy, and after the last event.
+    void aLiveRunAndItsWhatIfAgreeOnTimes()
+    {
+        raft::cluster::LiveOptions options;
+        options.nodes = 3;
+        QVERIFY(m_window->startLive(options));
+        left().setRate(1);
+        left().submit(command::Resume{});
+        EVENTUALLY(left().playhead() > 500ms);
+        left().pause();
+        const Answers answers({[](QWidget& dialog) { dynamic_cast<ui::WhatIfDialog&>(dialog).accept(); }});
+        QVERIFY(run("time.whatIf"));
+        EVENTUALLY(right().isOpen() && run("view.dock.outcomes"));
+        left().submit(command::Resume{});
+        for (const char* node : {"S1", "S2", "S3"}) {
+            EVENTUALLY(!left().cluster()->clock().paused);
+            left().submit(command::KillNode{NodeId(node)});
+            EVENTUALLY(!isUp(left(), node) && !isUp(right(), node));
+            QCOMPARE(right().state().faults.back().since, left().state().faults.back().since);
+        }
+        const raft::Time later = left().playhead() + 400ms;
+        EVENTUALLY(left().playhead() > later);
+        left().pause();
+        const auto* listed = comparison().findChild<QListWidget*>();
+        QCOMPARE(listed->count(), 0);
+
+        const auto live = m_window->keeper().branches().current();
+        m_window->keeper().showBranch(comparison().other());
+        EVENTUALLY(comparison().other() == live && left().liveEdge() >= later);
+        const auto* table = m_window->findChild<app::OutcomesPanel*>();
+        const auto duration = [table](int side) { return table->item(2, side)->text(); };
+        left().seek(later);
+        EVENTUALLY(table->horizontalHeaderItem(0)->text().endsWith(QString(ui::text::clock(later))));
+        EVENTUALLY(duration(1) == duration(2));
     }
 
     void aRightSideThatIsAheadIsForked()
