@@ -216,7 +216,15 @@ void StoryPanel::setNeighbors(bool hasPrevious, const QString& onward)
 {
     m_hasPrevious = hasPrevious;
     m_onward = onward;
+    measureOnward();
     tell();
+}
+
+// Next has the width of its last text from the start, so that the buttons beside it stay under the pointer.
+void StoryPanel::measureOnward()
+{
+    m_next->setText(m_onward); // until tell()
+    m_onwardWidth = m_next->sizeHint().width();
 }
 
 void StoryPanel::setEndings(std::vector<Variant> endings)
@@ -326,6 +334,7 @@ void StoryPanel::tell()
     m_previous->setEnabled(!isStory || m_hasPrevious || m_position.caption >= (m_story.isGuided ? 1 : 0));
     m_stops->setVisible(isStory && !m_story.isGuided);
     m_next->setText(leaves && !m_onward.isEmpty() ? m_onward : tr("Next"));
+    m_next->setMinimumWidth(isStory ? std::max(m_onwardWidth, m_next->sizeHint().width()) : 0);
     m_next->setToolTip(leaves ? QString() : isStory && isOpen ? tr("Show the answer") : tr("Skip to the next caption"));
     m_next->setEnabled(!leaves || !m_onward.isEmpty());
     m_play->setIcon(themedIcon(m_position.isRunning ? QStringLiteral("player-pause") : QStringLiteral("player-play"), m_themes));
@@ -545,6 +554,7 @@ void StoryPanel::dress()
     color(m_expected, theme.color(ColorRole::TextMuted));
     color(m_title, theme.color(ColorRole::TextMuted));
     color(m_count, theme.color(ColorRole::TextMuted));
+    measureOnward();
     tell();
 }
 

@@ -92,6 +92,7 @@ private:
     void fitAnswers();
     void fitHead();
     void fit();
+    void measureOnward();
 
     ThemeManager& m_themes;
     Story m_story;
@@ -100,6 +101,7 @@ private:
     int m_chosen = -1; // its answer
     bool m_isRevealed = false, m_isPresenting = false, m_hasPrevious = false, m_wasOpen = false;
     QString m_onward;
+    int m_onwardWidth = 0;
     int m_answersWidth = 600;
     QFont m_large; // of the captions, where there is room for it
     QHBoxLayout* m_head;

@@ -13,6 +13,7 @@
 #include <QRadioButton>
 #include <QScrollBar>
 #include <QSignalSpy>
+#include <QToolButton>
 
 using namespace ui::scenarios;
 
@@ -443,6 +444,27 @@ private Q_SLOTS:
         panel.setStory(told);
         panel.setPosition({0, false, StoryPanel::Place::Story});
         QVERIFY(panel.sizeHint().height() < high);
+    }
+
+    void theButtonsStayInPlaceAtTheLastCaption()
+    {
+        ui::ThemeManager themes;
+        StoryPanel panel(themes);
+        panel.setStory(story());
+        panel.setNeighbors(false, QStringLiteral("Back to the question"));
+        panel.resize(900, 200);
+        panel.show();
+        const auto placesAt = [&panel](int caption) {
+            panel.setPosition({caption, false, StoryPanel::Place::Story});
+            panel.layout()->activate();
+            QList<int> places;
+            for (const QToolButton* button : panel.findChildren<QToolButton*>())
+                places << button->x();
+            return places;
+        };
+        const QList<int> first = placesAt(0);
+        QCOMPARE(placesAt(2), first);
+        QVERIFY(buttonNamed(panel, QStringLiteral("Back to the question")));
     }
 
     void aRunOfOnesOwnIsNotCalledTheScenario()
