@@ -55,10 +55,10 @@ struct Window : app::MainWindow {
     // Lets a paused Lab run for so long, and waits for the picture.
     bool pass(raft::Duration time)
     {
-        (void)keeper().lab()->schedule();
+        keeper().lab()->waitForCommands();
         const raft::Time end = keeper().lab()->clock().now + time;
         keeper().lab()->runTo(end);
-        (void)keeper().lab()->schedule();
+        keeper().lab()->waitForCommands();
         return hasCaughtUp();
     }
     bool saveAs(const QString& path)

@@ -118,7 +118,7 @@ struct Classroom {
         const auto lab = window.keeper().lab();
         const raft::Time end = lab->clock().now + time;
         lab->runTo(end);
-        (void)lab->schedule();
+        lab->waitForCommands();
         return QTest::qWaitFor(
             [&] { return session.playhead() == end && session.state().n == lab->trace()->size(); }, 60'000);
     }
