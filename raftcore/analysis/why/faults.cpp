@@ -185,6 +185,7 @@ void answerTwoLeaders(const Evidence& evidence, const NodeId& id, Answer& answer
     leadWith(
         answer,
         tellLeaderLoss(evidence, evidence.last(evidence.all(raft::index::Milestone::Leader, id)), answer));
+    addSentence(answer.verdict, victoryWords(evidence, elected)); // The first election may have failed.
     if (old.paused)
         answer.reasons.push_back(notRunning(evidence, old));
     else

@@ -254,6 +254,25 @@ void answerNoLeaderHere(const Evidence& evidence, const NodeId& id, Answer& answ
     }
 }
 
+Text victoryWords(const Evidence& evidence, std::uint64_t won)
+{
+    const auto victory = evidence.event(won);
+    if (!victory)
+        return {};
+    Text words = Tr::tr("%1 won the election for term %2 at %3.")
+                     .arg(text::of(victory->node), text::of(std::get<RoleChanged>(victory->body).term), text::clock(victory->t));
+    std::vector<NodeId> voters;
+    if (const auto campaign = lastCampaign(evidence, victory->node, won)) {
+        for (const Ballot& ballot : ballotsOf(evidence, *campaign)) {
+            if (ballot.isGranted())
+                voters.push_back(ballot.voter);
+        }
+    }
+    if (!voters.empty())
+        addSentence(words, Tr::tr("It had the votes of %1.").arg(nodesInRows(voters)));
+    return words;
+}
+
 void answerLeads(const Evidence& evidence, const NodeId& id, Answer& answer)
 {
     const ClusterState& state = evidence.state;
@@ -261,16 +280,8 @@ void answerLeads(const Evidence& evidence, const NodeId& id, Answer& answer)
     const Text who = text::of(id), term = text::of(leader.currentTerm);
     const std::uint64_t won = evidence.last(evidence.all(raft::index::Milestone::Leader, id));
     const auto role = evidence.as<RoleChanged>(won);
-    answer.verdict = role ? Tr::tr("%1 won the election for term %2 at %3.").arg(who, term, text::clock(evidence.timeOf(won)))
-                          : Tr::tr("%1 is the leader of term %2.").arg(who, term);
+    answer.verdict = role ? victoryWords(evidence, won) : Tr::tr("%1 is the leader of term %2.").arg(who, term);
     if (const auto campaign = role ? lastCampaign(evidence, id, won) : std::nullopt) {
-        std::vector<NodeId> voters;
-        for (const Ballot& ballot : ballotsOf(evidence, *campaign)) {
-            if (ballot.isGranted())
-                voters.push_back(ballot.voter);
-        }
-        if (!voters.empty())
-            addSentence(answer.verdict, Tr::tr("It had the votes of %1.").arg(nodesInRows(voters)));
         tellBeginning(evidence, id, won, answer.reasons);
         tellBallots(evidence, *campaign, answer.reasons);
     }

@@ -11,6 +11,8 @@ void answerLeads(const Evidence& evidence, const raft::NodeId& node, Answer& ans
 void answerCannotCommit(const Evidence& evidence, const raft::NodeId& node, Answer& answer);
 // The most recent event that made a node leader, up to event `upTo` (0 = now).
 std::uint64_t lastElected(const Evidence& evidence, std::uint64_t upTo = 0);
+// When the leader of event `won` won its election, and with whose votes. Empty if `won` is 0.
+Text victoryWords(const Evidence& evidence, std::uint64_t won);
 // How the last leader came to its end, or that there was none. Returns the event of that end, or 0.
 std::uint64_t tellLastLeader(const Evidence& evidence, std::vector<Reason>& reasons);
 // Acknowledgments count even after their senders have moved on to a later term.

@@ -314,6 +314,30 @@ private Q_SLOTS:
                  qPrintable(verdict));
     }
 
+    // The elections that follow the first partition fail, because no group has a majority.
+    void twoLeadersNameTheElectionThatWasWon()
+    {
+        for (int seed = 1; seed <= 5; ++seed) {
+            const Ending run(
+                u"--rules basic --seed %1 --time-out S1@0.2s --partition S1,S2|S3,S4|S5,for=1s@0.5s "
+                "--partition S1,S2|others@1.5s"_qs.arg(seed),
+                3s);
+            const trace::NodeState* newest = run.state.leader();
+            QVERIFY(newest != nullptr && newest->currentTerm > Term(3));
+            const auto facts = ui::indexOf(*run.lab->trace());
+            const ui::why::Evidence evidence(run.state, run.at, *run.lab->trace(), facts);
+            const QString verdict =
+                ui::why::answerTo({ui::why::Ask::TwoLeaders, ui::NodeRef{NodeId("S1")}, {}, {}}, evidence)
+                    .verdict;
+            const QString victory =
+                u"%1 won the election for term %2 at %3. It had the votes of S3, S4, S5."_qs.arg(
+                    QString(ui::text::of(newest->id)), QString(ui::text::of(newest->currentTerm)),
+                    QString(ui::text::clock(newest->roleSince)));
+            QVERIFY2(verdict.startsWith(u"S1 is a stale leader.") && verdict.contains(victory),
+                     qPrintable(verdict));
+        }
+    }
+
     void anEntryWasCommittedByItsFirstLeader()
     {
         for (const QString rules : {"basic", "production"}) {
