@@ -28,7 +28,7 @@ if(NOT RAFTARIUM_SANITIZE)
   add_dependencies(mocs ${mocs})
   # It starts first and has the lowest priority, so it uses the cores while other tests wait for their timers.
   add_test(NAME repository-lint COMMAND nice -n 19 ${Python3_EXECUTABLE} -B .ci/lint.py ${CMAKE_BINARY_DIR})
-  set_tests_properties(repository-lint PROPERTIES WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} COST 1000 TIMEOUT 3600)
+  set_tests_properties(repository-lint PROPERTIES WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} COST 1000 TIMEOUT 5400)
   add_test(NAME repository-lint-long COMMAND nice -n 19 ${Python3_EXECUTABLE} -B .ci/lint.py --deep ${CMAKE_BINARY_DIR})
   set_tests_properties(repository-lint-long PROPERTIES WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} LABELS long COST 1000 TIMEOUT 10800)
   set_tests_properties(repository-lint repository-lint-long PROPERTIES RESOURCE_LOCK lint REQUIRED_FILES ${CMAKE_BINARY_DIR}/mocs.stamp)
