@@ -72,10 +72,20 @@ public:
     void watch(const app::Recorder& recorder) { m_recorder = &recorder; }
     bool hasToldOfRecorder() const { return m_hasToldOfRecorder; }
     Terminal& terminal() { return m_terminal; }
+    // The cluster may refuse the last commands after the event loop has ended.
+    void end()
+    {
+        m_hasEnded = true;
+        m_cluster.waitForCommands();
+        QCoreApplication::sendPostedEvents(this, QEvent::MetaCall);
+        readAll();
+    }
 
 private:
     void look()
     {
+        if (m_hasEnded)
+            return;
         readAll();
         if (!m_chaos) // which means to disturb
             m_timing.look(m_state);
@@ -119,6 +129,7 @@ private:
     std::optional<app::Chaos> m_chaos;
     const app::Recorder* m_recorder = nullptr;
     bool m_hasToldOfRecorder = false;
+    bool m_hasEnded = false;
     QTimer m_tick;
 };
 
@@ -185,7 +196,7 @@ int runLive(const QStringList& arguments)
             run.terminal().line(Tr::tr("Press Ctrl+C to stop. To see more, try --append 2/s --kill-leader-at 5s"));
     }
     QCoreApplication::exec();
-    run.readAll();
+    run.end();
     const raft::trace::ClusterState running = run.state(); // at the end all nodes are down
     const raft::Time now = cluster->clock().now;
     const raft::cluster::Refusals refusals = cluster->refusals();

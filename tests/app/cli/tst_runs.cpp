@@ -127,6 +127,9 @@ private Q_SLOTS:
         const Run refused = run({"live", "--nodes", "1", "--memory", "--for", "500ms", "--quiet", "--tune", "heartbeat=9s@200ms"});
         QCOMPARE(refused.code, 0);
         QVERIFY2(refused.error.contains(QLatin1String("heartbeat")), qPrintable(refused.error));
+        const Run atTheEnd = run({"live", "--nodes", "1", "--memory", "--for", "200ms", "--quiet", "--tune", "heartbeat=9s@200ms"});
+        QCOMPARE(atTheEnd.code, 0);
+        QCOMPARE(atTheEnd.error, refused.error);
     }
 
     void aClusterThatIsOpenedAgainKeepsItsNodesAndTimersAndSaysSo()
