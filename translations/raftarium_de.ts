@@ -8026,13 +8026,6 @@ Exit-Code: 0 = jede Datei hat eine Zeile, 2 = ungültige Argumente oder Übung, 
         <translation>Tempo: %1 Ereignisse pro Sekunde, %2-fache Echtzeit</translation>
     </message>
     <message numerus="yes">
-        <source>%n commands will be skipped, because the run ends at %1</source>
-        <translation>
-            <numerusform>%n Befehl entfällt, weil der Lauf bei %1 endet</numerusform>
-            <numerusform>%n Befehle entfallen, weil der Lauf bei %1 endet</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n scheduled commands were rejected; the last reason: %1</source>
         <translation>
             <numerusform>%n geplanter Befehl wurde abgelehnt: %1</numerusform>
@@ -8061,6 +8054,13 @@ Exit-Code: 0 = jede Datei hat eine Zeile, 2 = ungültige Argumente oder Übung, 
 </context>
 <context>
     <name>cli::live</name>
+    <message numerus="yes">
+        <source>%n commands will be skipped, because the run ends at %1</source>
+        <translation>
+            <numerusform>%n Befehl entfällt, weil der Lauf bei %1 endet</numerusform>
+            <numerusform>%n Befehle entfallen, weil der Lauf bei %1 endet</numerusform>
+        </translation>
+    </message>
     <message>
         <source>none</source>
         <translation>keiner</translation>

@@ -76,13 +76,6 @@
 <context>
     <name>cli::lab</name>
     <message numerus="yes">
-        <source>%n commands will be skipped, because the run ends at %1</source>
-        <translation>
-            <numerusform>%n command will be skipped, because the run ends at %1</numerusform>
-            <numerusform>%n commands will be skipped, because the run ends at %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n scheduled commands were rejected; the last reason: %1</source>
         <translation>
             <numerusform>%n scheduled command was rejected: %1</numerusform>
@@ -92,6 +85,13 @@
 </context>
 <context>
     <name>cli::live</name>
+    <message numerus="yes">
+        <source>%n commands will be skipped, because the run ends at %1</source>
+        <translation>
+            <numerusform>%n command will be skipped, because the run ends at %1</numerusform>
+            <numerusform>%n commands will be skipped, because the run ends at %1</numerusform>
+        </translation>
+    </message>
     <message numerus="yes">
         <source>Safety: %n violations!</source>
         <translation>

@@ -8018,12 +8018,6 @@ Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, a missin
         <translation>速度：每秒 %1 个事件，为真实时间的 %2 倍</translation>
     </message>
     <message numerus="yes">
-        <source>%n commands will be skipped, because the run ends at %1</source>
-        <translation>
-            <numerusform>运行在 %1 结束，因此将跳过 %n 条命令</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n scheduled commands were rejected; the last reason: %1</source>
         <translation>
             <numerusform>%n 条定时命令被拒绝；最后一条的原因：%1</numerusform>
@@ -8051,6 +8045,12 @@ Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, a missin
 </context>
 <context>
     <name>cli::live</name>
+    <message numerus="yes">
+        <source>%n commands will be skipped, because the run ends at %1</source>
+        <translation>
+            <numerusform>运行在 %1 结束，因此将跳过 %n 条命令</numerusform>
+        </translation>
+    </message>
     <message>
         <source>none</source>
         <translation>无</translation>

@@ -247,10 +247,7 @@ int runLab(const QStringList& arguments)
     Follower follower(lab, *parsed, std::move(file));
     if (!parsed->show.quiet)
         showBanner(follower.terminal(), lab.trace()->header());
-    const auto late = std::count_if(parsed->schedule.begin(), parsed->schedule.end(), [&](const Timed& timed) { return timed.at > parsed->runFor; });
-    if (late > 0)
-        Terminal::problem(LabTr::tr("%n commands will be skipped, because the run ends at %1", nullptr, static_cast<int>(late))
-                              .arg(ui::text::duration(parsed->runFor)));
+    warnOfLateCommands(parsed->schedule, parsed->runFor);
     QElapsedTimer clock;
     clock.start();
     Result<raft::Ok> done = play(lab, *parsed, follower);

@@ -95,7 +95,8 @@ private:
                 m_hasToldOfRecorder = true;
             }
         }
-        const raft::Time now = m_cluster.clock().now;
+        // A tick may come after the end.
+        const raft::Time now = std::min(m_cluster.clock().now, m_arguments.runFor.value_or(raft::Time::max()));
         if (!m_schedule.empty() && m_schedule.front().at <= now)
             giveWhatIsDue(now);
         if (m_chaos) {
@@ -195,6 +196,7 @@ int runLive(const QStringList& arguments)
         if (looksDead(*parsed))
             run.terminal().line(Tr::tr("Press Ctrl+C to stop. To see more, try --append 2/s --kill-leader-at 5s"));
     }
+    warnOfLateCommands(parsed->schedule, parsed->runFor);
     QCoreApplication::exec();
     run.end();
     const raft::trace::ClusterState running = run.state(); // at the end all nodes are down

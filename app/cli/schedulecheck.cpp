@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "app/cli/schedulecheck.h"
 
+#include "app/cli/terminal.h"
 #include "app/cli/tr.h"
 #include "app/cli/values.h"
+#include "raftcore/analysis/narration/text.h"
 #include "raftcore/cluster/commands/commandtexts.h"
 #include "raftcore/cluster/commands/nearestname.h"
 #include "raftcore/cluster/packets/linkfaultcheck.h"
@@ -100,6 +102,14 @@ Result<raft::Ok> checkCommands(const std::vector<Timed>& schedule, const std::ve
             return fair.error();
     }
     return raft::Ok{};
+}
+
+void warnOfLateCommands(const std::vector<Timed>& schedule, std::optional<raft::Duration> runFor)
+{
+    const auto late = std::ranges::count_if(schedule, [&](const Timed& timed) { return runFor && timed.at > *runFor; });
+    if (late > 0)
+        Terminal::problem(Tr::tr("%n commands will be skipped, because the run ends at %1", nullptr, static_cast<int>(late))
+                              .arg(ui::text::duration(*runFor)));
 }
 
 } // namespace cli

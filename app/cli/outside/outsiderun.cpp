@@ -64,7 +64,8 @@ struct NarratedCluster : FollowedCluster {
 
     void command()
     {
-        const raft::Time now = cluster->clock().now;
+        // A tick may come after the end.
+        const raft::Time now = std::min(cluster->clock().now, arguments.runFor.value_or(raft::Time::max()));
         for (; due < arguments.schedule.size() && arguments.schedule[due].at <= now; ++due)
             cluster->submit(arguments.schedule[due].make(state));
         if (const auto fault = chaos ? chaos->next(now, state) : std::nullopt)
@@ -102,8 +103,11 @@ public:
     int run()
     {
         const int code = exec();
-        if (m_program)
+        if (m_program) {
             m_program->stop();
+            // The cluster may have refused the last commands after the event loop ended.
+            QCoreApplication::sendPostedEvents(&*m_program, QEvent::MetaCall);
+        }
         if (m_played != nullptr)
             m_played->conclude();
         if (code != 0)
@@ -382,6 +386,7 @@ private:
 int followOutside(const OutsideArguments& arguments)
 {
     watchForInterrupt();
+    warnOfLateCommands(arguments.schedule, arguments.runFor);
     if (!arguments.program.play || !arguments.program.isVirtual)
         return OutsideRun(arguments, nullptr).run();
     const auto build = raft::outside::buildVirtual(arguments.program, isInterrupted);

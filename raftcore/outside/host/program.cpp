@@ -9,6 +9,7 @@
 #include "raftcore/trace/observe/messages.h"
 #include "raftcore/trace/observe/witness.h"
 
+#include <QCoreApplication>
 #include <QDateTime>
 #include <QPointer>
 #include <QRandomGenerator>
@@ -455,6 +456,7 @@ public:
     {
         const std::unique_ptr<Host> engine = makeEngine();
         exec();
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::MetaCall); // the commands given before stop()
     }
 };
 

@@ -130,6 +130,11 @@ private Q_SLOTS:
         const Run atTheEnd = run({"live", "--nodes", "1", "--memory", "--for", "200ms", "--quiet", "--tune", "heartbeat=9s@200ms"});
         QCOMPARE(atTheEnd.code, 0);
         QCOMPARE(atTheEnd.error, refused.error);
+        for (const char* command : {"live", "lab"}) {
+            const Run tooLate = run({command, "--nodes", "1", "--for", "200ms", "--quiet", "--tune", "heartbeat=9s@200001us"});
+            QCOMPARE(tooLate.code, 0);
+            QCOMPARE(tooLate.error, QStringLiteral("raftarium-cli: 1 command will be skipped, because the run ends at 200 ms\n"));
+        }
     }
 
     void aClusterThatIsOpenedAgainKeepsItsNodesAndTimersAndSaysSo()

@@ -111,6 +111,14 @@ class Exec(Case):
         (self.root / "script").chmod(0o700)
         self.assertIn("#! line", self.cli(3, "exec", "./script").stderr)
 
+    def test_commands_at_and_after_the_end(self):
+        # The node never comes up, so the run fails however fast the machine is.
+        errors = self.cli(3, "exec", "--disks", "--nodes", "2", "--for", "200ms", "--restart", "n1@200ms",
+                          "--restart", "n2@200001us", "--", "sleep", "600").stderr
+        self.assertIn("n1 is still starting", errors)
+        self.assertIn("1 command will be skipped, because the run ends at 200 ms", errors)
+        self.assertNotIn("n2", errors)
+
     def test_bad_children(self):
         scripts = {"exit 7": "exited with code 7", INIT + "kill -TERM $$": "SIGTERM",
                    "sleep 600": "did not answer init", INIT + "sleep 600": "it hangs", INIT + "yes ''": "floods",
