@@ -145,6 +145,9 @@ def main(build: Path, named: list[str], is_deep: bool) -> int:
     cpp, python, shell, scripts, go = ([file for file in files if language_of(file) == each]
                                        for each in ("c++", "python", "shell", "js", "go"))
     os.environ["NODE_PATH"] = "/usr/share/nodejs"  # Debian's modules, which a Node.js from elsewhere does not search
+    # Like GCC in common.sh, clang-tidy saves almost a tenth of its time with these settings of glibc's malloc.
+    os.environ.setdefault("GLIBC_TUNABLES",
+                          "glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864:glibc.malloc.tcache_count=1000")
     checks = [
         ([CLANG_FORMAT, "--dry-run", "--Werror"], cpp),
         (["flake8", "--max-line-length=120"], python),
