@@ -182,10 +182,13 @@ void answerTwoLeaders(const Evidence& evidence, const NodeId& id, Answer& answer
                 "%1 cannot commit new entries.")
              .arg(text::of(id)),
          cite::paper("5.2"), 0, NodeRef{id}, Rule::StepDownOnHigherTerm, Reason::Weight::Plain});
-    leadWith(
-        answer,
-        tellLeaderLoss(evidence, evidence.last(evidence.all(raft::index::Milestone::Leader, id)), answer));
-    addSentence(answer.verdict, victoryWords(evidence, elected)); // The first election may have failed.
+    const std::uint64_t own = evidence.last(evidence.all(raft::index::Milestone::Leader, id));
+    leadWith(answer, tellLeaderLoss(evidence, own, answer));
+    // The first election may have failed, and the successor may have been replaced since.
+    const std::uint64_t successor = evidence.first(
+        evidence.all(raft::index::Milestone::Leader), own + 1, elected,
+        [&](const Event& event) { return std::get<RoleChanged>(event.body).term > old.currentTerm; });
+    addSentence(answer.verdict, victoryWords(evidence, successor != 0 ? successor : elected));
     if (old.paused)
         answer.reasons.push_back(notRunning(evidence, old));
     else
