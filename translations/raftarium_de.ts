@@ -26523,8 +26523,17 @@ ab %2</translation>
         <translation>Eintrag %1 war auf einer Mehrheit sowohl der alten Voter (%2) als auch der neuen Voter (%3) gespeichert.</translation>
     </message>
     <message>
-        <source>%1 learned of the commit at %2, when it committed its log up to index %3 as a later leader.</source>
-        <translation>%1 erfuhr bei %2 von dem Commit, als er als späterer Leader sein Log bis Index %3 committete.</translation>
+        <source>%1 learned of the commit at %2, when it was itself a leader and committed its log up to index %3.</source>
+        <translation>%1 erfuhr bei %2 von dem Commit, als er selbst Leader war und sein Log bis Index %3 committete.</translation>
+    </message>
+    <message>
+        <source>Why are there %1 leaders?</source>
+        <comment>three or more</comment>
+        <translation>Warum gibt es %1 Leader?</translation>
+    </message>
+    <message>
+        <source>%1 also acts as leader, in term %2.</source>
+        <translation>Auch %1 agiert als Leader, in Term %2.</translation>
     </message>
     <message>
         <source>%1 may time out unless a heartbeat arrives in time.</source>

@@ -26463,8 +26463,17 @@ since %2</source>
         <translation>条目 %1 已存储在旧投票成员（%2）和新投票成员（%3）各自的多数派上。</translation>
     </message>
     <message>
-        <source>%1 learned of the commit at %2, when it committed its log up to index %3 as a later leader.</source>
-        <translation>%1 在 %2 才得知这次提交，当时它作为后来的领导者把日志提交到了索引 %3。</translation>
+        <source>%1 learned of the commit at %2, when it was itself a leader and committed its log up to index %3.</source>
+        <translation>%1 在 %2 才得知这次提交，当时它自己也是领导者，并把日志提交到了索引 %3。</translation>
+    </message>
+    <message>
+        <source>Why are there %1 leaders?</source>
+        <comment>three or more</comment>
+        <translation>为什么有 %1 个领导者？</translation>
+    </message>
+    <message>
+        <source>%1 also acts as leader, in term %2.</source>
+        <translation>%1 也自认为是领导者，其任期为 %2。</translation>
     </message>
     <message>
         <source>%1 may time out unless a heartbeat arrives in time.</source>

@@ -178,6 +178,8 @@ void answerUnaware(const Evidence& evidence, const NodeState& node, Index index,
     const NodeState* leader = evidence.state.leader();
     if (leader != &node)
         answer.reasons.push_back({Tr::tr("A node learns the commit index from the current leader's AppendEntries and heartbeats."), cite::paper("5.3"), 0, NodeRef{node.id}, {}, Weight::Plain});
+    if (leader != &node && node.up && node.role == Role::Leader)
+        tellSuccessors(evidence, node, answer.reasons);
     if (!leader) {
         addSentence(answer.verdict, Tr::tr("There is no leader to tell it."));
         tellNoLeader(evidence, answer);
@@ -365,7 +367,8 @@ void tellCommit(const Evidence& evidence, const EntryRef& ref, std::uint64_t n, 
     if (!commit) {
         addSentence(answer.verdict, Tr::tr("Entry %1 is committed: %2's commit index is %3.").arg(entry, who, text::of(evidence.state.node(ref.node)->commitIndex)));
     } else if (const auto* quorum = std::get_if<raft::why::QuorumReached>(&commit->why)) {
-        addSentence(answer.verdict, Tr::tr("%1 learned of the commit at %2, when it committed its log up to index %3 as a later leader.").arg(who, when, text::of(quorum->index)));
+        // It may be a later leader, or an earlier one whose acknowledgments were delayed.
+        addSentence(answer.verdict, Tr::tr("%1 learned of the commit at %2, when it was itself a leader and committed its log up to index %3.").arg(who, when, text::of(quorum->index)));
         if (evidence.state.node(ref.node)->log.termAt(quorum->index) != evidence.state.node(ref.node)->log.termAt(ref.index))
             answer.reasons.push_back({howLeadersLearn(*evidence.state.node(ref.node)).sentence, cite::paper("8"), n, NodeRef{ref.node}, {}, Weight::Plain});
     } else if (std::holds_alternative<raft::why::Unknown>(commit->why)) {

@@ -163,6 +163,16 @@ void answerTwoLeaders(const Evidence& evidence, const NodeId& id, Answer& answer
         answerLeads(evidence, id, answer);
         return;
     }
+    for (const NodeState& other : evidence.state.nodes) {
+        if (other.up && other.role == Role::Leader && &other != &old && &other != newest)
+            answer.reasons.push_back({Tr::tr("%1 also acts as leader, in term %2.")
+                                          .arg(text::of(other.id), text::of(other.currentTerm)),
+                                      {},
+                                      0,
+                                      NodeRef{other.id},
+                                      {},
+                                      Reason::Weight::Plain});
+    }
     const std::uint64_t elected = evidence.last(evidence.all(raft::index::Milestone::Leader, newest->id));
     if (tellRulesOff(evidence, lastingSymptom(evidence, Symptom::Kind::StaysLeader, id),
                      {Rule::StepDownOnHigherTerm}, elected, answer)) {
@@ -189,6 +199,11 @@ void answerTwoLeaders(const Evidence& evidence, const NodeId& id, Answer& answer
         evidence.all(raft::index::Milestone::Leader), own + 1, elected,
         [&](const Event& event) { return std::get<RoleChanged>(event.body).term > old.currentTerm; });
     addSentence(answer.verdict, victoryWords(evidence, successor != 0 ? successor : elected));
+    if (const auto victory = evidence.event(successor))
+        tellEndOfLeadership(evidence, *victory, answer.reasons);
+    if (const ActiveFault* block =
+            blockOf(evidence.state, newest->id, id)) // It may not be the election's cause.
+        addOnce(answer.reasons, faultReason(*block));
     if (old.paused)
         answer.reasons.push_back(notRunning(evidence, old));
     else

@@ -195,6 +195,18 @@ std::uint64_t lastElected(const Evidence& evidence, std::uint64_t upTo)
 }
 
 // With "std::" in the return type, lupdate files these strings under the wrong context.
+uint64_t tellEndOfLeadership(const Evidence& evidence, const Event& elected, std::vector<Reason>& reasons)
+{
+    const auto end = endOfLeadership(evidence, elected);
+    if (!end)
+        return 0;
+    const Why& why = *ui::reasons::whyOf(end->body);
+    const auto info = ui::reasons::of(why);
+    reasons.push_back({Tr::tr("%1 was the leader of term %2 until %3: %4.").arg(text::of(elected.node), text::of(std::get<RoleChanged>(elected.body).term), text::clock(end->t), Narrator::why(why)),
+                       info.citation, end->n, NodeRef{elected.node}, info.rule, Weight::Plain});
+    return end->n;
+}
+
 uint64_t tellLastLeader(const Evidence& evidence, std::vector<Reason>& reasons)
 {
     const auto elected = evidence.event(lastElected(evidence));
@@ -203,15 +215,10 @@ uint64_t tellLastLeader(const Evidence& evidence, std::vector<Reason>& reasons)
         return 0;
     }
     const Text who = text::of(elected->node), term = text::of(std::get<RoleChanged>(elected->body).term);
-    const auto end = endOfLeadership(evidence, *elected);
-    if (!end) {
+    const std::uint64_t end = tellEndOfLeadership(evidence, *elected, reasons);
+    if (end == 0)
         reasons.push_back({Tr::tr("%1 still acts as the leader of term %2, but too many voters have moved on to a later term.").arg(who, term), cite::paper("5.1"), 0, NodeRef{elected->node}, {}, Weight::Plain});
-        return 0;
-    }
-    const Why& why = *ui::reasons::whyOf(end->body);
-    const auto info = ui::reasons::of(why);
-    reasons.push_back({Tr::tr("%1 was the leader of term %2 until %3: %4.").arg(who, term, text::clock(end->t), Narrator::why(why)), info.citation, end->n, NodeRef{elected->node}, info.rule, Weight::Plain});
-    return end->n;
+    return end;
 }
 
 void answerNoLeaderHere(const Evidence& evidence, const NodeId& id, Answer& answer)
@@ -273,6 +280,17 @@ Text victoryWords(const Evidence& evidence, std::uint64_t won)
     return words;
 }
 
+void tellSuccessors(const Evidence& evidence, const NodeState& leader, std::vector<Reason>& reasons)
+{
+    for (const NodeState& other : evidence.state.nodes) {
+        if (other.up && other.role == Role::Leader && other.currentTerm > leader.currentTerm)
+            reasons.push_back({Tr::tr("%1 has since been elected in term %2, but %3 still acts as leader.").arg(text::of(other.id), text::of(other.currentTerm), text::of(leader.id)), cite::paper("5.1"), 0,
+                               NodeRef{other.id}, Rule::StepDownOnHigherTerm, Weight::Blocks});
+    }
+    if (const auto last = evidence.event(lastElected(evidence)); last && std::get<RoleChanged>(last->body).term > leader.currentTerm)
+        tellEndOfLeadership(evidence, *last, reasons);
+}
+
 void answerLeads(const Evidence& evidence, const NodeId& id, Answer& answer)
 {
     const ClusterState& state = evidence.state;
@@ -287,11 +305,7 @@ void answerLeads(const Evidence& evidence, const NodeId& id, Answer& answer)
     }
     if (role)
         answer.reasons.push_back(eventReason(evidence, *evidence.event(won)));
-    for (const NodeState& other : state.nodes) {
-        if (other.up && other.role == Role::Leader && other.currentTerm > leader.currentTerm)
-            answer.reasons.push_back({Tr::tr("%1 has since been elected in term %2, but %3 still acts as leader.").arg(text::of(other.id), text::of(other.currentTerm), who), cite::paper("5.1"), 0,
-                                      NodeRef{other.id}, Rule::StepDownOnHigherTerm, Weight::Blocks});
-    }
+    tellSuccessors(evidence, leader, answer.reasons);
     addSentence(answer.verdict, cannotCommitWords(state, leader));
     addSentence(answer.verdict, transferWords(leader));
     tellHold(evidence, leader, answer);

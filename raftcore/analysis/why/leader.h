@@ -13,6 +13,10 @@ void answerCannotCommit(const Evidence& evidence, const raft::NodeId& node, Answ
 std::uint64_t lastElected(const Evidence& evidence, std::uint64_t upTo = 0);
 // When the leader of event `won` won its election, and with whose votes. Empty if `won` is 0.
 Text victoryWords(const Evidence& evidence, std::uint64_t won);
+// How the leader of event `elected` came to its end. Returns the event of that end, or 0 if it is still in office.
+std::uint64_t tellEndOfLeadership(const Evidence& evidence, const raft::trace::Event& elected, std::vector<Reason>& reasons);
+// The leaders of later terms that are in office, and the last one even if it no longer is.
+void tellSuccessors(const Evidence& evidence, const raft::trace::NodeState& leader, std::vector<Reason>& reasons);
 // How the last leader came to its end, or that there was none. Returns the event of that end, or 0.
 std::uint64_t tellLastLeader(const Evidence& evidence, std::vector<Reason>& reasons);
 // Acknowledgments count even after their senders have moved on to a later term.

@@ -115,10 +115,17 @@ bool isOldLeader(const ClusterState& state, const NodeState& node)
     return node.up && node.role == Role::Leader && node.currentTerm < state.leader()->currentTerm;
 }
 
+Question aboutOldLeader(const ClusterState& state, const NodeState& old)
+{
+    const auto leaders = std::ranges::count_if(state.nodes, [](const NodeState& node) { return node.up && node.role == Role::Leader; });
+    return make(Ask::TwoLeaders, NodeRef{old.id},
+                leaders == 2 ? Tr::tr("Why are there two leaders?") : Tr::tr("Why are there %1 leaders?", "three or more").arg(text::of(static_cast<std::uint64_t>(leaders))));
+}
+
 std::optional<Question> aboutTwoLeaders(const ClusterState& state)
 {
     const auto old = std::ranges::find_if(state.nodes, [&](const NodeState& node) { return isOldLeader(state, node); });
-    return old == state.nodes.end() ? std::nullopt : std::optional(make(Ask::TwoLeaders, NodeRef{old->id}, Tr::tr("Why are there two leaders?")));
+    return old == state.nodes.end() ? std::nullopt : std::optional(aboutOldLeader(state, *old));
 }
 
 Question aboutFault(const ActiveFault& fault)
@@ -217,7 +224,7 @@ void askOfNode(const NodeState& node, const ClusterState& state, const Header& h
         if (node.log.lastIndex() > node.commitIndex)
             list.push_back(aboutCommit(state, node));
         if (isOurs && isOldLeader(state, node))
-            list.push_back(make(Ask::TwoLeaders, ref, Tr::tr("Why are there two leaders?")));
+            list.push_back(aboutOldLeader(state, node));
         list.push_back(make(Ask::Leads, ref, Tr::tr("Why is %1 the leader?").arg(who)));
     } else if (leader && leader->id != node.id && (node.log.lastIndex() < leader->log.lastIndex() || node.commitIndex < leader->commitIndex)) {
         list.push_back(aboutBehind(node, *leader));

@@ -357,6 +357,54 @@ private Q_SLOTS:
         }
     }
 
+    void aStaleLeaderIsToldWithAllThatFollowed_data()
+    {
+        QTest::addColumn<QString>("options");
+        QTest::addColumn<bool>("isOfLastEntry"); // or else of S1 itself
+        QTest::addColumn<QStringList>("says");
+        const QString isolated = u"--isolate S1@500ms --time-out S2@520ms "_qs;
+        // S1's entry reaches the others, but their acknowledgments are late.
+        const QString late = u"--rule noOpAtTermStart=on@510ms --write x@490ms,node=S1 "
+                             "--cut S1->others@505ms --time-out S2@520ms --link-delay %1,to=S1@480ms"_qs;
+        QTest::newRow("three leaders")
+            << isolated + "--isolate S2@1s --time-out S3@1020ms" << false
+            << QStringList{"Why are there 3 leaders?", "S3 was elected", "S2 also acts as leader"};
+        QTest::newRow("a successor that was replaced")
+            << isolated + "--kill S2@1s --time-out S3@1020ms" << false
+            << QStringList{"Why are there two leaders?", "S2 won the election", "S2 was the leader of term",
+                           "until 1.000 s"};
+        QTest::newRow("a successor that is gone")
+            << isolated + "--kill S2@1990ms" << false
+            << QStringList{"Why is S1 the leader?", "S2 was the leader of term", "until 1.990 s"};
+        QTest::newRow("another fault keeps it stale")
+            << "--isolate S1,for=600ms@500ms --time-out S2@520ms --cut S1->others@1s --cut others->S1@1010ms"
+            << false << QStringList{"Fault injected at 1.010 s: the links from S2–S5 to S1 are cut."};
+        QTest::newRow("before its acknowledgments")
+            << late.arg("2s") << false
+            << QStringList{"Why doesn't S1 know that entry", "S2 has since been elected"};
+        QTest::newRow("after its acknowledgments")
+            << late.arg("1490ms") << true
+            << QStringList{"S2 committed entry",
+                           "S1 learned of the commit at 1.990 s, when it was itself a leader"};
+    }
+
+    void aStaleLeaderIsToldWithAllThatFollowed()
+    {
+        QFETCH(QString, options);
+        QFETCH(bool, isOfLastEntry);
+        QFETCH(QStringList, says);
+        const NodeId stale("S1");
+        for (int seed = 1; seed <= 5; ++seed) {
+            const Ending run(u"--rules basic --seed %1 --time-out S1@0.2s "_qs.arg(seed) + options, 2s);
+            QVERIFY(!QTest::currentTestFailed());
+            const ui::EntryRef last{stale, run.state.node(stale)->log.lastIndex()};
+            const QString text =
+                run.answer(isOfLastEntry ? ui::Subject(last) : ui::Subject(ui::NodeRef{stale})).toText();
+            for (const QString& phrase : std::as_const(says))
+                QVERIFY2(text.contains(phrase), qPrintable(phrase + u'\n' + text));
+        }
+    }
+
     void anEntryWasCommittedByItsFirstLeader()
     {
         for (const QString rules : {"basic", "production"}) {
