@@ -212,12 +212,12 @@ void answerOlderTerm(const Evidence& evidence, const NodeState& leader, Index in
     tellOwnEntry(evidence, leader, index, answer);
 }
 
-// Who knows another entry to be committed there. Where a property is broken even such a one may go.
+// Who holds another entry that is committed there, even if it is down. Where a property is broken even such a one may go.
 const NodeState* committedAnother(const ClusterState& state, Index index, Term term)
 {
     if (state.violationCount > 0)
         return nullptr;
-    const auto found = std::find_if(state.nodes.begin(), state.nodes.end(), [&](const NodeState& node) { return node.commitIndex >= index && node.log.termAt(index).value_or(term) != term; });
+    const auto found = std::find_if(state.nodes.begin(), state.nodes.end(), [&](const NodeState& node) { return node.log.termAt(index).value_or(term) != term && committedIn(state, node) >= index; });
     return found == state.nodes.end() ? nullptr : &*found;
 }
 
@@ -456,7 +456,11 @@ void answerMissing(const Evidence& evidence, const EntryRef& ref, Answer& answer
         return tellNoLeader(evidence, answer);
     }
     if (leader->log.lastIndex() < ref.index) {
-        answer.reasons.push_back({Tr::tr("Leader %1 does not have it either: its log ends at %2.").arg(text::of(leader->id), place(leader->log.lastIndex(), leader->log.lastTerm())), cite::paper("5.3"), 0, NodeRef{leader->id}, {}, Weight::Plain});
+        if (const NodeState* holder = committedAnother(evidence.state, ref.index, Term())) // The leader is stale.
+            addSentence(answer.verdict, commitAndReplyWords(evidence, ref.index, firstCommitOf(evidence, {holder->id, ref.index})));
+        tellSuccessors(evidence, *leader, answer.reasons);
+        if (leader != &node)
+            answer.reasons.push_back({Tr::tr("Leader %1 does not have it either: its log ends at %2.").arg(text::of(leader->id), place(leader->log.lastIndex(), leader->log.lastTerm())), cite::paper("5.3"), 0, NodeRef{leader->id}, {}, Weight::Plain});
         return;
     }
     if (!isRunning(&node)) {

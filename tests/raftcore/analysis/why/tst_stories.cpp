@@ -405,6 +405,24 @@ private Q_SLOTS:
         }
     }
 
+    // The nodes that are down have forgotten their commit indexes.
+    void aCommitOutlivesAllWhoKnewOfIt()
+    {
+        for (int seed = 1; seed <= 5; ++seed) {
+            const Ending run(
+                u"--rules basic --seed %1 --time-out S1@0.2s --partition S1,S5|others@500ms "
+                "--write a@510ms,node=S1 --time-out S2@520ms --write b@1s,node=S2 --write c@1100ms,node=S2 "
+                "--kill S2@1500ms --kill S3@1500ms --kill S4@1500ms"_qs.arg(seed),
+                2s);
+            const QString doomed = run.answer(ui::EntryRef{NodeId("S1"), Index(1)}).toText();
+            QVERIFY2(doomed.contains(u"will be overwritten"), qPrintable(doomed));
+            const QString missing = run.answer(ui::EntryRef{NodeId("S1"), Index(2)}).toText();
+            QVERIFY2(missing.contains(u"S2 committed entry 2 at 1.120 s")
+                         && missing.contains(u"S2 was the leader of term") && !missing.contains(u"either"),
+                     qPrintable(missing));
+        }
+    }
+
     void anEntryWasCommittedByItsFirstLeader()
     {
         for (const QString rules : {"basic", "production"}) {
