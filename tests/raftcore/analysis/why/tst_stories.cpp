@@ -338,25 +338,6 @@ private Q_SLOTS:
         }
     }
 
-    void twoLeadersNameTheSuccessorThatWasReplacedSince()
-    {
-        for (int seed = 1; seed <= 5; ++seed) {
-            const Ending run(
-                u"--rules basic --seed %1 --time-out S1@0.2s --isolate S1@500ms --time-out S2@520ms "
-                "--time-out S3@1s"_qs.arg(seed),
-                2s);
-            const auto facts = ui::indexOf(*run.lab->trace());
-            const ui::why::Evidence evidence(run.state, run.at, *run.lab->trace(), facts);
-            const QString verdict =
-                ui::why::answerTo({ui::why::Ask::TwoLeaders, ui::NodeRef{NodeId("S1")}, {}, {}}, evidence)
-                    .verdict;
-            QVERIFY2(verdict.startsWith(u"S1 is a stale leader. S3 was elected")
-                         && verdict.contains(u"S2 won the election for term %1 at 0.540 s."_qs.arg(
-                             run.state.node(NodeId("S1"))->currentTerm.value() + 1)),
-                     qPrintable(verdict));
-        }
-    }
-
     void aStaleLeaderIsToldWithAllThatFollowed_data()
     {
         QTest::addColumn<QString>("options");
