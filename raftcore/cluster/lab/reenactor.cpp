@@ -280,8 +280,11 @@ void Reenactor::cannot(const Error& reason)
 
 void Reenactor::drive(const trace::Event& event)
 {
-    if (isLed() && event.n > m_ledUntil)
+    if (isLed() && event.n > m_ledUntil) {
         letGo();
+        if (!m_made.empty()) // It has lost the corrupted packets that were on their way.
+            return;
+    }
     if (core().m_options.replica.raft.legacyRecovery) {
         if (const std::uint64_t from = m_lab->trace()->header().recoveryFrom; from != 0 && event.n >= from)
             core().endLegacyRecovery();

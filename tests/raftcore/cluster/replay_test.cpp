@@ -27,9 +27,9 @@ QString replayed(const trace::TraceStore& store, cluster::ReplayReport* report =
 }
 
 // A live run rebuilt at many of its instants: each goes on in a Lab, elects and commits.
-QString forksGoOn(const trace::TraceStore& store, std::uint64_t every)
+QString forksGoOn(const trace::TraceStore& store, std::uint64_t every, std::uint64_t first = 1)
 {
-    for (std::uint64_t n = 1; n <= store.size(); n += every) {
+    for (std::uint64_t n = first; n <= store.size(); n += every) {
         std::vector<std::unique_ptr<cluster::EventObserver>> observers;
         observers.push_back(std::make_unique<scenario::MonitorObserver>());
         cluster::Rebuilt rebuilt = cluster::rebuildLab(store, n, std::move(observers));
@@ -80,6 +80,7 @@ private Q_SLOTS:
     void soDoThoseOfARunWithASlowNodeLostWritesAndAnEmptyDisk();
     void soDoThoseOfAClusterThatComesBackWithSnapshots();
     void soDoThoseOfAClusterThatComesBackWithAWipedDisk();
+    void aForkWithACorruptedPacketOnItsWayReplays();
 };
 
 void ReplayTest::freshReplicasFedWithALiveRunReachTheSameStates()
@@ -254,6 +255,25 @@ void ReplayTest::soDoThoseOfARunWithFaultsOfNodesAndPackets()
     QCOMPARE(violations(*store), QString());
     QCOMPARE(replayed(*store), QString());
     QCOMPARE(forksGoOn(*store, store->size() / 2), QString());
+}
+
+// A live node finds the damage when the packet arrives. The fork loses the packet as its first event.
+void ReplayTest::aForkWithACorruptedPacketOnItsWayReplays()
+{
+    std::shared_ptr<const trace::TraceStore> store;
+    std::vector<std::uint64_t> losses;
+    {
+        LiveScene scene(fastOptions(3));
+        store = scene.cluster().trace();
+        QVERIFY(scene.waiter().waitForLeader());
+        scene.submit(cluster::command::Inflict{trace::fault::Corrupt{{}, {}, 300'000}});
+        while (losses.size() < 20) {
+            QVERIFY(scene.waiter().waitForBody<trace::PacketLost>([](const NodeId&, const trace::PacketLost& lost) { return lost.cause == LossCause::Corrupt; }));
+            losses.push_back(scene.waiter().match().n);
+        }
+    }
+    for (const std::uint64_t n : losses)
+        QCOMPARE(forksGoOn(*store, store->size(), n - 1), QString());
 }
 
 void ReplayTest::soDoThoseOfARunWithASlowNodeLostWritesAndAnEmptyDisk()
