@@ -354,6 +354,9 @@ private Q_SLOTS:
             << isolated + "--kill S2@1s --time-out S3@1020ms" << false
             << QStringList{"Why are there two leaders?", "S2 won the election", "S2 was the leader of term",
                            "until 1.000 s"};
+        QTest::newRow("a successor that was deposed")
+            << isolated + "--time-out S3@1s" << false
+            << QStringList{"S1 is a stale leader. S3 was elected", "S2 won the election", "at 0.540 s."};
         QTest::newRow("a successor that is gone")
             << isolated + "--kill S2@1990ms" << false
             << QStringList{"Why is S1 the leader?", "S2 was the leader of term", "until 1.990 s"};
