@@ -14,7 +14,6 @@
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/cluster/lab/lab.h"
 #include "raftcore/files/output.h"
-#include "raftcore/analysis/narration/text.h"
 #include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/scenario/soak/chaosplan.h"
 #include "raftcore/trace/clusterstate.h"

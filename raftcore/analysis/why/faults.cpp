@@ -201,8 +201,8 @@ void answerTwoLeaders(const Evidence& evidence, const NodeId& id, Answer& answer
     addSentence(answer.verdict, victoryWords(evidence, successor != 0 ? successor : elected));
     if (const auto victory = evidence.event(successor))
         tellEndOfLeadership(evidence, *victory, answer.reasons);
-    if (const ActiveFault* block =
-            blockOf(evidence.state, newest->id, id)) // It may not be the election's cause.
+    // The fault that keeps it stale may not be the one that caused the election.
+    if (const ActiveFault* block = blockOf(evidence.state, newest->id, id))
         addOnce(answer.reasons, faultReason(*block));
     if (old.paused)
         answer.reasons.push_back(notRunning(evidence, old));

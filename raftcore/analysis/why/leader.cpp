@@ -214,11 +214,11 @@ uint64_t tellLastLeader(const Evidence& evidence, std::vector<Reason>& reasons)
         reasons.push_back({Tr::tr("No leader has been elected in this run yet."), {}, 0, {}, {}, Weight::Plain});
         return 0;
     }
+    if (const std::uint64_t end = tellEndOfLeadership(evidence, *elected, reasons); end != 0)
+        return end;
     const Text who = text::of(elected->node), term = text::of(std::get<RoleChanged>(elected->body).term);
-    const std::uint64_t end = tellEndOfLeadership(evidence, *elected, reasons);
-    if (end == 0)
-        reasons.push_back({Tr::tr("%1 still acts as the leader of term %2, but too many voters have moved on to a later term.").arg(who, term), cite::paper("5.1"), 0, NodeRef{elected->node}, {}, Weight::Plain});
-    return end;
+    reasons.push_back({Tr::tr("%1 still acts as the leader of term %2, but too many voters have moved on to a later term.").arg(who, term), cite::paper("5.1"), 0, NodeRef{elected->node}, {}, Weight::Plain});
+    return 0;
 }
 
 void answerNoLeaderHere(const Evidence& evidence, const NodeId& id, Answer& answer)
