@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "app/support/console.h"
+#include "app/window/common/languages.h"
+#include "app/window/common/startoptions.h"
 #include "app/window/endsignals.h"
-#include "app/window/languages.h"
 #include "app/window/mainwindow.h"
 #include "app/window/searchpath.h"
-#include "app/window/startoptions.h"
 #include "raftcore/outside/host/child.h"
 #include "raftcore/platform/process.h"
 #include "raftcore/platform/supervisor.h"

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "app/window/document.h"
-#include "app/window/languages.h"
-#include "app/window/panels.h"
+#include "app/window/bars/statusline.h"
+#include "app/window/common/languages.h"
+#include "app/window/common/windowcontext.h"
+#include "app/window/document/document.h"
+#include "app/window/document/undo.h"
+#include "app/window/layout/panels.h"
 #include "app/window/runs/runcontroller.h"
-#include "app/window/runs/undo.h"
-#include "app/window/statusline.h"
-#include "app/window/windowcontext.h"
 #include "raftcore/consensus/ruleset.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/clients/requestwatch.h"

@@ -4,7 +4,7 @@
 // beside its target. On a quiet machine; with QT_QPA_PLATFORM=offscreen or on a display.
 //
 //   bench_window [minutes of the run whose memory is measured, 60]
-#include "app/window/languages.h"
+#include "app/window/common/languages.h"
 #include "app/window/mainwindow.h"
 #include "ui/theme/thememanager.h"
 

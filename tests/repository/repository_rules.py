@@ -23,6 +23,10 @@ def core(names):
 RUNS = core("consensus wire storage network trace node cluster")
 WATCHED = core("consensus trace cluster analysis/index analysis/narration analysis/position analysis/why")
 VIEW = WATCHED | {"ui/session", "ui/theme", "ui/actions", "ui/accessible"}
+IN_WINDOW = {"raftcore", "ui", "app/support", "app/page"}
+# Each of these may use those before it. The files at the top of app/window compose them all.
+WINDOW_PARTS = [f"app/window/{name}" for name in
+                "common bars document layout logs experiments tour scenarios runs actions".split()]
 
 # folder: (the folders it may include and link, the Qt modules it may use). A folder stands for all that is in it, and
 # the longest one that fits a file decides. Folders that share a row may use each other if the row names their parent,
@@ -47,7 +51,8 @@ RULES = {
     "ui/theme": (core("consensus"), WINDOW),
     "ui/charts": (VIEW, WINDOW | {"Charts"}),
     "ui": (VIEW, WINDOW),
-    "app/window": ({"raftcore", "ui", "app/support", "app/page"}, WINDOW),
+    "app/window": (IN_WINDOW | set(WINDOW_PARTS), WINDOW),
+    **{part: (IN_WINDOW | set(WINDOW_PARTS[:place]), WINDOW) for place, part in enumerate(WINDOW_PARTS)},
     "app": ({"raftcore", "app/support", "app/page"}, PLAIN),
 }
 # The few views that use more.
@@ -55,7 +60,7 @@ ALSO = {"ui/cluster": {"ui/rules"}, "ui/spacetime": {"ui/timeline", "ui/cluster"
         "ui/dialogs": {"ui/rules", "ui/scenarios", "ui/tuning"}, "ui/export": {"ui/cluster", "ui/dialogs"},
         "ui/position": {"ui/dialogs", "ui/logs"},
         "ui/packets": core("wire"), "ui/why": core("outside/diagnosis")}
-GROUPS = core("analysis teaching outside")  # each of their subfolders counts as a folder
+GROUPS = core("analysis teaching outside") | {"app/window"}  # each of their subfolders counts as a folder
 BASE = ["raftcore/consensus", "raftcore/platform", "raftcore/text", "raftcore/files", "raftcore/jobs"]
 RULES = {folder: (uses | set(BASE[1:BASE.index(folder) if folder in BASE else None]), modules)
          for folder, (uses, modules) in RULES.items()}

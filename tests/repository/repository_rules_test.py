@@ -103,6 +103,14 @@ class RepositoryRulesTest(unittest.TestCase):
                                ("app/support", "ui/session"), ("app/window", "app/cli")):
             self.assert_include_reported(folder, f'"{target}/x.h"', f"{folder} may not include {target}")
 
+    def test_the_parts_of_the_window_use_only_earlier_ones(self):
+        parts = repository_rules.WINDOW_PARTS
+        for place, part in enumerate(parts):
+            self.write(self.root / part / "x.h", SPDX + "".join(f'#include "{each}/x.h"\n' for each in parts[:place]))
+            for later in *parts[place + 1:], "app/window":
+                self.assert_include_reported(part, f'"{later}/x.h"', f"{part} may not include {later}")
+        self.assert_include_reported("app/window", '"app/window/novelty/x.h"', "may not include app/window/novelty")
+
     def test_folders_that_share_a_row_do_not_go_in_a_circle(self):
         for one, other in ("raftcore/outside/host", "raftcore/outside/golab"), ("ui/session", "ui/actions"):
             self.write(self.root / one / "x.h", f'{SPDX}#include "{other}/x.h"\n')

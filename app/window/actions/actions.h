@@ -33,8 +33,6 @@ struct WindowDeeds {
 
 void choosePartition(const WindowContext& context);
 void choosePin(const WindowContext& context, const raft::NodeId& node);
-void askWhy(const WindowContext& context); // about the selection
-void askWhyItFailed(const WindowContext& context); // about the run of another program, which has ended
 
 // These declare everything that the user can do, in one registry.
 void declareClusterActions(const WindowContext& context, RunController& runs, const WindowDeeds& deeds);

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/actions/actions.h"
 
-#include "app/window/actions/actionbuilder.h"
 #include "app/window/actions/verbactions.h"
+#include "app/window/bars/modebar.h"
+#include "app/window/common/actionbuilder.h"
+#include "app/window/common/tr.h"
+#include "app/window/document/clusterkeeper.h"
 #include "app/window/experiments/experimentsdialog.h"
-#include "app/window/modebar.h"
-#include "app/window/runs/clusterkeeper.h"
 #include "app/window/runs/runcontroller.h"
-#include "app/window/tr.h"
 #include "raftcore/analysis/narration/scene.h"
 #include "raftcore/analysis/narration/text.h"
 #include "ui/dialogs/partitiondialog.h"

@@ -2,9 +2,9 @@
 // What takes a run out of the window: a web page, pictures, a video, a transcript and the formats of other tools.
 #include "app/window/actions/actions.h"
 
-#include "app/window/actions/actionbuilder.h"
+#include "app/window/common/actionbuilder.h"
+#include "app/window/common/tr.h"
 #include "app/window/runs/exporter.h"
-#include "app/window/tr.h"
 #include "raftcore/analysis/export/formats.h"
 #include "ui/session/session.h"
 

@@ -2,7 +2,7 @@
 #include "app/window/actions/actions.h"
 
 #include "app/window/actions/verbactions.h"
-#include "app/window/tr.h"
+#include "app/window/common/tr.h"
 #include "raftcore/analysis/narration/text.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/members/draft.h"

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 // The menu bar. Each menu has a few frequent commands at its top, and the rest in submenus.
-#include "app/window/actions/actionbuilder.h"
 #include "app/window/actions/actions.h"
-#include "app/window/document.h"
+#include "app/window/common/actionbuilder.h"
+#include "app/window/common/tr.h"
+#include "app/window/document/document.h"
+#include "app/window/document/recentfiles.h"
 #include "app/window/runs/fileopener.h"
-#include "app/window/saving/recentfiles.h"
-#include "app/window/tr.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/session/session.h"
 

@@ -2,8 +2,8 @@
 #include "app/window/actions/palette.h"
 
 #include "app/support/units.h"
-#include "app/window/actions/actionbuilder.h"
-#include "app/window/tr.h"
+#include "app/window/common/actionbuilder.h"
+#include "app/window/common/tr.h"
 #include "ui/actions/obstacles.h"
 #include "ui/session/session.h"
 

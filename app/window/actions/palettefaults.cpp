@@ -2,7 +2,7 @@
 // Faults in the palette: "cut s1 -> s2 for 200ms every 1s", "slow disk leader 400ms", "loss off".
 #include "app/window/actions/palette.h"
 #include "app/window/actions/verbactions.h"
-#include "app/window/tr.h"
+#include "app/window/common/tr.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/session/session.h"
 

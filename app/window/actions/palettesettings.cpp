@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Rules, timers, limits, speed and client requests in the palette: "prevote off s2", "heartbeat 20ms", "set x 1".
 #include "app/window/actions/palette.h"
-#include "app/window/tr.h"
+#include "app/window/common/tr.h"
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/narration/timing.h"
 #include "ui/session/session.h"

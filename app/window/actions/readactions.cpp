@@ -3,7 +3,7 @@
 #include "app/window/actions/actions.h"
 #include "app/window/actions/palette.h"
 #include "app/window/actions/verbactions.h"
-#include "app/window/tr.h"
+#include "app/window/common/tr.h"
 #include "ui/session/session.h"
 
 namespace app {

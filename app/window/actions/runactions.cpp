@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/actions/actions.h"
 
-#include "app/window/actions/actionbuilder.h"
-#include "app/window/tr.h"
+#include "app/window/common/actionbuilder.h"
+#include "app/window/common/tr.h"
 #include "ui/session/session.h"
 #include "ui/timeline/rates.h"
 

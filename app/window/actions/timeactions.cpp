@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/actions/actions.h"
 
-#include "app/window/actions/actionbuilder.h"
-#include "app/window/bookmarkcontroller.h"
+#include "app/window/common/actionbuilder.h"
+#include "app/window/common/tr.h"
+#include "app/window/document/comparison.h"
+#include "app/window/document/undo.h"
+#include "app/window/runs/bookmarkcontroller.h"
 #include "app/window/runs/branchcontroller.h"
-#include "app/window/runs/comparison.h"
-#include "app/window/runs/undo.h"
-#include "app/window/tr.h"
 #include "ui/session/session.h"
 #include "ui/theme/plaintext.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/actions/verbactions.h"
 
-#include "app/window/tr.h"
+#include "app/window/common/tr.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/cluster/commands/commandfields.h"
 #include "ui/actions/obstacles.h"

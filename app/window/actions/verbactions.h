@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "app/window/actions/actionbuilder.h"
-#include "app/window/actions/verbplaces.h"
+#include "app/window/common/actionbuilder.h"
+#include "app/window/common/verbplaces.h"
 
 // Derives the window's actions from the descriptions of faults and commands.
 namespace app {

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/actions/actions.h"
 
-#include "app/window/actions/actionbuilder.h"
-#include "app/window/languages.h"
-#include "app/window/panels.h"
+#include "app/window/common/actionbuilder.h"
+#include "app/window/common/languages.h"
+#include "app/window/common/tr.h"
+#include "app/window/common/windowcontext.h"
+#include "app/window/layout/panels.h"
+#include "app/window/layout/showpanel.h"
 #include "app/window/tour/tourbar.h"
-#include "app/window/tr.h"
-#include "app/window/windowcontext.h"
 #include "ui/actions/commandpalette.h"
 #include "ui/actions/shortcutoverview.h"
 #include "ui/cluster/clusterview.h"
@@ -30,13 +31,6 @@
 namespace app {
 
 namespace {
-
-template <class View>
-View& shownPanel(const WindowContext& context, const char* id)
-{
-    context.panels.show(QString::fromLatin1(id));
-    return *context.panels.dock(QString::fromLatin1(id))->findChild<View*>();
-}
 
 void showPreferences(const WindowContext& context, Languages& languages, const WindowDeeds& deeds)
 {
@@ -104,18 +98,6 @@ void explainUnderPointer(const WindowContext& context)
 }
 
 } // namespace
-
-void askWhy(const WindowContext& context)
-{
-    shownPanel<ui::WhyView>(context, "why").setFocus();
-}
-
-void askWhyItFailed(const WindowContext& context)
-{
-    context.session.seekEvent(context.session.trace()->size());
-    askWhy(context);
-    shownPanel<ui::WhyView>(context, "why").showMistake();
-}
 
 // Docks and message filters add themselves to these menus where they are made.
 void declareViewActions(const WindowContext& context, Languages& languages, const WindowDeeds& deeds)

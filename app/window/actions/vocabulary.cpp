@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // The words by which the palette finds commands, besides their titles.
 #include "app/window/actions/palette.h"
-#include "app/window/actions/verbplaces.h"
+#include "app/window/common/verbplaces.h"
 #include "ui/actions/palettequery.h"
 
 #include <QCoreApplication>

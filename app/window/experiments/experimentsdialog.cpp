@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/experiments/experimentsdialog.h"
 
+#include "app/window/common/filedialogs.h"
 #include "app/window/experiments/experimentwords.h"
-#include "app/window/filedialogs.h"
 #include "raftcore/files/input.h"
 #include "raftcore/files/output.h"
 #include "raftcore/scenario/soak/experimentfile.h"

@@ -5,7 +5,7 @@
 #include <QStringList>
 
 #include "app/support/recording.h"
-#include "app/window/runs/backgroundwork.h"
+#include "app/window/common/backgroundwork.h"
 
 class QDialog;
 

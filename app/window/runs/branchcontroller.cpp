@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/runs/branchcontroller.h"
 
-#include "app/window/document.h"
-#include "app/window/filedialogs.h"
-#include "app/window/runs/comparison.h"
-#include "app/window/runs/undo.h"
+#include "app/window/common/filedialogs.h"
+#include "app/window/document/comparison.h"
+#include "app/window/document/document.h"
+#include "app/window/document/undo.h"
 #include "app/window/runs/whatif.h"
 #include "app/window/scenarios/lessoncontroller.h"
 #include "raftcore/analysis/narration/text.h"

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "app/window/complaint.h"
-#include "app/window/runs/clusterkeeper.h"
-#include "app/window/runs/forker.h"
+#include "app/window/common/complaint.h"
+#include "app/window/common/windowcontext.h"
+#include "app/window/document/clusterkeeper.h"
+#include "app/window/document/forker.h"
 #include "app/window/runs/lockstep.h"
-#include "app/window/windowcontext.h"
 #include "raftcore/analysis/why/answer.h"
 #include "ui/dialogs/whatifdialog.h"
 

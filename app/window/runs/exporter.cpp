@@ -2,7 +2,7 @@
 #include "app/window/runs/exporter.h"
 
 #include "app/page/page.h"
-#include "app/window/filedialogs.h"
+#include "app/window/common/filedialogs.h"
 #include "raftcore/analysis/export/formats.h"
 #include "raftcore/files/output.h"
 #include "raftcore/analysis/narration/rules.h"

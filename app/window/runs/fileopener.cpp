@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/runs/fileopener.h"
 
-#include "app/window/actions/actions.h"
-#include "app/window/complaint.h"
-#include "app/window/document.h"
-#include "app/window/filedialogs.h"
+#include "app/window/common/complaint.h"
+#include "app/window/common/filedialogs.h"
+#include "app/window/document/document.h"
+#include "app/window/document/recentfiles.h"
+#include "app/window/layout/showpanel.h"
 #include "app/window/runs/branchcontroller.h"
-#include "app/window/saving/recentfiles.h"
 #include "app/window/scenarios/lessoncontroller.h"
 #include "raftcore/analysis/index/runindex.h"
 #include "raftcore/analysis/why/programruns.h"

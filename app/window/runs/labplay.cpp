@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/runs/labplay.h"
 
-#include "app/window/document.h"
+#include "app/window/document/document.h"
 #include "raftcore/outside/golab/lockstep/lockstep.h"
 #include "raftcore/outside/golab/virtual/labbuild.h"
 

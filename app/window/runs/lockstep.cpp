@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/runs/lockstep.h"
 
-#include "app/window/runs/comparison.h"
+#include "app/window/document/comparison.h"
 #include "raftcore/scenario/keptrun.h"
 
 #include <QMainWindow>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "app/window/runs/forker.h"
-#include "app/window/windowcontext.h"
+#include "app/window/common/windowcontext.h"
+#include "app/window/document/forker.h"
 #include "ui/branches/branchtree.h"
 
 namespace app {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/runs/outcomespanel.h"
 
-#include "app/window/runs/comparison.h"
-#include "app/window/verdict.h"
+#include "app/window/bars/verdict.h"
+#include "app/window/document/comparison.h"
 #include "raftcore/analysis/index/indexer.h"
 #include "raftcore/analysis/index/outcome.h"
 #include "raftcore/analysis/narration/text.h"

@@ -4,7 +4,7 @@
 #include <QTableWidget> // First, because moc 6.4 cannot read the standard headers otherwise.
 #include <QTimer>
 
-#include "app/window/windowcontext.h"
+#include "app/window/common/windowcontext.h"
 
 #include <array>
 #include <memory>

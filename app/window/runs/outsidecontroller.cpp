@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/runs/outsidecontroller.h"
 
-#include "app/window/actions/actions.h"
-#include "app/window/document.h"
-#include "app/window/panels.h"
+#include "app/window/bars/statusline.h"
+#include "app/window/bars/topbar.h"
+#include "app/window/document/document.h"
+#include "app/window/layout/panels.h"
+#include "app/window/layout/showpanel.h"
 #include "app/window/scenarios/lessoncontroller.h"
-#include "app/window/statusline.h"
-#include "app/window/topbar.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/files/output.h"
 #include "ui/cluster/clusterview.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "app/window/activity.h"
+#include "app/window/common/windowcontext.h"
+#include "app/window/document/activity.h"
 #include "app/window/runs/labplay.h"
-#include "app/window/windowcontext.h"
 #include "raftcore/outside/exam/exam.h"
 
 class QComboBox;

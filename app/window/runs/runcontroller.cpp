@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/runs/runcontroller.h"
 
-#include "app/window/complaint.h"
-#include "app/window/filedialogs.h"
-#include "app/window/startoptions.h"
+#include "app/window/common/complaint.h"
+#include "app/window/common/filedialogs.h"
+#include "app/window/common/startoptions.h"
 #include "app/window/tour/tourbar.h"
 #include "raftcore/storage/clusterdirectory.h"
 #include "raftcore/teaching/page/runlink.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "app/window/document.h"
+#include "app/window/document/document.h"
 #include "raftcore/consensus/ruleset.h"
 
 namespace app {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/runs/whatif.h"
 
-#include "app/window/runs/clusterkeeper.h"
+#include "app/window/document/clusterkeeper.h"
 #include "raftcore/cluster/lab/changedrun.h"
 #include "raftcore/scenario/keptrun.h"
 #include "raftcore/scenario/runner.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "app/window/runs/forker.h"
+#include "app/window/document/forker.h"
 #include "raftcore/scenario/runner.h"
 #include "ui/dialogs/whatifdialog.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/scenarios/exercisecommands.h"
 
-#include "app/window/actions/verbplaces.h"
-#include "app/window/panels.h"
+#include "app/window/common/verbplaces.h"
+#include "app/window/layout/panels.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/scenario/moves.h"
 #include "ui/actions/actionregistry.h"

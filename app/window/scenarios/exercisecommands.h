@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "app/window/windowcontext.h"
+#include "app/window/common/windowcontext.h"
 #include "raftcore/cluster/commands/verbs.h"
 
 class QMenu;

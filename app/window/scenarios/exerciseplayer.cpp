@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/scenarios/exerciseplayer.h"
 
-#include "app/window/document.h"
-#include "app/window/filedialogs.h"
-#include "app/window/runs/undo.h"
+#include "app/window/common/filedialogs.h"
+#include "app/window/document/document.h"
+#include "app/window/document/undo.h"
 #include "app/window/scenarios/exercisecommands.h"
 #include "app/window/scenarios/keptattempts.h"
 #include "app/window/scenarios/lessonactivity.h"

@@ -3,9 +3,9 @@
 
 #include <QObject>
 
-#include "app/window/activity.h"
+#include "app/window/common/windowcontext.h"
+#include "app/window/document/activity.h"
 #include "app/window/scenarios/lessonfilm.h"
-#include "app/window/windowcontext.h"
 #include "raftcore/files/reservation.h"
 #include "raftcore/jobs/job.h"
 #include "raftcore/scenario/texts.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/scenarios/lessonactivity.h"
 
-#include "app/window/saving/resumedrun.h"
-#include "app/window/tr.h"
+#include "app/window/common/tr.h"
+#include "app/window/document/resumedrun.h"
 #include "raftcore/scenario/library.h"
 
 #include <QCryptographicHash>

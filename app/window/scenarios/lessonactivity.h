@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "app/window/activity.h"
+#include "app/window/document/activity.h"
 #include "raftcore/scenario/scenario.h"
 
 // What lessons, exercises and the editor have in common as activities.

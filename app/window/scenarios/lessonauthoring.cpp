@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 // The ways into the lesson editor, and publishing lessons as web pages.
 #include "app/page/page.h"
-#include "app/window/actions/actionbuilder.h"
-#include "app/window/complaint.h"
-#include "app/window/filedialogs.h"
+#include "app/window/common/actionbuilder.h"
+#include "app/window/common/complaint.h"
+#include "app/window/common/filedialogs.h"
 #include "app/window/scenarios/exerciseplayer.h"
 #include "app/window/scenarios/lessoncontroller.h"
 #include "app/window/scenarios/lessoneditor.h"

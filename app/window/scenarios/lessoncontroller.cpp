@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/scenarios/lessoncontroller.h"
 
-#include "app/window/actions/actionbuilder.h"
-#include "app/window/panels.h"
-#include "app/window/presenter.h"
-#include "app/window/runs/comparison.h"
+#include "app/window/common/actionbuilder.h"
+#include "app/window/document/comparison.h"
+#include "app/window/layout/panels.h"
+#include "app/window/layout/presenter.h"
 #include "app/window/scenarios/exerciseplayer.h"
 #include "app/window/scenarios/keptattempts.h"
 #include "app/window/scenarios/lessoneditor.h"

@@ -3,9 +3,9 @@
 
 #include <QObject> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 
-#include "app/window/document.h"
+#include "app/window/common/windowcontext.h"
+#include "app/window/document/document.h"
 #include "app/window/scenarios/lessonlogs.h"
-#include "app/window/windowcontext.h"
 #include "raftcore/analysis/position/position.h"
 #include "raftcore/consensus/result.h"
 #include "raftcore/consensus/rulebook.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/scenarios/lessondraft.h"
 
-#include "app/window/runs/clusterkeeper.h"
-#include "app/window/tr.h"
+#include "app/window/common/tr.h"
+#include "app/window/document/clusterkeeper.h"
 #include "raftcore/analysis/narration/useraction.h"
 #include "raftcore/teaching/course/preparation.h"
 #include "raftcore/teaching/course/solution.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 // A draft as JSON. Its texts and conditions are written as two scenarios, one for the lesson and its notes and one for
 // the exercise. Each gets a placeholder wherever a scenario needs something that a draft may still lack.
+#include "app/window/common/tr.h"
 #include "app/window/scenarios/lessonactivity.h"
 #include "app/window/scenarios/lessondraft.h"
-#include "app/window/tr.h"
 
 #include <QJsonArray>
 

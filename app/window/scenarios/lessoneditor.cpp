@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/scenarios/lessoneditor.h"
 
-#include "app/window/document.h"
-#include "app/window/runs/comparison.h"
-#include "app/window/runs/undo.h"
+#include "app/window/document/comparison.h"
+#include "app/window/document/document.h"
+#include "app/window/document/undo.h"
 #include "app/window/scenarios/lessonforms.h"
 #include "app/window/scenarios/scenariocatalog.h"
 #include "raftcore/analysis/narration/text.h"

@@ -2,8 +2,8 @@
 // Saving the editor's draft: as a lesson, as the students' copy, and as part of a saved run.
 #include "app/window/scenarios/lessoneditor.h"
 
-#include "app/window/document.h"
-#include "app/window/filedialogs.h"
+#include "app/window/common/filedialogs.h"
+#include "app/window/document/document.h"
 #include "app/window/scenarios/lessonactivity.h"
 #include "app/window/scenarios/scenariocatalog.h"
 #include "raftcore/teaching/course/authoring.h"

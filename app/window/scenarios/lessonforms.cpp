@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/scenarios/lessonforms.h"
 
-#include "app/window/panels.h"
+#include "app/window/common/windowcontext.h"
+#include "app/window/layout/panels.h"
 #include "app/window/scenarios/scenariocatalog.h"
-#include "app/window/windowcontext.h"
 #include "raftcore/cluster/commands/verbs.h"
 #include "raftcore/scenario/moves.h"
 #include "raftcore/teaching/course/authoring.h"

@@ -2,8 +2,8 @@
 // Opening lessons, exercises, submissions and courses.
 #include "app/window/scenarios/lessoncontroller.h"
 
-#include "app/window/complaint.h"
-#include "app/window/filedialogs.h"
+#include "app/window/common/complaint.h"
+#include "app/window/common/filedialogs.h"
 #include "app/window/scenarios/exerciseplayer.h"
 #include "app/window/scenarios/keptattempts.h"
 #include "app/window/scenarios/lessoneditor.h"

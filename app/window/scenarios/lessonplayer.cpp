@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/scenarios/lessonplayer.h"
 
-#include "app/window/document.h"
+#include "app/window/document/document.h"
 #include "app/window/scenarios/lessonactivity.h"
 #include "app/window/scenarios/scenariocatalog.h"
 #include "app/window/scenarios/spotlight.h"

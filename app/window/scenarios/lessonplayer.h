@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "app/window/activity.h"
+#include "app/window/common/windowcontext.h"
+#include "app/window/document/activity.h"
 #include "app/window/scenarios/lessonfilm.h"
 #include "app/window/scenarios/storyteller.h"
-#include "app/window/windowcontext.h"
 #include "ui/branches/branchtree.h"
 
 namespace app {

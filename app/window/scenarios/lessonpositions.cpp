@@ -2,7 +2,7 @@
 // File › New from logs…, and the lessons that show its answers.
 #include "app/window/scenarios/lessoncontroller.h"
 
-#include "app/window/complaint.h"
+#include "app/window/common/complaint.h"
 #include "app/window/scenarios/lessonplayer.h"
 #include "raftcore/scenario/positionlesson.h"
 #include "ui/position/positiondialog.h"

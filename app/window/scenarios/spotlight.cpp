@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/scenarios/spotlight.h"
 
-#include "app/window/windowcontext.h"
+#include "app/window/common/windowcontext.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/scenario/director.h"
 #include "ui/cluster/clusterview.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/tour/tourcontroller.h"
 
-#include "app/window/actions/actionbuilder.h"
-#include "app/window/document.h"
-#include "app/window/runs/comparison.h"
+#include "app/window/common/actionbuilder.h"
+#include "app/window/document/comparison.h"
+#include "app/window/document/document.h"
 #include "app/window/tour/tourbar.h"
 #include "ui/session/session.h"
 #include "ui/theme/keytext.h"

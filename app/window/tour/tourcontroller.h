@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "app/window/windowcontext.h"
+#include "app/window/common/windowcontext.h"
 
 #include <QObject>
 

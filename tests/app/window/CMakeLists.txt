@@ -13,7 +13,7 @@ add_test(NAME app_window_languages COMMAND raftarium --help)
 set_tests_properties(app_window_languages PROPERTIES
   ENVIRONMENT "LC_ALL=de_DE.UTF-8;QT_QPA_PLATFORM=offscreen" PASS_REGULAR_EXPRESSION "Ein echter Raft-Cluster" TIMEOUT 30)
 
-raftarium_test(app_window_tour_steps SOURCES tst_tour.cpp LINK app_window_tour raftcore_cluster)
+raftarium_test(app_window_tour_steps SOURCES tst_tour.cpp LINK app_window)
 
 set(first_steps Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/first_steps.py $<TARGET_FILE:raftarium>)
 add_test(NAME app_window_first_steps COMMAND ${first_steps})

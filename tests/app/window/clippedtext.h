@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "app/window/statusline.h"
+#include "app/window/bars/statusline.h"
 
 #include <QAbstractScrollArea>
 #include <QCheckBox>

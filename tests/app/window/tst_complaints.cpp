@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
-#include "app/window/complaint.h"
+#include "app/window/common/complaint.h"
 #include "raftcore/trace/file.h"
 #include "tests/support/testclass.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
-#include "app/window/runs/clusterkeeper.h"
-#include "app/window/runs/forker.h"
+#include "app/window/document/clusterkeeper.h"
+#include "app/window/document/forker.h"
 #include "tests/support/testclass.h"
 #include "ui/session/session.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
-#include "app/window/languages.h"
+#include "app/window/common/languages.h"
 #include "app/window/mainwindow.h"
 #include "app/window/scenarios/scenariocatalog.h"
 #include "tests/support/testclass.h"

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
 
+#include "app/window/bars/runstatus.h"
+#include "app/window/bars/topbar.h"
+#include "app/window/common/startoptions.h"
+#include "app/window/document/comparison.h"
 #include "app/window/mainwindow.h"
-#include "app/window/runs/comparison.h"
 #include "app/window/runs/outcomespanel.h"
-#include "app/window/runstatus.h"
 #include "app/window/scenarios/lessoncontroller.h"
-#include "app/window/startoptions.h"
-#include "app/window/topbar.h"
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/consensus/ruleset.h"

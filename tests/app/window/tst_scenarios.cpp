@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
-#include "app/window/presenter.h"
+#include "app/window/layout/presenter.h"
 #include "app/window/scenarios/scenariocatalog.h"
 #include "app/window/scenarios/storyteller.h"
 #include "raftcore/analysis/narration/citation.h"

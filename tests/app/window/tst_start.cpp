@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
 
+#include "app/window/common/startoptions.h"
 #include "app/window/mainwindow.h"
-#include "app/window/startoptions.h"
 #include "app/window/tour/tourbar.h"
 #include "tests/support/testclass.h"
 #include "ui/rules/rulesetbox.h"

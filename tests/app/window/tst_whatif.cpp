@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
-#include "app/window/runs/clusterkeeper.h"
+#include "app/window/document/clusterkeeper.h"
 #include "app/window/runs/whatif.h"
 #include "raftcore/scenario/library.h"
 #include "tests/support/testclass.h"

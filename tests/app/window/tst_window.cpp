@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
-#include "app/window/docktabs.h"
-#include "app/window/filedialogs.h"
-#include "app/window/languages.h"
+#include "app/window/common/filedialogs.h"
+#include "app/window/common/languages.h"
+#include "app/window/document/comparison.h"
+#include "app/window/layout/docktabs.h"
 #include "app/window/mainwindow.h"
-#include "app/window/runs/comparison.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/storage/clusterdirectory.h"
 #include "tests/app/window/answers.h"

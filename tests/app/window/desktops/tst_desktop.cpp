@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
 
-#include "app/window/filedialogs.h"
-#include "app/window/modebar.h"
+#include "app/window/bars/modebar.h"
+#include "app/window/common/filedialogs.h"
 #include "app/window/searchpath.h"
 #include "tests/app/window/saving/savingwindow.h"
 #include "tests/support/testclass.h"

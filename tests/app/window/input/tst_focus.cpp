@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // first: moc of Qt 6.4 needs it to read the standard headers
 
-#include "app/window/topbar.h"
+#include "app/window/bars/topbar.h"
 #include "tests/app/window/input/labwindow.h"
 #include "tests/support/testclass.h"
 #include "ui/actions/actionbutton.h"

@@ -2,7 +2,7 @@
 #include <QtTest> // first: moc of Qt 6.4 needs it to read the standard headers
 
 #include "app/window/actions/palette.h"
-#include "app/window/actions/verbplaces.h"
+#include "app/window/common/verbplaces.h"
 #include "raftcore/cluster/commands/verbs.h"
 #include "raftcore/scenario/library.h"
 #include "tests/app/window/input/labwindow.h"

@@ -3,8 +3,8 @@
 #include <QMessageBox>
 #include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
 
-#include "app/window/earlierlayout.h"
-#include "app/window/runs/comparison.h"
+#include "app/window/document/comparison.h"
+#include "app/window/layout/earlierlayout.h"
 #include "tests/app/window/answers.h"
 #include "tests/app/window/layout/shownwindow.h"
 #include "tests/support/testclass.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
 
-#include "app/window/runs/comparison.h"
-#include "app/window/runstatus.h"
-#include "app/window/topbar.h"
+#include "app/window/bars/runstatus.h"
+#include "app/window/bars/topbar.h"
+#include "app/window/document/comparison.h"
 #include "raftcore/consensus/snapshot.h"
 #include "raftcore/trace/file.h"
 #include "tests/app/window/clippedtext.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "tests/app/window/random/user.h"
 
-#include "app/window/document.h"
-#include "app/window/startoptions.h"
+#include "app/window/common/startoptions.h"
+#include "app/window/document/document.h"
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "tests/app/window/random/observation.h"
 #include "ui/actions/commandpalette.h"

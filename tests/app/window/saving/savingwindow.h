@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "app/window/document/comparison.h"
 #include "app/window/mainwindow.h"
-#include "app/window/runs/comparison.h"
 #include "tests/app/window/answers.h"
 
 #include <QLineEdit>

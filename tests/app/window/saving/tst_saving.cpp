@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
 
+#include "app/window/document/comparison.h"
+#include "app/window/document/recentfiles.h"
+#include "app/window/document/resumedrun.h"
 #include "app/window/mainwindow.h"
-#include "app/window/runs/comparison.h"
-#include "app/window/saving/recentfiles.h"
-#include "app/window/saving/resumedrun.h"
 #include "app/window/scenarios/lessoncontroller.h"
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/files/input.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
+#include "app/window/layout/presenter.h"
 #include "app/window/mainwindow.h"
-#include "app/window/presenter.h"
 #include "app/window/scenarios/exercisecommands.h"
 #include "app/window/scenarios/exerciseplayer.h"
 #include "app/window/scenarios/lessoncontroller.h"

@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: MIT
+#include "app/window/bars/modebar.h"
+
+#include "ui/actions/actionregistry.h"
+#include "ui/rules/rulesetbox.h"
+#include "ui/rules/rulesets.h"
+#include "ui/session/session.h"
+#include "ui/theme/kind.h"
+
+#include <QCheckBox>
+#include <QEvent>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QMainWindow>
+#include <QMenuBar>
+#include <QToolButton>
+
+#include <algorithm>
+#include <utility>
+
+namespace app {
+
+namespace {
+
+constexpr int switchIndent = 12;
+
+QWidget* makeHost(QMainWindow& window)
+{
+    if (!window.menuBar()->isNativeMenuBar())
+        return window.menuBar();
+    auto* host = new QWidget(&window);
+    auto* row = new QHBoxLayout(host);
+    row->setContentsMargins(0, 2, 0, 2);
+    row->addStretch(1);
+    // QMainWindow::setMenuWidget() would delete the menus. From here on, QMainWindow::menuBar() would make a second bar.
+    window.layout()->setMenuBar(host);
+    return host;
+}
+
+} // namespace
+
+ModeBar::ModeBar(ui::Session& session, ui::ActionRegistry& actions, QMainWindow& window)
+    : QWidget(makeHost(window))
+    , m_host(*parentWidget())
+    , m_elections(new QCheckBox(this))
+    , m_caption(new QLabel(tr("Rules"), this))
+    , m_rules(new ui::RuleSetBox(this))
+{
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(0, 1, 10, 1);
+    row->setSpacing(4);
+    for (const QString& id : actions.ids().filter(QStringLiteral("view.workspace."))) {
+        auto* button = new QToolButton(this);
+        button->setDefaultAction(actions.action(id));
+        button->setToolButtonStyle(Qt::ToolButtonTextOnly);
+        ui::setKind(button, "chip");
+        row->addWidget(button);
+    }
+    row->addSpacing(switchIndent);
+    row->addWidget(m_elections);
+    connectElections(actions);
+    m_rules->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored); // It is as high as the buttons.
+    ui::setKind(m_caption, "muted");
+    m_caption->setIndent(16);
+    row->addWidget(m_caption);
+    row->addWidget(m_rules);
+
+    const auto refresh = [this, &session, &actions] {
+        const bool areKnown = session.isOpen() && session.header().knows(raft::trace::Known::Rules);
+        if (std::exchange(m_knowsRules, areKnown) != areKnown)
+            fit();
+        m_rules->setEnabled(!actions.reason(actionFor(raft::RuleSet::Figure2)));
+        m_rules->setRuleSet(ui::rulesets::nearest(session.state().rules()),
+                            !ui::rulesets::inUse(session.state()));
+    };
+    connect(&session, &ui::Session::opened, this, refresh);
+    connect(&session, &ui::Session::refreshed, this, refresh);
+    connect(m_rules, &ui::RuleSetBox::chosen, this,
+            [&actions](raft::RuleSet set) { actions.trigger(actionFor(set)); });
+    refresh();
+    place();
+    m_host.installEventFilter(this);
+}
+
+void ModeBar::place()
+{
+    if (auto* menus = qobject_cast<QMenuBar*>(&m_host))
+        menus->setCornerWidget(this); // The menu bar does not notice a new size by itself.
+    else if (m_host.layout()->indexOf(this) < 0)
+        m_host.layout()->addWidget(this);
+}
+
+// The box shows the state at the playhead, so a click changes it only if the cluster takes the command.
+void ModeBar::connectElections(ui::ActionRegistry& actions)
+{
+    const QString id = QStringLiteral("cluster.electionsByHand");
+    const auto follow = [this, &actions, id] {
+        const QAction* action = actions.action(id);
+        m_elections->setChecked(action->isChecked());
+        m_elections->setEnabled(action->isEnabled());
+        m_elections->setToolTip(action->toolTip());
+        m_elections->setText(actions.title(id));
+    };
+    m_elections->setObjectName(QStringLiteral("electionsByHand"));
+    m_elections->setFocusPolicy(Qt::TabFocus); // After a click, Space still plays and pauses.
+    connect(actions.action(id), &QAction::changed, this, follow);
+    connect(m_elections, &QCheckBox::clicked, this, [&actions, id, follow] {
+        actions.trigger(id);
+        follow();
+    });
+    follow();
+}
+
+QString ModeBar::actionFor(raft::RuleSet set)
+{
+    return QStringLiteral("cluster.rules.") + QString::fromUtf8(raft::toString(set));
+}
+
+void ModeBar::fit()
+{
+    constexpr int padding = 22; // of a menu's title
+    int room = m_host.width() - layout()->contentsMargins().right() - switchIndent;
+    for (const QAction* menu : m_host.actions())
+        room -= m_host.fontMetrics().size(Qt::TextShowMnemonic, menu->text()).width() + padding;
+    const auto fits = [&](const QWidget* widget) {
+        return (room -= widget->sizeHint().width() + layout()->spacing()) >= 0;
+    };
+    // The caption gives way first, then the rule set, which the picture and the Cluster menu have too.
+    setVisible(std::ranges::all_of(findChildren<QToolButton*>(Qt::FindDirectChildrenOnly), fits));
+    m_elections->setVisible(m_knowsRules && fits(m_elections));
+    m_rules->setVisible(m_knowsRules && fits(m_rules));
+    m_caption->setVisible(m_knowsRules && fits(m_caption));
+    if (!isHidden() && width() != sizeHint().width())
+        place();
+}
+
+bool ModeBar::eventFilter(QObject* watched, QEvent* event)
+{
+    if (event->type() == QEvent::LanguageChange)
+        m_caption->setText(tr("Rules"));
+    if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest)
+        fit();
+    return QWidget::eventFilter(watched, event);
+}
+
+} // namespace app
+
+#include "moc_modebar.cpp" // NOLINT(bugprone-suspicious-include)

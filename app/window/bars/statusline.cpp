@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: MIT
+#include "app/window/bars/statusline.h"
+
+#include "app/support/refusaltext.h"
+#include "raftcore/analysis/narration/text.h"
+#include "ui/theme/textlines.h"
+#include "ui/theme/thememanager.h"
+
+#include <QCoreApplication>
+#include <QHBoxLayout>
+#include <QPainter>
+#include <QStatusBar>
+
+namespace app {
+
+namespace {
+
+constexpr std::chrono::seconds staysFor{12};
+
+void paintWith(QLabel* label, const QColor& color)
+{
+    QPalette palette = label->palette();
+    palette.setColor(QPalette::WindowText, color);
+    label->setPalette(palette);
+}
+
+} // namespace
+
+void ElidedLabel::setWords(const QString& words)
+{
+    if (text() == words)
+        return;
+    setText(words);
+    setToolTip(words);
+}
+
+void ElidedLabel::setLines(int lines)
+{
+    m_lines = lines;
+    updateGeometry();
+}
+
+QSize ElidedLabel::sizeHint() const
+{
+    return {QLabel::sizeHint().width(), minimumSizeHint().height()};
+}
+
+QSize ElidedLabel::minimumSizeHint() const
+{
+    const int wide = text().isEmpty() ? 0 : fontMetrics().horizontalAdvance(QStringLiteral("mmmm"));
+    return {wide, QLabel::minimumSizeHint().height() + (m_lines - 1) * fontMetrics().lineSpacing()};
+}
+
+void ElidedLabel::paintEvent(QPaintEvent*)
+{
+    QPainter painter(this);
+    painter.setPen(palette().color(QPalette::WindowText));
+    painter.drawText(contentsRect(), static_cast<int>(alignment()), ui::inLines(text(), font(), contentsRect().width(), m_lines).join(u'\n'));
+}
+
+StatusLine::StatusLine(QStatusBar* bar, ui::ThemeManager& themes, QObject* parent)
+    : QObject(parent), m_themes(themes), m_row(new QHBoxLayout), m_message(new ElidedLabel(bar)), m_failures(new ElidedLabel(bar)), m_refusals(new ElidedLabel(bar)),
+      m_timings(new ElidedLabel(bar))
+{
+    auto* all = new QWidget(bar);
+    all->setLayout(m_row);
+    m_row->setContentsMargins(10, 0, 10, 0);
+    m_row->setSpacing(14);
+    for (ElidedLabel* label : {m_message, m_timings, m_failures, m_refusals}) {
+        const bool isWide = label == m_message || label == m_timings; // one of them at a time
+        label->setTextFormat(Qt::PlainText);
+        label->setLines(2);
+        label->setAlignment(Qt::AlignVCenter | (label == m_message ? Qt::AlignLeading : Qt::AlignTrailing));
+        label->setSizePolicy(isWide ? QSizePolicy::Ignored : QSizePolicy::Preferred, QSizePolicy::Preferred);
+        label->setVisible(label == m_timings);
+        m_row->addWidget(label, isWide ? 1 : 0);
+    }
+    bar->setSizeGripEnabled(false);
+    bar->addPermanentWidget(all, 1); // so that a menu's tip does not hide the controls
+    connect(bar, &QStatusBar::messageChanged, this, [this](const QString& tip) {
+        m_tip = tip;
+        show();
+    });
+    m_fade.setSingleShot(true);
+    m_fade.setInterval(staysFor);
+    connect(&m_fade, &QTimer::timeout, this, [this] { say({}, Message::Done); });
+    connect(&m_themes, &ui::ThemeManager::changed, this, &StatusLine::dress);
+    dress();
+}
+
+void StatusLine::addControls(QWidget* controls)
+{
+    m_row->insertWidget(0, controls);
+}
+
+void StatusLine::dress()
+{
+    const ui::Theme& theme = m_themes.theme();
+    for (ElidedLabel* label : {m_message, m_timings, m_failures, m_refusals})
+        label->setFont(theme.font(ui::FontRole::Small));
+    paintWith(m_timings, theme.color(ui::ColorRole::TextFaint));
+    paintWith(m_message, theme.color(m_kind == Message::Done ? ui::ColorRole::Text : ui::ColorRole::Fault));
+    paintWith(m_failures, theme.color(ui::ColorRole::Fault));
+    paintWith(m_refusals, theme.color(ui::ColorRole::Fault));
+}
+
+void StatusLine::say(const QString& words, Message kind)
+{
+    m_kind = kind;
+    m_said = words.section(u'\n', 0, 0); // More lines would make the status bar grow.
+    dress();
+    show();
+    if (words.isEmpty()) {
+        m_fade.stop();
+        QCoreApplication::instance()->removeEventFilter(this);
+    } else {
+        m_fade.start();
+        QCoreApplication::instance()->installEventFilter(this);
+    }
+}
+
+// A window gets each input before its widgets and shortcuts do, so what they say in reply stays.
+bool StatusLine::eventFilter(QObject* watched, QEvent* event)
+{
+    const QEvent::Type type = event->type();
+    if (watched->isWindowType() && (type == QEvent::ShortcutOverride || type == QEvent::KeyPress || type == QEvent::MouseButtonPress))
+        say({}, Message::Done);
+    return false;
+}
+
+QString StatusLine::said() const
+{
+    return m_message->text();
+}
+
+void StatusLine::setWaiting(const QString& words)
+{
+    m_waiting = words;
+    show();
+}
+
+void StatusLine::show()
+{
+    m_message->setWords(!m_tip.isEmpty() ? m_tip : m_said.isEmpty() ? m_waiting : m_said);
+    m_timings->setVisible(m_message->text().isEmpty());
+    m_message->setVisible(!m_message->text().isEmpty());
+}
+
+void StatusLine::setFailures(const std::vector<ui::faults::Failure>& failures)
+{
+    std::vector<raft::NodeId> nodes;
+    QStringList reasons;
+    for (const ui::faults::Failure& failure : failures) {
+        nodes.push_back(failure.node);
+        reasons << failure.words;
+    }
+    m_failures->setVisible(!failures.empty());
+    m_failures->setWords(failures.empty() ? QString() : tr("Failed: %1", "nodes").arg(ui::text::nodesInShort(nodes)));
+    m_failures->setToolTip(reasons.join(QLatin1Char('\n')));
+    m_failures->setAccessibleDescription(m_failures->toolTip());
+}
+
+void StatusLine::setTimings(const QString& words)
+{
+    m_timings->setWords(words);
+}
+
+void StatusLine::setRefusals(const raft::cluster::Refusals& refusals)
+{
+    if (refusals == m_shown)
+        return;
+    m_shown = refusals;
+    retranslate();
+}
+
+void StatusLine::retranslate()
+{
+    m_refusals->setVisible(m_shown.total() > 0);
+    m_refusals->setText(tr("%n packets rejected", nullptr, static_cast<int>(m_shown.total())));
+    QStringList causes{tr("These packets arrived but are not valid for this cluster:")};
+    causes << refusalLines(m_shown);
+    m_refusals->setToolTip(causes.join(QLatin1Char('\n')));
+    m_refusals->setAccessibleDescription(m_refusals->toolTip());
+}
+
+} // namespace app
+
+#include "moc_statusline.cpp"

@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: MIT
+#include "app/window/layout/defaultlayout.h"
+
+#include "ui/logs/logsview.h"
+#include "ui/session/session.h"
+#include "ui/theme/thememanager.h"
+
+#include <QStatusBar>
+#include <QTabBar>
+
+#include <algorithm>
+#include <array>
+
+namespace app {
+
+namespace {
+
+// Lengths are pixels at the usual text size.
+constexpr int narrowWindow = 900, lowWindow = 640;
+constexpr int listHeight = 480;   // ten events, or eight packets with their buttons
+constexpr int answerHeight = 410; // an answer of Why with six steps
+constexpr int legendHeight = 340;
+constexpr int diagramHeight = 200; // five lanes with their marks
+
+Qt::DockWidgetArea areaOf(PanelSpec::Place place)
+{
+    using enum PanelSpec::Place;
+    return place == Left  ? Qt::LeftDockWidgetArea
+        : place == Bottom ? Qt::BottomDockWidgetArea
+                          : Qt::RightDockWidgetArea;
+}
+
+// The width of the row of tabs that the dock is in, or 0 if it has no tab.
+int widthOfTabs(const QMainWindow& window, const QDockWidget& dock)
+{
+    for (const QTabBar* bar : window.findChildren<QTabBar*>(QString(), Qt::FindDirectChildrenOnly)) {
+        for (int tab = 0; bar->isVisible() && tab < bar->count(); ++tab) {
+            if (bar->tabText(tab) == dock.windowTitle())
+                return bar->sizeHint().width();
+        }
+    }
+    return 0;
+}
+
+} // namespace
+
+DefaultLayout::DefaultLayout(const WindowContext& context, const ui::LogsView& logs)
+    : m_context(context)
+    , m_window(context.window)
+    , m_logs(logs)
+{ }
+
+int DefaultLayout::scaled(double length) const
+{
+    return static_cast<int>(m_context.themes.theme().scaled(length));
+}
+
+DefaultLayout::Shape DefaultLayout::shapeFor(Workspace workspace) const
+{
+    return {workspace, m_window.width() < scaled(narrowWindow), m_window.height() < scaled(lowWindow)};
+}
+
+DefaultLayout::Place DefaultLayout::placeOf(const PanelSpec& panel, const Shape& shape)
+{
+    Place place = panel.place;
+    if (shape.workspace == Workspace::Analyze && (place == Place::UpperRight || place == Place::RightOrLeft))
+        place = Place::Left;
+    const bool isCrowdedOut =
+        (place == Place::Left && shape.isNarrow) || (place == Place::UpperRight && shape.isLow);
+    return isCrowdedOut || place == Place::RightOrLeft ? Place::LowerRight : place;
+}
+
+QList<QDockWidget*> DefaultLayout::openAt(Place place, const Shape& shape) const
+{
+    QList<QDockWidget*> docks;
+    for (const Panels::Panel& panel : m_context.panels.all()) {
+        if (placeOf(panel.spec, shape) == place && !panel.dock->isHidden() && !panel.dock->isFloating())
+            docks << panel.dock;
+    }
+    return docks;
+}
+
+bool DefaultLayout::hasShape(const Shape& shape) const
+{
+    for (const Place place : {Place::Left, Place::UpperRight, Place::LowerRight, Place::Bottom}) {
+        const QList<QDockWidget*> docks = openAt(place, shape);
+        for (QDockWidget* dock : docks) {
+            QList<QDockWidget*> tabs = m_window.tabifiedDockWidgets(dock);
+            tabs.removeIf([](const QDockWidget* tab) { return tab->isHidden(); });
+            const qsizetype expected = place == Place::Bottom ? 0 : docks.size() - 1;
+            if (m_window.dockWidgetArea(dock) != areaOf(place) || tabs.size() != expected)
+                return false;
+        }
+    }
+    return true;
+}
+
+// Closed panels get a place too, where they appear when an action or a lesson needs them. All are closed afterwards.
+void DefaultLayout::place(const Shape& shape)
+{
+    for (const Panels::Panel& panel : m_context.panels.all()) {
+        panel.dock->hide();
+        panel.dock->setFloating(false);
+        m_window.removeDockWidget(panel.dock);
+    }
+    // The side panels run the full height, except that the space-time diagram of Analyze gets the full width.
+    const bool isAnalyze = shape.workspace == Workspace::Analyze;
+    m_window.setCorner(Qt::BottomLeftCorner, isAnalyze ? Qt::BottomDockWidgetArea : Qt::LeftDockWidgetArea);
+    m_window.setCorner(Qt::BottomRightCorner, isAnalyze ? Qt::BottomDockWidgetArea : Qt::RightDockWidgetArea);
+    for (const Place place : {Place::Left, Place::UpperRight, Place::LowerRight, Place::Bottom}) {
+        QDockWidget* first = nullptr;
+        for (const Panels::Panel& panel : m_context.panels.all()) {
+            if (placeOf(panel.spec, shape) != place)
+                continue;
+            if (first != nullptr && place != Place::Bottom)
+                m_window.tabifyDockWidget(first, panel.dock);
+            else
+                m_window.addDockWidget(areaOf(place), first = panel.dock, Qt::Vertical);
+        }
+    }
+    m_lastRequest.clear();
+}
+
+void DefaultLayout::apply(Workspace workspace, const QStringList& extras)
+{
+    const Shape shape = shapeFor(workspace);
+    place(shape);
+    for (const Panels::Panel& panel : m_context.panels.all()) {
+        if (std::ranges::count(panel.spec.shownIn, workspace) > 0
+            || extras.contains(panel.dock->objectName()))
+            panel.dock->show();
+    }
+    // Of those that share a place, the last one ends up in front.
+    const std::array fronts = workspace == Workspace::Analyze
+        ? std::array{"events", "logs", "clients", "charts"}
+        : std::array{"events", "legend", "logs", "faults"};
+    for (const char* id : fronts) {
+        if (!m_context.panels.dock(id)->isHidden())
+            m_context.panels.dock(id)->raise();
+    }
+    m_context.panels.tabs().settle();
+}
+
+void DefaultLayout::fit(Workspace workspace, Qt::Orientations sizes)
+{
+    const Shape shape = shapeFor(workspace);
+    if (!hasShape(shape)) {
+        // The window or its text has changed its size so much that another shape suits it.
+        const std::array others{Shape{workspace, false, false}, Shape{workspace, true, false},
+                                Shape{workspace, false, true}, Shape{workspace, true, true}};
+        const auto isDetached = [](const Panels::Panel& panel) { return panel.dock->isFloating(); };
+        if (sizes != (Qt::Horizontal | Qt::Vertical)
+            || std::ranges::any_of(m_context.panels.all(), isDetached)
+            || std::ranges::none_of(others, [this](const Shape& other) { return hasShape(other); }))
+            return;
+        QList<QDockWidget*> open, inFront;
+        for (const Panels::Panel& panel : m_context.panels.all()) {
+            if (!panel.dock->isHidden())
+                open << panel.dock;
+            if (panel.dock->widget()->isVisible())
+                inFront.prepend(panel.dock);
+        }
+        place(shape);
+        for (QDockWidget* dock : open)
+            dock->show();
+        for (QDockWidget* dock : inFront)
+            dock->raise();
+    }
+    std::array<QList<QDockWidget*>, 2> docks;
+    std::array<QList<int>, 2> lengths;
+    if (sizes.testFlag(Qt::Horizontal))
+        addWidths(shape, docks[0], lengths[0]);
+    if (sizes.testFlag(Qt::Vertical))
+        addHeights(shape, docks[1], lengths[1]);
+    QList<int> request = lengths[0] + lengths[1];
+    for (const QDockWidget* dock : docks[0] + docks[1])
+        request << dock->width() << dock->height();
+    if (std::exchange(m_lastRequest, request) == request)
+        return;
+    m_window.resizeDocks(docks[0], lengths[0], Qt::Horizontal);
+    m_window.resizeDocks(docks[1], lengths[1], Qt::Vertical);
+}
+
+void DefaultLayout::addWidths(const Shape& shape, QList<QDockWidget*>& docks, QList<int>& widths) const
+{
+    const auto share = [this](int percent, int most) {
+        return std::min(m_window.width() * percent / 100, scaled(most));
+    };
+    const bool isAnalyze = shape.workspace == Workspace::Analyze;
+    if (const QList<QDockWidget*> left = openAt(Place::Left, shape); !left.isEmpty()) {
+        const bool hasInspector = left.contains(m_context.panels.dock("inspector"));
+        const bool showsSource =
+            hasInspector && !m_context.session.header().knows(raft::trace::Known::Inputs);
+        docks << left.first();
+        const int wanted = showsSource  ? share(34, 620)
+            : isAnalyze || hasInspector ? share(26, 520)
+                                        : std::max(scaled(240), share(21, 380));
+        widths << std::max(wanted, std::min(widthOfTabs(m_window, *left.first()), share(30, 620)));
+    }
+    if (const QList<QDockWidget*> right = openAt(Place::UpperRight, shape) + openAt(Place::LowerRight, shape);
+        !right.isEmpty()) {
+        docks << right.first();
+        widths << (isAnalyze ? share(40, 900) : share(33, 620));
+    }
+}
+
+void DefaultLayout::addHeights(const Shape& shape, QList<QDockWidget*>& docks, QList<int>& heights) const
+{
+    const int column = m_window.height() - m_window.centralWidget()->y()
+        - (m_window.statusBar()->isHidden() ? 0 : m_window.statusBar()->height());
+    const QList<QDockWidget*> upper = openAt(Place::UpperRight, shape);
+    const QList<QDockWidget*> lower = openAt(Place::LowerRight, shape);
+    if (!upper.isEmpty()
+        && !lower.isEmpty()) { // The logs are as high as their rows, if the panel below can spare that.
+        const bool isOnlyLegend = lower == QList{m_context.panels.dock("legend")};
+        const bool hasList = lower.contains(m_context.panels.dock("events"))
+            || lower.contains(m_context.panels.dock("packets"));
+        const int title = upper.first()->height() - m_logs.height();
+        const int least = m_logs.readableHeight();
+        const int spare = column
+            - scaled(isOnlyLegend  ? legendHeight
+                         : hasList ? listHeight
+                                   : answerHeight)
+            - title;
+        const int logs = title + std::clamp(spare, least, std::max(least, m_logs.sizeHint().height()));
+        docks << upper.first() << lower.first();
+        heights << logs << std::max(1, column - logs);
+    }
+    for (QDockWidget* dock : openAt(Place::Bottom, shape)) {
+        const QWidget* view = dock->widget();
+        const int least = view->minimumSizeHint().height();
+        const int spare =
+            std::max(0, column - scaled(700)) / 6; // The timeline's rows grow more slowly than the picture.
+        const bool isDiagram = dock == m_context.panels.dock("spacetime");
+        docks << dock;
+        heights << (isDiagram
+                        ? std::max(column * 36 / 100, std::min(scaled(diagramHeight), column * 2 / 5))
+                        : std::max(1, std::min(least + spare, std::max(least, view->sizeHint().height()))));
+    }
+}
+
+} // namespace app

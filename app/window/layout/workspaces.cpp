@@ -1,0 +1,368 @@
+// SPDX-License-Identifier: MIT
+#include "app/window/layout/workspaces.h"
+
+#include "app/window/common/actionbuilder.h"
+#include "app/window/document/comparison.h"
+#include "app/window/document/document.h"
+#include "app/window/layout/earlierlayout.h"
+#include "app/window/layout/presenter.h"
+#include "ui/actions/actionregistry.h"
+#include "ui/cluster/clusterview.h"
+#include "ui/session/session.h"
+#include "ui/theme/thememanager.h"
+#include "ui/timeline/timelineview.h"
+
+#include <QCoreApplication>
+#include <QMouseEvent>
+#include <QSettings>
+#include <QStatusBar>
+
+#include <algorithm>
+#include <utility>
+
+namespace app {
+
+namespace {
+
+constexpr QLatin1String workspaceSetting("window/workspace");
+constexpr QLatin1String currentLayoutSetting("window/state");
+constexpr QLatin1String layoutSettings("window/layouts/");
+constexpr QLatin1String resizedSettings("window/resized/"); // missing for a layout of release 0.4 or earlier
+
+QString idOf(Workspace workspace)
+{
+    switch (workspace) {
+    case Workspace::Learn:
+        return QStringLiteral("learn");
+    case Workspace::Faults:
+        return QStringLiteral("faults");
+    case Workspace::Analyze:
+        return QStringLiteral("analyze");
+    }
+    return {};
+}
+
+// What has just been hidden, such as a second picture, asks for its room until the layouts around it have run.
+void finishPendingLayouts()
+{
+    constexpr int levels = 3; // A view tells its panel, the panel its dock, and the dock the window.
+    for (int level = 0; level < levels; ++level)
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+}
+
+} // namespace
+
+Workspaces::Workspaces(const WindowContext& context, const Presenter& presenter, QWidget& toolbar,
+                       ui::TimelineView& timeline, const ui::LogsView& logs)
+    : m_context(context)
+    , m_window(context.window)
+    , m_presenter(presenter)
+    , m_toolbar(toolbar)
+    , m_timeline(timeline)
+    , m_default(context, logs)
+{
+    declareWorkspaces();
+    declareToggles();
+    m_fitSoon.setSingleShot(true);
+    connect(&m_fitSoon, &QTimer::timeout, this, &Workspaces::fit);
+    m_window.installEventFilter(this);
+    connect(&context.session, &ui::Session::refreshed, this, [this, nodes = std::size_t(0)]() mutable {
+        if (std::exchange(nodes, m_context.session.state().nodes.size())
+            != m_context.session.state().nodes.size())
+            m_fitSoon.start();
+    });
+    connect(&context.keeper, &ClusterKeeper::branchesChanged, this, &Workspaces::updateTimeline);
+    connect(&context.session, &ui::Session::transportChanged, this, &Workspaces::updateTimeline);
+    connect(&context.comparison, &Comparison::changed, this, &Workspaces::followMode);
+    connect(&presenter, &Presenter::entering, this, &Workspaces::followMode);
+    connect(&presenter, &Presenter::changed, this, &Workspaces::followMode);
+    connect(&context.document, &Document::changed, this, &Workspaces::followActivity);
+    connect(&context.document, &Document::reopened, this, [this] {
+        if (!m_wanted.isTemporary)
+            revealTimeline();
+    });
+    arrange();
+}
+
+void Workspaces::declareWorkspaces()
+{
+    const ActionMenu menu(m_context.actions, "view/workspace",
+                          QT_TRANSLATE_NOOP("app::actions", "Workspace"));
+    const auto add = [&](Workspace workspace, Qt::Key key, const char* title, const char* description) {
+        menu.action(QStringLiteral("view.workspace.") + idOf(workspace))
+            .words(title, description)
+            .keys({QKeySequence(Qt::ALT | key)})
+            .checkedIf([this, workspace] { return shownWorkspace() == workspace; })
+            .unless([this] {
+                return m_presenter.isOn()         ? std::optional(tr("Leave presenter mode first."))
+                    : m_context.comparison.isOn() ? std::optional(tr("Close the comparison first."))
+                                                  : std::nullopt;
+            })
+            .does([this, workspace] { showWorkspace(workspace); });
+    };
+    add(Workspace::Learn, Qt::Key_1, QT_TRANSLATE_NOOP("app::actions", "Learn"),
+        QT_TRANSLATE_NOOP("app::actions", "Shows a large picture with the logs and a legend."));
+    add(Workspace::Faults, Qt::Key_2, QT_TRANSLATE_NOOP("app::actions", "Faults"),
+        QT_TRANSLATE_NOOP("app::actions", "Shows the controls for faults, members, timers and rules."));
+    add(Workspace::Analyze, Qt::Key_3, QT_TRANSLATE_NOOP("app::actions", "Analyze"),
+        QT_TRANSLATE_NOOP("app::actions", "Shows the space-time diagram, charts and the clients' history."));
+}
+
+void Workspaces::declareToggles()
+{
+    const ActionMenu menu(m_context.actions, "view/docks", QT_TRANSLATE_NOOP("app::actions", "Panels"));
+    for (const Panels::Panel& panel : m_context.panels.all()) {
+        QDockWidget* dock = panel.dock;
+        const bool isTimeline = dock == m_context.panels.dock("time");
+        const auto isShown = [this, isTimeline, dock] {
+            return !dock->isHidden() && !DockTabs::isBehind(*dock) && !(isTimeline && m_timeline.isHidden());
+        };
+        menu.action(QStringLiteral("view.dock.") + dock->objectName())
+            .title([title = panel.spec.title] { return Panels::tr(title); })
+            .keys(QList<QKeySequence>(panel.spec.key.isEmpty() ? 0 : 1, panel.spec.key))
+            .checkedIf(isShown)
+            .does([this, isShown, isTimeline, dock] {
+                if (isShown()) {
+                    dock->hide();
+                    return;
+                }
+                if (isTimeline)
+                    revealTimeline();
+                m_context.panels.show(dock->objectName());
+                Panels::focusFirstIn(*dock->widget());
+            });
+    }
+}
+
+void Workspaces::revealTimeline()
+{
+    m_needsTimeline = true;
+    updateTimeline();
+}
+
+Workspace Workspaces::shownWorkspace() const
+{
+    return m_wanted.panels && !m_hasChosen ? Workspace::Learn : m_workspace;
+}
+
+void Workspaces::showWorkspace(Workspace workspace)
+{
+    if (workspace == shownWorkspace())
+        return;
+    takeUsersChanges();
+    m_workspace = workspace;
+    writeSettings();
+    m_hasChosen = true;
+    m_inActivity.reset();
+    arrange();
+}
+
+void Workspaces::followActivity()
+{
+    WantedLayout wanted = m_context.document.activity().wantedLayout();
+    const bool staysUsers = !m_wanted.isTemporary && !wanted.isTemporary;
+    takeUsersChanges();
+    if (wanted.isTemporary) // A crash in the activity must not lose the layout from before.
+        writeSettings();
+    m_wanted = std::move(wanted);
+    m_hasChosen = false;
+    m_inActivity.reset();
+    m_needsTimeline = false;
+    staysUsers ? updateTimeline() : arrange();
+}
+
+void Workspaces::followMode()
+{
+    const Mode mode = m_presenter.isOn() ? Mode::Presenting
+        : m_context.comparison.isOn()    ? Mode::Comparing
+                                         : Mode::Usual;
+    if (mode == m_mode)
+        return;
+    takeUsersChanges();
+    if (mode == Mode::Presenting)
+        m_sizeAfterPresenting = m_window.size();
+    m_mode = mode;
+    arrange();
+}
+
+// The user edits a layout in the window itself, so it is read from there before the window shows another one.
+void Workspaces::takeUsersChanges()
+{
+    if (m_mode != Mode::Usual)
+        return;
+    m_sizeAfterPresenting = {};
+    Layout& layout = m_wanted.isTemporary ? m_inActivity.emplace() : m_layouts[m_workspace];
+    layout.state = m_window.saveState(Panels::layoutVersion);
+    layout.resized.emplace(m_resized);
+}
+
+void Workspaces::save()
+{
+    takeUsersChanges();
+    writeSettings();
+}
+
+void Workspaces::writeSettings()
+{
+    QSettings settings;
+    settings.setValue(workspaceSetting, idOf(m_workspace));
+    settings.setValue(currentLayoutSetting, m_layouts[m_workspace].state);
+    for (const auto& [workspace, layout] : m_layouts) {
+        settings.setValue(layoutSettings + idOf(workspace), layout.state);
+        if (layout.resized)
+            settings.setValue(resizedSettings + idOf(workspace), layout.resized->toInt());
+    }
+}
+
+void Workspaces::restore()
+{
+    const QSettings settings;
+    // A layout that names no workspace grew out of one like Faults.
+    m_workspace = settings.contains(currentLayoutSetting) ? Workspace::Faults : Workspace::Learn;
+    for (const Workspace workspace : {Workspace::Learn, Workspace::Faults, Workspace::Analyze}) {
+        if (settings.value(workspaceSetting).toString() == idOf(workspace))
+            m_workspace = workspace;
+        const QVariant resized = settings.value(resizedSettings + idOf(workspace));
+        m_layouts[workspace] = {settings.value(layoutSettings + idOf(workspace)).toByteArray(),
+                                resized.isValid() ? std::optional(Qt::Orientations::fromInt(resized.toUInt()))
+                                                  : std::nullopt};
+    }
+    m_layouts[m_workspace].state = settings.value(currentLayoutSetting).toByteArray();
+    arrange();
+}
+
+void Workspaces::reset()
+{
+    m_layouts[shownWorkspace()] = {};
+    m_inActivity.reset();
+    arrange();
+}
+
+void Workspaces::arrange()
+{
+    const bool isPresenting = m_mode == Mode::Presenting; // The Presenter places its own panels.
+    const bool isInLearn = shownWorkspace() == Workspace::Learn;
+    const bool hidesTheRest = m_wanted.hidesTheRest && isInLearn;
+    m_window.menuWidget()->setHidden(isPresenting);
+    m_window.statusBar()->setHidden(isPresenting || hidesTheRest);
+    Q_EMIT shown(shownWorkspace());
+    updateTimeline();
+    if (!isPresenting) {
+        apply(m_inActivity.value_or(m_layouts[shownWorkspace()]));
+        const QStringList wanted =
+            isInLearn && !m_inActivity ? m_wanted.panels.value_or(QStringList()) : QStringList();
+        for (const Panels::Panel& panel : m_context.panels.all()) {
+            if (m_mode == Mode::Comparing && !panel.dock->isFloating()) // Two pictures need the whole width.
+                panel.dock->setVisible(panel.dock == m_context.panels.dock("time"));
+            else if (hidesTheRest && !m_inActivity)
+                panel.dock->hide();
+        }
+        // Of panels that share a place, the first ends up in front.
+        for (auto id = wanted.rbegin(); m_mode == Mode::Usual && id != wanted.rend(); ++id)
+            m_context.panels.show(*id);
+        if (m_window.size() == m_sizeAfterPresenting)
+            m_sizeAfterPresenting = {};
+    }
+    m_toolbar.setHidden(isPresenting || hidesTheRest);
+    updateTimeline();
+    finishPendingLayouts();
+    fit();
+    m_fitSoon.start(); // Qt creates the tabs with the next layout.
+    m_context.picture.setFocus();
+    m_context.panels.tabs().settleSoon();
+    m_context.actions.refresh();
+}
+
+void Workspaces::apply(const Layout& layout)
+{
+    const std::optional<QStringList> extras = layout.resized
+        ? std::nullopt
+        : extrasOfEarlierDefault(layout.state, shownWorkspace(), m_window.size(),
+                                 m_context.themes.theme().scale());
+    for (const Panels::Panel& panel : m_context.panels.all()) // The layout may not mention all.
+        panel.dock->hide();
+    finishPendingLayouts();
+    if (extras || !m_window.restoreState(layout.state, Panels::layoutVersion)) {
+        m_resized = {};
+        m_default.apply(shownWorkspace(), extras.value_or(QStringList()));
+        return;
+    }
+    m_resized = layout.resized.value_or(Qt::Horizontal | Qt::Vertical);
+    for (const Panels::Panel& panel : m_context.panels.all()) { // Newer panels may have no place in it.
+        if (m_window.dockWidgetArea(panel.dock) == Qt::NoDockWidgetArea && !panel.dock->isFloating())
+            m_window.addDockWidget(Qt::RightDockWidgetArea, panel.dock);
+    }
+}
+
+void Workspaces::beginDemonstration()
+{
+    m_neededTimeline = m_needsTimeline;
+}
+
+void Workspaces::endDemonstration(bool hasReturned)
+{
+    if (hasReturned)
+        m_needsTimeline = m_neededTimeline;
+    updateTimeline();
+}
+
+// Learn shows no timeline until the user has a reason to move through time.
+void Workspaces::updateTimeline()
+{
+    const ui::Session& session = m_context.session;
+    m_needsTimeline |=
+        session.isOpen() && !m_wanted.isTemporary && (!session.hasCluster() || !session.isFollowing());
+    constexpr int tall = 760; // In a lower window, a lesson's picture needs the room.
+    const bool isWanted = m_wanted.timeline == WantedLayout::Timeline::IfThereIsRoom
+        ? m_window.height() >= tall
+        : m_wanted.timeline == WantedLayout::Timeline::Always || m_context.keeper.branches().size() > 1;
+    const bool isShown =
+        shownWorkspace() != Workspace::Learn || m_needsTimeline || isWanted || m_mode != Mode::Usual;
+    const QDockWidget* diagram = m_context.panels.dock("spacetime");
+    m_timeline.setVisible(isShown);
+    m_timeline.setRowsShown(m_mode == Mode::Comparing || diagram->isHidden() || diagram->isFloating()
+                            || DockTabs::isBehind(*diagram));
+    m_timeline.parentWidget()->setMaximumHeight(isShown ? QWIDGETSIZE_MAX : 0);
+}
+
+void Workspaces::fit()
+{
+    if (m_mode != Mode::Presenting && m_window.size() == m_sizeAfterPresenting)
+        return arrange();
+    updateTimeline();
+    if (!m_presenter.isOn() && !m_beforeDrag)
+        m_default.fit(shownWorkspace(), (Qt::Horizontal | Qt::Vertical) & ~m_resized);
+}
+
+QList<QSize> Workspaces::panelSizes() const
+{
+    QList<QSize> sizes;
+    for (const Panels::Panel& panel : m_context.panels.all())
+        sizes << (panel.dock->isHidden() ? QSize() : panel.dock->size());
+    return sizes;
+}
+
+bool Workspaces::eventFilter(QObject* watched, QEvent* event)
+{
+    if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest
+        || event->type() == QEvent::Show) {
+        m_fitSoon.start();
+    } else if (event->type() == QEvent::MouseButtonPress) {
+        if (m_window.isSeparator(static_cast<QMouseEvent*>(event)->position().toPoint()))
+            m_beforeDrag = panelSizes();
+    } else if (event->type() == QEvent::MouseButtonRelease && m_beforeDrag) {
+        const QList<QSize> before = *std::exchange(m_beforeDrag, std::nullopt), after = panelSizes();
+        const auto hasChanged = [&](int (QSize::*length)() const) {
+            return !m_presenter.isOn() && !std::ranges::equal(before, after, {}, length, length);
+        };
+        if (hasChanged(&QSize::width))
+            m_resized |= Qt::Horizontal;
+        else if (hasChanged(&QSize::height))
+            m_resized |= Qt::Vertical;
+    }
+    return QObject::eventFilter(watched, event);
+}
+
+} // namespace app
+
+#include "moc_workspaces.cpp" // NOLINT(bugprone-suspicious-include)

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "app/window/document/activity.h"
+#include "app/window/layout/defaultlayout.h"
+
+#include <map>
+#include <optional>
+
+namespace ui {
+class TimelineView;
+} // namespace ui
+
+namespace app {
+
+class Presenter;
+
+// Owns the user's layouts, and computes what the window shows: the user's layout of the workspace, then what the activity
+// wants, then a comparison or presenter mode. Panels keep their default widths until the user drags a vertical
+// separator, and their default heights until the user drags a horizontal one.
+class Workspaces : public QObject {
+    Q_OBJECT
+
+public:
+    // All panels must have been added.
+    Workspaces(const WindowContext& context, const Presenter& presenter, QWidget& toolbar,
+               ui::TimelineView& timeline, const ui::LogsView& logs);
+
+    void restore();
+    void save();
+    void reset();
+    void revealTimeline();
+    // Looking back reveals the timeline for good, unless it is only for a demonstration that is then closed.
+    void beginDemonstration();
+    void endDemonstration(bool hasReturned);
+
+Q_SIGNALS:
+    void shown(app::Workspace workspace);
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    struct Layout {
+        QByteArray state; // as QMainWindow saves it; empty for the default
+        std::optional<Qt::Orientations>
+            resized; // by the user; unknown for a layout of release 0.4 or earlier
+    };
+    enum class Mode : std::uint8_t { Usual, Comparing, Presenting };
+
+    void declareWorkspaces();
+    void declareToggles();
+    void showWorkspace(Workspace workspace);
+    [[nodiscard]] Workspace shownWorkspace() const;
+    void followActivity();
+    void followMode();
+    void takeUsersChanges();
+    void writeSettings();
+    void arrange();
+    void apply(const Layout& layout);
+    void updateTimeline();
+    void fit();
+    [[nodiscard]] QList<QSize> panelSizes() const;
+
+    const WindowContext& m_context;
+    QMainWindow& m_window;
+    const Presenter& m_presenter;
+    QWidget& m_toolbar;
+    ui::TimelineView& m_timeline;
+    DefaultLayout m_default;
+    QTimer m_fitSoon;
+    Workspace m_workspace = Workspace::Learn; // the user's choice
+    std::map<Workspace, Layout> m_layouts;
+    WantedLayout m_wanted;
+    std::optional<Layout> m_inActivity; // how the user has arranged an activity whose layout is temporary
+    bool m_hasChosen = false;           // a workspace during this activity
+    Mode m_mode = Mode::Usual;
+    QSize m_sizeAfterPresenting; // valid until the window system has made the window that small again
+    Qt::Orientations m_resized;  // by the user
+    std::optional<QList<QSize>> m_beforeDrag; // while a separator is dragged
+    bool m_needsTimeline = false;             // even in Learn
+    bool m_neededTimeline = false;            // before the demonstration
+};
+
+} // namespace app
