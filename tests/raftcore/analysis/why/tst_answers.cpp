@@ -796,11 +796,20 @@ private Q_SLOTS:
             SAYS(answer, "The rule “Commit only current-term entries” is off");
             SAYS(answer, "§5.4.2");
             SAYS(answer, "term 1");
-            SAYS_NOT(answer, "and of its own term");
+            SAYS_NOT(answer, "is from the current term");
             SAYS_NOT(answer, "a majority is enough");
         }
         SAYS(now.ask(Ask::Event, EventRef{broken}), "The violation is at index 1, in term 2.");
         SAYS(now.ask(Ask::Event, EventRef{commit}), "from term 1, not the current term 2");
+
+        // The phrases that are forbidden above are the ones for an entry of the leader's own term.
+        t.append("S1", "set x 2");
+        t.persist("S1");
+        t.replicate("S1", "S2", 2);
+        const auto own = t.add("S1", CommitAdvanced{Index(1), Index(2), raft::why::QuorumReached{Index(2), 2, 2, {NodeId("S1"), NodeId("S2")}}});
+        const Run later(storeOf(t));
+        SAYS(later.ask(Ask::Event, EventRef{own}), "is from the current term");
+        SAYS(later.ask(Ask::Committed, EntryRef{NodeId("S1"), Index(2)}), "a majority is enough");
     }
 
     void aRangeOfTimeIsCounted()

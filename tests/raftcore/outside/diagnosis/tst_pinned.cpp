@@ -346,9 +346,14 @@ private Q_SLOTS:
         // Line 380 skips the entry, and line 381 would have put it into the batch.
         const QString text = textOf("applier-stuck.probed-");
         QVERIFY2(
-            text.contains(QRegularExpression(R"(applier \(cond\)\. It last ran applier .* 377-380, 383)"))
-                && !text.contains("not woken"),
+            text.contains(QRegularExpression(R"(applier \(cond\)\. It last ran applier .* 377-380, 383)")),
             qPrintable(text));
+        // So waking may stand among the things to check, but no sentence may blame it.
+        const QStringList aboutWaking =
+            text.split(QRegularExpression(R"(\.\s+|\n)")).filter(QRegularExpression(R"(\bw[ao]k(e|ing))"));
+        QVERIFY2(!aboutWaking.isEmpty(), qPrintable(text));
+        for (const QString& sentence : aboutWaking)
+            QVERIFY2(sentence.startsWith("Check that "), qPrintable(sentence));
     }
 
     void aClerkThatIgnoresAnErrorDoesNotBlameItsServer()
