@@ -2,6 +2,7 @@
 """What the tests of other programs share. It takes the path of raftarium-cli from the first argument."""
 import json
 import os
+import shutil
 import signal
 import subprocess
 import sys
@@ -12,7 +13,9 @@ from pathlib import Path
 CLI = os.path.abspath(sys.argv.pop(1))
 HERE = Path(__file__).resolve().parent
 EXAMPLE = HERE.parents[2] / "resources/examples/maelstrom_node.py"
-TRIES_EVERY_SEED = "RAFTARIUM_EVERY_SEED" in os.environ  # ./test --ci sets it
+TRIES_EVERY_SEED = "RAFTARIUM_EVERY_SEED" in os.environ  # ./test --all sets it
+# Go's cache knows a package by its folder too. So each test gets the same path, and the tap is compiled only once.
+TEMPORARY = tempfile.TemporaryDirectory()
 
 
 def violations(events):
@@ -25,10 +28,18 @@ def events_of(text):
 
 class Case(unittest.TestCase):
     def setUp(self):
-        self.root = self.cwd = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        self.scratch = self.root / "tmp"
-        self.scratch.mkdir()
+        self.root = self.cwd = Path(TEMPORARY.name, "test")
+        self.root.mkdir()
+        self.addCleanup(shutil.rmtree, self.root)
+        self.scratch = Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.env = {**os.environ, "TMPDIR": str(self.scratch), "LC_ALL": "C.UTF-8", "LANGUAGE": "en"}
+
+    def copy_lab(self, change):
+        """Replaces this test's lab with a new copy, passes its Raft through `change`, and works in its folder."""
+        shutil.rmtree(self.root / "src", ignore_errors=True)
+        self.cwd = shutil.copytree(HERE / "golab/lab/src", self.root / "src") / "timed"
+        source = self.cwd / "raft.go"
+        source.write_text(change(source.read_text()))
 
     def cli(self, code, *arguments):
         done = subprocess.run([CLI, *arguments], cwd=self.cwd, env=self.env, capture_output=True, text=True)

@@ -5,7 +5,6 @@ Usage: python3 -m diagnosis.reports CLI [TEST…]
 """
 import json
 import re
-import shutil
 import unittest
 
 from case import HERE, Case
@@ -16,10 +15,8 @@ UNCHECKED_HEARTBEAT = ("if prev > rf.base &&", "if len(entries) > 0 && prev > rf
 
 class Reports(Case):
     def plant(self, name, *more):
-        source = shutil.copytree(HERE / "golab/lab/src", self.root / name / "src") / "timed/raft.go"
         known = GO_BUGS[name][1] if name in GO_BUGS else []
-        source.write_text(patched(source.read_text(), known + list(more)))
-        self.cwd = source.parent
+        self.copy_lab(lambda source: patched(source, known + list(more)))
 
     def findings(self, recording):
         return json.loads(self.cli(0, "why", "--json", recording).stdout)["findings"]

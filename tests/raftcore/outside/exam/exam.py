@@ -6,7 +6,6 @@ It tries a sample of them, or all if RAFTARIUM_ALL_VARIANTS is set. RAFTARIUM_EX
 import gzip
 import json
 import os
-import shutil
 import signal
 import subprocess
 import sys
@@ -145,10 +144,8 @@ def outcomes(report):
 
 
 class ExamCase(Case):
-    def lab(self, name, patches):
-        source = shutil.copytree(HERE / "golab/lab/src", self.root / name / "src") / "timed/raft.go"
-        source.write_text(patched(source.read_text(), patches))
-        self.cwd = source.parent
+    def lab(self, patches):
+        self.copy_lab(lambda source: patched(source, patches))
 
     def node(self, patches):
         path = self.root / "node.py"
@@ -290,7 +287,7 @@ class Verdicts(ExamCase):
 
     def test_an_item_about_safety_needs_no_violation(self):
         for bug in "old-term-committed-lazily", "snapshot-drops-later-entries":
-            self.lab(bug, BUGS[bug])
+            self.lab(BUGS[bug])
             report = self.results("--only", ITEMS_OF_BUG[bug])
             self.assertEqual((report["verdict"], violations(self.recording(report["items"][0]))), ("unsafe", []))
 
@@ -329,14 +326,14 @@ class Verdicts(ExamCase):
 class GoLabs(ExamCase):
     def test_each_bug_fails_its_item(self):
         for name in BUGS.keys() if TRIES_ALL else sorted(SAMPLE & BUGS.keys())[::1 if TRIES_EVERY_SEED else 3]:
-            self.lab(name, BUGS[name])
+            self.lab(BUGS[name])
             for seed in SEEDS:
                 with self.subTest(name, seed=seed):
                     self.assert_fails(ITEMS_OF_BUG.get(name), "--seed", seed)
 
     def test_correct_styles_fail_nothing(self):
         for name in STYLES.keys() if TRIES_ALL else sorted(SAMPLE & STYLES.keys()):
-            self.lab(name, STYLES[name])
+            self.lab(STYLES[name])
             causes = ["missing-feature"] if name in GO_STYLES_WITHOUT_SNAPSHOTS else []
             for seed in SEEDS:
                 with self.subTest(name, seed=seed):
@@ -344,24 +341,24 @@ class GoLabs(ExamCase):
 
     def test_staging_needs_no_lucky_timers_and_no_entries_in_heartbeats(self):
         # All nodes start the first election at once.
-        self.lab("lab", LAZY + [("\tgo rf.ticker()", "rf.electionDeadline = time.Now()\ngo rf.ticker()")])
+        self.lab(LAZY + [("\tgo rf.ticker()", "rf.electionDeadline = time.Now()\ngo rf.ticker()")])
         report = self.results("--only", "6,7,8,26,27,37")
         self.assertEqual([(item["result"], item["attempts"]) for item in report["items"]], 6 * [("passed", 1)])
 
     def test_a_missed_expectation_is_explained_and_its_recording_goes_once_it_is_met(self):
-        self.lab("lab", BUGS["denial-resets-timer"])
+        self.lab(BUGS["denial-resets-timer"])
         output = self.cli(1, "exam", "--only", "stale-candidate", "--recordings", self.root / "kept").stdout
         self.assertRegex(output, r"(?s)expected that S\d starts an election.*cause: a denied request resets")
         others = [self.root / "kept" / name for name in ("20-late-duplicate.raftlog.gz", "notes.txt")]
         for path in others:
             path.touch()
         self.assertTrue((self.root / "kept/12-stale-candidate.raftlog.gz").exists())
-        self.lab("mended", [])
+        self.lab([])
         self.cli(0, "exam", "--only", "stale-candidate", "--recordings", self.root / "kept")
         self.assertEqual(sorted((self.root / "kept").iterdir()), others)
 
     def test_a_request_belongs_to_the_node_that_took_it(self):
-        self.lab("lab", [])
+        self.lab([])
         mine = self.item("mine", [
             {"until": {"event": "role", "to": "leader"}},
             {"until": {"after": "100ms"}, "do": [{"do": "append", "node": "follower-1", "entries": ["set ä 1"]}]},
@@ -370,7 +367,7 @@ class GoLabs(ExamCase):
         self.assertEqual(outcomes(self.results(*mine)), [("passed", None, 1)])
 
     def test_an_exam_that_ends_early_gives_no_tally_of_the_whole(self):
-        self.lab("lab", [])
+        self.lab([])
         quick, endless = self.item("a", [{"until": {"leaders": 1}}]), self.item("b", [
             {"until": {"after": "59min"}, "within": "1h"}])
         exam = self.start("exam", "--jobs", "1", *quick, *endless)
@@ -379,11 +376,11 @@ class GoLabs(ExamCase):
         self.assertEqual((exam.stdout.read().strip(), exam.wait()),
                          ("Only 1 of 2 items were judged. Passed: 1, failed: 0.\n"
                           "No verdict: no item failed, but too few were examined.", 3))
-        self.lab("broken", [("\trf.role = leader\n", "rf.role = king\n")])
+        self.lab([("\trf.role = leader\n", "rf.role = king\n")])
         self.assertIn("undefined: king", self.results(*quick)["items"][0]["reason"])
 
     def test_a_seed_repeats_a_failure_and_its_picture_is_true(self):
-        self.lab("lab", BUGS["follower-always-truncates"])
+        self.lab(BUGS["follower-always-truncates"])
 
         def attempt(*arguments):
             report = self.results(*arguments)
@@ -397,7 +394,7 @@ class GoLabs(ExamCase):
                          [(violation["nodes"][0], 3)])
 
     def test_a_stuck_lab_fails_what_it_keeps_from_being_staged(self):
-        self.lab("lab", BUGS["leader-never-commits"])
+        self.lab(BUGS["leader-never-commits"])
         self.assertEqual(outcomes(self.results("--only", "late-duplicate")), [("failed", "stuck", 0)])
         self.assertEqual(self.results("--part", "A")["failed"], 0)
 
@@ -405,19 +402,19 @@ class GoLabs(ExamCase):
         for bug, awaited in (("leader-not-counted", "completes a write"), ("needs-all-votes", "elects a leader"),
                              ("start-returns-wrong-index", "completes a write")):
             with self.subTest(bug):
-                self.lab(bug, BUGS[bug])
+                self.lab(BUGS[bug])
                 report = self.results("--only", "longer-older-log")
                 self.assertEqual(outcomes(report), [("failed", "stuck", 0)])
                 self.assertIn(awaited, report["items"][0]["reason"])
                 self.assertNotEqual(report["items"][0]["findings"], [])
 
     def test_a_standstill_shows_where_the_goroutines_wait(self):
-        self.lab("lab", BUGS["applier-stuck"])
+        self.lab(BUGS["applier-stuck"])
         self.assertRegex(self.cli(1, "exam", "--only", "followers-apply").stdout,
                          r"S\d waits at raft\.go:\d+, applier \(cond\)")
 
     def test_evidence_comes_from_the_step_that_failed(self):
-        self.lab("lab", [])
+        self.lab([])
         mine = self.item("mine", [
             {"until": {"event": "role", "to": "leader"},
              "do": [{"do": "append", "node": "leader", "entries": ["set x 1"]}]},
@@ -429,13 +426,13 @@ class GoLabs(ExamCase):
         self.assertNotIn("as the leader of term", output)
 
     def test_an_impossible_message_is_shown_and_earns_no_point(self):
-        self.lab("lab", [("rf.currentTerm = state.Term", "rf.currentTerm = -1")])
+        self.lab([("rf.currentTerm = state.Term", "rf.currentTerm = -1")])
         report = self.results("--only", "15,38")
         self.assertEqual(outcomes(report), [("passed", None, 1), ("not-staged", "unreadable", 0)])
         self.assertIn('"Term":0', report["items"][1]["reason"])
 
     def test_missing_snapshots_earn_no_point(self):
-        self.lab("lab", GO_STYLES["no-snapshots"])
+        self.lab(GO_STYLES["no-snapshots"])
         report = self.results("--only", "15,16,31,42", "--junit", "j.xml", "--gradescope", "g.json")
         self.assertEqual(outcomes(report), 2 * [("passed", None, 1)] + 2 * [("not-staged", "missing-feature", 0)])
         tests = json.loads((self.cwd / "g.json").read_text())["tests"]
@@ -445,7 +442,7 @@ class GoLabs(ExamCase):
                          2 * [("error", "missing-feature")])
 
     def test_an_entry_of_an_earlier_term_need_not_be_committed(self):
-        self.lab("lab", [])
+        self.lab([])
         mine = self.item("mine", [
             {"until": {"event": "role", "to": "leader"}, "as": {"old": "leader"},
              "do": [{"do": "append", "node": "old", "entries": ["set x 1"]}]},
@@ -459,7 +456,7 @@ class GoLabs(ExamCase):
                          ("not-staged", "Bad luck. The leader changed after the last write."))
 
     def test_it_says_why_it_falls_back_to_real_time(self):
-        self.lab("lab", [])
+        self.lab([])
         self.env["GOFLAGS"] = "-bench=None"
         done = self.cli(0, "exam", "--json", "--only", "first-write")
         self.assertRegex(done.stderr, r"^[^\n]*so this runs in real time\.\n$")
@@ -467,8 +464,8 @@ class GoLabs(ExamCase):
 
     def test_only_panics_at_one_place_have_the_same_reason(self):
         winning, starting = "\trf.role = leader\n", "\trf.log = append(rf.log, LogEntry{rf.c"
-        self.lab("lab", [(winning, winning + 'if len(rf.peers) == 4 {\npanic("four")\n}\n'),
-                         (starting, 'panic("start")\n' + starting)])
+        self.lab([(winning, winning + 'if len(rf.peers) == 4 {\npanic("four")\n}\n'),
+                  (starting, 'panic("start")\n' + starting)])
         output = self.cli(1, "exam", "--only", "15,16,18").stdout
         self.assertEqual([line for line in output.splitlines() if "same reason" in line],
                          ["16-followers-apply failed for the same reason as 15-first-write."])

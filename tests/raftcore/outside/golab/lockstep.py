@@ -1,9 +1,8 @@
 # SPDX-License-Identifier: MIT
 """Runs `raftarium-cli tap --play --virtual` with real Go. Usage: python3 -m golab.lockstep CLI [TEST…]"""
-import shutil
 import unittest
 
-from case import HERE, Case, events_of
+from case import Case, events_of
 
 PLAY = ("tap", "--play", "--virtual")
 
@@ -11,8 +10,7 @@ PLAY = ("tap", "--play", "--virtual")
 class Lockstep(Case):
     def setUp(self):
         super().setUp()
-        shutil.copytree(HERE / "golab/lab/src", self.root / "src")
-        self.cwd = self.root / "src/timed"
+        self.copy_lab(lambda source: source)
 
     def test_a_seed_decides_the_run_with_its_chaos(self):
         def events(seed, *more):

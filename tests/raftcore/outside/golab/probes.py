@@ -1,17 +1,12 @@
 # SPDX-License-Identifier: MIT
 """Runs the probes on correct programs in virtual time. Usage: python3 -m golab.probes CLI [TEST…]"""
 import json
-import os
-import pathlib
-import shutil
 import subprocess
-import sys
-import tempfile
 import unittest
 
+from case import CLI, Case, events_of
 from statevariants import styled
 
-HERE = pathlib.Path(__file__).resolve().parent
 PROBES_REPORTS = {"fields", "state", "made", "handled", "replied", "snapshot-bytes"}
 USUAL_FIELDS = {"term": "currentTerm", "vote": "votedFor", "role": "role", "commit": "commitIndex",
                 "applied": "lastApplied",
@@ -26,29 +21,22 @@ def words(text):
     return {key: value.split("@")[0] for key, value in (word.split("=") for word in text.split())}
 
 
-class Probes(unittest.TestCase):
+class Probes(Case):
     def record(self, style, test, *, seed=1, options=(), flags=(), probes="1", constructor=""):
-        lab = pathlib.Path(self.folder.name, style)
-        package = lab / "src" / "timed"
-        if not lab.exists():
-            shutil.copytree(HERE / "lab", lab, ignore=shutil.ignore_patterns("kv", "raft"))
-            (package / "raft.go").write_text(styled((package / "raft.go").read_text(), style))
+        self.copy_lab(lambda source: styled(source, style))
+        package = self.cwd
         if constructor:
             for file, old in ((package / "raft.go", "func Make("), (package / "config.go", ":= Make(")):
                 file.write_text(file.read_text().replace(old, old.replace("Make", constructor)))
         self.source = (package / "raft.go").read_text().split("\n")
-        trace = lab / "run.raftlog"
+        trace = self.root / "run.raftlog"
         trace.unlink(missing_ok=True)
         command = [CLI, "tap", "--virtual", "--seed", str(seed), "--trace", trace, *options, "--", "go", "test", *flags,
                    "-run", test]
         done = subprocess.run(command, cwd=package, capture_output=True, text=True, check=False, timeout=500,
-                              env={**os.environ, "RAFTARIUM_PROBES": probes})
+                              env={**self.env, "RAFTARIUM_PROBES": probes})
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
-        return [json.loads(line) for line in trace.read_text().splitlines()]
-
-    def setUp(self):
-        self.folder = tempfile.TemporaryDirectory()
-        self.addCleanup(self.folder.cleanup)
+        return events_of(trace.read_text())
 
     def assert_reads(self, events, **fields):
         """The fields are found, and their values are what the nodes tell the tester."""
@@ -128,5 +116,4 @@ class Probes(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    CLI = os.path.abspath(sys.argv.pop(1))
     unittest.main()
