@@ -48,7 +48,7 @@ QByteArray playerFile(const char* name)
 // A zlib stream in base64, which browsers unpack by themselves. Qt puts the length before it.
 Value packed(const QByteArray& bytes)
 {
-    return qCompress(bytes, 9).mid(4).toBase64().toStdString();
+    return qCompress(bytes).mid(4).toBase64().toStdString();
 }
 
 Value packed(const Value& value)
