@@ -7,8 +7,6 @@ namespace raft::wire {
 
 namespace {
 
-constexpr std::uint64_t numberLimit = Term::limit;
-
 std::string_view entryTypeName(EntryType type)
 {
     return toString(type);
@@ -25,7 +23,7 @@ public:
     // `lead` is the comma, the name in quotes and the colon, as one piece.
     void number(std::string_view lead, std::uint64_t value)
     {
-        m_ok = m_ok && value < numberLimit;
+        m_ok = m_ok && value < Term::limit;
         m_out.append(lead);
         appendNumber(m_out, value);
     }

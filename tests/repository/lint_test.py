@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 """The real linters find a fault in each kind of new file, and leave older files alone."""
 import json
+import os
 import shutil
 import subprocess
 import sys
@@ -18,15 +19,21 @@ class LintTest(unittest.TestCase):
     def setUp(self):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
-        self.top = Path(folder.name)
+        self.home = Path(folder.name).resolve()
+        self.environment = dict(os.environ, XDG_CACHE_HOME=str(self.home / "cache"))
+        self.clone("first")
+
+    def clone(self, name):
+        self.top = self.home / name
+        self.top.mkdir()
         for name in (".clang-tidy", ".clang-format"):
             shutil.copy(TOP / name, self.top)
         for name in ("resources/page/.eslintrc.json", "resources/page/tsconfig.json"):
             self.write(name, (TOP / name).read_text())
         unity = self.write("build/Unity/unity.cxx",
                            "".join(f'#include "{self.top}/ui/{name}.cpp"\n' for name in ("new", "other")))
-        self.write("build/compile_commands.json",
-                   json.dumps([{"file": str(unity), "command": f"c++ -I{self.top} -std=c++20 -c {unity}"}]))
+        command = f'c++ -I"{self.top}" -isystem {self.home}/system -std=c++20 -c "{unity}"'
+        self.write("build/compile_commands.json", json.dumps([{"file": str(unity), "command": command}]))
         self.write(".ci/unlinted.txt", "ui/old.h\n")
         self.write("ui/old.h", UNTIDY.replace("\n", "  "))
 
@@ -38,7 +45,7 @@ class LintTest(unittest.TestCase):
 
     def expect(self, status, text):
         done = subprocess.run([sys.executable, str(TOP / ".ci/lint.py"), "build"], cwd=self.top, text=True,
-                              capture_output=True, check=False)
+                              env=self.environment, capture_output=True, check=False)
         self.assertEqual(done.returncode, status, done.stdout + done.stderr)
         self.assertIn(text, done.stdout)
 
@@ -75,6 +82,31 @@ class LintTest(unittest.TestCase):
         self.expect(0, "clean")
         self.write("ui/new.h", UNTIDY)
         self.expect(1, "modernize-use-nullptr")
+
+    def test_a_changed_header_of_the_system_is_checked_again(self):
+        self.write("ui/new.cpp", "#include <handle.h>\n\nHandle none = 0;\n")
+        self.write("../system/handle.h", "using Handle = int;\n")
+        self.expect(0, "clean")
+        self.write("../system/handle.h", "using Handle = int*;\n")
+        self.expect(1, "modernize-use-nullptr")
+
+    def test_another_clone_checks_only_what_differs(self):
+        calls = self.home / "calls"
+        spy = self.write("../bin/clang-tidy-22", f'#!/bin/sh\necho >>{calls}\n{shutil.which("clang-tidy-22")} "$@"\n')
+        spy.chmod(0o755)
+        self.environment["PATH"] = f"{spy.parent}:{os.environ['PATH']}"
+        for clone, comment, expected in ("one", "a", 2), ("with a space", "a", 2), ("changed", "b", 3):
+            self.clone(clone)
+            self.write("ui/new.cpp", '#include "ui/old.h"\n')
+            self.write("ui/other.cpp", f"// {comment}\n")
+            self.write("tests/new.cpp", "// It stays the same.\n")
+            self.expect(0, "3 files, clean")
+            self.assertEqual(len(calls.read_text()), expected, clone)
+
+    def test_no_cache_is_needed(self):
+        self.environment["XDG_CACHE_HOME"] = str(self.top / "ui/old.h")  # a file
+        self.write("ui/new.cpp", '#include "ui/old.h"\n')
+        self.expect(0, "clean")
 
 
 if __name__ == "__main__":

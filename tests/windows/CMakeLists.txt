@@ -5,7 +5,7 @@ if(NOT WIN32)
     set_tests_properties(windows-${part} PROPERTIES LABELS windows TIMEOUT 900)
   endforeach()
   test_needs(windows-platform)
-  set_tests_properties(windows-syntax PROPERTIES REQUIRED_FILES ${CMAKE_BINARY_DIR}/mocs.stamp PROCESSORS 2)
+  set_tests_properties(windows-syntax PROPERTIES REQUIRED_FILES ${CMAKE_BINARY_DIR}/mocs.stamp COST 900)
   return()
 endif()
 

@@ -5,15 +5,15 @@
 usage: check.py platform BUILD_DIRECTORY    compiles the platform layer with MinGW, and runs its tests under Wine
        check.py syntax BUILD_DIRECTORY      parses all other sources as for Windows, with this system's headers of Qt
 """
-import json
 import os
 import re
-import shlex
 import subprocess
 import sys
 import tempfile
-from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / ".ci"))
+import units  # noqa: E402
 
 SOURCE = Path(__file__).resolve().parents[2]
 TARGET = "x86_64-w64-mingw32"
@@ -47,59 +47,36 @@ def check_platform(place):
             succeeds(WINE / "wineserver64", option, env=environment)
 
 
-def windows_units(build):
-    """Each unit of the two programs, with the macros and include paths that it has in this build."""
-    for entry in json.loads((build / "compile_commands.json").read_text("utf-8")):
-        words = shlex.split(entry["command"])
-        output = words[words.index("-o") + 1]
-        if output.startswith(("raftcore/", "ui/", "app/")) and not output.startswith("raftcore/platform/") \
-                and "qrc_" not in output and "_autogen" not in entry["file"]:
-            flags = [word for before, word in zip(words, words[1:])
-                     if word.startswith(("-D", "-I", "-isystem")) or before == "-isystem"]
-            yield entry["file"], flags
-            if "/raftcore_scenario.dir/" in output:
-                yield str(SOURCE / "tests/windows/live_test.cpp"), flags
-
-
-def check_syntax(place, build):
+def check_syntax(build):
     """Clang is twice as fast here as MinGW's compiler, and it reads the same headers."""
+    os.chdir(SOURCE)
+    place = build / "windows"
+    place.mkdir(exist_ok=True)
     for name in LIBRARY_HEADERS:
-        (place / name).symlink_to(Path("/usr/include", name))
-    clang = ["clang++-22", f"--target={TARGET}", "-std=c++20", *WARNINGS[:4], "-Wno-sign-conversion", "-Werror",
-             "-Wno-unused-lambda-capture", "-Wno-missing-field-initializers", *MACROS, "-isystem", place,
-             "-Wno-deprecated-declarations"]  # Clang finds one inside MinGW's std::stable_sort.
-    units = dict(windows_units(build))
+        if not (place / name).is_symlink():
+            (place / name).symlink_to(Path("/usr/include", name))
+    compiled = units.compilations(build)
+    files = [file for file in compiled if file.parts[0] in ("raftcore", "ui", "app")
+             and not file.is_relative_to("raftcore/platform")]
 
-    def header_of(flags):
-        return ("ui/precompiled.h" if "-DQT_WIDGETS_LIB" in flags
-                else "raftcore/precompiled.h" if "-DQT_CORE_LIB" in flags else "")
+    def check_of(sources):
+        file = units.joined(sources, place)
+        flags = [f"--target={TARGET}", *MACROS, f"-isystem{place}", *units.flags_of(sources, compiled)]
+        warnings = [*WARNINGS[:4], "-Wno-sign-conversion", "-Werror", "-Wno-unused-lambda-capture",
+                    "-Wno-missing-field-initializers",
+                    "-Wno-deprecated-declarations"]  # Clang finds one inside MinGW's std::stable_sort.
+        return units.Check([units.CLANG, *flags, *warnings, "-fsyntax-only", str(file)], file, flags)
 
-    def variant_of(flags):
-        return header_of(flags), *sorted({flag for flag in flags if re.match("-DQT_NO_(CAST|KEY|FOREACH)", flag)})
-
-    def precompile(variant):
-        flags = next(flags for flags in units.values() if variant_of(flags) == variant)
-        paths = [flag for flag in flags if not flag.startswith("-D")]
-        return succeeds(*clang, *paths, *variant[1:], "-xc++-header", "-fpch-instantiate-templates",
-                        SOURCE / variant[0], "-o", precompiled[variant])
-
-    def parses(file):
-        variant = variant_of(units[file])
-        header = ["-include-pch", precompiled[variant]] if variant in precompiled else []
-        return succeeds(*clang, *units[file], *header, "-fsyntax-only", file)
-
-    variants = {variant_of(flags) for flags in units.values() if header_of(flags)}
-    precompiled = {variant: place / f"{number}.pch" for number, variant in enumerate(variants)}
-    with ThreadPoolExecutor(os.cpu_count()) as pool:
-        results = list(pool.map(parses, units)) if all(list(pool.map(precompile, precompiled))) else []
-    print(f"{sum(results)} of {len(units)} units suit Windows")
-    return bool(results) and all(results)
+    checks = [check_of(sources) for sources in units.grouped([*files, Path("tests/windows/live_test.cpp")], compiled)]
+    clean = units.count_clean(checks, lambda command: succeeds(*command))
+    print(f"{clean} of {len(checks)} units, with {len(files)} sources, suit Windows")
+    return bool(files) and clean == len(checks)
 
 
 if __name__ == "__main__":
     if len(sys.argv) != 3 or sys.argv[1] not in ("platform", "syntax"):
         sys.exit(__doc__)
+    if sys.argv[1] == "syntax":
+        sys.exit(0 if check_syntax(Path(sys.argv[2]).resolve()) else 1)
     with tempfile.TemporaryDirectory(dir=sys.argv[2]) as temporary:
-        scratch = Path(temporary).resolve()
-        is_fine = check_platform(scratch) if sys.argv[1] == "platform" else check_syntax(scratch, scratch.parent)
-    sys.exit(0 if is_fine else 1)
+        sys.exit(0 if check_platform(Path(temporary).resolve()) else 1)
