@@ -43,6 +43,8 @@ if(PROJECT_IS_TOP_LEVEL)
   if(CCACHE_PROGRAM AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
     set(CMAKE_CXX_COMPILER_LAUNCHER ${CCACHE_PROGRAM})
   endif()
+  # __FILE__ is the same in every clone, so that ccache can share their objects.
+  add_compile_options(-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=)
   include(CheckLinkerFlag)
   check_linker_flag(CXX -fuse-ld=gold RAFTARIUM_HAS_GOLD) # takes half the time
   if(RAFTARIUM_HAS_GOLD AND NOT WIN32 AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU") # With Clang's sanitizers, it warns at every link.
@@ -92,7 +94,8 @@ target_compile_options(raftarium_warnings INTERFACE
   $<$<CXX_COMPILER_ID:Clang,AppleClang>:-Wno-unused-lambda-capture>
   $<$<BOOL:${RAFTARIUM_WERROR}>:-Werror>)
 if(RAFTARIUM_WEBASSEMBLY) # Sizes have 32 bits there, and the files of raftcore/platform/spill.h do not exist.
-  target_compile_options(raftarium_warnings INTERFACE -Wno-shorten-64-to-32 -Wno-sign-compare -Wno-unused-private-field)
+  target_compile_options(raftarium_warnings INTERFACE -Wno-shorten-64-to-32 -Wno-sign-compare -Wno-unused-private-field
+    -Wno-shadow) # Several libraries share a unit.
 endif()
 if(RAFTARIUM_SANITIZE)
   target_compile_options(raftarium_warnings INTERFACE -Wno-null-dereference) # optimized too
@@ -199,6 +202,7 @@ endfunction()
 # header and compile an empty file, which takes seconds for each target.
 function(make_own_mocs name)
   get_target_property(sources ${name} SOURCES)
+  set(folder ${CMAKE_CURRENT_BINARY_DIR}/moc/${name}) # Sources of two targets can have the same name.
   set(moc_options "")
   if(WIN32)
     set(moc_options -D_WIN32) # Some test functions are only for one system.
@@ -215,6 +219,7 @@ function(make_own_mocs name)
       if(moc MATCHES "^moc_(.+)\\.cpp")
         cmake_path(REPLACE_FILENAME input ${CMAKE_MATCH_1}.h)
       endif()
+      set(moc ${folder}/${moc})
       add_custom_command(OUTPUT ${moc} COMMAND Qt6::moc ${moc_options} -o ${moc} ${input} DEPENDS Qt6::moc ${input} VERBATIM)
       list(APPEND own_mocs ${moc})
     endforeach()
@@ -223,7 +228,8 @@ function(make_own_mocs name)
     add_custom_target(${name}_mocs DEPENDS ${own_mocs})
     add_dependencies(${name} ${name}_mocs)
     set_property(GLOBAL APPEND PROPERTY RAFTARIUM_MOCS ${name}_mocs)
-    target_include_directories(${name} PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
+    file(MAKE_DIRECTORY ${folder})
+    target_include_directories(${name} PRIVATE ${folder})
   endif()
 endfunction()
 
@@ -238,7 +244,9 @@ function(raftarium_program name)
     RAFTARIUM_VERSION="${PROJECT_VERSION}")
 endfunction()
 
-if(PROJECT_IS_TOP_LEVEL OR RAFTARIUM_INSTALL)
+if(RAFTARIUM_WEBASSEMBLY)
+  add_subdirectory(raftcore EXCLUDE_FROM_ALL) # app/page/engine compiles its sources
+elseif(PROJECT_IS_TOP_LEVEL OR RAFTARIUM_INSTALL)
   add_subdirectory(raftcore)
 else()
   add_subdirectory(raftcore EXCLUDE_FROM_ALL SYSTEM) # the parent builds only what it links

@@ -178,8 +178,8 @@ compile_jobs() {
 
 # What ccache must overlook to keep what was compiled with precompiled headers.
 export CCACHE_SLOPPINESS=${CCACHE_SLOPPINESS:-pch_defines,time_macros}
-# A miss then neither runs the preprocessor a second time nor hashes the precompiled headers again.
-export CCACHE_DEPEND=1 CCACHE_INODECACHE=1
+# With the first, another clone finds what this one has compiled. With the second, a precompiled header is hashed once.
+export CCACHE_BASEDIR=$top CCACHE_INODECACHE=1
 
 # configure PRESET [cmake arguments …]
 configure() {

@@ -2,7 +2,7 @@
 # The corpora are replayed in every test run; fuzzing itself needs clang: -DRAFTARIUM_FUZZERS=ON.
 raftarium_test(tst_fuzz_corpus SOURCES tst_fuzz_corpus.cpp fuzz_wire.cpp fuzz_schedule.cpp fuzz_messages.cpp fuzz_trace.cpp
   LINK raftcore_wire raftcore_scenario test_support_consensus LABELS wire TIMEOUT 120)
-raftarium_program(sample_datagrams SOURCES sample_datagrams.cpp LINK raftcore_cluster)
+test_helper(sample_datagrams SOURCES sample_datagrams.cpp LINK raftcore_cluster)
 
 if(RAFTARIUM_FUZZERS)
   if(NOT CMAKE_CXX_COMPILER_ID MATCHES Clang)

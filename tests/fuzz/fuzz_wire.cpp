@@ -6,6 +6,7 @@
 #include "tests/fuzz/fuzz_wire.h"
 
 #include "raftcore/wire/codec.h"
+#include "tests/fuzz/bytes.h"
 
 #include <cstdio>
 #include <cstdlib>
@@ -14,14 +15,7 @@ namespace {
 
 using namespace raft;
 using namespace raft::wire;
-
-void expect(bool holds, const char* what)
-{
-    if (holds)
-        return;
-    std::fprintf(stderr, "fuzz_wire: %s\n", what);
-    std::abort();
-}
+using fuzz::expect;
 
 CodecOptions options(std::string_view bytes)
 {

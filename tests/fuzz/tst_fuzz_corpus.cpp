@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "tests/fuzz/fuzz_targets.h"
 #include "tests/fuzz/fuzz_wire.h"
+#include "tests/support/paths.h"
+#include "tests/support/testclass.h"
 
 #include <QDir>
 #include <QTest>
+
+namespace tst_fuzz_corpus {
 
 // Everything that a fuzzer ever found, and samples of every message, read again without a fuzzer.
 class FuzzCorpusTest : public QObject {
@@ -51,7 +55,7 @@ private:
     template <class Feed>
     static int replay(const char* folder, Feed feed)
     {
-        const QDir corpus(QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/fuzz/corpus/") + QLatin1String(folder));
+        const QDir corpus(testclass::sourcePath("tests/fuzz/corpus/") + QLatin1String(folder));
         int files = 0;
         for (const QString& name : corpus.entryList(QDir::Files, QDir::Name)) {
             QFile file(corpus.filePath(name));
@@ -65,5 +69,8 @@ private:
     }
 };
 
-QTEST_GUILESS_MAIN(FuzzCorpusTest)
+RAFTARIUM_TEST(FuzzCorpusTest, QCoreApplication)
+
+} // namespace tst_fuzz_corpus
+
 #include "tst_fuzz_corpus.moc"

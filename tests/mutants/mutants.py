@@ -3,7 +3,7 @@
 """Small wrong changes to the core, each of which some test must notice.
 
   mutants.py check SOURCE              every change can still be made: its text stands in its file, once
-  mutants.py run SOURCE BUILD [N ...]  makes one change after another, links it into the tests of the Ninja build in
+  mutants.py run SOURCE BUILD [N ...]  makes each change, links it into the tests of the Ninja build in
                                        BUILD and runs them, in order, until one fails; prints a table (Markdown)
 
 A mutant that no judge notices survives, and the exit code is 1.
@@ -11,15 +11,19 @@ A mutant that no judge notices survives, and the exit code is 1.
 import functools
 import json
 import os
+import queue
 import re
 import shlex
 import subprocess
 import sys
 import tempfile
+import threading
 import time
+from concurrent.futures import ThreadPoolExecutor
 
 C = "raftcore/consensus/"
 N = "raftcore/node/"
+BUILDING = threading.Lock()  # Ninja must not run twice in one build directory.
 
 # (what is wrong with it, file, text, its replacement)
 MUTANTS = [
@@ -273,7 +277,7 @@ def quietly(command, seconds, cwd):
 
 
 def class_in(file):
-    """What the program of a folder's tests calls the test in this file."""
+    """What a program of tests calls the test in this file."""
     with open(os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", file), encoding="utf-8") as source:
         return re.findall(r"^RAFTARIUM_TEST\((\w+),", source.read(), re.MULTILINE)
 
@@ -290,8 +294,8 @@ def judges(path):
     if path.startswith(C):
         for name in sorted(CONSENSUS, key=lambda each: not each.startswith(stem)):
             test = class_in(f"raftcore/consensus/tst_{name}.cpp")
-            yield f"tst_consensus_{name}", "test_raftcore_consensus" if test else f"tst_consensus_{name}", test, 60
-    yield "sessions_test", "test_raftcore_node", class_in("raftcore/node/sessions_test.cpp"), 120
+            yield f"tst_consensus_{name}", "test_consensus" if test else f"tst_consensus_{name}", test, 60
+    yield "sessions_test", "test_cluster", class_in("raftcore/node/sessions_test.cpp"), 120
     for nodes in ("3", "5"):
         yield f"soak of {nodes}", "raftarium-cli", ["soak", "--nodes", nodes, "--seeds", "24", "--for", "20s", "--no-shrink", "--quiet"], 600
 
@@ -304,7 +308,8 @@ class Workshop:
 
     @functools.cache
     def link_command(self, target):
-        subprocess.run(["cmake", "--build", self.build, "--target", target], check=True, stdout=subprocess.DEVNULL)
+        with BUILDING:
+            subprocess.run(["cmake", "--build", self.build, "--target", target], check=True, stdout=subprocess.DEVNULL)
         line = subprocess.check_output(["ninja", "-t", "commands", "-s", target], cwd=self.build, text=True)
         if not line.strip():  # the target's name is an alias of its file
             line = subprocess.check_output(["ninja", "-t", "commands", target], cwd=self.build, text=True).splitlines()[-1]
@@ -366,17 +371,28 @@ class Workshop:
         return None
 
 
-def run(workshop, chosen):
+def run(source, build, scratch, chosen):
+    """Each core judges one mutant at a time, in a workshop of its own."""
+    workshops = queue.LifoQueue()
+    for _ in range(os.cpu_count()):
+        workshops.put(Workshop(source, build, tempfile.mkdtemp(dir=scratch)))
+
+    def judge(number):
+        workshop, began = workshops.get(), time.monotonic()
+        try:
+            return workshop.judge(*MUTANTS[number - 1][1:]), time.monotonic() - began
+        finally:
+            workshops.put(workshop)
+
     print("| # | what is wrong | file | noticed by |\n|--:|---|---|---|", flush=True)
     survivors = 0
-    for number, (name, path, text, replacement) in enumerate(MUTANTS, 1):
-        if chosen and number not in chosen:
-            continue
-        began = time.monotonic()
-        by = workshop.judge(path, text, replacement)
-        survivors += by is None
-        print(f"| {number} | {name} | `{os.path.basename(path)}` | {by or '**nobody**'} |", flush=True)
-        print(f"{number}: {time.monotonic() - began:.0f} s", file=sys.stderr, flush=True)
+    numbers = sorted(chosen) or range(1, len(MUTANTS) + 1)
+    with ThreadPoolExecutor(workshops.qsize()) as pool:
+        for number, (by, seconds) in zip(numbers, pool.map(judge, numbers)):
+            name, path, *_ = MUTANTS[number - 1]
+            survivors += by is None
+            print(f"| {number} | {name} | `{os.path.basename(path)}` | {by or '**nobody**'} |", flush=True)
+            print(f"{number}: {seconds:.0f} s", file=sys.stderr, flush=True)
     print(f"\n{survivors} of {len(chosen) or len(MUTANTS)} survived")
     return 1 if survivors else 0
 
@@ -386,5 +402,5 @@ if __name__ == "__main__":
         sys.exit(check(sys.argv[2]))
     if len(sys.argv) >= 4 and sys.argv[1] == "run":
         with tempfile.TemporaryDirectory() as scratch:
-            sys.exit(run(Workshop(os.path.abspath(sys.argv[2]), os.path.abspath(sys.argv[3]), scratch), {int(n) for n in sys.argv[4:]}))
+            sys.exit(run(os.path.abspath(sys.argv[2]), os.path.abspath(sys.argv[3]), scratch, {int(n) for n in sys.argv[4:]}))
     sys.exit(__doc__)

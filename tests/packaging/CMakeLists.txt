@@ -6,7 +6,7 @@ foreach(part Library Debian)
 endforeach()
 add_test(NAME packaging-subproject-long COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/packaging_test.py
   ${CMAKE_BINARY_DIR} Library.test_a_subproject_leaves_its_parent_alone)
-set_tests_properties(packaging-subproject-long PROPERTIES LABELS long ENVIRONMENT RAFTARIUM_COMPILE_ALL=1 TIMEOUT 3600)
+set_tests_properties(packaging-subproject-long PROPERTIES LABELS "long;systems" ENVIRONMENT RAFTARIUM_COMPILE_ALL=1 TIMEOUT 3600)
 add_test(NAME packaging-portable COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/portable_test.py ${CMAKE_BINARY_DIR})
 # The exam runs on real timers, which a machine that is busy with other tests would not serve.
 set_tests_properties(packaging-portable PROPERTIES LABELS packaging RUN_SERIAL ON TIMEOUT 600)

@@ -3,7 +3,7 @@
 
 #include <QTest>
 
-// The test classes of one folder are compiled as one unit and share a program (tests/support/tests.cmake). Each file
+// The test classes of several folders are compiled as one unit and share a program (tests/CMakeLists.txt). Each file
 // therefore keeps its names in a namespace of its own, and ends it with RAFTARIUM_TEST instead of QTEST_MAIN.
 namespace testclass {
 
@@ -11,7 +11,7 @@ using Main = int (*)(int count, char** arguments);
 
 bool add(const char* name, Main main);
 
-// A test of many seeds takes a sample of them, unless this holds. ./test --ci sets the variable.
+// A test of many seeds takes a sample of them, unless this holds. ./test --all sets the variable.
 inline bool triesEverySeed()
 {
     return qEnvironmentVariableIsSet("RAFTARIUM_EVERY_SEED");

@@ -1,9 +1,14 @@
 // SPDX-License-Identifier: MIT
+#include "tests/support/paths.h"
+#include "tests/support/testclass.h"
+
 #include <QCoreApplication>
 #include <QDir>
 #include <QLocale>
 #include <QTest>
 #include <QTranslator>
+
+namespace tst_translations {
 
 // What the programs find at run time: each language is embedded, and its plural forms are right.
 class TranslationsTest : public QObject {
@@ -24,7 +29,7 @@ private:
 
 void TranslationsTest::eachFileIsEmbedded()
 {
-    const QStringList sources = QDir(QStringLiteral(RAFTARIUM_SOURCE_DIR "/translations")).entryList({QStringLiteral("raftarium_*.ts")});
+    const QStringList sources = QDir(testclass::sourcePath("translations")).entryList({QStringLiteral("raftarium_*.ts")});
     QVERIFY(sources.size() >= 3);
     for (const QString& source : sources) {
         QTranslator translator;
@@ -65,6 +70,8 @@ void TranslationsTest::pluralsFollowTheNumber()
     QCOMPARE(nodes(chinese, 1), nodes(chinese, 5));
 }
 
-QTEST_GUILESS_MAIN(TranslationsTest)
+RAFTARIUM_TEST(TranslationsTest, QCoreApplication)
+
+} // namespace tst_translations
 
 #include "tst_translations.moc"

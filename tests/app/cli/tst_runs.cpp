@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
@@ -257,7 +258,7 @@ private Q_SLOTS:
 
         // What comes through a pipe can be read only once.
         QProcess piped;
-        piped.start(QStringLiteral("/bin/sh"), {"-c", "cat \"$1\" | \"$0\" trace export --format csv /dev/stdin", RAFTARIUM_BINARY_DIR "/bin/raftarium-cli", run1});
+        piped.start(QStringLiteral("/bin/sh"), {"-c", "cat \"$1\" | \"$0\" trace export --format csv /dev/stdin", testclass::buildPath("bin/raftarium-cli"), run1});
         QVERIFY(piped.waitForFinished(60'000));
         QCOMPARE(QString::fromUtf8(piped.readAllStandardOutput()), printed.output);
 
@@ -310,7 +311,7 @@ private Q_SLOTS:
         const QString file = m_directory.filePath(QStringLiteral("unread.raftlog"));
         QProcess process;
         process.start(QStringLiteral("/bin/sh"), {"-c", "\"$0\" live --nodes 3 --append 50/s --trace \"$1\" | head -n 1",
-                                                  RAFTARIUM_BINARY_DIR "/bin/raftarium-cli", file});
+                                                  testclass::buildPath("bin/raftarium-cli"), file});
         QVERIFY(process.waitForFinished(60'000));
         QFile trace(file);
         QVERIFY(trace.open(QIODevice::ReadOnly));
@@ -327,7 +328,7 @@ private:
         QProcess process;
         if (!output.isEmpty())
             process.setStandardOutputFile(output);
-        process.start(QStringLiteral(RAFTARIUM_BINARY_DIR "/bin/raftarium-cli"), arguments);
+        process.start(testclass::buildPath("bin/raftarium-cli"), arguments);
         if (!process.waitForFinished(300'000)) // A soak under a sanitizer takes a minute.
             return {};
         return {process.exitStatus() == QProcess::NormalExit ? process.exitCode() : -1,

@@ -2,6 +2,7 @@
 #include <QtTest>
 
 #include "tests/raftcore/files/filefixture.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 
 namespace tst_filecommands {
@@ -27,7 +28,7 @@ Run shell(const QString& command)
     QProcess process;
     process.start("/bin/sh",
                   {"-c", "R() { \"$0\" \"$@\"; }; LAB() { R lab --nodes 3 --for 100ms \"$@\"; }; " + command,
-                   RAFTARIUM_BINARY_DIR "/bin/raftarium-cli"});
+                   testclass::buildPath("bin/raftarium-cli")});
     process.closeWriteChannel();
     if (!process.waitForFinished(60'000))
         return {};

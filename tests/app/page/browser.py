@@ -17,7 +17,7 @@ from selenium.webdriver.support.wait import WebDriverWait
 
 CLI = Path(sys.argv.pop(1)).resolve()
 RESOURCES = Path(__file__).resolve().parents[3] / "resources"
-TRIES_EVERY_SEED = "RAFTARIUM_EVERY_SEED" in os.environ  # ./test --ci sets it
+TRIES_EVERY_SEED = "RAFTARIUM_EVERY_SEED" in os.environ  # ./test --all sets it
 FLAGS = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
          "--disable-component-update", "--disable-sync", "--disable-extensions",
          "--disable-site-isolation-trials", "--window-size=1280,800"]

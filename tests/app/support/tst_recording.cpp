@@ -3,6 +3,7 @@
 
 #include "app/support/recording.h"
 #include "raftcore/analysis/check/verdict.h"
+#include "tests/support/paths.h"
 #include "tests/support/synthetictrace.h"
 #include "tests/support/testclass.h"
 
@@ -47,7 +48,7 @@ private Q_SLOTS:
     void anEarlierReleasesViolationsAreThoseThatCountToday()
     {
         int warnings = 0, violations = 0;
-        const QDir folder(QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/diagnosis/recordings"));
+        const QDir folder(testclass::sourcePath("tests/raftcore/outside/diagnosis/recordings"));
         for (const QFileInfo& file : folder.entryInfoList({"a*.gz", "f*.gz", "state-*.gz", "two-*.gz"})) {
             const auto stored = raft::trace::loadFile(file.filePath().toStdString());
             const auto opened = app::loadRecording(file.filePath());

@@ -1,12 +1,12 @@
 # SPDX-License-Identifier: MIT
 foreach(name scenarios forks experiments whatif names complaints start runs)
-  raftarium_test(app_window_${name} SOURCES tst_${name}.cpp LINK app_window GUI)
+  raftarium_test(app_window_${name} SOURCES tst_${name}.cpp LINK app_window)
 endforeach()
 set_tests_properties(app_window_runs PROPERTIES TIMEOUT 600) # Go compiles its library for virtual time.
 
-raftarium_test(app_window_window SOURCES tst_window.cpp LINK app_window raftarium_translations GUI)
+raftarium_test(app_window_window SOURCES tst_window.cpp LINK app_window raftarium_translations)
 
-raftarium_test(app_window_program SOURCES tst_program.cpp NEEDS raftarium DEFINES RAFTARIUM_PROGRAM="$<TARGET_FILE:raftarium>")
+raftarium_test(app_window_program SOURCES tst_program.cpp NEEDS raftarium)
 
 # The program itself holds its languages: a test that links them would not notice their absence.
 add_test(NAME app_window_languages COMMAND raftarium --help)
@@ -19,7 +19,7 @@ set(first_steps Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/first_steps.
 add_test(NAME app_window_first_steps COMMAND ${first_steps})
 add_test(NAME app_window_first_steps_long COMMAND ${first_steps} --hesitate 30)
 set_tests_properties(app_window_first_steps PROPERTIES TIMEOUT 600 COST 70) # It mostly waits, so it starts early.
-set_tests_properties(app_window_first_steps_long PROPERTIES LABELS long TIMEOUT 1200)
+set_tests_properties(app_window_first_steps_long PROPERTIES LABELS "long;systems" TIMEOUT 1200)
 test_needs(app_window_languages raftarium)
 test_needs(app_window_first_steps raftarium)
 

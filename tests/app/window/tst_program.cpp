@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
@@ -23,7 +24,7 @@ private Q_SLOTS:
         environment.insert(QStringLiteral("XDG_CONFIG_HOME"), folder.path());
         environment.insert(QStringLiteral("QT_QPA_PLATFORM"), QStringLiteral("offscreen"));
         program.setProcessEnvironment(environment);
-        program.start(QStringLiteral(RAFTARIUM_PROGRAM), {});
+        program.start(testclass::buildPath("bin/raftarium"), {});
         const auto disks = [&folder] { return QDir(folder.path()).entryList({QStringLiteral("raftarium-*")}, QDir::Dirs); };
         QTRY_COMPARE_WITH_TIMEOUT(disks().size(), 1, 30'000);
         program.terminate();
@@ -40,22 +41,22 @@ private Q_SLOTS:
             environment.remove(QString::fromLatin1(name));
         environment.insert(QStringLiteral("LANGUAGE"), QStringLiteral("en"));
         program.setProcessEnvironment(environment);
-        program.start(QStringLiteral(RAFTARIUM_PROGRAM), {QStringLiteral("--language"), QStringLiteral("en")});
+        program.start(testclass::buildPath("bin/raftarium"), {QStringLiteral("--language"), QStringLiteral("en")});
         QVERIFY(program.waitForFinished(30'000));
         QCOMPARE(program.exitCode(), 1);
         QVERIFY(program.readAllStandardError().contains("no display"));
         environment.insert(QStringLiteral("DISPLAY"), QStringLiteral(":77777")); // of a server that is gone
         program.setProcessEnvironment(environment);
-        program.start(QStringLiteral(RAFTARIUM_PROGRAM), {QStringLiteral("--language"), QStringLiteral("en")});
+        program.start(testclass::buildPath("bin/raftarium"), {QStringLiteral("--language"), QStringLiteral("en")});
         QVERIFY(program.waitForFinished(30'000));
         QCOMPARE(program.exitStatus(), QProcess::NormalExit);
         QCOMPARE(program.exitCode(), 1);
         QVERIFY(program.readAllStandardError().contains("no display"));
-        program.start(QStringLiteral(RAFTARIUM_PROGRAM), {QStringLiteral("--help")});
+        program.start(testclass::buildPath("bin/raftarium"), {QStringLiteral("--help")});
         QVERIFY(program.waitForFinished(30'000));
         QCOMPARE(program.exitCode(), 0);
         QVERIFY(program.readAllStandardOutput().contains("--scenario"));
-        program.start(QStringLiteral(RAFTARIUM_PROGRAM), {QStringLiteral("--or-terminal"), QStringLiteral("--help")}); // as ./run does
+        program.start(testclass::buildPath("bin/raftarium"), {QStringLiteral("--or-terminal"), QStringLiteral("--help")}); // as ./run does
         QVERIFY(program.waitForFinished(30'000));
         QCOMPARE(program.exitCode(), 0);
         QVERIFY(program.readAllStandardOutput().contains("raftarium-cli"));
@@ -64,7 +65,7 @@ private Q_SLOTS:
     void aLanguageThatItDoesNotSpeakIsNamed()
     {
         QProcess program;
-        program.start(QStringLiteral(RAFTARIUM_PROGRAM), {QStringLiteral("--language"), QStringLiteral("xx")});
+        program.start(testclass::buildPath("bin/raftarium"), {QStringLiteral("--language"), QStringLiteral("xx")});
         QVERIFY(program.waitForFinished(30'000));
         QCOMPARE(program.exitCode(), 2);
         const QByteArray said = program.readAllStandardError();

@@ -17,6 +17,7 @@
 #include "raftcore/scenario/runner.h"
 #include "raftcore/trace/merge.h"
 #include "tests/app/window/answers.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 #include "ui/branches/commanddifference.h"
 #include "ui/cluster/legend.h"
@@ -373,8 +374,7 @@ private Q_SLOTS:
     void aLabsRaftIsSteppedUndoneAndExplained()
     {
         app::StartOptions options = *parse(QStringLiteral("--tap --play --seed 4"));
-        options.outside->directory =
-            QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/golab/lab/src/timed");
+        options.outside->directory = testclass::sourcePath("tests/raftcore/outside/golab/lab/src/timed");
         m_window->start(options);
         QVERIFY(textIn(*m_window).contains(u"Its nodes will appear") && topBar().contains(u"Starting…"));
         QVERIFY(
@@ -407,9 +407,8 @@ private Q_SLOTS:
 
     void aTestThatPassedButBrokeARuleOpensAtItsDiagnosis()
     {
-        m_window->open(
-            {QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/diagnosis/recordings/"
-                                                 "committed-earlier-term.old-term-committed.raftlog.gz")});
+        m_window->open({testclass::sourcePath("tests/raftcore/outside/diagnosis/recordings/"
+                                              "committed-earlier-term.old-term-committed.raftlog.gz")});
         EVENTUALLY(m_window->findChild<ui::WhyView*>()->toPlainText().contains(u"broke a rule"));
         QVERIFY(left().playhead() > raft::Time());
     }
@@ -417,8 +416,8 @@ private Q_SLOTS:
     void aFailedTestIsDiagnosedWhileOthersStillRun()
     {
         const std::filesystem::path lab = pathOf("src").toStdString();
-        std::filesystem::copy(RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/golab/lab/src", lab,
-                              std::filesystem::copy_options::recursive);
+        std::filesystem::copy(testclass::sourcePath("tests/raftcore/outside/golab/lab/src").toStdString(),
+                              lab, std::filesystem::copy_options::recursive);
         QFile source(pathOf("src/timed/raft.go"));
         QVERIFY(source.open(QIODevice::ReadOnly));
         write("src/timed/raft.go", source.readAll().replace("go rf.applier()", "").toStdString());
@@ -686,6 +685,8 @@ private Q_SLOTS:
         QCOMPARE(left().trace()->hash(), first->hash());
     }
 };
+
+#undef EVENTUALLY
 
 RAFTARIUM_TEST(RunsTest, QApplication)
 

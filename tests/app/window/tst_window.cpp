@@ -10,6 +10,7 @@
 #include "raftcore/storage/clusterdirectory.h"
 #include "tests/app/window/answers.h"
 #include "tests/app/window/clippedtext.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 #include "ui/cluster/clusterview.h"
 
@@ -17,6 +18,7 @@
 #include <QDir>
 #include <QDockWidget>
 #include <QLabel>
+#include <QLayout>
 #include <QLineEdit>
 #include <QMessageBox>
 #include <QPushButton>
@@ -167,7 +169,7 @@ private Q_SLOTS:
         QCOMPARE(window.size(), size);
 
         const QImage picture = window.grab().toImage();
-        const QString folder = QStringLiteral(RAFTARIUM_BINARY_DIR "/pictures/"); // to be looked at
+        const QString folder = testclass::buildPath("pictures/"); // to be looked at
         QVERIFY(QDir().mkpath(folder) && picture.save(folder + QStringLiteral("window-%1.png").arg(QString::fromLatin1(QTest::currentDataTag()))));
 
         const QStringList cut = clippedtext::findIn(window);

@@ -10,7 +10,7 @@ raftarium_test(livedisks_test SOURCES livedisks_test.cpp tracewaiter.h LINK raft
 raftarium_test(replay_test SOURCES replay_test.cpp livescene.h tracewaiter.h LINK raftcore_cluster raftcore_check)
 raftarium_test(rebuild_test SOURCES rebuild_test.cpp labscene.h LINK raftcore_cluster raftcore_check)
 raftarium_test(kill_test SOURCES kill_test.cpp tracewaiter.h LINK raftcore_cluster raftcore_check NEEDS kill_child TIMEOUT 240)
-raftarium_program(kill_child SOURCES kill_child.cpp LINK raftcore_cluster)
+test_helper(kill_child SOURCES kill_child.cpp LINK raftcore_cluster)
 raftarium_test(liveworld_test SOURCES liveworld_test.cpp LINK raftcore_cluster)
 raftarium_test(livemembers_test SOURCES livemembers_test.cpp livescene.h tracewaiter.h LINK raftcore_cluster raftcore_check TIMEOUT 240)
 raftarium_test(liveclients_test SOURCES liveclients_test.cpp livescene.h tracewaiter.h LINK raftcore_cluster raftcore_check TIMEOUT 240)

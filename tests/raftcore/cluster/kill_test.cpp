@@ -3,6 +3,7 @@
 
 #include "raftcore/trace/history.h"
 #include "tests/raftcore/cluster/tracewaiter.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 
 #include <QElapsedTimer>
@@ -34,7 +35,7 @@ void KillTest::killingTheWholeProcessFiftyTimesLosesNothingAcknowledged()
     for (int run = 1; run <= 50; ++run) {
         QProcess child;
         child.setProcessChannelMode(QProcess::ForwardedErrorChannel);
-        child.start(QStringLiteral(RAFTARIUM_BINARY_DIR "/bin/kill_child"), {directory, QString::number(run)});
+        child.start(testclass::buildPath("bin/kill_child"), {directory, QString::number(run)});
         QVERIFY(child.waitForStarted());
         // Every tenth is killed while it comes up, the others at a random moment after the first acknowledgement.
         const bool early = run % 10 == 0;

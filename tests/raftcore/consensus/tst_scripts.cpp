@@ -2,6 +2,7 @@
 #include <QtTest/QtTest>
 
 #include "tests/support/consensus/script.h"
+#include "tests/support/paths.h"
 
 #include <QDir>
 #include <QFile>
@@ -14,7 +15,7 @@ class TestScripts : public QObject {
     Q_OBJECT
 
 public:
-    static QString folder() { return QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/raftcore/consensus/scripts"); }
+    static QString folder() { return testclass::sourcePath("tests/raftcore/consensus/scripts"); }
     static QStringList names() { return QDir(folder()).entryList({QStringLiteral("*.txt")}, QDir::Files, QDir::Name); }
     static std::string read(const QString& name)
     {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "tests/raftcore/node/members.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 
 #include <QProcess>
@@ -67,13 +68,13 @@ private Q_SLOTS:
         QFETCH(const QByteArray, output);
         const QString name = QTest::currentDataTag();
         const QByteArray source =
-            contentOf(RAFTARIUM_SOURCE_DIR "/resources/examples/embedding/" + name + ".cpp");
+            contentOf(testclass::sourcePath("resources/examples/embedding/") + name + ".cpp");
         QFETCH(const QString, page);
-        QVERIFY(contentOf(RAFTARIUM_SOURCE_DIR "/docs/" + page).contains(source.mid(source.indexOf('#'))));
+        QVERIFY(contentOf(testclass::sourcePath("docs/") + page).contains(source.mid(source.indexOf('#'))));
         const QTemporaryDir place;
         QProcess program;
         program.setWorkingDirectory(place.path());
-        program.start(RAFTARIUM_BINARY_DIR "/bin/" + name, QStringList());
+        program.start(testclass::buildPath("bin/") + name, QStringList());
         QVERIFY(program.waitForFinished());
         QCOMPARE(program.readAll().replace("\r\n", "\n"), output);
     }

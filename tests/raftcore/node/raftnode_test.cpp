@@ -2,6 +2,7 @@
 #include <QTest>
 
 #include "raftcore/node/clientsession.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 
 #include <QCoreApplication>
@@ -356,7 +357,7 @@ void RaftNodeTest::aProgramOfTheFirstReleaseStillRuns()
     for (int attempt = 0; attempt < 5; ++attempt) {
         QProcess program;
         const quint16 port = freePorts(1).at(0);
-        program.start(QStringLiteral(RAFTARIUM_BINARY_DIR "/bin/embedding_example"), {QString::number(port)});
+        program.start(testclass::buildPath("bin/embedding_example"), {QString::number(port)});
         QVERIFY(program.waitForFinished(20'000));
         if (program.exitCode() == 1 && program.readAllStandardError().contains("UDP"))
             continue; // the second port was taken
@@ -380,7 +381,7 @@ void RaftNodeTest::threeProcessesFormACluster()
         processes.push_back(std::make_unique<QProcess>());
         QProcess& process = *processes.back();
         process.setProcessChannelMode(QProcess::ForwardedErrorChannel);
-        process.start(QStringLiteral(RAFTARIUM_BINARY_DIR "/bin/node_process"),
+        process.start(testclass::buildPath("bin/node_process"),
                       QStringList{QString::number(number), place.filePath(QStringLiteral("S%1.db").arg(number))} +
                           portTexts);
         QVERIFY(process.waitForStarted());

@@ -4,9 +4,9 @@ raftarium_test(tst_lockstep SOURCES golab/tst_lockstep.cpp LINK raftcore_outside
   LABELS outside TIMEOUT 300)
 raftarium_test(tst_misreading SOURCES golab/tst_misreading.cpp LINK raftcore_exam LABELS outside TIMEOUT 900)
 add_test(NAME tst_misreading_long COMMAND ${tst_misreading_command})
-set_tests_properties(tst_misreading_long PROPERTIES TIMEOUT 3600 LABELS long
+set_tests_properties(tst_misreading_long PROPERTIES TIMEOUT 3600 LABELS "long;labs"
   ENVIRONMENT "RAFTARIUM_ALL_VARIANTS=1;QTEST_FUNCTION_TIMEOUT=3600000")
-test_needs(tst_misreading_long test_raftcore_outside)
+test_needs(tst_misreading_long test_tools)
 add_subdirectory(diagnosis)
 add_subdirectory(etcd)
 
@@ -26,7 +26,7 @@ outside_test(dialects golab.dialects)
 outside_test(reports diagnosis.reports)
 outside_test(exam exam.exam)
 outside_test(exam_long exam.exam)
-set_tests_properties(outside_exam_long PROPERTIES TIMEOUT 3600 LABELS long ENVIRONMENT RAFTARIUM_ALL_VARIANTS=1)
+set_tests_properties(outside_exam_long PROPERTIES TIMEOUT 3600 LABELS "long;labs" ENVIRONMENT RAFTARIUM_ALL_VARIANTS=1)
 
 # Go compiles its library for virtual time once, into the user's cache. Tests that start together would each compile it.
 add_test(NAME outside_go_cache COMMAND raftarium-cli tap --virtual --seed 1 -- go test -run TestIdle

@@ -9,8 +9,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+namespace tst_supervisor {
+
 using raft::platform::Supervision;
-Q_DECLARE_METATYPE(Supervision::Reach)
 
 namespace {
 
@@ -128,4 +129,7 @@ private Q_SLOTS:
 };
 
 RAFTARIUM_TEST(SupervisorTest, QCoreApplication)
+
+} // namespace tst_supervisor
+
 #include "tst_supervisor.moc"

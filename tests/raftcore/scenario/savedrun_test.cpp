@@ -3,6 +3,7 @@
 
 #include "raftcore/files/input.h"
 #include "raftcore/scenario/saved/savedrun.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 
 #include <random>
@@ -185,7 +186,7 @@ private Q_SLOTS:
             for (const QStringList& command : commands) {
                 QProcess process;
                 process.setProcessChannelMode(QProcess::MergedChannels);
-                process.start(RAFTARIUM_BINARY_DIR "/bin/raftarium-cli", command + QStringList{m_path});
+                process.start(testclass::buildPath("bin/raftarium-cli"), command + QStringList{m_path});
                 QVERIFY(process.waitForFinished());
                 const QString said = QString::fromUtf8(process.readAll()).simplified();
                 const bool failsCheck = command.contains("check") && !trace::loadFile(m_path.toStdString());

@@ -4,6 +4,10 @@
 #include "raftcore/text/ascii.h"
 #include "raftcore/text/catalog.h"
 #include "raftcore/text/utf8.h"
+#include "tests/support/paths.h"
+#include "tests/support/testclass.h"
+
+namespace tst_text {
 
 using raft::Catalog;
 using raft::Language;
@@ -19,7 +23,7 @@ std::string contentsOf(const QString& path)
 
 QString qmOf(const char* code)
 {
-    return QStringLiteral(RAFTARIUM_BINARY_DIR "/translations/raftarium_%1.qm").arg(code);
+    return testclass::buildPath("translations/raftarium_%1.qm").arg(code);
 }
 
 } // namespace
@@ -102,8 +106,8 @@ private Q_SLOTS:
             const auto catalog = Catalog::fromQm(contentsOf(qmOf(code)));
             Language::use(&catalog.value());
             QLocale::setDefault(QLocale(QString::fromLatin1(code)));
-            QXmlStreamReader xml(QByteArray::fromStdString(
-                contentsOf(QStringLiteral(RAFTARIUM_SOURCE_DIR "/translations/raftarium_de.ts"))));
+            QXmlStreamReader xml(
+                QByteArray::fromStdString(contentsOf(testclass::sourcePath("translations/raftarium_de.ts"))));
             QByteArray context, source, comment;
             int compared = 0;
             while (xml.readNext() != QXmlStreamReader::Invalid) {
@@ -170,5 +174,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TextTest)
+RAFTARIUM_TEST(TextTest, QCoreApplication)
+
+} // namespace tst_text
+
 #include "tst_text.moc"

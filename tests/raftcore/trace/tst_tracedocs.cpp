@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/trace/file.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 
 #include <QtTest>
@@ -22,7 +23,7 @@ private:
 private Q_SLOTS:
     void initTestCase()
     {
-        QFile page(QStringLiteral(RAFTARIUM_SOURCE_DIR "/docs/trace-format.md"));
+        QFile page(testclass::sourcePath("docs/trace-format.md"));
         QVERIFY(page.open(QIODevice::ReadOnly));
         m_page = page.readAll();
         bool isExample = false;

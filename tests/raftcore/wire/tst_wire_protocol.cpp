@@ -3,6 +3,7 @@
 #include "tests/raftcore/wire/samples.h"
 
 #include "raftcore/wire/names.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 
 #include <QFile>
@@ -20,7 +21,7 @@ using namespace raft::wire;
 
 namespace {
 
-const QString page = QStringLiteral(RAFTARIUM_SOURCE_DIR "/docs/protocol.md");
+const QString page = testclass::sourcePath("docs/protocol.md");
 
 QString protocol()
 {
@@ -62,7 +63,7 @@ QByteArrayList askPeer(const std::vector<std::string>& datagrams, const QByteArr
     QProcess peer;
     peer.start(
         QStringLiteral("python3"),
-        {QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/raftcore/wire/peer.py"), page, QString::fromUtf8(key)});
+        {testclass::sourcePath("tests/raftcore/wire/peer.py"), page, QString::fromUtf8(key)});
     for (const std::string& datagram : datagrams)
         peer.write(shown(datagram).toBase64() + '\n');
     peer.closeWriteChannel();

@@ -4,12 +4,15 @@
 #include "raftcore/cluster/lab/lab.h"
 #include "raftcore/analysis/narration/labels.h"
 #include "raftcore/analysis/narration/pagereader.h"
+#include "tests/support/testclass.h"
 #include "tests/support/tracebuilder.h"
 #include "ui/alight/pageview.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 
 #include <set>
+
+namespace tst_page {
 
 using namespace raft;
 using namespace raft::trace;
@@ -434,5 +437,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(PageTest)
+RAFTARIUM_TEST(PageTest, QApplication)
+
+} // namespace tst_page
+
 #include "tst_page.moc"

@@ -3,10 +3,13 @@
 
 #include "raftcore/cluster/lab/lab.h"
 #include "raftcore/trace/history.h"
+#include "tests/support/testclass.h"
 #include "ui/branches/branchgeometry.h"
 #include "ui/branches/firstdecision.h"
 #include "ui/branches/firstdifference.h"
 #include "ui/branches/statedifference.h"
+
+namespace tst_branches {
 
 using namespace ui::branches;
 using raft::Time;
@@ -297,5 +300,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(BranchesTest)
+RAFTARIUM_TEST(BranchesTest, QCoreApplication)
+
+} // namespace tst_branches
+
 #include "tst_branches.moc"

@@ -3,6 +3,7 @@
 
 #include "raftcore/cluster/lab/lab.h"
 #include "tests/support/synthetictrace.h"
+#include "tests/support/testclass.h"
 #include "tests/support/tracebuilder.h"
 #include "tests/ui/session/fakecluster.h"
 #include "ui/clients/clientspanel.h"
@@ -16,6 +17,8 @@
 #include <QComboBox>
 #include <QLineEdit>
 #include <QSpinBox>
+
+namespace tst_clients {
 
 using namespace raft;
 using namespace raft::trace;
@@ -319,5 +322,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(ClientsTest)
+RAFTARIUM_TEST(ClientsTest, QApplication)
+
+} // namespace tst_clients
+
 #include "tst_clients.moc"

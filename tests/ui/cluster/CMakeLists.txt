@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
-raftarium_test(ui_cluster_picture SOURCES tst_picture.cpp LINK ui_cluster test_support_trace GUI)
-raftarium_test(ui_cluster_layout SOURCES tst_layout.cpp LINK ui_cluster GUI)
-raftarium_test(ui_cluster_legibility SOURCES tst_legibility.cpp LINK ui_cluster raftcore_soak GUI)
+raftarium_test(ui_cluster_picture SOURCES tst_picture.cpp LINK ui_cluster test_support_trace)
+raftarium_test(ui_cluster_layout SOURCES tst_layout.cpp LINK ui_cluster)
+raftarium_test(ui_cluster_legibility SOURCES tst_legibility.cpp LINK ui_cluster raftcore_soak)
 raftarium_test(ui_cluster_views SOURCES tst_views.cpp
-  LINK ui_cluster ui_logs ui_events ui_inspector ui_faults test_support_trace GUI)
+  LINK ui_cluster ui_logs ui_events ui_inspector ui_faults test_support_trace)

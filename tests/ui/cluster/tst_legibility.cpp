@@ -3,6 +3,7 @@
 
 #include "raftcore/scenario/soak/chaosplan.h"
 #include "tests/raftcore/cluster/labscene.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/cluster/legibility.h"
 
@@ -53,8 +54,8 @@ class LegibilityTest : public QObject {
         QImage image(picture.size.toSize(), QImage::Format_RGB32);
         QPainter painter(&image);
         ClusterPainter(m_theme).paint(painter, picture, {}, 1);
-        QDir().mkpath(RAFTARIUM_BINARY_DIR "/pictures");
-        image.save(RAFTARIUM_BINARY_DIR "/pictures/legibility-" + name + ".png");
+        QDir().mkpath(testclass::buildPath("pictures"));
+        image.save(testclass::buildPath("pictures/legibility-") + name + ".png");
         return name + ": " + problems.join("; ") + u'\n';
     }
 

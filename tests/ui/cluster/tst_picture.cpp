@@ -128,7 +128,7 @@ private Q_SLOTS:
         state.ended.push_back({packetFrom("S1", "S3"), LossCause::Loss, Time(1'400), 9});
         Picture picture = build(state, lookAt({720, 540}, Time(1'500)));
         LinkShape lane = linkBetween(picture.nodes[0], picture.nodes[2]);
-        QCOMPARE(picture.packets.front().fate, Fate::Lost);
+        QCOMPARE(picture.packets.front().fate, ui::picture::Fate::Lost);
         QVERIFY(distanceOf(picture.packets.front().center, lane.at(0.4)) < 0.01);
         QVERIFY(build(state, lookAt({720, 540}, Time(1'400 + 20'000))).packets.empty()); // it has faded
 

@@ -399,8 +399,8 @@ private Q_SLOTS:
         dragCrown();
         QCOMPARE(asked, QStringList{text::of(other)});
         const Term term = session.state().highestTerm, next(term.value() + 1);
-        trace->append(trace->lastTime(), other, TermChanged{term, next, why::Unknown{}});
-        trace->append(trace->lastTime(), other, RoleChanged{Role::Follower, Role::Leader, next, why::Unknown{}});
+        trace->append(trace->lastTime(), other, TermChanged{term, next, raft::why::Unknown{}});
+        trace->append(trace->lastTime(), other, RoleChanged{Role::Follower, Role::Leader, next, raft::why::Unknown{}});
         session.seekEvent(trace->size());
         QCOMPARE(session.state().leader()->id, other);
         dragCrown(); // the old leader's: the new one would be told

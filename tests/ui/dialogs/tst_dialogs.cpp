@@ -4,6 +4,7 @@
 #include "raftcore/text/language.h"
 #include "raftcore/trace/history.h"
 #include "tests/support/synthetictrace.h"
+#include "tests/support/testclass.h"
 #include "ui/dialogs/aboutdialog.h"
 #include "ui/dialogs/bookmarksdialog.h"
 #include "ui/dialogs/datacentresdialog.h"
@@ -27,6 +28,8 @@
 #include <QTextBrowser>
 #include <QTreeView>
 #include <QTranslator>
+
+namespace tst_dialogs {
 
 namespace {
 
@@ -328,5 +331,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(DialogsTest)
+RAFTARIUM_TEST(DialogsTest, QApplication)
+
+} // namespace tst_dialogs
+
 #include "tst_dialogs.moc"

@@ -2,6 +2,7 @@
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
 #include "tests/support/synthetictrace.h"
+#include "tests/support/testclass.h"
 #include "tests/support/tracebuilder.h"
 #include "tests/ui/session/fakecluster.h"
 #include "ui/actions/actionregistry.h"
@@ -26,6 +27,8 @@
 
 #include <algorithm>
 #include <set>
+
+namespace tst_faults {
 
 using namespace raft;
 using namespace raft::trace;
@@ -415,5 +418,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(FaultsTest)
+RAFTARIUM_TEST(FaultsTest, QApplication)
+
+} // namespace tst_faults
+
 #include "tst_faults.moc"

@@ -4,8 +4,11 @@
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/trace/history.h"
 #include "tests/support/synthetictrace.h"
+#include "tests/support/testclass.h"
 #include "ui/inspector/facts.h"
 #include "ui/inspector/faulttally.h"
+
+namespace tst_facts {
 
 using namespace raft;
 using namespace raft::trace;
@@ -163,5 +166,8 @@ private:
     std::unique_ptr<History> history;
 };
 
-QTEST_GUILESS_MAIN(FactsTest)
+RAFTARIUM_TEST(FactsTest, QCoreApplication)
+
+} // namespace tst_facts
+
 #include "tst_facts.moc"

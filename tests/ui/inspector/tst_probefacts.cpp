@@ -4,6 +4,7 @@
 #include "raftcore/consensus/snapshot.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/history.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 #include "ui/inspector/probefacts.h"
 
@@ -84,7 +85,8 @@ private Q_SLOTS:
     {
         using namespace raft::trace;
         const auto loaded = loadFile(
-            RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/diagnosis/recordings/none.probed-plain.raftlog.gz");
+            testclass::sourcePath("tests/raftcore/outside/diagnosis/recordings/none.probed-plain.raftlog.gz")
+                .toStdString());
         QVERIFY(loaded);
         const TraceStore& store = *loaded->store;
         History history(loaded->store);
@@ -113,9 +115,10 @@ private Q_SLOTS:
     // The follower's log is what the probes read, although its replies claim another.
     void aNodeShowsWhatWasRead()
     {
-        const auto loaded = raft::trace::loadFile(
-            RAFTARIUM_SOURCE_DIR
-            "/tests/raftcore/outside/diagnosis/recordings/conflict-not-deleted.probed-never.raftlog.gz");
+        const auto loaded =
+            raft::trace::loadFile(testclass::sourcePath("tests/raftcore/outside/diagnosis/recordings/"
+                                                        "conflict-not-deleted.probed-never.raftlog.gz")
+                                      .toStdString());
         QVERIFY(loaded);
         raft::trace::History history(loaded->store);
         const raft::trace::ClusterState& state = history.stateAfter(loaded->store->size());

@@ -2,12 +2,15 @@
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
 #include "raftcore/cluster/lab/lab.h"
+#include "tests/support/testclass.h"
 #include "ui/machines/statepanel.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 
 #include <QLineEdit>
 #include <QToolButton>
+
+namespace tst_machines {
 
 using namespace raft;
 using namespace raft::trace;
@@ -157,5 +160,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(MachinesTest)
+RAFTARIUM_TEST(MachinesTest, QApplication)
+
+} // namespace tst_machines
+
 #include "tst_machines.moc"

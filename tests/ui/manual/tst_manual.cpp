@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
 
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/accessible/nameless.h"
 #include "ui/manual/manualwindow.h"
@@ -118,7 +119,7 @@ private Q_SLOTS:
         const QDir docs = ui::manual::builtInDocs();
         const QStringList pages = docs.entryList({u"*.md"_s});
         QVERIFY(pages.contains(u"manual.md"));
-        QCOMPARE(pages, QDir(QStringLiteral(RAFTARIUM_SOURCE_DIR "/docs")).entryList({u"*.md"_s}));
+        QCOMPARE(pages, QDir(testclass::sourcePath("docs")).entryList({u"*.md"_s}));
         ManualWindow window(m_themes);
         window.resize(1100, 700);
         window.show();

@@ -2,6 +2,7 @@
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
 #include "tests/support/synthetictrace.h"
+#include "tests/support/testclass.h"
 #include "tests/ui/session/fakecluster.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/members/membersboard.h"
@@ -13,6 +14,8 @@
 #include <QPushButton>
 
 #include <algorithm>
+
+namespace tst_members {
 
 using namespace raft;
 using namespace raft::trace;
@@ -198,5 +201,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(MembersTest)
+RAFTARIUM_TEST(MembersTest, QApplication)
+
+} // namespace tst_members
+
 #include "tst_members.moc"

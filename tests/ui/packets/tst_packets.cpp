@@ -4,6 +4,7 @@
 #include "raftcore/cluster/breakpointdesk.h"
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "tests/support/synthetictrace.h"
+#include "tests/support/testclass.h"
 #include "tests/ui/session/fakecluster.h"
 #include "ui/packets/anatomy.h"
 #include "ui/packets/breakpointbook.h"
@@ -21,6 +22,8 @@
 #include <QSpinBox>
 #include <QTreeView>
 #include <QTreeWidget>
+
+namespace tst_packets {
 
 using namespace raft;
 using namespace raft::trace;
@@ -294,5 +297,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(PacketsTest)
+RAFTARIUM_TEST(PacketsTest, QApplication)
+
+} // namespace tst_packets
+
 #include "tst_packets.moc"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
+#include "tests/support/paths.h"
 #include "tests/support/syntheticcluster.h"
 #include "tests/ui/pictures/comparison.h"
 #include "tests/ui/session/fakecluster.h"
@@ -76,8 +77,8 @@ void drawWidget(QPainter& painter, QSizeF size, View& view, const std::function<
     view.render(&painter, {}, {}, QWidget::DrawChildren); // on the ground that is there
 }
 
-const QString references = QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/ui/pictures/references/");
-const QString differences = QStringLiteral(RAFTARIUM_BINARY_DIR "/pictures/");
+const QString references = testclass::sourcePath("tests/ui/pictures/references/");
+const QString differences = testclass::buildPath("pictures/");
 constexpr double mostDiffering = 0.0004; // of all pixels
 
 } // namespace
@@ -249,7 +250,7 @@ private:
 // The font of this folder alone, before Qt looks for others.
 int main(int argc, char** argv)
 {
-    qputenv("FONTCONFIG_FILE", RAFTARIUM_SOURCE_DIR "/tests/ui/pictures/font/fonts.conf");
+    qputenv("FONTCONFIG_FILE", testclass::sourcePath("tests/ui/pictures/font/fonts.conf").toLocal8Bit());
     qputenv("QT_QPA_PLATFORM", "offscreen");
     qputenv("LC_ALL", "C.UTF-8");
     QApplication application(argc, argv);

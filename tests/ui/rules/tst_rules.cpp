@@ -2,6 +2,7 @@
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
 #include "tests/support/synthetictrace.h"
+#include "tests/support/testclass.h"
 #include "tests/ui/session/fakecluster.h"
 #include "ui/rules/rulesetbox.h"
 #include "ui/rules/rulesets.h"
@@ -14,6 +15,8 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QTreeView>
+
+namespace tst_rules {
 
 using namespace raft;
 namespace command = raft::cluster::command;
@@ -102,5 +105,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(RulesTest)
+RAFTARIUM_TEST(RulesTest, QApplication)
+
+} // namespace tst_rules
+
 #include "tst_rules.moc"

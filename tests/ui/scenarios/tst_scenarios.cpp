@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
+#include "tests/support/testclass.h"
 #include "ui/dialogs/scenariosdialog.h"
 #include "ui/scenarios/chapterlist.h"
 #include "ui/scenarios/gallery.h"
@@ -14,6 +15,8 @@
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QToolButton>
+
+namespace tst_scenarios {
 
 using namespace ui::scenarios;
 
@@ -481,5 +484,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(ScenariosTest)
+RAFTARIUM_TEST(ScenariosTest, QApplication)
+
+} // namespace tst_scenarios
+
 #include "tst_scenarios.moc"

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/thememanager.h"
@@ -127,7 +128,7 @@ private Q_SLOTS:
             R"re((?:themedIcon|iconPixmap)\(\s*(?:QStringLiteral\(|u)"([a-z0-9-]+)"|paintIcon\([^;]*?(?:QStringLiteral\(|u)"([a-z0-9-]+)"|\.icon\s*=\s*(?:QStringLiteral\(|u)"([a-z0-9-]+)")re"));
         int seen = 0;
         for (const QString& folder : {QStringLiteral("ui"), QStringLiteral("app")}) {
-            QDirIterator files(QStringLiteral(RAFTARIUM_SOURCE_DIR "/") + folder,
+            QDirIterator files(testclass::sourcePath("") + folder,
                                {QStringLiteral("*.cpp"), QStringLiteral("*.h")}, QDir::Files,
                                QDirIterator::Subdirectories);
             while (files.hasNext()) {

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 
 #include <QDirIterator>
@@ -36,7 +37,7 @@ private Q_SLOTS:
         QStringList found;
         int files = 0;
         for (const QString& folder : {QStringLiteral("ui"), QStringLiteral("app")}) {
-            QDirIterator it(QStringLiteral(RAFTARIUM_SOURCE_DIR "/") + folder,
+            QDirIterator it(testclass::sourcePath("") + folder,
                             {QStringLiteral("*.cpp"), QStringLiteral("*.h")}, QDir::Files,
                             QDirIterator::Subdirectories);
             while (it.hasNext()) {

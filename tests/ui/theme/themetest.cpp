@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 #include "ui/theme/theme.h"
 #include "ui/theme/stylesheet.h"
@@ -241,7 +242,7 @@ private Q_SLOTS:
 
     void theWebPageHasTheSameTermColors()
     {
-        QFile file(QStringLiteral(RAFTARIUM_SOURCE_DIR "/resources/page/page.css"));
+        QFile file(testclass::sourcePath("resources/page/page.css"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         const QString sheet = QString::fromUtf8(file.readAll());
         for (const Theme& theme : {Theme(ThemeKind::Light), Theme(ThemeKind::Dark)}) {

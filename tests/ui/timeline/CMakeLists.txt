@@ -1,4 +1,4 @@
 # SPDX-License-Identifier: MIT
 foreach(name timelinegeometrytest timelineviewtest transportbartest)
-  raftarium_test(ui_timeline_${name} SOURCES ${name}.cpp LINK ui_timeline GUI)
+  raftarium_test(ui_timeline_${name} SOURCES ${name}.cpp LINK ui_timeline)
 endforeach()

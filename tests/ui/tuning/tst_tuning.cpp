@@ -2,6 +2,7 @@
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
 #include "tests/support/synthetictrace.h"
+#include "tests/support/testclass.h"
 #include "tests/ui/session/fakecluster.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
@@ -10,6 +11,8 @@
 
 #include <QComboBox>
 #include <QSpinBox>
+
+namespace tst_tuning {
 
 using namespace raft;
 using namespace raft::trace;
@@ -80,5 +83,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(TuningTest)
+RAFTARIUM_TEST(TuningTest, QApplication)
+
+} // namespace tst_tuning
+
 #include "tst_tuning.moc"

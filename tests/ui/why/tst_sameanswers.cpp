@@ -7,6 +7,7 @@
 #include "raftcore/text/language.h"
 #include "raftcore/trace/file.h"
 #include "tests/raftcore/analysis/why/runs.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
@@ -28,8 +29,7 @@ QJsonObject askPage(page::Player& player, const QJsonObject& request)
 QJsonObject askCommandLine(const QStringList& arguments)
 {
     QProcess program;
-    program.start(QStringLiteral(RAFTARIUM_BINARY_DIR "/bin/raftarium-cli"),
-                  QStringList{"why", "--json"} + arguments);
+    program.start(testclass::buildPath("bin/raftarium-cli"), QStringList{"why", "--json"} + arguments);
     program.waitForFinished();
     return QJsonDocument::fromJson(program.readAllStandardOutput()).object();
 }

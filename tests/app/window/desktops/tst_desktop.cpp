@@ -5,6 +5,7 @@
 #include "app/window/common/filedialogs.h"
 #include "app/window/searchpath.h"
 #include "tests/app/window/saving/savingwindow.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 #include "ui/logs/logsview.h"
 #include "ui/rules/rulesetbox.h"
@@ -169,7 +170,7 @@ private Q_SLOTS:
             dialog.close();
         }});
         handOver(app.path("a.raftrun"));
-        handOver(QStringLiteral(RAFTARIUM_SOURCE_DIR "/LICENSE"));
+        handOver(testclass::sourcePath("LICENSE"));
         EVENTUALLY(refusal.contains(u"cannot be opened together"));
     }
 

@@ -2,6 +2,7 @@
 #include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
 
 #include "tests/app/window/input/labwindow.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/manual/manualwindow.h"
@@ -112,7 +113,7 @@ private Q_SLOTS:
 
     void everyMenuPathInATextExists()
     {
-        const QString root = QStringLiteral(RAFTARIUM_SOURCE_DIR "/");
+        const QString root = testclass::sourcePath("");
         QStringList files{root + QStringLiteral("README.md")};
         for (const char* folder : {"docs", "app", "ui", "raftcore"}) {
             const QStringList kinds{QStringLiteral("*.md"), QStringLiteral("*.cpp")};

@@ -6,6 +6,7 @@
 #include "raftcore/cluster/commands/verbs.h"
 #include "raftcore/scenario/library.h"
 #include "tests/app/window/input/labwindow.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 #include "ui/actions/commandpalette.h"
 #include "ui/actions/palettemodel.h"
@@ -53,7 +54,7 @@ class PaletteTest : public QObject {
     // Returns the share of queries.txt whose first row is right and is not a guess.
     double hitRate()
     {
-        QFile file(QStringLiteral(QUERIES_FILE));
+        QFile file(testclass::sourcePath("tests/app/window/input/queries.txt"));
         int count = 0, hits = 0;
         if (!file.open(QIODevice::ReadOnly))
             return 0;
@@ -270,8 +271,7 @@ private Q_SLOTS:
             return ids;
         };
         QVERIFY(entries().contains("node.wipe"));
-        m_lab->window.open(
-            {QStringLiteral(RAFTARIUM_SOURCE_DIR "/resources/exercises/e01-choose-the-leader.json")});
+        m_lab->window.open({testclass::sourcePath("resources/exercises/e01-choose-the-leader.json")});
         QVERIFY(LabWindow::eventually([&] { return entries() == QStringList{"node.kill"}; }));
     }
 

@@ -7,6 +7,7 @@
 #include "app/window/layout/earlierlayout.h"
 #include "tests/app/window/answers.h"
 #include "tests/app/window/layout/shownwindow.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 #include "ui/timeline/timelineview.h"
 
@@ -35,7 +36,7 @@ QString placesIn(const ShownWindow& shown)
 // The files hold the settings that release 0.4.0 left behind.
 QString earlierFile(const QString& name)
 {
-    return QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/app/window/layout/earlier/%1.ini").arg(name);
+    return testclass::sourcePath("tests/app/window/layout/earlier/%1.ini").arg(name);
 }
 
 void useEarlierSettings(const QString& name)

@@ -8,6 +8,7 @@
 #include "raftcore/trace/file.h"
 #include "tests/app/window/clippedtext.h"
 #include "tests/app/window/layout/shownwindow.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 #include "ui/actions/actionbutton.h"
 #include "ui/charts/chartcanvas.h"
@@ -127,7 +128,7 @@ class RoomTest : public QObject {
     void check(const QString& task, const std::function<Amounts()>& measure)
     {
         QFETCH_GLOBAL(const QString, language);
-        const QString folder = QStringLiteral(RAFTARIUM_BINARY_DIR "/pictures");
+        const QString folder = testclass::buildPath("pictures");
         QVERIFY(QDir().mkpath(folder));
         Amounts smaller;
         QStringList lacks;
@@ -320,7 +321,7 @@ private Q_SLOTS:
     void readAFailedLabTest()
     {
         // The recording's lab had a planted mistake, so the recording is given the checksum of the lab without it.
-        const QString tests = QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/");
+        const QString tests = testclass::sourcePath("tests/raftcore/outside/");
         QFile source(tests + "golab/lab/src/timed/raft.go");
         QVERIFY(source.copy(m_settings->folder.filePath("raft.go")) && source.open(QIODevice::ReadOnly));
         const std::string checksum =
@@ -363,8 +364,7 @@ private Q_SLOTS:
             QVERIFY(m_shown->run("view.workspace." + workspace));
             QFETCH_GLOBAL(const QString, language);
             QVERIFY(m_shown->window.grab().save(
-                QStringLiteral(RAFTARIUM_BINARY_DIR "/pictures/room-%1-%2-1024.png").arg(workspace, language),
-                nullptr, 90));
+                testclass::buildPath("pictures/room-%1-%2-1024.png").arg(workspace, language), nullptr, 90));
             QCOMPARE(m_shown->window.size(), QSize(1024, 700));
         }
         const auto buttons = view<app::TopBar>().findChildren<ui::ActionButton*>();

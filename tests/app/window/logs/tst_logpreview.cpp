@@ -4,6 +4,7 @@
 #include "app/window/logs/logpreview.h"
 #include "app/window/logs/sourceviewer.h"
 #include "tests/raftcore/files/filefixture.h"
+#include "tests/support/testclass.h"
 
 #include <QLabel>
 #include <QLineEdit>
@@ -11,6 +12,8 @@
 #include <QPushButton>
 #include <QTextBlock>
 #include <QTreeWidget>
+
+namespace tst_logpreview {
 
 class TestLogPreview : public QObject {
     Q_OBJECT
@@ -84,5 +87,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(TestLogPreview)
+RAFTARIUM_TEST(TestLogPreview, QApplication)
+
+} // namespace tst_logpreview
+
 #include "tst_logpreview.moc"

@@ -3,6 +3,7 @@
 #include "raftcore/platform/supervisor.h"
 #include "raftcore/scenario/library.h"
 #include "tests/app/window/random/chooser.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 
 #include <QtWidgets>
@@ -72,8 +73,7 @@ Report playInChild(User& user, const Plan& plan)
         QDir(folder).removeRecursively();
         QDir().mkdir(folder);
     }
-    QFile::copy(QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/app/window/saving/version-1.raftrun"),
-                u"files/old.raftrun"_s);
+    QFile::copy(testclass::sourcePath("tests/app/window/saving/version-1.raftrun"), u"files/old.raftrun"_s);
     QFile log(u"log"_s);
     const pid_t child =
         log.open(QIODevice::ReadWrite | QIODevice::Truncate | QIODevice::Unbuffered) ? fork() : -1;

@@ -7,6 +7,8 @@
 #include <QMap>
 #include <QSet>
 
+class QWidget;
+
 namespace app {
 class MainWindow;
 } // namespace app

@@ -7,6 +7,7 @@
 #include "raftcore/scenario/keptrun.h"
 #include "raftcore/scenario/library.h"
 #include "tests/app/window/saving/savingwindow.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 #include "ui/branches/branchstrip.h"
 #include "ui/scenarios/storypanel.h"
@@ -226,7 +227,7 @@ private Q_SLOTS:
     void aMoveInASubmissionIsUnsavedAndReopensWithItsExercise()
     {
         const Fixture app;
-        QVERIFY(app->reopen(QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/docs/homework/student-a.json"))
+        QVERIFY(app->reopen(testclass::sourcePath("tests/docs/homework/student-a.json"))
                 && !app->isWindowModified());
         app->session().submit(raft::cluster::command::TimeOutNode{raft::NodeId("S4")});
         QVERIFY(app->isWindowModified() && app->saveAs(app.path("homework.raftrun"))

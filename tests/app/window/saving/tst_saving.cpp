@@ -13,6 +13,7 @@
 #include "raftcore/scenario/runner.h"
 #include "raftcore/teaching/page/runlink.h"
 #include "tests/app/window/saving/savingwindow.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 
 #include <QComboBox>
@@ -277,7 +278,8 @@ private Q_SLOTS:
 
     void aFileOfTheFirstVersionOpensAndItsDamageIsReported()
     {
-        const std::string sample = RAFTARIUM_SOURCE_DIR "/tests/app/window/saving/version-1.raftrun";
+        const std::string sample =
+            testclass::sourcePath("tests/app/window/saving/version-1.raftrun").toStdString();
         const auto resumed = app::resumeRun(QString::fromStdString(sample), goOn);
         QVERIFY(resumed && resumed->problem.isEmpty() && resumed->branches.size() == 2);
         const QByteArray text = QByteArray::fromStdString(*raft::files::readText(sample, 1U << 24U));
@@ -324,8 +326,7 @@ private Q_SLOTS:
         QVERIFY(m_window->lessons().isOn() && m_window->branchNames().size() == 2 && m_window->pass(1ms));
         QVERIFY(!m_window->session().state().node(NodeId("S4"))->up);
 
-        QVERIFY(m_window->reopen(
-            QStringLiteral(RAFTARIUM_SOURCE_DIR "/resources/exercises/e01-choose-the-leader.json")));
+        QVERIFY(m_window->reopen(testclass::sourcePath("resources/exercises/e01-choose-the-leader.json")));
         QVERIFY(m_window->pass(1ms) && m_window->run("node.kill", "S2") && m_window->pass(1ms));
         QVERIFY(!m_window->isWindowModified());
         EVENTUALLY(!QSettings().allKeys().filter(QStringLiteral("attempt"), Qt::CaseInsensitive).isEmpty());
@@ -345,8 +346,7 @@ private Q_SLOTS:
             [&] { m_window->run("lessons.introduction"); },
             [&] { m_window->run("lessons.new"); },
             [&] {
-                m_window->open(
-                    {QStringLiteral(RAFTARIUM_SOURCE_DIR "/resources/exercises/e01-choose-the-leader.json")});
+                m_window->open({testclass::sourcePath("resources/exercises/e01-choose-the-leader.json")});
             },
             [&] { Q_EMIT m_window->lessons().introductionClosed(); },
             [&] {

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: MIT
-raftarium_test(app_course_classroom SOURCES tst_classroom.cpp LINK app_window TIMEOUT 300 GUI
-  NEEDS raftarium-cli DEFINES RAFTARIUM_CLI="$<TARGET_FILE:raftarium-cli>")
-raftarium_test(app_course_lessons SOURCES tst_lessons.cpp LINK app_window raftarium_translations TIMEOUT 600 GUI)
-raftarium_test(app_course_room SOURCES tst_lessonroom.cpp LINK app_window raftarium_translations TIMEOUT 900 GUI)
+raftarium_test(app_course_classroom SOURCES tst_classroom.cpp LINK app_window TIMEOUT 300 NEEDS raftarium-cli)
+raftarium_test(app_course_lessons SOURCES tst_lessons.cpp LINK app_window raftarium_translations TIMEOUT 600)
+raftarium_test(app_course_room SOURCES tst_lessonroom.cpp LINK app_window raftarium_translations TIMEOUT 900)
 set_property(TEST app_course_room APPEND PROPERTY ENVIRONMENT "QTEST_FUNCTION_TIMEOUT=900000") # ms
-raftarium_test(app_course_positions SOURCES tst_positiondialog.cpp LINK app_window raftarium_translations GUI)
+raftarium_test(app_course_positions SOURCES tst_positiondialog.cpp LINK app_window raftarium_translations)

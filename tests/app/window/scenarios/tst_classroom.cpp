@@ -11,6 +11,7 @@
 #include "raftcore/scenario/library.h"
 #include "raftcore/teaching/course/review.h"
 #include "tests/app/window/answers.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/dialogs/scenariosdialog.h"
@@ -27,12 +28,14 @@
 #include <QRadioButton>
 #include <QSpinBox>
 
+namespace tst_classroom {
+
 using namespace std::chrono_literals;
 namespace command = raft::cluster::command;
 namespace scenario = raft::scenario;
 
 // Under a sanitizer, the check of 200 students takes minutes.
-#define EVENTUALLY(condition) QVERIFY(QTest::qWaitFor([&] { return bool(condition); }, 240'000))
+#define PATIENTLY(condition) QVERIFY(QTest::qWaitFor([&] { return bool(condition); }, 240'000))
 
 namespace {
 
@@ -152,7 +155,7 @@ private Q_SLOTS:
     {
         Classroom room;
         QVERIFY(room.choose("lessons.introduction"));
-        EVENTUALLY(room.caption() == 0);
+        PATIENTLY(room.caption() == 0);
         auto* picture = room.window.findChild<ui::ClusterView*>();
         picture->grab();
         QVERIFY(!picture->shownPicture().nodes.at(0).showsTerm
@@ -165,15 +168,15 @@ private Q_SLOTS:
                     }));
             for (int i = 0; i < std::ssize(story.captions); ++i) {
                 const auto& caption = story.captions[static_cast<std::size_t>(i)];
-                EVENTUALLY(room.caption() == i && room.shows(caption.text)
-                           && room.session.state().n == caption.n);
+                PATIENTLY(room.caption() == i && room.shows(caption.text)
+                          && room.session.state().n == caption.n);
                 if (caption.question)
                     QVERIFY(room.click("Next") && room.shows("The answer is"));
                 QVERIFY(room.click(caption.isEnd ? "Next lesson" : "Next"));
                 if (room.session.isRunning())
                     QVERIFY(room.click("Next")); // skips the animation
             }
-            EVENTUALLY(room.teller.story().title != story.title);
+            PATIENTLY(room.teller.story().title != story.title);
         }
         QCOMPARE(room.teller.story().title, "The first election");
         QVERIFY(room.hasPanel("logs") && room.hasPanel("legend"));
@@ -184,25 +187,25 @@ private Q_SLOTS:
     {
         Classroom room;
         room.window.openScenario("00-intro-3-leader", {});
-        EVENTUALLY(room.caption() == 0);
+        PATIENTLY(room.caption() == 0);
         room.teller.skipTo(3);
-        EVENTUALLY(room.caption() == 3);
+        PATIENTLY(room.caption() == 3);
         room.session.submit(command::TimeOutNode{raft::NodeId("S2")}); // as the caption asks
-        EVENTUALLY(room.shows("S2 is now a candidate") && !room.session.isRunning());
+        PATIENTLY(room.shows("S2 is now a candidate") && !room.session.isRunning());
         QCOMPARE(room.window.keeper().branches().size(), 1U);
         for (const auto& [action, caption] :
              {std::pair("scenario.previous", 4), std::pair("scenario.next", 5)}) {
             room.session.submit(command::KillNode{raft::NodeId("S2")});
-            EVENTUALLY(room.shows("on your own") && room.session.isRunning());
+            PATIENTLY(room.shows("on your own") && room.session.isRunning());
             QVERIFY(room.choose(action));
             const int wanted = caption;
-            EVENTUALLY(room.caption() == wanted && room.session.state().node(raft::NodeId("S2"))->up);
+            PATIENTLY(room.caption() == wanted && room.session.state().node(raft::NodeId("S2"))->up);
         }
         for (int i = 0; i < 5; ++i)
             QVERIFY(room.choose("scenario.previous"));
         QVERIFY(
             room.choose("scenario.previous", {press(QMessageBox::Discard)})); // the learner's own branches
-        EVENTUALLY(room.shows("A majority is back"));
+        PATIENTLY(room.shows("A majority is back"));
     }
 
     void thePresenterShowsLogsAndRevealsEachAnswer()
@@ -210,14 +213,14 @@ private Q_SLOTS:
         Classroom room;
         room.window.findChild<QDockWidget*>("logs")->hide();
         room.window.openScenario("09-figure-8", {});
-        EVENTUALLY(room.teller.isOn() && room.hasPanel("logs"));
+        PATIENTLY(room.teller.isOn() && room.hasPanel("logs"));
         QVERIFY(room.choose("view.presenter"));
         QVERIFY(room.hasPanel("logs") && !room.hasPanel("time"));
         room.teller.skipTo(-1);
         int questions = 0;
         for (const auto& caption : room.teller.story().captions) {
             QTest::keyClick(&room.window, Qt::Key_PageDown);
-            EVENTUALLY(room.session.state().n == caption.n);
+            PATIENTLY(room.session.state().n == caption.n);
             if (!caption.question)
                 continue;
             ++questions;
@@ -228,7 +231,7 @@ private Q_SLOTS:
         }
         QVERIFY(questions > 0);
         QTest::keyClick(&room.window, Qt::Key_Escape);
-        EVENTUALLY(room.hasPanel("time") && room.shows("Takeaway"));
+        PATIENTLY(room.hasPanel("time") && room.shows("Takeaway"));
         QVERIFY(room.choose("scenario.end") && !room.hasPanel("logs"));
     }
 
@@ -237,7 +240,7 @@ private Q_SLOTS:
         Classroom room;
         const QString path = room.folder.filePath("crash.json");
         QVERIFY(room.choose("lessons.new"));
-        EVENTUALLY(room.shows("Lesson editor"));
+        PATIENTLY(room.shows("Lesson editor"));
         QVERIFY(room.runFor(1s) && room.click("Add caption…", {fill({{"Caption", "Before <b>"}})}));
         room.session.submit(command::KillLeader{});
         QVERIFY(room.runFor(0s) && room.click("Add caption…", {fill({{"Caption", "Just after"}})}));
@@ -246,22 +249,22 @@ private Q_SLOTS:
             "Add question…",
             {fill({{"Question", "Who leads?"}, {"Answer 1", "S1"}, {"Answer 2", "Another node"}})}));
         QVERIFY(room.click("Preview", {fill({{"Title", "Crash"}})}));
-        EVENTUALLY(room.teller.isOn());
+        PATIENTLY(room.teller.isOn());
         for (const QString text : {"Before <b>", "Just after", "Later"}) {
             QVERIFY(room.click("Next"));
-            EVENTUALLY(room.shows(text));
+            PATIENTLY(room.shows(text));
             QCOMPARE(room.session.state().leader() == nullptr, text == "Just after");
         }
         QVERIFY(room.shows("Who leads?") && room.click("Another node") && room.shows("Correct"));
         QVERIFY(room.click("Back to the editor"));
-        EVENTUALLY(room.shows("Lesson editor"));
+        PATIENTLY(room.shows("Lesson editor"));
         QVERIFY(room.choose("scenario.end", {press(QMessageBox::Cancel)}) && room.shows("Lesson editor"));
         QVERIFY(room.choose("scenario.end", {press(QMessageBox::Save), enter(path)}));
 
         room.window.open({path});
-        EVENTUALLY(room.teller.isOn());
+        PATIENTLY(room.teller.isOn());
         QVERIFY(room.choose("lessons.edit"));
-        EVENTUALLY(room.shows("Lesson editor"));
+        PATIENTLY(room.shows("Lesson editor"));
         auto* list = named<QListWidget>(room.window, "Captions and questions");
         list->setCurrentRow(0);
         QVERIFY(room.click("Delete"));
@@ -283,7 +286,7 @@ private Q_SLOTS:
         QVERIFY(room.runFor(1s));
         room.session.submit(command::KillNode{raft::NodeId("S2")});
         QVERIFY(room.runFor(1s) && room.choose("cluster.saveScenario"));
-        EVENTUALLY(room.shows("Lesson editor"));
+        PATIENTLY(room.shows("Lesson editor"));
         QCOMPARE(room.window.keeper().branches().size(), 1U); // The run itself is the draft.
         const QString path = room.folder.filePath("run.json");
         QVERIFY(room.click("Save", {fill({{"Title", "Run"}}), enter(path)}));
@@ -296,7 +299,7 @@ private Q_SLOTS:
         QVERIFY(room.click("Add caption…", {typeCaption}));
         room.session.seek(500ms);
         room.session.submit(command::KillNode{raft::NodeId("S3")}); // This fork lacks the other kill.
-        EVENTUALLY(room.window.keeper().branches().size() == 2);
+        PATIENTLY(room.window.keeper().branches().size() == 2);
         QVERIFY(room.click("Save"));
         QVERIFY(!contentsOf(path).contains("You kill S2") && contentsOf(path).contains("Mine"));
         QVERIFY(room.choose("edit.undo") && room.click("Save") && contentsOf(path).contains("You kill S2"));
@@ -348,7 +351,7 @@ private Q_SLOTS:
         const QString handout = folder.filePath("homework-students.json");
         const command::TimeOutNode move{raft::NodeId("S4")};
         QVERIFY(room.choose("lessons.new"));
-        EVENTUALLY(room.shows("Lesson editor"));
+        PATIENTLY(room.shows("Lesson editor"));
         QVERIFY(room.runFor(1s) && room.click("Student starts here"));
         room.session.submit(move);
         QVERIFY(room.runFor(200ms));
@@ -372,7 +375,7 @@ private Q_SLOTS:
         QVERIFY(!raft::files::checkWritable(own.toStdString()));
 
         room.window.open({handout});
-        EVENTUALLY(room.shows("Moves left: 1 of 1"));
+        PATIENTLY(room.shows("Moves left: 1 of 1"));
         QCOMPARE(room.window.actions().reason("node.kill", "S1"), "Not allowed in this exercise.");
         QVERIFY(!room.choose("lessons.solution") && !room.choose("lessons.edit"));
         QVERIFY(!room.shows("Ask first.") && room.click("Hint") && room.shows("Ask first."));
@@ -380,29 +383,29 @@ private Q_SLOTS:
             raft::NodeId(room.session.state().leader()->id.view() == "S1" ? "S2" : "S1")});
         room.session.submit(move); // over the budget, before the window has seen the first move
         QVERIFY(room.runFor(200ms));
-        EVENTUALLY(room.shows("Moves left: 0 of 1"));
+        PATIENTLY(room.shows("Moves left: 0 of 1"));
         QVERIFY(room.click(
             "Hand in…",
             {press(QMessageBox::Yes), enter("bob"), enter(folder.filePath("submissions/bob.json"))}));
         QVERIFY(room.click("Undo"));
-        EVENTUALLY(room.shows("Moves left: 1 of 1"));
+        PATIENTLY(room.shows("Moves left: 1 of 1"));
         QVERIFY(room.runFor(300ms));
         room.session.seek(500ms);
         QVERIFY(room.exercise.rejects({move})); // before the start
         room.session.seek(1100ms);
         room.session.stepBack();
         room.session.submit(move); // forks
-        EVENTUALLY(room.shows("Moves left: 0 of 1"));
+        PATIENTLY(room.shows("Moves left: 0 of 1"));
         QVERIFY(room.runFor(200ms));
-        EVENTUALLY(room.shows("Solved at"));
+        PATIENTLY(room.shows("Solved at"));
         room.session.seek(1001ms);
-        EVENTUALLY(!room.shows("Solved at"));
+        PATIENTLY(!room.shows("Solved at"));
         named<QRadioButton>(room.window, "Three")->click();
         QVERIFY(!room.shows("Correct") && !room.shows("Not quite"));
         QVERIFY(room.click("Hand in…", {enter("ada"), enter(folder.filePath("submissions/ada.json"))}));
 
         QProcess grader;
-        grader.start(RAFTARIUM_CLI,
+        grader.start(testclass::buildPath("bin/raftarium-cli"),
                      {"grade", own, folder.filePath("submissions"), "--csv", folder.filePath("grades.csv")});
         QVERIFY(grader.waitForFinished(60'000));
         const QString grades = contentsOf(folder.filePath("grades.csv"));
@@ -414,9 +417,9 @@ private Q_SLOTS:
             room.window.open({folder.filePath("submissions/bob.json")});
             QVERIFY(otherBranch.areGiven());
         }
-        EVENTUALLY(room.shows("bob") && room.shows("does not solve"));
+        PATIENTLY(room.shows("bob") && room.shows("does not solve"));
         room.window.open({folder.filePath("submissions/ada.json"), own});
-        EVENTUALLY(room.shows("ada") && room.shows("Solved at"));
+        PATIENTLY(room.shows("ada") && room.shows("Solved at"));
         QVERIFY(room.click("Questions") && room.shows("Correct. Secret"));
 
         QString offered;
@@ -426,12 +429,12 @@ private Q_SLOTS:
                 dialog.close();
             }});
             room.window.open({folder.filePath("course")});
-            EVENTUALLY(gallery.areGiven());
+            PATIENTLY(gallery.areGiven());
         }
         QVERIFY(offered.endsWith("homework.json"));
         const QString page = folder.filePath("course.html");
         QVERIFY(room.choose("lessons.exportCourse", {enter(page)}));
-        EVENTUALLY(contentsOf(page).contains("</html>"));
+        PATIENTLY(contentsOf(page).contains("</html>"));
     }
 
     void aSolutionIsRecordedByRolesAndCheckedInTheBackground()
@@ -443,7 +446,7 @@ private Q_SLOTS:
             room.session.submit(command::AppendCommand{leader(), "you", {entry}, {}, {}});
         };
         QVERIFY(room.choose("lessons.new"));
-        EVENTUALLY(room.shows("Lesson editor"));
+        PATIENTLY(room.shows("Lesson editor"));
         QVERIFY(room.runFor(400ms) && room.click("Student starts here"));
         const raft::trace::Fault cut = raft::trace::fault::Partition{
             "isolate",
@@ -467,21 +470,21 @@ private Q_SLOTS:
         };
         QVERIFY(room.click("Goal…", {setGoal(3)}));
         QVERIFY(room.click("Save", {fill({{"Title", "Lost"}}), enter(path)}));
-        EVENTUALLY(room.shows("lost.json is saved, but the exercise has problems"));
+        PATIENTLY(room.shows("lost.json is saved, but the exercise has problems"));
 
         // Changing it again is no reason to ask for another file name.
         {
             const Answers id({enter("ada")});
             room.window.open({path});
-            EVENTUALLY(room.exercise.isOn());
+            PATIENTLY(room.exercise.isOn());
         }
         QVERIFY(room.choose("lessons.edit"));
-        EVENTUALLY(room.shows("Lesson editor") && !room.exercise.isOn());
+        PATIENTLY(room.shows("Lesson editor") && !room.exercise.isOn());
         QVERIFY(room.click("Goal…", {setGoal(5)}));
         room.session.submit(command::HealAll{});
         QVERIFY(room.runFor(0s) && room.click("Save"));
         QVERIFY(!room.shows("has problems") && !room.shows("works for"));
-        EVENTUALLY(room.shows("The solution works for 200 student IDs"));
+        PATIENTLY(room.shows("The solution works for 200 student IDs"));
 
         const auto assignment = raft::course::assign(*scenario::load(path.toStdString()), "ada");
         const auto solved = raft::course::solve(*assignment);
@@ -494,7 +497,7 @@ private Q_SLOTS:
         while (room.choose("edit.undo")) { }
         QVERIFY(room.shows("nothing to undo"));
         QVERIFY(room.click("Save"));
-        EVENTUALLY(room.shows("without a solution"));
+        PATIENTLY(room.shows("without a solution"));
         QVERIFY(!room.choose("edit.undo") && room.shows("nothing to undo"));
         room.session.submit(command::KillLeader{});
         QVERIFY(!room.shows("nothing to undo"));
@@ -605,12 +608,12 @@ private Q_SLOTS:
         for (const scenario::Shipped& each : scenario::shippedExercises()) {
             const Answers id({enter("ada")}); // where the seed varies
             room.window.openScenario(QString::fromStdString(each.name), {});
-            EVENTUALLY(room.exercise.isOn()
-                       && room.exercise.assignment().scenario.path == each.path.toStdString());
+            PATIENTLY(room.exercise.isOn()
+                      && room.exercise.assignment().scenario.path == each.path.toStdString());
             QVERIFY(!room.shows("Solved at") && room.choose("lessons.solution"));
-            EVENTUALLY(room.shows("This is the solution"));
+            PATIENTLY(room.shows("This is the solution"));
             room.session.follow();
-            EVENTUALLY(room.shows("Solved at"));
+            PATIENTLY(room.shows("Solved at"));
         }
         QCOMPARE(std::ranges::count(app::Syllabus().offers(), true, &ui::scenarios::Offer::isDone), 0);
     }
@@ -622,10 +625,10 @@ private Q_SLOTS:
             Classroom room;
             const Answers id({enter("ada")});
             room.window.openScenario(name, {});
-            EVENTUALLY(room.exercise.isOn() && !room.session.state().nodes.empty());
+            PATIENTLY(room.exercise.isOn() && !room.session.state().nodes.empty());
             if (isFirst)
                 room.session.submit(command::KillNode{raft::NodeId("S2")});
-            EVENTUALLY(std::ranges::any_of(room.session.state().faults, [](const auto& each) {
+            PATIENTLY(std::ranges::any_of(room.session.state().faults, [](const auto& each) {
                 return std::holds_alternative<raft::trace::fault::Down>(each.fault);
             }));
             QVERIFY(room.window.close());
@@ -636,26 +639,26 @@ private Q_SLOTS:
     {
         Classroom room;
         const QString exercise =
-            contentsOf(RAFTARIUM_SOURCE_DIR "/resources/exercises/e01-choose-the-leader.json");
+            contentsOf(testclass::sourcePath("resources/exercises/e01-choose-the-leader.json"));
         const auto open = [&](const QString& nodes) {
             const QString path = room.folder.filePath(nodes + ".json");
             const QString text = QString(exercise).replace("\"nodes\": 5", "\"nodes\": " + nodes);
             if (!QFile::exists(path))
                 QVERIFY(raft::files::writeFile(path.toStdString(), text.toStdString()));
             room.window.open({path});
-            EVENTUALLY(room.exercise.isShown() && room.session.state().nodes.size() == nodes.toUInt());
+            PATIENTLY(room.exercise.isShown() && room.session.state().nodes.size() == nodes.toUInt());
         };
         const auto isDown = [&](const char* node) {
             return !room.session.state().node(raft::NodeId(node))->up;
         };
         for (const auto& [nodes, victim] : {std::pair("6", "S2"), std::pair("7", "S3")}) {
             open(nodes);
-            EVENTUALLY(room.session.state().leader() != nullptr);
+            PATIENTLY(room.session.state().leader() != nullptr);
             room.session.submit(command::KillNode{raft::NodeId(victim)});
-            EVENTUALLY(isDown(victim));
+            PATIENTLY(isDown(victim));
         }
         open("6");
-        EVENTUALLY(isDown("S2") && !isDown("S3"));
+        PATIENTLY(isDown("S2") && !isDown("S3"));
     }
 
     void theIntroductionLeavesTheLayoutAndAUsualCluster()
@@ -663,15 +666,15 @@ private Q_SLOTS:
         Classroom room;
         QVERIFY(room.window.startLab({}, {1.0, true, {}}));
         const auto* legend = room.window.findChild<QDockWidget*>("legend");
-        EVENTUALLY(legend->isVisible() && room.session.state().nodes.size() == 5);
+        PATIENTLY(legend->isVisible() && room.session.state().nodes.size() == 5);
         QTest::qWait(100);
         for (int round = 0; round < 10; ++round) // A new size passes one layout per round.
             QCoreApplication::processEvents();
         const QSize before = legend->size();
         QVERIFY(room.choose("lessons.introduction"));
-        EVENTUALLY(room.caption() == 0 && room.session.state().nodes.size() == 1);
+        PATIENTLY(room.caption() == 0 && room.session.state().nodes.size() == 1);
         QVERIFY(room.choose("scenario.end"));
-        EVENTUALLY(room.session.state().nodes.size() == 5);
+        PATIENTLY(room.session.state().nodes.size() == 5);
         QTRY_VERIFY(legend->isVisible() && legend->width() == before.width()
                     && legend->height() >= before.height());
     }
@@ -680,27 +683,30 @@ private Q_SLOTS:
     {
         Classroom room;
         room.window.openScenario("3.3", {});
-        EVENTUALLY(room.teller.isOn() && room.teller.story().title.startsWith("Figure 8"));
+        PATIENTLY(room.teller.isOn() && room.teller.story().title.startsWith("Figure 8"));
         QVERIFY(room.choose("view.presenter"));
         const auto leave = [&room](Qt::Key key) {
             const int last = static_cast<int>(room.teller.story().captions.size()) - 1;
             const int edge = key == Qt::Key_Right ? last : 0;
             room.teller.skipTo(edge);
-            EVENTUALLY(room.caption() == edge);
+            PATIENTLY(room.caption() == edge);
             QTest::keyClick(&room.window, key);
         };
         for (const char* variant : {"e", "old-terms-count"}) {
             leave(Qt::Key_Right);
-            EVENTUALLY(room.teller.isOn() && room.teller.player()->variant() == variant);
+            PATIENTLY(room.teller.isOn() && room.teller.player()->variant() == variant);
         }
         leave(Qt::Key_Right);
-        EVENTUALLY(room.teller.isOn() && !room.teller.story().title.startsWith("Figure 8"));
+        PATIENTLY(room.teller.isOn() && !room.teller.story().title.startsWith("Figure 8"));
         leave(Qt::Key_Left);
-        EVENTUALLY(room.caption() == -1);
+        PATIENTLY(room.caption() == -1);
         QTest::keyClick(&room.window, Qt::Key_Left);
-        EVENTUALLY(room.teller.isOn() && room.teller.player()->variant() == "old-terms-count");
+        PATIENTLY(room.teller.isOn() && room.teller.player()->variant() == "old-terms-count");
     }
 };
 
-QTEST_MAIN(ClassroomTest)
+RAFTARIUM_TEST(ClassroomTest, QApplication)
+
+} // namespace tst_classroom
+
 #include "tst_classroom.moc"

@@ -16,8 +16,11 @@
 #include "raftcore/scenario/clustersetup.h"
 #include "raftcore/text/language.h"
 #include "raftcore/trace/store.h"
+#include "tests/support/testclass.h"
 
 #include <QRegularExpression>
+
+namespace tst_narrator {
 
 using namespace raft;
 using namespace raft::trace;
@@ -476,5 +479,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(NarratorTest)
+RAFTARIUM_TEST(NarratorTest, QCoreApplication)
+
+} // namespace tst_narrator
+
 #include "tst_narrator.moc"

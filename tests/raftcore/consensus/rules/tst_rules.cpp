@@ -3,9 +3,13 @@
 
 #include "raftcore/scenario/library.h"
 #include "tests/raftcore/consensus/rules/scenarios.h"
+#include "tests/support/paths.h"
+#include "tests/support/testclass.h"
 
 #include <QFile>
 #include <algorithm>
+
+namespace tst_rules {
 
 using namespace raft;
 using namespace raft::test;
@@ -84,7 +88,7 @@ private Q_SLOTS:
 
     void theDocumentTellsEveryRuleAndWhatCameOfIt()
     {
-        QFile file(QStringLiteral(RAFTARIUM_SOURCE_DIR "/docs/rules.md"));
+        QFile file(testclass::sourcePath("docs/rules.md"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         const QList<QByteArray> lines = file.readAll().split('\n');
         int rows = 0;
@@ -103,5 +107,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestRules)
+RAFTARIUM_TEST(TestRules, QCoreApplication)
+
+} // namespace tst_rules
+
 #include "tst_rules.moc"

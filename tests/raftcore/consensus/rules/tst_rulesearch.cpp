@@ -4,8 +4,11 @@
 #include "tests/raftcore/consensus/randomrun.h"
 #include "tests/raftcore/consensus/rules/coarsewalk.h"
 #include "tests/raftcore/consensus/rules/trouble.h"
+#include "tests/support/testclass.h"
 
 #include <algorithm>
+
+namespace tst_rulesearch {
 
 using namespace raft;
 using namespace raft::test;
@@ -132,5 +135,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestRuleSearch)
+RAFTARIUM_TEST(TestRuleSearch, QCoreApplication)
+
+} // namespace tst_rulesearch
+
 #include "tst_rulesearch.moc"

@@ -6,6 +6,7 @@ raftarium_library(test_support_simulation
 raftarium_test(simulation_test SOURCES simulation_test.cpp LINK test_support_simulation TIMEOUT 300)
 foreach(seeds 1-5000 5001-10000)
   add_test(NAME simulation_${seeds} COMMAND simulation_test noSlipLosesAWriteOrStopsTheMajority)
-  set_tests_properties(simulation_${seeds} PROPERTIES LABELS long TIMEOUT 3600
+  set_tests_properties(simulation_${seeds} PROPERTIES LABELS "long;simulation" TIMEOUT 3600
     ENVIRONMENT "RAFTARIUM_SEEDS=${seeds};QTEST_FUNCTION_TIMEOUT=3600000")
+  test_needs(simulation_${seeds} simulation_test)
 endforeach()

@@ -2,7 +2,7 @@
 // RAFTARIUM_SEEDS=FIRST-LAST chooses other seeds, and RAFTARIUM_SLIP=NAME makes only that slip. A single seed prints
 // its story. With RAFTARIUM_FIRST_FAILURE=1, the first seed that fails is the last.
 #include "tests/raftcore/node/simulation/operator.h"
-#include "tests/support/testclass.h"
+#include "tests/support/paths.h"
 
 #include <QFile>
 #include <QTest>
@@ -32,9 +32,7 @@ class SimulationTest : public QObject {
 private Q_SLOTS:
     void noSlipLosesAWriteOrStopsTheMajority()
     {
-        const QStringList range =
-            qEnvironmentVariable("RAFTARIUM_SEEDS", testclass::triesEverySeed() ? "1-300" : "1-100")
-                .split('-');
+        const QStringList range = qEnvironmentVariable("RAFTARIUM_SEEDS", "1-300").split('-');
         const std::uint64_t first = range.first().toULongLong(), last = range.last().toULongLong();
         const std::string only = qgetenv("RAFTARIUM_SLIP").toStdString();
         const std::vector<std::string_view> slips = Operator::slipNames();
@@ -141,7 +139,7 @@ private Q_SLOTS:
 
     void theManualStatesTheAssumptions()
     {
-        QFile manual(RAFTARIUM_SOURCE_DIR "/docs/embedding.md");
+        QFile manual(testclass::sourcePath("docs/embedding.md"));
         QVERIFY(manual.open(QIODevice::ReadOnly));
         const QByteArray text = manual.readAll();
         for (const std::string_view assumption : {mostFilesAreKept, lossIsKnown})

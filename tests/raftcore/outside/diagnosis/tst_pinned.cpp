@@ -13,6 +13,7 @@
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/history.h"
 #include "tests/raftcore/outside/diagnosis/verifiers.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 
 #include <QDir>
@@ -183,7 +184,8 @@ private Q_SLOTS:
         addFactVerifiers(m_verifiers);
         const QStringList pattern{"*.raftlog*"};
         for (const QFileInfo& file :
-             QDir(RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/diagnosis/recordings").entryInfoList(pattern))
+             QDir(testclass::sourcePath("tests/raftcore/outside/diagnosis/recordings"))
+                 .entryInfoList(pattern))
             replay(file, true);
         if (const QString more = qEnvironmentVariable("RAFTARIUM_RECORDINGS"); !more.isEmpty()) {
             for (const QFileInfo& file : QDir(more).entryInfoList(pattern))
@@ -388,9 +390,10 @@ private Q_SLOTS:
 
     void aRunThatFailsLaterIsNotCalledHealthy()
     {
-        const auto loaded = trace::loadFile(
-            RAFTARIUM_SOURCE_DIR
-            "/tests/raftcore/outside/diagnosis/recordings/matchindex-not-raised.probed-missing.raftlog.gz");
+        const auto loaded =
+            trace::loadFile(testclass::sourcePath("tests/raftcore/outside/diagnosis/recordings/"
+                                                  "matchindex-not-raised.probed-missing.raftlog.gz")
+                                .toStdString());
         QVERIFY(loaded);
         const trace::TraceStore& store = *loaded->store;
         trace::History history(loaded->store);

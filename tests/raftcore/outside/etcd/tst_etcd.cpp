@@ -8,6 +8,8 @@
 #include "raftcore/trace/observe/messages.h"
 #include "tests/support/testclass.h"
 
+namespace tst_etcd {
+
 using namespace raft;
 using namespace raft::outside;
 namespace command = raft::cluster::command;
@@ -259,4 +261,7 @@ private Q_SLOTS:
 };
 
 RAFTARIUM_TEST(TestEtcd, QCoreApplication)
+
+} // namespace tst_etcd
+
 #include "tst_etcd.moc"

@@ -10,6 +10,7 @@
 #include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/trace/history.h"
 #include "raftcore/trace/observe/witness.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 
 #include <QTemporaryDir>
@@ -196,7 +197,7 @@ class LockstepTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        std::filesystem::copy(RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/golab/lab",
+        std::filesystem::copy(testclass::sourcePath("tests/raftcore/outside/golab/lab").toStdString(),
                               m_folder.path().toStdString(), std::filesystem::copy_options::recursive);
         QFile source(m_folder.filePath("src/timed/raft.go"));
         QFile bugs(m_folder.filePath("src/timed/bugs.go"));

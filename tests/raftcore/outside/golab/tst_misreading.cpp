@@ -6,6 +6,7 @@
 #include "raftcore/outside/golab/virtual/testrunner.h"
 #include "raftcore/outside/host/lexicon.h"
 #include "raftcore/scenario/monitorobserver.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 
 #include <QTemporaryDir>
@@ -120,7 +121,7 @@ class MisreadingTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        std::filesystem::copy(RAFTARIUM_SOURCE_DIR "/tests/raftcore/outside/golab/lab",
+        std::filesystem::copy(testclass::sourcePath("tests/raftcore/outside/golab/lab").toStdString(),
                               m_folder.path().toStdString(), std::filesystem::copy_options::recursive);
         QFile source(m_folder.filePath("src/timed/raft.go"));
         QVERIFY(source.open(QIODevice::ReadOnly));

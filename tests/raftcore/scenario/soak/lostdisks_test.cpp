@@ -4,6 +4,7 @@
 #include "raftcore/scenario/soak/run.h"
 #include "raftcore/trace/file.h"
 #include "tests/raftcore/cluster/labscene.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 
 #include <QtTest/QtTest>
@@ -97,7 +98,8 @@ struct Scene {
 
 std::string oldRecording(const std::string& name)
 {
-    return RAFTARIUM_SOURCE_DIR "/tests/raftcore/scenario/soak/recordings/" + name + ".raftlog.gz";
+    return testclass::sourcePath("tests/raftcore/scenario/soak/recordings/").toStdString() + name
+        + ".raftlog.gz";
 }
 
 } // namespace

@@ -13,6 +13,7 @@
 #include "raftcore/teaching/page/runlink.h"
 #include "raftcore/trace/file.h"
 #include "tests/raftcore/cluster/labscene.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 
 #include <QFile>
@@ -30,7 +31,7 @@ namespace {
 
 std::string oldPath(const std::string& name)
 {
-    return RAFTARIUM_SOURCE_DIR "/tests/raftcore/scenario/soak/release-0.3.0/" + name;
+    return testclass::sourcePath("tests/raftcore/scenario/soak/release-0.3.0/").toStdString() + name;
 }
 
 std::string oldText(const std::string& name)

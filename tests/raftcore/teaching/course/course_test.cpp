@@ -10,8 +10,11 @@
 #include "raftcore/teaching/course/review.h"
 #include "raftcore/teaching/course/sha256.h"
 #include "raftcore/teaching/course/submission.h"
+#include "tests/support/testclass.h"
 
 #include <random>
+
+namespace course_test {
 
 using namespace raft;
 using namespace raft::course;
@@ -542,5 +545,8 @@ void TestCourse::damagedFilesAreRefusedOrRead()
     QVERIFY(graded > 10 && graded < 390);
 }
 
-QTEST_GUILESS_MAIN(TestCourse)
+RAFTARIUM_TEST(TestCourse, QCoreApplication)
+
+} // namespace course_test
+
 #include "course_test.moc"

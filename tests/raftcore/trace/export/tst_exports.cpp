@@ -8,6 +8,7 @@
 #include "raftcore/trace/clusterstate.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/import/importer.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 #include "tests/support/tracebuilder.h"
 
@@ -302,7 +303,7 @@ private Q_SLOTS:
         const QString file = write("pcapng", trace::StoreSource(run(1, false)));
         QVERIFY2(!file.isEmpty(), qPrintable(m_reason));
         // Wireshark 4.4 runs no script as root, and another user may not be able to read our folders.
-        QFile dissector(QStringLiteral(RAFTARIUM_SOURCE_DIR "/resources/raftarium.lua"));
+        QFile dissector(testclass::sourcePath("resources/raftarium.lua"));
         QTemporaryFile script(QStringLiteral("/tmp/raftarium-XXXXXX.lua"));
         QVERIFY(dissector.open(QIODevice::ReadOnly) && script.open() && script.write(dissector.readAll()) > 0 && script.flush());
         QVERIFY(script.setPermissions(QFile::ReadOwner | QFile::WriteOwner | QFile::ReadOther));
@@ -673,7 +674,7 @@ private:
     {
         QProcess python;
         python.setProcessChannelMode(QProcess::MergedChannels);
-        python.start(QStringLiteral("python3"), QStringList{QStringLiteral(RAFTARIUM_SOURCE_DIR "/tests/raftcore/trace/export/") + script} + arguments);
+        python.start(QStringLiteral("python3"), QStringList{testclass::sourcePath("tests/raftcore/trace/export/") + script} + arguments);
         const bool isDone = python.waitForFinished(60'000);
         const QString words = QString::fromUtf8(python.readAll());
         return {isDone && python.exitStatus() == QProcess::NormalExit && python.exitCode() == 0, words};

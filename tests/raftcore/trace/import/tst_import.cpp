@@ -6,6 +6,9 @@
 #include "raftcore/trace/import/log.h"
 #include "raftcore/trace/import/patterns.h"
 #include "tests/raftcore/files/filefixture.h"
+#include "tests/support/testclass.h"
+
+namespace tst_import {
 
 using namespace raft;
 using namespace raft::trace;
@@ -639,5 +642,8 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestImport)
+RAFTARIUM_TEST(TestImport, QCoreApplication)
+
+} // namespace tst_import
+
 #include "tst_import.moc"
