@@ -4,6 +4,6 @@ add_test(NAME mutants-can-be-made
   COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/mutants.py check ${PROJECT_SOURCE_DIR})
 add_test(NAME mutants-are-noticed
   COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/mutants.py run ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR})
-# It is the longest test and uses one core, so it starts first.
-set_tests_properties(mutants-are-noticed PROPERTIES LABELS long TIMEOUT 10800 COST 2000 RESOURCE_LOCK ninja)
+set_tests_properties(mutants-are-noticed PROPERTIES LABELS "long;mutants" TIMEOUT 5400 PROCESSORS 2 RESOURCE_LOCK ninja)
+test_needs(mutants-are-noticed raftarium-cli test_consensus tst_consensus_scripts test_cluster simulation_test)
 test_needs(mutants-can-be-made)

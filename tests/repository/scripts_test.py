@@ -288,8 +288,9 @@ class ScriptsTest(unittest.TestCase):
                            capture_output=True, check=False)
             self.assertTrue(self.calls().endswith(f"recommends zlib1g-dev{packages}\ncmake --preset release{options}\n"), self.calls())
 
-    def test_each_kind_of_test_installs_only_its_own_packages_and_ci_installs_all(self):
+    def prepare_test(self):
         shutil.copy(TOP / "test", self.top / "test")
+        (self.top / "build").mkdir()
         for folder, package in (("tests", "product"), (".ci", "linter"), ("tests/packaging", "lintian"),
                                 ("resources/packaging", "cpack"), ("tests/support", "sanitizer"),
                                 ("tests/windows", "wine")):
@@ -297,20 +298,72 @@ class ScriptsTest(unittest.TestCase):
             (self.top / folder / "debian-packages.txt").write_text(package + "\n")
         self.play("dpkg-query", "for name in cmake ninja-build zlib1g-dev; do echo $name ii; done")
         self.play("id", "echo 0")
-        for name in ("cmake", "tee", "grep", "locale", "python3"):
+        self.play("nproc", "echo 1")
+        self.play("python3", "cat >/dev/null; echo all")
+        for name in ("cmake", "locale"):
             self.play(name, "true")
-        self.play("ctest", f'echo "ctest $*" >> {self.top}/calls')
+        for name in ("tee", "sort"):
+            (self.bin / name).symlink_to(shutil.which(name))
+        self.play_ctest("echo '100% tests passed, 0 tests failed out of 1'")
+
+    def play_ctest(self, script):
+        self.play("ctest", f'case "$*" in *--show-only*) exit;; esac; echo "ctest $*" >> {self.top}/calls\n{script}')
+
+    def call_test(self, *command, status=0):
+        (self.top / "calls").write_text("")
+        done = subprocess.run([str(self.bin / "bash"), *command], cwd=self.top, env={"PATH": str(self.bin)}, text=True,
+                              capture_output=True, check=False)
+        self.assertEqual(done.returncode, status, done.stderr)
+        return done
+
+    def test_each_kind_of_test_installs_only_its_own_packages_and_ci_installs_all(self):
+        self.prepare_test()
         for command, packages, preset in (
                 (["test"], "product", "release"), (["test", "--lint"], "linter", "release-lint"),
                 (["test", "--packaging"], "lintian cpack", "release-packaging"),
                 (["test", "--windows"], "wine", "release-windows"),
                 ([".ci/run"], "product linter lintian cpack wine", "release-ci"),
-                (["test", "--all"], "product linter lintian cpack wine sanitizer", "release-all")):
-            (self.top / "calls").write_text("")
-            subprocess.run([str(self.bin / "bash"), *command], cwd=self.top, env={"PATH": str(self.bin)},
-                           capture_output=True, check=True)
+                (["test", "--all"], "product linter lintian cpack wine sanitizer", "tsan -L ^core$")):
+            self.call_test(*command)
             self.assertIn(f"--no-install-recommends {packages}\n", self.calls())
             self.assertIn(f"ctest --preset {preset}\n", self.calls())
+
+    def test_all_is_the_parts_that_the_help_names_and_each_runs_alone(self):
+        self.prepare_test()
+        names = re.findall(r"(?m)^  (\w[\w-]*) ", self.call_test("test", "--help").stdout)
+        self.assertGreater(len(names), 5)
+        alone = []
+        for name in names:
+            self.call_test("test", "--part", name)
+            [call] = re.findall("ctest .*", self.calls())
+            alone.append(call)
+        self.play_ctest('echo "0% tests passed"; [ $2 != release-ci ]')  # A failed part does not stop the others.
+        summary = self.call_test("test", "--all", status=1).stdout.splitlines()[-len(names):]
+        self.assertEqual(summary, [f"{name}: 0% tests passed" for name in names])
+        self.assertEqual(re.findall("ctest .*", self.calls()), alone)
+        self.assertEqual(len(set(alone)), len(names))
+        for wrong in ["--part"], ["--part", "asan"], ["--part="]:
+            self.assertIn(" ".join(names), self.call_test("test", *wrong, status=1).stderr)
+            self.assertEqual(self.calls(), "")
+
+    def test_a_filter_that_matches_no_test_of_any_part_fails(self):
+        self.prepare_test()
+        self.play_ctest('[ $2 != tsan ] || echo "100% tests passed"')
+        self.call_test("test", "--all", "-R", "name")
+        self.play_ctest("true")
+        self.assertIn("No test has run", self.call_test("test", "--all", "-R", "name", status=1).stdout)
+
+    def test_it_ends_with_its_stages_its_five_slowest_tests_and_the_count(self):
+        self.prepare_test()
+        count = "86% tests passed, 1 tests failed out of 7"
+        lines = [f"  {n}/7 Test   #{n}: name_{n} ......{result}  {seconds}.25 sec" for n, (result, seconds) in enumerate(
+            [("   Passed", 9), ("***Timeout", 120), ("   Passed", 0), ("   Passed", 1030), ("   Passed", 10),
+             ("   Passed", 3), ("   Passed", 4)], 1)]
+        self.play_ctest("".join(f"echo '{line}'\n" for line in [*lines, count, "Total Test time = 9999.00 sec"]) + "exit 8")
+        ending = self.call_test("test", status=1).stdout.split("Stages:")[1]
+        self.assertRegex(" ".join(ending.split()),
+                         r"^\d+ s installing packages \d+ s configuring \d+ s building \d+ s testing Slowest tests: "
+                         f"1030 s name_4 120 s name_2 10 s name_5 9 s name_1 4 s name_7 {count}$")
 
     def test_run_shows_the_window_or_the_terminal(self):
         shutil.copy(TOP / "run", self.top / "run")
