@@ -3,7 +3,7 @@
 include(support/tests.cmake)
 add_subdirectory(support)
 
-# Each test has one of the labels core, window and tools, by which ./test --all is split into parts.
+# Each test of the product has one of the labels core, window and tools, by which ./test --all is split into parts.
 set_directory_properties(PROPERTIES LABELS core)
 test_folders(test_consensus raftcore/text raftcore/files raftcore/jobs raftcore/consensus raftcore/wire)
 test_folders(test_cluster raftcore/storage raftcore/network raftcore/node raftcore/cluster)

@@ -11,10 +11,11 @@ add_subdirectory(diagnosis)
 add_subdirectory(etcd)
 
 # To run one by hand, in this folder: python3 -m golab.virtual PATH/TO/raftarium-cli [TEST…]
+# CTest gives a folder's labels only to tests without a WORKING_DIRECTORY, so these name the label tools themselves.
 function(outside_test name module)
   add_test(NAME outside_${name} COMMAND python3 -B -m ${module} $<TARGET_FILE:raftarium-cli>
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
-  set_tests_properties(outside_${name} PROPERTIES TIMEOUT 900 LABELS outside COST 40)
+  set_tests_properties(outside_${name} PROPERTIES TIMEOUT 900 LABELS "outside;tools" COST 40)
   test_needs(outside_${name} raftarium-cli)
 endfunction()
 outside_test(tap golab.tap)
@@ -31,7 +32,7 @@ set_tests_properties(outside_exam_long PROPERTIES TIMEOUT 3600 LABELS "long;labs
 # Go compiles its library for virtual time once, into the user's cache. Tests that start together would each compile it.
 add_test(NAME outside_go_cache COMMAND raftarium-cli tap --virtual --seed 1 -- go test -run TestIdle
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/golab/lab/src/timed)
-set_tests_properties(outside_go_cache PROPERTIES TIMEOUT 900 LABELS outside COST 100 FIXTURES_SETUP go_cache)
+set_tests_properties(outside_go_cache PROPERTIES TIMEOUT 900 LABELS "outside;tools" COST 100 FIXTURES_SETUP go_cache)
 test_needs(outside_go_cache raftarium-cli)
 set_tests_properties(outside_tap outside_virtual outside_lockstep outside_probes outside_reports outside_exam
   outside_dialects PROPERTIES FIXTURES_REQUIRED go_cache)
