@@ -111,7 +111,11 @@ function(precompiled_headers name header) # followed by the Qt module, if any
   if(ARGN)
     target_compile_definitions(${name} PRIVATE QT_NO_KEYWORDS QT_NO_FOREACH)
   endif()
-  target_precompile_headers(${name} PRIVATE ${PROJECT_SOURCE_DIR}/${header})
+  target_precompile_headers(${name} PRIVATE <${header}>) # Without the brackets, CMake would write this clone's path.
+  # GCC recognizes a header with #pragma once by its bytes. So ccache must go by those too, and not by the
+  # preprocessor's output, which a changed comment leaves the same.
+  set_property(TARGET ${name} PROPERTY CXX_COMPILER_LAUNCHER
+    ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1 ${CMAKE_CXX_COMPILER_LAUNCHER})
 endfunction()
 function(use_precompiled_headers name headers)
   target_compile_options(${name} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-fpch-preprocess> # for ccache
@@ -126,9 +130,9 @@ if(RAFTARIUM_UNITY AND RAFTARIUM_PROGRAMS)
   precompiled_headers(headers_engine raftcore/cluster/lab/lab.h)
   precompiled_headers(headers_core raftcore/precompiled.h Qt6::Core)
   precompiled_headers(headers_gui ui/precompiled.h Qt6::Widgets)
-  target_precompile_headers(headers_engine PRIVATE raftcore/analysis/index/runindex.h raftcore/trace/clusterstate.h)
-  target_precompile_headers(headers_core PRIVATE raftcore/cluster/cluster.h)
-  target_precompile_headers(headers_gui PRIVATE ui/session/session.h ui/theme/thememanager.h)
+  target_precompile_headers(headers_engine PRIVATE <raftcore/analysis/index/runindex.h> <raftcore/trace/clusterstate.h>)
+  target_precompile_headers(headers_core PRIVATE <raftcore/cluster/cluster.h>)
+  target_precompile_headers(headers_gui PRIVATE <ui/session/session.h> <ui/theme/thememanager.h>)
   target_compile_definitions(headers_core PRIVATE QT_NO_CAST_FROM_ASCII)
   target_compile_definitions(headers_gui PRIVATE QT_NO_CAST_FROM_ASCII)
   target_compile_options(headers_engine PUBLIC ${RAFTARIUM_COLD_OPTIONS})

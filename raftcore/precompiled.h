@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Precompiled for everything below raftcore that uses Qt, and for its tests (RAFTARIUM_UNITY). No file includes it: each names what it needs.
+// Precompiled for everything below raftcore that uses Qt (RAFTARIUM_UNITY). No file includes it: each names what it needs.
 #pragma once
 
 #include <QCoreApplication>

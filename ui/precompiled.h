@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Precompiled for the window and its tests (RAFTARIUM_UNITY). No file includes it: each names what it needs.
+// Precompiled for the window (RAFTARIUM_UNITY). No file includes it: each names what it needs.
 #pragma once
 
 #include <QApplication>
