@@ -11,8 +11,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-sys.dont_write_bytecode = True
-import units  # noqa: E402
+import units
 
 CLANG_TIDY = "clang-tidy-22"  # skips system headers, where older versions spend most of their time
 # How many states the analyzer visits in one function. Most functions have fewer than the first limit, and the few

@@ -26,7 +26,7 @@ INCLUDE = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
 FOLDERS = ("app", "app/window", "raftcore", "raftcore/analysis", "raftcore/outside", "raftcore/platform/windows",
            "raftcore/teaching", "ui", "ui/alight", "ui/charts", "ui/cluster", "ui/spacetime", "ui/theme", "ui/timeline")
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "raftarium", "checks")
-CACHE_SECONDS = 30 * 24 * 3600  # A clean result that nobody has used for so long is deleted.
+CACHE_SECONDS = 30 * 24 * 3600  # A clean result that has not been used for so long is deleted.
 # Like GCC in common.sh, Clang saves almost a tenth of its time with these settings of glibc's malloc.
 MALLOC = "glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864:glibc.malloc.tcache_count=1000"
 

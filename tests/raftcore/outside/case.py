@@ -34,7 +34,7 @@ class Case(unittest.TestCase):
         self.scratch = Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.env = {**os.environ, "TMPDIR": str(self.scratch), "LC_ALL": "C.UTF-8", "LANGUAGE": "en"}
 
-    def copy_lab(self, change):
+    def copy_lab(self, change=lambda source: source):
         """Replaces this test's lab with a new copy, passes its Raft through `change`, and works in its folder."""
         shutil.rmtree(self.root / "src", ignore_errors=True)
         self.cwd = shutil.copytree(HERE / "golab/lab/src", self.root / "src") / "timed"

@@ -10,7 +10,7 @@ PLAY = ("tap", "--play", "--virtual")
 class Lockstep(Case):
     def setUp(self):
         super().setUp()
-        self.copy_lab(lambda source: source)
+        self.copy_lab()
 
     def test_a_seed_decides_the_run_with_its_chaos(self):
         def events(seed, *more):

@@ -13,7 +13,7 @@ from case import HERE, Case, events_of, violations
 class Tap(Case):
     def setUp(self):
         super().setUp()
-        shutil.copytree(HERE / "golab/lab/src", self.root / "src")
+        self.copy_lab()
         self.cwd = self.root / "src/raft"
 
     def tap(self, code, tests, *options):

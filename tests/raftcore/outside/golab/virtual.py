@@ -20,7 +20,7 @@ GET_STATE = "func (rf *Raft) GetState() (int, bool) {"
 class VirtualCase(Case):
     def setUp(self):
         super().setUp()
-        self.cwd = shutil.copytree(HERE / "golab/lab/src", self.root / "src") / "timed"
+        self.copy_lab()
         self.source = self.cwd / "raft.go"
 
     def plant(self, patches):
