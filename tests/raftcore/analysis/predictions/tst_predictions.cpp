@@ -316,10 +316,14 @@ void printStory(const Moment& moment)
     });
 }
 
-void judgeSeeds(void (*judge)(const Moment&, Tally&), qsizetype kinds)
+// Sides and commits are quick to judge, and only one seed in 60 has a leader that lacks nothing but the replies.
+constexpr auto smallSample = "1-80";
+constexpr auto largeSample = "1-200";
+
+void judgeSeeds(void (*judge)(const Moment&, Tally&), qsizetype kinds, const char* sample = smallSample)
 {
     const QStringList range =
-        qEnvironmentVariable("RAFTARIUM_SEEDS", QLatin1String(testclass::triesEverySeed() ? "1-500" : "1-80"))
+        qEnvironmentVariable("RAFTARIUM_SEEDS", QLatin1String(testclass::triesEverySeed() ? "1-500" : sample))
             .split(u'-');
     const std::uint64_t first = range.front().toULongLong();
     const std::uint64_t last = range.back().toULongLong();
@@ -343,8 +347,8 @@ class PredictionsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void aSideWithAMajorityCommits() { judgeSeeds(judgeSides, 2); }
-    void aLeaderThatCanCommitDoes() { judgeSeeds(judgeCommits, 2); }
+    void aSideWithAMajorityCommits() { judgeSeeds(judgeSides, 2, largeSample); }
+    void aLeaderThatCanCommitDoes() { judgeSeeds(judgeCommits, 2, largeSample); }
     void aNodeThatCanWinDoes() { judgeSeeds(judgeWinners, 2); }
     void theCausesOfAStandstillAreNamed() { judgeSeeds(judgeStandstill, 4); }
     void theCausesOfSlowCommitsAreNamed() { judgeSeeds(judgeEffect, 3); }

@@ -260,14 +260,24 @@ private Q_SLOTS:
     {
         test::Prng prng(30);
         int confirmed = 0, joint = 0, rules = 0, timers = 0;
-        QMap<QString, int> statements;
         QStringList wrong;
         const QRegularExpression templated(
             QStringLiteral(R"(same for|any node to|_res\b|without “|about \d| \| )"));
-        const int runs = testclass::triesEverySeed() ? 1'000 : 40;
-        for (int i = 0; i < runs; ++i) {
+        // The sample is the first runs, and the first one with each rare kind of statement. With every seed, the
+        // test prints which those are.
+        constexpr int firstRuns = 40;
+        const QList<int> rareRuns{46, 54, 57, 62, 83, 104};
+        QMap<QString, int> firstRunWith;
+        int runs = 0;
+        for (int i = 0; i < 1'000; ++i) {
             const QString options = generatedOptions(prng);
             const Time at = 1400ms + static_cast<int>(prng.below(900)) * 1ms;
+            const std::array subjects{
+                ui::Subject(), ui::Subject(ui::NodeRef{NodeId::numbered(1 + prng.below(5))}),
+                ui::Subject(ui::EntryRef{NodeId::numbered(1 + prng.below(5)), Index(1 + prng.below(25))})};
+            if (!testclass::triesEverySeed() && i >= firstRuns && !rareRuns.contains(i))
+                continue;
+            ++runs;
             std::unique_ptr<cluster::Lab> lab;
             record(options, at, lab, true);
             QVERIFY2(lab, qPrintable(options));
@@ -281,10 +291,7 @@ private Q_SLOTS:
                     named.emplace_back(claim.symptom, cause);
                 return proof;
             };
-            for (const ui::Subject& subject :
-                 {ui::Subject(), ui::Subject(ui::NodeRef{NodeId::numbered(1 + prng.below(5))}),
-                  ui::Subject(
-                      ui::EntryRef{NodeId::numbered(1 + prng.below(5)), Index(1 + prng.below(25))})}) {
+            for (const ui::Subject& subject : subjects) {
                 named.clear();
                 const ui::why::Answer answer =
                     firstAnswer(store, facts, history.stateAt(at), at, subject, prover);
@@ -296,7 +303,7 @@ private Q_SLOTS:
                 if (!figures.wrong.isEmpty())
                     wrong << figures.wrong.join(u'|') + u'\n' + text.section(u'\n', 0, 1);
                 for (const QString& kind : figures.checked)
-                    ++statements[kind];
+                    firstRunWith.insert(kind, firstRunWith.value(kind, i));
                 const bool blames = text.contains(u"Cause") || text.contains(u"” is off");
                 QVERIFY2(!blames || (!named.empty() && text.contains(u"Checked in the Lab")),
                          qPrintable(text));
@@ -316,18 +323,16 @@ private Q_SLOTS:
         }
         qInfo("%d causes, of which %d take several changes, %d a rule and %d a timer", confirmed, joint,
               rules, timers);
-        qInfo() << statements;
+        qInfo() << "The first run with each kind of statement:" << firstRunWith;
         for (const QString& each : std::as_const(wrong))
             qWarning("%s", qPrintable(each));
         QCOMPARE(wrong.size(), 0);
         QVERIFY(confirmed > runs * 2 / 5);
-        if (!testclass::triesEverySeed())
-            return; // The sample need not contain the rare kinds.
         QVERIFY(joint > 5 && rules > 20 && timers > 5);
         for (const char* kind : {"won", "started", "split", "cannot commit", "can commit", "unstable", "deaf",
                                  "one heartbeat", "waiting", "back-off", "time", "duration", "before",
                                  "overlap", "comeback", "first commit", "reply"})
-            QVERIFY2(statements.value(QLatin1String(kind)) > 0, kind);
+            QVERIFY2(firstRunWith.contains(QLatin1String(kind)), kind);
     }
 
     void beginsWithThePattern_data()
