@@ -17,6 +17,7 @@
 #include "raftcore/scenario/runner.h"
 #include "raftcore/trace/merge.h"
 #include "tests/app/window/answers.h"
+#include "tests/app/window/waiting.h"
 #include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 #include "ui/branches/commanddifference.h"
@@ -45,8 +46,6 @@ namespace tst_runs {
 using namespace std::chrono_literals;
 using raft::NodeId;
 namespace command = raft::cluster::command;
-
-#define EVENTUALLY(condition) QVERIFY2(QTest::qWaitFor([&] { return (condition); }, 30'000), #condition)
 
 namespace {
 
@@ -685,8 +684,6 @@ private Q_SLOTS:
         QCOMPARE(left().trace()->hash(), first->hash());
     }
 };
-
-#undef EVENTUALLY
 
 RAFTARIUM_TEST(RunsTest, QApplication)
 

@@ -4,13 +4,12 @@
 #include "app/window/document/comparison.h"
 #include "app/window/mainwindow.h"
 #include "tests/app/window/answers.h"
+#include "tests/app/window/waiting.h"
 
 #include <QLineEdit>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QtTest>
-
-#define EVENTUALLY(condition) QVERIFY2(QTest::qWaitFor([&] { return bool(condition); }, 30'000), #condition)
 
 namespace saving {
 

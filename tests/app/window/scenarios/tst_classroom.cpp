@@ -11,6 +11,7 @@
 #include "raftcore/scenario/library.h"
 #include "raftcore/teaching/course/review.h"
 #include "tests/app/window/answers.h"
+#include "tests/app/window/waiting.h"
 #include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 #include "ui/cluster/clusterview.h"
@@ -33,9 +34,6 @@ namespace tst_classroom {
 using namespace std::chrono_literals;
 namespace command = raft::cluster::command;
 namespace scenario = raft::scenario;
-
-// Under a sanitizer, the check of 200 students takes minutes.
-#define PATIENTLY(condition) QVERIFY(QTest::qWaitFor([&] { return bool(condition); }, 240'000))
 
 namespace {
 
