@@ -43,6 +43,14 @@ class Check(NamedTuple):
     settings: tuple[Path, ...] = ()  # other files that decide the result
 
 
+def link_library_headers(folder: Path) -> None:
+    """Our libraries' headers stand among those of the C library, which a compiler for another system must not see."""
+    folder.mkdir(exist_ok=True)
+    for name in "blake2.h", "gif_lib.h", "protozero", "sqlite3.h", "zconf.h", "zip.h", "zipconf.h", "zlib.h":
+        if not (folder / name).is_symlink():
+            (folder / name).symlink_to(Path("/usr/include", name))
+
+
 def compilations(build: Path) -> dict[Path, Compilation]:
     """How each source is compiled. A unity build lists only the files that include the sources."""
     found = {}

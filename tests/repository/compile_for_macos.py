@@ -5,21 +5,18 @@ which Homebrew ships. Nothing is linked or run.
 
 usage: compile_for_macos.py BUILD_DIRECTORY [ZIG]
 """
-import json
 import os
-import shlex
 import subprocess
 import sys
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "support"))
-import condaforge  # noqa: E402
-
 SOURCE = Path(__file__).resolve().parents[2]
-# They stand among the C library's headers, which the compiler must not see.
-LIBRARY_HEADERS = ("blake2.h", "gif_lib.h", "protozero", "sqlite3.h", "zconf.h", "zip.h", "zipconf.h", "zlib.h")
+sys.path[:0] = [str(SOURCE / "tests/support"), str(SOURCE / ".ci")]
+import condaforge  # noqa: E402
+import units  # noqa: E402
+
 # Zig would link its own C++ library, which has everything. The macro leaves only what Apple ships with macOS 13.3.
 AS_ON_A_MAC = ["-target", "aarch64-macos.13.3", "-U_LIBCPP_HAS_VENDOR_AVAILABILITY_ANNOTATIONS",
                "-D_LIBCPP_HAS_VENDOR_AVAILABILITY_ANNOTATIONS=1"]
@@ -36,36 +33,28 @@ def errors_in(file, flags, zig, folder):
         return "" if done.returncode == 0 else f"{file}:\n{done.stderr}"
 
 
-def flags_of(entry):
-    words = shlex.split(entry["command"])
-    return [word for before, word in zip(words, words[1:])
-            if word.startswith(("-D", "-I", "-isystem", "-std=")) or before == "-isystem"]
-
-
-def units(build, qt):
-    """Configures a build with this Qt, and returns how it would compile our sources."""
+def product_units(build, qt):
+    """Configures a build with this Qt, and returns the flags of each unit of our sources."""
     for command in (["cmake", "-S", SOURCE, "-B", build, "-G", "Ninja", f"-DCMAKE_PREFIX_PATH={qt}"],
                     ["cmake", "--build", build, "--target", "mocs"]):
         done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
         if done.returncode != 0:
             sys.exit(done.stdout)
-    return [entry for entry in json.loads((build / "compile_commands.json").read_text(encoding="utf-8"))
-            if Path(entry["command"].split(" -o ")[1]).parts[0] in ("raftcore", "ui", "app")
-            and not Path(entry["file"]).name.startswith("qrc_")]
+    os.chdir(SOURCE)
+    return {each.unit: each.flags for file, each in units.compilations(build).items()
+            if file.parts[0] in ("raftcore", "ui", "app")}
 
 
 def main(build, zig):
     with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor(os.cpu_count()) as pool:
-        entries = units(Path(scratch, "build"), condaforge.newest_qt(build))
+        flags = product_units(Path(scratch, "build"), condaforge.newest_qt(build))
         folder = Path(scratch, "headers")
-        folder.mkdir()
-        for name in LIBRARY_HEADERS:
-            Path(folder, name).symlink_to(Path("/usr/include", name))
+        units.link_library_headers(folder)
         wrong = Path(folder, "wrong.cpp")
         wrong.write_text(NOT_ON_A_MAC, encoding="utf-8")
         if "from_chars" not in errors_in(wrong, ["-std=c++20"], zig, folder):
             sys.exit("This Zig does not refuse what macOS lacks, so it would prove nothing.")
-        errors = list(pool.map(lambda entry: errors_in(entry["file"], flags_of(entry), zig, folder), entries))
+        errors = list(pool.map(lambda unit: errors_in(unit, flags[unit], zig, folder), flags))
     print(f"{''.join(errors)}{errors.count('')} of {len(errors)} units compile for macOS")
     return 0 if errors and not any(errors) else 1
 
@@ -73,5 +62,5 @@ def main(build, zig):
 if __name__ == "__main__":
     if len(sys.argv) not in (2, 3):
         sys.exit(__doc__)
-    directory = Path(sys.argv[1])
+    directory = Path(sys.argv[1]).resolve()
     sys.exit(main(directory, sys.argv[2] if sys.argv[2:] else condaforge.zig(directory)))

@@ -21,8 +21,6 @@ WINE = Path("/usr/lib/wine")
 WARNINGS = ["-Wall", "-Wextra", "-Wpedantic", "-Wconversion", "-Wsign-conversion", "-Wshadow", "-Werror"]
 MACROS = ["-D" + name for name in re.findall(
     r"add_compile_definitions\((.*)\)", (SOURCE / "resources/cmake/windows.cmake").read_text("utf-8"))[0].split()]
-# They stand among the C library's headers, which the compiler must not see.
-LIBRARY_HEADERS = ("blake2.h", "gif_lib.h", "protozero", "sqlite3.h", "zconf.h", "zip.h", "zipconf.h", "zlib.h")
 
 
 def succeeds(*command, **options):
@@ -51,10 +49,7 @@ def check_syntax(build):
     """Clang is twice as fast here as MinGW's compiler, and it reads the same headers."""
     os.chdir(SOURCE)
     place = build / "windows"
-    place.mkdir(exist_ok=True)
-    for name in LIBRARY_HEADERS:
-        if not (place / name).is_symlink():
-            (place / name).symlink_to(Path("/usr/include", name))
+    units.link_library_headers(place)
     compiled = units.compilations(build)
     files = [file for file in compiled if file.parts[0] in ("raftcore", "ui", "app")
              and not file.is_relative_to("raftcore/platform")]

@@ -20,7 +20,6 @@ TESTS = "^(ui_theme_.*|ui_manual_window|app_window_(room|arranging|elections|des
 def main(build, ctest):
     libraries = condaforge.newest_qt(build) / "lib"
     environment = dict(os.environ, LD_LIBRARY_PATH=str(libraries), QT_QPA_PLATFORM="offscreen")
-    environment.pop("RAFTARIUM_EVERY_SEED", None)
     loaded = subprocess.check_output(["ldd", build / "bin/raftarium"], env=environment, text=True)
     assert f"{libraries}/libQt6Widgets" in loaded, loaded
     print(f"With {(libraries / 'libQt6Widgets.so.6').resolve().name}", flush=True)
