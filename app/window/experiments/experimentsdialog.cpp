@@ -242,9 +242,9 @@ void ExperimentsDialog::reject()
 void ExperimentsDialog::showProgress()
 {
     const bool runs = isRunning();
-    constexpr int whole = 1'000;
-    m_progress->setRange(0, whole);
-    m_progress->setValue(runs ? static_cast<int>(m_runner.share() * whole) : 0);
+    constexpr int steps = 1'000;
+    m_progress->setRange(0, steps);
+    m_progress->setValue(runs ? static_cast<int>(m_runner.share() * steps) : 0);
     m_progress->setVisible(runs);
     m_count->setVisible(runs);
     const auto all = static_cast<double>(m_trials * chosen().groups().size());
