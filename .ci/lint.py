@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Runs the linters on every file that .ci/unlinted.txt does not list, or on the files that are named.
+"""Runs the linters on every file that .ci/unlinted.txt does not list, or on those of them that are named.
 
-usage: lint.py [--deep] BUILD_DIRECTORY [FILE ...]
+usage, at the top of the repository: .ci/lint.py [--deep] BUILD_DIRECTORY [FILE_OR_FOLDER ...]
 """
 import json
 import os
@@ -78,8 +78,25 @@ def tidy_passes(files: list[Path], build: Path, states: int) -> bool:
     return units.count_clean(checks, passes) == len(checks)
 
 
+def files_named(name: str, linted: list[Path]) -> list[Path]:
+    path = Path(os.path.relpath(Path(name).resolve()))
+    if not path.exists():
+        sys.exit(f"{name} does not exist.")
+    files = [file for file in linted if file.is_relative_to(path)]
+    if not files:
+        print(f"Skipping {name}: it is listed in .ci/unlinted.txt, or no linter reads it.")
+    return files
+
+
 def main(build: Path, named: list[str], is_deep: bool) -> int:
-    files = [Path(name) for name in named] or new_files()
+    if not (build / "compile_commands.json").is_file():
+        sys.exit(f"{build} is not a build directory. Name one first, or make one with:\n"
+                 "    cmake --preset release && cmake --build build --target mocs")
+    files = new_files()
+    if named:
+        files = sorted({file for name in named for file in files_named(name, files)})
+    if not files:
+        sys.exit("Lint: there is no file to check")
     cpp, python, shell, scripts, go = ([file for file in files if language_of(file) == each]
                                        for each in ("c++", "python", "shell", "js", "go"))
     os.environ["NODE_PATH"] = "/usr/share/nodejs"  # Debian's modules, which a Node.js from elsewhere does not search
@@ -101,6 +118,6 @@ def main(build: Path, named: list[str], is_deep: bool) -> int:
 
 if __name__ == "__main__":
     arguments = [each for each in sys.argv[1:] if each != "--deep"]
-    if not arguments:
+    if not arguments or any(each.startswith("-") for each in arguments) or not Path(".ci").is_dir():
         sys.exit(__doc__)
     sys.exit(main(Path(arguments[0]), arguments[1:], "--deep" in sys.argv))

@@ -43,11 +43,25 @@ class LintTest(unittest.TestCase):
         path.write_text(text)
         return path
 
-    def expect(self, status, text):
-        done = subprocess.run([sys.executable, str(TOP / ".ci/lint.py"), "build"], cwd=self.top, text=True,
+    def expect(self, status, text, arguments=("build",)):
+        done = subprocess.run([sys.executable, str(TOP / ".ci/lint.py"), *arguments], cwd=self.top, text=True,
                               env=self.environment, capture_output=True, check=False)
         self.assertEqual(done.returncode, status, done.stdout + done.stderr)
-        self.assertIn(text, done.stdout)
+        self.assertIn(text, done.stdout + done.stderr)
+
+    def test_a_named_file_gets_the_checks_of_a_whole_run(self):
+        untyped = self.write("tests/new.py", UNTYPED)
+        self.write("app/new.py", "import os\n")
+        for names in [untyped], ["tests"], ["./tests/new.py", "ui/old.h"]:
+            self.expect(0, "1 files, clean", ["build", *names])
+        self.expect(1, "F401", ["build", "app"])
+
+    def test_wrong_arguments_are_refused(self):
+        self.write("README.md", "")
+        self.expect(1, "usage", ["--help"])
+        self.expect(1, "not a build directory", ["ui/old.h"])
+        self.expect(1, "does not exist", ["build", "ui/missing.cpp"])
+        self.expect(1, "no file to check", ["build", "README.md"])
 
     def test_old_headers_and_untyped_tests_pass(self):
         self.write("ui/new.cpp", '#include "ui/old.h"\n')
