@@ -23,5 +23,9 @@ def needed(tests: list[dict[str, Any]], build: str) -> set[str]:
 if __name__ == "__main__":
     if len(sys.argv) != 2:
         sys.exit(__doc__)
-    for target in sorted(needed(json.load(sys.stdin)["tests"], sys.argv[1])):
+    listing = sys.stdin.read()
+    if not listing.startswith("{"):  # ctest prints a complaint about a pattern in front of the JSON.
+        sys.exit(f"{listing.partition('{')[0]}ctest cannot list the tests with these arguments. "
+                 "A filter such as -R takes a regular expression.")
+    for target in sorted(needed(json.loads(listing)["tests"], sys.argv[1])):
         print(target)

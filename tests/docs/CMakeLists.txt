@@ -2,6 +2,8 @@
 # The docs: their links, and the commands of the guides.
 add_test(NAME docs-links COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/links.py)
 add_test(NAME docs-checks-have-teeth COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/checks_test.py)
+test_needs(docs-links)
+test_needs(docs-checks-have-teeth)
 
 file(GLOB guides CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/guide-*.md)
 if(RAFTARIUM_SANITIZE OR NOT RAFTARIUM_INSTALL) # There is no library that another program could link.

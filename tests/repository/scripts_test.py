@@ -6,6 +6,7 @@ import os
 import re
 import shutil
 import subprocess
+import sys
 import tempfile
 import unittest
 from pathlib import Path
@@ -299,15 +300,20 @@ class ScriptsTest(unittest.TestCase):
         self.play("dpkg-query", "for name in cmake ninja-build zlib1g-dev; do echo $name ii; done")
         self.play("id", "echo 0")
         self.play("nproc", "echo 1")
-        self.play("python3", "cat >/dev/null; echo all")
         for name in ("cmake", "locale"):
             self.play(name, "true")
         for name in ("tee", "sort"):
             (self.bin / name).symlink_to(shutil.which(name))
+        shutil.copy(TOP / ".ci/needed.py", self.top / ".ci")
+        (self.bin / "python3").symlink_to(sys.executable)
         self.play_ctest("echo '100% tests passed, 0 tests failed out of 1'")
 
     def play_ctest(self, script):
-        self.play("ctest", f'case "$*" in *--show-only*) exit;; esac; echo "ctest $*" >> {self.top}/calls\n{script}')
+        self.play("ctest", f'''case "$*" in
+                --help) exec {shutil.which("ctest")} --help;;
+                *"-R *"*) echo "RegularExpression::compile(): Error in compile."; echo '{{"tests": []}}'; exit;;
+                *--show-only*) echo '{{"tests": [{{}}]}}'; exit;;
+            esac; echo "ctest $*" >> {self.top}/calls\n{script}''')
 
     def call_test(self, *command, status=0):
         (self.top / "calls").write_text("")
@@ -345,6 +351,20 @@ class ScriptsTest(unittest.TestCase):
         for wrong in ["--part"], ["--part", "asan"], ["--part="]:
             self.assertIn(" ".join(names), self.call_test("test", *wrong, status=1).stderr)
             self.assertEqual(self.calls(), "")
+
+    def test_its_own_options_may_follow_those_of_ctest(self):
+        self.prepare_test()
+        self.call_test("test", "-R", "name", "-j4", "--no-tests=ignore", "-V", "--part", "seeds-core", "--", "--lint")
+        self.assertIn("ctest --preset release-seeds -L ^core$ -R name -j4 --no-tests=ignore -V --lint\n", self.calls())
+
+    def test_a_mistake_in_the_arguments_builds_and_tests_nothing(self):
+        self.prepare_test()
+        for arguments, message in (
+                ("consensus", "use -R"), ("--lint a.cpp", "a.cpp"), ("-R a b", '"b"'), ("--lnit", "option --lnit"),
+                ("-r a", "option -r"), ("--verb", "option --verb"), ("-R", "needs a value"),
+                ("-R *a*", "regular expression"), ("--part labs --part=ci", "only once")):
+            self.assertIn(message, self.call_test("test", *arguments.split(), status=1).stderr)
+            self.assertNotRegex(self.calls(), "--build|ctest")
 
     def test_a_filter_that_matches_no_test_of_any_part_fails(self):
         self.prepare_test()
