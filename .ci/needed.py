@@ -24,8 +24,8 @@ if __name__ == "__main__":
     if len(sys.argv) != 2:
         sys.exit(__doc__)
     listing = sys.stdin.read()
-    if not listing.startswith("{"):  # ctest prints a complaint about a pattern in front of the JSON.
-        sys.exit(f"{listing.partition('{')[0]}ctest cannot list the tests with these arguments. "
-                 "A filter such as -R takes a regular expression.")
-    for target in sorted(needed(json.loads(listing)["tests"], sys.argv[1])):
+    if listing.startswith("RegularExpression::"):  # ctest prints this complaint in front of the JSON, and goes on.
+        sys.exit(f"{listing.partition('{')[0]}A filter such as -R takes a regular expression.")
+    # With some options, such as --print-labels, ctest prints no JSON.
+    for target in sorted(needed(json.loads(listing)["tests"], sys.argv[1])) if listing.startswith("{") else ["all"]:
         print(target)

@@ -312,6 +312,7 @@ class ScriptsTest(unittest.TestCase):
         self.play("ctest", f'''case "$*" in
                 --help) exec {shutil.which("ctest")} --help;;
                 *"-R *"*) echo "RegularExpression::compile(): Error in compile."; echo '{{"tests": []}}'; exit;;
+                *--print-labels*) echo "All Labels:"; exit;;
                 *--show-only*) echo '{{"tests": [{{}}]}}'; exit;;
             esac; echo "ctest $*" >> {self.top}/calls\n{script}''')
 
@@ -356,6 +357,10 @@ class ScriptsTest(unittest.TestCase):
         self.prepare_test()
         self.call_test("test", "-R", "name", "-j4", "--no-tests=ignore", "-V", "--part", "seeds-core", "--", "--lint")
         self.assertIn("ctest --preset release-seeds -L ^core$ -R name -j4 --no-tests=ignore -V --lint\n", self.calls())
+
+    def test_an_option_of_ctest_that_lists_no_tests_works(self):
+        self.prepare_test()
+        self.assertIn("All Labels:", self.call_test("test", "--print-labels").stdout)
 
     def test_a_mistake_in_the_arguments_builds_and_tests_nothing(self):
         self.prepare_test()
