@@ -21,7 +21,7 @@
  * @returns {Cards}
  */
 function cardsOf({film, frame}, sides) {
-  const [, , violation, joint] = rowAt(film.notices, frame);
+  const [, violation, joint] = rowAt(film.notices, frame);
   const [faults] = rowAt(film.faults, frame);
   const requests = [];
   for (const row = rowAt(film.client, frame); row.length > 0;) {

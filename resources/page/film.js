@@ -37,7 +37,7 @@
  * @property {Track} faults description, and then the two ends of each cut link
  * @property {Track} sides the number of nodes and their places, and then for each side of a partition its label,
  *     1 for a majority, its size and its nodes
- * @property {Track} notices the index in focus, 1 if a property was violated there, and the notices about that
+ * @property {Track} notices the index at which a property was violated or else 0, and the notices about that
  *     violation and about joint consensus
  * @property {Track} client for each request its words, its state, its outcome (0 while it waits, 1 if it succeeded, 2
  *     if it did not, or 3 for the result of a local read), the node of its arrow, when it was made, and when that

@@ -56,28 +56,24 @@ function drawCell({term, isCommitted, title, isViolated}, {x, y}, showsTerm, wid
 }
 
 /**
- * The snapshot, the entry in focus and the last entries, as raftcore/analysis/narration/logstrip.cpp chooses them.
+ * The last entries and one piece for all before them, as raftcore/analysis/narration/logstrip.cpp chooses them.
  * @param {View} view
  * @param {FilmNode} node
  * @param {number} cells
  */
 function stripOf({film, frame}, node, cells) {
   const [, last, , , snapshot] = rowAt(node.log, frame);
-  const [focus] = rowAt(film.notices, frame);
   /** @type {(kind: string, words: string, index: number, beside: number) => LogPiece} */
   const piece = (kind, words, index, beside) =>
     ({kind, words, index, width: beside + widthOfText(words, kind === "entry" ? 11 : 12) / PITCH});
   /** @type {(tail: number, hasTitles: boolean, snapshotWord?: string) => LogPiece[]} */
   const piecesOf = (tail, hasTitles, snapshotWord = "") => {
     const range = snapshot > 1 ? `1–${snapshot}` : "1";
-    const pieces = snapshot > 0 ? [piece("snapshot", snapshotWord + range, snapshot, 0.5)] : [];
-    const indexes = Array.from({length: tail}, (_, i) => last - tail + 1 + i);
-    let next = snapshot + 1;
-    for (const index of focus >= next && focus <= last - tail ? [focus, ...indexes] : indexes) {
-      if (index > next) pieces.push(piece("gap", `+${index - next}`, index - 1, 0.25));
+    const hidden = last - tail;
+    const pieces = hidden > snapshot ? [piece("gap", `+${hidden}`, hidden, 0.25)]
+      : snapshot > 0 ? [piece("snapshot", snapshotWord + range, snapshot, 0.5)] : [];
+    for (let index = hidden + 1; index <= last; ++index)
       pieces.push(piece("entry", film.texts[hasTitles && rowAt(node.cells.get(index) || [], frame)[4] || 0], index, 1));
-      next = index + 1;
-    }
     return pieces;
   };
   /** @type {(pieces: LogPiece[]) => number} */
@@ -119,14 +115,14 @@ function labelOf(view, node, {side, room}, {type, cells}) {
   const notes = Object.entries({values: shows("values") && values, vote: shows("votes") && vote,
     denial: shows("votes") && denial, remark: note}).flatMap(([name, text]) => text ? [[name, film.texts[text]]] : []);
   const strip = shows("logs") && film.hasLogs ? stripOf(view, node, cells) : [];
-  const [focus, isViolation] = rowAt(film.notices, frame);
+  const [violated] = rowAt(film.notices, frame);
   let left = leftIn(label, strip.reduce((sum, each) => sum + each.width * PITCH, CELL - PITCH));
   const pieces = strip.map(each => {
     const {index, kind, words, width} = each;
     left += width * PITCH;
     return {...each, x: left - width * PITCH / 2 - (PITCH - CELL) / 2, cell: kind !== "entry" ? undefined : {index,
       term: rowAt(node.cells.get(index) || [], frame)[1], isCommitted: index <= rowAt(node.log, frame)[2],
-      title: words, isViolated: isViolation === 1 && index === focus}};
+      title: words, isViolated: index === violated}};
   });
   return {...label, status: shows("roles") || film.texts[look] === "down" ? film.texts[status] : "", pieces,
     notes: shows("logs") && newsAt(view, node).overwritten.length > 0 ? [] : notes.slice(0, 2)};

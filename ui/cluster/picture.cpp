@@ -379,14 +379,14 @@ void putNodes(Picture& picture, const Placement& placement, const Look& look)
 
 void addLogsAndVotes(Picture& picture, const ClusterState& state, const Letters& letters, const Look& look)
 {
-    const scene::Focus focus = letters.labelled ? scene::focusOf(state) : scene::Focus();
+    const Index violated = scene::violatedIndexOf(state);
     for (std::size_t i = 0; i < state.nodes.size(); ++i) {
         NodeShape& shape = picture.nodes[i];
         if (look.votes)
             addVotes(shape, state.nodes[i], picture);
         if (!letters.labelled || !picture.isInView(shape.center, shape.radius + letters.labelWidth * 1.5))
             continue;
-        addLog(shape, state.nodes[i], letters, focus);
+        addLog(shape, state.nodes[i], letters, violated);
         for (Cell& cell : shape.log) {
             cell.inferred = look.infersCommits && isCommitInferred(state.nodes[i], cell.index);
             cell.committed = cell.committed && !cell.inferred;

@@ -85,7 +85,7 @@ struct NodeShape {
     bool hasRingButton = false;      // in place of the timer (scene::hasRingButton)
     bool isRingHovered = false;
     std::vector<VoteMark> votes;     // while a candidate
-    std::vector<Cell> log;           // the entries that matter (scene::stripOf) …
+    std::vector<Cell> log;           // the last entries (scene::stripOf) …
     std::vector<Stretch> stretches;  // … and all others
     std::vector<Cell> landing;       // on their way from a message into the log
     std::vector<Cell> overwritten;   // a moment ago; they stand below the log

@@ -9,13 +9,13 @@ double leftIn(const NodeShape& shape, double width)
     return shape.room.left() + (shape.room.width() - width) * share;
 }
 
-void addLog(NodeShape& shape, const raft::trace::NodeState& node, const Letters& letters, scene::Focus focus)
+void addLog(NodeShape& shape, const raft::trace::NodeState& node, const Letters& letters, raft::Index violated)
 {
     using Kind = scene::LogPiece::Kind;
     constexpr double letter = 6.6; // of the words in a row, at scale 1
     const double pitch = letters.cellWidth + letters.gap();
     const std::vector<scene::LogPiece> pieces = scene::stripOf(
-        node, focus.index, {static_cast<double>(letters.cells), letter * letters.scale / pitch, letters.terms});
+        node, {static_cast<double>(letters.cells), letter * letters.scale / pitch, letters.terms});
     if (pieces.empty())
         return;
     double width = -letters.gap();
@@ -39,7 +39,7 @@ void addLog(NodeShape& shape, const raft::trace::NodeState& node, const Letters&
                              .entry = letters.contents ? entry : nullptr,
                              .showsTerm = letters.terms,
                              .title = piece.words,
-                             .isViolated = focus.isViolation && piece.first == focus.index});
+                             .isViolated = piece.first == violated});
     }
 }
 

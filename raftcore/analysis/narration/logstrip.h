@@ -4,16 +4,12 @@
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/trace/clusterstate.h"
 
-// The row of entries beside a node. It has room for only a few, so it shows those that matter: the snapshot, the
-// entry at which the logs disagree, and the last ones. A count stands in for each stretch that is left out.
+// The row of entries beside a node. It has room for only a few, so it shows the end of the log. One piece at its
+// start stands for all earlier entries: the snapshot if that covers them, or else their count.
 namespace ui::scene {
 
-struct Focus {
-    raft::Index index; // 0 if there is none
-    bool isViolation = false;
-};
-// The index at which a property was violated, or else the first one at which two logs have different terms.
-Focus focusOf(const raft::trace::ClusterState& state);
+// The index at which a property was violated, or 0.
+raft::Index violatedIndexOf(const raft::trace::ClusterState& state);
 
 // The last index that the node's snapshot covers, even if its log still keeps some of those entries.
 raft::Index snapshotEndOf(const raft::trace::NodeState& node);
@@ -37,6 +33,6 @@ struct LogPiece {
 };
 
 // Each index up to the end of the log is in exactly one piece, and together they fit into the room.
-std::vector<LogPiece> stripOf(const raft::trace::NodeState& node, raft::Index focus, StripRoom room);
+std::vector<LogPiece> stripOf(const raft::trace::NodeState& node, StripRoom room);
 
 } // namespace ui::scene

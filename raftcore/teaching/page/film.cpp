@@ -241,8 +241,6 @@ private:
                              ConfigurationTaken, trace::Paused, trace::Resumed, trace::RuleSwitched,
                              trace::AdminGiven>();
         m_hasClientNews = m_hasClientNews || is.operator()<Requested, Responded, Stopped, RoleChanged>();
-        m_hasLogNews = m_hasLogNews || m_state.violationCount > 0
-            || is.operator()<EntryAppended, LogTruncated, LogCompacted, Loaded, Started, Stopped>();
         m_touched.insert(event.node);
     }
 
@@ -260,10 +258,8 @@ private:
         shootCommitStatus();
         if (std::exchange(m_concernsAll, false))
             shootFaults();
-        if (std::exchange(m_hasLogNews, false))
-            m_focus = ui::scene::focusOf(m_state);
         m_notices.set(frame(),
-                      {whole(m_focus.index.value()), m_focus.isViolation ? 1 : 0,
+                      {whole(ui::scene::violatedIndexOf(m_state).value()),
                        textOf(ui::scene::violationNotice(m_state)),
                        textOf(ui::scene::jointNotice(m_state, knows(Known::Progress)))});
         if (std::exchange(m_hasClientNews, false))
@@ -594,8 +590,6 @@ private:
     bool m_awaitsCommit = false; // in the last frame
     bool m_concernsAll = true;   // what has happened since the last frame
     bool m_hasClientNews = true;
-    bool m_hasLogNews = true;
-    ui::scene::Focus m_focus;
     Track m_summary, m_faults, m_sides, m_notices, m_client, m_packets, m_sentences, m_keys;
     ui::KeyMoments m_keyMoments;
     std::int64_t m_overwriteFrame = -1;

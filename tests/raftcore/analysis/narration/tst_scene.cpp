@@ -7,7 +7,6 @@
 #include "tests/raftcore/cluster/labscene.h"
 #include "tests/support/testclass.h"
 
-#include <map>
 #include <set>
 
 namespace tst_scene {
@@ -47,17 +46,6 @@ std::uint64_t seeds()
     return testclass::triesEverySeed() ? 60 : 12;
 }
 
-Index firstConflictBySearch(const ClusterState& state)
-{
-    std::map<Index, std::set<Term>> terms;
-    for (const NodeState& node : state.nodes) {
-        for (Index index = node.log.firstIndex(); index <= node.log.lastIndex(); index = index.next())
-            terms[index].insert(node.log.at(index)->term);
-    }
-    const auto found = std::ranges::find_if(terms, [](const auto& each) { return each.second.size() > 1; });
-    return found != terms.end() ? found->first : Index();
-}
-
 EntryPtr entryOf(const Configuration& members)
 {
     Entry entry;
@@ -78,26 +66,24 @@ class SceneTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void aRowOfEntriesFitsAndShowsThoseThatMatter()
+    void aRowOfEntriesFitsAndHasNoGapInItsMiddle()
     {
-        int conflictsFarBack = 0;
+        int gaps = 0;
         int snapshots = 0;
         const auto check = [&](const trace::Event& event, const ClusterState& state) {
             if (event.n % 37 != 0 || !state.violations.empty())
                 return;
-            const Index focus = ui::scene::focusOf(state).index;
-            QCOMPARE(focus, firstConflictBySearch(state));
             for (const NodeState& node : state.nodes) {
-                const auto cells = static_cast<double>(5 + event.n % 8);
+                const auto cells = static_cast<double>(4 + event.n % 9);
                 Index next(1);
                 double width = 0;
-                for (const LogPiece& piece : ui::scene::stripOf(node, focus, {cells, 0.31})) {
+                for (const LogPiece& piece : ui::scene::stripOf(node, {cells, 0.31})) {
                     QCOMPARE(piece.first, std::exchange(next, piece.last.next()));
                     width += piece.width;
                     const bool isGap = piece.kind == LogPiece::Kind::Gap;
-                    QVERIFY(!isGap || focus < piece.first || focus > piece.last);
+                    QVERIFY(piece.kind == LogPiece::Kind::Entry || piece.first == Index(1));
                     QVERIFY(!isGap || piece.last < node.log.lastIndex());
-                    conflictsFarBack += isGap && !focus.isZero() && piece.first == focus.next() ? 1 : 0;
+                    gaps += isGap ? 1 : 0;
                     snapshots += piece.kind == LogPiece::Kind::Snapshot ? 1 : 0;
                 }
                 QCOMPARE(next, node.log.lastIndex().next());
@@ -106,7 +92,7 @@ private Q_SLOTS:
         };
         for (std::uint64_t seed = 1; seed <= seeds() && !QTest::currentTestFailed(); ++seed)
             watchRun(seed, check);
-        QVERIFY(conflictsFarBack > 0 && snapshots > 0);
+        QVERIFY(gaps > 0 && snapshots > 0);
     }
 
     void aNodeShowsTheVoteAndTheDenialThatItHasDecided()
