@@ -112,8 +112,9 @@ function labelOf(view, node, {side, room}, {type, cells}) {
   const label = {side, width: room.width / type, name: node.name, status: "", notes: [], pieces: [], hasLog: cells > 0};
   if (look === undefined || cells === 0) return label;
   const status = isAsking && film.texts[look].endsWith("stranded") ? role : standing;
-  const notes = Object.entries({values: shows("values") && values, vote: shows("votes") && vote,
-    denial: shows("votes") && denial, remark: note}).flatMap(([name, text]) => text ? [[name, film.texts[text]]] : []);
+  const notes = Object.entries({vote: shows("votes") && vote, denial: shows("votes") && denial,
+    values: shows("values") && values, remark: note})
+    .flatMap(([name, text]) => text ? film.texts[text].split("\n").map(line => [name, line]) : []);
   const strip = shows("logs") && film.hasLogs ? stripOf(view, node, cells) : [];
   const [violated] = rowAt(film.notices, frame);
   let left = leftIn(label, strip.reduce((sum, each) => sum + each.width * PITCH, CELL - PITCH));

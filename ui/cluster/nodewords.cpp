@@ -53,7 +53,8 @@ std::vector<Words> Picture::linesOf(const NodeShape& node) const
         --left;
     };
     add(node.words.vote, FontRole::SmallStrong, ColorRole::Text);
-    add(node.words.denial, FontRole::Caption, ColorRole::Text);
+    for (const QString& line : QString(node.words.denial).split(u'\n'))
+        add(line, FontRole::Caption, ColorRole::Text);
     add(node.words.note, FontRole::SmallStrong, ColorRole::Accent);
     const QString committed =
         hasCommitted ? QStringLiteral("✓ commitIndex ") + text::of(node.commit.last) : QString();

@@ -63,23 +63,34 @@ bool needsArrow(const PacketShape& packet)
     return packet.fate == Fate::InFlight && !packet.faint && packet.trail.isEmpty() && !pointsSomewhere(packet.kind);
 }
 
-QString position(raft::Index index, raft::Term term)
+QString fieldsOfAppend(const raft::AppendEntries& m)
 {
-    return text::of(index) + QStringLiteral("·") + text::of(term);
+    QStringList lines;
+    const QString first = text::of(m.prevLogIndex.next()), last = text::of(m.prevLogIndex + m.entries.size());
+    if (!m.entries.empty())
+        lines << (first == last ? PacketTr::tr("carries entry %1").arg(first) : PacketTr::tr("carries entries %1 to %2").arg(first, last));
+    if (!m.prevLogIndex.isZero())
+        lines << PacketTr::tr("expects term %1 at index %2").arg(text::of(m.prevLogTerm), text::of(m.prevLogIndex));
+    lines << PacketTr::tr("the leader's commit index is %1").arg(text::of(m.leaderCommit));
+    return lines.join(u'\n');
 }
 
-// What it says, in a few words: an entry is written index·term.
+QString fieldsOfVoteRequest(const raft::RequestVote& m)
+{
+    return PacketTr::tr("for term %1").arg(text::of(m.term)) + u'\n'
+        + (m.lastLogIndex.isZero() ? PacketTr::tr("the sender's log is empty")
+                                   : PacketTr::tr("the sender's last entry has\nindex %1 and term %2").arg(text::of(m.lastLogIndex), text::of(m.lastLogTerm)));
+}
+
+// What it says, in a few short lines.
 QString fieldsOf(const raft::Message& msg)
 {
     using namespace raft;
     return std::visit(Overloaded{
-                          [](const AppendEntries& m) {
-                              const QString place = PacketTr::tr("after %1, commit %2").arg(position(m.prevLogIndex, m.prevLogTerm), text::of(m.leaderCommit));
-                              return m.entries.empty() ? place : QStringLiteral("+%1 ").arg(m.entries.size()) + place;
-                          },
-                          [](const EntriesAccepted& m) { return PacketTr::tr("matches up to %1").arg(text::of(m.matchIndex)); },
-                          [](const EntriesRejected& m) { return PacketTr::tr("no match at %1").arg(text::of(m.prevLogIndex)); },
-                          [](const RequestVote& m) { return PacketTr::tr("term %1, log ends at %2").arg(text::of(m.term), position(m.lastLogIndex, m.lastLogTerm)); },
+                          [](const AppendEntries& m) { return fieldsOfAppend(m); },
+                          [](const EntriesAccepted& m) { return PacketTr::tr("the logs match up to index %1").arg(text::of(m.matchIndex)); },
+                          [](const EntriesRejected& m) { return PacketTr::tr("no match at index %1").arg(text::of(m.prevLogIndex)); },
+                          [](const RequestVote& m) { return fieldsOfVoteRequest(m); },
                           [](const Forward& m) { return m.entries.empty() ? QString() : text::data(m.entries.front().data, 20); },
                           [](const auto& m) { return termOf(m).isZero() ? QString() : PacketTr::tr("term %1").arg(text::of(termOf(m))); },
                       },
@@ -403,7 +414,8 @@ void ClusterPainter::drawNote(QPainter& painter, const Picture& picture, const P
     const QFont strong = m_theme.font(FontRole::SmallStrong), plain = m_theme.font(FontRole::Caption);
     const QFontMetricsF names(strong), fields(plain);
     const QString name = Narrator::messageName(packet.kind), says = fieldsOf(*packet.msg);
-    const QSizeF size(std::max(names.horizontalAdvance(name), fields.horizontalAdvance(says)) + 16, names.height() + (says.isEmpty() ? 0 : fields.height()) + 8);
+    const QSizeF said = says.isEmpty() ? QSizeF(0, 0) : fields.size(0, says);
+    const QSizeF size(std::max(names.horizontalAdvance(name), said.width()) + 16, names.height() + said.height() + 8);
     const QRectF area = QRectF(QPointF(), picture.size).adjusted(4, 4, -4, -4);
     const QRectF note = roomForNote(packet.center, size, m_theme.size(SizeRole::Packet) * 1.1, area, taken);
     if (note.isNull() || (!isMeant && !isFree(note, taken)))

@@ -6,6 +6,7 @@
 #include "ui/theme/entryfill.h"
 #include "ui/theme/subscript.h"
 
+#include <QCoreApplication>
 #include <QPainter>
 
 #include <algorithm>
@@ -150,7 +151,7 @@ void ClusterPainter::drawStretch(QPainter& painter, const Stretch& stretch) cons
     drawWithSubscript(painter, stretch.rect.adjusted(1, 0, -1, 0), stretch.words);
 }
 
-// Index and term above, what it holds below.
+// The term above, what it holds below.
 void ClusterPainter::drawContents(QPainter& painter, const Cell& cell) const
 {
     const QRectF room = cell.rect.adjusted(4, 1, -3, -1);
@@ -163,7 +164,7 @@ void ClusterPainter::drawContents(QPainter& painter, const Cell& cell) const
     painter.setPen(ink);
     painter.setFont(m_theme.font(FontRole::Caption));
     const QFontMetricsF metrics(painter.font());
-    painter.drawText(room, Qt::AlignTop | Qt::AlignLeft, text::of(cell.index) + QStringLiteral("·") + text::of(cell.term));
+    painter.drawText(room, Qt::AlignTop | Qt::AlignLeft, QCoreApplication::translate("ui::ClusterPainter", "term %1").arg(text::of(cell.term)));
     painter.drawText(room, Qt::AlignBottom | Qt::AlignLeft, metrics.elidedText(scene::wordsOf(*cell.entry), Qt::ElideRight, room.width()));
 }
 

@@ -52,15 +52,15 @@ Text Narrator::message(const Message& msg)
             [&](const VoteRejected& m) { return tr("%1 · term %2").arg(name, text::of(m.term)); },
             [&](const AppendEntries& m) {
                 if (m.entries.empty()) {
-                    return tr("%1 · term %2 · after index %3 (term %4) · commit %5")
+                    return tr("%1 · term %2 · after index %3 (term %4) · leader's commit index %5")
                         .arg(name, text::of(m.term), text::of(m.prevLogIndex), text::of(m.prevLogTerm),
                              text::of(m.leaderCommit));
                 }
                 if (m.entries.size() == 1) {
-                    return tr("%1 · term %2 · 1 entry after index %3 (term %4) · commit %5")
+                    return tr("%1 · term %2 · 1 entry after index %3 (term %4) · leader's commit index %5")
                         .arg(name, text::of(m.term), text::of(m.prevLogIndex), text::of(m.prevLogTerm), text::of(m.leaderCommit));
                 }
-                return tr("%1 · term %2 · %n entries after index %3 (term %4) · commit %5", nullptr,
+                return tr("%1 · term %2 · %n entries after index %3 (term %4) · leader's commit index %5", nullptr,
                           static_cast<int>(m.entries.size()))
                     .arg(name, text::of(m.term), text::of(m.prevLogIndex), text::of(m.prevLogTerm),
                          text::of(m.leaderCommit));

@@ -60,22 +60,24 @@ void addTally(NodeLabel& label, const NodeState& node, const raft::Configuration
               .arg(raft::majorityOf(own.voters.size()));
 }
 
-Text denialText(raft::trace::Denial denial)
+// The words stand beside the voter, so they name the candidate wherever they are about it.
+Text denialText(raft::trace::Denial denial, const Text& candidate)
 {
     using enum raft::trace::Denial;
+    Text denied = SceneTr::tr("denied %1", "a candidate").arg(candidate);
     switch (denial) {
     case AlreadyVoted:
-        return SceneTr::tr("denied %1: has voted", "a candidate");
+        return denied + "\n" + SceneTr::tr("(one vote per term)");
     case LogBehind:
-        return SceneTr::tr("denied %1: log is behind", "a candidate");
+        return denied + "\n" + SceneTr::tr("(%1's log is behind)").arg(candidate);
     case OldTerm:
-        return SceneTr::tr("denied %1: term is old", "a candidate");
+        return denied + "\n" + SceneTr::tr("(%1's term is old)").arg(candidate);
     case LeaderAlive:
-        return SceneTr::tr("denied %1: has a leader", "a candidate");
+        return denied + "\n" + SceneTr::tr("(there is a leader)");
     case Unknown:
         break;
     }
-    return SceneTr::tr("denied %1", "a candidate");
+    return denied;
 }
 
 // A node shows its vote until it learns who has won, and its answer to the newest of the candidates.
@@ -92,7 +94,7 @@ void addAnswers(NodeLabel& label, const NodeState& node, const ClusterState& sta
             continue;
         if (vote->denial && (denied == nullptr || candidate.roleSince > denied->roleSince)) {
             denied = &candidate;
-            label.denial = denialText(*vote->denial).arg(text::of(candidate.id));
+            label.denial = denialText(*vote->denial, text::of(candidate.id));
         }
         const bool isGranted =
             vote->standing == VoteStanding::Granted || vote->standing == VoteStanding::GrantedInFlight;

@@ -12,7 +12,7 @@ struct NodeLabel {
     Text role;             // "leader", also if it has no majority
     Text status;           // beside its name: the role, or what matters more, such as "paused"
     Text vote;             // during an election: "voted for S2", or a candidate's "2 votes, needs 3"
-    Text denial;           // "denied S3: log is behind", for as long as that candidate's election lasts
+    Text denial;           // "denied S3" and the reason in a second line, while that election lasts
     Text note;             // "old voter", "receiving snapshot: 40%"
     std::size_t votes = 0; // that a candidate has, its own included
     bool isTroubled = false;

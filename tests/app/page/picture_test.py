@@ -59,7 +59,10 @@ class Pictures(CourseTest):
     def test_a_still_shows_what_its_lesson_is_about(self):
         self.open(self.course, "lesson=02-split-vote&step=3")
         self.assertEqual(self.texts(".vote"), ["1 vote, needs 3", "1 vote, needs 3", "voted for S1", "voted for S2"])
-        self.assertEqual(self.texts(".denial"), ["denied S2: has voted", "denied S1: has voted"])
+        self.assertEqual(self.texts(".denial"), ["denied S2", "denied S1"])
+        self.follow("lesson=07-figure-7&step=2")
+        self.browser.execute_script("player.seek(player.time - 2000); player.pause()")
+        self.assertEqual(self.texts("[data-node=S5] .denial"), ["denied S1", "(S1's log is behind)"])
 
         self.follow("lesson=09-figure-8&variant=old-terms-count&step=6")
         self.assertIn("at index 2: Leader Completeness", self.find("#violation").text)

@@ -88,6 +88,27 @@ private Q_SLOTS:
         QVERIFY2(problems.isEmpty(), qPrintable(problems));
     }
 
+    void aPacketTellsItsFieldsInWords()
+    {
+        const trace::ClusterState state = clusterOf(3);
+        Picture picture = build(state, lookAt({800, 500}));
+        AppendEntries append;
+        append.prevLogIndex = Index(3);
+        append.prevLogTerm = Term(2);
+        append.entries = {state.nodes[0].log.at(Index(4))};
+        PacketShape& packet = picture.packets.emplace_back();
+        packet.center = picture.middle;
+        packet.msg = std::make_shared<const Message>(append);
+        Highlight highlight;
+        highlight.selected = ui::PacketRef{packet.id};
+        legibility::Recorder recorder(picture.size);
+        QPainter painter(&recorder);
+        ClusterPainter(m_theme).paint(painter, picture, highlight, 1);
+        for (const QString line :
+             {"carries entry 4", "expects term 2 at index 3", "the leader's commit index is 0"})
+            QCOMPARE(std::ranges::count(recorder.written(), line, &legibility::Written::text), 1);
+    }
+
     void nothingIsCoveredInRandomRuns()
     {
         constexpr std::array sizes{QSize(510, 380), QSize(680, 400), QSize(858, 460), QSize(1400, 800)};

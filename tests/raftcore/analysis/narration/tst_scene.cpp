@@ -117,13 +117,16 @@ private Q_SLOTS:
             if (decided->granted || decided->pre || candidate.role != Role::Candidate
                 || decided->term != candidate.currentTerm || !denial.startsWith("denied " + name))
                 return;
-            reasons.insert(denial.section(u':', 1));
-            QCOMPARE(denial.endsWith("log is behind"), std::holds_alternative<why::LogBehind>(decided->why));
-            QCOMPARE(denial.endsWith("has voted"), std::holds_alternative<why::AlreadyVoted>(decided->why));
+            reasons.insert(denial.section(u'\n', 1).remove(name));
+            QCOMPARE(denial.endsWith(name + "'s log is behind)"),
+                     std::holds_alternative<why::LogBehind>(decided->why));
+            QCOMPARE(denial.endsWith("(one vote per term)"),
+                     std::holds_alternative<why::AlreadyVoted>(decided->why));
         };
         for (std::uint64_t seed = 1; seed <= seeds() && !QTest::currentTestFailed(); ++seed)
             watchRun(seed, check);
-        QVERIFY(votes > 0 && reasons.contains(" log is behind") && reasons.contains(" has voted"));
+        QVERIFY(votes > 0 && reasons.contains("('s log is behind)")
+                && reasons.contains("(one vote per term)"));
     }
 
     void eachRoundOfPreVotesBeginsWithoutAnswers()
