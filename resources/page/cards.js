@@ -140,8 +140,8 @@ function placeCards(contents, order, stage) {
       .map(height => freeRoom(size, area, {...area, height}, band())).find(Boolean);
     [card.isInBand, card.hasTriedBand] = [Boolean(card.room), true];
     const lower = arrange(order.length, {...stage, y: bottom(), height: stage.height - bottom()});
-    // On a phone, the logs matter more than the clients' card.
-    if (card.element.id === "client" && lower.cells === 0 && ring.cells > 0) card.isInBand = false;
+    // On a phone, the nodes' words matter more than the clients' card.
+    if (card.element.id === "client" && lower.hasOnlyNames && !ring.hasOnlyNames) card.isInBand = false;
     else ring = lower;
   }
   for (const {element, room} of cards) {

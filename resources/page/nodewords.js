@@ -78,7 +78,7 @@ function stripOf({film, frame}, node, cells) {
   };
   /** @type {(pieces: LogPiece[]) => number} */
   const widthOf = pieces => pieces.reduce((sum, each) => sum + each.width, 0);
-  const most = Math.min(cells, last - snapshot);
+  const most = Math.min(Math.floor(cells), last - snapshot);
   for (const hasTitles of [true, false]) {
     for (let tail = most; tail >= Math.min(1, most); --tail) {
       const found = [piecesOf(tail, hasTitles, `${film.style.snapshotWord} `), piecesOf(tail, hasTitles)]
@@ -104,18 +104,26 @@ function leftIn(label, width) {
  * @param {FilmNode} node
  * @param {Place} place
  * @param {Ring} ring
+ * @param {boolean} areLogsInView If not, a row without room of its own takes that of the notes, so that no node moves.
  * @returns {Label}
  */
-function labelOf(view, node, {side, room}, {type, cells}) {
+function labelOf(view, node, {side, room}, {type, cells, hasOnlyNames}, areLogsInView) {
   const {film, frame, shows, isAsking} = view;
   const [look, standing, , , values, role, vote, , denial, note] = rowAt(node.state, frame);
   const label = {side, width: room.width / type, name: node.name, status: "", notes: [], pieces: [], hasLog: cells > 0};
-  if (look === undefined || cells === 0) return label;
+  if (look === undefined || hasOnlyNames) return label;
   const status = isAsking && film.texts[look].endsWith("stranded") ? role : standing;
   const notes = Object.entries({vote: shows("votes") && vote, denial: shows("votes") && denial,
     values: shows("values") && values, remark: note})
     .flatMap(([name, text]) => text ? film.texts[text].split("\n").map(line => [name, line]) : []);
-  const strip = shows("logs") && film.hasLogs ? stripOf(view, node, cells) : [];
+  // A single note that would have to shrink much is broken near its middle.
+  if (notes.length === 1 && widthOfText(notes[0][1], 12.5) * 0.85 > label.width) {
+    const [[name, text]] = notes;
+    const at = text.lastIndexOf(" ", text.length * 2 / 3);
+    if (at > 0) notes.splice(0, 1, [name, text.slice(0, at)], [name, text.slice(at + 1)]);
+  }
+  const hasRow = shows("logs") && film.hasLogs && (cells > 0 || !areLogsInView);
+  const strip = hasRow ? stripOf(view, node, Math.max(cells, label.width / PITCH)) : [];
   const [violated] = rowAt(film.notices, frame);
   let left = leftIn(label, strip.reduce((sum, each) => sum + each.width * PITCH, CELL - PITCH));
   const pieces = strip.map(each => {
@@ -125,8 +133,9 @@ function labelOf(view, node, {side, room}, {type, cells}) {
       term: rowAt(node.cells.get(index) || [], frame)[1], isCommitted: index <= rowAt(node.log, frame)[2],
       title: words, isViolated: index === violated}};
   });
+  const hidesNotes = cells > 0 ? hasRow && newsAt(view, node).overwritten.length > 0 : strip.length > 0;
   return {...label, status: shows("roles") || film.texts[look] === "down" ? film.texts[status] : "", pieces,
-    notes: shows("logs") && newsAt(view, node).overwritten.length > 0 ? [] : notes.slice(0, 2)};
+    notes: hidesNotes ? [] : notes.slice(0, 2)};
 }
 
 /**
@@ -141,7 +150,8 @@ function filledBy(label, room, type) {
   const width = Math.min(label.width, Math.max(widthOfText(`${name} ${status}`, 14), pieces.length > 0 ? 90 : 0,
     pieces.reduce((sum, each) => sum + each.width * PITCH, 0), ...notes.map(([, text]) => widthOfText(text, 12.5))));
   const height = pieces.length > 0 ? HEAD + 4 + NOTE * Math.max(notes.length, 1.4) : 18 + NOTE * notes.length;
-  return {x: room.x + leftIn(label, width) * type, y: room.y, width: width * type, height: height * type};
+  return {x: room.x + leftIn(label, width) * type, y: room.y, width: width * type,
+    height: Math.min(height * type, room.height)};
 }
 
 /**

@@ -118,6 +118,17 @@ function measureStage() {
 function pointBelow() {
   const hiddenHeight = byId("caption").getBoundingClientRect().bottom - byId("turn").getBoundingClientRect().top;
   byId("below").hidden = !player || hiddenHeight < 6;
+  followLogs();
+}
+
+/** On a phone, a long caption pushes the logs behind the buttons. The picture then shows them instead. */
+function followLogs() {
+  const {bottom, height} = byId("logs").getBoundingClientRect();
+  const edge = byId("turn").offsetHeight > 0 ? byId("turn").getBoundingClientRect().top : innerHeight;
+  const areInView = height > 0 && bottom - edge < 16; // The margin below the last row may be hidden.
+  if (areInView === picture.areLogsInView) return;
+  picture.areLogsInView = areInView;
+  if (picture.view) picture.draw(picture.view, true);
 }
 
 /**

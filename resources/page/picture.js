@@ -135,6 +135,7 @@ class Picture {
     this.still = still;
     this.moving = moving;
     this.stage = {x: 0, y: 0, width: 1, height: 1};
+    this.areLogsInView = true;
     /** @type {Place[]} */
     this.points = [];
     /** @type {Place[]} */
@@ -200,7 +201,7 @@ class Picture {
       return {...to, x: to.x + dx, y: to.y + dy, room: {...to.room, x: to.room.x + dx, y: to.room.y + dy}};
     });
     if (way < 1) requestAnimationFrame(() => this.view && this.draw(this.view, true));
-    this.labels = this.points.map((point, i) => labelOf(view, nodes[i], point, ring));
+    this.labels = this.points.map((point, i) => labelOf(view, nodes[i], point, ring, this.areLogsInView));
     const look = JSON.stringify([laidOut, way, view.highlight, view.selected, view.isAsking,
       ["roles", "terms", "votes"].map(shows), rowAt(faults, frame), sides,
       nodes.map(node => rowAt(node.state, frame).map(each => texts[each] + each)), this.labels]);

@@ -6,9 +6,11 @@
 /**
  * @typedef {{x: number, y: number}} Point
  * @typedef {{x: number, y: number, width: number, height: number}} Box
- * @typedef {Point & {radius: number, room: Box, side: string}} Place A node, with the room for its words.
- * @typedef {{places: Place[], type: number, cells: number}} Ring `type` is the scale of the words, and `cells` is
- *     the length of a node's row of entries. Without cells, a node has only its name.
+ * @typedef {Point & {radius: number, room: Box, side: string, isTucked: boolean}} Place A node, with the room for its
+ *     words.
+ * @typedef {{places: Place[], type: number, cells: number, hasOnlyNames?: boolean}} Ring `type` is the scale of the
+ *     words, and `cells` is the length of a node's row of entries, which may be 0.
+ * @typedef {{radius: number, type: number, cells: number, hasOnlyNames?: boolean}} Sizes
  */
 
 const RADIUS = 40; // A disc is drawn at this size, and then scaled.
@@ -17,6 +19,9 @@ const PITCH = 21.5;
 const HEAD = 40; // the height of a node's name and log
 const NOTE = 15; // the height of each of the two lines below them
 const EDGE = 3;
+const WORDS = 98; // wide enough for "1 vote, needs 3", however short the row is
+const AMPLE_LINK = 150; // A message and its name fit on such a link.
+const SHORTEST_ROW = 4; // a count and three entries
 
 /**
  * @param {Box} a
@@ -63,19 +68,19 @@ function freeRoom({width, height}, wish, area, taken, isSuitable = () => true) {
 }
 
 /**
- * Moves the words on one side of the ring up or down until none lies on another.
+ * Moves the words on one side of the ring up or down until none lies on another. Tucked words stay in place.
  * @param {Place[]} column
  * @param {Box} area
  */
 function stack(column, area) {
   let limit = area.y + EDGE;
-  for (const {room} of column.sort((a, b) => a.y - b.y)) {
-    room.y = Math.max(room.y, limit);
+  for (const {room, isTucked} of column.sort((a, b) => a.y - b.y)) {
+    if (!isTucked) room.y = Math.max(room.y, limit);
     limit = room.y + room.height + 1;
   }
   limit = area.y + area.height - EDGE;
-  for (const {room} of column.reverse()) {
-    room.y = Math.min(room.y, limit - room.height);
+  for (const {room, isTucked} of column.reverse()) {
+    if (!isTucked) room.y = Math.min(room.y, limit - room.height);
     limit = room.y - 1;
   }
 }
@@ -84,14 +89,16 @@ function stack(column, area) {
  * As `tightness` rises to 1, the ring gives up its round shape and its margins for the sake of the words.
  * @param {number} count
  * @param {Box} area
- * @param {{radius: number, type: number, cells: number}} sizes
- * @param {boolean} isBeside The words stand outside of the ring, and not below the nodes.
+ * @param {Sizes} sizes
+ * @param {string} style The words stand "beside" the ring or "below" the nodes. If they are "tucked", only those of the
+ *     outermost nodes stand below them, which makes the ring of a narrow picture wider.
  * @param {number} tightness
  * @returns {Place[]}
  */
-function ringOf(count, area, {radius, type, cells}, isBeside, tightness) {
-  const [width, head] = [(cells > 0 ? cells * PITCH : 26) * type, (cells > 0 ? HEAD : 18) * type];
-  const height = head + (cells > 0 ? 4 + 2 * NOTE : 0) * type;
+function ringOf(count, area, {radius, type, cells, hasOnlyNames}, style, tightness) {
+  const isBeside = style !== "below";
+  const [width, head] = [(hasOnlyNames ? 26 : Math.max(WORDS, cells * PITCH)) * type, (cells > 0 ? HEAD : 18) * type];
+  const height = head + ((cells > 0 ? 4 : 0) + (hasOnlyNames ? 0 : 2 * NOTE)) * type;
   const gap = radius * 1.28 + 5;
   const levels = Math.max(1, Math.floor(count / 2));
   /** @type {(level: number) => number} */
@@ -108,8 +115,12 @@ function ringOf(count, area, {radius, type, cells}, isBeside, tightness) {
   const span = 1 + Math.max(...units.map(unit => unit.y));
   const free = Math.max(0, area.height - top - bottom);
   const tall = span > 0 ? free / span : 0;
-  const across = Math.max(0, Math.min(Math.max(250 * type, tall * 1.45), tall * 2.6,
-    (area.width / 2 - EDGE - (isBeside ? gap + width : width / 2)) / Math.max(0.01, ...units.map(unit => unit.x))));
+  const widest = Math.max(...units.map(unit => unit.x));
+  /** @type {(unit: Point) => boolean} */
+  const tucks = unit => style === "tucked" && Math.abs(unit.x) > widest - 0.01;
+  const across = Math.max(0, Math.min(Math.max(250 * type, tall * 1.45), tall * 2.6, ...units.map(unit =>
+    (area.width / 2 - EDGE - (!isBeside ? width / 2 : tucks(unit) ? width - radius / 2 : gap + width)) /
+      Math.max(0.01, Math.abs(unit.x)))));
   const down = Math.min(tall, across * (isBeside ? 1.15 + 0.45 * tightness : 1.8));
   const places = units.map((unit, i) => {
     const x = area.x + area.width / 2 + across * unit.x;
@@ -117,8 +128,11 @@ function ringOf(count, area, {radius, type, cells}, isBeside, tightness) {
     const isBottom = i > 0 && Math.abs(unit.x) < 0.01;
     const side = !isBeside && (i > 0 || count === 1) ? "below" : isBottom || unit.x < -0.01 ? "left" : "right";
     const above = !isBeside ? head / 2 : i === 0 ? height - radius * 0.6 : isBottom ? radius * 0.6 : head / 2;
-    return {x, y, radius, side, room: {width, height, y: side === "below" ? y + gap : y - above,
-      x: side === "below" ? x - width / 2 : side === "left" ? x - gap - width : x + gap}};
+    const isTucked = tucks(unit);
+    const aside = isTucked ? -radius / 2 : gap;
+    return {x, y, radius, side, isTucked, room: {width, height,
+      y: side === "below" ? y + gap : isTucked ? y + radius * 1.28 : y - above,
+      x: side === "below" ? x - width / 2 : side === "left" ? x - aside - width : x + aside}};
   });
   for (const side of isBeside ? ["left", "right"] : []) stack(places.filter(place => place.side === side), area);
   return places;
@@ -144,7 +158,29 @@ function isClear(places, area, type) {
 }
 
 /**
- * Longer rows get only the room that a round ring leaves.
+ * Of the rings with these words and discs, the one whose messages have the longest way. Words beside a node are the
+ * easiest to assign to it, and words below it lie in the way of messages.
+ * @param {number} count
+ * @param {Box} area
+ * @param {Sizes} sizes
+ */
+function bestRing(count, area, sizes) {
+  const worths = {beside: count > 1 ? 1.35 : 0, tucked: count > 3 ? 1.15 : 0, below: 1};
+  /** @type {Place[] | undefined} */
+  let best;
+  let longest = 0;
+  for (const [style, worth] of Object.entries(worths)) {
+    if (style === "tucked" && best && shortestLink(best) >= AMPLE_LINK * sizes.type) continue;
+    const places = worth > 0 && [0, 0.5, 1].map(tightness => ringOf(count, area, sizes, style, tightness))
+      .find(each => isClear(each, area, sizes.type));
+    if (places && shortestLink(places) * worth > longest) [best, longest] = [places, shortestLink(places) * worth];
+  }
+  return best;
+}
+
+/**
+ * Rows never cost the discs or the type their size. Long ones get only the room that a round ring leaves, and short
+ * ones must leave the messages their way.
  * @param {Ring} ring
  * @param {Box} area
  */
@@ -152,17 +188,23 @@ function withLongerRows(ring, area) {
   const {type, places: [{radius}], places: {length: count}} = ring;
   for (const cells of count > 1 ? [12, 10, 8] : []) {
     for (const tightness of [0, 0.5, 1]) {
-      const places = ringOf(count, area, {radius, type, cells}, true, tightness);
+      const places = ringOf(count, area, {radius, type, cells}, "beside", tightness);
       const halfWidth = Math.max(...places.map(place => place.x)) - area.x - area.width / 2;
       const isRound = halfWidth >= Math.min(Math.max(area.height * 0.36, 150 * type), 250 * type);
       if ((isRound || count === 2) && isClear(places, area, type)) return {places, type, cells};
     }
   }
+  for (const cells of [6, SHORTEST_ROW]) {
+    const places = bestRing(count, area, {radius, type, cells});
+    if (places && shortestLink(places) >= Math.min(shortestLink(ring.places) * 0.9, AMPLE_LINK * type))
+      return {places, type, cells};
+  }
   return ring;
 }
 
 /**
- * Where room is short, the rows of entries get shorter first, then the discs shrink, and the type shrinks last.
+ * Where room is short, the rows of entries get shorter first and then disappear. Only then do the discs shrink,
+ * and the type with them.
  * @param {number} count
  * @param {Box} area
  * @returns {Ring}
@@ -172,22 +214,20 @@ function arrange(count, area) {
   const scale = Math.max(1, Math.min(1.5, least / 480)); // A projector's stage gets larger type.
   const usual = Math.max(13, Math.min(least * 0.085, 42 * scale));
   /** @type {Ring | undefined} */
-  let first;
-  for (let type = scale; count <= 15 && type >= (first ? 0.8 * scale : 0.64); type *= 0.9) {
+  let best;
+  /** @type {(places: Place[]) => number} */
+  const sizeOf = places => shortestLink(places) * places[0].radius;
+  for (let type = scale; count <= 15 && type >= (best ? 0.8 * scale : 0.64); type *= 0.9) {
     let places;
-    for (let radius = usual; !places && radius >= 11; radius *= 0.9) {
-      const [beside, below] = [count > 1, false].map(isBeside => [0, 0.5, 1]
-        .map(tightness => ringOf(count, area, {radius, type, cells: 6}, isBeside, tightness))
-        .find(each => isClear(each, area, type)));
-      // Words below the nodes lie in the way of messages.
-      places = beside && below && shortestLink(below) > 1.35 * shortestLink(beside) ? below : beside || below;
-    }
-    // Roomy links are worth a slightly smaller type.
-    if (places && shortestLink(places) >= 90) return withLongerRows({places, type, cells: 6}, area);
-    first = first || (places && {places, type, cells: 6});
+    for (let radius = usual; !places && radius >= Math.min(usual, 16 * type); radius *= 0.9)
+      places = bestRing(count, area, {radius, type, cells: 0});
+    // Roomy links and whole discs are worth a slightly smaller type.
+    if (places && (!best || sizeOf(places) > 1.15 * sizeOf(best.places))) best = {places, type, cells: 0};
+    if (best && best.places[0].radius >= 0.9 * usual && shortestLink(best.places) >= 90) break;
   }
-  if (first) return withLongerRows(first, area);
+  if (best) return best.places[0].radius < usual || best.type < scale ? best : withLongerRows(best, area);
+  const sizes = {type: 0.8, cells: 0, hasOnlyNames: true};
   /** @type {(radius: number) => Place[]} */
-  const plain = radius => ringOf(count, area, {radius, type: 0.8, cells: 0}, count > 1, 0);
-  return {places: plain(Math.max(4, Math.min(usual, shortestLink(plain(usual)) * 0.4))), type: 0.8, cells: 0};
+  const plain = radius => ringOf(count, area, {...sizes, radius}, count > 1 ? "beside" : "below", 0);
+  return {...sizes, places: plain(Math.max(4, Math.min(usual, shortestLink(plain(usual)) * 0.4)))};
 }

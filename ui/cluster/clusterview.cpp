@@ -86,6 +86,14 @@ void ClusterView::setLink(QWidget* link)
     link->installEventFilter(this);
 }
 
+void ClusterView::setLogsView(QWidget* logs)
+{
+    m_logs = logs;
+    if (logs)
+        logs->installEventFilter(this);
+    update();
+}
+
 bool ClusterView::eventFilter(QObject* watched, QEvent* event)
 {
     if (event->type() == QEvent::Show || event->type() == QEvent::Hide || event->type() == QEvent::Resize)
@@ -316,6 +324,7 @@ picture::Picture ClusterView::rebuild()
     if (std::exchange(m_badgesAfter, m_session.state().n) != m_session.state().n)
         m_badges = look.badges ? rulesets::badges(m_session.state()) : QStringList();
     look.wordedBadges = m_badges;
+    look.areLogsInView = m_logs && m_logs->isVisible();
     if (m_link && !m_link->isHidden())
         look.whyLink = m_link->size();
     picture::Picture before = std::exchange(m_picture, picture::build(m_session.state(), look));

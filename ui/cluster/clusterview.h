@@ -9,6 +9,7 @@
 #include "ui/cluster/picture.h"
 #include "ui/theme/focusframe.h"
 
+#include <QPointer>
 #include <QVariantAnimation>
 
 class QMenu;
@@ -50,6 +51,8 @@ public:
 
     // Gives this child of the view a place where it covers nothing.
     void setLink(QWidget* link);
+    // The view that shows the logs of the same run, or null. See Look::areLogsInView.
+    void setLogsView(QWidget* logs);
 
     // Beside another picture, of another branch: stands, looks and moves as that one does. It must live longer.
     void mirror(const ClusterView* original);
@@ -172,6 +175,7 @@ private:
     double m_radiusBefore = 0;
     QPushButton* m_fit;
     QWidget* m_link = nullptr;
+    QPointer<QWidget> m_logs;
     const ClusterView* m_original = nullptr;
     Gesture m_gesture = Gesture::None;
     raft::NodeId m_gestureNode, m_linksOf, m_hoveredRing;

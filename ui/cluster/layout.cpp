@@ -129,14 +129,14 @@ void fitWords(Placement& placement, QSizeF size, double scale, bool isFree, bool
     }
 }
 
-Placement unzoomed(const ClusterState& state, const Layout& layout, const std::vector<Datacentre>& datacentres, QSizeF size, double scale)
+Placement unzoomed(const ClusterState& state, const Layout& layout, const std::vector<Datacentre>& datacentres, QSizeF size, double scale, bool areLogsInView)
 {
     const std::size_t nodes = state.nodes.size();
     if (layout.arrangement == Arrangement::Grid)
         return placeInGrid(nodes, size, scale);
     if (layout.arrangement == Arrangement::Datacentres && !datacentres.empty())
         return placeInBoxes(placesOf(state, datacentres), size, scale);
-    Placement placement = placeOnRing(nodes, size, scale, nodes <= mostLabelledOnRing);
+    Placement placement = placeOnRing(nodes, size, scale, nodes <= mostLabelledOnRing, areLogsInView);
     if (layout.arrangement == Arrangement::Free) {
         for (std::size_t i = 0; i < nodes; ++i) {
             for (const auto& [id, share] : layout.moved) {
@@ -185,6 +185,8 @@ QRectF wordsOf(QPointF center, double r, LabelSide side, const Letters& letters)
     const double width = letters.labelWidth, block = letters.block();
     switch (side) {
     case LabelSide::Below: return {center.x() - width / 2, center.y() + r * labelGap + labelMargin - 2, width, block};
+    case LabelSide::BelowLeft: return {center.x() + r / 2 - width, center.y() + r * labelGap, width, block};
+    case LabelSide::BelowRight: return {center.x() - r / 2, center.y() + r * labelGap, width, block};
     case LabelSide::Above: return {center.x() - width / 2, center.y() - r * crownReach - block, width, block};
     case LabelSide::Left: return {center.x() - r * labelGap - labelMargin - width, center.y() - letters.head() / 2, width, block};
     case LabelSide::Right: return {center.x() + r * labelGap + labelMargin, center.y() - letters.head() / 2, width, block};
@@ -192,9 +194,9 @@ QRectF wordsOf(QPointF center, double r, LabelSide side, const Letters& letters)
     return {};
 }
 
-Placement place(const ClusterState& state, const Layout& layout, const std::vector<Datacentre>& datacentres, QSizeF size, double scale)
+Placement place(const ClusterState& state, const Layout& layout, const std::vector<Datacentre>& datacentres, QSizeF size, double scale, bool areLogsInView)
 {
-    Placement placement = unzoomed(state, layout, datacentres, size, scale);
+    Placement placement = unzoomed(state, layout, datacentres, size, scale, areLogsInView);
     const Camera& camera = layout.camera;
     if (camera.isFit() && layout.arrangement != Arrangement::Free)
         return placement;

@@ -27,7 +27,8 @@ struct Layout {
 std::vector<Datacentre> datacentresOf(const raft::trace::ClusterState& state, const std::vector<Datacentre>& named);
 
 // Where the nodes of the state stand in the view, with as many words as have room there.
-Placement place(const raft::trace::ClusterState& state, const Layout& layout, const std::vector<Datacentre>& datacentres, QSizeF size, double scale);
+Placement place(const raft::trace::ClusterState& state, const Layout& layout, const std::vector<Datacentre>& datacentres, QSizeF size, double scale,
+                bool areLogsInView);
 
 // The room for all of a node's words.
 QRectF wordsOf(QPointF center, double radius, LabelSide side, const Letters& letters);

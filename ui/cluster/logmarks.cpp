@@ -31,7 +31,7 @@ void addOverwritten(NodeShape& node, const scene::Overwrite& overwrite, const Le
     const double wanted = place != node.log.end() ? place->rect.left()
         : node.logRect.isNull()                   ? leftIn(node, width)
                                                   : node.logRect.right() + letters.gap();
-    const bool isWordLeft = node.side == LabelSide::Left;
+    const bool isWordLeft = node.side == LabelSide::Left || node.side == LabelSide::BelowLeft;
     const double leftmost = node.room.left() + (isWordLeft ? wordWidth + space : 0);
     const double rightmost = node.room.right() - width - (isWordLeft ? 0 : wordWidth + space);
     QRectF rect(std::max(leftmost, std::min(wanted, rightmost)),

@@ -44,7 +44,7 @@ std::vector<Words> Picture::linesOf(const NodeShape& node) const
     const bool hasCommitted = node.commit.isDecision && !node.commit.cells.isEmpty();
     double top = node.logRect.isNull() ? node.label.bottom() : node.logRect.bottom() + belowLog * typeScale;
     int left = notes;
-    const auto add = [&](const QString& words, FontRole font, ColorRole color) {
+    const auto addLine = [&](const QString& words, FontRole font, ColorRole color) {
         if (words.isEmpty() || left == 0)
             return;
         const double width = std::min(node.room.width(), widthOf(words, font));
@@ -52,13 +52,22 @@ std::vector<Words> Picture::linesOf(const NodeShape& node) const
         top += noteHeight * typeScale;
         --left;
     };
+    // Words that would have to shrink much are broken near their middle, if two lines are left.
+    constexpr double mildSqueeze = 0.85;
+    const auto add = [&](const QString& words, FontRole font, ColorRole color) {
+        const bool wraps = left > 1 && widthOf(words, font) * mildSqueeze > node.room.width();
+        const qsizetype at = wraps ? words.lastIndexOf(u' ', words.size() * 2 / 3) : -1;
+        if (at > 0)
+            addLine(words.first(at), font, color);
+        addLine(words.sliced(at + 1), font, color);
+    };
     add(node.words.vote, FontRole::SmallStrong, ColorRole::Text);
     for (const QString& line : QString(node.words.denial).split(u'\n'))
         add(line, FontRole::Caption, ColorRole::Text);
     add(node.words.note, FontRole::SmallStrong, ColorRole::Accent);
     const QString committed =
         hasCommitted ? QStringLiteral("✓ commitIndex ") + text::of(node.commit.last) : QString();
-    if (widthOf(committed, FontRole::SmallStrong) <= node.room.width())
+    if (widthOf(committed, FontRole::SmallStrong) * mildSqueeze <= node.room.width())
         add(committed, FontRole::SmallStrong, ColorRole::Good);
     return lines;
 }

@@ -335,7 +335,7 @@ Placement placeNodes(const ClusterState& state, const Look& look, const std::vec
 {
     const Arrangement arrangement = look.layout.arrangement;
     const QPointF down(0, look.layout.camera.isFit() && arrangement != Arrangement::Free ? band : 0);
-    Placement placement = place(state, look.layout, datacentres, look.size - QSizeF(0, down.y()), look.scale);
+    Placement placement = place(state, look.layout, datacentres, look.size - QSizeF(0, down.y()), look.scale, look.areLogsInView);
     for (QPointF& center : placement.centers)
         center += down;
     for (QRectF& box : placement.boxes)
@@ -384,7 +384,7 @@ void addLogsAndVotes(Picture& picture, const ClusterState& state, const Letters&
         NodeShape& shape = picture.nodes[i];
         if (look.votes)
             addVotes(shape, state.nodes[i], picture);
-        if (!letters.labelled || !picture.isInView(shape.center, shape.radius + letters.labelWidth * 1.5))
+        if (letters.cells == 0 || !picture.isInView(shape.center, shape.radius + letters.labelWidth * 1.5))
             continue;
         addLog(shape, state.nodes[i], letters, violated);
         for (Cell& cell : shape.log) {

@@ -286,6 +286,7 @@ struct Look {
     bool progress = true; // the trace knows what a leader knows of its followers
     bool infersCommits = false;
     bool client = false;
+    bool areLogsInView = false; // beside the picture, so the nodes' rows of entries disappear before the nodes shrink
     bool isSlow = false; // messages are large, and carry labels
 };
 

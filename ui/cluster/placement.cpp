@@ -18,7 +18,7 @@ Letters lettersOf(Lettering lettering, double scale, int largeCells)
         letters.notes = 2;
         break;
     case Lettering::Large:
-        letters.cell = letters.cellWidth = largeCell * scale;
+        letters.cell = letters.cellWidth = largeCells > 0 ? largeCell * scale : 0;
         letters.cells = largeCells;
         letters.notes = 2;
         letters.terms = true;
@@ -36,6 +36,9 @@ Letters lettersOf(Lettering lettering, double scale, int largeCells)
     }
     letters.labelHeight = 18 * scale;
     letters.labelWidth = letters.labelled ? letters.cells * (letters.cellWidth + letters.gap()) : 30 * scale;
+    constexpr double widthOfWords = 98; // "1 vote, needs 3" fits, however short the row is.
+    if (lettering == Lettering::Large)
+        letters.labelWidth = std::max(letters.labelWidth, widthOfWords * scale);
     return letters;
 }
 

@@ -25,7 +25,7 @@ inline constexpr double belowLog = 5;         // at scale 1: from a log to the n
 inline constexpr double noteHeight = 14;
 
 // Where a node's name and log stand: outside of the ring, where no message flies.
-enum class LabelSide : std::uint8_t { Below, Above, Left, Right };
+enum class LabelSide : std::uint8_t { Below, Above, Left, Right, BelowLeft, BelowRight };
 
 enum class Arrangement : std::uint8_t { Ring, Grid, Datacentres, Free };
 
@@ -46,15 +46,15 @@ struct Letters {
     double labelWidth = 0;  // name, role and log
     double cell = 0;        // height of the small log's cells, below the name …
     double cellWidth = 0;   // … and their width
-    int cells = 10;         // how many of them have room
+    int cells = 10;         // how many of them have room; with 0, a node has no row of entries
     int notes = 0;          // lines below the log, for votes and news
     bool labelled = true;   // room for names with logs; else a short name alone
     bool roles = true;      // room for the role beside the name
     bool terms = false;     // room for an entry's term in its cell
     bool contents = false;  // room for what the entries hold
     double gap() const { return contents ? 3 : std::max(1.0, cell * 0.12); } // between cells
-    double head() const { return labelHeight + gap() + cell; }               // height of the name and the log
-    double block() const { return labelled ? head() + (belowLog + notes * noteHeight) * scale : labelHeight; }
+    double head() const { return labelHeight + (cell > 0 ? gap() + cell : 0); } // height of the name and the log
+    double block() const { return labelled ? head() + ((cell > 0 ? belowLog : 0) + notes * noteHeight) * scale : labelHeight; }
 };
 Letters lettersOf(Lettering lettering, double scale, int largeCells = 6);
 std::vector<double> typeScales(double scale); // from that one down to the smallest that can be read
@@ -76,8 +76,8 @@ struct Placement : Letters {
 QRectF wordsAt(const Placement& placement, std::size_t i); // the room for a node's name, log and notes
 
 // On an ellipse that fills the room, the first one at the top, clockwise. `labelled`: names and logs are wanted; where they
-// would run into each other they are left out.
-Placement placeOnRing(std::size_t nodes, QSizeF size, double scale, bool labelled);
+// would run into each other they are left out. See Look::areLogsInView for the last parameter.
+Placement placeOnRing(std::size_t nodes, QSizeF size, double scale, bool labelled, bool areLogsInView = false);
 
 // In rows, from the left, each with its words below.
 Placement placeInGrid(std::size_t nodes, QSizeF size, double scale);

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: MIT
 // Nodes on a ring. Up to nine have logs with readable terms. Where room is short, the rows of entries get shorter
-// first, then the discs shrink, and the type shrinks last.
+// first, and they disappear if the logs are in view elsewhere. Then the discs shrink, and the type with them.
 #include "ui/cluster/layout.h"
 
 #include <QLineF>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <limits>
 #include <numbers>
@@ -19,6 +20,8 @@ namespace {
 
 constexpr double ringEdge = 3;      // Words that touch the edge of the picture look cut.
 constexpr double smallestDisc = 13; // A term of two digits is still readable.
+constexpr double ampleLink = 150;   // A message and its name fit on such a link.
+constexpr int shortestRow = 4;      // a count and three entries
 constexpr double upright = 0.01;    // A node that is this near to the middle is at the top or the bottom.
 
 // The places on a ring of radius 1, clockwise from the top. As `evenness` rises to 1, their heights become evenly
@@ -96,31 +99,34 @@ bool isClear(const Placement& placement, QSizeF size)
     return true;
 }
 
-// Moves the words on one side of the ring up or down until none lies on another.
-void stack(Placement& placement, LabelSide side, double height)
+// Moves the words on one side of the ring up or down until none lies on another. Tucked words stay in place.
+void stack(Placement& placement, LabelSide side, LabelSide tucked, double height)
 {
     std::vector<std::size_t> column;
     for (std::size_t i = 0; i < placement.centers.size(); ++i) {
-        if (placement.sides[i] == side)
+        if (placement.sides[i] == side || placement.sides[i] == tucked)
             column.push_back(i);
     }
     std::ranges::sort(column, {}, [&](std::size_t i) { return placement.centers[i].y(); });
     double limit = ringEdge;
     for (const std::size_t i : column) {
-        placement.shifts[i] += std::max(0.0, limit - wordsAt(placement, i).top());
+        if (placement.sides[i] == side)
+            placement.shifts[i] += std::max(0.0, limit - wordsAt(placement, i).top());
         limit = wordsAt(placement, i).bottom() + 1;
     }
     std::ranges::reverse(column);
     limit = height - ringEdge;
     for (const std::size_t i : column) {
-        placement.shifts[i] -= std::max(0.0, wordsAt(placement, i).bottom() - limit);
+        if (placement.sides[i] == side)
+            placement.shifts[i] -= std::max(0.0, wordsAt(placement, i).bottom() - limit);
         limit = wordsAt(placement, i).top() - 1;
     }
 }
 
 // The words stand outside of the ring, where no message flies. As `tightness` rises to 1, the ring gives up its
 // round shape and the margins that keep the words of its first and last node off their links.
-Placement withWordsBeside(Placement placement, std::size_t nodes, QSizeF size, double tightness)
+// If it `tucks` the words of its outermost nodes below them, a narrow picture has a wider ring.
+Placement withWordsBeside(Placement placement, std::size_t nodes, QSizeF size, double tightness, bool tucks)
 {
     constexpr double offAxis =
         0.6; // in radii: how far those words reach past their node's center, toward its links
@@ -128,14 +134,25 @@ Placement withWordsBeside(Placement placement, std::size_t nodes, QSizeF size, d
     const double offLinks = (placement.block() - radius * offAxis) * (1 - tightness);
     const double belowCenter = (placement.block() - placement.head() / 2) * (1 - tightness);
     const std::vector<QPointF> places = placesOnRing(nodes, tightness);
+    const double widest = std::ranges::max(places, {}, &QPointF::x).x();
+    const auto isTucked = [&](QPointF place) { return tucks && std::abs(place.x()) > widest - upright; };
+    double halfWidth = size.width() / 2;
+    for (const QPointF place : places) {
+        const double reach = placement.labelWidth + ringEdge
+            + (isTucked(place) ? -radius / 2 : radius * labelGap + labelMargin);
+        if (place.x() > upright)
+            halfWidth = std::min(halfWidth, (size.width() / 2 - reach) * widest / place.x());
+    }
     spread(placement, places, size,
            {.top = std::max(radius * crownReach, offLinks) + ringEdge,
             .bottom = std::max(radius * labelGap, nodes % 2 == 0 ? offLinks : belowCenter) + ringEdge,
-            .aside = radius * labelGap + labelMargin + placement.labelWidth + ringEdge,
+            .aside = size.width() / 2 - halfWidth,
             .tallest = 1.15 + 0.45 * tightness});
     for (std::size_t i = 0; i < nodes; ++i) {
         const bool isBottom = i > 0 && std::abs(places[i].x()) < upright;
         placement.sides.push_back(isBottom || places[i].x() < -upright ? LabelSide::Left : LabelSide::Right);
+        if (isTucked(places[i]))
+            placement.sides[i] = places[i].x() < 0 ? LabelSide::BelowLeft : LabelSide::BelowRight;
         placement.shifts.push_back(placement.head() / 2 * (i == 0 || isBottom ? 1 : 0));
         if (i == 0 || isBottom)
             placement.shifts[i] += isBottom ? -radius * offAxis : radius * offAxis - placement.block();
@@ -144,8 +161,8 @@ Placement withWordsBeside(Placement placement, std::size_t nodes, QSizeF size, d
     const double farthest = radius + placement.block() / 2 - 1;
     for (double& shift : placement.shifts)
         shift = std::clamp(shift, -farthest, farthest);
-    stack(placement, LabelSide::Left, size.height());
-    stack(placement, LabelSide::Right, size.height());
+    stack(placement, LabelSide::Left, LabelSide::BelowLeft, size.height());
+    stack(placement, LabelSide::Right, LabelSide::BelowRight, size.height());
     return placement;
 }
 
@@ -166,16 +183,24 @@ Placement withWordsBelow(Placement placement, std::size_t nodes, QSizeF size, do
 // Of the rings with these words and discs, the one whose messages have the longest way.
 std::optional<Placement> bestRing(const Placement& plain, std::size_t nodes, QSizeF size)
 {
-    constexpr double worthOfFreeLinks = 1.35; // Words below the nodes lie in the way of messages.
+    enum class Style : std::uint8_t { Beside, Tucked, Below };
+    // Words beside a node are the easiest to assign to it, and words below it lie in the way of messages.
+    constexpr std::array worths{std::pair(Style::Beside, 1.35), std::pair(Style::Tucked, 1.15),
+                                std::pair(Style::Below, 1.0)};
     std::optional<Placement> best;
     double longest = 0;
-    for (const bool isBeside : {true, false}) {
+    for (const auto& [style, worth] : worths) {
+        if (nodes < (style == Style::Tucked ? 4U : style == Style::Beside ? 2U : 1U))
+            continue;
+        if (style == Style::Tucked && best && shortestLink(*best) >= ampleLink * plain.scale)
+            continue;
         for (const double tightness : {0.0, 0.5, 1.0}) {
-            Placement tried =
-                (isBeside && nodes > 1 ? withWordsBeside : withWordsBelow)(plain, nodes, size, tightness);
+            Placement tried = style == Style::Below
+                ? withWordsBelow(plain, nodes, size, tightness)
+                : withWordsBeside(plain, nodes, size, tightness, style == Style::Tucked);
             if (!isClear(tried, size))
                 continue;
-            if (const double way = shortestLink(tried) * (isBeside ? worthOfFreeLinks : 1); way > longest)
+            if (const double way = shortestLink(tried) * worth; way > longest)
                 std::tie(best, longest) = std::pair(std::move(tried), way);
             break;
         }
@@ -183,7 +208,8 @@ std::optional<Placement> bestRing(const Placement& plain, std::size_t nodes, QSi
     return best;
 }
 
-// Longer rows get only the room that a round ring leaves.
+// Rows never cost the discs or the type their size. Long ones get only the room that a round ring leaves, and short
+// ones must leave the messages their way.
 Placement withLongerRows(const Placement& ring, QSizeF size)
 {
     const std::size_t nodes = ring.centers.size();
@@ -192,7 +218,7 @@ Placement withLongerRows(const Placement& ring, QSizeF size)
     for (const int cells : {12, 10, 8}) {
         static_cast<Letters&>(plain) = lettersOf(Lettering::Large, ring.scale, cells);
         for (const double tightness : {0.0, 0.5, 1.0}) {
-            const Placement tried = withWordsBeside(plain, nodes, size, tightness);
+            const Placement tried = withWordsBeside(plain, nodes, size, tightness, false);
             const double halfWidth = std::ranges::max(tried.centers, {}, &QPointF::x).x() - tried.middle.x();
             const bool isRound =
                 halfWidth >= std::min(std::max(size.height() * 0.36, 150 * ring.scale), 250 * ring.scale);
@@ -200,32 +226,45 @@ Placement withLongerRows(const Placement& ring, QSizeF size)
                 return tried;
         }
     }
+    constexpr double tolerance = 0.9;
+    for (const int cells : {6, shortestRow}) {
+        static_cast<Letters&>(plain) = lettersOf(Lettering::Large, ring.scale, cells);
+        const std::optional<Placement> tried = bestRing(plain, nodes, size);
+        if (tried && shortestLink(*tried) >= std::min(shortestLink(ring) * tolerance, ampleLink * ring.scale))
+            return *tried;
+    }
     return ring;
 }
 
-std::optional<Placement> readableRing(std::size_t nodes, QSizeF size, double scale)
+std::optional<Placement> readableRing(std::size_t nodes, QSizeF size, double scale, int leastCells)
 {
     constexpr double shareOfPicture = 0.08, largestDisc = 42, step = 0.9;
-    constexpr double roomyLink = 90; // It is worth a slightly smaller type.
+    constexpr double roomyLink = 90;   // Such links and whole discs are worth a slightly smaller type.
+    constexpr double discForType = 16; // A smaller disc would be lost beside its own words.
     const double usual = std::clamp(std::min(size.width(), size.height()) * shareOfPicture, smallestDisc,
                                     std::max(smallestDisc, largestDisc * std::sqrt(scale)));
-    std::optional<Placement> first;
+    constexpr double clearGain = 1.15;
+    const auto sizeOf = [](const Placement& ring) { return shortestLink(ring) * ring.radius; };
+    std::optional<Placement> best;
     for (const double type : typeScales(scale)) {
-        if (first && type < scale * 0.8)
+        if (best && type < scale * 0.8)
             break;
         Placement plain;
-        static_cast<Letters&>(plain) = lettersOf(Lettering::Large, type);
+        static_cast<Letters&>(plain) = lettersOf(Lettering::Large, type, leastCells);
         std::optional<Placement> ring;
         plain.radius = usual;
-        while (!ring && plain.radius >= smallestDisc * step) {
+        while (!ring && plain.radius >= std::min(usual, discForType * type)) {
             ring = bestRing(plain, nodes, size);
             plain.radius *= step;
         }
-        if (ring && shortestLink(*ring) >= roomyLink * std::max(1.0, scale))
-            return withLongerRows(*ring, size);
-        first = first ? first : ring;
+        if (ring && (!best || sizeOf(*ring) > sizeOf(*best) * clearGain))
+            best = ring;
+        if (best && best->radius >= usual * step && shortestLink(*best) >= roomyLink * std::max(1.0, type))
+            break;
     }
-    return first ? std::optional(withLongerRows(*first, size)) : std::nullopt;
+    if (!best || (leastCells == 0 && (best->radius < usual || best->scale < scale)))
+        return best;
+    return withLongerRows(*best, size);
 }
 
 // Many nodes: the words stand outside of the ring, at its sides, or above and below where it is flat.
@@ -266,12 +305,12 @@ QRectF wordsAt(const Placement& placement, std::size_t i)
         .translated(0, placement.shiftOf(i));
 }
 
-Placement placeOnRing(std::size_t nodes, QSizeF size, double scale, bool labelled)
+Placement placeOnRing(std::size_t nodes, QSizeF size, double scale, bool labelled, bool areLogsInView)
 {
     if (nodes == 0)
         return {};
     if (labelled && nodes <= maxNodesWithLargeCells) {
-        if (auto ring = readableRing(nodes, size, scale))
+        if (auto ring = readableRing(nodes, size, scale, areLogsInView ? 0 : shortestRow))
             return *std::move(ring);
     }
     if (labelled) {

@@ -5,7 +5,8 @@ namespace ui::picture {
 
 double leftIn(const NodeShape& shape, double width)
 {
-    const double share = shape.side == LabelSide::Right ? 0 : shape.side == LabelSide::Left ? 1 : 0.5;
+    using enum LabelSide;
+    const double share = shape.side == Right || shape.side == BelowRight ? 0 : shape.side == Left || shape.side == BelowLeft ? 1 : 0.5;
     return shape.room.left() + (shape.room.width() - width) * share;
 }
 
@@ -15,7 +16,7 @@ void addLog(NodeShape& shape, const raft::trace::NodeState& node, const Letters&
     constexpr double letter = 6.6; // of the words in a row, at scale 1
     const double pitch = letters.cellWidth + letters.gap();
     const std::vector<scene::LogPiece> pieces = scene::stripOf(
-        node, {static_cast<double>(letters.cells), letter * letters.scale / pitch, letters.terms});
+        node, {std::max<double>(letters.cells, letters.labelWidth / pitch), letter * letters.scale / pitch, letters.terms});
     if (pieces.empty())
         return;
     double width = -letters.gap();

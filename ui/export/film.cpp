@@ -100,6 +100,7 @@ FilmScene::FilmScene(std::shared_ptr<const raft::trace::TraceStore> run, const p
     const double logs = options.script.logsWidth ? std::min(options.script.logsWidth(m_logsTheme), options.size.width() * 0.45) : 0;
     m_look.size = QSizeF(options.size) - QSizeF(std::round(logs), std::min(footNeeded(), options.size.height() * 0.6));
     m_look.scale = theme.scale();
+    m_look.areLogsInView = logs > 0;
     m_look.fade = Duration(static_cast<std::int64_t>(fadeSeconds * options.rate * 1e6));
 }
 

@@ -29,7 +29,8 @@ function problemsOfPicture() {
     .filter(each => each.style.visibility === "hidden");
   const tiny = [...stage.querySelectorAll(".label .cell > rect")]
     .some(each => each.getBoundingClientRect().height < 12);
-  return [...lost.map(each => `${each.textContent} has no room`), ...tiny || !picture.layout.ring.cells ? ["tiny"] : [],
+  return [...lost.map(each => `${each.textContent} has no room`),
+    ...tiny || picture.layout.ring.hasOnlyNames ? ["tiny"] : [],
     ...parts.filter(box => box.left < edges.left || box.right > edges.right || box.top < edges.top ||
       box.bottom > edges.bottom || box.element.scrollWidth > box.element.offsetWidth)
       .map(box => `${box.name} is clipped`),
@@ -46,6 +47,7 @@ let captions = 0;
       player.drawStory();
       measureStage();
       player.draw(true);
+      followLogs();
       problems.push(...problemsOfPicture().map(problem => `${id}, step ${step + 1}: ${problem}`));
     }
   }
@@ -89,6 +91,22 @@ class Pictures(CourseTest):
         self.assertEqual(len(starts), 3)
         for row, start in zip(rows, starts):
             self.assertAlmostEqual(start, row["y"] + row["height"] / 2, delta=3)
+
+    def test_the_cluster_has_half_of_a_phones_width(self):
+        self.open(self.course)
+        for screen in (390, 844), (360, 640):
+            self.resize(*screen)
+            for link in "lesson=07-figure-7&step=2", "lesson=09-figure-8&step=4", "nodes=5&rules=basic&seed=1":
+                self.follow(link)
+                across = [place.real for place in self.places().values()]
+                self.assertGreater(max(across) - min(across), 0.4 * screen[0], link)  # between the centers
+
+    def test_rows_stand_in_for_logs_that_a_question_has_pushed_out_of_view(self):
+        self.resize(360, 640)
+        self.open(self.course, "lesson=09-figure-8&step=4")
+        self.assertEqual(self.texts("[data-node=S5] .cell"), ["1", "3"])
+        self.follow("lesson=09-figure-8&step=1")
+        self.assertEqual(self.texts(".label .cell"), [])
 
     def test_nothing_is_covered_or_clipped_at_any_caption(self):
         self.open(self.course)

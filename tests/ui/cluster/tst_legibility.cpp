@@ -88,6 +88,31 @@ private Q_SLOTS:
         QVERIFY2(problems.isEmpty(), qPrintable(problems));
     }
 
+    void rowsGiveWayBeforeNodesShrinkWhileTheLogsAreInView()
+    {
+        int withoutRows = 0;
+        for (int nodes = 3; nodes <= 7; ++nodes) {
+            for (const QSize size : {QSize(400, 280), QSize(512, 420), QSize(700, 260), QSize(1400, 800)}) {
+                for (const double scale : {1.0, 1.5}) {
+                    Look look;
+                    look.size = size;
+                    look.scale = scale;
+                    look.areLogsInView = true;
+                    const Picture picture = build(clusterOf(nodes), look);
+                    QCOMPARE(problemsOf(picture, QStringLiteral("logs-%1-%2").arg(nodes).arg(size.width())),
+                             "");
+                    const bool hasShrunk =
+                        picture.radius < std::min(42.0, 0.08 * size.height()) || picture.typeScale < scale;
+                    QVERIFY(!hasShrunk || picture.nodes[0].log.empty());
+                    QVERIFY(picture.radius >= 0.05 * size.height());
+                    QVERIFY(size.width() < 1000 || !picture.nodes[0].log.empty());
+                    withoutRows += picture.nodes[0].log.empty() ? 1 : 0;
+                }
+            }
+        }
+        QVERIFY(withoutRows > 0);
+    }
+
     void aPacketTellsItsFieldsInWords()
     {
         const trace::ClusterState state = clusterOf(3);
@@ -135,6 +160,7 @@ private Q_SLOTS:
                 Look look = lookAt(sizes.at(event.n / (run.size() / 24) % sizes.size()));
                 look.playhead = event.t;
                 look.news = news.at(run, event.n, event.t, 0);
+                look.areLogsInView = seed % 2 == 0;
                 look.whyLink = {60, 24};
                 problems +=
                     problemsOf(build(state, look), QStringLiteral("seed-%1-event-%2").arg(seed).arg(event.n));
