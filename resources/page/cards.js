@@ -8,7 +8,7 @@
 /**
  * @typedef {{label: string, look: string, nodes: number[]}} Side
  * @typedef {{what: string, state: string, look: string, node: number, askedAt: number, staysUntil: number}} Asked
- * @typedef {{notices: string[][], sides: (Side & {names: string})[], requests: Asked[], isByHand: boolean}} Cards
+ * @typedef {{notices: string[][], sides: Side[], requests: Asked[], isByHand: boolean}} Cards
  * @typedef {{share: number, fill?: () => void, side?: Side}} CardForm One way to show a card, at most so wide a share
  *     of the stage. The last form of a card is that for the band.
  * @typedef {{element: HTMLElement, forms: CardForm[], room?: Box, isInBand?: boolean, hasTriedBand?: boolean}} Card
@@ -29,12 +29,8 @@ function cardsOf({film, frame}, sides) {
     requests.push({what: film.texts[what], state: film.texts[state], node, askedAt,
       look: ["waiting", "right", "wrong", "local"][outcome], staysUntil: outcome === 0 ? Infinity : staysUntil});
   }
-  /** @type {(side: Side) => string} */
-  const namesOf = ({nodes}) =>
-    [...nodes.slice(0, 7).map(node => film.nodes[node].name), ...nodes.length > 7 ? [`+${nodes.length - 7}`] : []]
-      .join(", ");
   return {requests, isByHand: !byId("elections").hidden,
-    sides: sides.filter(side => side.label).map(side => ({...side, names: namesOf(side)})),
+    sides: sides.filter(side => side.label),
     notices: Object.entries({violation, joint, faults}).map(([id, text]) => [id, film.texts[text || 0]])};
 }
 
@@ -60,14 +56,9 @@ function makeCards({notices, sides, requests, isByHand}) {
   const [violation, joint, faults] = notices.map(([id, text]) =>
     ({element: Object.assign(byId(id), {textContent: text}),
       forms: !text ? [] : id === "joint" ? [{share: 1}, {share: 1}] : shares}));
-  const standings = sides.map(side => {
-    const element = html("p", `standing ${side.look}`);
-    /** @type {(share: number, text: string) => CardForm} */
-    const form = (share, text) => ({share, side: text === side.label ? side : undefined,
-      fill: () => element.replaceChildren(text)});
-    const named = `${side.names}: ${side.label}`;
-    return {element, forms: [form(0.5, side.label), form(0.25, side.label), form(0.4, named), form(1, named)]};
-  });
+  // In the band, the label of a side would name the wrong nodes, so it is left out instead.
+  const standings = sides.map(side => ({element: html("p", `standing ${side.look}`, side.label), hasTriedBand: true,
+    forms: [0.5, 0.25, 0.2, 1].map(share => ({share, side}))}));
   byId("standings").replaceChildren(...standings.map(card => card.element));
   fillClient([], false);
   /** @type {(hasTitle: boolean) => CardForm} */
@@ -80,17 +71,19 @@ function makeCards({notices, sides, requests, isByHand}) {
 }
 
 /**
- * A label without names must be nearer to the nodes of its own side than to all others.
+ * Whether a room reaches into the region of a side, which covers its nodes and the lines between them.
  * @param {Box} room
  * @param {Side} side
  * @param {Place[]} points
  */
-function pointsAt(room, {nodes}, points) {
-  const away = points.map(({x, y}) => Math.hypot(Math.max(room.x - x, 0, x - room.x - room.width),
-    Math.max(room.y - y, 0, y - room.y - room.height)));
-  const own = Math.min(...nodes.map(node => away[node]));
-  return own < 2.5 * points[0].radius + 40 &&
-    away.every((distance, node) => nodes.includes(node) || distance > own * 1.3);
+function touches(room, {nodes}, points) {
+  const shares = Array.from({length: 13}, (_, i) => i / 24); // up to the middle of a line, from both of its ends
+  return nodes.some(from => nodes.some(to => shares.some(share => {
+    const [a, b] = [points[from], points[to]];
+    const [x, y] = [a.x + (b.x - a.x) * share, a.y + (b.y - a.y) * share];
+    return Math.hypot(Math.max(room.x - x, 0, x - room.x - room.width),
+      Math.max(room.y - y, 0, y - room.y - room.height)) < 1.3 * a.radius + 1;
+  })));
 }
 
 /**
@@ -125,7 +118,8 @@ function placeCards(contents, order, stage) {
         /** @type {(axis: "x" | "y") => number} */
         const middle = axis => side ? side.nodes.reduce((sum, i) => sum + points[i][axis], 0) / side.nodes.length : 0;
         card.room = freeRoom(sizeOf(card, form), {x: middle("x"), y: middle("y")}, area, taken,
-          room => side ? pointsAt(room, side, points) : !isInRing(room));
+          room => side ? contents.sides.every(each => touches(room, each, points) === (each === side))
+            : !isInRing(room));
         return card.room;
       });
       if (card.room) taken.push(card.room);

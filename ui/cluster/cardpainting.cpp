@@ -62,7 +62,7 @@ void ClusterPainter::drawCards(QPainter& painter, const Picture& picture)
 {
     using enum ColorRole;
     for (const SideShape& side : picture.sides)
-        drawPlate(painter, {side.shownLabel, side.labelRoom, FontRole::SmallStrong}, picture.cardScale,
+        drawPlate(painter, {side.label, side.labelRoom, FontRole::SmallStrong}, picture.cardScale,
                   colorOf(side), side.hasMajority ? GoodSoft : FaultSoft);
     for (const Notice& notice : picture.notices) {
         const auto [edge, ground] = notice.kind == Notice::Kind::Violation ? std::pair(Alarm, AlarmSoft)

@@ -5,6 +5,8 @@
 #include "ui/cluster/freeroom.h"
 #include "ui/cluster/ruler.h"
 
+#include <QPainterPath>
+
 #include <algorithm>
 #include <cmath>
 #include <numeric>
@@ -18,23 +20,24 @@ constexpr double cardMargin = 6; // at the edges of the picture
 
 bool touches(const QRectF& room, const SideShape& side)
 {
-    for (const double across : {0.0, 0.5, 1.0}) {
-        for (const double down : {0.0, 1.0}) {
-            const QPointF point = room.topLeft() + QPointF(room.width() * across, room.height() * down);
-            const auto isNear = [&](QPointF center) { return QLineF(center, point).length() < side.reach; };
-            if (side.strangers.isEmpty() ? side.hull.containsPoint(point, Qt::OddEvenFill)
-                                         : std::ranges::any_of(side.centers, isNear))
-                return true;
-        }
+    if (side.strangers.isEmpty()) {
+        QPainterPath hull;
+        hull.addPolygon(side.hull);
+        hull.closeSubpath();
+        return hull.intersects(room);
     }
-    return false;
+    return std::ranges::any_of(side.centers, [&](QPointF center) {
+        const QPointF nearest(std::clamp(center.x(), room.left(), room.right()),
+                              std::clamp(center.y(), room.top(), room.bottom()));
+        return QLineF(center, nearest).length() < side.reach;
+    });
 }
 
-// A label without names must show by its place which side it means.
+// A label shows by its place which side it means. Where it cannot, it is left out.
 bool pointsAt(const QRectF& room, const SideShape& side, const Picture& picture)
 {
     const auto isOther = [&](const SideShape& other) { return &other != &side && touches(room, other); };
-    return touches(room.adjusted(-6, -6, 6, 6), side) && std::ranges::none_of(picture.sides, isOther);
+    return touches(room.adjusted(-2, -2, 2, 2), side) && std::ranges::none_of(picture.sides, isOther);
 }
 
 // Messages between the nodes of a side would fly over its label.
@@ -117,18 +120,13 @@ void Cards::addNotices(const Picture& picture, bool areNeutral)
 void Cards::addSides(const Picture& picture)
 {
     constexpr std::size_t maxNodesWithLinks = 5; // Between more, the links leave no gap.
-    constexpr std::size_t maxSidesInBand = 3;    // More would leave no room for the nodes.
     for (std::size_t i = 0; i < picture.sides.size(); ++i) {
         const SideShape& side = picture.sides[i];
         Card card{.owner = Owner::Side, .number = i, .forms = {}};
         if (side.nodes.size() <= maxNodesWithLinks)
             card.forms.push_back(formOf(side.label, FontRole::SmallStrong, 0.5, Nearness::BesideItsLinks));
-        for (const double share : {0.5, 0.25})
+        for (const double share : {0.5, 0.25, 0.16})
             card.forms.push_back(formOf(side.label, FontRole::SmallStrong, share, Nearness::AtItsSide));
-        const QString named = QString(scene::namesOf(side.nodes)) + QStringLiteral(": ") + side.label;
-        card.forms.push_back(formOf(named, FontRole::SmallStrong, 0.4, Nearness::Anywhere));
-        if (picture.sides.size() <= maxSidesInBand)
-            card.inBand = formOf(named, FontRole::SmallStrong, 1, Nearness::Anywhere);
         m_cards.push_back(std::move(card));
     }
 }
@@ -191,8 +189,6 @@ QRectF Cards::roomFor(const Card& card, const Form& form, const Picture& picture
     const SideShape& side = picture.sides[card.number];
     const QPointF middle = std::accumulate(side.centers.begin(), side.centers.end(), QPointF())
         / static_cast<double>(side.centers.size());
-    if (form.nearness == Nearness::Anywhere)
-        return freeRoom(form.size, middle, m_area, taken);
     std::vector<QRectF> avoided = taken;
     if (form.nearness == Nearness::BesideItsLinks)
         addLinksOf(side, avoided);
@@ -240,7 +236,6 @@ void Cards::putInto(Picture& picture) const
             break;
         case Owner::Side:
             picture.sides[card.number].labelRoom = card.room;
-            picture.sides[card.number].shownLabel = card.form.words;
             break;
         case Owner::Client:
             picture.clientName = card.form.words;

@@ -6,7 +6,8 @@
 
 // Everything that stands between the nodes: notices, the labels of sides and the clients' card. They
 // are placed in one pass, the most important first, each in room that nothing else has taken. A card that finds none
-// moves to a band at the top of the picture, which the nodes must then leave free.
+// moves to a band at the top of the picture, which the nodes must then leave free. The label of a side is left out
+// instead, because it would name the wrong nodes there.
 namespace ui::picture {
 
 inline constexpr QMarginsF cardRim(9, 3, 9, 3); // around the words of a notice or of a side's label

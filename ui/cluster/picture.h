@@ -162,7 +162,6 @@ struct SideShape { // one side of a partition
     QList<QPointF> strangers; // other nodes that stand inside the hull
     QString label;            // "majority, 3 of 5"
     bool hasMajority = false; // of running voters
-    QString shownLabel;       // with the names of its nodes if it stands apart from them
     QRectF labelRoom;         // null if it has none
     friend bool operator==(const SideShape&, const SideShape&) = default;
 };

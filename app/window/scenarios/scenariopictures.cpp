@@ -100,7 +100,7 @@ ui::picture::Picture cardOf(const ClusterState& state, ui::picture::Look look)
     }
     picture.radius = radius;
     for (ui::picture::SideShape& side : picture.sides)
-        side.shownLabel.clear(); // A card has no room for it.
+        side.label.clear(); // A card has no room for it.
     picture.arrangement = ui::picture::Arrangement::Ring;
     picture.middle = QPointF(picture.size.width() / 2, picture.size.height() * 0.57);
     picture.labelled = false;

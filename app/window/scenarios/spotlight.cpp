@@ -65,7 +65,6 @@ void hideMajorities(Picture& picture)
     }
     for (ui::picture::SideShape& side : picture.sides) {
         side.label.clear();
-        side.shownLabel.clear();
         side.hasMajority = false;
     }
 }

@@ -21,15 +21,32 @@ const meet = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom 
   reaches(a, b) && reaches(b, a);
 const PARTS = `.back, .crown, .label > text, :is(.label, .overwrite) :is(.cell, .stretch) > rect:first-child,
   .news > text, .message .caption, #stage p, #elections`;
+// Whether a label, with a margin of so many pixels, reaches into what is painted for a side.
+function meetsSide(label, side, margin) {
+  const {x, y, width, height} = label.getBoundingClientRect();
+  const [corner, shares] = [stage.getBoundingClientRect(), Array.from({length: 21}, (_, i) => i / 20)];
+  return shares.flatMap(share => [[share, 0], [share, 1], [0, share], [1, share]]).some(([across, down]) => {
+    const point = new DOMPoint(x - corner.x - margin + (width + 2 * margin) * across,
+      y - corner.y - margin + (height + 2 * margin) * down);
+    return side.isPointInFill(point) || side.isPointInStroke(point);
+  });
+}
+let sideLabels = 0;
+function misplacedLabels() {
+  const sides = [...stage.querySelectorAll(".side")];
+  return [...stage.querySelectorAll(".standing")].filter((label, own) => label.style.visibility !== "hidden" &&
+    ++sideLabels && sides.some((side, i) => meetsSide(label, side, i === own ? 4 : -2) !== (i === own)))
+    .map(label => `${label.textContent} does not touch its side alone`);
+}
 function problemsOfPicture() {
   const edges = stage.getBoundingClientRect();
   const parts = [...stage.querySelectorAll(PARTS)].filter(each => getComputedStyle(each).visibility === "visible")
     .map(boxOf).filter(box => box.right > box.left);
-  const lost = [...stage.querySelectorAll(`p:not(:empty, #faults${innerWidth < 500 ? ", #client" : ""})`)]
+  const lost = [...stage.querySelectorAll(`p:not(:empty, .standing, #faults${innerWidth < 500 ? ", #client" : ""})`)]
     .filter(each => each.style.visibility === "hidden");
   const tiny = [...stage.querySelectorAll(".label .cell > rect")]
     .some(each => each.getBoundingClientRect().height < 12);
-  return [...lost.map(each => `${each.textContent} has no room`),
+  return [...lost.map(each => `${each.textContent} has no room`), ...misplacedLabels(),
     ...tiny || picture.layout.ring.hasOnlyNames ? ["tiny"] : [],
     ...parts.filter(box => box.left < edges.left || box.right > edges.right || box.top < edges.top ||
       box.bottom > edges.bottom || box.element.scrollWidth > box.element.offsetWidth)
@@ -44,6 +61,7 @@ let captions = 0;
     await visit(new URLSearchParams({lesson: id, seed: 1}));
     for (let step = 0; step < player.captions.length; ++step, ++captions) {
       player.seekStep(step);
+      player.picks[step].push(-1); // An open question hides the labels of sides.
       player.drawStory();
       measureStage();
       player.draw(true);
@@ -51,6 +69,7 @@ let captions = 0;
       problems.push(...problemsOfPicture().map(problem => `${id}, step ${step + 1}: ${problem}`));
     }
   }
+  if (sideLabels < 20) problems.push(`only ${sideLabels} sides have a label`);
 })().then(() => done([captions, problems]), error => done([0, [String(error)]]))"""
 
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ui/cluster/clusterpainter.h"
+#include "ui/cluster/sides.h"
 
 #include <QPaintEngine>
 #include <QPainter>
@@ -95,8 +96,17 @@ inline std::vector<Part> partsOf(const ui::picture::Picture& picture, QStringLis
     };
     for (const ui::picture::Notice& notice : picture.notices)
         addCard(notice.words, notice.room);
-    for (const ui::picture::SideShape& side : picture.sides)
-        addCard(picture.sides.size() <= 3 ? side.label : QString(), side.labelRoom);
+    for (const ui::picture::SideShape& side : picture.sides) {
+        parts.push_back({"the label " + side.label, side.labelRoom});
+        for (const ui::picture::SideShape& other : picture.sides) {
+            const bool isOwn = &other == &side;
+            if (side.labelRoom.isNull() || (!isOwn && !other.strangers.isEmpty()))
+                continue; // The thin bands of a scattered side may pass beneath any label.
+            const double rim = isOwn ? 3 : -1;
+            if (regionOf(other).intersects(side.labelRoom.adjusted(-rim, -rim, rim, rim)) != isOwn)
+                problems << side.label + (isOwn ? " does not touch its side" : " touches another side");
+        }
+    }
     parts.push_back({"the clients' card", picture.client});
     parts.push_back({"the Why link", picture.whyLink});
     std::erase_if(parts, [](const Part& part) { return part.rect.isEmpty(); });

@@ -113,6 +113,23 @@ private Q_SLOTS:
         QVERIFY(withoutRows > 0);
     }
 
+    void eachSideOfAPartitionHasItsLabelWhereThereIsRoom()
+    {
+        for (const std::size_t minority : {1U, 2U}) {
+            trace::ClusterState state = clusterOf(5);
+            trace::fault::Partition partition{{}, {{}, {}}};
+            for (std::size_t i = 0; i < state.nodes.size(); ++i)
+                partition.groups[i < minority ? 0 : 1].push_back(state.nodes[i].id);
+            state.faults.emplace_back().fault = partition;
+            for (const QSize size : {QSize(680, 400), QSize(858, 460), QSize(1400, 800)}) {
+                Picture picture = build(state, lookAt(size));
+                QCOMPARE(problemsOf(picture, "sides"), "");
+                std::swap(picture.sides.at(0).labelRoom, picture.sides.at(1).labelRoom);
+                QCOMPARE(legibility::problemsOf(picture, m_theme).filter("touches another side").size(), 2);
+            }
+        }
+    }
+
     void aPacketTellsItsFieldsInWords()
     {
         const trace::ClusterState state = clusterOf(3);
