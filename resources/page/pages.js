@@ -3,7 +3,7 @@
 /* global COMMANDS, Engine, ExercisePanel, FREE_PLAY, Notebook, Opening, Player, addressOf, askAboutLogs, askForStudent,
    byId, closeDialog, copyLink, drawContents, drawLegend, dropClicksOfTaps, engine:writable, exerciseButtons,
    fileOfLink, followPointer, hideMenu, kept, labels, lessonOfLogs, notify, page, picture, scrubber, setLabel, speedBox,
-   switchTheme, unpack */
+   legendOfRoles, switchTheme, unpack */
 /* exported courseVersionOf, linkToVariant, sequelOf */
 "use strict";
 
@@ -423,6 +423,7 @@ async function speak(code) {
   for (const element of document.querySelectorAll("[data-label]"))
     setLabel(byId(element.id), labels[element.getAttribute("data-label") || ""]);
   drawLegend();
+  byId("legend").prepend(...legendOfRoles());
 }
 
 async function startPage() {

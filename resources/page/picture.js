@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // Draws the cluster: nodes, the sides of a partition and links.
-/* global RADIUS, cardsOf, drawArrows, drawLabel, drawMessages, drawNews, filledBy, labelOf, labels, placeCards,
+/* global RADIUS, cardsOf, drawArrows, drawLabel, drawMessages, drawNews, filledBy, html, labelOf, labels, placeCards,
    rowAt, termClass */
-/* exported Picture */
+/* exported Picture, legendOfRoles */
 "use strict";
 
 /**
@@ -98,6 +98,32 @@ function drawRingButton() {
 }
 
 /**
+ * A leader has a crown, and a candidate raises a flag.
+ * @param {string} look
+ */
+function drawEmblem(look) {
+  return look.startsWith("leader") ? svg("path", {class: "crown", d: "M-14-46l-4-17 11 7 7-12 7 12 11-7-4 17z"})
+    : look.includes("candidate") ? svg("path", {class: "flag", d: "M-12-30v-34h29l-7 7 7 7h-29z"}) : "";
+}
+
+function legendOfRoles() {
+  return ["leader", "candidate", "follower"].map(role => html("li", "t1",
+    svg("svg", {class: `symbol ${role}`, viewBox: "-52 -68 104 104"}, svg("circle", {class: "disc", r: RADIUS - 8}),
+      drawEmblem(role)), labels[role]));
+}
+
+/**
+ * A candidate's votes stand along the lower rim of its disc.
+ * @param {string} marks one character for each voter
+ */
+function drawVotes(marks) {
+  const step = Math.min(0.5, 6 / marks.length);
+  const angles = [...marks].map((_, i) => (i - (marks.length - 1) / 2) * step);
+  return svg("text", {"class": "votes", "font-size": 24 * step, "x": angles.map(each => 23 * Math.sin(each)).join(" "),
+    "y": angles.map(each => 23 * Math.cos(each)).join(" ")}, marks);
+}
+
+/**
  * @param {View} view
  * @param {FilmNode} node
  * @param {Place} place
@@ -114,10 +140,9 @@ function drawNode({film, frame, highlight, selected, shows, isAsking}, node, pla
     group.append(svg("circle", {class: "halo", r: RADIUS + 9}));
   group.append(svg("circle", {class: "back", r: RADIUS}, svg("title", {}, labels.aboutTimer)),
     svg("circle", {class: "disc", r: RADIUS - 8}), hasRingButton ? drawRingButton() : "");
-  if (hasRole && classes.startsWith("leader"))
-    group.append(svg("path", {class: "crown", d: "M-14-46l-4-17 11 7 7-12 7 12 11-7-4 17z"}));
+  if (hasRole) group.append(drawEmblem(classes));
   if (isDown) group.append(svg("path", {class: "cross", d: "M-22-22l11 11M22-22l-11 11M-22 22l11-11M22 22l-11-11"}));
-  if (shows("votes")) group.append(svg("text", {class: "votes", y: -54}, film.texts[votes]));
+  if (shows("votes") && votes) group.append(drawVotes(film.texts[votes]));
   // The term stays readable in a small disc.
   const size = Math.max(23, Math.min(term > 99 ? 30 : 40, 13 * RADIUS / place.radius));
   if (shows("terms")) group.append(svg("text", {"class": "term", "font-size": size}, term < 0 ? "?" : String(term)));

@@ -46,7 +46,7 @@ DrawSample nodeSample(raft::Role role, bool hasTimer, bool up = true)
 {
     return [role, hasTimer, up](QPainter& painter, const Theme& theme) {
         picture::NodeShape node;
-        node.center = {0, 2};
+        node.center = {0, 2.5};
         node.radius = 10.5;
         node.term = raft::Term(1);
         node.role = role;

@@ -47,6 +47,17 @@ void drawGlowInRings(QPainter& painter, const QRadialGradient& light)
     }
 }
 
+// A candidate raises a flag where a leader has its crown. A pre-candidate's flag is hollow.
+void drawCandidateFlag(QPainter& painter, const NodeShape& node, const Theme& theme)
+{
+    const QColor color = theme.termColor(node.term.value());
+    const auto at = [&node](double x, double y) { return node.center + QPointF(x, y) * node.radius; };
+    painter.setPen(QPen(color, std::max(1.4, node.radius * 0.06), Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    painter.setBrush(node.role == Role::Candidate ? color : theme.color(ColorRole::Canvas));
+    painter.drawLine(at(-0.3, -0.82), at(-0.3, -1.58));
+    painter.drawPolygon(QPolygonF{{at(-0.3, -1.58), at(0.42, -1.58), at(0.24, -1.42), at(0.42, -1.26), at(-0.3, -1.26)}});
+}
+
 } // namespace
 
 void ClusterPainter::drawNode(QPainter& painter, const NodeShape& node, const Picture& picture, const Highlight& highlight)
@@ -87,6 +98,8 @@ void ClusterPainter::drawSymbol(QPainter& painter, const NodeShape& node) const
     drawTrack(painter, node);
     drawBody(painter, node);
     drawTimer(painter, node);
+    if (node.isCampaigning())
+        drawCandidateFlag(painter, node, m_theme);
     if (node.role == Role::Leader)
         drawCrownAt(painter, node.center - QPointF(0, node.radius * 1.13), node.radius * 1.2, m_theme.termColor(node.term.value()), true);
 }
@@ -157,6 +170,7 @@ void ClusterPainter::drawKeptBody(QPainter& painter, const NodeShape& node)
     painter.drawPixmap(corner, *kept);
 }
 
+// The roles differ without color: a follower is pale, a candidate is hollow and dashed, and a leader is solid.
 void ClusterPainter::drawBody(QPainter& painter, const NodeShape& node) const
 {
     const double r = node.radius * 0.86;
@@ -164,16 +178,19 @@ void ClusterPainter::drawBody(QPainter& painter, const NodeShape& node) const
     const QColor fill = node.up ? m_theme.termFill(node.term.value()) : m_theme.color(ColorRole::DownFill);
     const double stroke = std::max(1.4, node.radius * 0.055);
     QPen rim(node.up ? term : m_theme.color(ColorRole::Down), stroke);
-    if (node.up && (node.role == Role::Candidate || node.role == Role::PreCandidate)) {
-        rim.setStyle(Qt::CustomDashLine);
-        rim.setDashPattern({2.2, 2.0});
-        rim.setWidthF(stroke * (node.role == Role::Candidate ? 1.3 : 0.9));
+    const bool leads = node.up && node.role == Role::Leader;
+    if (node.isCampaigning()) {
+        rim.setCapStyle(Qt::FlatCap);
+        rim.setDashPattern({2.6, 1.8});
+        rim.setWidthF(stroke * (node.role == Role::Candidate ? 1.5 : 0.9));
     } else if (node.up && (node.role == Role::Learner || !node.voter)) {
         rim.setStyle(Qt::DotLine);
     }
     painter.setPen(rim);
     const double size = node.role == Role::Learner || !node.voter ? r * 0.8 : r;
-    if (m_theme.kind() == ThemeKind::HighContrast) {
+    if (leads || node.isCampaigning()) {
+        painter.setBrush(leads ? term : m_theme.color(ColorRole::Canvas));
+    } else if (m_theme.kind() == ThemeKind::HighContrast) {
         painter.setBrush(fill);
     } else { // a little lighter above, as a ball is
         QRadialGradient ball(node.center - QPointF(0, size * 0.55), size * 1.7);
@@ -183,17 +200,14 @@ void ClusterPainter::drawBody(QPainter& painter, const NodeShape& node) const
         painter.setBrush(ball);
     }
     painter.drawEllipse(node.center, size, size);
-    if (node.up && node.role == Role::Leader) { // a double ring
-        painter.setBrush(Qt::NoBrush);
-        painter.drawEllipse(node.center, r * 0.84, r * 0.84);
-    }
     // With larger type a node is smaller, since its words need room: its number then takes more of it.
     const double larger = std::clamp(m_theme.scale(), 1.0, node.term.value() > 999 ? 1.2 : node.term.value() > 99 ? 1.4 : 1.9);
     QFont font = m_theme.font(FontRole::NodeTerm);
     const int least = node.term.value() <= 99 && node.radius >= 13 ? 12 : 9;
     font.setPixelSize(std::max(least, static_cast<int>(node.radius * larger * (node.term.value() > 999 ? 0.36 : 0.5))));
     painter.setFont(font);
-    painter.setPen(node.up ? m_theme.termFillText(node.term.value()) : m_theme.color(ColorRole::TextMuted));
+    const QColor ink = leads ? m_theme.termText(node.term.value()) : m_theme.termFillText(node.term.value());
+    painter.setPen(ink);
     if (node.up && node.showsTerm) // what is down has its cross there
         painter.drawText(QRectF(node.center.x() - r, node.center.y() - r, 2 * r, 2 * r), Qt::AlignCenter, node.isTermKnown ? text::of(node.term) : QStringLiteral("?"));
     if (!node.up) {
@@ -204,7 +218,7 @@ void ClusterPainter::drawBody(QPainter& painter, const NodeShape& node) const
     } else if (node.paused) {
         const double w = r * 0.16;
         painter.setPen(Qt::NoPen);
-        painter.setBrush(m_theme.color(ColorRole::Fault));
+        painter.setBrush(leads ? ink : m_theme.color(ColorRole::Fault));
         for (const double x : {-0.62, 0.46})
             painter.drawRoundedRect(QRectF(node.center.x() + r * x, node.center.y() - r * 0.36, w, r * 0.72), w / 3, w / 3);
     }
@@ -317,6 +331,10 @@ void ClusterPainter::drawCrowns(QPainter& painter, const Picture& picture)
 {
     constexpr double smallest = 18; // for a node of this radius
     for (const NodeShape& node : picture.nodes) {
+        if (const QRectF flag = node.flag(); !flag.isNull() && isExposed(flag.adjusted(-3, -3, 3, 3))) {
+            stamp(painter, QStringLiteral("flag %1 %2").arg(static_cast<int>(node.role)).arg(node.term.value()), flag.adjusted(-2, -2, 2, 2),
+                  [&](QPainter& on) { drawCandidateFlag(on, node, m_theme); });
+        }
         if (!node.up || node.role != Role::Leader)
             continue;
         const QPointF base(node.center.x(), node.center.y() - node.radius * 1.13);

@@ -93,7 +93,7 @@ void spreadVotes(NodeShape& shape, QPointF middle)
 
 void addVotes(NodeShape& shape, const NodeState& node, const Picture& picture)
 {
-    if (!node.up || (node.role != Role::Candidate && node.role != Role::PreCandidate))
+    if (!shape.isCampaigning())
         return;
     for (const VoteView& vote : node.votes) {
         const NodeShape* voter = picture.node(vote.voter);
@@ -185,6 +185,11 @@ const NodeShape* Picture::node(const NodeId& id) const
     return found == nodes.end() ? nullptr : &*found;
 }
 
+QRectF NodeShape::flag() const
+{
+    return isCampaigning() ? QRectF(center + QPointF(-0.34, -crownReach) * radius, QSizeF(0.8, 0.84) * radius) : QRectF();
+}
+
 QRectF Picture::crownOf(const NodeShape& shape) const
 {
     if (!shape.up || shape.role != Role::Leader)
@@ -272,7 +277,7 @@ QRectF nameOf(const NodeShape& shape, const Picture& picture, double scale)
     }
     QPointF way = picture.arrangement == Arrangement::Ring ? shape.center - picture.middle : QPointF(0, 1);
     way /= std::max(1e-6, lengthOf(way));
-    const bool isCrowned = shape.up && shape.role == Role::Leader && way.y() < -0.5; // the crown stands where the name would
+    const bool isCrowned = ((shape.up && shape.role == Role::Leader) || shape.isCampaigning()) && way.y() < -0.5; // the crown or the flag stands where the name would
     const QPointF at = shape.center + way * (shape.radius * (isCrowned ? crownReach : labelGap) + 10 * scale);
     return {at.x() - room.width() / 2, at.y() - room.height() / 2, room.width(), room.height()};
 }

@@ -99,6 +99,8 @@ struct NodeShape {
     QRectF room;                     // for all its words, outside of the ring; without labels for a short name
     QRectF label;                    // the first line of that, with the name and the role
     QRectF logRect;
+    bool isCampaigning() const { return up && (role == raft::Role::Candidate || role == raft::Role::PreCandidate); }
+    QRectF flag() const; // with its pole; null unless it is campaigning
     friend bool operator==(const NodeShape&, const NodeShape&) = default;
 };
 

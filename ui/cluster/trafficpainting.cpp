@@ -135,7 +135,7 @@ std::vector<QRectF> takenByNodes(const Picture& picture)
         const QPointF reach(node.radius * 1.12, node.radius * 1.12);
         taken.emplace_back(node.center - reach, node.center + reach);
         taken.push_back(picture.wordsOf(node));
-        taken.push_back(picture.crownOf(node));
+        taken.push_back(picture.crownOf(node) | node.flag());
     }
     addRoomsOfSidesAndNotices(taken, picture);
     taken.insert(taken.end(), {picture.client, picture.whyLink});

@@ -12,6 +12,8 @@ Value labels()
     const cluster::Verb& byHand = cluster::verbOf(electionsByHand);
     return Value::object({
         {"leader", PageTr::tr("Leader")},
+        {"candidate", PageTr::tr("Candidate")},
+        {"follower", PageTr::tr("Follower")},
         {"term", PageTr::tr("Term")},
         {"committed", PageTr::tr("Committed")},
         {"known", PageTr::tr("Known to be committed")},

@@ -81,6 +81,8 @@ class Pictures(CourseTest):
         self.open(self.course, "lesson=02-split-vote&step=3")
         self.assertEqual(self.texts(".vote"), ["1 vote, needs 3", "1 vote, needs 3", "voted for S1", "voted for S2"])
         self.assertEqual(self.texts(".denial"), ["denied S2", "denied S1"])
+        self.assertEqual(self.texts(".node:has(.flag) .name"), ["S1", "S2"])
+        self.assertEqual(self.texts("#legend li:has(.symbol)"), ["Leader", "Candidate", "Follower"])
         self.follow("lesson=07-figure-7&step=2")
         self.browser.execute_script("player.seek(player.time - 2000); player.pause()")
         self.assertEqual(self.texts("[data-node=S5] .denial"), ["denied S1", "(S1's log is behind)"])

@@ -130,6 +130,32 @@ private Q_SLOTS:
         }
     }
 
+    void theRolesDifferInGray()
+    {
+        for (const ui::ThemeKind kind : {ui::ThemeKind::Light, ui::ThemeKind::Dark}) {
+            const ui::Theme theme(kind);
+            for (int term = 1; term <= ui::Theme::termCycle(); ++term) {
+                std::vector<int> inks; // how far each disc differs from the ground
+                for (const Role role : {Role::Candidate, Role::Follower, Role::Leader}) {
+                    NodeShape node;
+                    node.center = {50, 50};
+                    node.radius = 30;
+                    node.term = Term(static_cast<std::uint64_t>(term));
+                    node.role = role;
+                    node.up = true;
+                    QImage image(100, 100, QImage::Format_RGB32);
+                    image.fill(theme.color(ui::ColorRole::Canvas));
+                    QPainter painter(&image);
+                    ClusterPainter(theme).drawSymbol(painter, node);
+                    inks.push_back(std::abs(qGray(image.pixel(50, 64)) - qGray(image.pixel(0, 0))));
+                    QCOMPARE(image.pixel(50, 8) == image.pixel(0, 0),
+                             role == Role::Follower); // a flag or a crown
+                }
+                QVERIFY(inks[0] + 15 < inks[1] && inks[1] + 40 < inks[2]);
+            }
+        }
+    }
+
     void aPacketTellsItsFieldsInWords()
     {
         const trace::ClusterState state = clusterOf(3);
