@@ -5,31 +5,11 @@
 
 #include <QLocale>
 #include <QPainter>
-#include <QPainterPath>
 
 #include <algorithm>
 #include <cmath>
-#include <numbers>
 
 namespace ui {
-
-namespace {
-
-QPainterPath polygon(QPointF middle, double radius, int corners, double inner = 1)
-{
-    QPainterPath path;
-    const int points = inner < 1 ? corners * 2 : corners;
-    for (int i = 0; i < points; ++i) {
-        const double angle = -std::numbers::pi / 2 + 2 * std::numbers::pi * i / points;
-        const double reach = inner < 1 && i % 2 == 1 ? radius * inner : radius;
-        const QPointF corner = middle + QPointF(std::cos(angle), std::sin(angle)) * reach;
-        i == 0 ? path.moveTo(corner) : path.lineTo(corner);
-    }
-    path.closeSubpath();
-    return path;
-}
-
-} // namespace
 
 ChartLegend::ChartLegend(ThemeManager& themes, QWidget* parent) : QWidget(parent), m_themes(themes)
 {
@@ -108,7 +88,7 @@ void ChartLegend::drawSign(QPainter& painter, const LegendItem& item, const QRec
     const QPointF middle = area.center();
     const double radius = theme.scaled(3.6);
     if (item.line != Qt::NoPen) {
-        painter.setPen(QPen(item.color, theme.scaled(1.6), item.line));
+        painter.setPen(QPen(item.color, theme.scaled(item.lineWidth), item.line));
         painter.drawLine(QPointF(area.left(), middle.y()), QPointF(area.right(), middle.y()));
     }
     painter.setPen(Qt::NoPen);
@@ -123,11 +103,6 @@ void ChartLegend::drawSign(QPainter& painter, const LegendItem& item, const QRec
         return;
     case LegendItem::Shape::Block: painter.drawRoundedRect(box.adjusted(-1, -1, 1, 1), 2, 2); return;
     case LegendItem::Shape::Dot: painter.drawEllipse(box); return;
-    case LegendItem::Shape::Square: painter.drawRect(box.adjusted(0.4, 0.4, -0.4, -0.4)); return;
-    case LegendItem::Shape::Triangle: painter.drawPath(polygon(middle + QPointF(0, radius * 0.2), radius * 1.25, 3)); return;
-    case LegendItem::Shape::Diamond: painter.drawPath(polygon(middle, radius * 1.2, 4)); return;
-    case LegendItem::Shape::Pentagon: painter.drawPath(polygon(middle, radius * 1.15, 5)); return;
-    case LegendItem::Shape::Star: painter.drawPath(polygon(middle, radius * 1.35, 5, 0.45)); return;
     }
 }
 

@@ -15,11 +15,12 @@ class ThemeManager;
 
 // What a colour, a dash and a shape stand for.
 struct LegendItem {
-    enum class Shape { None, Block, Hatch, Dot, Square, Triangle, Diamond, Pentagon, Star };
+    enum class Shape { None, Block, Hatch, Dot };
     QString text;
     QColor color;
     Shape shape = Shape::Block;
     Qt::PenStyle line = Qt::NoPen; // behind the shape
+    double lineWidth = 1.6;
     friend bool operator==(const LegendItem&, const LegendItem&) = default;
 };
 

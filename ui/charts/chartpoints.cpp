@@ -13,7 +13,6 @@ namespace {
 
 constexpr Duration shortestColumn{100'000}; // shorter than a few heartbeats, rates are nothing but noise
 constexpr int columns = 60;
-constexpr int markersEach = 4;
 
 std::size_t firstAfter(const std::vector<Sample>& samples, Time time)
 {
@@ -86,7 +85,7 @@ Scale scaleFor(double highest, bool wholeNumbers, int ticks)
     return {std::max(step, half * std::ceil(highest * 1.08 / half)), step};
 }
 
-QList<QPointF> staircase(const Track& track, const Window& window, Time until, double lift, std::size_t most)
+QList<QPointF> staircase(const Track& track, const Window& window, Time until, std::size_t most)
 {
     QList<QPointF> points;
     const std::vector<Sample>& samples = track.samples();
@@ -98,33 +97,53 @@ QList<QPointF> staircase(const Track& track, const Window& window, Time until, d
     double value = 0;
     if (at > 0) {
         value = samples[at - 1].value;
-        points.append({window.fromSeconds(), value + lift});
+        points.append({window.fromSeconds(), value});
     }
     const std::size_t stride = std::max<std::size_t>(1, (last - at + most - 1) / most);
     for (; at < last; at += stride) {
         const Sample& sample = samples[std::min(at + stride - 1, last - 1)];
         const double x = seconds(sample.at);
         if (!points.isEmpty())
-            points.append({x, value + lift});
+            points.append({x, value});
         value = sample.value;
-        points.append({x, value + lift});
+        points.append({x, value});
     }
-    points.append({seconds(end), value + lift});
+    points.append({seconds(end), value});
     return points;
 }
 
-QList<QPointF> markers(const Track& track, const Window& window, Time until, double lift, std::size_t row, std::size_t rows)
+Extremes extremesOf(const std::vector<const Track*>& tracks, const Window& window, Time until, std::size_t most)
 {
-    QList<QPointF> points;
-    const Time end = std::min(window.to, until);
-    const double share = (static_cast<double>(row) + 0.5) / static_cast<double>(std::max<std::size_t>(1, rows));
-    for (int i = 0; i < markersEach; ++i) {
-        const auto offset = static_cast<std::int64_t>((i + share) / markersEach * static_cast<double>((end - window.from).count()));
-        const Time time = window.from + Duration(offset);
-        if (const auto value = track.valueAt(time))
-            points.append({seconds(time), *value + lift});
+    const Time end = std::max(window.from, std::min(window.to, until));
+    std::vector<Time> times{window.from};
+    for (const Track* track : tracks) {
+        const std::vector<Sample>& samples = track->samples();
+        for (std::size_t at = firstAfter(samples, window.from), last = firstAfter(samples, end); at < last && times.size() <= most; ++at)
+            times.push_back(samples[at].at);
     }
-    return points;
+    if (times.size() > most) {
+        times.resize(most);
+        for (std::size_t i = 0; i < most; ++i)
+            times[i] = window.from + (end - window.from) * static_cast<std::int64_t>(i) / static_cast<std::int64_t>(most - 1);
+    }
+    std::ranges::sort(times);
+    Extremes extremes;
+    std::vector<double> values;
+    for (const Time time : times) {
+        values.clear();
+        for (const Track* track : tracks) {
+            if (const auto value = track->valueAt(time))
+                values.push_back(*value);
+        }
+        if (values.empty())
+            continue;
+        const auto [lowest, highest] = std::ranges::minmax(values);
+        if (extremes.highest.valueAt(time) != highest)
+            extremes.highest.add(time, highest);
+        if (extremes.lowest.valueAt(time) != lowest)
+            extremes.lowest.add(time, lowest);
+    }
+    return extremes;
 }
 
 QList<QPointF> dots(const Track& track, const Window& window, std::size_t most)

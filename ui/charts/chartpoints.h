@@ -48,9 +48,13 @@ Scale scaleFor(double highest, bool wholeNumbers, int ticks = 4);
 int decimalsOf(double step); // that tell the labels of such steps apart
 
 // A staircase: a value holds until the next one; up to `until`. At most `most` steps are drawn.
-QList<QPointF> staircase(const Track& track, const Window& window, raft::Time until, double lift, std::size_t most = 400);
-// A few points of a staircase at places of its own, so that lines that lie upon each other are told apart.
-QList<QPointF> markers(const Track& track, const Window& window, raft::Time until, double lift, std::size_t row, std::size_t rows);
+QList<QPointF> staircase(const Track& track, const Window& window, raft::Time until, std::size_t most = 400);
+// The highest and the lowest of several tracks within the window. If they change more than `most` times there, they are
+// compared at so many even steps.
+struct Extremes {
+    Track highest, lowest;
+};
+Extremes extremesOf(const std::vector<const Track*>& tracks, const Window& window, raft::Time until, std::size_t most = 400);
 QList<QPointF> dots(const Track& track, const Window& window, std::size_t most = 1'000);
 
 // For each kind of what is counted the upper edge of its layer, so many a second; each stands on the one before it.

@@ -7,42 +7,16 @@
 #include "ui/charts/chartpane.h"
 
 #include <algorithm>
-#include <array>
 
 namespace ui {
 
 using namespace charts;
 
-namespace {
-
-constexpr std::array shapes{LegendItem::Shape::Dot,     LegendItem::Shape::Square,   LegendItem::Shape::Triangle,
-                            LegendItem::Shape::Diamond, LegendItem::Shape::Pentagon, LegendItem::Shape::Star};
-constexpr std::array markerShapes{QScatterSeries::MarkerShapeCircle,           QScatterSeries::MarkerShapeRectangle,
-                                  QScatterSeries::MarkerShapeTriangle,         QScatterSeries::MarkerShapeRotatedRectangle,
-                                  QScatterSeries::MarkerShapePentagon,         QScatterSeries::MarkerShapeStar};
-
-} // namespace
-
-// Lines that would lie upon each other are drawn side by side, all of them within a fifth of one index or term: so each is still
-// seen where it belongs.
-double liftOf(std::size_t nodes, const Scale& scale)
+NodesPlot::NodesPlot(What what, ChartPane* pane)
+    : Plot(pane), m_what(what), m_highest(new QLineSeries), m_lowest(new QLineSeries), m_selected(new QLineSeries)
 {
-    constexpr double beside = 0.011, most = 0.2; // of the scale; of a whole number
-    return nodes > mostStyledNodes || nodes < 2 ? 0 : std::min(scale.top * beside, most / static_cast<double>(nodes - 1));
-}
-
-NodeStyle nodeStyle(const Theme& theme, std::size_t node)
-{
-    const QColor accent = theme.color(ColorRole::Accent);
-    const QColor text = theme.color(ColorRole::Text);
-    const QColor muted = theme.color(ColorRole::TextFaint);
-    const std::array colors{accent, text, muted, mixed(accent, text, 0.55), mixed(accent, muted, 0.5)};
-    return {colors[node % colors.size()], dashes[node % dashes.size()], markerShapes[node % markerShapes.size()],
-            static_cast<int>(node % shapes.size())};
-}
-
-NodesPlot::NodesPlot(What what, ChartPane* pane) : Plot(pane), m_what(what)
-{
+    for (QLineSeries* line : {m_highest, m_lowest, m_selected})
+        pane->canvas()->addSeries(line);
     if (what != What::Terms)
         return;
     for (int i = 0; i < Theme::termCycle(); ++i) {
@@ -75,16 +49,6 @@ const Track& NodesPlot::trackOf(const NodeTracks& node, Track& room) const
     return room;
 }
 
-void NodesPlot::addNodes(std::size_t count)
-{
-    while (m_nodes.size() < count) {
-        Lines lines{new QLineSeries, new QScatterSeries};
-        pane()->canvas()->addSeries(lines.line);
-        pane()->canvas()->addSeries(lines.marks);
-        m_nodes.push_back(lines);
-    }
-}
-
 void NodesPlot::takeTheme(const Theme& theme)
 {
     m_theme = theme;
@@ -95,33 +59,22 @@ void NodesPlot::takeTheme(const Theme& theme)
     }
 }
 
+// The highest is broad and pale, so that the other two can be seen where they lie on it.
 void NodesPlot::dress(const PlotInput& input)
 {
-    const std::vector<NodeTracks>& nodes = input.run.samples().nodes;
-    const bool many = nodes.size() > mostStyledNodes;
     QList<LegendItem> legend;
-    for (std::size_t i = 0; i < nodes.size(); ++i) {
-        NodeStyle style = nodeStyle(m_theme, i);
-        const bool chosen = input.selected == nodes[i].id;
-        if (many) {
-            style.color = m_theme.color(chosen ? ColorRole::Accent : ColorRole::Link);
-            style.line = Qt::SolidLine;
-        }
-        m_nodes[i].line->setPen(QPen(style.color, m_theme.scaled(chosen ? 2.6 : many ? 1.0 : 1.5), style.line));
-        m_nodes[i].marks->setMarkerShape(style.marker);
-        m_nodes[i].marks->setMarkerSize(m_theme.scaled(chosen ? 10 : 8));
-        m_nodes[i].marks->setColor(style.color);
-        m_nodes[i].marks->setBorderColor(m_theme.color(ColorRole::Surface));
-        m_nodes[i].marks->setVisible(!many || chosen);
-        if (!many || chosen)
-            legend.append({text::of(nodes[i].id), style.color, shapes[static_cast<std::size_t>(style.shape)], style.line});
-    }
-    if (many && legend.isEmpty())
-        legend.append({tr("one line per node"), m_theme.color(ColorRole::Link), LegendItem::Shape::Dot, Qt::SolidLine});
+    const auto add = [&](QLineSeries* series, const QString& name, const QColor& color, double width, Qt::PenStyle style) {
+        series->setPen(QPen(color, m_theme.scaled(width), style, style == Qt::SolidLine ? Qt::SquareCap : Qt::FlatCap));
+        legend.append({name, color, LegendItem::Shape::None, style, width});
+    };
+    add(m_highest, tr("highest of all nodes"), mixed(m_theme.color(ColorRole::Accent), m_theme.color(ColorRole::Surface), 0.45), 5, Qt::SolidLine);
+    add(m_lowest, tr("lowest"), m_theme.color(ColorRole::Text), 1.3, Qt::SolidLine);
+    if (input.selected)
+        add(m_selected, text::of(*input.selected), m_theme.color(ColorRole::Text), 3, Qt::DotLine);
     pane()->legend()->setItems(legend);
 }
 
-void NodesPlot::updateTermDots(const PlotInput& input, double lift)
+void NodesPlot::updateTermDots(const PlotInput& input)
 {
     if (m_terms.empty())
         return;
@@ -130,7 +83,7 @@ void NodesPlot::updateTermDots(const PlotInput& input, double lift)
         for (const QPointF& dot : dots(input.run.samples().nodes[i].term, input.window, 300)) {
             const auto term = static_cast<std::uint64_t>(dot.y());
             if (term > 0)
-                points[(term - 1) % points.size()].append(dot + QPointF(0, lift * static_cast<double>(i)));
+                points[(term - 1) % points.size()].append(dot);
         }
     }
     for (std::size_t i = 0; i < m_terms.size(); ++i)
@@ -140,7 +93,6 @@ void NodesPlot::updateTermDots(const PlotInput& input, double lift)
 void NodesPlot::update(const PlotInput& input)
 {
     const std::vector<NodeTracks>& nodes = input.run.samples().nodes;
-    addNodes(nodes.size());
     dress(input);
     std::vector<Track> rooms(nodes.size());
     std::vector<const Track*> tracks;
@@ -153,17 +105,12 @@ void NodesPlot::update(const PlotInput& input)
     if (m_what == What::Terms || m_what == What::Commits)
         highest = static_cast<double>(m_what == What::Terms ? input.run.timeline().highestTerm().value() : input.run.timeline().highestCommit().value());
     const Scale scale = scaleFor(highest, true, pane()->canvas()->ticks());
-    const double lift = liftOf(nodes.size(), scale);
-    for (std::size_t i = 0; i < nodes.size(); ++i) {
-        const double up = lift * static_cast<double>(i);
-        m_nodes[i].line->replace(staircase(*tracks[i], input.window, input.until, up));
-        m_nodes[i].marks->replace(markers(*tracks[i], input.window, input.until, up, i, nodes.size()));
-    }
-    for (std::size_t i = nodes.size(); i < m_nodes.size(); ++i) { // an earlier run had more
-        m_nodes[i].line->clear();
-        m_nodes[i].marks->clear();
-    }
-    updateTermDots(input, lift);
+    const Extremes extremes = extremesOf(tracks, input.window, input.until);
+    m_highest->replace(staircase(extremes.highest, input.window, input.until));
+    m_lowest->replace(staircase(extremes.lowest, input.window, input.until));
+    const auto selected = static_cast<std::size_t>(std::ranges::find(nodes, input.selected.value_or(raft::NodeId()), &NodeTracks::id) - nodes.begin());
+    m_selected->replace(selected < nodes.size() ? staircase(*tracks[selected], input.window, input.until) : QList<QPointF>());
+    updateTermDots(input);
     pane()->canvas()->setScale(scale);
     sumUp(input, highest);
 }

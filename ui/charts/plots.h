@@ -41,7 +41,8 @@ private:
     ChartPane* m_pane;
 };
 
-// What is told node by node: a staircase for each, with a dash and a shape of its own.
+// What is told node by node: the highest and the lowest value, and that of the selected node. A line for each node would
+// mostly lie on the others.
 class NodesPlot : public Plot {
     Q_DECLARE_TR_FUNCTIONS(ui::NodesPlot)
 
@@ -55,21 +56,18 @@ public:
     QString explain(const PlotInput& input, raft::Time time) const override;
 
 private:
-    struct Lines {
-        QLineSeries* line = nullptr;
-        QScatterSeries* marks = nullptr;
-    };
     // Levels become steps in `room`.
     const charts::Track& trackOf(const charts::NodeTracks& node, charts::Track& room) const;
-    void addNodes(std::size_t count);
     void dress(const PlotInput& input);
     void sumUp(const PlotInput& input, double highest);
     QString line(const QString& number, const QString& names) const;
-    void updateTermDots(const PlotInput& input, double lift);
+    void updateTermDots(const PlotInput& input);
 
     What m_what;
     Theme m_theme;
-    std::vector<Lines> m_nodes;
+    QLineSeries* m_highest;
+    QLineSeries* m_lowest;
+    QLineSeries* m_selected;
     std::vector<QScatterSeries*> m_terms; // one for each colour of the cycle: where a term begins
 };
 
@@ -169,16 +167,5 @@ private:
 
 // A figure with as many decimals as are worth reading.
 QString rounded(double value);
-
-// How the lines of nodes are told apart: not by the colours of terms.
-struct NodeStyle {
-    QColor color;
-    Qt::PenStyle line = Qt::SolidLine;
-    QScatterSeries::MarkerShape marker = QScatterSeries::MarkerShapeCircle;
-    int shape = 0; // the same, counted
-};
-NodeStyle nodeStyle(const Theme& theme, std::size_t node);
-double liftOf(std::size_t nodes, const charts::Scale& scale); // from one node's line to the next one's, in values
-inline constexpr std::size_t mostStyledNodes = 9; // more are drawn alike, and the selected one stands out
 
 } // namespace ui

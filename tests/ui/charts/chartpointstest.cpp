@@ -61,11 +61,11 @@ private Q_SLOTS:
         Track track;
         track.add(1s, 1);
         track.add(3s, 2);
-        QCOMPARE(staircase(track, {0s, 10s}, 5s, 0), (QList<QPointF>{{1, 1}, {3, 1}, {3, 2}, {5, 2}}));
-        QCOMPARE(staircase(track, {2s, 4s}, 5s, 0), (QList<QPointF>{{2, 1}, {3, 1}, {3, 2}, {4, 2}}));
-        QCOMPARE(staircase(track, {4s, 10s}, 5s, 0.5), (QList<QPointF>{{4, 2.5}, {5, 2.5}}));
-        QVERIFY(staircase(track, {0s, 10s}, 500ms, 0).isEmpty());
-        QVERIFY(staircase(Track(), {0s, 10s}, 5s, 0).isEmpty());
+        QCOMPARE(staircase(track, {0s, 10s}, 5s), (QList<QPointF>{{1, 1}, {3, 1}, {3, 2}, {5, 2}}));
+        QCOMPARE(staircase(track, {2s, 4s}, 5s), (QList<QPointF>{{2, 1}, {3, 1}, {3, 2}, {4, 2}}));
+        QCOMPARE(staircase(track, {4s, 10s}, 5s), (QList<QPointF>{{4, 2}, {5, 2}}));
+        QVERIFY(staircase(track, {0s, 10s}, 500ms).isEmpty());
+        QVERIFY(staircase(Track(), {0s, 10s}, 5s).isEmpty());
     }
 
     void aLongStaircaseIsThinnedAndEndsWhereItShould()
@@ -73,21 +73,24 @@ private Q_SLOTS:
         Track track;
         for (int i = 0; i < 2'000; ++i)
             track.add(Time(i * 1'000), i);
-        const QList<QPointF> points = staircase(track, {0s, 2s}, 2s, 0, 100);
+        const QList<QPointF> points = staircase(track, {0s, 2s}, 2s, 100);
         QVERIFY(points.size() <= 2 * 100 + 2);
         QCOMPARE(points.last(), QPointF(2, 1'999));
     }
 
-    void markersOfNodesStandApart()
+    void theExtremesFollowWhicheverNodeIsAheadOrBehind()
     {
-        Track track;
-        track.add(0s, 5);
-        const QList<QPointF> first = markers(track, {0s, 10s}, 10s, 0, 0, 2);
-        const QList<QPointF> second = markers(track, {0s, 10s}, 10s, 0, 1, 2);
-        QCOMPARE(first.size(), second.size());
-        for (qsizetype i = 0; i < first.size(); ++i)
-            QVERIFY(std::abs(first[i].x() - second[i].x()) > 1);
-        QCOMPARE(first[0].y(), 5.0);
+        Track one, other;
+        one.add(0s, 1);
+        one.add(6s, 9);
+        other.add(2s, 4);
+        for (const std::size_t most : {2U, 400U}) {
+            const Extremes extremes = extremesOf({&one, &other}, {0s, 10s}, 8s, most);
+            QCOMPARE(extremes.lowest.valueAt(1s), 1.0); // The other node has not joined yet.
+            QCOMPARE(extremes.highest.valueAt(2s), most > 2 ? 4.0 : 1.0);
+            QCOMPARE(extremes.highest.valueAt(8s), 9.0);
+            QCOMPARE(extremes.lowest.valueAt(8s), 4.0);
+        }
     }
 
     void layersStandOnEachOther()

@@ -182,14 +182,14 @@ private Q_SLOTS:
         QVERIFY(world.view.explain(ChartsView::Requests, Time(30'000'000)).contains(QStringLiteral("completed at")));
     }
 
-    void theLegendNamesEveryNodeAndAtFiftyOnlyTheChosen()
+    void theLegendNamesTheExtremesAndTheSelectedNode()
     {
         World world(test::SampleRun::study().store());
-        QCOMPARE(world.view.pane(ChartsView::Terms)->legend()->items().size(), 5);
+        QCOMPARE(world.view.pane(ChartsView::Terms)->legend()->items().size(), 2);
         World many(test::SampleRun(50).store());
-        QCOMPARE(many.view.pane(ChartsView::Terms)->legend()->items().size(), 1);
+        QCOMPARE(many.view.pane(ChartsView::Terms)->legend()->items().size(), 2);
         many.session.select(NodeRef{raft::NodeId("S7")});
-        QTRY_COMPARE(many.view.pane(ChartsView::Terms)->legend()->items().first().text, QStringLiteral("S7"));
+        QTRY_COMPARE(many.view.pane(ChartsView::Terms)->legend()->items().last().text, QStringLiteral("S7"));
     }
 
     void theFirstChartsNeedNoScrollBarWhereTheyStandAtFirst()
@@ -210,15 +210,6 @@ private Q_SLOTS:
         for (const ChartsView::Chart chart : view.shown()) { // and no legend is cut
             const ChartLegend* legend = view.pane(chart)->legend();
             QVERIFY(legend->height() >= legend->heightFor(legend->width(), themes.theme()));
-        }
-    }
-
-    // Lines that lie upon each other are drawn side by side, but index 9 is not drawn at 10.
-    void noLineStandsAtAnotherNumberThanItsOwn()
-    {
-        for (std::size_t nodes = 1; nodes <= 50; ++nodes) {
-            for (const double top : {1.0, 5.0, 20.0, 1'000.0})
-                QVERIFY(liftOf(nodes, {top, 1}) * static_cast<double>(nodes - 1) <= 0.2 + 1e-9);
         }
     }
 
