@@ -7,6 +7,7 @@
 #include "ui/clients/historyview.h"
 #include "ui/session/session.h"
 #include "ui/theme/fittingarea.h"
+#include "ui/theme/icons.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"
 
@@ -15,12 +16,15 @@
 #include <QCheckBox>
 #include <QComboBox>
 #include <QEvent>
+#include <QFormLayout>
 #include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QScreen>
 #include <QScrollBar>
 #include <QSpinBox>
+#include <QToolButton>
 #include <QTreeView>
 #include <QVBoxLayout>
 
@@ -68,8 +72,11 @@ ClientsPanel::ClientsPanel(Session& session, ThemeManager& themes, QWidget* pare
     , m_list(new QTreeView(this))
     , m_history(new HistoryView(session, themes, this))
     , m_retry(new QPushButton(this))
+    , m_showOptions(new QToolButton(this))
+    , m_options(new QFrame(this, Qt::Popup))
 {
     makeRows();
+    connect(m_showOptions, &QToolButton::clicked, this, &ClientsPanel::showOptions);
     connect(m_clients, &QComboBox::activated, this, [this](int at) { showClient(m_clients->itemData(at).toString()); });
     connect(m_add, &QPushButton::clicked, this, &ClientsPanel::addClient);
     connect(m_node, &QComboBox::activated, this, &ClientsPanel::configure);
@@ -100,17 +107,17 @@ ClientsPanel::ClientsPanel(Session& session, ThemeManager& themes, QWidget* pare
     connect(&m_session, &Session::commandsWhileRewound, this, [this] { showClient(m_client); }, Qt::QueuedConnection);
     connect(&m_themes, &ThemeManager::changed, this, [this] {
         m_model.setTheme(m_themes.theme());
-        m_list->setMinimumHeight(heightOfRows(*m_list, 3));
+        m_list->setMinimumHeight(heightOfRows(*m_list, 1));
     });
     retranslate();
-    m_list->setMinimumHeight(heightOfRows(*m_list, 3));
+    m_list->setMinimumHeight(heightOfRows(*m_list, 1));
 }
 
 void ClientsPanel::makeRows()
 {
     auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 6, 0, 8);
-    layout->setSpacing(6);
+    layout->setContentsMargins(0, 2, 0, 4);
+    layout->setSpacing(4);
     const auto row = [&](std::initializer_list<std::pair<QWidget*, int>> widgets) {
         auto* line = new QHBoxLayout;
         line->setContentsMargins(12, 0, 12, 0);
@@ -124,9 +131,6 @@ void ClientsPanel::makeRows()
     m_limit->setValue(usualLimit);
     m_limit->setGroupSeparatorShown(true);
     m_limitTitle->setBuddy(m_limit);
-    QSizePolicy keepsRow = m_limit->sizePolicy();
-    keepsRow.setRetainSizeWhenHidden(true); // Otherwise, the check box that shows this row would move.
-    m_limit->setSizePolicy(keepsRow);
     setKind(m_line, "mono");
     setKind(m_send, "primary");
     setKind(m_sums, "caption");
@@ -134,10 +138,10 @@ void ClientsPanel::makeRows()
     m_line->setMinimumWidth(90);
     for (QComboBox* box : {m_clients, m_node, m_mode}) { // their words are cut before the panel takes the room of others
         box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-        box->setMinimumContentsLength(6);
+        box->setMinimumContentsLength(box == m_clients ? 1 : box == m_node ? 5 : 6);
     }
-    layout->addWidget(m_history, 1);
-    row({{m_clients, 1}, {m_add, 0}, {m_node, 1}});
+    layout->addWidget(m_history, 100); // up to its maximum, see resizeEvent()
+    row({{m_clients, 2}, {m_add, 0}, {m_node, 3}, {m_showOptions, 0}});
     row({{m_mode, 0}, {m_line, 1}, {m_send, 0}});
     m_list->setModel(&m_model);
     m_list->setRootIsDecorated(false);
@@ -148,11 +152,35 @@ void ClientsPanel::makeRows()
     m_list->header()->setResizeContentsPrecision(0); // measures only the rows in sight
     layout->addWidget(m_list, 1);
     row({{m_sums, 1}, {m_retry, 0}});
-    row({{m_inSession, 1}, {m_retriesTitle, 0}, {m_retries, 0}});
-    row({{m_limitTitle, 1}, {m_limit, 0}});
-    const QWidgetList order{m_history, m_clients, m_add, m_node, m_mode, m_line, m_send, m_list, m_retry, m_inSession, m_retries, m_limit};
+    m_showOptions->setIcon(themedIcon(QStringLiteral("adjustments"), m_themes));
+    setKind(m_showOptions, "quiet");
+    setKind(m_options, "popover");
+    auto* form = new QFormLayout(m_options);
+    form->addRow(m_inSession);
+    form->addRow(m_retriesTitle, m_retries);
+    form->addRow(m_limitTitle, m_limit);
+    const QWidgetList order{m_history, m_clients, m_add, m_node, m_showOptions, m_mode, m_line, m_send, m_list, m_retry};
     for (qsizetype i = 1; i < order.size(); ++i)
         setTabOrder(order[i - 1], order[i]);
+}
+
+// The history gets its room first, and the list gets the rest.
+void ClientsPanel::resizeEvent(QResizeEvent* event)
+{
+    const int fewLanes = 10 * fontMetrics().lineSpacing();
+    m_history->setMaximumHeight(std::max(fewLanes, height() * 2 / 5));
+    QWidget::resizeEvent(event);
+}
+
+void ClientsPanel::showOptions()
+{
+    m_options->adjustSize();
+    QRect place = m_options->rect();
+    place.moveTopRight(m_showOptions->mapToGlobal(m_showOptions->rect().bottomRight()));
+    const QRect room = screen()->availableGeometry();
+    m_options->move(std::max(place.left(), room.left()), std::min(place.top(), room.bottom() - place.height()));
+    m_options->show();
+    m_inSession->setFocus(Qt::PopupFocusReason);
 }
 
 void ClientsPanel::showClient(const QString& client)
@@ -264,8 +292,6 @@ void ClientsPanel::refreshSettings(const raft::trace::ClientView* client)
                                     : tr("use a session"));
     m_inSession->setToolTip(hasExpired ? tr("Too many sessions were open, so the least recently used one expired. The next command opens a new session (%1).").arg(text::citation(raft::cite::dissertation("6.3")))
                                        : tr("In a session, a retried request is applied only once (%1)").arg(text::citation(raft::cite::dissertation("6.3"))));
-    m_limitTitle->setVisible(m_inSession->isChecked());
-    m_limit->setVisible(m_inSession->isChecked());
 }
 
 void ClientsPanel::showEvent(QShowEvent* event)
@@ -283,11 +309,14 @@ void ClientsPanel::refresh()
     refreshSettings(client);
     m_model.show(client, m_session.playhead());
     const bool can = m_session.hasCluster();
-    for (QWidget* widget : std::initializer_list<QWidget*>{m_add, m_node, m_inSession, m_retries, m_limit, m_mode, m_line, m_send})
+    for (QWidget* widget : std::initializer_list<QWidget*>{m_add, m_node, m_inSession, m_retries, m_mode, m_line, m_send})
         widget->setEnabled(can);
+    m_limit->setEnabled(can && m_inSession->isChecked());
     const auto* chosen = m_model.request(m_list->currentIndex());
     m_retry->setEnabled(can && chosen);
-    m_sums->setText(client ? tr("%1 accepted, %2 rejected, %3 unknown").arg(text::of(client->ok), text::of(client->refused), text::of(client->unknown))
+    const bool hasSession = client && client->settings.session && !(client->session.isZero() && client->expired.isZero());
+    const QString session = hasSession ? QStringLiteral(" · ") + m_inSession->text() : QString();
+    m_sums->setText(client ? tr("%1 accepted, %2 rejected, %3 unknown").arg(text::of(client->ok), text::of(client->refused), text::of(client->unknown)) + session
                     : m_session.isOpen() && !m_session.header().knows(raft::trace::Known::Clients) ? tr("Requests are unknown.")
                     : can  ? tr("No requests yet. Type a command and click Send.")
                            : tr("No requests yet."));
@@ -317,6 +346,8 @@ void ClientsPanel::retranslate()
     m_mode->setAccessibleName(tr("Request type"));
     m_line->setAccessibleName(tr("Command or query"));
     m_list->setAccessibleName(tr("This client's requests"));
+    m_showOptions->setToolTip(tr("Session and retries"));
+    m_showOptions->setAccessibleName(m_showOptions->toolTip());
     m_add->setText(tr("New"));
     m_add->setToolTip(tr("Add a client"));
     m_limitTitle->setText(tr("Session limit"));

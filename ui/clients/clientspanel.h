@@ -15,6 +15,7 @@ class QLabel;
 class QLineEdit;
 class QPushButton;
 class QSpinBox;
+class QToolButton;
 class QTreeView;
 
 namespace ui {
@@ -35,11 +36,13 @@ public:
     HistoryView& history() { return *m_history; }
 
 protected:
+    void resizeEvent(QResizeEvent* event) override;
     void showEvent(QShowEvent* event) override;
     void changeEvent(QEvent* event) override;
 
 private:
     void makeRows();
+    void showOptions();
     void addClient();
     void configure();
     void send();
@@ -73,6 +76,8 @@ private:
     QTreeView* m_list;
     HistoryView* m_history;
     QPushButton* m_retry;
+    QToolButton* m_showOptions;
+    QWidget* m_options; // a popup with the session and the retries
     bool m_settling = false; // the fields are being set, not by the person
 };
 

@@ -33,7 +33,7 @@ public:
     void activate(int item);
 
     QSize sizeHint() const override { return {420, 200}; }
-    QSize minimumSizeHint() const override { return {160, 10 * fontMetrics().lineSpacing()}; } // a verdict and a few lanes
+    QSize minimumSizeHint() const override { return {160, 4 * fontMetrics().lineSpacing()}; } // a verdict and a lane
 
 protected:
     void paintEvent(QPaintEvent* event) override;

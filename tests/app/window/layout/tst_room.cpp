@@ -220,6 +220,15 @@ private Q_SLOTS:
         }
     }
 
+    void analyzeOpensWithWholePanels()
+    {
+        QVERIFY(m_shown->run("view.workspace.analyze") && m_shown->startLab(troubledRun(), 3s));
+        for (const QSize size : {QSize(1024, 700), QSize(1440, 900)}) {
+            m_shown->resize(size);
+            QVERIFY(isWhole(view<ui::ClientsPanel>()));
+        }
+    }
+
     void noPanelClipsItsText()
     {
         QVERIFY(m_shown->startLab(troubledRun(), 3s));
