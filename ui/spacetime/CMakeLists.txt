@@ -8,6 +8,8 @@ raftarium_library(ui_spacetime
     filteredrun.cpp
     filteredrun.h
     diagramlayout.cpp
+    diagramlegend.cpp
+    diagramlegend.h
     diagrampainter.cpp
     diagrampainter.h
     linepainting.cpp

@@ -3,6 +3,7 @@
 
 #include "raftcore/analysis/narration/text.h"
 #include "ui/session/session.h"
+#include "ui/spacetime/diagramlegend.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/plaintext.h"
@@ -38,6 +39,7 @@ SpaceTimePanel::SpaceTimePanel(Session& session, ThemeManager& themes, QWidget* 
     , m_chipRow(new QWidget(m_bar))
     , m_filters(new QToolButton(m_bar))
     , m_what(new QLabel(m_bar))
+    , m_legend(new DiagramLegend(themes, this))
 {
     auto* row = new QHBoxLayout(m_bar);
     addChips();
@@ -66,7 +68,10 @@ SpaceTimePanel::SpaceTimePanel(Session& session, ThemeManager& themes, QWidget* 
     all->setSizeConstraint(QLayout::SetNoConstraint); // the hint below is smaller than all buttons at once
     m_bar->setMinimumWidth(1);
     all->addWidget(m_bar);
-    all->addWidget(m_view, 1);
+    auto* body = new QHBoxLayout;
+    body->addWidget(m_view, 1);
+    body->addWidget(m_legend);
+    all->addLayout(body, 1);
     connect(m_view, &SpaceTimeView::changed, this, &SpaceTimePanel::showNow);
     connect(&m_session, &Session::refreshed, this, &SpaceTimePanel::showNow);
     connect(&m_themes, &ThemeManager::changed, this, &SpaceTimePanel::takeTheme);
@@ -151,6 +156,13 @@ void SpaceTimePanel::fillFilters()
     const std::size_t first = found.size() > mostTerms ? found.size() - mostTerms : 0;
     for (std::size_t i = first; i < found.size(); ++i)
         add(terms, tr("Term %1").arg(found[i]), now.term == found[i], [term = found[i]](Filter& filter) { filter.term = term; });
+    menu->addSeparator();
+    QAction* legend = menu->addAction(tr("Legend"), this, [this](bool on) {
+        m_wantsLegend = on;
+        fold();
+    });
+    legend->setCheckable(true);
+    legend->setChecked(m_wantsLegend);
 }
 
 void SpaceTimePanel::toggleDirection()
@@ -198,6 +210,7 @@ void SpaceTimePanel::fold()
     m_what->setVisible(width() >= m_themes.theme().scaled(520));
     for (QToolButton* button : {m_less, m_more, m_whole})
         button->setVisible(width() >= m_themes.theme().scaled(400));
+    m_legend->setVisible(m_wantsLegend && m_legend->sizeHint().width() <= width() * 2 / 5);
 }
 
 QSize SpaceTimePanel::minimumSizeHint() const

@@ -54,6 +54,8 @@ private:
     QWidget* m_chipRow;
     QToolButton* m_filters;
     QLabel* m_what;
+    QWidget* m_legend;
+    bool m_wantsLegend = true;
     QToolButton* m_cone = nullptr;
     QToolButton* m_turn = nullptr;
     QToolButton* m_less = nullptr;

@@ -25,6 +25,7 @@
 #include "ui/logs/logsview.h"
 #include "ui/packets/breakpointeditor.h"
 #include "ui/packets/packetspanel.h"
+#include "ui/spacetime/diagramlegend.h"
 #include "ui/spacetime/spacetimeview.h"
 #include "ui/timeline/timelineview.h"
 #include "ui/why/whyview.h"
@@ -226,6 +227,8 @@ private Q_SLOTS:
         for (const QSize size : {QSize(1024, 700), QSize(1440, 900)}) {
             m_shown->resize(size);
             QVERIFY(isWhole(view<ui::ClientsPanel>()));
+            const auto& legend = view<ui::DiagramLegend>();
+            QVERIFY(isWhole(legend) && legend.height() >= legend.sizeHint().height());
         }
     }
 
