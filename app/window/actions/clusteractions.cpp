@@ -33,10 +33,7 @@ void declareRuleSets(const WindowContext& context, RunController& runs)
             .description([set] { return ui::rulesets::description(set); })
             .checkedIf([&context, set] { return context.session.header().knows(raft::trace::Known::Rules) && ui::rulesets::inUse(context.session.state()) == set; })
             .unless(needsSupport(context.session, command::SetRule{}))
-            .does([&runs, set] {
-                runs.rememberRuleSet(set);
-                runs.applyRuleSet(set);
-            });
+            .does([&runs, set] { runs.chooseRuleSet(set); });
     }
 }
 

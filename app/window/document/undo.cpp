@@ -76,6 +76,7 @@ Undo::Undo(const WindowContext& context) : m_context(context), m_replaying(&cont
     connect(&context.keeper, &ClusterKeeper::closed, this, [this] {
         m_replaying.giveUp();
         m_action.reset();
+        m_sideEffects.clear();
         m_done.clear();
         m_undone.clear();
     });
@@ -194,6 +195,21 @@ void Undo::rememberBranches(std::function<QString()> words)
     m_undone.push_back({std::move(words), {}, redo, [] { return true; }});
 }
 
+void Undo::undoSideEffect()
+{
+    const auto found = std::find_if(m_sideEffects.rbegin(), m_sideEffects.rend(),
+                                    [this](const SideEffect& each) { return each.belongsTo(*m_action); });
+    if (found == m_sideEffects.rend())
+        return;
+    found->undo();
+    m_undone.back().redo = [this, effect = *found, redoAction = m_undone.back().redo] {
+        redoAction();
+        effect.redo();
+        attach(effect);
+    };
+    m_sideEffects.erase(std::next(found).base());
+}
+
 // An action in the past or in a lesson has made a branch for itself, which goes with it.
 bool Undo::removesBranch() const
 {
@@ -268,6 +284,7 @@ void Undo::rewind(std::vector<Side>& sides, bool wasRunning)
         news << tr("Stopped recording to %1.").arg(keeper.recordingPath());
     rememberBranches(
         [run = shown.trace, n = m_action->first] { return sentenceOf(ui::userActionAt(*run, n)); });
+    undoSideEffect();
 
     // The left side goes back first, because the right one would run on to keep pace with it.
     const double rate = session.rate();

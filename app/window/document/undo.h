@@ -25,6 +25,12 @@ public:
         std::uint64_t events = 0;      // … and how long that branch was
     };
 
+    // What an action on the cluster has also changed outside of the trace. It is undone and redone with that action.
+    struct SideEffect {
+        std::function<bool(const ui::UserAction&)> belongsTo;
+        std::function<void()> undo, redo;
+    };
+
     explicit Undo(const WindowContext& context);
 
     void record(Change change);             // It is ignored while Undo or Redo makes it.
@@ -32,6 +38,7 @@ public:
     [[nodiscard]] QString nextRedo() const;
     [[nodiscard]] bool canRedo() const { return !m_undone.empty() && m_undone.back().applies(); }
     void refresh(); // also after the language has changed
+    void attach(SideEffect effect) { m_sideEffects.push_back(std::move(effect)); }
     void undo();
     void redo();
     // For a detour that leaves the branches as they were. What it returns makes Redo possible again.
@@ -50,12 +57,14 @@ private:
     [[nodiscard]] std::vector<Side> sidesToRewind() const;
     [[nodiscard]] bool removesBranch() const;
     void undoAction();
+    void undoSideEffect();
     void rewind(std::vector<Side>& sides, bool wasRunning);
     void rememberBranches(std::function<QString()> words);
 
     const WindowContext& m_context;
     std::optional<ui::UserAction> m_action; // the last one in the branch that is shown
     std::vector<Change> m_done, m_undone;   // the newest last
+    std::vector<SideEffect> m_sideEffects;  // likewise
     bool m_isApplying = false;
     int m_waitingUndos = 0; // that the user asked for while a long run was replayed
     BackgroundWork m_replaying;

@@ -4,6 +4,7 @@
 #include "app/window/common/complaint.h"
 #include "app/window/common/filedialogs.h"
 #include "app/window/common/startoptions.h"
+#include "app/window/document/undo.h"
 #include "app/window/tour/tourbar.h"
 #include "raftcore/storage/clusterdirectory.h"
 #include "raftcore/teaching/page/runlink.h"
@@ -45,6 +46,21 @@ void RunController::rememberRuleSet(raft::RuleSet set)
 {
     m_ruleSet = set;
     QSettings().setValue(ruleSetSetting, QString::fromUtf8(raft::toString(set)));
+}
+
+void RunController::chooseRuleSet(raft::RuleSet set)
+{
+    const auto isThisChoice = [set, after = m_context.session.state().n](const ui::UserAction& action) {
+        return action.first > after && action.ruleSet == raft::toString(set);
+    };
+    // The two differ if the command line has chosen the rules for this start only.
+    const auto forget = [this, former = m_ruleSet, stored = QSettings().value(ruleSetSetting).toString()] {
+        m_ruleSet = former;
+        QSettings().setValue(ruleSetSetting, stored);
+    };
+    m_context.undo.attach({isThisChoice, forget, [this, set] { rememberRuleSet(set); }});
+    rememberRuleSet(set);
+    applyRuleSet(set);
 }
 
 void RunController::start(const StartOptions& options, TourBar& tour)

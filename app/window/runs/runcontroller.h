@@ -27,10 +27,9 @@ public:
     void newCluster();
     void openLink(const QString& link); // see raftcore/teaching/page/runlink.h
     void copyLink();
-    void startUsual();                       // a cluster like the last one that the user started
-    void rememberRuleSet(raft::RuleSet set); // for new clusters
-    void applyRuleSet(raft::RuleSet set);
-    void saveCluster(); // copies its disks to a directory
+    void startUsual();                     // a cluster like the last one that the user started
+    void chooseRuleSet(raft::RuleSet set); // for this cluster and for new ones
+    void saveCluster();                    // copies its disks to a directory
     [[nodiscard]] bool isSaving() const { return m_saving.isBusy(); }
     void toggleRecording();
 
@@ -38,6 +37,8 @@ Q_SIGNALS:
     void directoryChanged();
 
 private:
+    void rememberRuleSet(raft::RuleSet set); // for new clusters
+    void applyRuleSet(raft::RuleSet set);
     void askForCluster(const raft::cluster::LiveOptions& proposed, std::optional<std::uint64_t> seedOfLab);
     Opening openingOf(const std::shared_ptr<raft::cluster::LiveCluster>& cluster,
                       const raft::cluster::LiveOptions& asked, Chosen chosen);

@@ -111,9 +111,13 @@ std::optional<UserAction> userActionAt(const raft::trace::TraceStore& run, std::
     if (commands.empty())
         return std::nullopt;
     const RecordedCommand& first = commands.front();
-    return UserAction{first.event, commands.back().event, asked.t, wordsOfAction(commands, run),
+    return UserAction{first.event,
+                      commands.back().event,
+                      asked.t,
+                      wordsOfAction(commands, run),
                       commands.size() > 1 || first.healedFaults > 1
-                          || !first.field<std::string>("ruleSet").empty()};
+                          || !first.field<std::string>("ruleSet").empty(),
+                      first.field<std::string>("ruleSet")};
 }
 
 std::uint64_t wholeActionOf(const raft::trace::Event& effect, const raft::trace::TraceStore& run)

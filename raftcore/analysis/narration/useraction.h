@@ -12,6 +12,7 @@ struct UserAction {
     raft::Time at{};
     Text words;              // They follow "you": "cut the link between S1 and S2".
     bool isCompound = false; // None of its effects tells all of it.
+    std::string ruleSet{};   // the name of the one that it chooses, if it does
 };
 
 // The action of the last command up to event n, if that command is of the same instant.

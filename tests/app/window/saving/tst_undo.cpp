@@ -24,6 +24,25 @@ class UndoTest : public QObject {
     }
 
 private Q_SLOTS:
+    void undoingAChoiceOfRulesAlsoUndoesTheRememberedChoice()
+    {
+        const Fixture app;
+        const auto remembered = [] { return QSettings().value("cluster/rules").toString(); };
+        QVERIFY(app->startPausedLab());
+        for (const char* action : {"cluster.rules.production", "cluster.rules.production",
+                                   "cluster.rules.basic", "cluster.killLeader"})
+            QVERIFY(app->run(action) && app->pass(1ms));
+        for (const auto& [action, set] : {std::pair("edit.undo", "basic"),
+                                          {"edit.undo", "production"},
+                                          {"edit.undo", ""},
+                                          {"edit.redo", "production"},
+                                          {"edit.redo", "basic"},
+                                          {"edit.undo", "production"}}) {
+            QVERIFY(app->run(action));
+            QCOMPARE(remembered(), set);
+        }
+    }
+
     void eachActionIsToldAndUndoneAsAWhole_data()
     {
         QTest::addColumn<bool>("isLive");
