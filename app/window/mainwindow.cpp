@@ -98,6 +98,7 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     makeCenter();
     makePanels();
     m_lessons = std::make_unique<LessonController>(m_context);
+    connect(m_lessons.get(), &LessonController::changed, this, [this] { m_document.setPresenting(m_lessons->isPresenting()); });
     connect(m_lessons.get(), &LessonController::toolbarChanged, this, [this, why = findChild<ui::WhyView*>(), page = findChild<ui::PageView*>()] {
         why->setWithheld(m_lessons->hasOpenQuestion());
         page->setWithheld(m_lessons->hasOpenQuestion());

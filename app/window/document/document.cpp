@@ -126,7 +126,7 @@ bool Document::replace(Deed deed, const QString& label, const Prepare& prepare, 
 {
     using Prepared = raft::Result<Opening>;
     giveUpReplacing();
-    return offerToSave([=, this] {
+    return keepWork([=, this] {
         Q_EMIT replacing();
         const auto finish = [this, deed, ifFailed,
                              agreedEdits = m_edits](const std::shared_ptr<Prepared>& prepared) {
@@ -141,7 +141,7 @@ bool Document::replace(Deed deed, const QString& label, const Prepare& prepare, 
                 return true;
             };
             // The user's answer does not cover what they have done since.
-            return m_edits == agreedEdits && !isSaving() ? show() : offerToSave(show);
+            return m_edits == agreedEdits && !isSaving() ? show() : keepWork(show);
         };
         if (label.isEmpty())
             return finish(std::make_shared<Prepared>(prepare({})));

@@ -50,6 +50,8 @@ public:
     // Offers to save unsaved work that will be replaced later. What the user discards no longer counts as unsaved.
     bool abandon(const Then& then);
     void close();
+    // While this is on, replace() asks nothing. It saves unsaved work to a new file, and tells of that afterward.
+    void setPresenting(bool isPresenting);
 
     void noteEdit(); // The keeper's commands and changes to branches count by themselves.
     [[nodiscard]] bool hasUnsavedWork() const;
@@ -76,6 +78,8 @@ private:
 
     int askToSave(bool endsRun);
     bool offerToSave(const std::function<bool()>& then);
+    bool keepWork(
+        const std::function<bool()>& then); // in a new file while presenting, or else as the user wants
     void install(Opening opening);
     [[nodiscard]] SavedRun snapshot() const;
     void write(const QString& path, Then then);
@@ -91,6 +95,8 @@ private:
     Activity* m_activity = &m_freeRun;
     std::map<QString, Activity*> m_kinds;
     bool m_isNewCluster = false;
+    bool m_isPresenting = false;
+    bool m_hasSavedUnasked = false; // during this presentation
     std::uint64_t m_edits = 0, m_savedEdits = 0;
     QString m_path;                  // empty while the run has no file
     QDateTime m_fileTime;            // when we last read or wrote it, to notice another writer

@@ -6,6 +6,7 @@
 #include "app/window/document/comparison.h"
 #include "app/window/document/recentfiles.h"
 #include "app/window/document/resumedrun.h"
+#include "raftcore/files/output.h"
 #include "ui/session/stepper.h"
 
 #include <QFileInfo>
@@ -97,6 +98,7 @@ void Document::write(const QString& path, Then then)
                          edits = m_edits](const raft::Result<raft::Ok>& written) {
         const Then afterSaving = std::exchange(m_afterSaving, {});
         if (!written) {
+            m_isPresenting = m_hasSavedUnasked = false; // A full disk must not trap the user in this run.
             if (!m_path.isEmpty())
                 m_file = raft::files::Reservation::forInput(m_path.toStdString());
             return complain(&m_context.window, Deed::SaveRun, written.error());
@@ -112,6 +114,45 @@ void Document::write(const QString& path, Then then)
                    [path, finish, run = snapshot()](const BackgroundWork::Progress& progress) {
                        return std::bind_front(finish, writeSavedRun(path, run, Events::All, progress));
                    });
+}
+
+// ------------------------------------------------------------ while presenting
+
+namespace {
+
+QString presentedRunsFolder()
+{
+    return QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation)
+        + QStringLiteral("/presented");
+}
+
+} // namespace
+
+bool Document::keepWork(const std::function<bool()>& then)
+{
+    ui::endStep(m_context.session);
+    const auto again = [this, then] { return keepWork(then); };
+    if (isSaving()) {
+        m_afterSaving = again;
+        return true;
+    }
+    // Without a folder, a question is still better than lost work.
+    if (!m_isPresenting || !hasUnsavedWork() || !raft::files::makeFolder(presentedRunsFolder().toStdString()))
+        return offerToSave(then);
+    const QString time = QDateTime::currentDateTime().toString(QStringLiteral("yyyy-MM-dd-HHmmss"));
+    QString path = QStringLiteral("%1/%2.raftrun").arg(presentedRunsFolder(), time);
+    for (int number = 2; QFileInfo::exists(path); ++number)
+        path = QStringLiteral("%1/%2-%3.raftrun").arg(presentedRunsFolder(), time, QString::number(number));
+    m_hasSavedUnasked = true;
+    write(path, again);
+    return true;
+}
+
+void Document::setPresenting(bool isPresenting)
+{
+    m_isPresenting = isPresenting;
+    if (!isPresenting && std::exchange(m_hasSavedUnasked, false))
+        m_context.say(tr("The runs that you changed were saved. File › Open recent lists them."));
 }
 
 // ------------------------------------------------------------ opening

@@ -58,6 +58,9 @@ void Oracle::checkWork()
     const bool hasSaved = (did("file.save") || did("file.saveAs")) && !m_outcome.wasCanceled();
     for (const QString& name : hasSaved ? m_now.files.keys() : m_written)
         m_unsaved.removeIf(std::bind_front(holdsWork, textOf(name)));
+    if (m_before.isIn("presenter")
+        && !m_now.isModified) // It saves without asking, beside the recovery copies.
+        m_unsaved.removeIf(std::bind_front(holdsWork, m_now.recoveryCopies));
 
     static const QStringList removers{u"click Start over"_s, u"click Delete"_s, u"click Edit…"_s};
     const bool leftCopy = m_outcome.restarted && m_step.answers.contains(u"Later");

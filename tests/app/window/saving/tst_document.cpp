@@ -75,6 +75,23 @@ private Q_SLOTS:
         QVERIFY(lesson && lesson->steps.front().caption == "Watch S1.");
     }
 
+    void aPresentationSavesWithoutAsking()
+    {
+        const Fixture app;
+        const Answers none({});
+        QVERIFY(app->run("lessons.new") && app->pass(1s) && app->run("cluster.killLeader"));
+        QVERIFY(app->run("view.presenter") && app->isWindowModified() && app->openLesson("07-figure-7"));
+        EVENTUALLY(app->session().state().n > 0 && app->session().state().nodes.at(1).up);
+        QVERIFY(app->run("node.kill", "S2"));
+        EVENTUALLY(app->branchNames().size() == 2 && app->isWindowModified());
+        QVERIFY(app->openLesson("09-figure-8") && app->openLesson("01-clean-election")
+                && app->run("view.presenter"));
+        const QStringList saved = QSettings().value("files/recent").toStringList().filter("/presented/");
+        QCOMPARE(saved.size(), 2);
+        QVERIFY(app->reopen(saved[0]) && app->branchNames().size() == 2);
+        QVERIFY(app->reopen(saved[1]) && app->canUndo() && none.areGiven());
+    }
+
     void theDraftOfEveryShippedLessonComesBackWhole()
     {
         for (const auto* list : {&raft::scenario::shipped(), &raft::scenario::shippedExercises()}) {
