@@ -53,7 +53,7 @@
  * @typedef {{goal: string[], hints: string[], questions: Question[], moves: number, allowed: string, varies: boolean,
  *            commands: {kind: string, title: string}[], event: number, time: number}} Exercise
  * @typedef {{title: string, about?: string, moral?: string, variant?: string, showsValues?: boolean,
- *            returnsTo?: number, seed?: number,
+ *            returnsTo?: number, opensAt?: number, seed?: number,
  *            variants: {id: string, title: string, about?: string}[], captions: Caption[], exercise?: Exercise}} Story
  *     A variant that a wrong answer plays returns to that question's caption. Only a practice has a seed.
  * @typedef {{film: Film, story?: Story, isNew?: boolean, isLive?: boolean}} Piece

@@ -351,7 +351,7 @@ class Player {
     if (caption && caption.time === this.time && this.frameOf(caption.event) === this.frame)
       link.set("step", String(this.step + 1));
     else if (this.step < 0 && this.frame === 0 && this.time === times[0])
-      return link;
+      return this.story.opensAt ? new URLSearchParams([...link, ["step", "0"]]) : link;
     else if (times[this.frame + 1] === this.time) // the time alone would mean a later frame
       link.set("event", String(events[this.frame]));
     else
@@ -365,7 +365,7 @@ class Player {
     if (time >= 0) this.seek(Math.round(time * 1e6));
     else if (event >= 0) this.seekFrame(this.frameOf(event));
     else if (this.isLive || this.exercise) this.seek(Infinity);
-    else this.seekStep(step - 1);
+    else this.seekStep((step >= 0 ? step : this.story.opensAt || 0) - 1);
     this.pause();
   }
 

@@ -16,6 +16,7 @@
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/positionlesson.h"
 #include "raftcore/scenario/practice.h"
+#include "raftcore/scenario/variantopening.h"
 #include "ui/dialogs/scenariosdialog.h"
 #include "ui/scenarios/exercisepanel.h"
 #include "ui/session/session.h"
@@ -38,16 +39,6 @@ int captionsBefore(const raft::scenario::ScenarioPlayer& player, std::size_t ste
 {
     return static_cast<int>(
         std::ranges::count_if(player.moments(), [step](const auto& moment) { return moment.step < step; }));
-}
-
-// The last of the captions with which every variant begins.
-int lastSharedCaption(const raft::scenario::ScenarioPlayer& player)
-{
-    const auto& steps = player.scenario().steps;
-    const auto parting = std::ranges::find_if(steps, [](const auto& step) { return !step.in.empty(); });
-    return parting == steps.end()
-        ? 0
-        : std::max(0, captionsBefore(player, static_cast<std::size_t>(parting - steps.begin())) - 1);
 }
 
 Opening openingOfExercise(const WindowContext& context, ExercisePlayer* player,
@@ -92,8 +83,9 @@ void LessonController::chooseFile()
 void LessonController::openScenario(const QString& nameOrPath, const QString& variant)
 {
     const std::string name = nameOrPath.toStdString();
+    const bool isStandard = variant.isEmpty() || variant.toStdString() == raft::scenario::standard;
     if (const auto scenario = raft::scenario::find(name))
-        play(freshly(*scenario), variant, Entry::AtStart);
+        play(freshly(*scenario), variant, isStandard ? Entry::AtStart : Entry::AtParting);
     else if (raft::course::isSubmission(name))
         openSubmission(nameOrPath, {});
     else if (!raft::course::isCourse(name))
@@ -159,32 +151,35 @@ void LessonController::play(const Scenario& scenario, const QString& variant, En
         variant.isEmpty() ? std::string(raft::scenario::standard) : variant.toStdString();
     const std::size_t question =
         entry == Entry::AtQuestion ? *scenario.stepThatPlays(m_lesson->teller().player()->variant()) : 0;
-    prepare(title,
-            entry == Entry::Preview
-                || (m_editor->isOn() && (entry == Entry::AtQuestion || scenario.stepThatPlays(chosen))),
-            [this, scenario, chosen, entry, question](const BackgroundWork::Progress& progress) -> Prepared {
-                auto made = raft::scenario::ScenarioPlayer::prepare(scenario, chosen, progress);
-                if (!made)
-                    return made.error();
-                (*made)->moveToThread(qApp->thread());
-                NewRun run{std::make_unique<raft::cluster::Lab>((*made)->options(), monitors()),
-                           {},
-                           {.rate = paceFor((*made)->report().end)}};
-                return Opening{
-                    std::move(run),
-                    [this, entry, question, player = std::make_shared<decltype(made)>(std::move(made))] {
-                        m_lesson->begin(std::move(**player), m_context.keeper.branches().current());
-                        if (entry == Entry::AtParting)
-                            m_lesson->teller().skipTo(lastSharedCaption(*m_lesson->teller().player()));
-                        if (entry == Entry::AtQuestion)
-                            m_lesson->teller().skipTo(captionsBefore(*m_lesson->teller().player(), question));
-                        if (entry == Entry::AtBookmark && m_bookmark)
-                            m_lesson->teller().skipTo(std::max(0, std::exchange(m_bookmark, {})->caption));
-                        if (entry == Entry::AtEnd)
-                            m_lesson->teller().skipTo(m_lesson->teller().story().words - 1);
-                        return m_lesson;
-                    }};
-            });
+    prepare(
+        title,
+        entry == Entry::Preview
+            || (m_editor->isOn() && (entry == Entry::AtQuestion || scenario.stepThatPlays(chosen))),
+        [this, scenario, chosen, entry, question](const BackgroundWork::Progress& progress) -> Prepared {
+            auto made = raft::scenario::ScenarioPlayer::prepare(scenario, chosen, progress);
+            if (!made)
+                return made.error();
+            (*made)->moveToThread(qApp->thread());
+            const std::size_t parting =
+                raft::scenario::openingCaption(scenario, (*made)->report(), (*made)->expectedRun());
+            NewRun run{std::make_unique<raft::cluster::Lab>((*made)->options(), monitors()),
+                       {},
+                       {.rate = paceFor((*made)->report().end)}};
+            return Opening{
+                std::move(run),
+                [this, entry, question, parting, player = std::make_shared<decltype(made)>(std::move(made))] {
+                    m_lesson->begin(std::move(**player), m_context.keeper.branches().current());
+                    if (entry == Entry::AtParting)
+                        m_lesson->teller().skipTo(static_cast<int>(parting));
+                    if (entry == Entry::AtQuestion)
+                        m_lesson->teller().skipTo(captionsBefore(*m_lesson->teller().player(), question));
+                    if (entry == Entry::AtBookmark && m_bookmark)
+                        m_lesson->teller().skipTo(std::max(0, std::exchange(m_bookmark, {})->caption));
+                    if (entry == Entry::AtEnd)
+                        m_lesson->teller().skipTo(m_lesson->teller().story().words - 1);
+                    return m_lesson;
+                }};
+        });
 }
 
 void LessonController::playExercise(const Scenario& scenario, const std::string& title, bool isPreview)

@@ -3,6 +3,7 @@
 
 #include "raftcore/cluster/commands/verbs.h"
 #include "raftcore/scenario/moves.h"
+#include "raftcore/scenario/variantopening.h"
 
 #include <algorithm>
 
@@ -18,7 +19,7 @@ public:
         , m_staged(staged)
     { }
 
-    [[nodiscard]] Value write(const std::string& variant) const
+    [[nodiscard]] Value write(const std::string& variant, std::size_t opensAt) const
     {
         Values variants{Value::object({{"id", scenario::standard}, {"title", PageTr::tr("Standard")}})};
         for (const scenario::Variant& each : m_lesson.variants) {
@@ -43,6 +44,7 @@ public:
              {"about", told(m_lesson.about)},
              {"moral", question ? "" : told(m_lesson.moral)},
              {"returnsTo", returnsTo},
+             {"opensAt", opensAt},
              {"seed", m_lesson.isPractice ? Value(m_lesson.cluster.seed) : Value()},
              {"variant", variant},
              {"variants", variants},
@@ -156,6 +158,7 @@ Result<StagedLesson> stage(const scenario::Scenario& lesson, const scenario::Tex
                            const std::string& variant, const Student& student)
 {
     StagedLesson staged;
+    std::size_t opensAt = 0; // The page counts captions from 1, and 0 is the title.
     if (lesson.exercise) {
         Result<course::Assignment> assignment = course::assign(lesson, student.id, student.normalized);
         if (!assignment)
@@ -172,13 +175,15 @@ Result<StagedLesson> stage(const scenario::Scenario& lesson, const scenario::Tex
             if (failure.isOfStaging || !hasSchedule)
                 return Error{failure.message};
         }
+        if (variant != scenario::standard)
+            opensAt = 1 + scenario::openingCaption(lesson, run->report, run->lab->trace());
         staged = {std::move(run->lab), std::move(run->report.moments)};
     }
     if (staged.lab->trace()->size() > mostPageEvents)
         return Error{PageTr::tr("the lesson is too long for a web page; shorten it, or record it "
                                 "and export a range of the recording")};
     const StoryWriter writer(lesson, texts, staged);
-    staged.story = writer.write(variant);
+    staged.story = writer.write(variant, opensAt);
     if (lesson.exercise) {
         for (const scenario::GoalPart& part : lesson.exercise->goal)
             staged.goal.push_back(writer.wordsOf(part));

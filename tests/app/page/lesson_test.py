@@ -65,6 +65,13 @@ class Lessons(CourseTest):
                 self.assertEqual(problems, [])
                 self.assertGreater(captions, 300)
 
+    def test_each_way_to_a_variant_opens_it_where_it_differs(self):
+        self.open(self.course)
+        for way in (".endings button", "#next", "#variant option:last-child"):
+            self.follow("lesson=07-figure-7&step=5")
+            self.find(way).click()
+            self.wait(lambda: self.browser.current_url.endswith("variant=by-terms&step=2"))
+
     def test_an_explanation_below_the_edge_is_pointed_at(self):
         self.resize(390, 580)
         self.open(self.course, "lesson=20-partial-connectivity&step=1")

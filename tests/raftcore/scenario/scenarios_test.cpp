@@ -3,6 +3,7 @@
 
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/runner.h"
+#include "raftcore/scenario/variantopening.h"
 #include "tests/support/testclass.h"
 
 namespace scenarios_test {
@@ -119,6 +120,16 @@ private Q_SLOTS:
         const auto second = run(*again, variant.toStdString());
         QVERIFY(first && second);
         QCOMPARE(second->report.hash, first->report.hash);
+    }
+
+    void aVariantOpensAtTheLastCaptionBeforeItDiffers()
+    {
+        for (const auto& [name, variant, caption] : {std::tuple("07-figure-7", "by-terms", 2U), {"09-figure-8", "e", 4U}, {"09-figure-8", "old-terms-count", 3U},
+                                                     {"05-stale-leader", "clings", 5U}, {"05-stale-leader", "thirds", 1U}, {"10-blank-entry", "no-blank-entry", 1U}}) {
+            const auto lesson = scenario::find(name);
+            const auto played = run(*lesson, variant);
+            QCOMPARE(1 + openingCaption(*lesson, played->report, played->lab->trace()), caption);
+        }
     }
 
     void everyAnswerIsExplainedAndEveryKeyIsChecked()

@@ -129,7 +129,9 @@ private Q_SLOTS:
         QVERIFY(room.button("With a broken rule") && !room.button("Standard") && room.button("Figure 8 (e)"));
         room.button("Figure 8 (e)")->click();
         QVERIFY(eventually([&] { return room.teller.isOn() && room.teller.player()->variant() == "e"; }));
-        QVERIFY(eventually([&] { return room.shows("S1 cannot win term 3"); })); // where the variants part
+        QVERIFY(eventually([&] { return room.teller.position().caption == 3; })); // where the variants part
+        room.window.openScenario("07-figure-7", "by-terms");                      // as the gallery does
+        QVERIFY(eventually([&] { return room.shows("S1 is the leader of term 8"); }));
     }
 
     void theToolbarHasEveryCommandOfAnExercise()
