@@ -23,6 +23,7 @@
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/analysis/position/notation.h"
 #include "raftcore/teaching/page/runlink.h"
+#include "raftcore/scenario/moves.h"
 #include "ui/actions/focuspolicy.h"
 #include "ui/alight/pageview.h"
 #include "ui/charts/chartsview.h"
@@ -121,6 +122,11 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
         m_topBar->setExerciseCommands(commands, commands && commands->allowsAppend());
         m_topBar->status().setWithholdsCommit(m_lessons->hasOpenQuestion());
         m_whyLink->setSuppressed(m_lessons->isGuided() || m_lessons->hasOpenQuestion());
+    });
+    connect(&m_document, &Document::changed, this, [this] {
+        const raft::scenario::Scenario* playing = m_lessons->playing();
+        const auto entry = playing && playing->exercise ? suggestedEntry(*playing) : raft::scenario::SuggestedEntry();
+        m_topBar->suggestEntry(QString::fromStdString(entry.text), entry.isInGoal);
     });
     connect(&m_tour->bar(), &TourBar::finished, m_workspaces.get(), &Workspaces::revealTimeline);
     makePalette(m_context, languages, *m_lessons);

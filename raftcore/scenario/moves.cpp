@@ -7,6 +7,7 @@
 #include "raftcore/scenario/director.h"
 
 #include <algorithm>
+#include <set>
 
 namespace raft::scenario {
 
@@ -26,7 +27,43 @@ bool cutSameLinks(const trace::Fault& one, const trace::Fault& other, const trac
     return true;
 }
 
+// Empty if it asks for no value.
+std::string entryThatMeets(const Condition& condition)
+{
+    if (condition.kind == Condition::Kind::Not)
+        return {};
+    for (const auto& [key, value] : condition.values) {
+        if (value)
+            return "set " + key + " " + *value;
+    }
+    for (const Condition& part : condition.parts) {
+        if (std::string entry = entryThatMeets(part); !entry.empty())
+            return entry;
+    }
+    return {};
+}
+
 } // namespace
+
+SuggestedEntry suggestedEntry(const Scenario& exercise)
+{
+    std::set<std::string> written;
+    const auto note = [&written](const cluster::Command& command) {
+        if (const auto* append = std::get_if<cluster::command::AppendCommand>(&command))
+            written.insert(append->entries.begin(), append->entries.end());
+    };
+    for (const Step& step : exercise.steps)
+        std::ranges::for_each(step.commands, note);
+    std::ranges::for_each(exercise.cluster.schedule, note, &cluster::Planned::command);
+    for (const GoalPart& part : exercise.exercise->goal) {
+        if (const std::string entry = entryThatMeets(part.that); !entry.empty() && !written.contains(entry))
+            return {entry, true};
+    }
+    int value = 1;
+    while (written.contains("set x " + std::to_string(value)))
+        ++value;
+    return {"set x " + std::to_string(value)};
+}
 
 std::string moveKind(const cluster::Command& command)
 {

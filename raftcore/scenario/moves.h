@@ -17,6 +17,14 @@ std::string moveKindNamed(std::string_view word);
 // Whether a student who has made `movesMade` moves may give the command. The error says why not.
 Result<Ok> checkMove(const Exercise& exercise, const cluster::Command& command, std::uint64_t movesMade);
 
+// The entry that the student's text field begins with.
+struct SuggestedEntry {
+    std::string text;
+    bool isInGoal = false; // Then the field keeps it, instead of counting up after each request.
+};
+// It sets the first value that the goal asks for, or else a value of x that the preparation has not written.
+SuggestedEntry suggestedEntry(const Scenario& exercise);
+
 // Whether a learner did what a step's `try` asks for: the same kind of move on the same nodes.
 // A client's request matches whatever its text and node are.
 bool isSameMove(const cluster::Command& given, const cluster::Command& wanted,

@@ -187,7 +187,8 @@ function askForCluster(ruleSets) {
  */
 function append(player, subject) {
   const input = /** @type {HTMLInputElement} */ (byId("command"));
-  if (player.give({...subject, do: "append", entries: [input.value]}))
+  const {exercise} = player.story;
+  if (player.give({...subject, do: "append", entries: [input.value]}) && !(exercise && exercise.keepsEntry))
     input.value = input.value.replace(/^(set \S+ )(\d{1,9})$/, (_, start, value) => start + (Number(value) + 1));
 }
 

@@ -51,7 +51,8 @@
  * @typedef {{event: number, time: number, text: string, why: string, action: string, highlight: string[],
  *            show?: string[], question?: Question}} Caption
  * @typedef {{goal: string[], hints: string[], questions: Question[], moves: number, allowed: string, varies: boolean,
- *            commands: {kind: string, title: string}[], event: number, time: number}} Exercise
+ *            commands: {kind: string, title: string}[], event: number, time: number, entry: string,
+ *            keepsEntry: boolean}} Exercise
  * @typedef {{title: string, about?: string, moral?: string, variant?: string, showsValues?: boolean,
  *            returnsTo?: number, opensAt?: number, seed?: number,
  *            variants: {id: string, title: string, about?: string}[], captions: Caption[], exercise?: Exercise}} Story

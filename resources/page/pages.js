@@ -100,6 +100,7 @@ function present(shown) {
   byId("previous").hidden = byId("next").hidden = byId("position").hidden = Boolean(exercise);
   byId("actions").replaceChildren(...exercise ? exercise.actions : []);
   byId("needed").replaceChildren(...engine && story.exercise ? exerciseButtons(shown, story.exercise) : []);
+  if (story.exercise) Object.assign(byId("command"), {value: story.exercise.entry});
   setLabel(byId("link"), exercise ? labels.exerciseLink : labels.link);
   for (const [id, verb] of Object.entries({command: "append", append: "append", killLeader: "kill",
     partition: "partition", heal: "heal-all"})) byId(id).hidden = !shown.allows(verb);

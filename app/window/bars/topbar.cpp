@@ -138,6 +138,13 @@ void TopBar::setExerciseCommands(QWidget* commands, bool allowsAppend)
     fit();
 }
 
+void TopBar::suggestEntry(const QString& entry, bool isFixed)
+{
+    m_isEntryFixed = isFixed;
+    if (!entry.isEmpty())
+        m_line->setText(entry);
+}
+
 void TopBar::setStatusShown(bool shown)
 {
     m_status->setVisible(shown);
@@ -213,7 +220,7 @@ void TopBar::appendAt(const raft::NodeId& node)
 void TopBar::suggestAfter(const QString& requested)
 {
     const auto used = valueOfX(requested), suggested = valueOfX(m_line->text());
-    if (used && suggested && *suggested <= *used)
+    if (!m_isEntryFixed && used && suggested && *suggested <= *used)
         m_line->setText(QStringLiteral("set x %1").arg(*used + 1LL));
 }
 

@@ -35,6 +35,8 @@ public:
     RunStatus& status() const { return *m_status; }
     // An exercise's commands take the place of the main buttons. Append stays if it is allowed. Null ends that.
     void setExerciseCommands(QWidget* commands, bool allowsAppend);
+    // Puts an exercise's entry into the line. A fixed one does not count up. An empty one leaves the line as it is.
+    void suggestEntry(const QString& entry, bool isFixed);
     void setStatusShown(bool shown);    // In a comparison, each side has its own.
     void setAwaitsProgram(bool awaits); // whose cluster will be shown
     void refresh();
@@ -60,6 +62,7 @@ private:
 
     ui::Session& m_session;
     bool m_awaitsProgram = false;
+    bool m_isEntryFixed = false;
     ui::ThemeManager& m_themes;
     QLabel* m_mode;
     QLineEdit* m_line;

@@ -109,7 +109,10 @@ private:
             allowed.push_back(title);
             commands.push_back(Value::object({{"kind", kind}, {"title", title}}));
         }
+        const scenario::SuggestedEntry entry = scenario::suggestedEntry(m_lesson);
         return Value::object({{"goal", goal},
+                              {"entry", entry.text},
+                              {"keepsEntry", entry.isInGoal},
                               {"hints", hints},
                               {"questions", questions},
                               {"moves", exercise.moves},

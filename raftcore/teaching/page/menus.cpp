@@ -83,6 +83,8 @@ Input inputFor(const Verb& verb, const Parameter& parameter)
         return {};
     if (kind != Kind::Groups && std::ranges::count(verb.parameters, Kind::Groups, &Parameter::kind) > 0)
         return {}; // Other ways to name the same nodes.
+    if (verb.name == "add")
+        return {}; // A form lists only the nodes that exist, so the new one gets the next free name.
     if (parameter.namesNodes())
         return {kind == Kind::Node ? "node" : "nodes"};
     if (kind == Kind::Time || kind == Kind::SignedTime)

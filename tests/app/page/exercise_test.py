@@ -27,6 +27,8 @@ ROOM = """const isInView = element => {
 const needed = [...document.querySelectorAll("#caption .text, .goal li, #verdict, #commands button, #turn button")];
 return [stage.clientHeight, stage.clientWidth, needed.filter(each => each.offsetParent && !each.matches(".unused"))
   .filter(each => !isInView(each)).map(each => each.textContent)]"""
+OFFERED = """return [...document.querySelectorAll("#append, #partition, #heal, #needed button")]
+  .filter(each => each.offsetParent && each.getBoundingClientRect().right <= innerWidth).length"""
 
 
 def built_in(name):
@@ -168,6 +170,16 @@ class Exercises(CourseTest):
         self.choose("Send a read", "#commands")
         self.choose("OK", "dialog")
         self.assertIn("get x", self.text("#client"))
+
+    def test_every_exercise_offers_its_commands_on_a_phone(self):
+        self.resize(360, 640)
+        self.open(self.course)
+        for path in sorted(RESOURCES.glob("exercises/*.json")):
+            self.follow(f"lesson={path.stem}")
+            exercise = built_in(path.stem[:3])["exercise"]
+            self.assertEqual(self.browser.execute_script(OFFERED), len(exercise["allow"]), path.stem)
+            for command in (each for step in exercise["solution"] for each in step["do"] if each["do"] == "append"):
+                self.assertEqual([self.find("#command").get_property("value")], command["entries"])
 
     def test_a_tap_on_any_node_only_opens_its_menu(self):
         self.resize(390, 844)

@@ -2,6 +2,7 @@
 #include <QtTest/QtTest>
 
 #include "raftcore/scenario/library.h"
+#include "raftcore/scenario/moves.h"
 #include "raftcore/scenario/runner.h"
 #include "raftcore/scenario/variantopening.h"
 #include "tests/support/testclass.h"
@@ -129,6 +130,19 @@ private Q_SLOTS:
             const auto lesson = scenario::find(name);
             const auto played = run(*lesson, variant);
             QCOMPARE(1 + openingCaption(*lesson, played->report, played->lab->trace()), caption);
+        }
+    }
+
+    void everyExerciseSuggestsTheEntryOfItsSolution()
+    {
+        for (const Shipped& each : shippedExercises()) {
+            const auto task = scenario::find(each.name);
+            for (const Step& step : task->exercise->solution) {
+                for (const cluster::Command& command : step.commands) {
+                    if (const auto* append = std::get_if<cluster::command::AppendCommand>(&command))
+                        QCOMPARE(suggestedEntry(*task).text, append->entries.at(0));
+                }
+            }
         }
     }
 

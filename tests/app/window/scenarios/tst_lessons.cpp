@@ -22,6 +22,7 @@
 
 #include <QDockWidget>
 #include <QLabel>
+#include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
 #include <QScrollArea>
@@ -152,6 +153,17 @@ private Q_SLOTS:
                          std::ssize(room.lessons.playing()->exercise->allow));
             }
         }
+    }
+
+    void theToolbarKeepsTheEntryThatTheGoalAsksFor()
+    {
+        Room room;
+        QVERIFY(room.open("e02-back-in-service"));
+        const auto* line = room.window.findChild<QWidget*>("topBar")->findChild<QLineEdit*>();
+        QCOMPARE(line->text(), "set x 7");
+        QVERIFY(room.window.actions().trigger("cluster.append")
+                && room.window.actions().trigger("edit.undo"));
+        QCOMPARE(line->text(), "set x 7");
     }
 
     void anExerciseIsPlayedFromTheToolbarAndTellsOfItsDeadEnd()
