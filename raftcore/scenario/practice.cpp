@@ -195,6 +195,8 @@ private:
         if (*occurrence.isPossible)
             question.keys[1] = refutedBy(*lessonOf({m_puzzle.changed.position}),
                                          PositionTr::tr("This run gives %1 the terms %2.").arg(name, log));
+        else
+            question.keys[0].why = occurrence.reason;
         return question;
     }
 

@@ -105,7 +105,7 @@ class Exercises(CourseTest):
         self.open(self.course, E01)  # The attempt is kept.
         self.play_until(self.is_solved)
         self.answer(0)
-        self.assertEqual(self.text(".feedback").strip(), "Not quite.")
+        self.assertIn("A term has no fixed length", self.text(".feedback"))
         self.answer(1)
         self.assertRegex(self.text(".feedback"), "^Correct. +Any node that sees a higher term")
         self.assertNotIn('"right"', self.hand_in("007")[1])

@@ -3,6 +3,7 @@
 
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/moves.h"
+#include "raftcore/scenario/practice.h"
 #include "raftcore/scenario/runner.h"
 #include "raftcore/scenario/variantopening.h"
 #include "tests/support/testclass.h"
@@ -157,6 +158,30 @@ private Q_SLOTS:
                 QVERIFY2(explanations.insert(key.why).second, question.text.c_str());
         }
         QVERIFY(asked.size() >= shipped().size());
+    }
+
+    void everyWrongAnswerOfAnExerciseOrAPracticeHasItsReason()
+    {
+        std::vector<Scenario> all;
+        for (const Shipped& each : shippedExercises())
+            all.push_back(*scenario::find(each.name));
+        for (std::uint64_t seed = 1; seed <= 6; ++seed)
+            all.push_back(drawPractice(*scenario::find("31-practice"), seed));
+        for (const Scenario& each : all) {
+            std::vector<Question> questions = each.exercise ? each.exercise->questions : std::vector<Question>();
+            for (const Step& step : each.steps) {
+                if (step.ask)
+                    questions.push_back(*step.ask);
+            }
+            for (const Question& question : questions) {
+                for (std::size_t i = 0; i < question.answers.size(); ++i) {
+                    const AnswerKey& key = question.keys.at(i);
+                    QVERIFY2(i == question.right || !key.why.empty(), question.text.c_str());
+                    // A run that refutes the answer replaces the question, so it must open with the reason.
+                    QVERIFY(key.plays.empty() || run(each, key.plays)->report.moments.at(0).why.ends_with(key.why));
+                }
+            }
+        }
     }
 
     void neitherPositionNorLengthRevealsTheAnswer()
