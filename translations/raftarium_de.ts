@@ -1856,6 +1856,10 @@
         <source>Later</source>
         <translation>Später</translation>
     </message>
+    <message>
+        <source>The runs that you changed were saved. File › Open recent lists them.</source>
+        <translation>Die geänderten Läufe wurden gespeichert. Sie stehen unter Datei › Zuletzt geöffnet.</translation>
+    </message>
 </context>
 <context>
     <name>app::ExerciseCommands</name>
@@ -6538,6 +6542,14 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Answer the lesson&apos;s question first, so that the checks do not give it away.</source>
         <translation>Beantworten Sie zuerst die Frage der Lektion, damit die Prüfungen die Lösung nicht verraten.</translation>
+    </message>
+    <message>
+        <source>Candidate</source>
+        <translation>Kandidat</translation>
+    </message>
+    <message>
+        <source>Follower</source>
+        <translation>Follower</translation>
     </message>
 </context>
 <context>
@@ -13326,6 +13338,10 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <source>anywhere</source>
         <translation>beliebig</translation>
     </message>
+    <message>
+        <source>Session and retries</source>
+        <translation>Sitzung und Wiederholungen</translation>
+    </message>
 </context>
 <context>
     <name>ui::ClusterPainter</name>
@@ -13360,18 +13376,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     <message>
         <source>session</source>
         <translation>Sitzung</translation>
-    </message>
-    <message>
-        <source>after %1, commit %2</source>
-        <translation>nach %1, Commit %2</translation>
-    </message>
-    <message>
-        <source>no match at %1</source>
-        <translation>passt nicht bei %1</translation>
-    </message>
-    <message>
-        <source>term %1, log ends at %2</source>
-        <translation>Term %1, Log endet bei %2</translation>
     </message>
     <message>
         <source>term %1</source>
@@ -13420,10 +13424,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     <message>
         <source>lost: dropped by you</source>
         <translation>von Ihnen verworfen</translation>
-    </message>
-    <message>
-        <source>matches up to %1</source>
-        <translation>passt bis %1</translation>
     </message>
     <message>
         <source>not a member</source>
@@ -13685,26 +13685,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <translation>alt %1/%2, neu %3/%4</translation>
     </message>
     <message>
-        <source>denied %1: has voted</source>
-        <comment>a candidate</comment>
-        <translation>Nein zu %1: hat gewählt</translation>
-    </message>
-    <message>
-        <source>denied %1: log is behind</source>
-        <comment>a candidate</comment>
-        <translation>Nein zu %1: Log veraltet</translation>
-    </message>
-    <message>
-        <source>denied %1: term is old</source>
-        <comment>a candidate</comment>
-        <translation>Nein zu %1: alter Term</translation>
-    </message>
-    <message>
-        <source>denied %1: has a leader</source>
-        <comment>a candidate</comment>
-        <translation>Nein zu %1: hat Leader</translation>
-    </message>
-    <message>
         <source>denied %1</source>
         <comment>a candidate</comment>
         <translation>Nein zu %1</translation>
@@ -13772,6 +13752,60 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     <message>
         <source>no node can win an election</source>
         <translation>kein Knoten kann eine Wahl gewinnen</translation>
+    </message>
+    <message>
+        <source>carries entry %1</source>
+        <translation>enthält Eintrag %1</translation>
+    </message>
+    <message>
+        <source>carries entries %1 to %2</source>
+        <translation>enthält die Einträge %1 bis %2</translation>
+    </message>
+    <message>
+        <source>expects term %1 at index %2</source>
+        <translation>erwartet Term %1 an Index %2</translation>
+    </message>
+    <message>
+        <source>the leader&apos;s commit index is %1</source>
+        <translation>der Commit-Index des Leaders ist %1</translation>
+    </message>
+    <message>
+        <source>for term %1</source>
+        <translation>für Term %1</translation>
+    </message>
+    <message>
+        <source>the sender&apos;s log is empty</source>
+        <translation>das Log des Absenders ist leer</translation>
+    </message>
+    <message>
+        <source>the sender&apos;s last entry has
+index %1 and term %2</source>
+        <translation>der letzte Eintrag des Absenders
+hat Index %1 und Term %2</translation>
+    </message>
+    <message>
+        <source>the logs match up to index %1</source>
+        <translation>die Logs sind bis Index %1 gleich</translation>
+    </message>
+    <message>
+        <source>no match at index %1</source>
+        <translation>passt nicht an Index %1</translation>
+    </message>
+    <message>
+        <source>(one vote per term)</source>
+        <translation>(eine Stimme je Term)</translation>
+    </message>
+    <message>
+        <source>(%1&apos;s log is behind)</source>
+        <translation>(Log von %1 veraltet)</translation>
+    </message>
+    <message>
+        <source>(%1&apos;s term is old)</source>
+        <translation>(Term von %1 zu alt)</translation>
+    </message>
+    <message>
+        <source>(there is a leader)</source>
+        <translation>(es gibt einen Leader)</translation>
     </message>
 </context>
 <context>
@@ -14203,6 +14237,77 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     <message>
         <source>acknowledged entry %1 (term %2), and after a restart acted as if it lacked it. Figure 2, State: entries survive a restart, and keep their indexes</source>
         <translation>bestätigte Eintrag %1 (Term %2) und verhielt sich nach einem Neustart, als fehlte er ihm. Abbildung 2, Zustand: Einträge überstehen einen Neustart und behalten ihre Indizes</translation>
+    </message>
+</context>
+<context>
+    <name>ui::DiagramLegend</name>
+    <message>
+        <source>Leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message>
+        <source>Candidate</source>
+        <translation>Kandidat</translation>
+    </message>
+    <message>
+        <source>Follower</source>
+        <translation>Follower</translation>
+    </message>
+    <message>
+        <source>Starts election</source>
+        <translation>Startet Wahl</translation>
+    </message>
+    <message>
+        <source>Grants vote</source>
+        <translation>Stimmt zu</translation>
+    </message>
+    <message>
+        <source>Denies vote</source>
+        <translation>Lehnt ab</translation>
+    </message>
+    <message>
+        <source>Reply, + or −</source>
+        <translation>Antwort, + oder −</translation>
+    </message>
+    <message>
+        <source>Wins election</source>
+        <translation>Gewinnt Wahl</translation>
+    </message>
+    <message>
+        <source>Steps down</source>
+        <translation>Tritt zurück</translation>
+    </message>
+    <message>
+        <source>Client&apos;s request</source>
+        <translation>Client-Anfrage</translation>
+    </message>
+    <message>
+        <source>Appends</source>
+        <translation>Hängt an</translation>
+    </message>
+    <message>
+        <source>On disk</source>
+        <translation>Persistent</translation>
+    </message>
+    <message>
+        <source>Commits</source>
+        <translation>Committet</translation>
+    </message>
+    <message>
+        <source>Reply to client</source>
+        <translation>Antwort an Client</translation>
+    </message>
+    <message>
+        <source>Deletes entries</source>
+        <translation>Löscht Einträge</translation>
+    </message>
+    <message>
+        <source>Heartbeat</source>
+        <translation>Heartbeat</translation>
+    </message>
+    <message>
+        <source>Crash or loss</source>
+        <translation>Absturz oder Verlust</translation>
     </message>
 </context>
 <context>
@@ -16196,21 +16301,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <translation>%1 · Term %2 · letzter Eintrag %3 (Term %4)</translation>
     </message>
     <message>
-        <source>%1 · term %2 · after index %3 (term %4) · commit %5</source>
-        <translation>%1 · Term %2 · nach Index %3 (Term %4) · Commit %5</translation>
-    </message>
-    <message>
-        <source>%1 · term %2 · 1 entry after index %3 (term %4) · commit %5</source>
-        <translation>%1 · Term %2 · 1 Eintrag nach Index %3 (Term %4) · Commit %5</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 · term %2 · %n entries after index %3 (term %4) · commit %5</source>
-        <translation>
-            <numerusform>%1 · Term %2 · %n Eintrag nach Index %3 (Term %4) · Commit %5</numerusform>
-            <numerusform>%1 · Term %2 · %n Einträge nach Index %3 (Term %4) · Commit %5</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>%1 · term %2 · matches up to index %3</source>
         <translation>%1 · Term %2 · passt bis Index %3</translation>
     </message>
@@ -17372,6 +17462,21 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <source>gets new settings: %1</source>
         <translation>erhält neue Einstellungen: %1</translation>
     </message>
+    <message>
+        <source>%1 · term %2 · after index %3 (term %4) · leader&apos;s commit index %5</source>
+        <translation>%1 · Term %2 · nach Index %3 (Term %4) · Commit-Index des Leaders %5</translation>
+    </message>
+    <message>
+        <source>%1 · term %2 · 1 entry after index %3 (term %4) · leader&apos;s commit index %5</source>
+        <translation>%1 · Term %2 · 1 Eintrag nach Index %3 (Term %4) · Commit-Index des Leaders %5</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 · term %2 · %n entries after index %3 (term %4) · leader&apos;s commit index %5</source>
+        <translation>
+            <numerusform>%1 · Term %2 · %n Eintrag nach Index %3 (Term %4) · Commit-Index des Leaders %5</numerusform>
+            <numerusform>%1 · Term %2 · %n Einträge nach Index %3 (Term %4) · Commit-Index des Leaders %5</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
@@ -17568,10 +17673,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <translation>Offene Schreibvorgänge</translation>
     </message>
     <message>
-        <source>one line per node</source>
-        <translation>eine Linie pro Knoten</translation>
-    </message>
-    <message>
         <source>No elections yet.</source>
         <translation>Noch keine Wahlen.</translation>
     </message>
@@ -17622,6 +17723,14 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <source>%1 pending: %2</source>
         <comment>so many writes; nodes</comment>
         <translation>%1 offen: %2</translation>
+    </message>
+    <message>
+        <source>highest of all nodes</source>
+        <translation>Maximum aller Knoten</translation>
+    </message>
+    <message>
+        <source>lowest</source>
+        <translation>Minimum</translation>
     </message>
 </context>
 <context>
@@ -18808,6 +18917,10 @@ Ohne sie: %2
     <message>
         <source>Export picture…</source>
         <translation>Bild exportieren…</translation>
+    </message>
+    <message>
+        <source>Legend</source>
+        <translation>Legende</translation>
     </message>
 </context>
 <context>

@@ -271,13 +271,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 · term %2 · %n entries after index %3 (term %4) · commit %5</source>
-        <translation>
-            <numerusform>%1 · term %2 · %n entry after index %3 (term %4) · commit %5</numerusform>
-            <numerusform>%1 · term %2 · %n entries after index %3 (term %4) · commit %5</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>loads a snapshot from its disk: %n keys, up to index %1</source>
         <translation>
             <numerusform>loads a snapshot from its disk: %n key, up to index %1</numerusform>
@@ -297,6 +290,13 @@
         <translation>
             <numerusform>%1 and give %n more command</numerusform>
             <numerusform>%1 and give %n more commands</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 · term %2 · %n entries after index %3 (term %4) · leader&apos;s commit index %5</source>
+        <translation>
+            <numerusform>%1 · term %2 · %n entry after index %3 (term %4) · leader&apos;s commit index %5</numerusform>
+            <numerusform>%1 · term %2 · %n entries after index %3 (term %4) · leader&apos;s commit index %5</numerusform>
         </translation>
     </message>
 </context>

@@ -1853,6 +1853,10 @@
         <source>Later</source>
         <translation>稍后</translation>
     </message>
+    <message>
+        <source>The runs that you changed were saved. File › Open recent lists them.</source>
+        <translation>你改动过的运行已保存，可在“文件 › 最近打开”中找到。</translation>
+    </message>
 </context>
 <context>
     <name>app::ExerciseCommands</name>
@@ -6530,6 +6534,14 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Answer the lesson&apos;s question first, so that the checks do not give it away.</source>
         <translation>请先回答课程中的问题，以免检查过程透露答案。</translation>
+    </message>
+    <message>
+        <source>Candidate</source>
+        <translation>候选者</translation>
+    </message>
+    <message>
+        <source>Follower</source>
+        <translation>跟随者</translation>
     </message>
 </context>
 <context>
@@ -13301,6 +13313,10 @@ forked from %2 at %3, ends at %4</source>
         <source>anywhere</source>
         <translation>任意节点</translation>
     </message>
+    <message>
+        <source>Session and retries</source>
+        <translation>会话与重试</translation>
+    </message>
 </context>
 <context>
     <name>ui::ClusterPainter</name>
@@ -13335,18 +13351,6 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>session</source>
         <translation>会话</translation>
-    </message>
-    <message>
-        <source>after %1, commit %2</source>
-        <translation>接在 %1 之后，提交 %2</translation>
-    </message>
-    <message>
-        <source>no match at %1</source>
-        <translation>在 %1 处不匹配</translation>
-    </message>
-    <message>
-        <source>term %1, log ends at %2</source>
-        <translation>任期 %1，日志止于 %2</translation>
     </message>
     <message>
         <source>term %1</source>
@@ -13395,10 +13399,6 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>lost: dropped by you</source>
         <translation>丢失：手动丢弃</translation>
-    </message>
-    <message>
-        <source>matches up to %1</source>
-        <translation>匹配到 %1</translation>
     </message>
     <message>
         <source>not a member</source>
@@ -13658,26 +13658,6 @@ forked from %2 at %3, ends at %4</source>
         <translation>旧 %1/%2，新 %3/%4</translation>
     </message>
     <message>
-        <source>denied %1: has voted</source>
-        <comment>a candidate</comment>
-        <translation>拒绝 %1：已投票</translation>
-    </message>
-    <message>
-        <source>denied %1: log is behind</source>
-        <comment>a candidate</comment>
-        <translation>拒绝 %1：其日志落后</translation>
-    </message>
-    <message>
-        <source>denied %1: term is old</source>
-        <comment>a candidate</comment>
-        <translation>拒绝 %1：其任期过旧</translation>
-    </message>
-    <message>
-        <source>denied %1: has a leader</source>
-        <comment>a candidate</comment>
-        <translation>拒绝 %1：已有领导者</translation>
-    </message>
-    <message>
         <source>denied %1</source>
         <comment>a candidate</comment>
         <translation>拒绝 %1</translation>
@@ -13745,6 +13725,60 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>no node can win an election</source>
         <translation>没有节点能赢得选举</translation>
+    </message>
+    <message>
+        <source>carries entry %1</source>
+        <translation>携带条目 %1</translation>
+    </message>
+    <message>
+        <source>carries entries %1 to %2</source>
+        <translation>携带条目 %1 至 %2</translation>
+    </message>
+    <message>
+        <source>expects term %1 at index %2</source>
+        <translation>要求索引 %2 处的任期为 %1</translation>
+    </message>
+    <message>
+        <source>the leader&apos;s commit index is %1</source>
+        <translation>领导者的提交索引为 %1</translation>
+    </message>
+    <message>
+        <source>for term %1</source>
+        <translation>竞选任期 %1</translation>
+    </message>
+    <message>
+        <source>the sender&apos;s log is empty</source>
+        <translation>发送方的日志为空</translation>
+    </message>
+    <message>
+        <source>the sender&apos;s last entry has
+index %1 and term %2</source>
+        <translation>发送方最后一个条目的
+索引为 %1，任期为 %2</translation>
+    </message>
+    <message>
+        <source>the logs match up to index %1</source>
+        <translation>日志匹配到索引 %1</translation>
+    </message>
+    <message>
+        <source>no match at index %1</source>
+        <translation>在索引 %1 处不匹配</translation>
+    </message>
+    <message>
+        <source>(one vote per term)</source>
+        <translation>（每个任期一票）</translation>
+    </message>
+    <message>
+        <source>(%1&apos;s log is behind)</source>
+        <translation>（%1 的日志落后）</translation>
+    </message>
+    <message>
+        <source>(%1&apos;s term is old)</source>
+        <translation>（%1 的任期过旧）</translation>
+    </message>
+    <message>
+        <source>(there is a leader)</source>
+        <translation>（已有领导者）</translation>
     </message>
 </context>
 <context>
@@ -14176,6 +14210,77 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>acknowledged entry %1 (term %2), and after a restart acted as if it lacked it. Figure 2, State: entries survive a restart, and keep their indexes</source>
         <translation>确认了条目 %1（任期 %2），重启后却表现得像没有该条目。图 2，状态：条目在重启后必须保留，且索引不变</translation>
+    </message>
+</context>
+<context>
+    <name>ui::DiagramLegend</name>
+    <message>
+        <source>Leader</source>
+        <translation>领导者</translation>
+    </message>
+    <message>
+        <source>Candidate</source>
+        <translation>候选者</translation>
+    </message>
+    <message>
+        <source>Follower</source>
+        <translation>跟随者</translation>
+    </message>
+    <message>
+        <source>Starts election</source>
+        <translation>发起选举</translation>
+    </message>
+    <message>
+        <source>Grants vote</source>
+        <translation>投票</translation>
+    </message>
+    <message>
+        <source>Denies vote</source>
+        <translation>拒绝投票</translation>
+    </message>
+    <message>
+        <source>Reply, + or −</source>
+        <translation>回复，+ 或 −</translation>
+    </message>
+    <message>
+        <source>Wins election</source>
+        <translation>当选</translation>
+    </message>
+    <message>
+        <source>Steps down</source>
+        <translation>退位</translation>
+    </message>
+    <message>
+        <source>Client&apos;s request</source>
+        <translation>客户端请求</translation>
+    </message>
+    <message>
+        <source>Appends</source>
+        <translation>追加</translation>
+    </message>
+    <message>
+        <source>On disk</source>
+        <translation>已落盘</translation>
+    </message>
+    <message>
+        <source>Commits</source>
+        <translation>提交</translation>
+    </message>
+    <message>
+        <source>Reply to client</source>
+        <translation>回复客户端</translation>
+    </message>
+    <message>
+        <source>Deletes entries</source>
+        <translation>删除条目</translation>
+    </message>
+    <message>
+        <source>Heartbeat</source>
+        <translation>心跳</translation>
+    </message>
+    <message>
+        <source>Crash or loss</source>
+        <translation>崩溃或丢包</translation>
     </message>
 </context>
 <context>
@@ -16155,20 +16260,6 @@ forked from %2 at %3, ends at %4</source>
         <translation>%1 · 任期 %2 · 最后条目 %3（任期 %4）</translation>
     </message>
     <message>
-        <source>%1 · term %2 · after index %3 (term %4) · commit %5</source>
-        <translation>%1 · 任期 %2 · 索引 %3（任期 %4）之后 · 提交 %5</translation>
-    </message>
-    <message>
-        <source>%1 · term %2 · 1 entry after index %3 (term %4) · commit %5</source>
-        <translation>%1 · 任期 %2 · 索引 %3（任期 %4）之后的 1 个条目 · 提交 %5</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 · term %2 · %n entries after index %3 (term %4) · commit %5</source>
-        <translation>
-            <numerusform>%1 · 任期 %2 · 索引 %3（任期 %4）之后的 %n 个条目 · 提交 %5</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>%1 · term %2 · matches up to index %3</source>
         <translation>%1 · 任期 %2 · 匹配到索引 %3</translation>
     </message>
@@ -17336,6 +17427,20 @@ forked from %2 at %3, ends at %4</source>
         <source>gets new settings: %1</source>
         <translation>采用新的设置：%1</translation>
     </message>
+    <message>
+        <source>%1 · term %2 · after index %3 (term %4) · leader&apos;s commit index %5</source>
+        <translation>%1 · 任期 %2 · 索引 %3（任期 %4）之后 · 领导者的提交索引 %5</translation>
+    </message>
+    <message>
+        <source>%1 · term %2 · 1 entry after index %3 (term %4) · leader&apos;s commit index %5</source>
+        <translation>%1 · 任期 %2 · 索引 %3（任期 %4）之后的 1 个条目 · 领导者的提交索引 %5</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 · term %2 · %n entries after index %3 (term %4) · leader&apos;s commit index %5</source>
+        <translation>
+            <numerusform>%1 · 任期 %2 · 索引 %3（任期 %4）之后的 %n 个条目 · 领导者的提交索引 %5</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
@@ -17532,10 +17637,6 @@ forked from %2 at %3, ends at %4</source>
         <translation>待完成的磁盘写入</translation>
     </message>
     <message>
-        <source>one line per node</source>
-        <translation>每个节点一条线</translation>
-    </message>
-    <message>
         <source>No elections yet.</source>
         <translation>还没有选举。</translation>
     </message>
@@ -17586,6 +17687,14 @@ forked from %2 at %3, ends at %4</source>
         <source>%1 pending: %2</source>
         <comment>so many writes; nodes</comment>
         <translation>待完成 %1：%2</translation>
+    </message>
+    <message>
+        <source>highest of all nodes</source>
+        <translation>各节点最高值</translation>
+    </message>
+    <message>
+        <source>lowest</source>
+        <translation>最低值</translation>
     </message>
 </context>
 <context>
@@ -18766,6 +18875,10 @@ Without it: %2
     <message>
         <source>Export picture…</source>
         <translation>导出图片…</translation>
+    </message>
+    <message>
+        <source>Legend</source>
+        <translation>图例</translation>
     </message>
 </context>
 <context>
