@@ -113,14 +113,16 @@ class Pictures(CourseTest):
         for row, start in zip(rows, starts):
             self.assertAlmostEqual(start, row["y"] + row["height"] / 2, delta=3)
 
-    def test_the_cluster_has_half_of_a_phones_width(self):
+    def test_the_cluster_has_about_half_of_a_phones_width(self):
         self.open(self.course)
         for screen in (390, 844), (360, 640):
             self.resize(*screen)
             for link in "lesson=07-figure-7&step=2", "lesson=09-figure-8&step=4", "nodes=5&rules=basic&seed=1":
                 self.follow(link)
+                self.assertTrue(self.browser.execute_script("return picture.stage.height === stage.clientHeight"))
                 across = [place.real for place in self.places().values()]
-                self.assertGreater(max(across) - min(across), 0.4 * screen[0], link)  # between the centers
+                width = max(across) - min(across) + self.find(".back").rect["width"]
+                self.assertGreater(width, 0.47 * screen[0], link)
 
     def test_rows_stand_in_for_logs_that_a_question_has_pushed_out_of_view(self):
         self.resize(360, 640)
