@@ -39,7 +39,7 @@ void SnapshotCheck::checkContents(const NodeMirror& node, const SnapshotNoted& s
     const ChosenLog& chosen = m_world.chosen;
     const ChosenLog::Record* record = chosen.at(snapshot.index);
     if (!record) {
-        if (!m_world.isBlind)
+        if (!m_world.isBlind && snapshot.index > m_world.committedBeforeTrace)
             report(node, "snapshot-not-chosen", snapshot.index, "chosenIndex", chosen.last().value());
         return;
     }
