@@ -82,7 +82,8 @@ void PacedEngine::pumpStep()
             return;
         if (m_hit && stops())
             return;
-        if (m_stepReached || !nextTime() || *nextTime() > m_stepEnd)
+        const bool awaitsStart = m_stepCountsActs && isOpening() && nextTime() <= now(); // Nodes start in one step.
+        if ((m_stepReached && !awaitsStart) || !nextTime() || *nextTime() > m_stepEnd)
             return finishStep();
         m_holds = !mayGoOn();
         if (m_holds)
@@ -94,7 +95,7 @@ void PacedEngine::pumpStep()
         if (stops())
             return;
         m_stepWaitSince = wall;
-        if (handleNext() && *m_step == command::Step::Until::Input)
+        if (handleNext() && *m_step == command::Step::Until::Input && !m_stepCountsActs)
             m_stepReached = true;
     }
 }
@@ -112,6 +113,11 @@ void PacedEngine::watch(const trace::Event& event)
     m_grown = true;
     if (m_goal.isReachedBy(event, m_step.value_or(command::Step::Until::Input)))
         m_stepReached = true;
+    if (m_splitter.partOf(event) == trace::StepPart::First && m_stepCountsActs) {
+        const bool isLoss = std::holds_alternative<trace::PacketLost>(event.body);
+        if (m_step == command::Step::Until::Input || (m_step == command::Step::Until::Delivery && isLoss))
+            m_stepReached = true;
+    }
     if (m_breakpoints.watchesEvents() && !m_hit && (m_step || !isPaused()))
         m_hit = m_breakpoints.after(event, [this](PacketId id) { return factsOf(id); });
 }
@@ -291,6 +297,7 @@ void PacedEngine::resumeClock()
 void PacedEngine::beginStep(const command::Step& step)
 {
     m_step = step.until;
+    m_stepCountsActs = step.countsActs;
     m_stepEnd = step.within > Duration::zero() ? now() + std::min(step.within, Time::max() - now()) : Time::max();
     m_stepReached = false;
     m_stepWaitSince = WallDriver::now();

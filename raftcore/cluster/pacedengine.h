@@ -8,7 +8,7 @@
 #include "raftcore/cluster/publishedclock.h"
 #include "raftcore/cluster/stepgoal.h"
 #include "raftcore/consensus/result.h"
-#include "raftcore/trace/event.h"
+#include "raftcore/trace/stepsplitter.h"
 
 #include <QObject>
 
@@ -83,6 +83,8 @@ private:
     std::optional<command::Step::Until> m_step;
     Time m_stepEnd{}; // The step handles nothing that is due later.
     StepGoal m_goal;
+    trace::StepSplitter m_splitter;
+    bool m_stepCountsActs = false;
     bool m_holds = false;              // waits for who looks at it
     bool m_stepReached = false;
     bool m_startsNode = false; // by a command, while paused

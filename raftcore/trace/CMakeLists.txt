@@ -3,7 +3,7 @@ raftarium_library(raftcore_trace
   ENGINE
     binarycodec.cpp chunk.cpp clusterstate.cpp durationtext.cpp event.cpp fault.cpp foldclients.cpp
     foldlog.cpp foldnode.cpp foldpackets.cpp foldsnapshot.cpp history.cpp json.cpp jsonin.cpp jsonlines.cpp
-    jsonout.cpp jsonreader.cpp jsontext.cpp jsonwriter.cpp keyvalues.cpp leadership.cpp quickreader.cpp store.cpp
+    jsonout.cpp jsonreader.cpp jsontext.cpp jsonwriter.cpp keyvalues.cpp leadership.cpp quickreader.cpp stepsplitter.cpp store.cpp
   SOURCES
     filereader.cpp filewriter.cpp merge.cpp
   LINK raftcore_consensus raftcore_files raftcore_platform ZLIB::ZLIB Threads::Threads)

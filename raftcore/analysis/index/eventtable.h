@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/trace/event.h"
 #include "raftcore/trace/spilledlist.h"
+#include "raftcore/trace/stepsplitter.h"
 
 #include <bitset>
 #include <functional>
@@ -19,6 +19,8 @@ struct Label {
     std::uint8_t category = 0, weight = 0, mark = 0;
     bool isRepeat = false;
     std::bitset<128> rules{};
+    trace::StepPart step = trace::StepPart::None;
+    bool commitsOwnEntry = false; // A leader commits an entry that the user has appended.
     friend bool operator==(const Label&, const Label&) = default;
 };
 

@@ -5,6 +5,8 @@
 #include "raftcore/analysis/narration/repeats.h"
 #include "raftcore/wire/encoder.h"
 
+#include <set>
+
 namespace ui {
 
 using namespace raft::trace;
@@ -84,9 +86,48 @@ namespace {
 
 static_assert(categoryCount <= raft::index::PacketTable::mostCategories);
 
+// Follows the user's entries from the request to the commit. Without a session, an entry does not name its client, so
+// it is recognized by its command.
+class OwnEntries {
+public:
+    bool areCommittedBy(const Event& event)
+    {
+        if (const auto* request = std::get_if<Requested>(&event.body); request && request->client == "you") {
+            m_requested.insert(request->entries.begin(), request->entries.end());
+        } else if (const auto* appended = std::get_if<raft::EntryAppended>(&event.body)) {
+            note(appended->index, *appended->entry);
+        } else if (const auto* commit = std::get_if<raft::CommitAdvanced>(&event.body)) {
+            const std::size_t waiting = m_appended.size();
+            m_appended.erase(m_appended.begin(), m_appended.upper_bound(commit->to));
+            return m_appended.size() < waiting;
+        }
+        return false;
+    }
+
+private:
+    void note(raft::Index index, const raft::Entry& entry)
+    {
+        if (const auto known = m_appended.find(index); known != m_appended.end()) {
+            if (known->second >= entry.term) // A follower appends it.
+                return;
+            m_appended.erase(known);
+        }
+        if (const auto found = m_requested.find(entry.data);
+            found != m_requested.end() && std::pair(entry.term, index) > m_newest) {
+            m_requested.erase(found);
+            m_appended[index] = entry.term;
+        }
+        m_newest = std::max(m_newest, std::pair(entry.term, index));
+    }
+
+    std::multiset<std::string> m_requested;
+    std::map<raft::Index, raft::Term> m_appended;
+    std::pair<raft::Term, raft::Index> m_newest; // of all entries; anything older is a copy
+};
+
 class Labeler {
 public:
-    explicit Labeler(const Header& header)
+    explicit Labeler(const Header& header) : m_splitter(header)
     {
         m_envelope.cluster = raft::wire::isName(header.cluster) ? header.cluster : "cluster";
         m_envelope.incarnation = raft::Incarnation(1);
@@ -95,6 +136,16 @@ public:
 
     raft::index::Annotation operator()(const Event& event, const raft::index::Packet* packet,
                                        const raft::index::Timeline& timeline)
+    {
+        raft::index::Annotation note = describe(event, packet, timeline);
+        note.label.step = m_splitter.partOf(event);
+        note.label.commitsOwnEntry = m_ownEntries.areCommittedBy(event);
+        return note;
+    }
+
+private:
+    raft::index::Annotation describe(const Event& event, const raft::index::Packet* packet,
+                                     const raft::index::Timeline& timeline)
     {
         raft::index::Annotation note;
         // Wiping a disk or rolling it back is healed at once, which is no news.
@@ -144,7 +195,6 @@ public:
         return note;
     }
 
-private:
     struct Encoded {
         std::shared_ptr<raft::Message> message;
         std::size_t size = 0; // without the sender, the receiver and the id
@@ -178,6 +228,8 @@ private:
         return size;
     }
 
+    StepSplitter m_splitter;
+    OwnEntries m_ownEntries;
     Narrator m_narrator;
     std::array<std::optional<raft::index::Label>, std::variant_size_v<EventBody::variant>>
         m_uniform; // by kind

@@ -143,6 +143,8 @@ struct Step {                           // while paused (pauses if running): goe
     enum class Until : std::uint8_t { Input, Delivery, Election, Leader, Commit, Term, Violation };
     Until until = Until::Input;         // Election = a candidacy begins; Leader = one is elected; Term = a new one begins
     Duration within{};                  // It gives up after so much cluster time; 0 = never. Files do not store it.
+    // Input ends with the next step of any kind (see trace::StepSplitter), and Delivery also with a loss. Files do not store it.
+    bool countsActs = false;
 };
 
 } // namespace command
