@@ -37,6 +37,7 @@ using raft::ReadMode;
 
 namespace {
 
+constexpr int tallerScript = 4; // pixels that a header in Chinese needs beyond the font's own height
 constexpr int usualLimit = 1'000; // of open sessions
 
 // Narrow in its row; its list shows every choice whole.
@@ -107,17 +108,17 @@ ClientsPanel::ClientsPanel(Session& session, ThemeManager& themes, QWidget* pare
     connect(&m_session, &Session::commandsWhileRewound, this, [this] { showClient(m_client); }, Qt::QueuedConnection);
     connect(&m_themes, &ThemeManager::changed, this, [this] {
         m_model.setTheme(m_themes.theme());
-        m_list->setMinimumHeight(heightOfRows(*m_list, 1));
+        m_list->setMinimumHeight(heightOfRows(*m_list, 1) + tallerScript);
     });
     retranslate();
-    m_list->setMinimumHeight(heightOfRows(*m_list, 1));
+    m_list->setMinimumHeight(heightOfRows(*m_list, 1) + tallerScript);
 }
 
 void ClientsPanel::makeRows()
 {
     auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 2, 0, 4);
-    layout->setSpacing(4);
+    layout->setContentsMargins(0, 0, 0, 2);
+    layout->setSpacing(2);
     const auto row = [&](std::initializer_list<std::pair<QWidget*, int>> widgets) {
         auto* line = new QHBoxLayout;
         line->setContentsMargins(12, 0, 12, 0);

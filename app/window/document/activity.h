@@ -20,6 +20,7 @@ struct WantedLayout {
     std::optional<QStringList> panels{}; // With these, it opens in Learn and shows them there.
     bool hidesTheRest = false;           // also the toolbar and the status line
     Timeline timeline = Timeline::WhenNeeded;
+    bool hasLongLogs = false; // They get a wider panel, and the legend's room.
 };
 
 // What the user does with the run. This class itself is a free run. Its subclasses are a lesson, an exercise, the

@@ -243,6 +243,8 @@ void Workspaces::arrange()
     const bool isPresenting = m_mode == Mode::Presenting; // The Presenter places its own panels.
     const bool isInLearn = shownWorkspace() == Workspace::Learn;
     const bool hidesTheRest = m_wanted.hidesTheRest && isInLearn;
+    m_context.picture
+        .setFocus(); // A panel that is hidden with the focus in it would scroll to its next field.
     m_window.menuWidget()->setHidden(isPresenting);
     m_window.statusBar()->setHidden(isPresenting || hidesTheRest);
     Q_EMIT shown(shownWorkspace());
@@ -254,7 +256,10 @@ void Workspaces::arrange()
         for (const Panels::Panel& panel : m_context.panels.all()) {
             if (m_mode == Mode::Comparing && !panel.dock->isFloating()) // Two pictures need the whole width.
                 panel.dock->setVisible(panel.dock == m_context.panels.dock("time"));
-            else if (hidesTheRest && !m_inActivity)
+            else if (!m_inActivity
+                     && (hidesTheRest
+                         || (isInLearn && m_wanted.hasLongLogs
+                             && panel.dock == m_context.panels.dock("legend"))))
                 panel.dock->hide();
         }
         // Of panels that share a place, the first ends up in front.
