@@ -4188,10 +4188,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Öffnet die Lektionen zu Wahlen, den Abbildungen des Papers und dem Zweck jeder Regel.</translation>
     </message>
     <message>
-        <source>Skips to the next caption of the lesson.</source>
-        <translation>Springt zur nächsten Erläuterung der Lektion.</translation>
-    </message>
-    <message>
         <source>Previous caption</source>
         <translation>Vorige Erläuterung</translation>
     </message>
@@ -5534,6 +5530,10 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>Tells whether given logs can occur, who can win an election, and which entries are safe.</source>
         <translation>Sagt, ob gegebene Logs vorkommen können, wer eine Wahl gewinnen kann und welche Einträge sicher sind.</translation>
     </message>
+    <message>
+        <source>Plays the lesson up to its next caption. A second press skips there.</source>
+        <translation>Spielt die Lektion bis zur nächsten Erläuterung ab. Ein zweiter Druck springt dorthin.</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -5843,10 +5843,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Zahlen und Farben zeigen den Term. Der äußere Ring ist der Wahl-Timer.</translation>
     </message>
     <message>
-        <source>Keys: Space plays, the arrow keys go back and forward, and comma and period step through events.</source>
-        <translation>Tasten: Die Leertaste spielt ab, die Pfeiltasten gehen zurück und vor, Komma und Punkt von Ereignis zu Ereignis.</translation>
-    </message>
-    <message>
         <source>Vote granted</source>
         <translation>Stimme gegeben</translation>
     </message>
@@ -5885,14 +5881,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Pause</source>
         <translation>Anhalten</translation>
-    </message>
-    <message>
-        <source>Previous event</source>
-        <translation>Vorheriges Ereignis</translation>
-    </message>
-    <message>
-        <source>Next event</source>
-        <translation>Nächstes Ereignis</translation>
     </message>
     <message>
         <source>Previous</source>
@@ -6550,6 +6538,30 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Follower</source>
         <translation>Follower</translation>
+    </message>
+    <message>
+        <source>commits entries %1 to %2</source>
+        <translation>committet Einträge %1 bis %2</translation>
+    </message>
+    <message>
+        <source>There is no leader. Click a node&apos;s ring to start its election.</source>
+        <translation>Es gibt keinen Leader. Klicken Sie auf den Ring eines Knotens, damit er eine Wahl beginnt.</translation>
+    </message>
+    <message>
+        <source>Keys: Space plays, the arrow keys go back and forward, and comma and period go one step at a time.</source>
+        <translation>Tasten: Die Leertaste spielt ab, die Pfeiltasten gehen zurück und vor, Komma und Punkt Schritt für Schritt.</translation>
+    </message>
+    <message>
+        <source>Step back</source>
+        <translation>Schritt zurück</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>Schritt</translation>
+    </message>
+    <message>
+        <source>Nothing happens in the next %1 unless you give a command.</source>
+        <translation>In den nächsten %1 geschieht nichts, wenn Sie keinen Befehl geben.</translation>
     </message>
 </context>
 <context>
@@ -14712,6 +14724,14 @@ hat Index %1 und Term %2</translation>
         <source>Start one with %1, or open a recording with %2.</source>
         <translation>%1 startet einen, %2 öffnet eine Aufzeichnung.</translation>
     </message>
+    <message>
+        <source>Step %1</source>
+        <translation>Schritt %1</translation>
+    </message>
+    <message>
+        <source>There is no leader. Click a node&apos;s ring to start its election.</source>
+        <translation>Es gibt keinen Leader. Klicken Sie auf den Ring eines Knotens, damit er eine Wahl beginnt.</translation>
+    </message>
 </context>
 <context>
     <name>ui::HistoryView</name>
@@ -15245,6 +15265,40 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>Mark fates</source>
         <translation>Aussichten markieren</translation>
+    </message>
+    <message>
+        <source>%1 of %2 needed</source>
+        <translation>%1 von %2 nötigen</translation>
+    </message>
+    <message>
+        <source>%1 copies, %2 needed</source>
+        <translation>%1 Kopien, %2 nötig</translation>
+    </message>
+    <message>
+        <source>old: %1, new: %2</source>
+        <comment>voters</comment>
+        <translation>alt: %1, neu: %2</translation>
+    </message>
+    <message>
+        <source>%1 · term not checked</source>
+        <translation>%1 · Term nicht geprüft</translation>
+    </message>
+    <message>
+        <source>rejected: old term</source>
+        <translation>abgelehnt: alter Term</translation>
+    </message>
+    <message>
+        <source>%1 · ✓ current term</source>
+        <translation>%1 · ✓ aktueller Term</translation>
+    </message>
+    <message>
+        <source>%1 · ✗ old term</source>
+        <translation>%1 · ✗ alter Term</translation>
+    </message>
+    <message>
+        <source>prevLogTerm at %1</source>
+        <comment>an index</comment>
+        <translation>prevLogTerm bei %1</translation>
     </message>
 </context>
 <context>
@@ -18706,10 +18760,6 @@ Ohne sie: %2
         <translation>Es läuft kein Cluster.</translation>
     </message>
     <message>
-        <source>There is no later event.</source>
-        <translation>Es gibt kein späteres Ereignis.</translation>
-    </message>
-    <message>
         <source>There is no later message.</source>
         <translation>Es gibt keine spätere Nachricht.</translation>
     </message>
@@ -18780,6 +18830,10 @@ Ohne sie: %2
     <message>
         <source>Nothing found so far. The recording is still being read.</source>
         <translation>Bisher nichts gefunden. Die Aufzeichnung wird noch gelesen.</translation>
+    </message>
+    <message>
+        <source>There is no later step.</source>
+        <translation>Es gibt keinen späteren Schritt.</translation>
     </message>
 </context>
 <context>
@@ -19173,10 +19227,246 @@ Index %2</translation>
     </message>
 </context>
 <context>
+    <name>ui::StepTeller</name>
+    <message>
+        <source>%1 %2.</source>
+        <comment>who, what happened</comment>
+        <translation>%1 %2.</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <comment>does this, does that</comment>
+        <translation>%1, %2</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <comment>does this and does that</comment>
+        <translation>%1 und %2</translation>
+    </message>
+    <message>
+        <source>%1, and %2</source>
+        <comment>does this, and does that</comment>
+        <translation>%1 und %2</translation>
+    </message>
+    <message>
+        <source>entry %1</source>
+        <translation>Eintrag %1</translation>
+    </message>
+    <message>
+        <source>entries %1 to %2</source>
+        <translation>Einträge %1 bis %2</translation>
+    </message>
+    <message>
+        <source>a message</source>
+        <translation>eine Nachricht</translation>
+    </message>
+    <message>
+        <source>a heartbeat</source>
+        <translation>einen Heartbeat</translation>
+    </message>
+    <message>
+        <source>AppendEntries (%1)</source>
+        <translation>AppendEntries (%1)</translation>
+    </message>
+    <message>
+        <source>a pre-vote</source>
+        <translation>ein Pre-Vote</translation>
+    </message>
+    <message>
+        <source>a vote</source>
+        <translation>eine Stimme</translation>
+    </message>
+    <message>
+        <source>a denial</source>
+        <translation>eine Absage</translation>
+    </message>
+    <message>
+        <source>an OK</source>
+        <translation>ein OK</translation>
+    </message>
+    <message>
+        <source>a rejection</source>
+        <translation>eine Ablehnung</translation>
+    </message>
+    <message>
+        <source>the client&apos;s request</source>
+        <translation>die Anfrage des Clients</translation>
+    </message>
+    <message>
+        <source>the reply for the client</source>
+        <translation>die Antwort für den Client</translation>
+    </message>
+    <message>
+        <source>The network loses %1 from %2 to %3.</source>
+        <translation>Das Netzwerk verliert %1 von %2 an %3.</translation>
+    </message>
+    <message>
+        <source>Cause: %1.</source>
+        <translation>Ursache: %1.</translation>
+    </message>
+    <message>
+        <source>The network duplicates %1 from %2 to %3.</source>
+        <translation>Das Netzwerk verdoppelt %1 von %2 an %3.</translation>
+    </message>
+    <message>
+        <source>%3 leaves %1 from %2 in its inbox for now.</source>
+        <translation>%3 lässt %1 von %2 vorerst im Eingang liegen.</translation>
+    </message>
+    <message>
+        <source>The network holds back %1 from %2 to %3.</source>
+        <translation>Das Netzwerk hält %1 von %2 an %3 zurück.</translation>
+    </message>
+    <message>
+        <source>The nodes %1 start.</source>
+        <translation>Die Knoten %1 starten.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n messages are lost, and no sender is told.</source>
+        <translation>
+            <numerusform>%n Nachricht geht verloren, und ihr Absender erfährt es nicht.</numerusform>
+            <numerusform>%n Nachrichten gehen verloren, und kein Absender erfährt es.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>still needs more votes</source>
+        <translation>braucht noch weitere Stimmen</translation>
+    </message>
+    <message>
+        <source>changes nothing</source>
+        <translation>ändert nichts</translation>
+    </message>
+    <message>
+        <source>receives %1 from %2 as a duplicate</source>
+        <translation>erhält %1 von %2 als Duplikat</translation>
+    </message>
+    <message>
+        <source>receives %1, resent by %2</source>
+        <translation>erhält %1 von %2 im neuen Versuch</translation>
+    </message>
+    <message>
+        <source>receives %1 from %2</source>
+        <translation>erhält %1 von %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>receives %n requests</source>
+        <translation>
+            <numerusform>erhält %n Anfrage</numerusform>
+            <numerusform>erhält %n Anfragen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>receives %1 from a client</source>
+        <translation>erhält %1 von einem Client</translation>
+    </message>
+    <message>
+        <source>finishes a write to its disk</source>
+        <translation>beendet einen Schreibvorgang auf seiner Platte</translation>
+    </message>
+    <message>
+        <source>now has %1 on disk</source>
+        <translation>hat jetzt %1 auf der Platte</translation>
+    </message>
+    <message>
+        <source>now has its vote on disk</source>
+        <translation>hat jetzt seine Stimme auf der Platte</translation>
+    </message>
+    <message>
+        <source>now has its term on disk</source>
+        <translation>hat jetzt seinen Term auf der Platte</translation>
+    </message>
+    <message>
+        <source>moves to term %1</source>
+        <translation>wechselt zu Term %1</translation>
+    </message>
+    <message>
+        <source>discards its reply to %1</source>
+        <translation>verwirft seine Antwort an %1</translation>
+    </message>
+    <message>
+        <source>rejects the message</source>
+        <translation>lehnt die Nachricht ab</translation>
+    </message>
+    <message>
+        <source>ignores the message</source>
+        <translation>ignoriert die Nachricht</translation>
+    </message>
+    <message>
+        <source>already has %1</source>
+        <translation>hat %1 bereits</translation>
+    </message>
+    <message>
+        <source>appends nothing</source>
+        <translation>hängt nichts an</translation>
+    </message>
+    <message>
+        <source>deletes %1</source>
+        <translation>löscht %1</translation>
+    </message>
+    <message>
+        <source>appends %1</source>
+        <translation>hängt %1 an</translation>
+    </message>
+    <message>
+        <source>resets its election timer</source>
+        <translation>setzt seinen Wahl-Timer zurück</translation>
+    </message>
+    <message>
+        <source>sets matchIndex to %1</source>
+        <translation>setzt matchIndex auf %1</translation>
+    </message>
+    <message>
+        <source>lowers nextIndex to %1</source>
+        <translation>senkt nextIndex auf %1</translation>
+    </message>
+    <message>
+        <source>commits %1</source>
+        <translation>committet %1</translation>
+    </message>
+    <message>
+        <source>sets commitIndex to %1</source>
+        <translation>setzt commitIndex auf %1</translation>
+    </message>
+    <message>
+        <source>applies %1</source>
+        <translation>wendet %1 an</translation>
+    </message>
+    <message>
+        <source>replies to the client</source>
+        <translation>antwortet dem Client</translation>
+    </message>
+    <message numerus="yes">
+        <source>sends %n messages</source>
+        <translation>
+            <numerusform>sendet %n Nachricht</numerusform>
+            <numerusform>sendet %n Nachrichten</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>resends %1 to %2</source>
+        <translation>sendet %1 erneut an %2</translation>
+    </message>
+    <message>
+        <source>sends %1 to %2</source>
+        <translation>sendet %1 an %2</translation>
+    </message>
+    <message>
+        <source>an OK for %1</source>
+        <translation>ein OK für %1</translation>
+    </message>
+    <message>
+        <source>ignores this late message</source>
+        <translation>ignoriert diese verspätete Nachricht</translation>
+    </message>
+</context>
+<context>
     <name>ui::Stepper</name>
     <message>
         <source>The cluster ran for %1 without such an event. Step again to go on.</source>
         <translation>Der Cluster lief %1 ohne ein solches Ereignis. Wiederholen Sie den Schritt, um fortzufahren.</translation>
+    </message>
+    <message>
+        <source>Nothing happens in the next %1 unless you give a command.</source>
+        <translation>In den nächsten %1 geschieht nichts, wenn Sie keinen Befehl geben.</translation>
     </message>
 </context>
 <context>
@@ -19453,11 +19743,6 @@ ab %2</translation>
         <translation>%1 s, %2 s zurück</translation>
     </message>
     <message>
-        <source>event</source>
-        <comment>a step goes by</comment>
-        <translation>Ereignis</translation>
-    </message>
-    <message>
         <source>message</source>
         <comment>a step goes by</comment>
         <translation>Nachricht</translation>
@@ -19503,6 +19788,11 @@ ab %2</translation>
     <message>
         <source>%1 s, rewound by %2 s</source>
         <translation>%1 s, %2 s zurückgespult</translation>
+    </message>
+    <message>
+        <source>step</source>
+        <comment>a step goes by</comment>
+        <translation>Schritt</translation>
     </message>
 </context>
 <context>
@@ -20324,10 +20614,6 @@ ab %2</translation>
         <translation>%1 bei %2 lassen</translation>
     </message>
     <message>
-        <source>entry %1 is stored on %2, which is no majority of the voters</source>
-        <translation>Eintrag %1 liegt auf %2, also auf keiner Mehrheit der Voter</translation>
-    </message>
-    <message>
         <source>entry %1 is stored on %2, which is a majority</source>
         <translation>Eintrag %1 liegt auf %2, also auf einer Mehrheit</translation>
     </message>
@@ -20374,6 +20660,10 @@ ab %2</translation>
     <message>
         <source>remain leader</source>
         <translation>Leader bleiben</translation>
+    </message>
+    <message>
+        <source>entry %1 is known to be on %2, which is no majority of the voters</source>
+        <translation>Eintrag %1 ist bisher von %2 bestätigt, das ist keine Mehrheit der Voter</translation>
     </message>
 </context>
 <context>
@@ -22838,10 +23128,6 @@ ab %2</translation>
         <translation>Bei jeder Erläuterung anhalten</translation>
     </message>
     <message>
-        <source>Show the answer</source>
-        <translation>Antwort zeigen</translation>
-    </message>
-    <message>
         <source>Your turn: %1</source>
         <comment>a command</comment>
         <translation>Sie sind dran: %1</translation>
@@ -22866,6 +23152,14 @@ ab %2</translation>
     <message>
         <source>Back to the lesson</source>
         <translation>Zurück zur Lektion</translation>
+    </message>
+    <message>
+        <source>Show answer</source>
+        <translation>Antwort zeigen</translation>
+    </message>
+    <message>
+        <source>Play to the next caption</source>
+        <translation>Bis zur nächsten Erläuterung abspielen</translation>
     </message>
 </context>
 <context>

@@ -372,6 +372,30 @@
     </message>
 </context>
 <context>
+    <name>ui::StepTeller</name>
+    <message numerus="yes">
+        <source>%n messages are lost, and no sender is told.</source>
+        <translation>
+            <numerusform>%n message is lost, and its sender is not told.</numerusform>
+            <numerusform>%n messages are lost, and no sender is told.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>receives %n requests</source>
+        <translation>
+            <numerusform>receives %n request</numerusform>
+            <numerusform>receives %n requests</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>sends %n messages</source>
+        <translation>
+            <numerusform>sends %n message</numerusform>
+            <numerusform>sends %n messages</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::TrafficPlot</name>
     <message numerus="yes">
         <source>%Ln message(s) so far</source>

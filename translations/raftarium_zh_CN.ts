@@ -4180,10 +4180,6 @@ The file may have been moved or changed since the import.</source>
         <translation>打开课程，了解选举、论文中的图示以及每条规则的作用。</translation>
     </message>
     <message>
-        <source>Skips to the next caption of the lesson.</source>
-        <translation>跳到课程的下一条解说。</translation>
-    </message>
-    <message>
         <source>Previous caption</source>
         <translation>上一条解说</translation>
     </message>
@@ -5526,6 +5522,10 @@ The file may have been moved or changed since the import.</source>
         <source>Tells whether given logs can occur, who can win an election, and which entries are safe.</source>
         <translation>判断给定的日志能否出现、谁能赢得选举，以及哪些条目是安全的。</translation>
     </message>
+    <message>
+        <source>Plays the lesson up to its next caption. A second press skips there.</source>
+        <translation>播放课程直到下一条解说。再按一次可直接跳到该处。</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -5835,10 +5835,6 @@ The file may have been moved or changed since the import.</source>
         <translation>数字和颜色表示任期。节点的外环是选举定时器。</translation>
     </message>
     <message>
-        <source>Keys: Space plays, the arrow keys go back and forward, and comma and period step through events.</source>
-        <translation>按键：空格键播放，方向键后退和前进，逗号和句号键逐个查看事件。</translation>
-    </message>
-    <message>
         <source>Vote granted</source>
         <translation>同意投票</translation>
     </message>
@@ -5877,14 +5873,6 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Pause</source>
         <translation>暂停</translation>
-    </message>
-    <message>
-        <source>Previous event</source>
-        <translation>上一个事件</translation>
-    </message>
-    <message>
-        <source>Next event</source>
-        <translation>下一个事件</translation>
     </message>
     <message>
         <source>Previous</source>
@@ -6542,6 +6530,30 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Follower</source>
         <translation>跟随者</translation>
+    </message>
+    <message>
+        <source>commits entries %1 to %2</source>
+        <translation>提交条目 %1 至 %2</translation>
+    </message>
+    <message>
+        <source>There is no leader. Click a node&apos;s ring to start its election.</source>
+        <translation>当前没有领导者。点击某个节点的环，让它发起选举。</translation>
+    </message>
+    <message>
+        <source>Keys: Space plays, the arrow keys go back and forward, and comma and period go one step at a time.</source>
+        <translation>按键：空格键播放，方向键后退和前进，逗号和句号键逐步查看。</translation>
+    </message>
+    <message>
+        <source>Step back</source>
+        <translation>后退一步</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>单步</translation>
+    </message>
+    <message>
+        <source>Nothing happens in the next %1 unless you give a command.</source>
+        <translation>如果你不发出命令，接下来 %1 内不会发生任何事。</translation>
     </message>
 </context>
 <context>
@@ -14685,6 +14697,14 @@ index %1 and term %2</source>
         <source>Start one with %1, or open a recording with %2.</source>
         <translation>按 %1 启动一个集群，或按 %2 打开运行记录。</translation>
     </message>
+    <message>
+        <source>Step %1</source>
+        <translation>第 %1 步</translation>
+    </message>
+    <message>
+        <source>There is no leader. Click a node&apos;s ring to start its election.</source>
+        <translation>当前没有领导者。点击某个节点的环，让它发起选举。</translation>
+    </message>
 </context>
 <context>
     <name>ui::HistoryView</name>
@@ -15217,6 +15237,40 @@ index %1 and term %2</source>
     <message>
         <source>Mark fates</source>
         <translation>标出条目的命运</translation>
+    </message>
+    <message>
+        <source>%1 of %2 needed</source>
+        <translation>已有 %1 份，需 %2 份</translation>
+    </message>
+    <message>
+        <source>%1 copies, %2 needed</source>
+        <translation>已有 %1 份，需 %2 份</translation>
+    </message>
+    <message>
+        <source>old: %1, new: %2</source>
+        <comment>voters</comment>
+        <translation>旧：%1；新：%2</translation>
+    </message>
+    <message>
+        <source>%1 · term not checked</source>
+        <translation>%1 · 不检查任期</translation>
+    </message>
+    <message>
+        <source>rejected: old term</source>
+        <translation>已拒绝：任期过旧</translation>
+    </message>
+    <message>
+        <source>%1 · ✓ current term</source>
+        <translation>%1 · ✓ 当前任期</translation>
+    </message>
+    <message>
+        <source>%1 · ✗ old term</source>
+        <translation>%1 · ✗ 旧任期</translation>
+    </message>
+    <message>
+        <source>prevLogTerm at %1</source>
+        <comment>an index</comment>
+        <translation>%1 处的 prevLogTerm</translation>
     </message>
 </context>
 <context>
@@ -18665,10 +18719,6 @@ Without it: %2
         <translation>没有正在运行的集群。</translation>
     </message>
     <message>
-        <source>There is no later event.</source>
-        <translation>之后没有事件。</translation>
-    </message>
-    <message>
         <source>There is no later message.</source>
         <translation>之后没有消息。</translation>
     </message>
@@ -18739,6 +18789,10 @@ Without it: %2
     <message>
         <source>Nothing found so far. The recording is still being read.</source>
         <translation>暂未找到。运行记录仍在读取中。</translation>
+    </message>
+    <message>
+        <source>There is no later step.</source>
+        <translation>之后没有更多步骤。</translation>
     </message>
 </context>
 <context>
@@ -19129,10 +19183,243 @@ index %2</source>
     </message>
 </context>
 <context>
+    <name>ui::StepTeller</name>
+    <message>
+        <source>%1 %2.</source>
+        <comment>who, what happened</comment>
+        <translation>%1 %2。</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <comment>does this, does that</comment>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <comment>does this and does that</comment>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>%1, and %2</source>
+        <comment>does this, and does that</comment>
+        <translation>%1，并%2</translation>
+    </message>
+    <message>
+        <source>entry %1</source>
+        <translation>条目 %1</translation>
+    </message>
+    <message>
+        <source>entries %1 to %2</source>
+        <translation>条目 %1 至 %2</translation>
+    </message>
+    <message>
+        <source>a message</source>
+        <translation>一条消息</translation>
+    </message>
+    <message>
+        <source>a heartbeat</source>
+        <translation>心跳</translation>
+    </message>
+    <message>
+        <source>AppendEntries (%1)</source>
+        <translation>AppendEntries（%1）</translation>
+    </message>
+    <message>
+        <source>a pre-vote</source>
+        <translation>预投票</translation>
+    </message>
+    <message>
+        <source>a vote</source>
+        <translation>选票</translation>
+    </message>
+    <message>
+        <source>a denial</source>
+        <translation>拒绝投票的回复</translation>
+    </message>
+    <message>
+        <source>an OK</source>
+        <translation>确认</translation>
+    </message>
+    <message>
+        <source>a rejection</source>
+        <translation>拒绝回复</translation>
+    </message>
+    <message>
+        <source>the client&apos;s request</source>
+        <translation>客户端请求</translation>
+    </message>
+    <message>
+        <source>the reply for the client</source>
+        <translation>给客户端的回复</translation>
+    </message>
+    <message>
+        <source>The network loses %1 from %2 to %3.</source>
+        <translation>网络丢失了 %2 发给 %3 的%1。</translation>
+    </message>
+    <message>
+        <source>Cause: %1.</source>
+        <translation>原因：%1。</translation>
+    </message>
+    <message>
+        <source>The network duplicates %1 from %2 to %3.</source>
+        <translation>网络复制了 %2 发给 %3 的%1。</translation>
+    </message>
+    <message>
+        <source>%3 leaves %1 from %2 in its inbox for now.</source>
+        <translation>%3 暂时把 %2 发来的%1留在收件箱中。</translation>
+    </message>
+    <message>
+        <source>The network holds back %1 from %2 to %3.</source>
+        <translation>网络扣留了 %2 发给 %3 的%1。</translation>
+    </message>
+    <message>
+        <source>The nodes %1 start.</source>
+        <translation>节点 %1 启动。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n messages are lost, and no sender is told.</source>
+        <translation>
+            <numerusform>%n 条消息丢失，发送方并不知情。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>still needs more votes</source>
+        <translation>仍需更多选票</translation>
+    </message>
+    <message>
+        <source>changes nothing</source>
+        <translation>状态不变</translation>
+    </message>
+    <message>
+        <source>receives %1 from %2 as a duplicate</source>
+        <translation>收到 %2 发来的%1的重复副本</translation>
+    </message>
+    <message>
+        <source>receives %1, resent by %2</source>
+        <translation>收到 %2 重发的%1</translation>
+    </message>
+    <message>
+        <source>receives %1 from %2</source>
+        <translation>收到 %2 发来的%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>receives %n requests</source>
+        <translation>
+            <numerusform>收到 %n 个请求</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>receives %1 from a client</source>
+        <translation>收到客户端发来的%1</translation>
+    </message>
+    <message>
+        <source>finishes a write to its disk</source>
+        <translation>完成一次磁盘写入</translation>
+    </message>
+    <message>
+        <source>now has %1 on disk</source>
+        <translation>已将%1 写入磁盘</translation>
+    </message>
+    <message>
+        <source>now has its vote on disk</source>
+        <translation>已将投票写入磁盘</translation>
+    </message>
+    <message>
+        <source>now has its term on disk</source>
+        <translation>已将任期写入磁盘</translation>
+    </message>
+    <message>
+        <source>moves to term %1</source>
+        <translation>进入任期 %1</translation>
+    </message>
+    <message>
+        <source>discards its reply to %1</source>
+        <translation>丢弃给 %1 的回复</translation>
+    </message>
+    <message>
+        <source>rejects the message</source>
+        <translation>拒绝该消息</translation>
+    </message>
+    <message>
+        <source>ignores the message</source>
+        <translation>忽略该消息</translation>
+    </message>
+    <message>
+        <source>already has %1</source>
+        <translation>发现已有%1</translation>
+    </message>
+    <message>
+        <source>appends nothing</source>
+        <translation>未追加任何条目</translation>
+    </message>
+    <message>
+        <source>deletes %1</source>
+        <translation>删除%1</translation>
+    </message>
+    <message>
+        <source>appends %1</source>
+        <translation>追加%1</translation>
+    </message>
+    <message>
+        <source>resets its election timer</source>
+        <translation>重置选举定时器</translation>
+    </message>
+    <message>
+        <source>sets matchIndex to %1</source>
+        <translation>将 matchIndex 设为 %1</translation>
+    </message>
+    <message>
+        <source>lowers nextIndex to %1</source>
+        <translation>将 nextIndex 降为 %1</translation>
+    </message>
+    <message>
+        <source>commits %1</source>
+        <translation>提交%1</translation>
+    </message>
+    <message>
+        <source>sets commitIndex to %1</source>
+        <translation>将 commitIndex 设为 %1</translation>
+    </message>
+    <message>
+        <source>applies %1</source>
+        <translation>应用%1</translation>
+    </message>
+    <message>
+        <source>replies to the client</source>
+        <translation>回复客户端</translation>
+    </message>
+    <message numerus="yes">
+        <source>sends %n messages</source>
+        <translation>
+            <numerusform>发送 %n 条消息</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>resends %1 to %2</source>
+        <translation>向 %2 重发%1</translation>
+    </message>
+    <message>
+        <source>sends %1 to %2</source>
+        <translation>向 %2 发送%1</translation>
+    </message>
+    <message>
+        <source>an OK for %1</source>
+        <translation>确认（%1）</translation>
+    </message>
+    <message>
+        <source>ignores this late message</source>
+        <translation>忽略这条迟到的消息</translation>
+    </message>
+</context>
+<context>
     <name>ui::Stepper</name>
     <message>
         <source>The cluster ran for %1 without such an event. Step again to go on.</source>
         <translation>集群运行了 %1，未出现此类事件。再次单步可继续。</translation>
+    </message>
+    <message>
+        <source>Nothing happens in the next %1 unless you give a command.</source>
+        <translation>如果你不发出命令，接下来 %1 内不会发生任何事。</translation>
     </message>
 </context>
 <context>
@@ -19407,11 +19694,6 @@ since %2</source>
         <translation>%1 s，落后 %2 s</translation>
     </message>
     <message>
-        <source>event</source>
-        <comment>a step goes by</comment>
-        <translation>事件</translation>
-    </message>
-    <message>
         <source>message</source>
         <comment>a step goes by</comment>
         <translation>消息</translation>
@@ -19457,6 +19739,11 @@ since %2</source>
     <message>
         <source>%1 s, rewound by %2 s</source>
         <translation>%1 s，回退 %2 s</translation>
+    </message>
+    <message>
+        <source>step</source>
+        <comment>a step goes by</comment>
+        <translation>单步</translation>
     </message>
 </context>
 <context>
@@ -20278,10 +20565,6 @@ since %2</source>
         <translation>%1 保持为 %2</translation>
     </message>
     <message>
-        <source>entry %1 is stored on %2, which is no majority of the voters</source>
-        <translation>条目 %1 已存储在 %2 上，未达到投票成员的多数派</translation>
-    </message>
-    <message>
         <source>entry %1 is stored on %2, which is a majority</source>
         <translation>条目 %1 已存储在 %2 上，已达到多数派</translation>
     </message>
@@ -20328,6 +20611,10 @@ since %2</source>
     <message>
         <source>remain leader</source>
         <translation>继续担任领导者</translation>
+    </message>
+    <message>
+        <source>entry %1 is known to be on %2, which is no majority of the voters</source>
+        <translation>已知条目 %1 存储在 %2 上，未达到多数派</translation>
     </message>
 </context>
 <context>
@@ -22788,10 +23075,6 @@ since %2</source>
         <translation>每条解说处暂停</translation>
     </message>
     <message>
-        <source>Show the answer</source>
-        <translation>显示答案</translation>
-    </message>
-    <message>
         <source>Your turn: %1</source>
         <comment>a command</comment>
         <translation>轮到你了：%1</translation>
@@ -22816,6 +23099,14 @@ since %2</source>
     <message>
         <source>Back to the lesson</source>
         <translation>返回课程</translation>
+    </message>
+    <message>
+        <source>Show answer</source>
+        <translation>显示答案</translation>
+    </message>
+    <message>
+        <source>Play to the next caption</source>
+        <translation>播放到下一条解说</translation>
     </message>
 </context>
 <context>

@@ -103,6 +103,7 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     connect(m_lessons.get(), &LessonController::toolbarChanged, this, [this, why = findChild<ui::WhyView*>(), page = findChild<ui::PageView*>()] {
         why->setWithheld(m_lessons->hasOpenQuestion());
         page->setWithheld(m_lessons->hasOpenQuestion());
+        m_logs->setPlain(m_lessons->isGuided());
         m_logs->setWithheld(m_lessons->hasOpenQuestion() || (m_lessons->playing() && m_lessons->playing()->isPractice));
     });
     m_branches->setLessons(m_lessons.get());

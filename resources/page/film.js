@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // The data that raftcore/teaching/page writes, and how to look things up in it. The player knows no rule of Raft.
-/* exported countWhile, rowAt, unpack, extend, packetsAt, newsAt, keyMomentIn, termClass, seconds, filled */
+/* exported countWhile, rowAt, unpack, extend, packetsAt, newsAt, overlayAt, termClass, seconds, filled */
 "use strict";
 
 /**
@@ -18,6 +18,8 @@
  * @property {Track} entries index, term, contents, the same in short, title
  * @property {Track} overwrites for each entry that was removed its index, term, short contents and description
  * @property {Track} commits the number of entries, and 1 if the node has counted a majority itself
+ * @property {Track} overlay the AppendEntries that it has just handled (see overlayAt()), and until when that is shown
+ * @property {Track} counts for each entry that it counts its index, the words, and 1 if its term blocks the commit
  * @property {Map<number, Track>} cells `entries` by index, added by extend()
  *
  * @typedef {object} Film A film arrives in pieces, in which frames, times and events are stored as differences.
@@ -42,14 +44,18 @@
  * @property {Track} client for each request its words, its state, its outcome (0 while it waits, 1 if it succeeded, 2
  *     if it did not, or 3 for the result of a local read), the node of its arrow, when it was made, and when that
  *     arrow fades
- * @property {Track} sentences subject, the rest, and 1 for a headline or 2 for a violation
- * @property {Track} keys subject, the rest, and for how many milliseconds playback lingers on it
+ * @property {Track} sentences subject, the rest, and 1 for a headline or 2 for a violation. These two go on with the
+ *     milliseconds to read them, 1 for a key moment, 1 if they must not wait, and the range of a commit that includes
+ *     an entry of the user.
+ * @property {Track} steps at the end of each: its sentence, its reasons, its node, and the AppendEntries it handled
+ * @property {number[][]} requests the description of an AppendEntries, and its overlay while it is in flight
  * @property {Record<string, number>} style the constants of the same names in raftcore/analysis/narration
  *
  * @typedef {{text: string, why: string, right: number,
  *            answers: {text: string, why: string, plays?: string}[]}} Question
  * @typedef {{event: number, time: number, text: string, why: string, action: string, highlight: string[],
- *            show?: string[], question?: Question}} Caption
+ *            show?: string[], question?: Question, way: number[][]}} Caption The way to it has the members of each
+ *     WayLeg: event, time, travel, rest, and 1 if its step is told.
  * @typedef {{goal: string[], hints: string[], questions: Question[], moves: number, allowed: string, varies: boolean,
  *            commands: {kind: string, title: string}[], event: number, time: number, entry: string,
  *            keepsEntry: boolean}} Exercise
@@ -68,7 +74,7 @@
  *
  * @typedef {{node?: string, to?: string, index?: number, packet?: number}} Subject
  * @typedef {{film: Film, frame: number, time: number, highlight: string[], selected: Subject,
- *            shows: (part: string) => boolean, speed?: number, isAsking?: boolean,
+ *            shows: (part: string) => boolean, speed?: number, isAsking?: boolean, step?: number[],
  *            fates?: Record<string, [number, string, string][]>}} View A still has no speed.
  *     While the lesson asks a question, nothing says who has a majority or can commit.
  */
@@ -115,7 +121,7 @@ function unpack(base64) {
 function extend(before, piece) {
   /** @type {Film} */
   const film = before || {...piece, times: [], events: [], texts: [], nodes: [], packets: [], summary: [], faults: [],
-    sides: [], notices: [], client: [], sentences: [], keys: []};
+    sides: [], notices: [], client: [], sentences: [], steps: [], requests: []};
   film.end = piece.end;
   if (!piece.times) return film;
   piece.times.forEach((time, i) => {
@@ -132,15 +138,17 @@ function extend(before, piece) {
     return track;
   };
   for (const name of /** @type {const} */ (["packets", "summary", "faults", "sides", "notices", "client", "sentences",
-    "keys"]))
+    "steps"]))
     append(film[name], piece[name]);
+  for (const row of piece.requests) film.requests.push(row);
   film.open = append([], piece.open);
   for (const row of [...piece.packets, ...piece.open]) row[8] += film.times[row[0]];
   piece.nodes.forEach((news, i) => {
     const node = film.nodes[i] ||
       (film.nodes[i] = {name: news.name, state: [], facts: [], timer: [], log: [], entries: [], overwrites: [],
-        commits: [], cells: new Map()});
-    for (const name of /** @type {const} */ (["state", "facts", "timer", "log", "entries", "overwrites", "commits"]))
+        commits: [], overlay: [], counts: [], cells: new Map()});
+    for (const name of /** @type {const} */ (["state", "facts", "timer", "log", "entries", "overwrites", "commits",
+      "overlay", "counts"]))
       append(node[name], news[name]);
     for (const row of news.entries) node.cells.set(row[1], [...node.cells.get(row[1]) || [], row]);
   });
@@ -188,16 +196,23 @@ function newsAt({film, frame, time, speed = 0}, node) {
 }
 
 /**
- * The row of `keys` to linger on, when playback at this speed has gone on from one frame to another.
- * @param {Film} film
- * @param {number} from
- * @param {number} to
- * @param {number} speed
+ * The AppendEntries that lies over a node's log. Its verdict is that of scene::Overlay, and `terms` begins with
+ * prevLogTerm.
+ * @param {View} view
+ * @param {FilmNode} node
+ * @returns {{words: string, verdict: number, previous: number, terms: number[]} | undefined}
  */
-function keyMomentIn({keys, style}, from, to, speed) {
-  const first = keys[countWhile(keys, row => row[0] <= from)];
-  if (!first || first[0] > to || speed < style.slowestLingering || speed > style.fastestSlowMotion) return undefined;
-  return keys[countWhile(keys, row => row[0] <= first[0]) - 1];
+function overlayAt({film, frame, time, selected, step, speed = 0}, node) {
+  const [recent, until] = rowAt(node.overlay, frame);
+  const chosen = selected.packet && packetsAt(film, Math.max(0, frame - 1)).concat(packetsAt(film, frame))
+    .find(row => row[9] === selected.packet && film.nodes[row[3]] === node);
+  const hasArrived = chosen && chosen[1] >= 0 && frame >= chosen[0] + chosen[1];
+  const [, flying] = chosen && !hasArrived && film.requests.find(row => row[0] === chosen[5]) || [];
+  const [, , actor, handled] = step || hasArrived ? rowAt(film.steps, frame) : [];
+  const code = (film.nodes[actor] === node && handled) || flying || (time < until && recent);
+  if (!code || speed > film.style.fastestSlowMotion) return undefined;
+  const [words, verdict, previous, ...terms] = JSON.parse(film.texts[code]);
+  return {words, verdict, previous, terms};
 }
 
 /** @param {number} term */

@@ -312,8 +312,8 @@ const ACTIONS = {
   play: shown => shown.togglePlay(),
   next: shown => shown.next(),
   previous: shown => shown.previous(),
-  forward: shown => shown.stepEvent(1),
-  back: shown => shown.stepEvent(-1),
+  forward: shown => shown.takeStep(1),
+  back: shown => shown.takeStep(-1),
   link: copyLink,
   contents: () => go(new URLSearchParams({contents: ""})),
 };

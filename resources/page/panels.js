@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Everything around the picture. Texts enter the page only as text nodes.
-/* global SHAPES, badge, countWhile, newsAt, rowAt, seconds, svg, termClass */
+/* global SHAPES, badge, countWhile, drawLogs, rowAt, seconds, svg, termClass */
 /* exported drawPanels, drawMarks, drawLegend, questionParts, button, notify, page, engine */
 "use strict";
 
@@ -59,78 +59,6 @@ function notify(text, duration = 6000) {
   byId("notice").classList.toggle("address", text.includes("#"));
   clearTimeout(noticeTimer);
   noticeTimer = setTimeout(() => byId("notice").replaceChildren(), duration);
-}
-
-/**
- * @param {View} view
- * @param {FilmNode} node
- * @param {number[]} columns indexes of entries
- * @param {number | undefined} next the leader's nextIndex for this node
- */
-function logRow(view, node, columns, next) {
-  const {film, frame, shows} = view;
-  const [first, last, committed, durable] = rowAt(node.log, frame);
-  const [look, , ownTerm] = rowAt(node.state, frame);
-  const name = html("th", shows("roles") ? `${film.texts[look]} ${termClass(ownTerm)}` : "", node.name);
-  name.scope = "row";
-  const row = html("tr", "", name);
-  const colSpan = countWhile(columns, index => index < first);
-  if (colSpan > 0)
-    row.append(Object.assign(html("td", "snapshot", `≤ ${first - 1}`), {colSpan, title: labels.snapshot}));
-  const {overwritten, isJustCommitted} = newsAt(view, node);
-  for (const index of columns.filter(each => each >= first)) {
-    const cell = html("td", "");
-    if (index <= last) {
-      const [, term, contents, words] = rowAt(node.cells.get(index) || [], frame);
-      const status = index <= committed ? "committed" : index <= durable ? "uncommitted" : "volatile";
-      cell.className = `entry ${status} ${termClass(term)}${isJustCommitted(index) ? " fresh" : ""}`;
-      cell.textContent = shows("terms") ? String(term || "?") : "";
-      cell.title = `${index}: ${film.texts[contents || 0]}\n${labels[index <= committed ? "known" : status]}`;
-      if (columns.length <= 6) cell.dataset.command = film.texts[words || 0];
-      Object.assign(cell.dataset, {index, node: node.name});
-      const fate = view.fates && view.fates[node.name].find(each => each[0] === index);
-      if (fate) [cell.dataset.fate, cell.title] = [fate[1], `${cell.title}\n${fate[2]}`];
-    }
-    const old = overwritten.find(each => each.index === index);
-    if (old) {
-      const mark = Object.assign(html("s", `gone ${termClass(old.term)}`), {title: old.about});
-      mark.dataset.words = `${shows("terms") ? old.term : ""} ${columns.length <= 6 ? old.words : ""}`;
-      cell.classList.add("replaced");
-      cell.append(mark);
-    }
-    if (index === next) cell.append(Object.assign(html("i", "next"), {title: labels.aboutNextIndex}));
-    row.append(cell);
-  }
-  return row;
-}
-
-/** @param {View} view */
-function drawLogs(view) {
-  const {film, frame} = view;
-  const panel = byId("logs");
-  if (!film.hasLogs) return panel.replaceChildren(html("p", "why", labels.noLogs));
-  const nodes = film.nodes.filter(node => node.log[0][0] <= frame);
-  const indexes = new Set([1, 2, 3, 4]);
-  const tail = Math.max(8, Math.floor(500 / nodes.length)); // long logs show only their ends
-  for (const node of nodes) {
-    const [first, last] = rowAt(node.log, frame);
-    for (let index = Math.max(1, first - 1, last - tail); index <= last; ++index) indexes.add(index);
-  }
-  const leader = view.shows("everything") && film.nodes[rowAt(film.summary, frame)[0]];
-  const progress = leader ? rowAt(leader.facts, frame).slice(2) : [];
-  /** @type {Map<FilmNode, number>} */
-  const nextIndexes = new Map();
-  for (let i = 0; i < progress.length; i += 3) nextIndexes.set(film.nodes[progress[i]], progress[i + 1]);
-  for (const index of nextIndexes.values()) indexes.add(index);
-  for (const {index} of nodes.flatMap(node => newsAt(view, node).overwritten)) indexes.add(index);
-  const columns = [...indexes].sort((a, b) => a - b);
-  const heads = columns.map((index, i) => html("th", "", `${i > 0 && columns[i - 1] < index - 1 ? "…" : ""}${index}`));
-  const table = html("table", columns.length <= 6 ? "short" : "", html("tr", "", html("td", ""), ...heads),
-    ...nodes.map(node => logRow(view, node, columns, nextIndexes.get(node))));
-  if (table.isEqualNode(panel.firstChild)) return;
-  const followsEnd = panel.scrollLeft + panel.clientWidth >= panel.scrollWidth - 4;
-  panel.replaceChildren(table);
-  if (followsEnd) panel.scrollLeft = panel.scrollWidth;
 }
 
 /** @param {View} view */
@@ -194,7 +122,7 @@ function drawMarks(film, captions) {
 function drawLegend() {
   byId("legend").replaceChildren();
   for (const [look, label] of [["entry committed", labels.known], ["entry", labels.uncommitted],
-    ["entry volatile", labels.volatile], ["gone", labels.gone], ["next", "nextIndex"]])
+    ["entry volatile", labels.volatile], ["gone", labels.gone]])
     byId("legend").append(html("li", "t1", html("span", look), label));
   for (const look of Object.keys(SHAPES)) {
     const cargo = look === "entries" ? [{index: 1, term: 1, isCommitted: false}] : [];
@@ -221,5 +149,5 @@ function questionParts(question, picks, pick) {
     feedback.append(picks[picks.length - 1] < 0 ? "" : html("b", verdict, labels[verdict], " "),
       question.answers[latest].why, " ", verdict === "right" ? question.why : "");
   }
-  return [asked, html("div", "answers", ...buttons), feedback];
+  return [asked, html("div", shown.includes(question.right) ? "answers" : "answers open", ...buttons), feedback];
 }

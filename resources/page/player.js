@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // The playhead of one run, and what is shown for it.
-/* global COMMANDS, Picture, button, byId, countWhile, decisionParts, drawAnswer, drawInspector, drawMarks, drawPanels,
-   engine, extend, filled, go, hideMenu, html, kept, keyMomentIn, labels, linkToVariant, notify, questionParts,
+/* global COMMANDS, Narration, Picture, button, byId, countWhile, decisionParts, drawAnswer, drawInspector, drawMarks,
+   drawPanels, engine, extend, filled, go, hideMenu, html, kept, labels, linkToVariant, notify, questionParts,
    remember, rowAt, seconds, sequelOf, showMenu, visit */
 /* exported Player */
 "use strict";
@@ -39,11 +39,16 @@ class Player {
     this.step = -1; // the caption; several can share a frame
     this.leftAt = -1; // the caption at which the user changed the run
     this.animation = 0;
-    /** @type {{key: number[], until: number} | undefined} */
-    this.lingering = undefined;
+    /** @type {Narration | undefined} */
+    this.narration = undefined; // while the run plays
+    /** @type {number[] | undefined} */
+    this.told = undefined; // the row of the step that the user has stepped to, or that a way has told
+    /** @type {{frame: number, time: number, step: number} | undefined} */
+    this.steppedFrom = undefined; // It takes the place of its step's end, so that stepping back restores the picture.
+    this.hasLongLogs = this.captions.length > 0 && this.film.nodes.some(node => node.log.some(row => row[2] >= 8));
     this.isTurning = false; // on the way to the next caption, after Next
     this.currentUntil = Infinity; // Later than this, the caption that is shown is dated.
-    this.drawn = {frame: -1, step: -2, sentences: -1, controlsAt: 0, isDated: false};
+    this.drawn = {frame: -1, step: -2, sentences: -1, toldFrame: -1, controlsAt: 0, isDated: false};
     /** @type {Subject} */
     this.selected = {};
     this.question = -1; // of Why; -1 while it is closed
@@ -85,7 +90,7 @@ class Player {
   change(request, details) {
     const reply = this.ask(request, details);
     if (reply.error) return reply.error;
-    this.lingering = undefined;
+    const isStepping = !this.animation && Boolean(this.told || this.selected.packet);
     if (reply.isAsked) return void this.turn();
     if (!this.isLive) {
       [this.leftAt, this.captions, this.isLive] = [this.step, [], true];
@@ -93,6 +98,8 @@ class Player {
     }
     this.film = extend(reply.isNew ? undefined : this.film, reply.film);
     this.seek(Infinity);
+    if (isStepping) this.told = this.stepAt(this.frame);
+    if (reply.isNew) this.narration = undefined;
     this.drawn.step = -2;
     if (this.animation && !this.isTurning) this.draw();
     else this.pause();
@@ -192,6 +199,7 @@ class Player {
   /** @param {number} time */
   seek(time) {
     const {times, end} = this.film;
+    this.told = this.steppedFrom = undefined;
     this.time = Math.max(times[0], Math.min(time, end));
     this.frame = countWhile(times, each => each <= this.time) - 1;
     this.step = countWhile(this.captions, caption => caption.time <= this.time) - 1;
@@ -200,6 +208,7 @@ class Player {
   /** @param {number} frame */
   seekFrame(frame) {
     const {times, events} = this.film;
+    this.told = this.steppedFrom = undefined;
     this.frame = frame;
     this.time = times[frame];
     this.step = countWhile(this.captions, caption => caption.event <= events[frame] && caption.time <= this.time) - 1;
@@ -208,21 +217,29 @@ class Player {
   /** @param {number} step */
   seekStep(step) {
     const caption = this.captions[step];
+    this.told = this.steppedFrom = undefined;
     this.frame = caption ? this.frameOf(caption.event) : 0;
     this.time = caption ? caption.time : this.film.times[0];
     this.step = caption ? step : -1;
   }
 
+  /** @param {number} frame */
+  stepAt(frame) {
+    return this.film.steps[countWhile(this.film.steps, row => row[0] <= frame) - 1];
+  }
+
   /** @param {number} direction */
-  stepEvent(direction) {
-    const {sentences} = this.film;
-    const place = countWhile(sentences, each => direction > 0 ? each[0] <= this.frame : each[0] < this.frame);
-    const limit = this.film.end + 2e6;
-    while (direction > 0 && this.isLive && !sentences[place] && this.film.end < limit &&
-      this.advance(this.film.end + 5000));
-    const row = sentences[direction > 0 ? place : place - 1];
-    if (row || direction < 0) this.seekFrame(row ? row[0] : 0);
-    else this.seek(Infinity);
+  takeStep(direction) {
+    const {steps} = this.film;
+    const place = countWhile(steps, row => row[0] <= this.frame) - 1 + direction;
+    const from = this.steppedFrom || {frame: this.frame, time: this.time, step: this.step};
+    const isDue = () => !steps[place] && this.isLive && this.ask("next").time >= 0;
+    while (direction > 0 && isDue() && this.advance(this.ask("next").time));
+    const returns = place >= -1 && place < steps.length && steps[place] === this.stepAt(from.frame);
+    if (returns) Object.assign(this, from);
+    else if (steps[place]) this.seekFrame(steps[place][0]);
+    else if (direction > 0 && this.isLive && !isDue()) notify(labels.noStep);
+    [this.steppedFrom, this.told] = [from, this.stepAt(this.frame)];
     this.pause();
   }
 
@@ -236,17 +253,19 @@ class Player {
     let before = performance.now();
     const tick = () => {
       const now = performance.now();
-      if (this.lingering && now > this.lingering.until) [this.lingering, this.drawn.step] = [undefined, -2];
-      const {frame} = this;
-      const time = this.time + Math.min(now - before, 250) * 1000 * (this.lingering ? 0.001 : speed());
+      const narration = this.narration || (this.narration = new Narration(this.film, this.frame));
+      const time = this.time + Math.min(now - before, 250) * 1000 * (now < narration.lingersUntil ? 0.001 : speed());
       const stop = this.captions[target];
       before = now;
       const goesOn = time <= this.film.end || (this.isLive && this.advance(time));
       if (stop && time >= stop.time) this.seekStep(target);
       else this.seek(time);
       if (stop ? time >= stop.time : !goesOn) return this.pause();
-      const key = this.isLive && !this.exercise && keyMomentIn(this.film, frame, this.frame, speed());
-      if (key) this.lingering = {key, until: now + key[3]};
+      const {slowestLingering, fastestSlowMotion} = this.film.style;
+      const {shown} = narration;
+      narration.advance(this.frame, now,
+        this.isLive && !this.exercise && speed() >= slowestLingering && speed() <= fastestSlowMotion);
+      if (shown !== narration.shown && this.isLive && !this.exercise) this.drawn.step = -2;
       this.animation = requestAnimationFrame(tick);
       this.draw();
     };
@@ -258,7 +277,7 @@ class Player {
     cancelAnimationFrame(this.animation);
     this.animation = 0;
     this.isTurning = false;
-    this.lingering = undefined;
+    this.narration = undefined;
   }
 
   pause() {
@@ -314,9 +333,9 @@ class Player {
   }
 
   next() {
-    if (!this.lesson || this.exercise) return this.stepEvent(1);
+    if (!this.lesson || this.exercise) return this.takeStep(1);
     if (this.isLive) return this.returnToLesson();
-    if (this.hidesAnswer()) return this.pick(-1);
+    if (this.hidesAnswer() && !this.isTurning) return this.pick(-1);
     if (this.isAtLastStep()) return go(sequelOf(this.lesson, this.story).link);
     this.turn();
   }
@@ -327,13 +346,39 @@ class Player {
       this.seekStep(this.step + 1);
       return this.pause();
     }
-    const inFourSeconds = (this.captions[this.step + 1].time - this.time) / 4e6;
+    this.leave();
     this.isTurning = true;
-    this.play(() => Math.max(Number(speedBox.value), inFourSeconds));
+    this.playWay(this.captions[this.step + 1].way);
+  }
+
+  /** @param {number[][]} way to the next caption */
+  playWay(way) {
+    const legs = way.filter(([event, time]) => this.frameOf(event) > this.frame || time > this.time);
+    let [from, elapsed, before] = [this.time, 0, performance.now()];
+    this.told = this.steppedFrom = undefined;
+    const tick = () => {
+      elapsed += Math.min(performance.now() - before, 250);
+      before = performance.now();
+      for (; legs.length > 0 && elapsed >= legs[0][2] + legs[0][3]; legs.shift())
+        [from, elapsed] = [legs[0][1], elapsed - legs[0][2] - legs[0][3]];
+      if (legs.length === 0) return this.turn();
+      const [event, time, travel, , isTold] = legs[0];
+      this.time = elapsed < travel ? from + (time - from) * elapsed / travel : time;
+      this.frame = Math.min(countWhile(this.film.times, each => each <= this.time) - 1, this.frameOf(event));
+      if (isTold && elapsed >= travel && this.told !== this.stepAt(this.frame)) {
+        this.told = this.stepAt(this.frame);
+        // On a phone, long logs reach below the screen, and an AppendEntries is shown in them.
+        if (this.told[4] && this.hasLongLogs) byId("logs").scrollIntoView({block: "nearest", behavior: "smooth"});
+      }
+      this.animation = requestAnimationFrame(tick);
+      this.draw();
+    };
+    this.drawn.controlsAt = 0;
+    tick();
   }
 
   previous() {
-    if (!this.lesson || this.isLive) return this.stepEvent(-1);
+    if (!this.lesson || this.isLive) return this.takeStep(-1);
     const caption = this.captions[this.step];
     this.seekStep(caption && this.time > caption.time ? this.step : this.step - 1);
     this.pause();
@@ -356,6 +401,7 @@ class Player {
       link.set("event", String(events[this.frame]));
     else
       link.set("t", String(Math.floor(this.time) / 1e6));
+    if (this.steppedFrom) link.set("tell", "step");
     return link;
   }
 
@@ -366,18 +412,28 @@ class Player {
     else if (event >= 0) this.seekFrame(this.frameOf(event));
     else if (this.isLive || this.exercise) this.seek(Infinity);
     else this.seekStep((step >= 0 ? step : this.story.opensAt || 0) - 1);
+    if (link.has("tell")) return this.takeStep(0);
     this.pause();
   }
 
   /** @param {string} atFirst */
   headline(atFirst) {
-    const {sentences, texts, times} = this.film;
-    for (let i = countWhile(sentences, row => row[0] <= this.frame) - 1; i >= 0; --i) {
-      const [frame, subject, rest, weight] = this.lingering ? this.lingering.key : sentences[i];
-      if (weight > 0 && this.time > 0)
-        return this.dated(`${texts[subject]} ${texts[rest]}.`.replace(/^./, x => x.toUpperCase()), times[frame]);
-    }
-    return atFirst;
+    const narration = this.narration || new Narration(this.film, this.frame);
+    const row = narration.shown;
+    const [leader, term] = rowAt(this.film.summary, this.frame);
+    if (this.areElectionsByHand() && leader < 0 && (term === 0 || this.time === 0)) return labels.clickRing;
+    if (!row || this.time === 0) return atFirst;
+    const isKey = performance.now() < narration.lingersUntil && !narration.key;
+    return isKey ? narration.wordsOf(row) : this.dated(narration.wordsOf(row), this.film.times[row[0]]);
+  }
+
+  /** @param {number[]} step */
+  stepParts([frame, sentence, reasons]) {
+    const {texts, times} = this.film;
+    const time = seconds(times[frame]);
+    return [this.told === this.stepAt(this.frame) ? html("p", "text step", html("time", "", time), " ", texts[sentence])
+      : html("p", "text step why", filled(labels.dated, time, texts[sentence])),
+    html("p", "reasons step", texts[reasons])];
   }
 
   /**
@@ -386,8 +442,15 @@ class Player {
    * @param {number} time
    */
   dated(text, time) {
-    this.currentUntil = time + this.film.style.captionStaysCurrent;
+    this.currentUntil = this.endOfPresent(time);
     return this.time > this.currentUntil ? filled(labels.dated, seconds(time), text) : text;
+  }
+
+  /** @param {number} time of a sentence, which a later headline outdates too */
+  endOfPresent(time) {
+    const {newest} = this.narration || new Narration(this.film, this.frame);
+    if (this.isTurning) return Infinity;
+    return newest && this.film.times[newest[0]] > time ? time : time + this.film.style.captionStaysCurrent;
   }
 
   drawStory() {
@@ -397,11 +460,11 @@ class Player {
     const isOver = !isOwn && this.isAtLastStep() && !this.hidesAnswer();
     const variant = story.variants.find(each => each.id === story.variant);
     /** @type {HTMLElement[]} */
-    const parts = exercise ? exercise.parts
+    const parts = exercise ? exercise.parts : this.told ? this.stepParts(this.told)
       : isOwn ? [html("p", "text", this.headline(labels.begin)), html("p", "why", lesson ? "" : labels.freeHelp)]
         : [html("p", "text", caption ? this.dated(caption.text, caption.time) : story.about || story.title),
           html("p", "why", caption ? caption.why : variant && variant.about || "")];
-    if (caption && caption.question)
+    if (caption && caption.question && (!this.told || this.hidesAnswer()))
       parts.push(...questionParts(caption.question, this.picks[step], answer => this.pick(answer)));
     if (isOver && !exercise) {
       this.markDone();
@@ -414,12 +477,18 @@ class Player {
       }
     }
     if (parts[0].parentNode === null) byId("caption").replaceChildren(...parts);
+    if (exercise) {
+      for (const part of byId("caption").querySelectorAll(".step")) part.remove();
+      if (this.told) byId("caption").prepend(...this.stepParts(this.told));
+    }
     if (step !== this.drawn.step) byId("story").scrollTop = 0;
     byId("position").textContent = caption && !exercise ? filled(labels.position, step + 1, captions.length) : "";
     // A question has room for its feedback from the start, so that its answers stay where they are.
     byId("story").className = exercise || (caption && caption.question) ? "tall"
       : !lesson ? "short" : isOwn ? "narration" : "";
     byId("player").classList.toggle("told", Boolean(lesson) && !exercise && !isOwn);
+    byId("player").classList.toggle("long", this.hasLongLogs);
+    byId("next").classList.toggle("primary", !this.hidesAnswer());
     byId("previous").classList.toggle("unused", this.isLive);
     if (lesson) {
       byId("next").textContent = isOwn ? labels.resume : isOver ? sequelOf(lesson, story).label
@@ -463,15 +532,22 @@ class Player {
     // On the way to a caption, the picture already has the parts that it will talk about.
     const {show} = !this.exercise && ((!caption || time > caption.time) && captions[step + 1] || caption) ||
       {show: undefined};
+    const told = this.told === this.stepAt(frame) ? this.told : undefined;
+    const actor = told && film.nodes[told[3]];
     /** @type {View} */
-    const view = {film, frame, time, highlight: caption ? caption.highlight : [], selected: this.selected,
-      speed: this.animation ? Number(speedBox.value) : 0, isAsking: !this.exercise && Boolean(this.hidesAnswer()),
+    const view = {film, frame, time, selected: this.selected, step: told,
+      highlight: actor ? [actor.name] : caption && !this.told ? caption.highlight : [],
+      speed: this.isTurning ? film.style.fastestSlowMotion : this.animation ? Number(speedBox.value) : 0,
+      isAsking: !this.exercise && Boolean(this.hidesAnswer()),
       shows: part => show ? show.includes(part) : part !== "values" || this.isLive || Boolean(this.story.showsValues)};
     const sentences = countWhile(film.sentences, row => row[0] <= frame);
     const hasChanged = isForced || step !== drawn.step || frame !== drawn.frame;
     if (hasChanged && this.exercise && this.exercise.update() && this.animation) return this.pause();
     const hasNews = isForced || step !== drawn.step || sentences !== drawn.sentences;
-    if (step !== drawn.step || (hasNews && this.isLive) || (time > this.currentUntil) !== drawn.isDated)
+    const toldFrame = told ? told[0] : this.told ? Infinity : -1; // A sentence whose step has passed is dated.
+    if (caption && hasNews) this.currentUntil = this.endOfPresent(caption.time);
+    if (step !== drawn.step || toldFrame !== drawn.toldFrame || (hasNews && this.isLive) ||
+      (time > this.currentUntil) !== drawn.isDated)
       this.drawStory();
     if (hasChanged) {
       const isPractice = Boolean(this.story.seed);
@@ -493,7 +569,7 @@ class Player {
     const now = performance.now();
     const showsTime = isForced || now - drawn.controlsAt > 200; // Text is what costs the most to draw.
     if (showsTime) this.drawControls();
-    this.drawn = {frame, step, sentences, controlsAt: showsTime ? now : drawn.controlsAt,
+    this.drawn = {frame, step, sentences, toldFrame, controlsAt: showsTime ? now : drawn.controlsAt,
       isDated: time > this.currentUntil};
   }
 }

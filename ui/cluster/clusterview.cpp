@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/cluster/clusterview.h"
 
+#include "raftcore/analysis/narration/steps.h"
 #include "raftcore/analysis/narration/sides.h"
 #include "raftcore/analysis/narration/text.h"
 #include "ui/actions/actionregistry.h"
@@ -354,9 +355,9 @@ picture::Look ClusterView::lookAt(QSizeF size, const Theme& theme) const
     look.infersCommits = infersCommits(m_session.header());
     look.faults = m_session.header().knows(raft::trace::Known::Faults);
     look.client = m_session.isOpen() && (m_session.header().knows(raft::trace::Known::Rules) || !m_session.state().clients.empty());
-    look.isSlow = !source.m_session.isRunning() || source.m_session.rate() <= scene::fastestSlowMotion;
+    look.isSlow = !source.m_session.isRunning() || source.m_session.shownRate() <= scene::fastestSlowMotion;
     if (m_session.isOpen())
-        look.news = m_news.at(*m_session.trace(), m_session.state().n, look.playhead, source.m_session.isRunning() ? source.m_session.rate() : 0);
+        look.news = m_news.at(*m_session.trace(), m_session.state().n, look.playhead, source.m_session.isRunning() ? source.m_session.shownRate() : 0);
     look.layout = source.m_layout;
     return look;
 }
@@ -379,6 +380,10 @@ void ClusterView::paintEvent(QPaintEvent* event)
     picture::Highlight highlight;
     highlight.selected = m_session.selected();
     highlight.hovered = m_session.hovered();
+    if (const auto step = m_session.toldStep(); step && step->last == m_session.state().n && highlight.hovered == Subject()) {
+        if (raft::trace::Event input; m_session.trace()->read(step->first, input))
+            highlight.hovered = NodeRef{input.node}; // so that the eye finds the node that the sentence is about
+    }
     highlight.paused = !(m_original ? m_original->m_session : m_session).isRunning();
     highlight.drawnLine = m_line;
     if (m_gesture == Gesture::Crown) {

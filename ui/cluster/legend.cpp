@@ -97,8 +97,8 @@ void drawOverwrittenSample(QPainter& painter, const Theme& theme)
 void drawNextIndexSample(QPainter& painter, const Theme& theme)
 {
     painter.setPen(Qt::NoPen);
-    painter.setBrush(theme.color(ColorRole::TextMuted));
-    painter.drawPolygon(QPolygonF{{QPointF(-4, 3), QPointF(4, 3), QPointF(0, -3)}});
+    painter.setBrush(theme.color(ColorRole::Accent));
+    painter.drawPolygon(QPolygonF{{QPointF(-7, 6), QPointF(7, 6), QPointF(0, -6)}});
 }
 
 void drawCutSample(QPainter& painter, const Theme& theme)

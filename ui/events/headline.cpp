@@ -7,6 +7,7 @@
 #include "raftcore/analysis/narration/reasons.h"
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/narration/scene.h"
+#include "raftcore/analysis/narration/stepstory.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/trace/leadership.h"
 #include "ui/accessible/items.h"
@@ -36,6 +37,11 @@ constexpr std::uint64_t lookBack = 4'000; // events; what is further back is no 
 struct Tr {
     Q_DECLARE_TR_FUNCTIONS(ui::Headline)
 };
+
+raft::index::EventSet ownCommitsIn(const raft::index::RunIndex& run)
+{
+    return {run.events(), [](const raft::index::EventClass& event) { return event.label.commitsOwnEntry; }};
+}
 
 QString aboutVote(const RuleBook& book)
 {
@@ -92,17 +98,22 @@ Headline::Headline(Session& session, ThemeManager& themes, QWidget* parent)
     layout->addStretch();
     if (parent)
         parent->installEventFilter(this); // how high it wants to be depends on the room that there is
+    m_reading.setSingleShot(true);
+    connect(&m_reading, &QTimer::timeout, this, &Headline::refresh);
     connect(&m_session, &Session::refreshed, this, &Headline::refresh);
     connect(&m_session, &Session::transportChanged, this, &Headline::refresh);
     connect(&m_session, &Session::refreshed, this, &Headline::alert);
     connect(&m_session, &Session::frameChanged, this, &Headline::watchForKeyMoment);
     connect(&m_session, &Session::selectionChanged, this, [this] {
         m_chosenAt = m_session.state().n;
+        if (std::holds_alternative<EventRef>(m_session.selected()))
+            m_reading.stop();
         refresh();
     });
     connect(&m_session, &Session::opened, this, [this] {
         m_shown = m_lookedTo = m_key = 0;
-        m_keysSeen = m_session.trace()->size();
+        m_keysSeen = m_commitsTold = m_session.trace()->size();
+        m_reading.stop();
         m_force = true;
         m_heard = {};
         refresh();
@@ -141,19 +152,26 @@ void Headline::setLingers(bool lingers)
     m_session.endLingering();
 }
 
+bool Headline::plays() const
+{
+    return m_session.isRunning() && !m_session.isPlayingBackwards() && !(m_session.isFollowing() && m_session.isClusterPaused());
+}
+
 void Headline::watchForKeyMoment()
 {
     const std::uint64_t now = m_session.state().n;
     if (now == m_keysSeen || m_session.isLingering())
         return;
     constexpr std::uint64_t mostPerFrame = 200; // More is a jump.
-    const bool plays = m_session.isRunning() && !m_session.isPlayingBackwards() && !(m_session.isFollowing() && m_session.isClusterPaused());
     const bool isTeaching = m_session.rate() <= scene::fastestSlowMotion && m_session.rate() >= slowestLingering;
-    const bool isWanted = m_lingers && isVisible() && plays && isTeaching && now > m_keysSeen && now - m_keysSeen < mostPerFrame;
+    const bool isWanted = m_lingers && isVisible() && plays() && isTeaching && now > m_keysSeen && now - m_keysSeen < mostPerFrame;
     m_key = isWanted ? nextKeyMoment(m_keysSeen, m_session.state(), *m_session.trace(), m_session.index()) : 0;
     m_keysSeen = m_key != 0 ? m_key : now;
     if (Event event; m_key != 0 && m_session.trace()->read(m_key, event)) {
-        m_session.linger(readingTime(m_narrator.tell(event).sentence));
+        using std::chrono::milliseconds;
+        const milliseconds unread = std::max(milliseconds(), m_reading.remainingTimeAsDuration() - (m_showsKey ? keyMomentStays : milliseconds()));
+        unread > milliseconds() ? m_reading.start(unread) : m_reading.stop();
+        m_session.linger(unread + readingTime(m_narrator.tell(event).sentence));
         refresh();
     }
 }
@@ -178,9 +196,69 @@ std::uint64_t Headline::chosenEvent()
     // That the nodes of a new cluster have started is less news than what they are waiting for.
     if (found != 0 && m_session.state().highestTerm.isZero() && m_session.index().events().classOf(found).is<Started>())
         found = 0;
+    if (found != 0 && m_session.state().electionsByHand && m_session.hasCluster() && !m_session.state().leader()) {
+        Event event;
+        const auto* given = m_session.trace()->read(found, event) ? std::get_if<AdminGiven>(&event.body) : nullptr;
+        found = given && given->electionsByHand() ? 0 : found;
+    }
     m_lookedTo = last;
     m_newest = found;
     return chosen != 0 && found <= m_chosenAt ? chosen : captionFor(found, last, *m_session.trace());
+}
+
+// Only a command or a violation cuts a sentence short, and nothing cuts short or displaces a commit of the user's entry.
+std::uint64_t Headline::pacedEvent(std::uint64_t newest)
+{
+    const std::uint64_t now = m_session.state().n;
+    if (!plays() || !isVisible() || now < m_readFrom) {
+        m_reading.stop();
+        if (now > 0) // A run that has just been opened shows no event yet.
+            m_commitsTold = m_readFrom = now;
+        return newest;
+    }
+    const raft::index::EventSet ownCommits = ownCommitsIn(m_session.index());
+    const raft::index::EventSet urgent(m_session.index().events(), [](const auto& event) { return event.template is<CommandGiven, Violated>(); });
+    const bool isUrgent = urgent.before(newest + 1) > m_readFrom;
+    if (m_reading.isActive() && m_shown != 0 && (!isUrgent || ownCommits.contains(m_shown)))
+        return m_shown;
+    const std::uint64_t untold = ownCommits.before(now + 1);
+    return untold > m_commitsTold && !m_session.isLingering() ? untold : newest;
+}
+
+// Commits that came faster than they can be read share one sentence.
+void Headline::includeUntoldCommits(Event& commit)
+{
+    auto* advanced = std::get_if<CommitAdvanced>(&commit.body);
+    const raft::index::EventSet ownCommits = ownCommitsIn(m_session.index());
+    if (!advanced || !ownCommits.contains(commit.n))
+        return;
+    if (commit.n != m_shown) {
+        Event first;
+        const bool hasEarlier = m_commitsTold < commit.n && m_session.trace()->read(ownCommits.after(m_commitsTold), first);
+        m_commitFrom = hasEarlier ? std::get<CommitAdvanced>(first.body).from : advanced->from;
+        m_commitsTold = std::max(m_commitsTold, commit.n);
+    }
+    advanced->from = m_commitFrom;
+}
+
+bool Headline::tellStep()
+{
+    const std::optional<StepSpan> step = m_session.isStepping() ? m_session.toldStep() : std::nullopt;
+    m_showsReasons = false;
+    if (!step)
+        return false;
+    const StepStory story = m_session.tell(*step);
+    m_shown = step->first;
+    m_shownAt = m_session.index().events().timeOf(step->last);
+    m_words = isDated() ? scene::datedCaption().arg(text::clock(m_shownAt), story.sentence) : story.sentence;
+    m_showsReasons = !story.reasons.isEmpty();
+    Event headline;
+    m_background->setText(!m_showsReasons && m_session.trace()->read(story.headline, headline) ? background(headline) : QString(story.reasons));
+    const QString number = tr("Step %1").arg(text::of(RunSteps(m_session.index()).numberOf(*step)));
+    m_section->setText(story.citation.isEmpty() ? number : QString(QString(text::citation(story.citation)) + QStringLiteral(" · ") + number));
+    m_force = true;
+    fit();
+    return true;
 }
 
 void Headline::setAwaitsProgram(bool awaits)
@@ -200,6 +278,8 @@ QString Headline::present() const
         return tr("%1 is the leader of term %2.").arg(text::of(leader->id), text::of(leader->currentTerm));
     if (!m_session.header().knows(raft::trace::Known::Reasons))
         return tr("No leader is known.");
+    if (state.electionsByHand && m_session.hasCluster())
+        return tr("There is no leader. Click a node's ring to start its election.");
     return state.highestTerm.isZero() ? tr("All nodes start as followers. The first one to time out starts an election.")
                                       : tr("There is no leader. The highest term is %1.").arg(text::of(state.highestTerm));
 }
@@ -221,7 +301,8 @@ QString Headline::hint() const
 
 bool Headline::isDated() const
 {
-    return m_session.playhead() - m_shownAt > scene::captionStaysCurrent;
+    const bool isKey = m_session.isLingering() && m_shown == m_key; // Its frame may have gone a little further.
+    return !isKey && isOutdated(m_shownAt, m_session.state().n, m_session.playhead(), m_session.index());
 }
 
 QString Headline::sentence() const
@@ -236,20 +317,28 @@ QString Headline::explanation() const
 
 void Headline::refresh()
 {
-    const std::uint64_t n = chosenEvent();
+    const std::uint64_t n = pacedEvent(chosenEvent());
+    if (tellStep())
+        return;
     if (n == m_shown && !m_force && (n != 0 ? m_isDated == isDated() : m_words == present() && m_background->text() == hint()))
         return;
     m_force = false;
-    m_shown = n;
     Event event;
     if (n == 0 || !m_session.trace()->read(n, event)) {
+        m_shown = n;
         m_words = present();
         m_background->setText(hint());
         m_section->clear();
         fit();
         return;
     }
+    includeUntoldCommits(event);
     const Story story = m_narrator.tell(event);
+    if (std::exchange(m_shown, n) != n && plays()) {
+        m_showsKey = m_session.isLingering() && n == m_key;
+        m_readFrom = m_session.state().n;
+        m_reading.start(readingTime(story.sentence) + (m_showsKey ? keyMomentStays : std::chrono::milliseconds()));
+    }
     m_words = tr("%1 %2.", "who, what happened").arg(story.subject, story.sentence).trimmed();
     m_words[0] = m_words[0].toUpper(); // "you …"
     m_shownAt = event.t;
@@ -403,7 +492,7 @@ QString Headline::background(const Event& event) const
 QSize Headline::sizeHint() const
 {
     const bool isNarrow = width() < m_themes.theme().scaled(560);
-    const int wanted = m_height + (isNarrow ? m_background->fontMetrics().lineSpacing() : 0);
+    const int wanted = m_height + (isNarrow ? QFontMetrics(m_themes.theme().font(FontRole::Body)).lineSpacing() : 0);
     const int most = parentWidget() ? parentWidget()->height() / 5 : wanted;
     return {400, std::clamp(most, m_leastHeight, wanted)};
 }
@@ -427,8 +516,15 @@ void Headline::fit()
     const auto lines = [this](int room) { return m_sentence->heightForWidth(std::max(1, room)); };
     m_sentence->setFont(theme.font(FontRole::Heading));
     m_sentence->setText(m_words);
-    const int background = layout()->spacing() + m_background->heightForWidth(std::max(1, wide));
-    const bool hasAll = lines(wide - sectionWidth) + background <= high;
+    m_background->setFont(theme.font(FontRole::Body));
+    const auto fits = [&] { return lines(wide - sectionWidth) + layout()->spacing() + m_background->heightForWidth(std::max(1, wide)) <= high; };
+    for (const FontRole smaller : {FontRole::BodyStrong, FontRole::SmallStrong}) {
+        if (m_showsReasons && !fits()) {
+            m_sentence->setFont(theme.font(smaller));
+            m_background->setFont(theme.font(FontRole::Small));
+        }
+    }
+    const bool hasAll = fits();
     const bool hasSection = hasAll || lines(wide - sectionWidth) <= high;
     if (!hasSection && lines(wide) > high)
         m_sentence->setFont(theme.font(FontRole::SmallStrong));

@@ -5,6 +5,8 @@
 
 #include "raftcore/analysis/narration/narrator.h"
 
+#include <QTimer>
+
 #include <optional>
 
 class QLabel;
@@ -16,6 +18,7 @@ class ThemeManager;
 
 // Under the picture: one sentence that says what just happened and why, what stands behind it, and the paper's
 // section. Shows the selected event until something newer matters, else the last one at the playhead that does.
+// While the user steps, it tells that step. While the run plays, each sentence stays until it can have been read.
 class Headline : public QWidget {
     Q_OBJECT
 
@@ -54,6 +57,10 @@ private:
     void fit(); // the background gives way where both do not fit
     void dress();
     std::uint64_t chosenEvent();
+    std::uint64_t pacedEvent(std::uint64_t newest);
+    bool plays() const;
+    bool tellStep();
+    void includeUntoldCommits(raft::trace::Event& commit);
     // What a reader should know to understand such an event; empty for events that explain themselves.
     QString background(const raft::trace::Event& event) const;
     QString hint() const;    // what to do next, where no event is told
@@ -76,6 +83,12 @@ private:
     std::uint64_t m_lookedTo = 0; // … up to this event; 0: nothing was looked at
     std::uint64_t m_chosenAt = 0; // the newest event when one was selected
     std::uint64_t m_key = 0, m_keysSeen = 0; // the key moment that is being read; those up to this event are over
+    QTimer m_reading;                 // runs while the sentence is being read
+    std::uint64_t m_readFrom = 0;     // the playhead's event when it appeared
+    std::uint64_t m_commitsTold = 0;  // The commits of the user's entries are told up to this event, …
+    raft::Index m_commitFrom;         // … and the one that is shown begins after this index.
+    bool m_showsKey = false;
+    bool m_showsReasons = false;      // of a step; the type shrinks before they give way
     bool m_lingers = false;
     bool m_force = false;
     Heard m_heard;

@@ -133,7 +133,10 @@ QImage FilmScene::at(const Shot& shot)
         painter.save();
         painter.translate(m_look.size.width(), 0);
         painter.setClipRect(QRectF(QPointF(), room));
-        script.drawLogs(painter, room, state, m_look.news, m_logsTheme);
+        scene::LogNews news = m_look.news;
+        if (shot.isHeld || m_options.rate <= scene::fastestSlowMotion)
+            news.overlays = scene::recentOverlays(state, m_history.store().header(), shot.at);
+        script.drawLogs(painter, room, state, news, m_logsTheme);
         painter.fillRect(QRectF(0, 0, 1, room.height()), m_theme.color(ColorRole::Border));
         painter.restore();
     }

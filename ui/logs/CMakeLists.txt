@@ -11,6 +11,7 @@ raftarium_library(ui_logs COLD
     logsscrolling.cpp
     logsview.cpp
     logsview.h
+    mechanismpainting.cpp
     minimap.cpp
     minimap.h
     minimapview.cpp

@@ -19,6 +19,12 @@ void LogsView::setWithheld(bool isWithheld)
     viewport()->update();
 }
 
+void LogsView::setPlain(bool isPlain)
+{
+    if (std::exchange(m_isPlain, isPlain) != isPlain)
+        refresh();
+}
+
 void LogsView::addFates(logs::Layout& layout) const
 {
     if (!m_marksFates || m_isWithheld || !m_session.isOpen())

@@ -20,26 +20,35 @@ double leftOf(Index index, const Measures& m, double scrollX)
     return m.labelWidth + column * m.pitch() - scrollX;
 }
 
-// An overwritten entry stays in its column, in the lower half of the row. The entry that has replaced it keeps the upper half.
 void addNews(RowShape& row, const scene::LogNews& news, const Layout& layout, const Measures& m, double scrollX)
 {
+    const auto inLane = [&](Index index, Term term, EntryPtr entry = {}) {
+        constexpr double rim = 2; // for the frame around them
+        const QRectF rect = m.lane > 0 ? QRectF(leftOf(index, m, scrollX), row.top + rim, m.cellWidth, m.lane - 2 * rim)
+                                       : QRectF(leftOf(index, m, scrollX), m.cellTop(row.top), m.cellWidth, m.cell);
+        return CellShape{.index = index, .term = term, .rect = rect, .durable = true, .entry = std::move(entry)};
+    };
+    const auto isVisible = [&](Index index) { return index >= layout.first && index <= layout.last; };
     if (const auto found = news.overwrites.find(row.node); found != news.overwrites.end()) {
-        const double half = std::floor((m.cell - 1) / 2), top = row.top + (m.rowHeight - m.cell) / 2 - 2;
-        constexpr double leastHalf = 0.75; // of the type's size
         row.overwriteStrength = found->second.strength;
         for (const auto& [index, entry] : found->second.entries) {
-            if (index < layout.first || index > layout.last || index <= row.foldedTo)
-                continue;
-            const auto successor = std::ranges::find(row.cells, index, &CellShape::index);
-            if (successor != row.cells.end() && m.hasTerms() && half < leastHalf * m.type)
-                continue; // The new entry would lose its term.
-            const QRectF rect(leftOf(index, m, scrollX), top + m.cell - half, m.cellWidth, half);
-            row.overwritten.push_back({.index = index, .term = entry->term, .rect = rect, .durable = true, .entry = entry, .isHalf = true});
-            if (successor != row.cells.end()) {
-                successor->rect.setHeight(half);
-                successor->isHalf = true;
-            }
+            if (isVisible(index) && index > row.foldedTo)
+                row.overwritten.push_back(inLane(index, entry->term, entry));
         }
+    }
+    if (const auto found = news.overlays.find(row.node); found != news.overlays.end()) {
+        const scene::Overlay& request = found->second;
+        // The entries that it has replaced keep their place. Its own are in the row by then.
+        const auto isFree = [&](Index index) { return isVisible(index) && std::ranges::count(row.overwritten, index, &CellShape::index) == 0; };
+        OverlayShape overlay{request.verdict, {}, {}, scene::wordsOf(request)};
+        if (isFree(request.prevLogIndex))
+            overlay.previous = inLane(request.prevLogIndex, request.prevLogTerm);
+        for (std::size_t i = 0; i < request.terms.size() && row.overwritten.empty(); ++i) {
+            if (const Index index = request.prevLogIndex + (i + 1); isVisible(index))
+                overlay.entries.push_back(inLane(index, request.terms[i]));
+        }
+        if (overlay.previous || !overlay.entries.empty())
+            row.overlay = std::move(overlay);
     }
     if (const auto found = news.commits.find(row.node); found != news.commits.end()) {
         row.commitStrength = found->second.strength;
@@ -124,7 +133,7 @@ Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, dou
             CellShape cell;
             cell.index = i;
             cell.term = node.log.at(i)->term;
-            cell.rect = QRectF(leftOf(i, m, scrollX), row.top + (m.rowHeight - m.cell) / 2 - 2, m.cellWidth, m.cell);
+            cell.rect = QRectF(leftOf(i, m, scrollX), m.cellTop(row.top), m.cellWidth, m.cell);
             cell.configures = node.log.at(i)->type == EntryType::Configuration;
             cell.committed = i <= node.commitIndex;
             cell.durable = i <= node.durableIndex;
@@ -137,7 +146,7 @@ Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, dou
         addNews(row, news, layout, m, scrollX);
         const auto block = [&](Index from, Index last) {
             const double left = leftOf(from, m, scrollX);
-            return QRectF(left, row.top + (m.rowHeight - m.cell) / 2 - 2, leftOf(last, m, scrollX) + m.cellWidth - left, m.cell);
+            return QRectF(left, m.cellTop(row.top), leftOf(last, m, scrollX) + m.cellWidth - left, m.cell);
         };
         if (!row.foldedTo.isZero())
             row.fold = block(Index(1), row.foldedTo);
@@ -150,18 +159,37 @@ Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, dou
         row.durableFrom = std::max(m.labelWidth, leftOf(node.log.firstIndex(), m, scrollX));
         row.durableTo = node.durableIndex.isZero() ? row.durableFrom
                                                    : std::max(row.durableFrom, leftOf(node.durableIndex, m, scrollX) + m.cellWidth);
-        if (leader && !row.isLeader) {
+        const auto markAt = [&](Index index) { return IndexMark{index, leftOf(index, m, scrollX) + m.cellWidth / 2}; };
+        row.claimsToLead = node.up && node.role == Role::Leader;
+        if (node.up && !node.log.lastIndex().isZero())
+            row.commit = markAt(node.commitIndex);
+        for (const scene::CommitCount& count : scene::commitCountsOf(node, state))
+            row.counts.push_back({count, markAt(count.index).x});
+        if (leader && !row.isLeader && !lastIndexOf(state).isZero()) {
             for (const ProgressView& progress : leader->progress) {
                 if (progress.peer != node.id)
                     continue;
-                row.next = leftOf(std::max(progress.next, Index(1)), m, scrollX) + m.cellWidth / 2;
-                if (!progress.match.isZero())
-                    row.match = leftOf(progress.match, m, scrollX) + m.cellWidth;
+                row.next = markAt(std::max(progress.next, Index(1)));
+                row.match = markAt(progress.match);
             }
         }
         layout.rows.push_back(std::move(row));
     }
     return layout;
+}
+
+QRectF placeLabel(double width, double x, const QRectF& line, const std::vector<QRectF>& taken)
+{
+    constexpr double gap = 3;
+    std::vector<double> lefts{x - width / 2, line.left(), line.right() - width};
+    for (const QRectF& other : taken)
+        lefts.insert(lefts.end(), {other.left() - gap - width, other.right() + gap});
+    std::erase_if(lefts, [&](double left) {
+        const auto overlaps = [&](const QRectF& other) { return left < other.right() && left + width > other.left(); };
+        return left < line.left() || left > line.right() - width || std::ranges::any_of(taken, overlaps);
+    });
+    const auto best = std::ranges::min_element(lefts, {}, [&](double left) { return std::abs(left + width / 2 - x); });
+    return best == lefts.end() ? QRectF() : QRectF(*best, line.top(), width, line.height());
 }
 
 Subject Layout::subjectAt(QPointF point, const Measures& measures) const

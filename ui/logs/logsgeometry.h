@@ -30,10 +30,17 @@ struct Measures {
     double type = 12;      // height of a term's number
     double emptyColumns = 3; // behind the last entry
     std::uint64_t skipped = 0; // indexes before the first column; see skippedFor()
+    // Where there is room, a row has a lane above its cells and a strip below them. The lane holds an AppendEntries,
+    // overwritten entries or a leader's count, and the strip holds the marks of the indexes.
+    double lane = 0, strip = 0;
+    bool namesMarks = false; // in the strip
+    double key = 0;          // the height of a line under the rows that names them otherwise
+    double cellTop(double rowTop) const { return rowTop + (lane > 0 ? rowHeight - strip - cell : (rowHeight - cell) / 2 - 2); }
+    double loneType() const { return lane > 0 ? std::max(type, 0.55 * std::min(cell, cellWidth)) : type; } // of a term without a command
     double padding() const { return std::min(cell, 1.5 * type) / 5; } // beside a term that a command follows
     double pitch() const { return cellWidth + gap; }
     bool hasTerms() const { return cellWidth >= 0.6 * cell && cell >= type; } // there is room for a term in a cell …
-    bool hasCommands() const { return hasTwoLines() || (hasTerms() && cellWidth >= std::max(2.2 * cell, 3.6 * type)); } // … and for what it holds
+    bool hasCommands() const { return hasTwoLines() || (hasTerms() && cellWidth >= std::max(lane > 0 ? 0 : 2.2 * cell, 3.6 * type)); } // … and for what it holds
     bool hasTwoLines() const { return cell >= 2.3 * type && cellWidth >= 3 * type; }
     friend bool operator==(const Measures&, const Measures&) = default;
 };
@@ -48,7 +55,6 @@ struct CellShape {
     bool configures = false; // the members change with it
     bool differs = false; // from what the leader (or the longest committed log) holds at this index
     raft::EntryPtr entry; // where there is room for its words
-    bool isHalf = false;  // an overwritten entry and its successor share their place
     raft::position::Fate fate = raft::position::Fate::Undecided; // which has no mark
 };
 
@@ -56,6 +62,23 @@ struct ArrivingShape { // a snapshot that comes in chunks, where its entries wou
     QRectF rect;
     double share = 0; // that is here
     raft::Index to;
+};
+
+struct IndexMark {
+    raft::Index index;
+    double x = 0; // the middle of its column
+};
+
+struct OverlayShape { // an AppendEntries; without a lane, its cells lie on those of the row
+    scene::Overlay::Verdict verdict = scene::Overlay::Verdict::Open;
+    std::optional<CellShape> previous; // at prevLogIndex, unless that is 0
+    std::vector<CellShape> entries;
+    Text words;
+};
+
+struct CountShape {
+    scene::CommitCount count;
+    double x = 0;
 };
 
 struct RowShape {
@@ -66,13 +89,17 @@ struct RowShape {
     double top = 0;
     std::vector<CellShape> cells;
     double durableFrom = 0, durableTo = 0; // the line under the cells, in pixels; equal = none visible
-    std::optional<double> next, match;     // where the leader's pointers stand for this follower (x of the cell's left/right edge)
+    std::optional<IndexMark> next, match;  // what the leader has noted for this follower
+    std::optional<IndexMark> commit;
+    bool claimsToLead = false;             // also in an old term
+    std::vector<CountShape> counts;
+    std::optional<OverlayShape> overlay;
     QRectF fold;            // the block in place of what is no more in the log; it may reach far to the left of what is visible
     raft::Index foldedTo;   // it stands for the entries up to here; 0 = none
     raft::Index snapshotTo; // the newest snapshot reaches to here, which may be further; 0 = there is none …
     double snapshotEnd = 0; // … and ends at this x
     std::optional<ArrivingShape> arriving;
-    std::vector<CellShape> overwritten; // a moment ago; each has its entry
+    std::vector<CellShape> overwritten; // a moment ago, and placed like those of an overlay; each has its entry
     QRectF justCommitted;               // around those cells; empty if there are none
     double overwriteStrength = 0, commitStrength = 0;
 };
@@ -98,5 +125,8 @@ raft::Index lastIndexOf(const raft::trace::ClusterState& state);
 // `scrollX`, `scrollY`: how far the content is scrolled, in pixels.
 Layout layOut(const raft::trace::ClusterState& state, const Measures& measures, QSizeF viewport, double scrollX, double scrollY,
               const scene::LogNews& news = {});
+
+// Places a label in a line, as near to `x` as the things that are `taken` allow. Empty if it has no room.
+QRectF placeLabel(double width, double x, const QRectF& line, const std::vector<QRectF>& taken);
 
 } // namespace ui::logs

@@ -62,13 +62,35 @@ Measures fitted(const Measures& measures, std::size_t rows, double height)
     return smaller;
 }
 
+Measures fittedWithLanes(const Measures& measures, std::size_t rows, double height)
+{
+    constexpr double lowestNamed = 58, lowestWithLane = 42, lowestWithKey = 20; // rows, in pixels: below these, a type is too small
+    const double key = std::round(1.6 * measures.type);
+    const auto rowIn = [&](double room) { return std::floor((room - measures.headerHeight) / std::max(1.0, static_cast<double>(rows))); };
+    if (rowIn(height - key) < lowestWithKey)
+        return fitted(measures, rows, height);
+    Measures made = fitted(measures, rows, height - key);
+    made.namesMarks = rowIn(height) >= std::max(lowestNamed, 3.8 * measures.type);
+    made.key = made.namesMarks ? 0 : key;
+    const double row = std::min(rowIn(height - made.key), std::round(2.7 * measures.cell));
+    if (row < lowestWithLane)
+        return made;
+    made.rowHeight = row;
+    made.strip = std::round(row * (made.namesMarks ? 0.26 : 0.17));
+    made.lane = std::round(0.46 * (row - made.strip));
+    made.cell = row - made.strip - made.lane;
+    made.cellWidth = measures.cellWidth;
+    made.type = std::min(measures.type, std::floor(0.8 * made.cell));
+    return made;
+}
+
 Measures grown(const Measures& measures, int zoom, std::size_t rows, raft::Index last, QSizeF room, double commandWidth)
 {
     constexpr double markColumn = 0.6; // for the mark of nextIndex
     const double factor = std::pow(1.4, std::clamp(zoom, narrowestZoom, widestZoom));
     const double usual = measures.cellWidth / factor;
     const double between = measures.rowHeight - measures.cell;
-    const double height = (room.height() - measures.headerHeight) / std::max(1.0, static_cast<double>(rows)) - between;
+    const double height = (room.height() - measures.headerHeight - measures.key) / std::max(1.0, static_cast<double>(rows)) - between;
     const auto widthOf = [&](double columns) { return std::floor((room.width() - measures.labelWidth - 6) / columns - measures.gap); };
     // The cells change their size only at these lengths, not with every entry, unless that would cut a command.
     constexpr std::array steps{4, 6, 9, 13, 18, 24};
@@ -77,7 +99,7 @@ Measures grown(const Measures& measures, int zoom, std::size_t rows, raft::Index
     const double needed = commandWidth > 0 ? commandWidth + beside : 0;
     const double stepped = columns == steps.end() ? 0 : std::min(widthOf(*columns), 9 * measures.type);
     const double fitting = std::max(stepped, std::min(needed, widthOf(static_cast<double>(last.value()) + markColumn)));
-    if (fitting < 0.7 * usual)
+    if (fitting < std::min(0.7 * usual, 1.3 * measures.type))
         return measures;
     Measures larger = measures;
     larger.emptyColumns = markColumn;
@@ -103,9 +125,16 @@ void drawFate(QPainter& painter, const Theme& theme, const QRectF& cell, raft::p
         return;
     const double side = std::min(theme.scaled(13), 0.6 * std::min(cell.width(), cell.height()));
     const QRectF disc(cell.right() + 3 - side, cell.top() - 3, side, side);
+    drawBadge(painter, theme, disc, theme.color(fate == Fate::Safe ? ColorRole::Good : fate == Fate::Open ? ColorRole::Text : ColorRole::Fault), fate);
+}
+
+void drawBadge(QPainter& painter, const Theme& theme, const QRectF& disc, const QColor& color, raft::position::Fate fate)
+{
+    using raft::position::Fate;
+    const double side = disc.width();
     const QColor ink = theme.color(ColorRole::Surface);
     painter.setPen(Qt::NoPen);
-    painter.setBrush(theme.color(fate == Fate::Safe ? ColorRole::Good : fate == Fate::Open ? ColorRole::Text : ColorRole::Fault));
+    painter.setBrush(color);
     painter.drawEllipse(disc);
     const auto at = [&disc, side](double x, double y) { return disc.topLeft() + side * QPointF(x, y); };
     painter.setPen(QPen(ink, side / 8, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
@@ -133,6 +162,7 @@ void LogsPainter::draw(const Layout& layout)
         drawRow(row);
     m_painter.restore();
     drawHeader(layout);
+    drawKey(layout);
 }
 
 void LogsPainter::drawHeader(const Layout& layout) const
@@ -158,6 +188,8 @@ void LogsPainter::drawGround(const RowShape& row) const
 {
     const double height = m_measures.rowHeight;
     const Subject me = NodeRef{row.node};
+    if (m_measures.namesMarks) // It shows to which row a lane or a strip belongs.
+        m_painter.fillRect(QRectF(0, row.top, m_size.width(), 1), m_theme.color(ColorRole::Grid));
     if (m_marked.node == row.node) {
         m_painter.setPen(Qt::NoPen);
         m_painter.setBrush(m_theme.color(ColorRole::Selection));
@@ -186,17 +218,18 @@ void LogsPainter::drawRow(const RowShape& row) const
     // Lines and blocks of a million entries are cut at the edge: to draw what lies beyond it takes longer than all the rest.
     const double durableTo = std::min(row.durableTo, m_size.width() + 2);
     if (durableTo > row.durableFrom) {
-        const double y = row.top + (height + m_measures.cell) / 2 + 1;
+        const double y = m_measures.cellTop(row.top) + m_measures.cell + (m_measures.lane > 0 ? 1.5 : 3);
         m_painter.setPen(QPen(m_theme.color(ColorRole::TextFaint), 1.6));
         m_painter.drawLine(QPointF(row.durableFrom, y), QPointF(durableTo, y));
     }
-    drawPointers(row);
     drawNews(row);
     m_painter.restore();
+    drawLane(row);
+    drawMarks(row);
 
     m_painter.setFont(m_theme.font(FontRole::BodyStrong));
     m_painter.setPen(row.isLeader ? m_theme.termColor(row.term.value()) : m_theme.color(row.up ? ColorRole::Text : ColorRole::TextDisabled));
-    const QRectF label(12, row.top - 2, m_measures.labelWidth - 14, height);
+    const QRectF label(12, m_measures.cellTop(row.top) + (m_measures.cell - height) / 2, m_measures.labelWidth - 14, height);
     m_painter.drawText(label, Qt::AlignVCenter | Qt::AlignLeft, text::of(row.node));
     if (row.isLeader) {
         const double size = m_theme.size(SizeRole::IconSmall);
@@ -210,7 +243,7 @@ void LogsPainter::drawRow(const RowShape& row) const
 void LogsPainter::drawSnapshot(const RowShape& row) const
 {
     const double corner = m_theme.size(SizeRole::RadiusSmall);
-    const double top = row.top + (m_measures.rowHeight - m_measures.cell) / 2 - 2;
+    const double top = m_measures.cellTop(row.top);
     const double rim = row.snapshotTo > row.foldedTo ? 2.5 : 0;
     const QRectF block(QPointF(m_measures.labelWidth - corner, top - rim),
                        QPointF(std::min(row.snapshotEnd, m_size.width() + corner), top + m_measures.cell + rim));
@@ -265,15 +298,13 @@ void LogsPainter::drawCell(const CellShape& cell, const raft::NodeId& node) cons
     if (cell.differs) { // another entry than the leader's: a shade behind it
         m_painter.setPen(Qt::NoPen);
         m_painter.setBrush(m_theme.color(ColorRole::FaultSoft));
-        m_painter.drawRect(cell.rect.adjusted(-m_measures.gap, -5, m_measures.gap, 5));
+        m_painter.drawRect(cell.rect.adjusted(-m_measures.gap, -3, m_measures.gap, 3));
     }
-    if (cell.isHalf)
-        drawHalf(cell);
-    else if (m_sprites)
+    if (m_sprites)
         m_sprites->draw(m_painter, cell, [&](QPainter& on) { LogsPainter(on, m_theme, m_measures, m_size, {}).drawBody(cell); });
     else
         drawBody(cell);
-    if (cell.entry && !cell.isHalf)
+    if (cell.entry)
         drawWords(cell);
     const auto* hovered = std::get_if<EntryRef>(&m_marked.hovered);
     const bool isSelected = m_marked.selected == Subject(EntryRef{node, cell.index});
@@ -285,33 +316,8 @@ void LogsPainter::drawCell(const CellShape& cell, const raft::NodeId& node) cons
     }
 }
 
-void LogsPainter::drawHalf(CellShape cell) const
-{
-    Measures measures = m_measures;
-    measures.cell = cell.rect.height();
-    measures.type = std::min(measures.type, m_theme.scaled(12));
-    if (!m_measures.hasCommands() || !measures.hasTerms())
-        cell.entry = nullptr;
-    const LogsPainter half(m_painter, m_theme, measures, m_size, {});
-    half.drawBody(cell);
-    if (cell.entry)
-        half.drawWords(cell);
-}
-
 void LogsPainter::drawNews(const RowShape& row) const
 {
-    m_painter.setOpacity(row.overwriteStrength);
-    for (const CellShape& cell : row.overwritten) {
-        drawHalf(cell);
-        m_painter.setPen(QPen(m_theme.color(ColorRole::Text), m_theme.scaled(1.2), Qt::SolidLine, Qt::RoundCap));
-        m_painter.drawLine(QLineF(cell.rect.left(), cell.rect.center().y(), cell.rect.right(), cell.rect.center().y()));
-    }
-    if (!row.overwritten.empty() && (row.cells.empty() || !(row.cells.back().index > row.overwritten.back().index))) {
-        const QRectF& last = row.overwritten.back().rect;
-        const bool isReplaced = !row.cells.empty() && row.cells.back().index >= row.overwritten.front().index;
-        m_painter.setFont(m_theme.font(FontRole::SmallStrong));
-        m_painter.drawText(QRectF(last.topRight() + QPointF(8, 0), last.size()), Qt::AlignVCenter | Qt::TextDontClip, scene::removedWord(isReplaced));
-    }
     if (!row.justCommitted.isEmpty()) {
         const double corner = m_theme.size(SizeRole::RadiusSmall) + 2;
         m_painter.setOpacity(row.commitStrength);
@@ -363,9 +369,9 @@ void LogsPainter::drawTerm(const CellShape& cell) const
 {
     m_painter.setPen(cell.committed ? m_theme.termText(cell.term.value()) : m_theme.termFillText(cell.term.value()));
     QFont font = m_theme.font(FontRole::LogCell);
-    font.setPixelSize(static_cast<int>(m_measures.type));
-    m_painter.setFont(font);
     const bool hasWords = cell.entry && !scene::wordsOf(*cell.entry).isEmpty();
+    font.setPixelSize(static_cast<int>(hasWords ? m_measures.type : m_measures.loneType()));
+    m_painter.setFont(font);
     if (hasWords && m_measures.hasTwoLines())
         m_painter.drawText(cell.rect.adjusted(0, 2, 0, -m_measures.cell * 0.44), Qt::AlignCenter, text::of(cell.term));
     else if (hasWords) // its words follow
@@ -386,23 +392,6 @@ void LogsPainter::drawWords(const CellShape& cell) const
     if (cell.configures)
         return drawWithSubscript(m_painter, room, scene::wordsOf(*cell.entry));
     m_painter.drawText(room, static_cast<int>(Qt::AlignVCenter | (isBelow ? Qt::AlignHCenter : Qt::AlignLeft)), commandIn(scene::wordsOf(*cell.entry), QFontMetricsF(m_painter.font()), room.width()));
-}
-
-// The leader's view of this follower: ▲ under nextIndex, and a tick at the end of what it knows to match.
-void LogsPainter::drawPointers(const RowShape& row) const
-{
-    const double between = m_measures.rowHeight - m_measures.cell;
-    const double y = row.top + (m_measures.rowHeight + m_measures.cell) / 2 + std::clamp(between - 8.5, -1.0, 3.0);
-    const bool hasRoom = between >= 7; // a low row has none under its cells
-    if (row.next && hasRoom) {
-        m_painter.setPen(Qt::NoPen);
-        m_painter.setBrush(m_theme.color(ColorRole::TextMuted));
-        m_painter.drawPolygon(QPolygonF{{QPointF(*row.next, y), QPointF(*row.next - 4, y + 5.5), QPointF(*row.next + 4, y + 5.5)}});
-    }
-    if (row.match) {
-        m_painter.setPen(QPen(m_theme.color(ColorRole::TextMuted), 1.8));
-        m_painter.drawLine(QPointF(*row.match, y - 4), QPointF(*row.match, y + 3));
-    }
 }
 
 } // namespace ui::logs

@@ -18,12 +18,16 @@ Measures measuresOf(const Theme& theme, int zoom = 0);
 // Smaller, as far as all rows need it to have room in this height: of a few nodes down to where colours can still be told
 // apart, of many down to where terms can still be read.
 Measures fitted(const Measures& measures, std::size_t rows, double height);
+// The same, but with a lane and a strip in each row, or at least a key, as far as the height allows.
+Measures fittedWithLanes(const Measures& measures, std::size_t rows, double height);
+inline constexpr double namedRow = 62, fullRow = 80; // at scale 1: with the names of its marks, and with commands too
 // Short logs get larger cells, which fill a panel of this size. They leave columns empty only if the widest command fits.
 // The zoom is applied to the result.
 Measures grown(const Measures& measures, int zoom, std::size_t rows, raft::Index last, QSizeF room, double commandWidth = 0);
 // The command as far as it fits into this width.
 QString commandIn(const QString& command, const QFontMetricsF& metrics, double width);
 
+void drawBadge(QPainter& painter, const Theme& theme, const QRectF& disc, const QColor& color, raft::position::Fate fate); // ✓, ✕ or ?
 void drawFate(QPainter& painter, const Theme& theme, const QRectF& cell, raft::position::Fate fate); // on its upper right corner
 
 struct Marked { // what a person is at; nothing in a picture
@@ -50,12 +54,23 @@ private:
     void drawArriving(const RowShape& row) const;
     void drawPlate(const QRectF& seen, const QString& words) const;
     void drawCell(const CellShape& cell, const raft::NodeId& node) const;
-    void drawHalf(CellShape cell) const;
     void drawNews(const RowShape& row) const;
     void drawBody(const CellShape& cell) const;
     void drawTerm(const CellShape& cell) const;
     void drawWords(const CellShape& cell) const;
-    void drawPointers(const RowShape& row) const;
+
+    // mechanismpainting.cpp
+    enum class Sign : std::uint8_t { Match, Next, Commit };
+    void drawLane(const RowShape& row) const;
+    void drawLaneCell(const CellShape& cell, const QColor& fill, const QColor& ink) const;
+    QRectF drawOverlay(const RowShape& row) const;
+    QRectF drawOverwritten(const RowShape& row) const;
+    QRectF drawVerdict(const QRectF& compared, scene::Overlay::Verdict verdict) const;
+    void drawMarks(const RowShape& row) const;
+    void drawSign(Sign sign, const QRectF& box) const;
+    void drawKey(const Layout& layout) const;
+    QColor colorOf(Sign sign) const;
+    double useLabelFont(double height, const QString& words) const; // returns their width
 
     QPainter& m_painter;
     const Theme& m_theme;

@@ -3,6 +3,7 @@
 
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/scene.h"
+#include "raftcore/analysis/narration/steps.h"
 #include "raftcore/analysis/narration/text.h"
 #include "ui/logs/logspainter.h"
 #include "ui/logs/minimapview.h"
@@ -77,7 +78,7 @@ LogsView::LogsView(Session& session, ThemeManager& themes, QWidget* parent)
         m_news = {};
     });
     const auto repaint = [this] { viewport()->update(); };
-    connect(&m_session, &Session::selectionChanged, this, repaint);
+    connect(&m_session, &Session::selectionChanged, this, &LogsView::refresh);
     connect(&m_session, &Session::hoverChanged, this, repaint);
     connect(horizontalScrollBar(), &QScrollBar::actionTriggered, this, [this] {
         m_following = horizontalScrollBar()->sliderPosition() >= horizontalScrollBar()->maximum();
@@ -107,9 +108,28 @@ void LogsView::changeEvent(QEvent* event)
 
 QSize LogsView::sizeHint() const
 {
-    constexpr double twoLines = 50; // a cell with its term above its command, and the marks below it
+    const double twoLines = showsMechanism() ? logs::fullRow : 50; // a cell with its term above its command, and the marks below it
     const std::size_t rows = m_session.state().nodes.size();
     return {440, heightWith(rows <= logs::fewRows ? twoLines : lowRow, rows)};
+}
+
+int LogsView::namedHeight() const
+{
+    const std::size_t rows = m_session.state().nodes.size();
+    return rows <= logs::fewRows && showsMechanism() ? heightWith(logs::namedRow, rows) : readableHeight();
+}
+
+bool LogsView::showsMechanism() const
+{
+    return m_session.header().knows(Known::Progress);
+}
+
+raft::Index LogsView::lastShownIndex() const
+{
+    raft::Index last = logs::lastIndexOf(m_session.state());
+    for (const auto& [node, overwrite] : news().overwrites)
+        last = overwrite.entries.empty() ? last : std::max(last, overwrite.entries.back().first);
+    return last;
 }
 
 int LogsView::readableHeight() const
@@ -132,10 +152,15 @@ void LogsView::measure()
     const int map = hasRoomForMinimap() ? MinimapView::heightFor(m_themes.theme(), rows) + 4 // it may come at any time
                                         : horizontalScrollBar()->sizeHint().height();
     const int room = height() - 2 * frameWidth() - map;
-    const logs::Measures usual = logs::fitted(measuresFor(m_session.state(), m_themes.theme(), m_zoom), rows, room);
-    const bool scrollsDown = usual.headerHeight + static_cast<double>(rows) * usual.rowHeight > room;
-    const QSizeF whole(width() - 2 * frameWidth(), room + (m_zoom > 0 ? 0 : map - 4)); // Logs that fit need no strip.
-    m_measures = scrollsDown ? usual : logs::grown(usual, m_zoom, rows, logs::lastIndexOf(m_session.state()), whole, commandWidth(m_session.state(), m_themes.theme()));
+    const raft::Index last = lastShownIndex();
+    const auto fittedIn = [&](double high) {
+        const logs::Measures usual = (showsMechanism() ? logs::fittedWithLanes : logs::fitted)(measuresFor(m_session.state(), m_themes.theme(), m_zoom), rows, high);
+        const bool scrollsDown = usual.headerHeight + static_cast<double>(rows) * usual.rowHeight > high;
+        return scrollsDown ? usual : logs::grown(usual, m_zoom, rows, last, QSizeF(width() - 2 * frameWidth(), high), commandWidth(m_session.state(), m_themes.theme()));
+    };
+    m_measures = fittedIn(room + map - 4); // Logs that fit need no strip.
+    if (logs::contentWidth(last, m_measures) > width() - 2 * frameWidth())
+        m_measures = fittedIn(room);
     m_measures.skipped = logs::skippedFor(logs::lastIndexOf(m_session.state()));
 }
 
@@ -157,8 +182,17 @@ void LogsView::updateScrollBars()
     down->setPageStep(room.height());
     down->setSingleStep(static_cast<int>(m_measures.rowHeight / 2));
     down->setRange(0, range(height, room.height()));
-    if (m_following)
-        across->setValue(across->maximum());
+    if (m_following) {
+        // It follows a repair too, which moves to the left.
+        double x = across->maximum();
+        for (const auto& [node, overlay] : news().overlays) {
+            constexpr double columnsBefore = 3;
+            const double column = static_cast<double>(overlay.prevLogIndex.value()) - static_cast<double>(m_measures.skipped) - columnsBefore;
+            if (overlay.verdict != scene::Overlay::Verdict::Match || overlay.until == raft::Time())
+                x = std::clamp(column * pitch, 0.0, x);
+        }
+        across->setValue(static_cast<int>(x));
+    }
     placeMinimap();
 }
 
@@ -196,7 +230,17 @@ scene::LogNews LogsView::news() const
 {
     if (!m_session.isOpen())
         return {};
-    return m_news.at(*m_session.trace(), m_session.state().n, m_session.playhead(), m_session.isRunning() ? m_session.rate() : 0);
+    const ClusterState& state = m_session.state();
+    const double rate = m_session.isRunning() && !m_session.isStepping() ? m_session.shownRate() : 0;
+    scene::LogNews news = m_news.at(*m_session.trace(), state.n, m_session.playhead(), rate);
+    if (m_isPlain || rate > scene::fastestSlowMotion)
+        return news;
+    news.overlays = scene::recentOverlays(state, m_session.header(), m_session.playhead());
+    if (const auto* selected = std::get_if<PacketRef>(&m_session.selected()))
+        scene::addOverlay(news.overlays, selected->packet, state, m_session.header());
+    if (const auto step = m_session.toldStep(); step && !state.ended.empty() && state.ended.back().event == step->first)
+        scene::addOverlay(news.overlays, state.ended.back().packet.id, state, m_session.header());
+    return news;
 }
 
 logs::Layout LogsView::layoutNow() const
@@ -209,8 +253,10 @@ logs::Layout LogsView::layOut(const logs::Measures& measures, QSizeF size, doubl
     logs::Layout layout = logs::layOut(m_session.state(), measures, size, scrollX, scrollY, news());
     addFates(layout);
     for (logs::RowShape& row : layout.rows) {
-        if (!m_session.header().knows(Known::Progress))
-            row.next = row.match = std::nullopt;
+        if (!showsMechanism() || m_isPlain)
+            row.next = row.match = row.commit = std::nullopt;
+        if (!m_session.header().knows(Known::Rules) || m_isPlain || m_isWithheld)
+            row.counts.clear();
         if (m_session.header().knows(Known::Disks))
             continue;
         row.durableTo = row.durableFrom; // neither the disk's line nor hatching
@@ -255,7 +301,10 @@ void LogsView::drawEmpty(QPainter& painter) const
 // Whole rows, and whole columns from the left; where they are higher than the picture, smaller.
 void LogsView::drawOn(QPainter& painter, QSizeF size, const Theme& theme) const
 {
-    logs::Measures measures = logs::grown(measuresFor(m_session.state(), theme, m_zoom), m_zoom, m_session.state().nodes.size(), logs::lastIndexOf(m_session.state()), size, commandWidth(m_session.state(), theme));
+    logs::Measures measures = measuresFor(m_session.state(), theme, m_zoom);
+    if (const auto laned = logs::fittedWithLanes(measures, m_session.state().nodes.size(), size.height()); laned.lane > 0 && showsMechanism())
+        measures = laned;
+    measures = logs::grown(measures, m_zoom, m_session.state().nodes.size(), lastShownIndex(), size, commandWidth(m_session.state(), theme));
     measures.skipped = logs::skippedFor(logs::lastIndexOf(m_session.state()));
     const double height = measures.headerHeight + static_cast<double>(m_session.state().nodes.size()) * measures.rowHeight;
     const double share = std::min(1.0, size.height() / std::max(1.0, height));
@@ -414,13 +463,13 @@ QString LogsView::explainMark(const logs::Layout& layout, QPointF point) const
             if (cell.rect.contains(point))
                 return scene::aboutOverwritten(cell.index, *cell.entry);
         }
-        const double belowCells = point.y() - (row.top + (m_measures.rowHeight + m_measures.cell) / 2 - 2);
-        if (belowCells < 0 || belowCells > m_measures.rowHeight - m_measures.cell)
+        const double belowCells = point.y() - (m_measures.cellTop(row.top) + m_measures.cell);
+        if (belowCells < 0 || belowCells > m_measures.rowHeight - m_measures.cell - m_measures.lane)
             continue;
-        if (row.next && std::abs(*row.next - point.x()) <= reach)
+        if (row.next && std::abs(row.next->x - point.x()) <= reach)
             return scene::aboutNextIndex();
-        if (row.match && std::abs(*row.match - point.x()) <= reach)
-            return tr("matchIndex: the leader knows that this log matches its own up to here");
+        if (row.match && std::abs(row.match->x - point.x()) <= reach)
+            return scene::aboutMatchIndex();
     }
     return {};
 }

@@ -29,6 +29,7 @@ public:
 
     QSize sizeHint() const override; // as high as its rows
     int readableHeight() const;      // rows whose terms can just be read: all of a small cluster, else five
+    int namedHeight() const;         // rows whose marks have their names; of a large cluster, the readable height
     QSize minimumSizeHint() const override { return {200, 90}; } // a small window has other docks too
 
     void goTo(raft::Index index); // scrolls there, and no longer follows
@@ -39,6 +40,7 @@ public:
     bool marksFates() const { return m_marksFates; }
     void setMarksFates(bool marks);
     void setWithheld(bool isWithheld); // The marks could answer a lesson's question.
+    void setPlain(bool isPlain);       // for a beginner, who has not met the indexes yet
     void load(const QSettings& settings); // the zoom and the marks
     void save(QSettings& settings) const;
     const MinimapView& minimap() const { return *m_minimap; }
@@ -98,6 +100,8 @@ private:
     QString explainSnapshot(const raft::NodeId& id) const;
     QString explainMark(const logs::Layout& layout, QPointF point) const; // one that cannot be selected; empty if there is none
     scene::LogNews news() const;
+    bool showsMechanism() const;
+    raft::Index lastShownIndex() const; // of an entry, also one that has just been overwritten
     void refresh();
     logs::Layout layoutNow() const;
     logs::Layout layOut(const logs::Measures& measures, QSizeF size, double scrollX, double scrollY) const;
@@ -115,7 +119,7 @@ private:
     QLineEdit* m_field; // asks for an index
     int m_zoom = 0;
     WheelSteps m_wheel;
-    bool m_marksFates = false, m_isWithheld = false;
+    bool m_marksFates = false, m_isWithheld = false, m_isPlain = false;
     bool m_following = true;
     FocusFrame m_focusFrame;
 };

@@ -49,7 +49,7 @@ struct Story {
     bool passed = true;     // all that was expected came
     QStringList failures;   // what did not, in words
     QString moral{};        // shown at the end
-    bool isGuided = false;  // it introduces the picture part by part, and Next plays the run instead of skipping it
+    bool isGuided = false;  // it introduces the picture part by part
 };
 
 // The last caption at or before event n; −1 = none yet.

@@ -31,6 +31,7 @@ namespace ui::scenarios {
 namespace {
 
 constexpr int side = 18, gap = 4, answerGap = 6, aroundAnswer = 34, mostMeasured = 50;
+constexpr int mostChecks = 2; // lines that get room; one long list would leave the bar empty at every other caption
 constexpr double captionScale = 1.25; // of the heading: it is read from the last row
 
 // As many lines as fit beside the buttons; the last one ends in dots where there is no room for all.
@@ -212,6 +213,16 @@ void StoryPanel::setPosition(const Position& position)
     tell();
 }
 
+void StoryPanel::setStep(const QString& sentence, const QString& reasons, bool isAway)
+{
+    if (std::exchange(m_isAway, isAway) == isAway && sentence == m_step && reasons == m_stepReasons)
+        return;
+    m_step = sentence;
+    m_stepReasons = reasons;
+    m_scroll->verticalScrollBar()->setValue(0);
+    tell();
+}
+
 void StoryPanel::setNeighbors(bool hasPrevious, const QString& onward)
 {
     m_hasPrevious = hasPrevious;
@@ -223,8 +234,13 @@ void StoryPanel::setNeighbors(bool hasPrevious, const QString& onward)
 // Next has the width of its last text from the start, so that the buttons beside it stay under the pointer.
 void StoryPanel::measureOnward()
 {
-    m_next->setText(m_onward); // until tell()
-    m_onwardWidth = m_next->sizeHint().width();
+    m_onwardWidth = 0;
+    for (const QString& words : {m_onward, tr("Show answer")}) {
+        m_next->setText(words); // until tell()
+        setKind(m_next, "primary");
+        m_onwardWidth = std::max(m_onwardWidth, m_next->sizeHint().width());
+    }
+    m_isNextPrimary = true;
 }
 
 void StoryPanel::setEndings(std::vector<Variant> endings)
@@ -254,7 +270,7 @@ void StoryPanel::setEndings(std::vector<Variant> endings)
 bool StoryPanel::hasOpenQuestion() const
 {
     const Caption* caption = m_position.place == Place::Story ? present() : nullptr;
-    return caption && caption->question && !isSolutionShown(*caption->question, m_chosen);
+    return caption && caption->question && !m_isAway && !isSolutionShown(*caption->question, m_chosen);
 }
 
 void StoryPanel::setPresenting(bool isPresenting)
@@ -333,9 +349,9 @@ void StoryPanel::tell()
     const bool leaves = isStory && isLast && !isOpen;
     m_previous->setEnabled(!isStory || m_hasPrevious || m_position.caption >= (m_story.isGuided ? 1 : 0));
     m_stops->setVisible(isStory && !m_story.isGuided);
-    m_next->setText(leaves && !m_onward.isEmpty() ? m_onward : tr("Next"));
+    m_next->setText(leaves && !m_onward.isEmpty() ? m_onward : isOpen ? tr("Show answer") : tr("Next"));
     m_next->setMinimumWidth(isStory ? std::max(m_onwardWidth, m_next->sizeHint().width()) : 0);
-    m_next->setToolTip(leaves ? QString() : isStory && isOpen ? tr("Show the answer") : tr("Skip to the next caption"));
+    m_next->setToolTip(leaves || isOpen ? QString() : m_position.isRunning ? tr("Skip to the next caption") : tr("Play to the next caption"));
     m_next->setEnabled(!leaves || !m_onward.isEmpty());
     m_play->setIcon(themedIcon(m_position.isRunning ? QStringLiteral("player-pause") : QStringLiteral("player-play"), m_themes));
     m_play->setToolTip(m_position.isRunning ? tr("Pause") : tr("Play"));
@@ -347,14 +363,15 @@ void StoryPanel::tell()
 
 void StoryPanel::showBody()
 {
-    const Caption* caption = m_position.place == Place::Story ? present() : nullptr;
+    const bool tellsStep = !m_step.isEmpty() && m_position.place == Place::Story;
+    const Caption* caption = m_position.place == Place::Story && (!tellsStep || hasOpenQuestion()) ? present() : nullptr;
     const auto put = [](QLabel* label, const QString& text) {
         label->setText(text);
         label->setVisible(!text.isEmpty());
     };
-    put(m_caption, captionWords());
+    put(m_caption, tellsStep ? m_step : captionWords());
     m_caption->setAccessibleName(m_caption->text());
-    put(m_why, caption ? caption->why : QString());
+    put(m_why, tellsStep ? m_stepReasons : caption ? caption->why : QString());
     showQuestion(caption);
     // What came would give the answer away.
     const bool isOpen = hasOpenQuestion();
@@ -364,8 +381,8 @@ void StoryPanel::showBody()
     m_endings->setVisible(isOver && m_endings->layout()->count() > 0);
     put(m_expected, caption && !isOpen && !m_isPresenting && !m_story.isGuided ? expectedWords(*caption) : QString());
     const bool hasTask = caption && !isOpen && !caption->task.isEmpty();
-    if (hasTask == m_task->isHidden())
-        setKind(m_next, hasTask ? "" : "primary");
+    if (const bool isPrimary = !hasTask && !isOpen; std::exchange(m_isNextPrimary, isPrimary) != isPrimary)
+        setKind(m_next, isPrimary ? "primary" : "");
     m_task->setVisible(hasTask);
     m_task->setEnabled(!m_position.isRunning);
     m_task->setText(withoutMnemonic(tr("Your turn: %1", "a command").arg(hasTask ? caption->task : QString())));
@@ -412,8 +429,10 @@ void StoryPanel::showQuestion(const Caption* caption)
         }
     }
     const auto choices = m_answers->findChildren<QPushButton*>(QString(), Qt::FindDirectChildrenOnly);
-    for (int i = 0; i < choices.size(); ++i)
+    for (int i = 0; i < choices.size(); ++i) {
         choices[i]->setChecked(i == m_chosen);
+        setKind(choices[i], hasOpenQuestion() && i != m_chosen ? "answer" : "pill");
+    }
     if (m_chosen < 0)
         return;
     const bool isRight = m_chosen == question.right;
@@ -497,7 +516,7 @@ void StoryPanel::fit()
     // All captions of a story get the same height, so that Next stays under the pointer and the nodes stay in place.
     const int task = m_task->sizeHint().height() + gap;
     const int endings = m_endings->layout()->count() > 0 ? m_endings->layout()->heightForWidth(wide) + gap : 0;
-    int wanted = 2 * line;
+    int wanted = 2 * line + (m_story.isGuided ? 0 : 2 * (m_why->fontMetrics().lineSpacing() + gap)); // a step with its checks
     for (const Caption& caption : m_story.captions | std::views::take(mostMeasured))
         wanted = std::max(wanted, heightOf(caption, m_answersWidth) + (caption.task.isEmpty() ? 0 : task) + (caption.isEnd ? endings : 0));
     const int below = (m_task->isHidden() ? 0 : task) + (m_endings->isHidden() ? 0 : endings);
@@ -511,7 +530,7 @@ int StoryPanel::heightOf(const Caption& caption, int wide) const
         return text.isEmpty() ? 0 : label->fontMetrics().boundingRect(0, 0, wide, 0, Qt::TextWordWrap, text).height() + gap;
     };
     const int words = heightIn(m_caption, caption.text) + heightIn(m_why, caption.why);
-    const int checks = m_isPresenting || m_story.isGuided ? 0 : heightIn(m_expected, QStringLiteral("✓")) * static_cast<int>(caption.expected.size());
+    const int checks = m_isPresenting || m_story.isGuided ? 0 : heightIn(m_expected, QStringLiteral("✓")) * std::min(static_cast<int>(caption.expected.size()), mostChecks);
     const int takeaway = caption.isEnd ? heightIn(m_moral, takeawayWords(m_story)) : 0;
     if (!caption.question)
         return words + checks + takeaway;

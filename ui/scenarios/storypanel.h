@@ -41,6 +41,8 @@ public:
     void retell(Story story);   // the same one in another language: the place and the answer stay
     const Story& story() const { return m_story; }
     void setPosition(const Position& position);
+    // It takes the caption's place, unless it is empty. Away from the caption's own moment, the question gives way too.
+    void setStep(const QString& sentence, const QString& reasons, bool isAway);
     // What the buttons do at the two ends. `onward` labels Next at the last caption; without it, Next is disabled there.
     void setNeighbors(bool hasPrevious, const QString& onward);
     void setEndings(std::vector<Variant> endings); // the lesson's other variants, which its last caption offers
@@ -99,8 +101,8 @@ private:
     Position m_position;
     int m_asked = -1;  // the caption whose question is shown
     int m_chosen = -1; // its answer
-    bool m_isRevealed = false, m_isPresenting = false, m_hasPrevious = false, m_wasOpen = false;
-    QString m_onward;
+    bool m_isRevealed = false, m_isPresenting = false, m_hasPrevious = false, m_wasOpen = false, m_isNextPrimary = true, m_isAway = false;
+    QString m_onward, m_step, m_stepReasons;
     int m_onwardWidth = 0;
     int m_answersWidth = 600;
     QFont m_large; // of the captions, where there is room for it

@@ -9,6 +9,7 @@ raftarium_library(ui_session
     session.cpp
     session.h
     sessioncommands.cpp
+    sessionsteps.cpp
     sessiontravel.cpp
     stepper.cpp
     timemarks.cpp

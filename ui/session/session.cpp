@@ -67,7 +67,7 @@ void Session::open(std::shared_ptr<cluster::Cluster> source, std::shared_ptr<con
         connect(m_cluster.get(), &cluster::Cluster::commandRefused, this, &Session::commandRefused);
         connect(m_cluster.get(), &cluster::Cluster::failed, this, &Session::clusterFailed);
         if (controlsTime() && cluster::BreakpointDesk::of(m_cluster.get()))
-            m_stepper = std::make_shared<Stepper>(*this, Stepper::Hooks{std::bind_front(&Session::deliver, this), m_makeObservers});
+            makeStepper();
         m_clock = m_cluster->clock();
         m_following = true;
     } else {
@@ -93,6 +93,8 @@ void Session::close()
     if (const auto stepper = std::exchange(m_stepper, {}))
         stepper->stop();
     endLingering();
+    endStepping();
+    m_beforeStep.reset();
     m_usualRate.reset();
     if (m_cluster)
         disconnect(m_cluster.get(), nullptr, this, nullptr);
@@ -186,13 +188,13 @@ Time Session::liveEdge() const
 
 bool Session::isAtLiveEdge() const
 {
-    return m_holds || expectedEnd() - m_playhead < std::chrono::milliseconds(10);
+    return m_holds || m_way || expectedEnd() - m_playhead < std::chrono::milliseconds(10);
 }
 
 raft::Duration Session::clusterTimeFor(std::chrono::milliseconds wall) const
 {
     // Beyond this a frame is a second of the cluster and more: what has ended is gone at the next one anyway.
-    const double rate = std::min(m_clock.rate, cluster::PacedClock::fastest);
+    const double rate = std::min(shownRate(), cluster::PacedClock::fastest);
     return raft::Duration(static_cast<std::int64_t>(static_cast<double>(wall.count()) * 1000.0 * rate));
 }
 
@@ -272,8 +274,11 @@ void Session::readClock()
         m_clock.rate = before.rate; // the picture's own
     if (m_usualRate && m_clock.rate == cluster::PacedClock::slowest)
         m_clock.rate = *m_usualRate;
-    if (before.paused && !m_clock.paused)
+    if (before.paused && !m_clock.paused) {
         m_holds = false;
+        if (m_following && !(m_stepper && m_stepper->isBusy()))
+            endStepping();
+    }
 }
 
 void Session::onClockChanged()

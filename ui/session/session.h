@@ -24,6 +24,10 @@ namespace ui {
 
 class IndexedHistory;
 class Stepper;
+struct RunPoint;
+struct StepSpan;
+struct StepStory;
+struct WayLeg;
 
 // The one object that views share: the trace, the playhead, the state of the cluster at the playhead, what is
 // selected and hovered, and the way to give commands. GUI thread.
@@ -89,6 +93,7 @@ public:
     raft::Time liveEdge() const; // the newest instant that can be looked at …
     bool isAtLiveEdge() const;   // … and that is what is looked at, as far as anybody can tell
     double rate() const { return m_clock.rate; } // cluster seconds a wall second, as the user set it
+    double shownRate() const;                    // the same, unless a way sets its own pace
     bool isLingering() const { return m_isLingering; }
     // How much cluster time passes in so much wall time at the present rate; fades and flashes are measured with it,
     // so that a frame stays a function of (state, playhead).
@@ -106,6 +111,13 @@ public:
     bool isCatchingUp() const { return m_catchingUp; } // what is shown trails the newest event for more than a frame
 
     Waypoint stepBy() const { return m_stepBy; } // what stepForward() and stepBack() go by
+    bool isStepping() const { return m_isStepping; } // from a step until the user plays or seeks
+    // The step that the views point out: the one that the user has stepped to, or the latest that a way has told.
+    std::optional<StepSpan> toldStep() const;
+    StepStory tell(const StepSpan& step) const;
+    // Plays to a point of the trace at the pace of wayBetween(), and then emits wayEnded(). Any other move ends it early.
+    void playWay(const RunPoint& to, bool tellsSteps);
+    bool isOnWay() const { return m_way != nullptr; }
     Bookmarks& bookmarks() { return m_bookmarks; }
     const Bookmarks& bookmarks() const { return m_bookmarks; }
     TimeMarks& timeMarks() { return m_timeMarks; }
@@ -130,10 +142,9 @@ public Q_SLOTS:
     void togglePlay();
     void playBackwards();             // from where the playhead stands, to the beginning
     void setStepBy(ui::Waypoint kind);
-    // At the newest instant of a cluster it goes on until such a thing happens; else to the next one in the trace.
+    // To the end of the next step in which such a thing happens. If the trace has none yet, the cluster goes on.
     void stepForward() { stepForwardTo(m_stepBy); }
     void stepForwardTo(ui::Waypoint kind);
-    // To the state right after the last one before what is shown now.
     void stepBack() { stepBackTo(m_stepBy); }
     void stepBackTo(ui::Waypoint kind);
     void setRate(double rate);
@@ -151,6 +162,7 @@ Q_SIGNALS:
     void transportChanged(); // following, running, rate
     void indexed();          // the index grew; at most ten times a second
     void readingFinished(const QString& remark); // what is missing or damaged in the recording, if anything
+    void wayEnded();
     void policyChanged();
     void submitted(const std::vector<raft::cluster::Command>& commands); // to the cluster
     void selectionChanged();
@@ -162,6 +174,8 @@ Q_SIGNALS:
     void violated(); // the number of violations in the trace grew
 
 private:
+    struct Way;
+
     void onGrown();
     void onClockChanged();
     void onFrame();
@@ -172,6 +186,14 @@ private:
     void deliver(const std::vector<raft::cluster::Command>& commands); // when it is their turn
     void steerPicture(const raft::cluster::Command& command);
     void showEvent(std::uint64_t n);
+    void pinAt(std::uint64_t n, raft::Time time);
+    void beginStepping();
+    void endStepping(); // and a way
+    void showPresent();
+    bool showNext(Waypoint kind, std::uint64_t after); // false: the trace has no such step
+    void showStep(const std::optional<StepSpan>& step, Waypoint kind);
+    void onWayFrame(double wall);
+    void makeStepper();
     std::uint64_t eventAt(raft::Time time) const;
     void wake();
     void moveTo(raft::Time time);
@@ -187,6 +209,12 @@ private:
     std::shared_ptr<const raft::trace::TraceStore> m_trace;
     std::unique_ptr<IndexedHistory> m_history;
     std::shared_ptr<Stepper> m_stepper; // only for a cluster that controls its time
+    std::shared_ptr<Way> m_way;
+    mutable std::unique_ptr<raft::trace::History> m_beforeStep; // for the values of the step that is told
+    // The event and the time at which the user began to step. They take the place of their step's end, so that stepping
+    // there and back restores the very picture.
+    std::optional<std::pair<std::uint64_t, raft::Time>> m_steppedFrom;
+    bool m_isStepping = false;
     Judgement m_judgement;
     CommandPolicy m_policy;
     MakeObservers m_makeObservers;

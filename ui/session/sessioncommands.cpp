@@ -84,6 +84,11 @@ void Session::deliver(const std::vector<cluster::Command>& commands)
             m_holds = false;
             wake();
         }
+        // What becomes of one packet is no headline, so it is told as a step.
+        if (std::holds_alternative<cluster::command::HandlePacket>(command) && m_following && m_clock.paused)
+            m_isStepping = true;
+        else if (std::holds_alternative<cluster::command::Resume>(command))
+            endStepping();
         if (controlsTime() || !cluster::isOfTheClock(command))
             action.push_back(command);
         else

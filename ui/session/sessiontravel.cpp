@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: MIT
-// The playhead of a session: how it follows, seeks, plays and steps, and the frames in which it moves.
+// The playhead of a session: how it follows, seeks and plays, and the frames in which it moves.
 #include "ui/session/session.h"
 
+#include "raftcore/analysis/narration/steps.h"
 #include "raftcore/cluster/clock.h"
 #include "raftcore/cluster/lab/labcluster.h"
 #include "ui/session/indexedhistory.h"
@@ -28,53 +29,6 @@ constexpr qint64 liveFoldNs = 100'000'000; // a Lab waits for the picture, but o
 constexpr std::uint64_t portion = 512;
 constexpr std::uint64_t atOnce = 4'096; // so many are not worth a second frame
 
-QString noneBehind(Waypoint kind)
-{
-    switch (kind) {
-    case Waypoint::Event: return ui::Session::tr("There is no later event.");
-    case Waypoint::Message: return ui::Session::tr("There is no later message.");
-    case Waypoint::Term: return ui::Session::tr("There is no later term.");
-    case Waypoint::Election: return ui::Session::tr("There is no later election.");
-    case Waypoint::Leader: return ui::Session::tr("No leader is elected after this point.");
-    case Waypoint::Commit: return ui::Session::tr("Nothing is committed after this point.");
-    case Waypoint::Fault: return ui::Session::tr("No fault starts or ends after this point.");
-    case Waypoint::Violation: return ui::Session::tr("There is no later violation.");
-    }
-    return {};
-}
-
-QString noneBefore(Waypoint kind)
-{
-    switch (kind) {
-    case Waypoint::Event: return ui::Session::tr("This is the start of the run.");
-    case Waypoint::Message: return ui::Session::tr("There is no earlier message.");
-    case Waypoint::Term: return ui::Session::tr("There is no earlier term.");
-    case Waypoint::Election: return ui::Session::tr("There is no earlier election.");
-    case Waypoint::Leader: return ui::Session::tr("No leader is elected before this point.");
-    case Waypoint::Commit: return ui::Session::tr("Nothing is committed before this point.");
-    case Waypoint::Fault: return ui::Session::tr("No fault starts or ends before this point.");
-    case Waypoint::Violation: return ui::Session::tr("There is no earlier violation.");
-    }
-    return {};
-}
-
-// How a cluster is told to go on until such a thing happens; nothing where it would wait for the person.
-std::optional<cluster::command::Step::Until> untilOf(Waypoint kind)
-{
-    using Until = cluster::command::Step::Until;
-    switch (kind) {
-    case Waypoint::Event: return Until::Input;
-    case Waypoint::Message: return Until::Delivery;
-    case Waypoint::Term: return Until::Term;
-    case Waypoint::Election: return Until::Election;
-    case Waypoint::Leader: return Until::Leader;
-    case Waypoint::Commit: return Until::Commit;
-    case Waypoint::Violation: return Until::Violation;
-    case Waypoint::Fault: return std::nullopt;
-    }
-    return std::nullopt;
-}
-
 } // namespace
 
 // ------------------------------------------------------------ where it stands
@@ -83,6 +37,7 @@ void Session::follow()
 {
     if (!m_history || (m_following && !m_pinnedToEvent && !m_holds))
         return;
+    endStepping();
     m_playing = m_holds = false;
     if (!m_cluster) {
         seek(Time::max());
@@ -103,6 +58,8 @@ void Session::follow()
 void Session::leavePresent()
 {
     endLingering();
+    if (m_way)
+        endStepping();
     if (m_following && isLab() && isRunning()) {
         submitNow({cluster::command::Pause{}});
         m_waits = !m_clock.paused; // a step that was under way is given up
@@ -123,6 +80,7 @@ void Session::seek(Time time)
         follow();
         return;
     }
+    endStepping();
     leavePresent();
     if (time > edge && isReading())
         m_awaited = time;
@@ -135,6 +93,7 @@ void Session::seekEvent(std::uint64_t n)
 {
     if (!m_history || n == 0)
         return;
+    endStepping();
     leavePresent();
     m_playing = false;
     showEvent(n);
@@ -144,11 +103,15 @@ void Session::showEvent(std::uint64_t n)
 {
     if (n > m_history->available())
         m_history->finishUnlessFromFile();
-    const raft::trace::ClusterState& state = m_history->stateAfter(std::min(n, m_history->available()));
-    m_playhead = state.t;
+    pinAt(std::min(n, m_history->available()), {});
+    Q_EMIT transportChanged();
+}
+
+void Session::pinAt(std::uint64_t n, Time time)
+{
+    m_playhead = std::max(m_history->stateAfter(n).t, time);
     m_pinnedToEvent = true;
     showState(true);
-    Q_EMIT transportChanged();
 }
 
 // ------------------------------------------------------------ playing
@@ -159,6 +122,7 @@ void Session::play()
         submit(cluster::command::Resume{});
         return;
     }
+    endStepping();
     m_awaited.reset();
     if (!m_cluster && !isReading() && m_playhead >= liveEdge())
         moveTo(Time{}); // a recording begins again
@@ -172,6 +136,7 @@ void Session::playBackwards()
 {
     if (!m_history)
         return;
+    endStepping();
     leavePresent();
     m_playing = m_backwards = true;
     m_pinnedToEvent = false;
@@ -188,8 +153,11 @@ void Session::pause()
         }
         submit(cluster::command::Pause{});
     } else {
+        const bool tellsSteps = m_way && toldStep();
         leavePresent();
         m_playing = false;
+        if (tellsSteps) // The step at which a way is paused keeps its sentence.
+            beginStepping();
         Q_EMIT transportChanged();
     }
 }
@@ -197,58 +165,6 @@ void Session::pause()
 void Session::togglePlay()
 {
     isRunning() ? pause() : play();
-}
-
-// ------------------------------------------------------------ steps
-
-void Session::setStepBy(Waypoint kind)
-{
-    if (kind == m_stepBy)
-        return;
-    m_stepBy = kind;
-    Q_EMIT transportChanged();
-}
-
-void Session::stepForwardTo(Waypoint kind)
-{
-    if (!m_history)
-        return;
-    if (!controlsTime())
-        pause();
-    m_history->finishUnlessFromFile();
-    m_history->indexUpTo(m_trace->size());
-    const auto next = nextWaypoint(index(), kind, state().n);
-    if (m_following) {
-        if (m_holds && next)
-            showEvent(*next);
-        else if (const auto until = untilOf(kind))
-            submit(cluster::command::Step{*until});
-        else
-            Q_EMIT commandRefused(tr("There is no later fault. Inject one first."));
-        return;
-    }
-    if (next) {
-        seekEvent(*next);
-    } else if (isReading()) {
-        Q_EMIT commandRefused(tr("Nothing found so far. The recording is still being read."));
-    } else if (m_cluster && controlsTime()) { // It has not happened yet, so the step goes on from the present.
-        m_waits = false;
-        follow();
-        if (kind != Waypoint::Event)
-            stepForwardTo(kind);
-    } else {
-        Q_EMIT commandRefused(noneBehind(kind));
-    }
-}
-
-void Session::stepBackTo(Waypoint kind)
-{
-    if (!m_history)
-        return;
-    if (const auto previous = previousWaypoint(index(), kind, state().n))
-        seekEvent(*previous);
-    else
-        Q_EMIT commandRefused(noneBefore(kind));
 }
 
 // ------------------------------------------------------------ frames
@@ -269,6 +185,8 @@ void Session::onFrame()
     const std::uint64_t before = state().n;
     if (m_following && m_cluster && !m_holds) {
         onFollowingFrame();
+    } else if (m_way) {
+        onWayFrame(wall);
     } else if (m_playing) {
         onPlayingFrame(wall);
     } else {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/session/stepper.h"
 
+#include "raftcore/analysis/narration/steps.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/analysis/why/outlook.h"
 #include "raftcore/cluster/breakpointdesk.h"
@@ -84,18 +85,24 @@ void Stepper::submit(const Commands& commands)
         m_hooks.deliver(commands);
         stop();
     } else {
-        m_waiting.push_back(commands);
+        m_waiting.push_back({commands});
         takeWaiting();
     }
     if (isBusy() != wasBusy)
         Q_EMIT m_session.transportChanged();
 }
 
+void Stepper::afterwards(std::function<void()> move, std::optional<Step::Until> until)
+{
+    m_waiting.push_back({until ? Commands{Step{*until}} : Commands(), std::move(move)});
+}
+
 void Stepper::stop()
 {
     m_job.abandon();
-    std::erase_if(m_waiting, [](const Commands& each) {
-        return onlyCommand<Step>(each) || onlyCommand<cluster::command::Resume>(each);
+    std::erase_if(m_waiting, [](const Waiting& each) {
+        return each.move || onlyCommand<Step>(each.commands)
+            || onlyCommand<cluster::command::Resume>(each.commands);
     });
     takeWaiting();
 }
@@ -103,16 +110,36 @@ void Stepper::stop()
 void Stepper::takeWaiting()
 {
     while (!isBusy() && !m_waiting.empty()) {
-        const Commands next = std::move(m_waiting.front());
+        const auto [next, move] = std::move(m_waiting.front());
         m_waiting.pop_front();
+        if (move) {
+            const std::deque<Waiting> later =
+                std::exchange(m_waiting, {}); // The move's own commands come first.
+            move();
+            m_waiting.insert(m_waiting.end(), later.begin(), later.end());
+            continue;
+        }
         if (const Step* step = onlyCommand<Step>(next)) {
-            step->until == Step::Until::Input ? run(*step, true) : lookAhead(*step);
+            step->until == Step::Until::Input ? beginSingle(*step) : lookAhead(*step);
             continue;
         }
         if (!std::ranges::all_of(next, cluster::isOfTheClock))
             m_fork.reset();
         m_hooks.deliver(next);
     }
+}
+
+void Stepper::beginSingle(Step step)
+{
+    step.within = longestStepWait;
+    m_hooks.deliver({cluster::command::Pause{}});
+    m_job.start([this, step](const raft::Job::Context&) {
+        m_cluster.waitForCommands();
+        return [this, step] {
+            m_hooks.showPresent();
+            m_hooks.showStepAfter(m_session.state().n) ? finish(step, {}) : run(step, true);
+        };
+    });
 }
 
 void Stepper::lookAhead(Step step)
@@ -136,7 +163,7 @@ void Stepper::lookAhead(Step step)
                 return [this, step, answer = QString(outlook.answer)] { finish(step, answer); };
             return [this, step, fork, isOwnLab, wait = *outlook.at - m_cluster.clock().now] {
                 m_fork = fork;
-                run({step.until, step.within + std::max(wait, raft::Duration())}, isOwnLab);
+                run({step.until, step.within + std::max(wait, raft::Duration()), step.countsActs}, isOwnLab);
             };
         });
 }
@@ -156,10 +183,23 @@ void Stepper::run(Step step, bool isCertain)
         m_cluster.waitForCommands(); // A breakpoint that ended the step has been reported after this.
         bool hasCome = isCertain;
         m_cluster.trace()->forEach(first, m_cluster.trace()->size(), [&](const raft::trace::Event& event) {
-            hasCome = hasCome || goal.isReachedBy(event, step.until);
+            hasCome = hasCome || goal.isReachedBy(event, step.until)
+                || (step.until == Step::Until::Delivery
+                    && std::holds_alternative<raft::trace::PacketLost>(event.body));
             return !hasCome && !job.isCanceled();
         });
-        return [this, step, hasCome, passed = m_cluster.clock().now - start] {
+        return [this, step, first, hasCome, passed = m_cluster.clock().now - start] {
+            // The cluster's last turn may hold more than one step, such as a write and the crash that it sets off.
+            if (step.until == Step::Until::Input && m_hooks.showStepAfter(first - 1))
+                return finish(step, {});
+            if (step.until == Step::Until::Input && !m_hitBreakpoint) {
+                return m_cluster.trace()->size() >= first
+                    ? run(step, true)
+                    : finish(step,
+                             tr("Nothing happens in the next %1 unless you give a command.")
+                                 .arg(QString(text::duration(step.within))));
+            }
+            m_hooks.showPresent();
             finish(step,
                    hasCome || m_hitBreakpoint
                        ? QString()
@@ -173,8 +213,8 @@ void Stepper::finish(Step step, const QString& answer)
 {
     if (!answer.isEmpty()) {
         // A key that is held down asks the same question many times.
-        m_waiting.erase(m_waiting.begin(), std::ranges::find_if(m_waiting, [&step](const Commands& each) {
-                            const Step* next = onlyCommand<Step>(each);
+        m_waiting.erase(m_waiting.begin(), std::ranges::find_if(m_waiting, [&step](const Waiting& each) {
+                            const Step* next = onlyCommand<Step>(each.commands);
                             return !next || next->until != step.until;
                         }));
         Q_EMIT m_session.stepGivenUp(answer);

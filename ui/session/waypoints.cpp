@@ -17,7 +17,7 @@ raft::index::EventSet waypointsOf(const raft::index::RunIndex& run, Waypoint kin
         case Waypoint::Event:
             break;
         case Waypoint::Message:
-            return event.is<PacketDelivered>();
+            return event.is<PacketDelivered, PacketLost>() && event.label.step == StepPart::First;
         case Waypoint::Term:
             return event.milestone == Milestone::Term;
         case Waypoint::Election:
@@ -31,7 +31,7 @@ raft::index::EventSet waypointsOf(const raft::index::RunIndex& run, Waypoint kin
         case Waypoint::Violation:
             return event.is<Violated>();
         }
-        return true;
+        return event.label.step == StepPart::First;
     };
     return {run.events(), matches};
 }

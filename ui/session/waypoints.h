@@ -11,7 +11,8 @@ class RunIndex;
 
 namespace ui {
 
-// What a person steps by through a run, forward and back. A term: the first node has come to it. An election: a
+// What a person steps by through a run, forward and back. An event: any step. A message: one arrives or is lost.
+// A term: the first node has come to it. An election: a
 // candidacy begins. A commit: the highest commit index of the cluster has grown. A fault: one begins or is healed.
 enum class Waypoint : std::uint8_t { Event, Message, Term, Election, Leader, Commit, Fault, Violation };
 inline constexpr std::array allWaypoints{Waypoint::Event,  Waypoint::Message, Waypoint::Term,  Waypoint::Election,

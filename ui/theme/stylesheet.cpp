@@ -80,8 +80,11 @@ QPushButton[kind="link"] { background: transparent; border-color: transparent; c
     text-align: left; font-weight: 600; }
 QPushButton[kind="link"]:hover { text-decoration: underline; }
 QPushButton[kind="link"]:focus { border: 2px solid @focus; padding: %2px %1px; }
-QPushButton[kind="pill"] { border-radius: &5,16px; padding: $5px $14px; }
-QPushButton[kind="pill"]:focus { padding: %4px %13px; }
+QPushButton[kind="pill"], QPushButton[kind="answer"] { border-radius: &5,16px; padding: $5px $14px; }
+QPushButton[kind="answer"] { background: @accent; color: @accentText; border-color: @accent; }
+QPushButton[kind="answer"]:hover { background: @accentHover; border-color: @accentHover; }
+QPushButton[kind="answer"]:focus { border: 2px solid @text; }
+QPushButton[kind="pill"]:focus, QPushButton[kind="answer"]:focus { padding: %4px %13px; }
 QPushButton[kind="chip"], QToolButton[kind="chip"] { background: transparent; color: @textFaint; border: 1px solid @border;
     border-radius: &2,16px; padding: $2px $9px; min-height: $16px; font-size: $12px; }
 QPushButton[kind="chip"]:hover, QToolButton[kind="chip"]:hover { color: @text; background: @hover; }

@@ -138,7 +138,7 @@ void TransportBar::showEvent(QShowEvent* event)
 
 void TransportBar::nameSteps()
 {
-    const QStringList names{tr("event", "a step goes by"),  tr("message", "a step goes by"), tr("term", "a step goes by"),
+    const QStringList names{tr("step", "a step goes by"),   tr("message", "a step goes by"), tr("term", "a step goes by"),
                             tr("election", "a step goes by"), tr("leader", "a step goes by"),  tr("commit", "a step goes by"),
                             tr("fault", "a step goes by"),  tr("violation", "a step goes by")};
     for (int row = 0; row < m_stepBy->count() && row < names.size(); ++row)

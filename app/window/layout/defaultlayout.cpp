@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/layout/defaultlayout.h"
 
+#include "app/window/document/document.h"
 #include "ui/logs/logsview.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
@@ -19,7 +20,7 @@ namespace {
 constexpr int narrowWindow = 900, lowWindow = 640;
 constexpr int listHeight = 480;   // ten events, or eight packets with their buttons
 constexpr int answerHeight = 410; // an answer of Why with six steps
-constexpr int legendHeight = 340;
+constexpr int legendHeight = 340, leastLegend = 90;
 constexpr int diagramHeight = 200; // five lanes with their marks
 
 Qt::DockWidgetArea areaOf(PanelSpec::Place place)
@@ -200,7 +201,8 @@ void DefaultLayout::addWidths(const Shape& shape, QList<QDockWidget*>& docks, QL
     if (const QList<QDockWidget*> right = openAt(Place::UpperRight, shape) + openAt(Place::LowerRight, shape);
         !right.isEmpty()) {
         docks << right.first();
-        widths << (isAnalyze ? share(40, 900) : share(33, 620));
+        const bool hasLongLogs = m_context.document.activity().wantedLayout().hasLongLogs;
+        widths << (isAnalyze ? share(40, 900) : hasLongLogs ? share(45, 800) : share(33, 620));
     }
 }
 
@@ -215,12 +217,18 @@ void DefaultLayout::addHeights(const Shape& shape, QList<QDockWidget*>& docks, Q
         const bool isOnlyLegend = lower == QList{m_context.panels.dock("legend")};
         const bool hasList = lower.contains(m_context.panels.dock("events"))
             || lower.contains(m_context.panels.dock("packets"));
+        const bool hasDiagnosis =
+            !m_context.session.header().knows(raft::trace::Known::Inputs); // It is a long answer.
         const int title = upper.first()->height() - m_logs.height();
-        const int least = m_logs.readableHeight();
+        // The legend can be scrolled, so it gives way to the names in the logs.
+        const int least = isOnlyLegend
+            ? std::max(m_logs.readableHeight(),
+                       std::min(m_logs.namedHeight(), column - title - scaled(leastLegend)))
+            : m_logs.readableHeight();
         const int spare = column
-            - scaled(isOnlyLegend  ? legendHeight
-                         : hasList ? listHeight
-                                   : answerHeight)
+            - scaled(isOnlyLegend                  ? legendHeight
+                         : hasList || hasDiagnosis ? listHeight
+                                                   : answerHeight)
             - title;
         const int logs = title + std::clamp(spare, least, std::max(least, m_logs.sizeHint().height()));
         docks << upper.first() << lower.first();
@@ -234,7 +242,7 @@ void DefaultLayout::addHeights(const Shape& shape, QList<QDockWidget*>& docks, Q
         const bool isDiagram = dock == m_context.panels.dock("spacetime");
         docks << dock;
         heights << (isDiagram
-                        ? std::max(column * 36 / 100, std::min(scaled(diagramHeight), column * 2 / 5))
+                        ? std::max(column * 35 / 100, std::min(scaled(diagramHeight), column * 2 / 5))
                         : std::max(1, std::min(least + spare, std::max(least, view->sizeHint().height()))));
     }
 }

@@ -160,6 +160,8 @@ void Presenter::setBlack(bool black)
     m_black->setAccessibleName(tr("The screen is blank. Press B to continue."));
     place();
     m_black->show();
+    if (m_stage.blanked)
+        m_stage.blanked();
 }
 
 void Presenter::giveRoom()

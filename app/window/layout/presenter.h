@@ -36,6 +36,7 @@ public:
         QBoxLayout* home = nullptr;       // where they are otherwise
         QDockWidget* logs = nullptr;
         std::function<QSize()> logsRoom{}; // what their rows and columns need
+        std::function<void()> blanked{};
     };
 
     Presenter(QMainWindow& window, ui::ThemeManager& themes, Stage stage);

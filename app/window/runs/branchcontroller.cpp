@@ -85,7 +85,10 @@ void BranchController::forkHere(const std::vector<cluster::Command>& commands)
     const raft::trace::ClusterState& state = m_session.state();
     const raft::Time playhead = m_session.playhead();
     // What is done to a run that was running goes on running, but not before the commands have arrived.
-    const bool isPaused = commands.empty() || (m_session.isClusterPaused() && !m_session.isWaiting());
+    // Whoever steps, or has picked out one packet, keeps the place instead.
+    const bool isPaused = commands.empty() || m_session.isStepping()
+        || std::holds_alternative<cluster::command::HandlePacket>(commands.front())
+        || (m_session.isClusterPaused() && !m_session.isWaiting());
     const QString at = ui::text::clock(playhead);
     const BranchId from = m_keeper.branches().current();
     const QString recordedTo = m_keeper.recordingPath();
@@ -153,7 +156,11 @@ void BranchController::goOnWithoutFork()
 // A command belongs to the present. The person may be looking at the past, or at a scenario: a Lab forks there.
 void BranchController::askAboutThePast(const std::vector<cluster::Command>& commands)
 {
-    if (m_keeper.isLab()) {
+    // A packet of the past is no longer in flight, so a command on it makes sense only in a fork.
+    const auto handlesPacket = [](const cluster::Command& each) {
+        return std::holds_alternative<cluster::command::HandlePacket>(each);
+    };
+    if (m_keeper.isLab() || (std::ranges::any_of(commands, handlesPacket) && !noFork())) {
         forkHere(commands);
         return;
     }

@@ -59,6 +59,10 @@ LessonController::LessonController(const WindowContext& context)
             m_syllabus->enter(*playing());
     });
     connect(&m_lesson->teller(), &StoryTeller::moved, this, &LessonController::showBars);
+    connect(&context.session, &ui::Session::transportChanged, this, [this, wasStepping = false]() mutable {
+        if (std::exchange(wasStepping, m_context.session.isStepping()) != m_context.session.isStepping())
+            showBars();
+    });
     connect(&context.comparison, &Comparison::changed, this, &LessonController::showBars);
     connect(&context.document, &Document::changed, this, &LessonController::arrange);
     connect(&context.document, &Document::replacing, &m_preparing, &BackgroundWork::giveUp);
@@ -99,6 +103,10 @@ void LessonController::makePresenter()
     stage.picture = &m_context.picture;
     stage.next = [this] { m_lesson->teller().isOn() ? m_lesson->next() : m_context.session.stepForward(); };
     stage.back = [this] { m_lesson->teller().isOn() ? m_lesson->previous() : m_context.session.stepBack(); };
+    stage.blanked = [this] {
+        if (m_context.session.isOnWay())
+            m_context.session.pause();
+    };
     stage.captions = {&m_lesson->panel(), &m_exercise->panel(), &m_editor->panel()};
     stage.home = &m_context.belowPicture;
     m_presenter = new Presenter(m_context.window, m_context.themes, std::move(stage));
@@ -167,7 +175,8 @@ void LessonController::declarePlayingActions()
         });
     menu.action("scenario.next", "player-skip-forward")
         .words(QT_TRANSLATE_NOOP("app::actions", "Next caption"),
-               QT_TRANSLATE_NOOP("app::actions", "Skips to the next caption of the lesson."))
+               QT_TRANSLATE_NOOP("app::actions",
+                                 "Plays the lesson up to its next caption. A second press skips there."))
         .keys({QKeySequence(Qt::CTRL | Qt::Key_Right)})
         .unless(needsLesson)
         .separated()
@@ -282,7 +291,9 @@ void LessonController::showBars()
     // In a comparison, the headline would tell only of the left picture.
     const bool isExperimenting =
         m_lesson->teller().position().place != ui::scenarios::StoryPanel::Place::Story;
-    const bool narrates = (!isOn() || isExperimenting) && !m_context.comparison.isOn();
+    const bool tellsStep =
+        m_context.session.isStepping() && m_exercise->isOn(); // A lesson's bar tells it itself.
+    const bool narrates = (!isOn() || isExperimenting || tellsStep) && !m_context.comparison.isOn();
     const std::array<std::pair<QWidget*, bool>, 4> bars{
         {{m_context.window.findChild<ui::Headline*>(), narrates},
          {&m_lesson->panel(), m_lesson->teller().isOn()},

@@ -41,7 +41,7 @@ QSizeF LogExtent::room(const ui::Theme& theme) const
     const double columns = std::max(fewestColumns, static_cast<double>(last.value()) + 1);
     const double cells = std::max(columns, std::min(wide * columns, mostWidened));
     return {usual.labelWidth + cells * usual.pitch(),
-            usual.headerHeight + static_cast<double>(rows) * usual.rowHeight};
+            usual.headerHeight + static_cast<double>(rows) * theme.scaled(ui::logs::namedRow)};
 }
 
 void LogExtent::draw(QPainter& painter, QSizeF size, const raft::trace::ClusterState& state,
@@ -49,13 +49,15 @@ void LogExtent::draw(QPainter& painter, QSizeF size, const raft::trace::ClusterS
 {
     namespace logs = ui::logs;
     const logs::Measures measures =
-        logs::grown(logs::fitted(logs::measuresOf(theme), rows, size.height()), 0, rows, last, size);
+        logs::grown(logs::fittedWithLanes(logs::measuresOf(theme), rows, size.height()), 0, rows, last, size);
     const double end =
         measures.labelWidth + static_cast<double>(logs::lastIndexOf(state).value()) * measures.pitch();
     const double scrolled =
         std::max(0.0, std::ceil((end - size.width()) / measures.pitch())) * measures.pitch();
-    logs::LogsPainter(painter, theme, measures, size, {})
-        .draw(logs::layOut(state, measures, size, scrolled, 0, news));
+    logs::Layout layout = logs::layOut(state, measures, size, scrolled, 0, news);
+    for (logs::RowShape& row : layout.rows)
+        row.counts.clear(); // They could answer the lesson's question.
+    logs::LogsPainter(painter, theme, measures, size, {}).draw(layout);
 }
 
 } // namespace app

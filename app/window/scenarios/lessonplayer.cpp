@@ -3,10 +3,14 @@
 
 #include "app/window/document/document.h"
 #include "app/window/scenarios/lessonactivity.h"
+#include "app/window/scenarios/lessonlogs.h"
 #include "app/window/scenarios/scenariocatalog.h"
 #include "app/window/scenarios/spotlight.h"
+#include "raftcore/analysis/narration/scene.h"
+#include "raftcore/analysis/narration/stepstory.h"
 #include "raftcore/scenario/moves.h"
 #include "ui/session/session.h"
+#include "ui/theme/thememanager.h"
 
 #include <QBoxLayout>
 #include <QMainWindow>
@@ -28,7 +32,9 @@ LessonPlayer::LessonPlayer(const WindowContext& context, QObject* parent)
     context.belowPicture.addWidget(m_panel);
     connect(m_panel, &StoryPanel::nextWanted, this, &LessonPlayer::next);
     connect(m_panel, &StoryPanel::previousWanted, this, &LessonPlayer::previous);
-    connect(m_panel, &StoryPanel::taskWanted, &m_teller, &StoryTeller::playToNext);
+    connect(m_panel, &StoryPanel::taskWanted, this, &LessonPlayer::turn);
+    connect(&context.session, &ui::Session::refreshed, this, &LessonPlayer::showStep);
+    connect(&context.session, &ui::Session::transportChanged, this, &LessonPlayer::showStep);
     connect(m_panel, &StoryPanel::playWanted, &m_teller, &StoryTeller::togglePlay);
     connect(m_panel, &StoryPanel::stopsChanged, &m_teller, &StoryTeller::setStopsAtCaptions);
     connect(m_panel, &StoryPanel::backToStoryWanted, this, [this] { resume(0); });
@@ -61,6 +67,9 @@ void LessonPlayer::begin(std::unique_ptr<raft::scenario::ScenarioPlayer> player,
                          ui::branches::BranchId branch, std::optional<int> continuesAt)
 {
     m_branch = branch;
+    constexpr raft::Index longLog(8); // The usual panel has no room for so many cells with their marks.
+    m_hasLongLogs =
+        player->expectedRun() && LogExtent::of(player->expectedRun(), player->moments()).last >= longLog;
     m_teller.begin(std::move(player), m_context.keeper.labOf(branch), continuesAt);
 }
 
@@ -68,6 +77,7 @@ WantedLayout LessonPlayer::wantedLayout() const
 {
     WantedLayout wanted = layoutOf(m_teller.player()->scenario(), WantedLayout::Timeline::IfThereIsRoom);
     wanted.hidesTheRest = m_teller.story().isGuided; // A beginner has not met those words yet.
+    wanted.hasLongLogs = m_hasLongLogs && wanted.panels.value_or(QStringList()).contains(u"logs");
     return wanted;
 }
 
@@ -193,14 +203,31 @@ void LessonPlayer::next()
     const StoryTeller::Position position = m_teller.position();
     if (position.place != StoryPanel::Place::Story)
         return resume(1);
-    if (m_panel->revealAnswer())
+    if (!m_context.session.isOnWay() && m_panel->revealAnswer())
         return;
     if (position.caption + 1 == std::ssize(m_teller.story().captions))
         Q_EMIT nextLessonWanted();
-    else if (m_teller.story().isGuided)
-        m_teller.playToNext();
     else
-        m_teller.next();
+        turn();
+}
+
+void LessonPlayer::turn()
+{
+    m_context.themes.theme().reducedMotion() ? m_teller.next() : m_teller.playToNext();
+}
+
+void LessonPlayer::showStep()
+{
+    const ui::Session& session = m_context.session;
+    const std::optional<ui::StepSpan> step = m_teller.isOn() ? session.toldStep() : std::nullopt;
+    if (!step)
+        return m_panel->setStep({}, {}, false);
+    const ui::StepStory story = session.tell(*step);
+    const ui::Text time = ui::text::clock(session.index().events().timeOf(step->last));
+    const bool hasPassed = ui::RunSteps(session.index()).at(session.state().n) != step;
+    m_panel->setStep(hasPassed ? ui::scene::datedCaption().arg(time, story.sentence)
+                               : time + " · " + story.sentence,
+                     story.reasons, moment() == nullptr || moment()->n != session.state().n);
 }
 
 void LessonPlayer::previous()
@@ -232,7 +259,7 @@ bool LessonPlayer::takeTurn(const std::vector<raft::cluster::Command>& commands)
         && std::ranges::equal(commands, now->commands, isSame);
     m_playsFork = !isAsked && m_teller.story().isGuided; // A beginner expects to see the effect.
     if (isAsked)
-        m_teller.playToNext();
+        turn();
     return isAsked;
 }
 

@@ -45,6 +45,8 @@ Q_SIGNALS:
 private:
     void showPosition();
     void showSpotlight();
+    void showStep();
+    void turn();
     void followBranches();
     void resume(int step);
     const raft::scenario::Moment* moment() const;
@@ -54,6 +56,7 @@ private:
     ui::scenarios::StoryPanel* m_panel;
     ui::branches::BranchId m_branch = 0;
     bool m_playsFork = false;
+    bool m_hasLongLogs = false;
 };
 
 } // namespace app

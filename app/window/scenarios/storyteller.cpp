@@ -2,11 +2,11 @@
 #include "app/window/scenarios/storyteller.h"
 
 #include "app/window/scenarios/scenariocatalog.h"
-#include "raftcore/analysis/narration/scene.h"
+#include "raftcore/analysis/narration/keymoments.h"
+#include "raftcore/analysis/narration/way.h"
 #include "ui/session/session.h"
 
 #include <algorithm>
-#include <cmath>
 #include <utility>
 
 namespace app {
@@ -28,6 +28,7 @@ bool isOfOneInstant(const raft::scenario::Scenario& scenario)
 StoryTeller::StoryTeller(ui::Session& session, QObject* parent) : QObject(parent), m_session(session)
 {
     connect(&m_session, &ui::Session::frameChanged, this, &StoryTeller::look);
+    connect(&m_session, &ui::Session::wayEnded, this, [this] { skipTo(m_reached + 1); });
     connect(&m_session, &ui::Session::opened, this, [this] {
         if (!m_lab && !isShown())
             end();
@@ -38,7 +39,7 @@ StoryTeller::StoryTeller(ui::Session& session, QObject* parent) : QObject(parent
         if (m_session.isFollowing())
             playOn();
         else
-            m_wantsToPlay = m_player && m_session.isRunning() && !m_session.isPlayingBackwards();
+            m_wantsToPlay = m_player && m_session.isRunning() && !m_session.isOnWay() && !m_session.isPlayingBackwards();
         tell();
     });
 }
@@ -128,8 +129,8 @@ bool StoryTeller::isAtPinned() const
 
 int StoryTeller::captionNow() const
 {
-    if (!isShown())
-        return m_reached; // where the learner left the lesson
+    if (!isShown() || m_session.isOnWay())
+        return m_reached; // where the learner left the lesson, or where the way began
     if (isAtPinned())
         return m_pinned;
     const auto ahead = std::find_if(m_story.captions.begin(), m_story.captions.end(), [this](const ui::scenarios::Caption& caption) {
@@ -149,8 +150,8 @@ StoryTeller::Position StoryTeller::position() const
         position.place = StoryPanel::Place::OtherBranch;
     else if (m_hasLeft && m_session.state().n > m_player->followedTo())
         position.place = StoryPanel::Place::OwnRun;
-    else if (position.caption >= 0)
-        position.isDated = m_session.playhead() - m_story.captions[static_cast<std::size_t>(position.caption)].at > ui::scene::captionStaysCurrent;
+    else if (position.caption >= 0 && !m_session.isOnWay())
+        position.isDated = ui::isOutdated(m_story.captions[static_cast<std::size_t>(position.caption)].at, m_session.state().n, m_session.playhead(), m_session.index());
     return position;
 }
 
@@ -163,7 +164,7 @@ void StoryTeller::look()
     }
     const int now = captionNow();
     // Where what has happened was played to its end, the Lab has just been told to go on.
-    const bool plays = (m_session.isRunning() && !m_session.isPlayingBackwards()) || m_wantsToPlay || std::exchange(m_arrives, false);
+    const bool plays = (m_session.isRunning() && !m_session.isStepping() && !m_session.isPlayingBackwards()) || m_wantsToPlay || std::exchange(m_arrives, false);
     const bool isOver = m_hasLeft && m_session.state().n > m_player->followedTo();
     if (now > m_reached && (m_stops || m_story.isGuided) && !isOver && plays) {
         // After this frame: the session is in the middle of it.
@@ -228,29 +229,25 @@ void StoryTeller::next()
 
 void StoryTeller::playToNext()
 {
-    constexpr double slowestRate = 0.02, longestSeconds = 5, shortestSpan = 0.003;
-    const int wanted = captionNow() + 1;
-    if (!isShown() || wanted >= std::ssize(m_story.captions))
-        return;
-    const double span = std::chrono::duration<double>(m_story.captions[static_cast<std::size_t>(wanted)].at - m_session.playhead()).count();
-    if (m_session.isRunning() || span < shortestSpan)
-        return next();
-    m_session.setRate(std::max(slowestRate, 1 / std::ceil(longestSeconds / span)));
-    togglePlay();
+    head(captionNow() + 1, !m_session.isOnWay() && m_wanted < 0);
 }
 
-void StoryTeller::skipTo(int wanted)
+void StoryTeller::skipTo(int caption)
+{
+    head(caption, false);
+}
+
+void StoryTeller::head(int wanted, bool plays)
 {
     if (!m_player || !isShown() || wanted >= static_cast<int>(m_story.captions.size()))
         return;
     if (wanted < 0)
         return goTo(-1);
     const ui::scenarios::Caption& caption = m_story.captions[static_cast<std::size_t>(wanted)];
-    if (!m_lab || m_run->size() >= caption.n) {
-        goTo(wanted);
-        return;
-    }
     m_wanted = wanted;
+    m_playsWay = plays && wanted > 0; // Nothing has introduced what happens before the first caption.
+    if (!m_lab || m_run->size() >= caption.n)
+        return arrive();
     if (m_session.isFollowing() && m_session.state().n > 0)
         m_session.seekEvent(m_session.state().n); // the Lab waits from now on
     m_lab->submit(command::Pause{});
@@ -261,8 +258,15 @@ void StoryTeller::skipTo(int wanted)
 
 void StoryTeller::arrive()
 {
-    if (m_wanted >= 0 && isShown() && m_lab->trace()->size() >= m_story.captions[static_cast<std::size_t>(m_wanted)].n)
-        goTo(m_wanted);
+    if (m_wanted < 0 || !isShown())
+        return;
+    const ui::scenarios::Caption& caption = m_story.captions[static_cast<std::size_t>(m_wanted)];
+    if (m_lab && m_run->size() < caption.n)
+        return;
+    if (!m_playsWay)
+        return goTo(m_wanted);
+    m_reached = std::exchange(m_wanted, -1) - 1;
+    m_session.playWay({caption.n, caption.at}, !m_story.isGuided); // A beginner has not met the steps' words yet.
 }
 
 void StoryTeller::previous()

@@ -41,7 +41,7 @@ public:
 
     void setStopsAtCaptions(bool stops) { m_stops = stops; }
     void next();     // straight to the next caption, as fast as possible
-    void playToNext(); // in a few seconds, so that the messages can be followed
+    void playToNext(); // so that the steps can be followed; on the way there, it skips the rest
     void skipTo(int caption); // −1: the beginning
     void previous();
     void goBack();   // to the last caption that came, or to the beginning
@@ -57,6 +57,7 @@ private:
     void look();
     void stand();
     void arrive();
+    void head(int caption, bool plays);
     void playOn();
     void goTo(int caption); // before the first: to the beginning
     void dropWhatNeverComes();
@@ -84,6 +85,7 @@ private:
     std::optional<std::pair<std::uint64_t, raft::Time>> m_pinnedAt; // the event and the time
     int m_pinned = -1;
     int m_wanted = -1;          // the Lab is on its way to this one
+    bool m_playsWay = false;    // to that caption
     Position m_told;
 };
 

@@ -10,8 +10,6 @@ namespace trace = raft::trace;
 
 namespace {
 
-// An embedded node stamps each effect with the wall clock, so the events of one step need not share a time.
-constexpr std::chrono::milliseconds longestStep{100};
 // Followers' finished writes and forwarded requests have no checks. This bounds the search behind them.
 constexpr int maxSkippedInputs = 128;
 
@@ -34,7 +32,7 @@ std::optional<std::vector<trace::EventBody>> effectsOf(const trace::Event& input
     std::vector<trace::EventBody> effects;
     bool isCutShort = false;
     store.forEach(input.n + 1, store.size(), [&](const trace::Event& event) {
-        if (event.t > input.t + longestStep)
+        if (event.t > input.t + trace::longestEmbeddedStep)
             return false;
         if (event.node != input.node)
             return true;
@@ -67,6 +65,20 @@ Text symbolOf(Mark mark)
     return mark == Mark::Passed ? "✓" : mark == Mark::Acted ? "→" : "✗";
 }
 
+std::vector<Check> checksOfInput(const trace::Event& input, const raft::Message* message,
+                                 const trace::ClusterState& before, const trace::TraceStore& store,
+                                 const raft::index::RunIndex& run)
+{
+    const trace::NodeState* node = before.node(input.node);
+    const bool lacksMessage =
+        std::holds_alternative<trace::PacketDelivered>(input.body) && message == nullptr;
+    if (!run.knows(trace::Known::Reasons) || node == nullptr || lacksMessage)
+        return {};
+    const auto effects = effectsOf(input, store);
+    return effects ? checksOf({input, message, *effects, *node, before.rulesOf(input.node), run})
+                   : std::vector<Check>();
+}
+
 Decisions::Decisions(trace::History& history, const raft::index::RunIndex& run)
     : m_history(history)
     , m_run(run)
@@ -80,19 +92,17 @@ std::optional<Decision> Decisions::ofInput(std::uint64_t n)
         return std::nullopt;
     const auto* delivered = std::get_if<trace::PacketDelivered>(&input.body);
     const auto message = delivered != nullptr ? knownPacket(store, m_run, delivered->id).msg : nullptr;
-    const auto effects = effectsOf(input, store);
-    if (!effects || (delivered != nullptr && !message))
-        return std::nullopt;
     // Most finished writes decide nothing, and they are not worth a seek.
-    const auto isCommit = [](const auto& each) { return std::holds_alternative<raft::CommitAdvanced>(each); };
-    if (std::holds_alternative<trace::WriteDurable>(input.body) && std::ranges::none_of(*effects, isCommit))
-        return std::nullopt;
-    const trace::ClusterState& before = m_history.stateAfter(n - 1);
-    const trace::NodeState* node = before.node(input.node);
-    if (node == nullptr)
-        return std::nullopt;
+    if (std::holds_alternative<trace::WriteDurable>(input.body)) {
+        const auto isCommit = [](const auto& each) {
+            return std::holds_alternative<raft::CommitAdvanced>(each);
+        };
+        if (const auto effects = effectsOf(input, store);
+            !effects || std::ranges::none_of(*effects, isCommit))
+            return std::nullopt;
+    }
     Decision decision;
-    decision.checks = checksOf({input, message.get(), *effects, *node, before.rulesOf(input.node), m_run});
+    decision.checks = checksOfInput(input, message.get(), m_history.stateAfter(n - 1), store, m_run);
     if (decision.checks.empty())
         return std::nullopt;
     decision.title = titleOfStep(input, message.get());

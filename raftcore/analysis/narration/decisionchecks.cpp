@@ -502,7 +502,7 @@ private:
         if (reached <= m_node.commitIndex) {
             const Index next = m_node.commitIndex.next();
             add(Mark::Refused,
-                tr("entry %1 is stored on %2, which is no majority of the voters")
+                tr("entry %1 is known to be on %2, which is no majority of the voters")
                     .arg(text::of(next), holders(next)),
                 tr("wait"), Line::CommitOwn);
         } else if (m_node.log.termAt(reached) != m_node.currentTerm

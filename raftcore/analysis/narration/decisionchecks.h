@@ -18,6 +18,11 @@ struct Step {
 // Empty if the step has no checks, or if its effects do not tell how it ended.
 std::vector<Check> checksOf(const Step& step);
 
+// The same for an event of a run. `before` is the state before it.
+std::vector<Check> checksOfInput(const raft::trace::Event& input, const raft::Message* message,
+                                 const raft::trace::ClusterState& before,
+                                 const raft::trace::TraceStore& store, const raft::index::RunIndex& run);
+
 struct DecisionTr {
     RAFT_TR_CONTEXT(ui::decision)
 };

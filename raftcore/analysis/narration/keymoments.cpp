@@ -1,55 +1,61 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/narration/keymoments.h"
 
+#include "raftcore/analysis/narration/scene.h"
 #include "raftcore/analysis/narration/useraction.h"
 
 #include <algorithm>
-#include <utility>
 
 namespace ui {
 
 namespace {
 
-bool mayBeKeyMoment(const raft::index::EventClass& event, Weight weight)
+bool isHeadlineClass(const raft::index::EventClass& event)
 {
-    return weight == Weight::Headline
-        && event.is<raft::RoleChanged, raft::VoteDecided, raft::CommitAdvanced, raft::LogTruncated>();
+    return static_cast<Weight>(event.label.weight) == Weight::Headline;
 }
 
-// `isRepeat` means that the previous event that may be one was of the same kind.
-bool isKeyMoment(const raft::index::EventClass& event, bool isRepeat, const raft::trace::ClusterState& state)
+bool mayBeKeyMoment(const raft::index::EventClass& event)
 {
-    if (!event.is<raft::CommitAdvanced>())
-        return event.is<raft::RoleChanged>() || !isRepeat;
-    return std::ranges::none_of(state.clients, [&](const raft::trace::ClientView& client) {
-        return client.id != "you" && !client.history.empty()
-            && state.t - client.history.back().askedAt < state.tuning.electionTimeoutMax;
-    });
+    return isHeadlineClass(event)
+        && event.is<raft::RoleChanged, raft::VoteDecided, raft::CommitAdvanced, raft::LogTruncated>();
 }
 
 } // namespace
 
-bool KeyMoments::isKey(const raft::trace::Event& event, Weight weight, const raft::trace::ClusterState& state)
+bool isKeyMoment(std::uint64_t n, const raft::trace::ClusterState& state, const raft::index::RunIndex& index)
 {
-    const raft::index::EventClass kind{event.body.index()};
-    return mayBeKeyMoment(kind, weight)
-        && isKeyMoment(kind, std::exchange(m_previousKind, kind.kind) == kind.kind, state);
+    const raft::index::EventClass& event = index.events().classOf(n);
+    if (!mayBeKeyMoment(event))
+        return false;
+    if (event.is<raft::RoleChanged>() || event.label.commitsOwnEntry)
+        return true;
+    if (event.is<raft::CommitAdvanced>()) {
+        return std::ranges::none_of(state.clients, [&](const raft::trace::ClientView& client) {
+            return client.id != "you" && !client.history.empty()
+                && state.t - client.history.back().askedAt < state.tuning.electionTimeoutMax;
+        });
+    }
+    const std::uint64_t before = raft::index::EventSet(index.events(), mayBeKeyMoment).before(n);
+    return before == 0 || index.events().classOf(before).kind != event.kind;
 }
 
 std::uint64_t nextKeyMoment(std::uint64_t seen, const raft::trace::ClusterState& state,
                             const raft::trace::TraceStore& trace, const raft::index::RunIndex& index)
 {
-    const raft::index::EventTable& events = index.events();
-    const raft::index::EventSet headlines(events, [](const raft::index::EventClass& each) {
-        return mayBeKeyMoment(each, static_cast<Weight>(each.label.weight));
-    });
-    for (std::uint64_t n = headlines.after(seen); n != 0 && n <= state.n; n = headlines.after(n)) {
-        const std::uint64_t before = headlines.before(n);
-        if (isKeyMoment(events.classOf(n),
-                        before != 0 && events.classOf(before).kind == events.classOf(n).kind, state))
+    for (std::uint64_t n = seen + 1; n <= state.n; ++n) {
+        if (isKeyMoment(n, state, index))
             return std::max(n, captionFor(n, state.n, trace));
     }
     return 0;
+}
+
+bool isOutdated(raft::Time toldAt, std::uint64_t n, raft::Time playhead, const raft::index::RunIndex& index)
+{
+    if (playhead - toldAt > scene::captionStaysCurrent)
+        return true;
+    const std::uint64_t newest = raft::index::EventSet(index.events(), isHeadlineClass).before(n + 1);
+    return newest != 0 && index.events().timeOf(newest) > toldAt;
 }
 
 std::uint64_t captionFor(std::uint64_t headline, std::uint64_t last, const raft::trace::TraceStore& trace)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/analysis/narration/replication.h"
 #include "raftcore/trace/store.h"
 
 #include <map>
@@ -30,7 +31,8 @@ struct Commit {
 struct LogNews {
     std::map<raft::NodeId, Overwrite> overwrites; // the latest of each node
     std::map<raft::NodeId, Commit> commits;
-    [[nodiscard]] bool isEmpty() const { return overwrites.empty() && commits.empty(); }
+    Overlays overlays{}; // Only the view of all logs shows them, so it adds them.
+    [[nodiscard]] bool isEmpty() const { return overwrites.empty() && commits.empty() && overlays.empty(); }
 };
 
 // Reads one trace. While the playhead moves forward, it reads each event only once.

@@ -3,11 +3,13 @@
 
 #include "raftcore/analysis/index/commitcheck.h"
 #include "raftcore/analysis/narration/keymoments.h"
+#include "raftcore/analysis/narration/labels.h"
 #include "raftcore/analysis/narration/lognews.h"
 #include "raftcore/analysis/narration/logstrip.h"
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/scene.h"
 #include "raftcore/analysis/narration/sides.h"
+#include "raftcore/analysis/narration/stepstory.h"
 #include "raftcore/analysis/narration/useraction.h"
 #include "raftcore/analysis/why/commitstatus.h"
 #include "raftcore/trace/jsonlines.h"
@@ -115,6 +117,7 @@ Value styleOfScene()
     return Value::object({{"overwriteStays", scene::overwriteStays},
                           {"captionStaysCurrent", scene::captionStaysCurrent},
                           {"commitStays", scene::commitStays},
+                          {"keyMomentStays", ui::keyMomentStays.count()},
                           {"snapshotWord", scene::snapshotWord()},
                           {"fadingShare", fraction(scene::fadingShare)},
                           {"fastestSlowMotion", fraction(scene::fastestSlowMotion)},
@@ -143,6 +146,7 @@ public:
     Impl(const trace::TraceStore& run, Time from, std::set<std::uint64_t> stops)
         : m_run(run)
         , m_state(run.header())
+        , m_indexer(run.header(), ui::annotatorFor(run.header()))
         , m_narrator(
               [this](PacketId id) {
                   const auto found = m_state.inFlight.find(id);
@@ -165,16 +169,22 @@ public:
     {
         bool isCanceled = false;
         bool hasBegun = !m_shotAt.empty();
+        m_indexer.catchUp(m_run, last);
+        const ui::RunSteps steps(runIndex());
         m_run.forEach(m_state.n + 1, last, [&](const trace::Event& event) {
             if (event.t < m_now) {
                 apply(event);
             } else {
                 if (!std::exchange(hasBegun, true))
                     followAll();
+                const bool beginsStep =
+                    runIndex().events().classOf(event.n).label.step == trace::StepPart::First;
                 if (m_state.n > 0 && m_state.n != m_shotEvent
-                    && (event.t > m_now || m_stops.contains(event.n - 1)))
+                    && (event.t > m_now || (beginsStep && !m_step.empty()) || m_stops.contains(event.n - 1)))
                     shoot();
                 m_now = event.t;
+                if (const auto step = beginsStep ? steps.at(event.n) : std::nullopt)
+                    beginStep(*step, event);
                 observe(event);
             }
             isCanceled = goesOn && event.n % 4'096 == 1
@@ -193,7 +203,7 @@ public:
 private:
     enum class Fate : std::uint8_t { Delivered, Lost, InFlight };
     struct NodeTracks {
-        Track state, facts, timer, log, entries, overwrites, commits;
+        Track state, facts, timer, log, entries, overwrites, commits, overlay, counts;
         std::map<Index, EntryPtr> shown;
         std::map<Index, Time> appendedAt;
         Index changedFrom;
@@ -244,8 +254,45 @@ private:
         m_touched.insert(event.node);
     }
 
+    void beginStep(ui::StepSpan step, const trace::Event& first)
+    {
+        const ui::StepStory story = ui::tellStep(step, m_state, m_run, runIndex());
+        m_step = {textOf(story.sentence), textOf(story.reasons), placeOf(first.node)};
+        m_stepSpan = step;
+    }
+
+    // Few of them differ, so each is stored once, as a text.
+    std::int64_t codeOf(const ui::scene::Overlay& overlay)
+    {
+        Values values{ui::scene::wordsOf(overlay), static_cast<int>(overlay.verdict),
+                      overlay.prevLogIndex.value(), overlay.prevLogTerm.value()};
+        for (const Term term : overlay.terms)
+            values.emplace_back(term.value());
+        return textOf(Value(values).json());
+    }
+
+    void shootStep()
+    {
+        if (m_step.empty() || m_state.n < m_stepSpan.last)
+            return;
+        ui::scene::Overlays own;
+        if (!m_state.ended.empty() && m_state.ended.back().event == m_stepSpan.first)
+            ui::scene::addOverlay(own, m_state.ended.back().packet.id, m_state, m_run.header());
+        m_step.push_back(own.empty() ? 0 : codeOf(own.begin()->second));
+        m_steps.add(frame(), std::exchange(m_step, {}));
+        const ui::scene::Overlays recent = ui::scene::recentOverlays(m_state, m_run.header(), m_now);
+        for (auto& [id, tracks] : m_nodes) {
+            const auto found = recent.find(id);
+            if (found == recent.end())
+                tracks.overlay.set(frame(), {});
+            else
+                tracks.overlay.set(frame(), {codeOf(found->second), found->second.until.count()});
+        }
+    }
+
     void shoot()
     {
+        shootStep();
         for (const NodeState& node : m_state.nodes) {
             NodeTracks& tracks = m_nodes[node.id];
             m_concernsAll = m_concernsAll || !tracks.state.isSet();
@@ -292,6 +339,8 @@ private:
                                            {"log", tracks.log.take()},
                                            {"entries", tracks.entries.take()},
                                            {"overwrites", tracks.overwrites.take()},
+                                           {"overlay", tracks.overlay.take()},
+                                           {"counts", tracks.counts.take()},
                                            {"commits", tracks.commits.take()}}));
         }
         return Value::object({{"times", std::exchange(m_times, {})},
@@ -306,13 +355,15 @@ private:
                               {"notices", m_notices.take()},
                               {"client", m_client.take()},
                               {"sentences", m_sentences.take()},
-                              {"keys", m_keys.take()},
+                              {"steps", m_steps.take()},
+                              {"requests", std::exchange(m_newRequests, {})},
                               {"style", styleOfScene()},
                               {"delay", usualDelay()},
                               {"hasLogs", knows(Known::Logs)},
                               {"end", end}});
     }
 
+    [[nodiscard]] const index::RunIndex& runIndex() const { return m_indexer.index(); }
     [[nodiscard]] std::int64_t frame() const { return std::ssize(m_shotAt); }
     [[nodiscard]] bool knows(Known fact) const { return m_run.header().knows(fact); }
     [[nodiscard]] std::int64_t ifKnown(Known fact, std::uint64_t value) const
@@ -342,6 +393,7 @@ private:
         const auto action = std::holds_alternative<trace::CommandGiven>(event.body)
             ? ui::userActionAt(m_run, event.n)
             : std::nullopt;
+        m_hasUntoldCommand = m_hasUntoldCommand || action;
         const bool tellsAction = action && action->isCompound && action->first == event.n;
         if (isPacket || (m_narrator.weightOf(event) == ui::Weight::Detail && !tellsAction))
             return;
@@ -351,17 +403,22 @@ private:
         const bool isHeadline = tellsAction
             || (story.weight == ui::Weight::Headline && m_overwriteFrame != frame()
                 && ui::wholeActionOf(event, m_run) == 0);
-        m_sentences.add(frame(),
-                        {textOf(story.subject), textOf(story.sentence),
-                         isAlarm          ? 2
-                             : isHeadline ? 1
-                                          : 0});
+        const bool commitsOwn = runIndex().events().classOf(event.n).label.commitsOwnEntry;
+        Row row{textOf(story.subject), textOf(story.sentence),
+                isAlarm                        ? 2
+                    : isHeadline || commitsOwn ? 1
+                                               : 0};
+        if (row.back() > 0) {
+            const bool isUrgent = std::exchange(m_hasUntoldCommand, false) || isAlarm;
+            row.insert(row.end(),
+                       {ui::readingTime(story.sentence).count(),
+                        ui::isKeyMoment(event.n, m_state, runIndex()) ? 1 : 0, isUrgent ? 1 : 0});
+        }
+        if (const auto* commit = std::get_if<CommitAdvanced>(&event.body); commit != nullptr && commitsOwn)
+            row.insert(row.end(), {whole(commit->from.next().value()), whole(commit->to.value())});
+        m_sentences.add(frame(), row);
         if (std::holds_alternative<LogTruncated>(event.body))
             m_overwriteFrame = frame();
-        if (m_keyMoments.isKey(event, story.weight, m_state) && isHeadline)
-            m_keys.add(
-                frame(),
-                {textOf(story.subject), textOf(story.sentence), ui::readingTime(story.sentence).count()});
     }
 
     // The state must be the one before the event.
@@ -440,6 +497,11 @@ private:
             facts.insert(facts.end(),
                          {placeOf(peer.peer), whole(peer.next.value()), whole(peer.match.value())});
         tracks.facts.set(frame(), facts);
+        Row counts;
+        for (const ui::scene::CommitCount& count : ui::scene::commitCountsOf(node, m_state))
+            counts.insert(counts.end(),
+                          {whole(count.index.value()), textOf(count.words), count.isBlocked ? 1 : 0});
+        tracks.counts.set(frame(), knows(Known::Rules) ? counts : Row());
         const auto& timer = node.electionTimer;
         tracks.timer.set(frame(),
                          timer && node.up && !node.paused && !m_state.electionsByHand
@@ -563,6 +625,10 @@ private:
                 whole(packet.id.number * 256 + packet.id.copies),
                 textOf(ui::scene::nameOf(*packet.msg)),
                 textOf(ui::scene::meaningOf(kind))};
+        const std::int64_t description = row[4];
+        if (const auto* request = std::get_if<AppendEntries>(packet.msg.get());
+            request != nullptr && m_requests.insert(description).second)
+            m_newRequests.push_back({description, codeOf(ui::scene::overlayOf(*request))});
         const ui::scene::Cargo cargo = ui::scene::cargoOf(*packet.msg);
         row.insert(row.end(), {std::ssize(cargo.entries), whole(cargo.more)});
         for (const ui::scene::CarriedEntry& entry : cargo.entries)
@@ -579,6 +645,7 @@ private:
 
     const trace::TraceStore& m_run;
     trace::ClusterState m_state;
+    index::Indexer m_indexer;
     Narrator m_narrator;
     std::set<std::uint64_t> m_stops;
     Time m_now;
@@ -590,8 +657,12 @@ private:
     bool m_awaitsCommit = false; // in the last frame
     bool m_concernsAll = true;   // what has happened since the last frame
     bool m_hasClientNews = true;
-    Track m_summary, m_faults, m_sides, m_notices, m_client, m_packets, m_sentences, m_keys;
-    ui::KeyMoments m_keyMoments;
+    Track m_summary, m_faults, m_sides, m_notices, m_client, m_packets, m_sentences, m_steps;
+    Row m_step; // the one that has begun, until it has its frame
+    ui::StepSpan m_stepSpan;
+    std::set<std::int64_t> m_requests; // the descriptions of the AppendEntries whose overlays the page has
+    std::vector<Row> m_newRequests;
+    bool m_hasUntoldCommand = false;
     std::int64_t m_overwriteFrame = -1;
     Row m_times, m_events, m_shotAt;
     TextList m_texts;

@@ -13,7 +13,7 @@ namespace raft::page {
 constexpr std::uint64_t mostPageEvents = 200'000;
 
 // Turns a run into everything that the page draws of it, as resources/page/film.js describes it. There is a frame for
-// each instant, and one after each event in `stops`. The run must outlive the camera, and may grow.
+// each instant and each step, and one after each event in `stops`. The run must outlive the camera, and may grow.
 class Camera {
 public:
     Camera(const trace::TraceStore& run, Time from = {}, std::set<std::uint64_t> stops = {});

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/teaching/page/labels.h"
 
+#include "raftcore/analysis/narration/replication.h"
 #include "raftcore/analysis/narration/scene.h"
+#include "raftcore/analysis/narration/steps.h"
 #include "raftcore/cluster/commands/verbs.h"
 
 namespace raft::page {
@@ -21,6 +23,13 @@ Value labels()
         {"gone", PageTr::tr("Overwritten")},
         {"justOverwritten", ui::scene::removedWord(true)},
         {"aboutNextIndex", ui::scene::aboutNextIndex()},
+        {"justDeleted", ui::scene::removedWord(false)},
+        {"aboutMatchIndex", ui::scene::aboutMatchIndex()},
+        {"commitsRange", PageTr::tr("commits entries %1 to %2")},
+        {"clickRing", PageTr::tr("There is no leader. Click a node's ring to start its election.")},
+        {"noStep",
+         PageTr::tr("Nothing happens in the next %1 unless you give a command.")
+             .arg(ui::text::duration(ui::longestStepWait))},
         {"aboutTimer", ui::scene::aboutTimer()},
         {"aboutRingButton", ui::scene::aboutRingButton()},
         {"byHand", byHand.title()},
@@ -35,8 +44,8 @@ Value labels()
         {"legendText",
          PageTr::tr("Numbers and colors show the term. A node's outer ring is its election timer.")},
         {"keys",
-         PageTr::tr("Keys: Space plays, the arrow keys go back and forward, and comma and period step "
-                    "through events.")},
+         PageTr::tr("Keys: Space plays, the arrow keys go back and forward, and comma and period go "
+                    "one step at a time.")},
         {"dated", ui::scene::datedCaption()},
         {"ask", "RequestVote"},
         {"grant", PageTr::tr("Vote granted")},
@@ -50,8 +59,8 @@ Value labels()
         {"lost", PageTr::tr("Lost message")},
         {"play", PageTr::tr("Play")},
         {"pause", PageTr::tr("Pause")},
-        {"back", PageTr::tr("Previous event")},
-        {"forward", PageTr::tr("Next event")},
+        {"back", PageTr::tr("Step back")},
+        {"forward", PageTr::tr("Step")},
         {"previous", PageTr::tr("Previous")},
         {"next", PageTr::tr("Next")},
         {"reveal", PageTr::tr("Show answer")},

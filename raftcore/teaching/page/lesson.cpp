@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/teaching/page/lesson.h"
 
+#include "raftcore/analysis/narration/labels.h"
+#include "raftcore/analysis/narration/way.h"
 #include "raftcore/cluster/commands/verbs.h"
 #include "raftcore/scenario/moves.h"
 #include "raftcore/scenario/variantopening.h"
@@ -17,6 +19,7 @@ public:
         : m_lesson(lesson)
         , m_texts(texts)
         , m_staged(staged)
+        , m_index(ui::indexOf(*staged.lab->trace()))
     { }
 
     [[nodiscard]] Value write(const std::string& variant, std::size_t opensAt) const
@@ -123,6 +126,22 @@ private:
                               {"time", assignment.startTime}});
     }
 
+    // Nothing has introduced what happens before the first caption, and a beginner has not met the steps' words yet.
+    [[nodiscard]] Values wayTo(const scenario::Moment& moment) const
+    {
+        Values legs;
+        if (&moment == &m_staged.moments.front())
+            return legs;
+        const scenario::Moment& before = *std::prev(&moment);
+        const bool isGuided =
+            std::ranges::any_of(m_staged.moments, [](const auto& each) { return each.show.has_value(); });
+        for (const ui::WayLeg& leg : ui::wayBetween({before.n, before.at}, {moment.n, moment.at},
+                                                    *m_staged.lab->trace(), m_index, !isGuided))
+            legs.emplace_back(
+                Values{leg.to.event, leg.to.time, leg.travel.count(), leg.rest.count(), leg.isTold ? 1 : 0});
+        return legs;
+    }
+
     [[nodiscard]] Value captionOf(const scenario::Moment& moment, std::string_view variant) const
     {
         const scenario::Step& step = m_lesson.steps[moment.step];
@@ -134,6 +153,7 @@ private:
         return Value::object(
             {{"event", moment.n},
              {"time", moment.at},
+             {"way", wayTo(moment)},
              {"text", told(step.caption, moment.names)},
              {"why", told(step.why, moment.names)},
              {"action", told(step.tryIt, moment.names)},
@@ -145,6 +165,7 @@ private:
     const scenario::Scenario& m_lesson;
     const scenario::Texts& m_texts;
     const StagedLesson& m_staged;
+    index::RunIndex m_index;
 };
 
 } // namespace

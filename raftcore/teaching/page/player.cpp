@@ -4,6 +4,7 @@
 #include "raftcore/analysis/narration/decision.h"
 #include "raftcore/analysis/narration/labels.h"
 #include "raftcore/analysis/narration/scene.h"
+#include "raftcore/analysis/narration/steps.h"
 #include "raftcore/analysis/position/notation.h"
 #include "raftcore/analysis/why/fates.h"
 #include "raftcore/analysis/why/questions.h"
@@ -120,6 +121,11 @@ public:
             return Error{"no run is open"};
         if (ask == "advance")
             return advance(request.time());
+        if (ask == "next") {
+            const Time next = m_run.lab->nextTime().value_or(Time::max());
+            return Value::object(
+                {{"time", next <= m_run.lab->now() + ui::longestStepWait ? next : Time(-1)}});
+        }
         if (ask == "give")
             return give(request);
         if (ask == "undo")

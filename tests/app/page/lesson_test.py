@@ -26,7 +26,8 @@ async function measure(link) {
     pointBelow();
     const needed = [...document.querySelectorAll("#stage, #caption > :not(:empty), #next")];
     const hidden = needed.filter(each => !isInView(each)).map(each => each.id || each.className || each.textContent);
-    if (stage.clientWidth < leastWidth || stage.clientHeight < leastHeight) hidden.push("a readable picture");
+    const forLogs = player.hasLongLogs && innerWidth > 1000 ? 70 : 0;
+    if (stage.clientWidth + forLogs < leastWidth || stage.clientHeight < leastHeight) hidden.push("a readable picture");
     if (hidden.length > 0) problems.push(`${link}&step=${step + 1}: ${hidden}`);
   }
 }
@@ -71,6 +72,33 @@ class Lessons(CourseTest):
             self.follow("lesson=07-figure-7&step=5")
             self.find(way).click()
             self.wait(lambda: self.browser.current_url.endswith("variant=by-terms&step=2"))
+
+    def test_next_plays_the_way_and_a_second_click_skips_it(self):
+        self.prefer_motion("no-preference")
+        self.open(self.course, "lesson=07-figure-7&step=2")
+        self.find("#next").click()
+        self.wait(lambda: "S2 receives" in self.find("#caption").text)
+        self.assertIn("prevLogTerm at", self.find("#logs").text)
+        self.find("#next").click()
+        self.assertIn("took 19 rejections", self.find("#caption").text)
+
+    def test_commits_of_the_user_are_told_at_any_speed(self):
+        self.open(self.course, "lesson=07-figure-7&step=5")
+        told = self.browser.execute_script("""const append = () => {
+            COMMANDS.append(player, {});
+            player.advance(player.film.end + 2e5);
+            player.seek(Infinity);
+          };
+          append();
+          const narration = new Narration(player.film, player.frame);
+          append();
+          append();
+          return [0, 1000, 9000].map(now => {
+            narration.advance(player.frame, now, false);
+            return narration.wordsOf(narration.shown);
+          })""")
+        self.assertEqual(told[:2], ["S1 commits entries 13 to 14."] * 2)
+        self.assertIn("accepted at index 14", told[2])
 
     def test_an_explanation_below_the_edge_is_pointed_at(self):
         self.resize(390, 580)

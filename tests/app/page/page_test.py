@@ -192,6 +192,20 @@ class Page(BrowserTest):
         self.press(self.find(".node.stranded").get_attribute("data-node")[1])
         self.assertRegex(self.find("#inspector").text, r"Role\s+leader")
 
+    def test_a_page_without_an_engine_steps_through_a_repair(self):
+        self.cli("scenario", "run", "figure-7", "--variant", "standard", "--trace", "repair.raftlog")
+        self.open(self.cli("trace", "export", "repair.raftlog", "--format", "html"), "t=0.03")
+        look = """return [byId("clock").innerText, byId("caption").innerText,
+          [...byId("logs").lastChild.querySelectorAll(".lane")].map(each => each.innerText).join(" ")]"""
+        seen = self.browser.execute_script(f"""const look = () => {{{look}}};
+          return [1, -1].map(way => Array.from({{length: 50}}, () => (player.takeStep(way), look())))""")
+        self.assertEqual(seen[1][-2::-1], seen[0][:-1])
+        self.assertEqual(seen[1][-1][0], "0.030 s")
+        self.assertEqual(len({caption for _, caption, _ in seen[0]}), 50)
+        at_s7 = [(caption, lane) for _, caption, lane in seen[0] if "S7 receives" in caption]
+        self.assertIn("log[10].term is 3, prevLogTerm is 6: reject", at_s7[0][0])
+        self.assertEqual([lane[0] + lane.split()[-1] for _, lane in at_s7[:7]], [f"✕{n}" for n in range(10, 3, -1)])
+
     def test_the_summary_says_how_long_a_commit_is_overdue(self):
         self.cli("lab", "--rules", "basic", "--for", "3s", "--loss", "99%,to=leader@1s", "--write",
                  "set x 1@1.1s,node=leader", "--heal-at", "2.6s", "--trace", "run.raftlog")

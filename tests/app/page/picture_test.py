@@ -128,6 +128,7 @@ class Pictures(CourseTest):
         self.resize(360, 640)
         self.open(self.course, "lesson=09-figure-8&step=4")
         self.assertEqual(self.texts("[data-node=S5] .cell"), ["1", "3"])
+        self.resize(360, 1100)
         self.follow("lesson=09-figure-8&step=1")
         self.assertEqual(self.texts(".label .cell"), [])
 

@@ -44,7 +44,7 @@ class Positions(CourseTest):
         self.choose("Skip to its end", "#dialog")
         self.wait_for("#caption", "These are the logs")
         self.assertEqual(self.browser.execute_script(LOGS), FIGURE_8)
-        self.find("#more").click()
+        self.choose("More", "#commands")
         self.choose("Mark fates")
         entry = '#logs [data-node="S2"][data-index="2"]'
         self.assertEqual(self.find(entry).get_attribute("data-fate"), "open")

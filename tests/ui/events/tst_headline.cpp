@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
+#include "raftcore/cluster/lab/lab.h"
 #include "tests/support/syntheticcluster.h"
 #include "tests/support/testclass.h"
 #include "tests/support/tracebuilder.h"
@@ -20,6 +21,36 @@ class HeadlineTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void whileTheRunPlaysTheUsersCommitsAreToldAndStay()
+    {
+        namespace command = cluster::command;
+        cluster::Lab lab(cluster::LabOptions{});
+        lab.runUntil(Time(500'000));
+        const auto fake = std::make_shared<ui::test::FakeCluster>(lab.trace());
+        fake->reading = {lab.now(), 1.0, true, false};
+        ui::Session session;
+        ui::ThemeManager themes;
+        ui::Headline headline(session, themes);
+        headline.show();
+        session.open(fake, lab.trace());
+        const auto inOneFrame = [&](const std::vector<cluster::Command>& commands) {
+            for (const cluster::Command& given : commands) {
+                QVERIFY(lab.give(given));
+                lab.runUntil(lab.now() + Duration(100'000));
+            }
+            fake->reading = {lab.now(), 1.0, false, false};
+            Q_EMIT fake->clockChanged();
+            QTRY_COMPARE(session.state().n, lab.trace()->size());
+            Q_EMIT session.refreshed();
+        };
+        const auto appendBy = [](const char* client, const char* entry) { return command::AppendCommand{NodeId("leader"), client, {entry}, {}, {}}; };
+        inOneFrame({appendBy("you", "set x 1"), appendBy("you", "set x 2"), appendBy("other", "set x 3")});
+        const QString told = headline.sentence();
+        QVERIFY2(told.contains(QRegularExpression("^Earlier, at .*: S. commits entries 2 to 3:")), qPrintable(told));
+        inOneFrame({command::KillLeader{}});
+        QCOMPARE(headline.sentence(), told);
+    }
+
     // An alert bears the name of the widget that raises it.
     void aNewLeaderALostOneAndABrokenPropertyAreHeard()
     {

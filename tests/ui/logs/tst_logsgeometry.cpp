@@ -49,19 +49,38 @@ private Q_SLOTS:
         }
     }
 
-    void anOverwrittenEntrySharesItsColumnWithItsSuccessor()
+    void anOverwrittenEntryLiesAboveItsSuccessor()
     {
         ClusterState state = cluster(1);
         for (const std::uint64_t term : {1U, 3U})
             state.nodes[0].log.append(entryOf(term));
         ui::scene::LogNews news;
         news.overwrites[state.nodes[0].id].entries = {{Index(2), entryOf(2)}, {Index(3), entryOf(2)}};
-        const QRectF place = layOut(state, {}, {440, 300}, 0, 0).rows[0].cells[1].rect;
-        const RowShape row = layOut(state, {}, {440, 300}, 0, 0, news).rows[0];
+        const Measures laned{.rowHeight = 72, .lane = 26, .strip = 18};
+        const QRectF place = layOut(state, laned, {440, 300}, 0, 0).rows[0].cells[1].rect;
+        const RowShape row = layOut(state, laned, {440, 300}, 0, 0, news).rows[0];
         QCOMPARE(row.overwritten.size(), 2U);
         QCOMPARE(row.overwritten[0].term, Term(2));
-        QCOMPARE(row.overwritten[0].rect | row.cells[1].rect, place);
-        QVERIFY(!row.overwritten[0].rect.intersects(row.cells[1].rect) && !row.cells[0].isHalf);
+        QCOMPARE(row.cells[1].rect, place);
+        const QRectF old = row.overwritten[0].rect;
+        QVERIFY(old.left() == place.left() && old.top() >= row.top && old.bottom() <= place.top() && old.height() > 0.75 * place.height());
+
+        // So does a request, at its indexes.
+        news = {};
+        news.overlays[state.nodes[0].id] = {.prevLogIndex = Index(2), .prevLogTerm = Term(2), .terms = {Term(4)}};
+        const OverlayShape overlay = layOut(state, laned, {440, 300}, 0, 0, news).rows[0].overlay.value();
+        QCOMPARE(overlay.previous->rect, old);
+        QCOMPARE(overlay.entries.at(0).rect, row.overwritten[1].rect);
+    }
+
+    void aLabelTakesTheNearestFreePlaceOrNone()
+    {
+        const QRectF line(0, 0, 200, 10);
+        QCOMPARE(placeLabel(40, 100, line, {}).center().x(), 100);
+        QCOMPARE(placeLabel(40, 195, line, {}).right(), 200);
+        QCOMPARE(placeLabel(40, 101, line, {{95, 0, 10, 10}}).left(), 108);
+        QCOMPARE(placeLabel(40, 181, line, {{175, 0, 10, 10}}).right(), 172);
+        QVERIFY(placeLabel(100, 100, line, {{95, 0, 10, 10}}).isEmpty());
     }
 
     void anIndexStandsInTheSameColumnEverywhere()
@@ -115,7 +134,7 @@ private Q_SLOTS:
         QVERIFY(other.cells[2].differs); // another term
         QVERIFY(other.cells[3].differs); // the leader has nothing there
         QVERIFY(other.next && other.match);
-        QVERIFY(*other.next > *other.match);
+        QVERIFY(other.next->x > other.match->x);
         QCOMPARE(layout.subjectAt(other.cells[2].rect.center(), {}), ui::Subject(ui::EntryRef{NodeId("S2"), Index(3)}));
         QCOMPARE(layout.subjectAt({4, other.top + 10}, {}), ui::Subject(ui::NodeRef{NodeId("S2")}));
     }

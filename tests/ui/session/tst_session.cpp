@@ -91,12 +91,13 @@ private Q_SLOTS:
         session.seekEvent(200);
         QCOMPARE(session.state().n, 200U);
         session.stepForward();
-        QCOMPARE(session.state().n, 201U);
+        QCOMPARE(session.state().n, 206U); // The next step has the events 203 to 206.
         session.stepBack();
+        QCOMPARE(session.state().n, 200U);
         session.stepBack();
-        QCOMPARE(session.state().n, 199U);
+        QCOMPARE(session.state().n, 196U);
         raft::trace::Event event;
-        QVERIFY(trace->read(199, event));
+        QVERIFY(trace->read(196, event));
         QCOMPARE(session.playhead(), event.t);
         session.seekEvent(1);
         session.stepBack();

@@ -68,6 +68,50 @@ class StepperTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void stepsAreTheSameInThePresentAndInThePast()
+    {
+        for (const bool isLive : {false, true}) {
+            Stage stage(isLive);
+            ui::Session& session = stage.session;
+            const auto take = [&](bool isForward) {
+                isForward ? session.stepForward() : session.stepBack();
+                while (session.isRunning())
+                    QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+                return std::pair(session.state().n, session.playhead());
+            };
+            const NodeId leader = session.state().leader()->id;
+            std::vector<NodeId> followers = session.state().members()->voters;
+            std::erase(followers, leader);
+            session.submitAll({command::CutLink{leader, followers[0]}, append,
+                               command::Inflict{fault::CrashAt{
+                                   followers[1], raft::trace::CrashPoint::BeforeAppendDurable}}});
+            std::vector moments{take(true)};
+            while (moments.size() < 60)
+                moments.push_back(take(true));
+            QVERIFY(!session.state().node(followers[1])->up && session.state().packets.lostTotal() > 0);
+            for (auto each = moments.rbegin() + 1; each != moments.rend(); ++each)
+                QCOMPARE(take(false), *each);
+            for (auto each = moments.begin() + 1; each != moments.end(); ++each)
+                QCOMPARE(take(true), *each);
+            QVERIFY(session.isFollowing());
+
+            // Keys that come faster than the cluster steps keep their order.
+            for (int i = 0; i < 17; ++i)
+                i < 9 ? session.stepForward() : session.stepBack();
+            QCOMPARE(take(false), moments.back());
+        }
+    }
+
+    void aStepDoesNotWaitForMinutes()
+    {
+        Stage stage(false, {{raft::Time(300s), command::HealAll{}, {}, false}});
+        stage.session.submit(command::KillNode{NodeId("all")});
+        QString answer;
+        for (int lost = 0; lost < 20 && answer.isEmpty(); ++lost)
+            answer = stage.step(Waypoint::Event);
+        QVERIFY(answer.startsWith("Nothing happens in the next 10") && stage.settled().first < 10s);
+    }
+
     void anEventThatNeverComesLeavesTheRunAsItWas()
     {
         const Command byHand = command::ElectionsByHand{}, killLeader = command::KillLeader{};

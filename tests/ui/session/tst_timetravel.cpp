@@ -3,6 +3,7 @@
 
 #include "raftcore/cluster/lab/labcluster.h"
 #include "raftcore/analysis/narration/labels.h"
+#include "raftcore/analysis/narration/steps.h"
 #include "tests/support/synthetictrace.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/session/fakecluster.h"
@@ -35,7 +36,7 @@ bool is(Waypoint kind, const Event& event, raft::Term& highestTerm, raft::Index&
     highestCommit = isNewCommit ? commit->to : highestCommit;
     switch (kind) {
     case Waypoint::Event: return true;
-    case Waypoint::Message: return std::holds_alternative<PacketDelivered>(event.body);
+    case Waypoint::Message: return std::holds_alternative<PacketDelivered>(event.body) || std::holds_alternative<PacketLost>(event.body);
     case Waypoint::Term: return isNewTerm;
     case Waypoint::Election: return role && role->to == raft::Role::Candidate;
     case Waypoint::Leader: return role && role->to == raft::Role::Leader;
@@ -51,8 +52,10 @@ std::vector<std::uint64_t> all(Waypoint kind, const TraceStore& store)
     std::vector<std::uint64_t> found;
     raft::Term highestTerm;
     raft::Index highestCommit;
+    StepSplitter splitter(store.header());
     store.forEach(1, store.size(), [&](const Event& event) {
-        if (is(kind, event, highestTerm, highestCommit))
+        const bool counts = splitter.partOf(event) == StepPart::First || (kind != Waypoint::Event && kind != Waypoint::Message);
+        if (is(kind, event, highestTerm, highestCommit) && counts)
             found.push_back(event.n);
         return true;
     });
@@ -117,13 +120,14 @@ private Q_SLOTS:
         const std::vector<std::uint64_t> leaders = all(Waypoint::Leader, *trace);
         QVERIFY(!leaders.empty());
         session.stepForward();
-        QCOMPARE(session.state().n, leaders.front());
+        const ui::StepSpan elected = ui::RunSteps(session.index()).at(leaders.front()).value();
+        QCOMPARE(session.state().n, elected.last);
         QSignalSpy refused(&session, &Session::commandRefused);
         session.stepBack(); // none before: it stays, and says so
-        QCOMPARE(session.state().n, leaders.front());
+        QCOMPARE(session.state().n, elected.last);
         QCOMPARE(refused.size(), 1);
         session.stepBackTo(Waypoint::Event);
-        QCOMPARE(session.state().n, leaders.front() - 1);
+        QCOMPARE(session.state().n, elected.first - 1);
     }
 
     void atTheNewestInstantAClusterGoesOnUntilItHappens()
@@ -215,7 +219,7 @@ private Q_SLOTS:
         QVERIFY(QSignalSpy(&session, &Session::refreshed).wait());
         QCOMPARE(session.playhead(), shown);
         session.stepForward();
-        QCOMPARE(session.state().n, n + 1);
+        QCOMPARE(session.state().n, ui::RunSteps(session.index()).after(n)->last);
         session.submit(command::HealAll{}); // without the question that a rewound session asks
         QVERIFY(cluster->last<command::HealAll>());
         QTRY_COMPARE(session.state().n, trace->size());
@@ -238,7 +242,7 @@ private Q_SLOTS:
         QVERIFY(!session.isRunning());
         const std::uint64_t n = session.state().n;
         session.stepForward();
-        QCOMPARE(session.state().n, n + 1);
+        QCOMPARE(session.state().n, ui::RunSteps(session.index()).after(n)->last);
         QVERIFY(cluster->commands.empty());
     }
 

@@ -153,7 +153,7 @@ private Q_SLOTS:
     void whatAStepGoesByIsChosenBesideTheButtons()
     {
         World world;
-        QCOMPARE(world.bar->stepBy()->currentText(), QStringLiteral("event"));
+        QCOMPARE(world.bar->stepBy()->currentText(), QStringLiteral("step"));
         world.bar->stepBy()->setCurrentIndex(world.bar->stepBy()->findText(QStringLiteral("election")));
         Q_EMIT world.bar->stepBy()->activated(world.bar->stepBy()->currentIndex());
         QCOMPARE(world.session.stepBy(), Waypoint::Election);

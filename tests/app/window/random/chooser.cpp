@@ -16,7 +16,7 @@ Chooser::Chooser(uint seed) : m_random(seed)
     using enum Kind;
     const std::initializer_list<std::pair<Kind, int>> weights{
         {AnyAction, 8}, {AnyButton, 3}, {Command, 10},    {Query, 2}, {Wait, 4}, {Undo, 6},
-        {Branches, 6},  {Activity, 4},  {InActivity, 10}, {Save, 3},  {Open, 2}};
+        {Branches, 6},  {Activity, 4},  {InActivity, 10}, {Save, 3},  {Open, 2}, {Steps, 3}};
     for (const auto& [kind, weight] : weights)
         m_kinds += QList<Kind>(qsizetype(weight) * m_random.bounded(4), kind);
     m_kinds << AnyAction << Restart; // A new window takes as long as many other steps.
@@ -66,6 +66,8 @@ QString Chooser::draw(Kind kind, User& user, const Oracle& oracle)
         return u"type "_s + query();
     case Kind::Wait:
         return u"wait %1 ms"_s.arg(20 << m_random.bounded(5));
+    case Kind::Steps:
+        return u"steps %1"_s.arg(m_random.bounded(1, 10));
     case Kind::Undo: // also if the window has disabled them
         if (oracle.expectsRedo() && oneIn(2))
             return u"do edit.redo"_s;

@@ -23,6 +23,7 @@ private:
         Command,
         Query,
         Wait,
+        Steps,
         Undo,
         Branches,
         Activity,

@@ -42,6 +42,7 @@ QString Oracle::judge(const Step& step, const Outcome& outcome, Observation now)
     checkReopening();
     checkLayout();
     checkWords();
+    expect(outcome.wrongStep.isEmpty(), "Stepping is wrong", outcome.wrongStep);
     expect(m_now.illegible.isEmpty(), "The picture cannot be read", m_now.illegible.join(u'\n'));
     expect(m_now.violation.isEmpty(), "Safety is violated with all rules on", m_now.violation);
     return std::exchange(m_failure, {});

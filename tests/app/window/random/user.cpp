@@ -2,7 +2,9 @@
 #include "tests/app/window/random/user.h"
 
 #include "app/window/common/startoptions.h"
+#include "app/window/document/comparison.h"
 #include "app/window/document/document.h"
+#include "raftcore/analysis/narration/stepstory.h"
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "tests/app/window/random/observation.h"
 #include "ui/actions/commandpalette.h"
@@ -117,6 +119,8 @@ bool User::perform(const QString& verb, const QString& argument)
         return type(argument);
     if (verb == u"wait")
         return wait(std::chrono::milliseconds(first.toInt()));
+    if (verb == u"steps")
+        return stepThereAndBack(first.toInt());
     if (verb == u"see")
         return visibleText(*m_window).contains(argument)
             || Observation(*m_window).commands.values().join(u' ').contains(argument);
@@ -160,6 +164,50 @@ bool User::type(const QString& query)
     palette->open(query);
     QKeyEvent key(QEvent::KeyPress, Qt::Key_Return, {});
     QCoreApplication::sendEvent(palette->field(), &key);
+    return true;
+}
+
+// Each step must show its own sentence, and the way back must pass the same moments.
+bool User::stepThereAndBack(int count)
+{
+    ui::Session& session = m_window->session();
+    session.pause();
+    showFrames(3);
+    session.setStepBy(ui::Waypoint::Event);
+    const auto moment = [&session] { return std::pair(session.state().n, session.playhead()); };
+    const auto press = [&](const QString& action) {
+        m_window->actions().trigger(action);
+        showFrames(0);
+        const auto step = session.toldStep();
+        const QString sentence = step ? QString(session.tell(*step).sentence) : QString();
+        // A narrow window cuts the sentence, and neither a comparison nor the editor has one.
+        if (!visibleText(*m_window).simplified().contains(sentence.left(20))
+            && !m_window->findChild<app::Comparison*>()->isOn()
+            && !m_window->findChild<QWidget*>(u"lessonEditor"_s)->isVisible())
+            m_outcome.wrongStep = u"This is not shown: "_s + sentence;
+        return step.value_or(ui::StepSpan()).first;
+    };
+    std::vector moments{moment()};
+    for (int i = 0; i < count; ++i) {
+        const std::uint64_t told = press(u"run.step"_s);
+        if (moment() == moments.back()) // The run has ended, or nothing happens.
+            break;
+        if (told <= moments.back()
+                        .first) { // A breakpoint, or a node that was still starting, may end a step early.
+            if (ui::RunSteps(session.index()).after(moments.back().first))
+                m_outcome.wrongStep = u"Step %1 has no sentence of its own."_s.arg(i + 1);
+            return true;
+        }
+        moments.push_back(moment());
+    }
+    for (moments.pop_back(); !moments.empty(); moments.pop_back()) {
+        press(u"run.stepBack"_s);
+        if (moment() != moments.back())
+            m_outcome.wrongStep = u"It returns to event %1 at %2, not %3 at %4."_s.arg(moment().first)
+                                      .arg(moment().second.count())
+                                      .arg(moments.back().first)
+                                      .arg(moments.back().second.count());
+    }
     return true;
 }
 

@@ -13,6 +13,7 @@ struct Outcome {
     QList<Reply> replies;
     QStringList actions;  // the ids of those that ran
     QStringList commands; // as JSON, without those of the clock
+    QString wrongStep;    // what was wrong with stepping there and back
     bool injectedFault = false;
     bool movedNodes = false;
     bool restarted = false;
@@ -40,6 +41,7 @@ private:
     void start(const QString& kind, uint seed);
     void crash();
     bool type(const QString& query);
+    bool stepThereAndBack(int count);
     bool wait(std::chrono::milliseconds time);
     void showFrames(int count);
     void rest();

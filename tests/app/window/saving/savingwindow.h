@@ -120,6 +120,7 @@ struct Fixture {
     Fixture()
     {
         keepSettingsIn(folder);
+        themes.setMotion(ui::MotionPreference::Reduced);
         restart();
     }
     void restart()

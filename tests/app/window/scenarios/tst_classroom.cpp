@@ -87,6 +87,7 @@ QString contentsOf(const QString& path)
 struct Classroom {
     Classroom()
     {
+        themes.setMotion(ui::MotionPreference::Reduced);
         window.resize(1280, 800);
         window.show();
     }

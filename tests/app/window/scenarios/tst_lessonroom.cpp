@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
 
+#include "app/window/common/startoptions.h"
 #include "raftcore/files/output.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/practice.h"
@@ -109,6 +110,47 @@ class LessonRoomTest : public QObject {
     }
 
 private Q_SLOTS:
+    void nextPlaysTheWayAndASecondPressSkipsIt()
+    {
+        Room room;
+        room.themes.setMotion(ui::MotionPreference::Full);
+        QVERIFY(room.open("07-figure-7") && room.goTo(0));
+        QCOMPARE(room.button("Four")->property("kind"), "answer");
+        QVERIFY(room.button("Show answer")->property("kind") != "primary");
+        QVERIFY(room.goTo(1));
+        room.button("Next")->click();
+        QVERIFY(
+            eventually([&] { return room.shows("prevLogIndex is 10, the log ends at index 9: reject"); }));
+        QCOMPARE(room.teller.position().caption, 1);
+        room.button("Next")->click();
+        QVERIFY(room.shows("took 19 rejections") && !room.window.session().isRunning());
+
+        // A way that nobody interrupts ends at its caption too.
+        const ui::scenarios::Caption last = room.teller.story().captions.at(4);
+        QVERIFY(room.goTo(4));
+        room.window.session().stepBack();
+        room.button("Next")->click();
+        QVERIFY(eventually([&] { return room.shows(last.text); }));
+        QCOMPARE(room.window.session().state().n, last.n);
+    }
+
+    void aCommandOnAPacketOfThePastForksALiveRunThere()
+    {
+        Room room;
+        app::StartOptions options;
+        options.cluster.startPaused = true;
+        room.window.start(options);
+        ui::Session& session = room.window.session();
+        session.stepForwardTo(ui::Waypoint::Leader);
+        session.stepBackTo(ui::Waypoint::Message);
+        QVERIFY(eventually([&] { return !session.isFollowing(); }));
+        const raft::Time place = session.playhead();
+        session.submit(raft::cluster::command::HandlePacket{session.state().inFlight.begin()->first.number});
+        QVERIFY(eventually([&] { return room.shows("You drop packet"); }));
+        QVERIFY(session.isLab() && !session.isRunning());
+        QCOMPARE(session.playhead(), place);
+    }
+
     void init()
     {
         QCoreApplication::setOrganizationName("lesson room");

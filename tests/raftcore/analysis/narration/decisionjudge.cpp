@@ -255,7 +255,7 @@ const std::vector<Pattern>& facts()
          }, 'M'},
         {R"(entry (\d+) is stored on (.*), which is a majority)",
          [](C c) { return isStoredOn(c) && c.isMajority(c.nodes(2)); }, 'Q'},
-        {R"(entry (\d+) is stored on (.*), which is no majority of the voters)",
+        {R"(entry (\d+) is known to be on (.*), which is no majority of the voters)",
          [](C c) { return isStoredOn(c) && !c.isMajority(c.nodes(2)) && c.index() > c->before.commitIndex; }, 'Q'},
         {R"(log\[(\d+)\].term is (\d+), currentTerm is (\d+))",
          [](C c) { return c.log().termAt(c.index()) == c.term(2) && c.term(3) == c->before.currentTerm; }, 'O',

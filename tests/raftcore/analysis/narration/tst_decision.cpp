@@ -6,7 +6,7 @@
 #include "raftcore/consensus/ruleset.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/runner.h"
-#include "raftcore/scenario/soak/run.h"
+#include "tests/raftcore/analysis/narration/chaosrun.h"
 #include "tests/raftcore/analysis/narration/decisionjudge.h"
 #include "tests/support/testclass.h"
 
@@ -30,23 +30,6 @@ struct Asked {
     index::RunIndex index;
     Decisions decisions{history, index};
 };
-
-std::shared_ptr<const trace::TraceStore> chaosRun(std::uint64_t seed, const RuleBook& rules)
-{
-    cluster::LabOptions like;
-    like.nodes = 3 + seed % 3;
-    like.rules = rules;
-    like.snapshotEntries = 12;
-    like.keptEntries = 2;
-    const soak::Case chaos =
-        seed % 4 == 3 ? soak::lostDisksCaseOf(seed, like, 5s) : soak::caseOf(seed, like, 5s);
-    cluster::LabOptions options = chaos.lab;
-    options.schedule = soak::scheduleOf(chaos.operations);
-    cluster::Lab lab(options);
-    constexpr std::uint64_t maxEvents = 15'000;
-    lab.runUntil(chaos.length, [&lab] { return lab.trace()->size() > maxEvents; });
-    return lab.trace();
-}
 
 QStringList wordsOf(const Decision& decision)
 {
@@ -120,7 +103,7 @@ private Q_SLOTS:
         const std::uint64_t seeds = books.size() * (testclass::triesEverySeed() ? 4 : 1);
         for (std::uint64_t seed = 0; seed < seeds; ++seed) {
             const auto& [name, rules] = books[seed % books.size()];
-            const QString problem = judge(chaosRun(seed, rules));
+            const QString problem = judge(test::chaosRun(seed, rules));
             QVERIFY2(problem.isEmpty(),
                      qPrintable(QStringLiteral("seed %1, %2, %3").arg(QString::number(seed), name, problem)));
         }
@@ -138,6 +121,32 @@ private Q_SLOTS:
         // Only a crash within the step and a reply from a node that is leaving go without checks.
         QVERIFY2(m_silences * 100 < m_messages,
                  qPrintable(QStringLiteral("%1 of %2").arg(m_silences).arg(m_messages)));
+    }
+
+    void aStepThatACrashCutShortHasNoChecks()
+    {
+        cluster::Lab lab(cluster::LabOptions{});
+        QVERIFY(lab.give(cluster::command::Inflict{
+            trace::fault::CrashAt{NodeId("S2"), trace::CrashPoint::BeforeVoteDurable}}));
+        lab.runUntil(Time(1s));
+        Asked asked(lab.trace());
+        const auto ofS2 = [&]<class... Body>() {
+            return index::EventSet(asked.index.events(), [](const index::EventClass& each) {
+                return each.row == 1 && each.is<Body...>();
+            });
+        };
+        const std::uint64_t input =
+            ofS2.operator()<trace::PacketDelivered>().before(ofS2.operator()<trace::Stopped>().after(0));
+        QVERIFY(input != 0 && !asked.decisions.ofInput(input));
+    }
+
+    void aJointCommitNamesBothMajorities()
+    {
+        Asked asked(scenario::run(*scenario::find("25-membership-joint"))->lab->trace());
+        QStringList all;
+        for (std::uint64_t n = 1; n <= asked.index.size(); ++n)
+            all += wordsOf(asked.decisions.ofInput(n).value_or(Decision()));
+        QVERIFY(!all.filter("and the old voters have a majority too").isEmpty());
     }
 
     void figure7ShowsWhyAFollowerRejects()
@@ -163,7 +172,7 @@ private Q_SLOTS:
 
     void aMessageHasChecksOnlyOnceItHasArrived()
     {
-        Asked asked(chaosRun(1, RuleBook()));
+        Asked asked(test::chaosRun(1, RuleBook()));
         const index::PacketTable& packets = asked.index.packets();
         const index::Packet first = packets[packets.ended()[0]];
         const Decision early = asked.decisions.ofMessage(first.packet(), first.endN - 1).value_or(Decision());
@@ -182,7 +191,7 @@ private Q_SLOTS:
 
     void aRunWithoutReasonsHasNoDecisions()
     {
-        const auto own = chaosRun(1, RuleBook());
+        const auto own = test::chaosRun(1, RuleBook());
         trace::Header header = own->header();
         header.known = trace::KnownFacts{trace::Known::Terms, trace::Known::Roles, trace::Known::Messages,
                                          trace::Known::Logs};
