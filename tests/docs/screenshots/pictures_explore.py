@@ -9,7 +9,7 @@ from studio import wait_for
 from first_steps import Recording  # studio has put its folder on the path
 
 ABOVE_TIMELINE = (0, 80, 858, 460)  # the picture and its caption, in the workspace Learn
-LOGS = (860, 80, 420, 292)
+LOGS = (860, 80, 420, 362)
 NODES = {"S1": (428, 150), "S5": (233, 306)}  # while the timeline is closed
 RING_RADIUS = 45
 CONTROLS = {"Elections by hand": (1040, 18), "Append": (390, 57), "Kill leader": (490, 57), "Heal all": (700, 57)}
@@ -105,7 +105,7 @@ def explore_partition(studio):
     studio.key("shift+l")
     give(studio, "append s4")
     studio.key("c")
-    studio.take("explore-commit", ABOVE_TIMELINE)
+    studio.take("explore-commit", (0, 80, 1280, 460))
     take_marks(studio, accepted=(392, 358, 70, 46))
     partition_leader(studio)
     give(studio, "append s4", "append s1")
@@ -249,10 +249,12 @@ def scene_marks(studio):
     studio.start(*PAUSED_LAB)
     studio.desktop.do("mousemove", 700, 15)
     studio.key("shift+l", "a", "c", "a", "period", "period", "period")
+    studio.desktop.do("mousemove", 624, 306)  # The ring of the step's node goes to the node that is pointed at.
     take_marks(studio, follower=(376, 96, 190, 106), leader=(140, 488, 225, 122), append_entries=(352, 552, 100, 56),
                heartbeat=(420, 454, 80, 36), request=(452, 364, 70, 48), just_committed=(140, 555, 118, 46))
-    take_marks(studio, committed=(870, 507, 28, 24), uncommitted=(1070, 507, 28, 24),  # from the legend
-               not_durable=(870, 534, 28, 20), overwritten=(1070, 534, 28, 20), hidden=(1070, 555, 28, 20))
+    take_marks(studio, committed=(871, 573, 28, 24), uncommitted=(1070, 573, 28, 24),  # from the legend
+               not_durable=(871, 601, 28, 20), overwritten=(1070, 601, 28, 20), hidden=(1070, 621, 28, 20))
+    studio.desktop.do("mousemove", 700, 15)
     give(studio, "pause s2", "kill s3", "fsync s5 400ms", "cut s1 s3", "cut s2 -> s5", "hold from s1 to s5",
          "loss 30% s1 s2", "transfer s5")
     studio.key("period")
@@ -265,17 +267,21 @@ def scene_marks(studio):
     give(studio, "kill s2", "kill s3", "append s4")
     studio.key("c")
     give(studio, "restart s2", "restart s3", "delay 30ms from s3 to s1", "cut s4 s2", "cut s4 s3", "start election s3")
-    studio.key(*"mmmm")
-    take_marks(studio, request_vote=(452, 216, 112, 34), denied=(420, 480, 58, 50), granted=(508, 479, 68, 31),
+    studio.key(*"m" * 6)
+    take_marks(studio, granted=(514, 454, 68, 31))
+    studio.key("m")
+    take_marks(studio, request_vote=(452, 216, 112, 34), denied=(420, 480, 58, 50),
                rejected=(210, 346, 62, 44), lost=(388, 560, 80, 42), no_majority=(140, 488, 220, 122),
-               client=(2, 82, 230, 62), voted=(678, 285, 84, 38), denial=(42, 285, 138, 64))
-    studio.key(*"mm")
-    take_marks(studio, candidate=(496, 506, 216, 104))
+               client=(2, 82, 230, 62), voted=(678, 285, 84, 38), denial=(42, 285, 138, 78))
+    studio.key(*"mmm")
+    take_marks(studio, candidate=(496, 486, 216, 124))
     give(studio, "add node")
     take_marks(studio, non_member=(62, 200, 224, 104))
 
 
 def scene_marks_of_lessons(studio):
+    studio.desktop.environment["RAFTARIUM_REDUCED_MOTION"] = "1"  # Next then jumps.
+
     def go_to(lesson, caption):
         studio.start("--scenario", lesson)
         studio.desktop.do("mousemove", 700, 15)
@@ -284,9 +290,9 @@ def scene_marks_of_lessons(studio):
             studio.settle()
 
     go_to("25-membership-joint", 3)
-    take_marks(studio, joint=(272, 82, 262, 58), configuration=(604, 100, 94, 26), ring_button=(648, 190, 72, 74))
+    take_marks(studio, joint=(272, 82, 262, 58), configuration=(604, 100, 94, 26), ring_button=(678, 190, 72, 74))
     go_to("26-snapshots", 2)
-    take_marks(studio, snapshot=(116, 388, 106, 46))
+    take_marks(studio, snapshot=(34, 354, 106, 46))
 
 
 def scene_panels(studio):
@@ -310,7 +316,7 @@ def scene_panels(studio):
     give(studio, "local read s4", "append leader")
     studio.key("period")
     studio.take("panel-logs", LOGS)
-    studio.take("panel-legend", (860, 376, 420, 310))
+    studio.take("panel-legend", (860, 440, 420, 270))
     studio.key("alt+2")
     studio.take("workspace-faults")
     take_tabs((0, 80, 268, 630), 94, faults=28, members=92, rules=157, timers=210)

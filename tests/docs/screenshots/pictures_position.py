@@ -3,6 +3,7 @@
 
 
 def scene_position(studio):
+    studio.desktop.environment["RAFTARIUM_REDUCED_MOTION"] = "1"  # Next then jumps.
     studio.start("--rules", "basic", "--seed", "1")
     studio.find_action("New from logs")
     studio.focus("^New from logs")

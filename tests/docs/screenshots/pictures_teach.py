@@ -12,6 +12,7 @@ EDITOR = (0, 79, 857, 510)  # the cluster and the editor below it
 
 
 def scene_teach_lecture(studio):
+    studio.desktop.environment["RAFTARIUM_REDUCED_MOTION"] = "1"  # Next then jumps.
     studio.start("--scenario", "stale-leader")
     studio.key("F5", "Right")
     studio.take("teach-question")
