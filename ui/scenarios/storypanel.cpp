@@ -18,6 +18,7 @@
 #include <QPainter>
 #include <QPushButton>
 #include <QScrollBar>
+#include <QTextDocument>
 #include <QTimer>
 #include <QToolButton>
 #include <QVBoxLayout>
@@ -31,7 +32,6 @@ namespace ui::scenarios {
 namespace {
 
 constexpr int side = 18, gap = 4, answerGap = 6, aroundAnswer = 34, mostMeasured = 50;
-constexpr int mostChecks = 2; // lines that get room; one long list would leave the bar empty at every other caption
 constexpr double captionScale = 1.25; // of the heading: it is read from the last row
 
 // As many lines as fit beside the buttons; the last one ends in dots where there is no room for all.
@@ -332,10 +332,10 @@ QString StoryPanel::expectedWords(const Caption& caption) const
         QString words = each.text.toHtmlEscaped();
         if (!each.isMet && !each.instead.isEmpty())
             words = tr("%1 (found: %2)", "what was expected, what is there instead").arg(words, each.instead.toHtmlEscaped());
-        lines << QStringLiteral("<span style=\"color:%1; font-weight:600\">%2</span>&nbsp; %3")
+        lines << QStringLiteral("<span style=\"color:%1; font-weight:600\">%2</span>&nbsp;%3")
                      .arg(mark.name(), each.isMet ? QStringLiteral("✓") : QStringLiteral("✗"), words);
     }
-    return lines.join(QStringLiteral("<br>"));
+    return lines.join(QStringLiteral(" &emsp;")); // With a line for each, one long list would leave the bar empty at every other caption.
 }
 
 void StoryPanel::tell()
@@ -530,7 +530,15 @@ int StoryPanel::heightOf(const Caption& caption, int wide) const
         return text.isEmpty() ? 0 : label->fontMetrics().boundingRect(0, 0, wide, 0, Qt::TextWordWrap, text).height() + gap;
     };
     const int words = heightIn(m_caption, caption.text) + heightIn(m_why, caption.why);
-    const int checks = m_isPresenting || m_story.isGuided ? 0 : heightIn(m_expected, QStringLiteral("✓")) * std::min(static_cast<int>(caption.expected.size()), mostChecks);
+    int checks = 0;
+    if (!m_isPresenting && !m_story.isGuided && !caption.expected.empty()) {
+        QTextDocument list;
+        list.setDefaultFont(m_expected->font());
+        list.setDocumentMargin(0);
+        list.setHtml(expectedWords(caption));
+        list.setTextWidth(wide);
+        checks = static_cast<int>(std::ceil(list.size().height())) + gap;
+    }
     const int takeaway = caption.isEnd ? heightIn(m_moral, takeawayWords(m_story)) : 0;
     if (!caption.question)
         return words + checks + takeaway;

@@ -83,7 +83,7 @@ class Grading(unittest.TestCase):
             file["title"], file["about"], task["hints"], task["goal"][0]["say"] = "New", "New", ["New"], "New"
             file["steps"][-1]["caption"] = "New"
             file["steps"].append({"caption": "New"})
-            task["questions"][0]["answers"][0] += "!"
+            task["questions"][0]["answers"][0]["text"] += "!"
             task["allow"].reverse()
 
         for change, reason, regraded in (

@@ -85,8 +85,8 @@ class FocusTest : public QObject {
     {
         ui::Session& session = m_lab->window.session();
         const std::uint64_t before = session.trace()->size();
-        session.submit(
-            raft::cluster::command::Step{}); // It follows the other commands, and always leaves an event.
+        session.follow();
+        session.stepForward(); // It follows the other commands, and always leaves an event.
         QVERIFY(LabWindow::eventually([&] { return session.state().n > before && !session.isWaiting(); }));
         Q_EMIT session.refreshed();
         for (int depth = 0; depth < 5; ++depth) // A request for a new layout climbs one widget in each round.

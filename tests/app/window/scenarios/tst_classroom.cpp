@@ -170,10 +170,8 @@ private Q_SLOTS:
                 PATIENTLY(room.caption() == i && room.shows(caption.text)
                           && room.session.state().n == caption.n);
                 if (caption.question)
-                    QVERIFY(room.click("Next") && room.shows("The answer is"));
+                    QVERIFY(room.click("Show answer") && room.shows("The answer is"));
                 QVERIFY(room.click(caption.isEnd ? "Next lesson" : "Next"));
-                if (room.session.isRunning())
-                    QVERIFY(room.click("Next")); // skips the animation
             }
             PATIENTLY(room.teller.story().title != story.title);
         }
