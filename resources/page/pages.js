@@ -124,8 +124,9 @@ function pointBelow() {
 
 /** On a phone, a long caption pushes the logs behind the buttons. The picture then shows them instead. */
 function followLogs() {
-  const {bottom, height} = byId("logs").getBoundingClientRect();
-  const edge = byId("turn").offsetHeight > 0 ? byId("turn").getBoundingClientRect().top : innerHeight;
+  const {bottom, height, left} = byId("logs").getBoundingClientRect();
+  const buttons = byId("turn").getBoundingClientRect();
+  const edge = buttons.right > left ? buttons.top : innerHeight; // On a wide screen, they stand beside the logs.
   const areInView = height > 0 && bottom - edge < 16; // The margin below the last row may be hidden.
   if (areInView === picture.areLogsInView) return;
   picture.areLogsInView = areInView;
