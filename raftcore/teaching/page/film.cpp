@@ -200,6 +200,12 @@ public:
         return piece(end);
     }
 
+    const index::RunIndex& indexOfRun()
+    {
+        m_indexer.catchUp(m_run);
+        return runIndex();
+    }
+
 private:
     enum class Fate : std::uint8_t { Delivered, Lost, InFlight };
     struct NodeTracks {
@@ -679,6 +685,11 @@ Camera::~Camera() = default;
 std::optional<Value> Camera::take(std::uint64_t last, Time end, const std::function<bool(double)>& goesOn)
 {
     return m_impl->take(last, end, goesOn);
+}
+
+const index::RunIndex& Camera::indexOfRun()
+{
+    return m_impl->indexOfRun();
 }
 
 Result<Value> filmOf(const trace::TraceStore& run, std::optional<Time> from, std::optional<Time> to,

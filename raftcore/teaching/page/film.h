@@ -8,6 +8,10 @@
 #include <functional>
 #include <set>
 
+namespace raft::index {
+class RunIndex;
+} // namespace raft::index
+
 namespace raft::page {
 
 constexpr std::uint64_t mostPageEvents = 200'000;
@@ -23,6 +27,7 @@ public:
 
     // The frames up to event `last` that earlier calls have not returned. `goesOn` gets 0 to 1, and false cancels.
     std::optional<Value> take(std::uint64_t last, Time end, const std::function<bool(double)>& goesOn = {});
+    const index::RunIndex& indexOfRun(); // of all its events so far
 
 private:
     class Impl;

@@ -2,7 +2,6 @@
 #include "raftcore/teaching/page/player.h"
 
 #include "raftcore/analysis/narration/decision.h"
-#include "raftcore/analysis/narration/labels.h"
 #include "raftcore/analysis/narration/scene.h"
 #include "raftcore/analysis/narration/steps.h"
 #include "raftcore/analysis/position/notation.h"
@@ -348,7 +347,7 @@ private:
 
     Value why(const Request& request)
     {
-        const index::RunIndex index = ui::indexOf(events());
+        const index::RunIndex& index = m_camera->indexOfRun();
         ui::why::Evidence evidence(stateAt(request), request.time(), events(), index);
         evidence.prover = ui::why::proverFor(events());
         const auto [questions, told] = ui::why::explain(evidence, request.subject(),
@@ -383,7 +382,7 @@ private:
         const auto* message = std::get_if<ui::PacketRef>(&subject);
         if (message == nullptr)
             return {};
-        const index::RunIndex index = ui::indexOf(events());
+        const index::RunIndex& index = m_camera->indexOfRun();
         const std::optional<ui::decision::Decision> found =
             ui::decision::Decisions(*m_history, index).ofMessage(message->packet, request.number("event"));
         if (!found)
@@ -401,7 +400,7 @@ private:
     Value fates(const Request& request)
     {
         constexpr std::uint64_t mostShown = 500; // as in resources/page/panels.js
-        const index::RunIndex index = ui::indexOf(events());
+        const index::RunIndex& index = m_camera->indexOfRun();
         const ui::why::Evidence evidence(stateAt(request), request.time(), events(), index);
         ui::why::RunFates judged(evidence);
         Value::Members nodes;
