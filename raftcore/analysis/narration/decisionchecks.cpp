@@ -6,6 +6,7 @@
 
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/reasons.h"
+#include "raftcore/analysis/narration/replication.h"
 #include "raftcore/analysis/narration/rules.h"
 
 #include <algorithm>
@@ -488,10 +489,7 @@ private:
         if (!m_step.rules.isOn(Rule::StrictMajority))
             return;
         const auto storedOn = [&](const NodeId& voter) {
-            if (voter == m_node.id)
-                return m_step.rules.isOn(Rule::OwnDiskCounts) ? m_node.durableIndex : m_node.log.lastIndex();
-            const raft::trace::ProgressView* progress = progressBefore(voter);
-            return voter == m_from ? confirmed : progress != nullptr ? progress->match : Index();
+            return voter == m_from ? confirmed : scene::confirmedIndexOf(voter, m_node, m_step.rules);
         };
         const auto holders = [&](Index index) {
             std::vector<NodeId> nodes = m_node.configuration.members();

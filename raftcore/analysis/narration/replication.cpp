@@ -66,13 +66,12 @@ Overlay::Verdict verdictOn(const EndedPacket& handled, const ClusterState& state
 CommitCount countOf(Index index, const NodeState& leader, const ClusterState& state)
 {
     const raft::RuleBook rules = state.rulesOf(leader.id);
-    const Index own = rules.isOn(raft::Rule::OwnDiskCounts) ? leader.durableIndex : leader.log.lastIndex();
     bool suffices = true;
     const auto among = [&](const std::vector<raft::NodeId>& voters) {
         const auto copies =
             static_cast<std::size_t>(std::ranges::count_if(voters, [&](const raft::NodeId& voter) {
                 const NodeState* node = state.node(voter);
-                return (voter == leader.id ? own : matchIndexOf(leader, voter)) >= index
+                return confirmedIndexOf(voter, leader, rules) >= index
                     && (node == nullptr || !node->hasLostDisk());
             }));
         const std::size_t needed = rules.isOn(raft::Rule::StrictMajority)
@@ -158,6 +157,13 @@ Text wordsOf(const Overlay& overlay)
         : overlay.prevLogIndex.isZero()
         ? Text("AppendEntries")
         : ReplicationTr::tr("prevLogTerm at %1", "an index").arg(text::of(overlay.prevLogIndex));
+}
+
+Index confirmedIndexOf(const raft::NodeId& voter, const NodeState& leader, const raft::RuleBook& rules)
+{
+    if (voter != leader.id)
+        return matchIndexOf(leader, voter);
+    return rules.isOn(raft::Rule::OwnDiskCounts) ? leader.durableIndex : leader.log.lastIndex();
 }
 
 std::vector<CommitCount> commitCountsOf(const NodeState& leader, const ClusterState& state)
