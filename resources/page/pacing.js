@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// What is told while a run plays, and for how long. It follows ui/events/headline.cpp.
+// Chooses the sentence while a run plays, and how long it stays. It follows ui/events/headline.cpp.
 /* global countWhile, filled, labels */
 /* exported Narration */
 "use strict";

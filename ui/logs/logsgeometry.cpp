@@ -112,6 +112,7 @@ Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, dou
 
     const NodeState* const leader = state.leader();
     const NodeState* const compared = comparedWith(state);
+    const bool hasEntries = !lastIndexOf(state).isZero();
     double top = m.headerHeight - scrollY;
     for (const NodeState* each : rowsOf(state)) {
         const NodeState& node = *each;
@@ -165,7 +166,7 @@ Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, dou
             row.commit = markAt(node.commitIndex);
         for (const scene::CommitCount& count : scene::commitCountsOf(node, state))
             row.counts.push_back({count, markAt(count.index).x});
-        if (leader && !row.isLeader && !lastIndexOf(state).isZero()) {
+        if (leader && !row.isLeader && hasEntries) {
             for (const ProgressView& progress : leader->progress) {
                 if (progress.peer != node.id)
                     continue;

@@ -234,13 +234,12 @@ void StoryPanel::setNeighbors(bool hasPrevious, const QString& onward)
 // Next has the width of its last text from the start, so that the buttons beside it stay under the pointer.
 void StoryPanel::measureOnward()
 {
+    setKind(m_next, "primary"); // Its bold type is the wider one.
     m_onwardWidth = 0;
     for (const QString& words : {m_onward, tr("Show answer")}) {
         m_next->setText(words); // until tell()
-        setKind(m_next, "primary");
         m_onwardWidth = std::max(m_onwardWidth, m_next->sizeHint().width());
     }
-    m_isNextPrimary = true;
 }
 
 void StoryPanel::setEndings(std::vector<Variant> endings)
@@ -381,7 +380,7 @@ void StoryPanel::showBody()
     m_endings->setVisible(isOver && m_endings->layout()->count() > 0);
     put(m_expected, caption && !isOpen && !m_isPresenting && !m_story.isGuided ? expectedWords(*caption) : QString());
     const bool hasTask = caption && !isOpen && !caption->task.isEmpty();
-    if (const bool isPrimary = !hasTask && !isOpen; std::exchange(m_isNextPrimary, isPrimary) != isPrimary)
+    if (const bool isPrimary = !hasTask && !isOpen; isPrimary != (m_next->property("kind").toString() == u"primary"))
         setKind(m_next, isPrimary ? "primary" : "");
     m_task->setVisible(hasTask);
     m_task->setEnabled(!m_position.isRunning);

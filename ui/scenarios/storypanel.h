@@ -101,7 +101,7 @@ private:
     Position m_position;
     int m_asked = -1;  // the caption whose question is shown
     int m_chosen = -1; // its answer
-    bool m_isRevealed = false, m_isPresenting = false, m_hasPrevious = false, m_wasOpen = false, m_isNextPrimary = true, m_isAway = false;
+    bool m_isRevealed = false, m_isPresenting = false, m_hasPrevious = false, m_wasOpen = false, m_isAway = false;
     QString m_onward, m_step, m_stepReasons;
     int m_onwardWidth = 0;
     int m_answersWidth = 600;

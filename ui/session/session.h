@@ -27,7 +27,6 @@ class Stepper;
 struct RunPoint;
 struct StepSpan;
 struct StepStory;
-struct WayLeg;
 
 // The one object that views share: the trace, the playhead, the state of the cluster at the playhead, what is
 // selected and hovered, and the way to give commands. GUI thread.
@@ -185,7 +184,6 @@ private:
     bool controlsTime() const { return !m_cluster || m_cluster->controlsTime(); }
     void deliver(const std::vector<raft::cluster::Command>& commands); // when it is their turn
     void steerPicture(const raft::cluster::Command& command);
-    void showEvent(std::uint64_t n);
     void pinAt(std::uint64_t n, raft::Time time);
     void beginStepping();
     void endStepping(); // and a way
@@ -210,7 +208,7 @@ private:
     std::unique_ptr<IndexedHistory> m_history;
     std::shared_ptr<Stepper> m_stepper; // only for a cluster that controls its time
     std::shared_ptr<Way> m_way;
-    mutable std::unique_ptr<raft::trace::History> m_beforeStep; // for the values of the step that is told
+    mutable std::unique_ptr<raft::trace::History> m_beforeStep; // for the values of toldStep()
     // The event and the time at which the user began to step. They take the place of their step's end, so that stepping
     // there and back restores the very picture.
     std::optional<std::pair<std::uint64_t, raft::Time>> m_steppedFrom;

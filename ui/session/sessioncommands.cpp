@@ -84,7 +84,7 @@ void Session::deliver(const std::vector<cluster::Command>& commands)
             m_holds = false;
             wake();
         }
-        // What becomes of one packet is no headline, so it is told as a step.
+        // A command on one packet has no headline, so the views show its step's sentence.
         if (std::holds_alternative<cluster::command::HandlePacket>(command) && m_following && m_clock.paused)
             m_isStepping = true;
         else if (std::holds_alternative<cluster::command::Resume>(command))

@@ -62,7 +62,7 @@ QString noneBefore(Waypoint kind)
     return {};
 }
 
-// How a cluster is told to go on until such a thing happens; nothing where it would wait for the person.
+// The goal of the cluster's Step command. A fault has none, because only the user injects one.
 std::optional<cluster::command::Step::Until> untilOf(Waypoint kind)
 {
     using Until = cluster::command::Step::Until;
@@ -201,7 +201,7 @@ bool Session::showNext(Waypoint kind, std::uint64_t after)
     return next.has_value();
 }
 
-// No step stands for the time before the first.
+// Without a step, it returns to where stepping began, before the first step of the run.
 void Session::showStep(const std::optional<StepSpan>& step, Waypoint kind)
 {
     beginStepping();

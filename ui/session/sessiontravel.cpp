@@ -96,11 +96,6 @@ void Session::seekEvent(std::uint64_t n)
     endStepping();
     leavePresent();
     m_playing = false;
-    showEvent(n);
-}
-
-void Session::showEvent(std::uint64_t n)
-{
     if (n > m_history->available())
         m_history->finishUnlessFromFile();
     pinAt(std::min(n, m_history->available()), {});

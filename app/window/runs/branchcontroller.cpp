@@ -85,7 +85,7 @@ void BranchController::forkHere(const std::vector<cluster::Command>& commands)
     const raft::trace::ClusterState& state = m_session.state();
     const raft::Time playhead = m_session.playhead();
     // What is done to a run that was running goes on running, but not before the commands have arrived.
-    // Whoever steps, or has picked out one packet, keeps the place instead.
+    // The fork stays paused if the user is stepping, or the command is for one packet.
     const bool isPaused = commands.empty() || m_session.isStepping()
         || std::holds_alternative<cluster::command::HandlePacket>(commands.front())
         || (m_session.isClusterPaused() && !m_session.isWaiting());
