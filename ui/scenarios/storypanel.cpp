@@ -334,7 +334,7 @@ QString StoryPanel::expectedWords(const Caption& caption) const
         lines << QStringLiteral("<span style=\"color:%1; font-weight:600\">%2</span>&nbsp;%3")
                      .arg(mark.name(), each.isMet ? QStringLiteral("✓") : QStringLiteral("✗"), words);
     }
-    return lines.join(QStringLiteral(" &emsp;")); // With a line for each, one long list would leave the bar empty at every other caption.
+    return lines.join(QStringLiteral("&nbsp;&nbsp;&nbsp; ")); // With a line for each, one long list would leave the bar empty at every other caption.
 }
 
 void StoryPanel::tell()
