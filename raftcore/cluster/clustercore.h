@@ -57,6 +57,8 @@ public:
     void moveTo(Time time) { m_clock.moveTo(time); }
     bool repeatsStaleRounds() const { return m_options.replica.raft.repeatsStaleRounds; }
     void endStaleRounds(); // and the legacy behavior, which is older
+    bool hasLenientPreVotes() const { return m_options.replica.raft.lenientPreVotes; }
+    void endLenientPreVotes();
     Time now() const { return m_clock.now(); }
     std::uint64_t taken() const { return m_taken; } // as in trace::CommandGiven::after
 

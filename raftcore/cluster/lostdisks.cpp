@@ -57,6 +57,15 @@ void ClusterCore::endStaleRounds()
     }
 }
 
+void ClusterCore::endLenientPreVotes()
+{
+    m_options.replica.raft.lenientPreVotes = false;
+    for (const auto& [id, each] : m_nodes) {
+        if (each->isUp())
+            each->replica->endLenientPreVotes();
+    }
+}
+
 bool ClusterCore::hasIntactDisk(const NodeId& id) const
 {
     const ServerNode* found = node(id);

@@ -49,7 +49,7 @@ void Raft::preVote(Step& step, const NodeId& from, const RequestVote& request)
     Why why;
     if (m_hasForgotten)
         why = why::DiskReplaced{};
-    else if (std::optional<Why> reason = reasonToStick(step, from))
+    else if (std::optional<Why> reason = reasonToDenyPreVote(step, from))
         why = std::move(*reason);
     else if (request.term <= m_currentTerm)
         why = why::TermNotAhead{request.term, m_currentTerm};
@@ -96,15 +96,35 @@ std::optional<Why> Raft::reasonToStick(const Step& step, const NodeId& candidate
 {
     if (!areVotersSticky())
         return std::nullopt;
+    if (std::optional<Why> reason = activeLeader(step, candidate))
+        return reason;
+    if (m_heard && m_heard->leader.isEmpty() && step.now - m_heard->at < m_options.electionTimeoutMin)
+        return why::Started{};
+    return std::nullopt;
+}
+
+// Dissertation §9.6: a node denies a pre-vote while it hears a leader. A pre-vote also predicts the real vote, so a
+// sticky node denies it just after a start too.
+std::optional<Why> Raft::reasonToDenyPreVote(const Step& step, const NodeId& candidate) const
+{
+    if (areVotersSticky())
+        return reasonToStick(step, candidate);
+    return m_options.lenientPreVotes ? std::nullopt : activeLeader(step, candidate);
+}
+
+// A leader is active if it is this node, or if this node has heard it within the minimum election timeout. The candidate
+// does not count, because its request shows that it has stepped down.
+std::optional<Why> Raft::activeLeader(const Step& step, const NodeId& candidate) const
+{
     const Duration window = m_options.electionTimeoutMin;
     if (std::holds_alternative<Leader>(m_role))
         return why::LeaderAlive{m_options.id, Duration(0), window};
-    if (!m_heard || m_heard->leader == candidate)
+    if (!m_heard || m_heard->leader.isEmpty() || m_heard->leader == candidate)
         return std::nullopt;
     const Duration ago = step.now - m_heard->at;
     if (ago >= window)
         return std::nullopt;
-    return m_heard->leader.isEmpty() ? Why(why::Started{}) : Why(why::LeaderAlive{m_heard->leader, ago, window});
+    return why::LeaderAlive{m_heard->leader, ago, window};
 }
 
 } // namespace raft

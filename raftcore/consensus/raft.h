@@ -166,6 +166,9 @@ struct RaftOptions : RaftTuning {
     // After a failed assertion, the step has no effects and all later inputs are ignored. Without this the node
     // goes on, because a lesson may break a rule on purpose.
     bool stopsWhenBroken = false;
+    // Acts as releases up to 0.6.0 did, to replay their runs: without leader stickiness, a node grants a pre-vote even
+    // while it hears a leader.
+    bool lenientPreVotes = false;
 };
 
 // What a node finds on its disk when it comes up.
@@ -229,6 +232,7 @@ public:
     void endLegacyRecovery() { m_options.legacyRecovery = false; }
     void endLegacyBehavior() { m_options.legacyBehavior = false; }
     void endStaleRounds() { m_options.repeatsStaleRounds = false; }
+    void endLenientPreVotes() { m_options.lenientPreVotes = false; }
 
     // The first assertion that failed (assertions.h), or null. With the default rules, no input can cause one.
     const char* brokenInvariant() const { return m_broken; }
@@ -349,6 +353,8 @@ private:
     void tallyPreVotes(Step& step);
     bool areVotersSticky() const;
     std::optional<Why> reasonToStick(const Step& step, const NodeId& candidate) const;
+    std::optional<Why> reasonToDenyPreVote(const Step& step, const NodeId& candidate) const;
+    std::optional<Why> activeLeader(const Step& step, const NodeId& candidate) const;
 
     // rejoining.cpp: after the loss of a disk
     void rejoin(Step& step);

@@ -72,6 +72,7 @@ public:
     void endLegacyRecovery() { m_raft.endLegacyRecovery(); }
     void endLegacyBehavior() { m_raft.endLegacyBehavior(); }
     void endStaleRounds() { m_raft.endStaleRounds(); }
+    void endLenientPreVotes() { m_raft.endLenientPreVotes(); }
     void tune(Time now, const RaftTuning& tuning, ReplicaHost& host);
     void loseLease(Time now, ReplicaHost& host); // the host's clock stood still or was put back
     void expireRequests(Time now, ReplicaHost& host);

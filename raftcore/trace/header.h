@@ -51,11 +51,14 @@ struct Header : RaftTuning {
     std::optional<KnownFacts> known;  // none: all facts, or only terms and roles for Mode::Imported
     std::vector<std::string> sources; // the log files that events were read from (Event::source)
     bool electionsByHand = false;     // at the beginning; an `admin` event changes it
+    // The first event at which PreVote alone protects an active leader (see RaftOptions::lenientPreVotes). 0 = never.
+    std::uint64_t strictPreVotesFrom = 1;
 
     bool knows(Known fact) const
     {
         return known ? known->has(fact) : mode != Mode::Imported || fact == Known::Terms || fact == Known::Roles;
     }
+    bool hasStrictPreVotesAt(std::uint64_t n) const { return strictPreVotesFrom != 0 && n >= strictPreVotesFrom; }
     const RaftTuning& tuning() const { return *this; }
     friend bool operator==(const Header&, const Header&) = default;
 };

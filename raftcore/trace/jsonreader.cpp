@@ -131,6 +131,9 @@ Result<Header> headerFromJson(std::string_view line)
     header.freshRoundsFrom = 0;
     if (find(document, "freshRoundsFrom"))
         in.member(document, "freshRoundsFrom", header.freshRoundsFrom);
+    header.strictPreVotesFrom = 0;
+    if (find(document, "strictPreVotesFrom"))
+        in.member(document, "strictPreVotesFrom", header.strictPreVotesFrom);
     in.member(document, "latePackets", header.latePackets);
     in.member(document, "electionsByHand", header.electionsByHand);
     in.member(document, "noAbstentions", header.noAbstentions);

@@ -103,6 +103,8 @@ std::string toJsonLine(const Header& header)
         out.member("revisedFrom", header.revisedFrom);
     if (header.freshRoundsFrom != 0)
         out.member("freshRoundsFrom", header.freshRoundsFrom);
+    if (header.strictPreVotesFrom != 0)
+        out.member("strictPreVotesFrom", header.strictPreVotesFrom);
     if (header.latePackets)
         out.member("latePackets", true);
     if (header.electionsByHand)

@@ -20,6 +20,7 @@ trace::Header headerOf(const LabOptions& options)
     trace::Header header = headerOf(trace::Mode::Lab, options, nodes, nodes, clusterName(options.seed));
     header.started = options.started;
     header.freshRoundsFrom = options.freshRoundsFrom;
+    header.strictPreVotesFrom = options.strictPreVotesFrom;
     header.requestTimeout = options.requestTimeout;
     header.maxAppendBytes = options.maxAppendBytes;
     if (!options.schedule.empty())
@@ -42,6 +43,18 @@ void putInOrder(std::vector<Planned>& schedule)
 
 } // namespace
 
+bool dependsOnStrictPreVotes(const LabOptions& options)
+{
+    const auto isEver = [&options](Rule rule, bool on) {
+        const auto switchesIt = [&](const Planned& planned) {
+            const auto* set = std::get_if<command::SetRule>(&planned.command);
+            return set != nullptr && set->rule == rule && set->on == on;
+        };
+        return options.rules.isOn(rule) == on || std::ranges::any_of(options.schedule, switchesIt);
+    };
+    return isEver(Rule::PreVote, true) && isEver(Rule::LeaderStickiness, false);
+}
+
 CoreOptions Lab::coreOptions(const LabOptions& options)
 {
     const std::vector<NodeId> nodes = numberedNodes(options.nodes);
@@ -49,6 +62,7 @@ CoreOptions Lab::coreOptions(const LabOptions& options)
     codec.cluster = clusterName(options.seed);
     CoreOptions core = coreOptionsOf(options, Configuration::ofVoters(nodes), nodes, codec);
     core.replica.raft.repeatsStaleRounds = options.freshRoundsFrom != 1;
+    core.replica.raft.lenientPreVotes = options.strictPreVotesFrom != 1;
     if (options.maxAppendBytes != 0)
         core.replica.raft.maxAppendBytes = options.maxAppendBytes;
     if (options.requestTimeout > Duration::zero())
@@ -113,11 +127,13 @@ const Planned* Lab::due() const
     return !item || next.at <= *item ? &next : nullptr;
 }
 
-void Lab::endStaleRoundsWhenDue(std::uint64_t nextEvent)
+void Lab::endOldBehaviorsWhenDue(std::uint64_t nextEvent)
 {
-    const std::uint64_t from = trace()->header().freshRoundsFrom;
-    if (from != 0 && nextEvent >= from)
+    const trace::Header& header = trace()->header();
+    if (m_core.repeatsStaleRounds() && header.freshRoundsFrom != 0 && nextEvent >= header.freshRoundsFrom)
         m_core.endStaleRounds();
+    if (m_core.hasLenientPreVotes() && header.hasStrictPreVotesAt(nextEvent))
+        m_core.endLenientPreVotes();
 }
 
 std::optional<Time> Lab::dueTime() const
@@ -165,8 +181,7 @@ bool Lab::step()
         return true;
     if (m_program && m_program->hasEnded())
         return false;
-    if (m_core.repeatsStaleRounds())
-        endStaleRoundsWhenDue(trace()->size() + 1);
+    endOldBehaviorsWhenDue(trace()->size() + 1);
     if (const Planned* command = due()) {
         ++m_planned;
         m_core.moveTo(command->at);
@@ -219,6 +234,7 @@ void Lab::forgetPlaces()
 
 Result<Ok> Lab::give(const Command& command)
 {
+    endOldBehaviorsWhenDue(trace()->size() + 1);
     m_given.push_back(Planned{now(), command, m_steps, true, m_recorder.store()->size(), false});
     const Result<Ok> done = carryOut(command);
     m_given.back().refused = !done;
@@ -273,6 +289,7 @@ std::unique_ptr<Lab> forkLab(LabOptions options, std::vector<Planned> schedule, 
 {
     options.schedule = std::move(schedule);
     options.freshRoundsFrom = std::min(options.freshRoundsFrom, n + 1);
+    options.strictPreVotesFrom = std::min(options.strictPreVotesFrom, n + 1);
     auto fork = std::make_unique<Lab>(std::move(options), std::move(observers));
     return fork->runAgain(n, progress) ? std::move(fork) : nullptr;
 }

@@ -25,7 +25,12 @@ struct LabOptions : ClusterOptions {
     std::uint64_t freshRoundsFrom = 1; // as in trace::Header; only the replay of an older release's data sets it
     // Its nodes run in place of ours (labprogram.h). It has its own timers, rules and disks.
     std::shared_ptr<const LabProgram> program{};
+    std::uint64_t strictPreVotesFrom = 1; // as in trace::Header; it is for the runs of releases up to 0.6.0
 };
+
+// Whether `strictPreVotesFrom` can change this run. For that, the rules or the schedule must have PreVote on at some
+// time, and leader stickiness off at some time.
+bool dependsOnStrictPreVotes(const LabOptions& options);
 
 // Whether a Lab can be made of them; the error is for a person.
 inline Result<Ok> checkLab(const LabOptions& options) { return checkOptions(options); }
@@ -81,7 +86,7 @@ public:
 
 private:
     void forgetPlaces();
-    void endStaleRoundsWhenDue(std::uint64_t nextEvent);
+    void endOldBehaviorsWhenDue(std::uint64_t nextEvent);
     friend class Reenactor;
     struct Parts {
         LabOptions options;

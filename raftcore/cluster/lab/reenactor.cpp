@@ -115,7 +115,7 @@ Result<std::unique_ptr<Reenactor>> Reenactor::create(const trace::Header& record
     header.mode = trace::Mode::Lab;
     header.origin = options.origin;
     // A fork of an older recording continues as today's nodes act.
-    for (std::uint64_t* from : {&header.recoveryFrom, &header.revisedFrom, &header.freshRoundsFrom}) {
+    for (std::uint64_t* from : {&header.recoveryFrom, &header.revisedFrom, &header.freshRoundsFrom, &header.strictPreVotesFrom}) {
         if (options.origin && (*from == 0 || *from > options.until))
             *from = options.until + 1;
     }
@@ -127,6 +127,7 @@ Result<std::unique_ptr<Reenactor>> Reenactor::create(const trace::Header& record
     parts.store = std::make_shared<trace::TraceStore>(std::move(header), options.limits);
     parts.core = coreOptionsOf(parts.options, recorded.configuration, recorded.nodes, codecOf(recorded));
     parts.core.replica.raft.repeatsStaleRounds = recorded.freshRoundsFrom != 1;
+    parts.core.replica.raft.lenientPreVotes = recorded.strictPreVotesFrom != 1;
     if (recorded.requestTimeout > Duration::zero())
         parts.core.replica.requestTimeout = recorded.requestTimeout;
     if (recorded.maxAppendBytes > 0)
@@ -293,8 +294,7 @@ void Reenactor::drive(const trace::Event& event)
         if (const std::uint64_t from = m_lab->trace()->header().revisedFrom; from != 0 && event.n >= from)
             core().endLegacyBehavior();
     }
-    if (core().repeatsStaleRounds())
-        m_lab->endStaleRoundsWhenDue(event.n);
+    m_lab->endOldBehaviorsWhenDue(event.n);
     if (!event.node.isEmpty() && core().node(event.node) == nullptr)
         return differ(event, nullptr);
     const std::optional<Time> next = core().nextTime();
@@ -351,6 +351,7 @@ std::unique_ptr<Lab> Reenactor::release()
     core().m_options.recordedDraw = {};
     core().endLegacyRecovery();
     core().endStaleRounds();
+    core().endLenientPreVotes();
     m_lab->m_recorder.putAside({});
     for (trace::Event& event : std::exchange(m_made, {}))
         m_lab->m_recorder.record(event.t, event.node, std::move(event.body));
