@@ -63,7 +63,8 @@ public:
     {
         if (!m_object.IsObject())
             return m_lines.error(m_object, {}, ErrorText::tr("“cluster” should be an object"));
-        std::vector<std::string_view> names{"nodes", "seed", "rules", "paper", "off", "on", "disks", "maxAppendBytes", "latePackets", "electionsByHand"};
+        std::vector<std::string_view> names{"nodes", "seed", "rules", "paper", "off", "on", "disks", "maxAppendBytes", "latePackets", "electionsByHand",
+                                            "strictPreVotesFrom"};
         for (const NamedTime& each : timesOf(m_out))
             names.push_back(each.name);
         for (const NamedLimit& each : limitsOf(m_out))
@@ -83,6 +84,7 @@ public:
             time(each.name, each.value);
         flag("latePackets", m_out.latePackets);
         flag("electionsByHand", m_out.electionsByHand);
+        number("strictPreVotesFrom", m_out.strictPreVotesFrom, Term::limit - 1);
         readRules();
         readDisks();
         if (m_error)
@@ -326,6 +328,8 @@ std::string toJson(const LabOptions& given)
         out.member("latePackets", true);
     if (options.electionsByHand)
         out.member("electionsByHand", true);
+    if (options.strictPreVotesFrom != 1)
+        out.member("strictPreVotesFrom", options.strictPreVotesFrom);
     std::vector<Rule> on;
     for (const RuleInfo& info : allRules()) {
         if (options.rules.isOn(info.rule) && !info.onByDefault)

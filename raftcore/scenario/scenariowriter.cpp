@@ -268,6 +268,8 @@ Scenario fromRun(const cluster::LabOptions& options, const std::vector<cluster::
     scenario.about = caption;
     scenario.cluster = options;
     scenario.cluster.schedule = schedule;
+    if (!cluster::dependsOnStrictPreVotes(scenario.cluster))
+        scenario.cluster.strictPreVotesFrom = 1;
     Step step;
     const auto condition = [](const std::string& json) {
         Result<Condition> made = conditionFromText(json);

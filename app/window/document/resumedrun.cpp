@@ -24,6 +24,10 @@ std::unique_ptr<raft::cluster::Lab> repeated(const SavedBranch& branch, const Sa
         return nullptr;
     raft::cluster::LabOptions options = *branch.setup;
     options.freshRoundsFrom = branch.trace->header().freshRoundsFrom;
+    // A run of a release up to 0.6.0 is repeated as it was, and continues under today's rule.
+    const bool isOld = branch.trace->header().strictPreVotesFrom == 0 && options.strictPreVotesFrom == 1;
+    if (isOld && raft::cluster::dependsOnStrictPreVotes(options))
+        options.strictPreVotesFrom = branch.events + 1;
     auto lab = raft::cluster::forkLab(std::move(options), branch.setup->schedule, branch.events,
                                       raft::scenario::monitors(), progress);
     const std::uint64_t stored = branch.trace->size();

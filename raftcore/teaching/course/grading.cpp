@@ -71,6 +71,16 @@ void noteHints(const Assignment& assignment, const Submission& submission, const
         result.fingerprint = moves;
 }
 
+// The lenient pre-votes of an old submission end at the event `latest`, unless the exercise itself asks for them.
+std::uint64_t firstStrictEvent(const Assignment& assignment, const Submission& submission,
+                               std::uint64_t latest)
+{
+    const std::uint64_t played = submission.strictPreVotesFrom;
+    if (played == assignment.scenario.cluster.strictPreVotesFrom)
+        return played;
+    return played == 0 ? latest : std::min(played, latest);
+}
+
 // The Lab after the steps of the solution.
 Result<std::unique_ptr<cluster::Lab>> playSolutionSteps(const Assignment& assignment)
 {
@@ -122,14 +132,22 @@ Result<Submission> solve(const Assignment& assignment)
 Result<Assignment> assignFor(const Submission& submission, scenario::Scenario exercise,
                              const std::string& normalizedStudent)
 {
-    if (submission.freshRoundsFrom == 1)
-        return assign(std::move(exercise), submission.student, normalizedStudent);
-    exercise.cluster.freshRoundsFrom = 0;
+    const bool hasStaleRounds = submission.freshRoundsFrom != 1;
+    if (hasStaleRounds)
+        exercise.cluster.freshRoundsFrom = 0;
+    const std::uint64_t asWritten =
+        std::exchange(exercise.cluster.strictPreVotesFrom, submission.strictPreVotesFrom);
     Result<Assignment> assignment = assign(std::move(exercise), submission.student, normalizedStudent);
-    if (assignment) { // Whoever starts over plays under today's rules.
+    if (!assignment)
+        return assignment;
+    // Whoever starts over plays under today's rules.
+    if (hasStaleRounds) {
         assignment->scenario.cluster.freshRoundsFrom = 1;
         assignment->options.freshRoundsFrom = assignment->startEvent + 1;
     }
+    assignment->scenario.cluster.strictPreVotesFrom = asWritten;
+    assignment->options.strictPreVotesFrom =
+        firstStrictEvent(*assignment, submission, assignment->startEvent + 1);
     return assignment;
 }
 
@@ -141,6 +159,7 @@ Replay replay(const Assignment& assignment, const Submission& submission)
     Assignment asPlayed = assignment;
     asPlayed.options.freshRoundsFrom =
         submission.freshRoundsFrom == 0 ? end : std::min(submission.freshRoundsFrom, end);
+    asPlayed.options.strictPreVotesFrom = firstStrictEvent(assignment, submission, end);
     Replay replayed{startLab(asPlayed), {}};
     cluster::Lab& lab = *replayed.lab;
     const trace::TraceStore& run = *lab.trace();

@@ -47,6 +47,7 @@ Submission submissionOf(const Assignment& assignment, const trace::TraceStore& r
     Submission submission{
         assignment.student, studentsCopy(assignment.scenario), {}, status.event, std::move(answers)};
     submission.freshRoundsFrom = run.header().freshRoundsFrom;
+    submission.strictPreVotesFrom = run.header().strictPreVotesFrom;
     run.forEach(assignment.startEvent + 1, status.event, [&submission](const trace::Event& event) {
         if (const auto* given = std::get_if<trace::CommandGiven>(&event.body)) {
             if (Result<cluster::Command> command = cluster::commandFromTrace(given->command))
@@ -74,6 +75,7 @@ std::string toJson(const Submission& submission)
     }
     json.append("],\n \"events\": ").append(std::to_string(submission.events));
     json.append(",\n \"freshRoundsFrom\": ").append(std::to_string(submission.freshRoundsFrom));
+    json.append(",\n \"strictPreVotesFrom\": ").append(std::to_string(submission.strictPreVotesFrom));
     return json.append(",\n \"exercise\": ").append(scenario::toJson(submission.exercise)).append("}\n");
 }
 
@@ -105,10 +107,13 @@ Result<Submission> submissionFromJson(std::string_view text)
         return lines->error(root, "student",
                             ErrorText::tr("should be a string of at most %1 bytes").arg(longestStudentId));
     submission.events = trace::find(root, "events")->GetUint64();
-    const Json* freshRoundsFrom = trace::find(root, "freshRoundsFrom");
-    if (freshRoundsFrom != nullptr && !freshRoundsFrom->IsUint64())
-        return invalid("freshRoundsFrom");
-    submission.freshRoundsFrom = freshRoundsFrom != nullptr ? freshRoundsFrom->GetUint64() : 0;
+    for (const auto& [name, out] : {std::pair("freshRoundsFrom", &submission.freshRoundsFrom),
+                                    std::pair("strictPreVotesFrom", &submission.strictPreVotesFrom)}) {
+        const Json* event = trace::find(root, name);
+        if (event != nullptr && !event->IsUint64())
+            return invalid(name);
+        *out = event != nullptr ? event->GetUint64() : 0;
+    }
     for (const Json& answer : trace::find(root, "answers")->GetArray()) {
         if (!answer.IsNull() && !answer.IsUint())
             return invalid("answers");

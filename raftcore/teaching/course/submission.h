@@ -23,7 +23,7 @@ struct Submission {
     std::vector<Move> moves;
     std::uint64_t events = 0; // the length of the run
     Answers answers;
-    std::uint64_t freshRoundsFrom = 1; // as in trace::Header: 0 in the files of releases up to 0.3.0
+    std::uint64_t freshRoundsFrom = 1;    // as in trace::Header: 0 in the files of releases up to 0.3.0
     std::uint64_t strictPreVotesFrom = 1; // likewise: 0 in the files of releases up to 0.6.0
 };
 

@@ -213,16 +213,23 @@ private:
         const std::string variant = lesson.clusterOf(request.text("variant")) != nullptr
             ? request.text("variant")
             : std::string(scenario::standard);
+        const Result<course::Submission> attempt = course::submissionFromJson(request.text("attempt"));
+        const bool resumes = attempt && lesson.exercise
+            && course::differenceBetween(attempt->exercise, lesson, course::Grading::AgainstNewGoal)
+                   .isEmpty();
+        // An attempt of an older release must start where the exercise's steps ended then.
+        scenario::Scenario asPlayed = lesson;
+        if (resumes)
+            asPlayed.cluster.strictPreVotesFrom = attempt->strictPreVotesFrom;
         Result<StagedLesson> staged =
-            stage(lesson, texts ? *texts : scenario::Texts(), variant, request.student());
+            stage(asPlayed, texts ? *texts : scenario::Texts(), variant, request.student());
         if (!staged)
             return staged.error();
         begin(std::move(*staged), !lesson.exercise);
-        const Result<course::Submission> attempt = course::submissionFromJson(request.text("attempt"));
-        if (attempt && m_run.assignment
-            && course::differenceBetween(attempt->exercise, lesson, course::Grading::AgainstNewGoal)
-                   .isEmpty())
+        if (resumes) {
+            m_run.assignment->scenario.cluster.strictPreVotesFrom = lesson.cluster.strictPreVotesFrom;
             use(course::replay(*m_run.assignment, allowedPart(*attempt, *lesson.exercise)).lab);
+        }
         return Value::object({{"piece", piece()}});
     }
 
@@ -268,6 +275,7 @@ private:
         if (m_isLesson || n < events().size() || time < m_run.lab->now()) {
             cluster::LabOptions options = optionsWithCommands();
             options.freshRoundsFrom = std::min(options.freshRoundsFrom, n + 1);
+            options.strictPreVotesFrom = std::min(options.strictPreVotesFrom, n + 1);
             auto lab = watchedLab(std::move(options));
             lab->runAgain(n);
             lab->dropPlan();

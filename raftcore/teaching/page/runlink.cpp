@@ -12,6 +12,16 @@ namespace {
 constexpr std::string_view linkMark = "#run=";
 constexpr std::string_view linkDigits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
+// A link's cluster has this member whenever the run depends on it. If it is missing then, a release up to 0.6.0 made
+// the link. All other links leave it out, so that the pages of those releases can still open them.
+constexpr const char* preVoteMember = "strictPreVotesFrom";
+
+bool hasPreVoteMember(const trace::Json& file)
+{
+    const trace::Json* setup = trace::find(file, "cluster");
+    return setup != nullptr && trace::find(*setup, preVoteMember) != nullptr;
+}
+
 // Reads values of `from` bits and writes values of `to` bits.
 std::string regrouped(std::string_view values, unsigned from, unsigned to)
 {
@@ -45,12 +55,18 @@ scenario::Scenario asScenario(const LinkedRun& run)
 
 Result<std::string> linkTo(const LinkedRun& run)
 {
-    const std::string file = scenario::toJson(asScenario(run));
+    const scenario::Scenario linked = asScenario(run);
+    const std::string file = scenario::toJson(linked);
     const Result<trace::JsonLines> json = trace::JsonLines::parse(file);
     if (!json)
         return json.error();
+    rapidjson::Document root;
+    root.CopyFrom(json->root(), root.GetAllocator());
+    if (cluster::dependsOnStrictPreVotes(linked.cluster) && !hasPreVoteMember(root))
+        root.FindMember("cluster")->value.AddMember(rapidjson::StringRef(preVoteMember), 1,
+                                                    root.GetAllocator());
     std::string link(linkMark);
-    for (const char digit : regrouped(trace::serialized(json->root()), 8, 6))
+    for (const char digit : regrouped(trace::serialized(root), 8, 6))
         link += linkDigits[static_cast<std::size_t>(digit)];
     if (link.size() > longestLink || run.end > longestLinkedRun)
         return linkTooLarge();
@@ -73,7 +89,8 @@ Result<LinkedRun> runOfLink(std::string_view link)
     std::string digits;
     for (const char letter : link.substr(0, link.find_first_not_of(linkDigits)))
         digits += static_cast<char>(linkDigits.find(letter));
-    const Result<scenario::Scenario> read = scenario::fromJson(regrouped(digits, 6, 8));
+    const std::string file = regrouped(digits, 6, 8);
+    const Result<scenario::Scenario> read = scenario::fromJson(file);
     if (!read || read->steps.size() != 1 || !cluster::checkLab(read->cluster))
         return damaged;
     const std::optional<scenario::Condition>& until = read->steps.front().until;
@@ -81,12 +98,19 @@ Result<LinkedRun> runOfLink(std::string_view link)
         return damaged;
     if (until->time > longestLinkedRun)
         return linkTooLarge();
-    cluster::Lab lab(read->cluster);
+    cluster::LabOptions options = read->cluster;
+    const Result<trace::JsonLines> json = trace::JsonLines::parse(file);
+    const bool isOld = cluster::dependsOnStrictPreVotes(options) && json && !hasPreVoteMember(json->root());
+    if (isOld)
+        options.strictPreVotesFrom = 0;
+    cluster::Lab lab(options);
     const auto isTooLong = [&lab] { return std::max(lab.trace()->size(), lab.steps()) > mostPageEvents; };
     lab.runUntil(until->time, isTooLong);
     if (isTooLong())
         return linkTooLarge();
-    return LinkedRun{read->cluster, until->time};
+    if (isOld) // After the link's end, the run continues under today's rule.
+        options.strictPreVotesFrom = lab.trace()->size() + 1;
+    return LinkedRun{std::move(options), until->time};
 }
 
 } // namespace raft::page
