@@ -62,7 +62,7 @@ constexpr std::array<LineInfo, lineCount> lines{{
     {Line::VoteTaken, Group::Votes, QT_TRANSLATE_NOOP("ui::alight", "Deny the vote if it has already gone to another candidate in this term."), cite::paper("5.2"), {}, Rule::OneVoteATerm},
     {Line::VoteBehind, Group::Votes, QT_TRANSLATE_NOOP("ui::alight", "Deny the vote if the candidate's log is less up-to-date. The last term decides; if it is equal, the length decides."), cite::paper("5.4.1"), {}, Rule::ElectionRestriction},
     {Line::VoteGiven, Group::Votes, QT_TRANSLATE_NOOP("ui::alight", "Otherwise, grant the vote."), cite::paper("5.2")},
-    {Line::PreVoteAnswer, Group::Votes, QT_TRANSLATE_NOOP("ui::alight", "Reply to a pre-vote without changing the term, the vote or the election timer."), {}, cite::dissertation("9.6"), Rule::PreVote},
+    {Line::PreVoteAnswer, Group::Votes, QT_TRANSLATE_NOOP("ui::alight", "Deny a pre-vote if a leader is active. A pre-vote changes no term, vote or timer."), {}, cite::dissertation("9.6"), Rule::PreVote},
 
     {Line::AppendOld, Group::Appends, QT_TRANSLATE_NOOP("ui::alight", "Reject the request if the leader's term is out of date."), cite::paper("5.1")},
     {Line::AppendMismatch, Group::Appends, QT_TRANSLATE_NOOP("ui::alight", "Reject the request if the log has no entry that matches prevLogIndex and prevLogTerm."), cite::paper("5.3"), {}, Rule::LogMatchingCheck},

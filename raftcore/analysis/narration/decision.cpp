@@ -75,7 +75,8 @@ std::vector<Check> checksOfInput(const trace::Event& input, const raft::Message*
     if (!run.knows(trace::Known::Reasons) || node == nullptr || lacksMessage)
         return {};
     const auto effects = effectsOf(input, store);
-    return effects ? checksOf({input, message, *effects, *node, before.rulesOf(input.node), run})
+    const bool isStrict = store.header().hasStrictPreVotesAt(input.n);
+    return effects ? checksOf({input, message, *effects, *node, before.rulesOf(input.node), run, isStrict})
                    : std::vector<Check>();
 }
 

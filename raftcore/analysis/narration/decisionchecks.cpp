@@ -248,8 +248,12 @@ private:
             return add(Mark::Refused, reasons::of(*vote).clause, deny, reasons::lineOf(*vote));
 
         const auto votedFor = seen<raft::TermChanged>() != nullptr ? std::nullopt : m_node.votedFor;
-        if (m_step.rules.isOn(Rule::LeaderStickiness) && (request.pre || (!request.transfer && !votedFor)))
-            add(Mark::Passed, tr("it knows of no other active leader"), goOn(), Line::VoteSticky);
+        const bool isSticky = m_step.rules.isOn(Rule::LeaderStickiness);
+        const bool looksForLeader =
+            request.pre ? isSticky || m_step.hasStrictPreVotes : isSticky && !request.transfer && !votedFor;
+        if (looksForLeader)
+            add(Mark::Passed, tr("it knows of no other active leader"), goOn(),
+                request.pre ? Line::PreVoteAnswer : Line::VoteSticky);
         const Mark mark = isLogCompared ? Mark::Passed : Mark::Refused;
         const Text outcome = isLogCompared ? goOn() : deny;
         if (request.pre)

@@ -13,6 +13,7 @@ struct Step {
     const raft::trace::NodeState& node; // before the input
     raft::RuleBook rules;
     const raft::index::RunIndex& run;
+    bool hasStrictPreVotes = true; // false in the runs of releases up to 0.6.0
 };
 
 // Empty if the step has no checks, or if its effects do not tell how it ended.

@@ -207,16 +207,20 @@ public:
     }
     Info operator()(const why::LeaderAlive& w) const
     {
-        return {
-            w.heardAgo == Duration::zero()
-                ? say(RAFT_TR_NOOP("%1 is the leader"), w.leader)
-                : say(RAFT_TR_NOOP(
-                          "it heard from leader %1 only %2 ago, within the minimum election timeout of %3"),
-                      w.leader, w.heardAgo, w.window),
-            cite::dissertation("4.2.3"), Rule::LeaderStickiness, Line::VoteSticky,
-            say(RAFT_TR_NOOP(
-                "Nodes ignore a candidate's higher term and deny their votes while they hear from "
-                "a leader. A vote request therefore cannot depose a healthy leader."))};
+        const Text clause = w.heardAgo == Duration::zero()
+            ? say(RAFT_TR_NOOP("%1 is the leader"), w.leader)
+            : say(RAFT_TR_NOOP(
+                      "it heard from leader %1 only %2 ago, within the minimum election timeout of %3"),
+                  w.leader, w.heardAgo, w.window);
+        if (const auto* vote = in<VoteDecided>(); vote != nullptr && vote->pre)
+            return {clause, cite::dissertation("9.6"), Rule::PreVote, Line::PreVoteAnswer,
+                    say(RAFT_TR_NOOP(
+                        "Nodes deny pre-votes while they hear from a leader. A node therefore cannot "
+                        "start an election while a majority hears the leader."))};
+        return {clause, cite::dissertation("4.2.3"), Rule::LeaderStickiness, Line::VoteSticky,
+                say(RAFT_TR_NOOP(
+                    "Nodes ignore a candidate's higher term and deny their votes while they hear from "
+                    "a leader. A vote request therefore cannot depose a healthy leader."))};
     }
     Info operator()(const why::QuorumLost& w) const
     {

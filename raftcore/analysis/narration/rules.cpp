@@ -28,7 +28,7 @@ struct Words {
 
 constexpr std::array words{
     Words{Rule::PreVote, RAFT_TRANSLATE_NOOP("ui::rules", "PreVote"),
-          RAFT_TRANSLATE_NOOP("ui::rules", "A node increments its term only after a majority says that it would vote for the node."),
+          RAFT_TRANSLATE_NOOP("ui::rules", "A node increments its term only after a majority says that it would vote for the node. A node that hears from a leader says no."),
           RAFT_TRANSLATE_NOOP("ui::rules", "An isolated node returns with a higher term and deposes a healthy leader.")},
     Words{Rule::CheckQuorum, RAFT_TRANSLATE_NOOP("ui::rules", "CheckQuorum"),
           RAFT_TRANSLATE_NOOP("ui::rules", "A leader steps down if it does not hear from a majority within an election timeout."),
@@ -56,7 +56,7 @@ constexpr std::array words{
           RAFT_TRANSLATE_NOOP("ui::rules", "Duplicated replies can elect a leader without a majority.")},
     Words{Rule::StrictMajority, RAFT_TRANSLATE_NOOP("ui::rules", "Strict majority"),
           RAFT_TRANSLATE_NOOP("ui::rules", "A majority is more than half of all voters. Exactly half is not enough."),
-          RAFT_TRANSLATE_NOOP("ui::rules", "With an even number of voters, both halves of a partition can elect a leader and commit.")},
+          RAFT_TRANSLATE_NOOP("ui::rules", "Half of the voters, rounded down, are enough. Both sides of a partition can then elect a leader and commit.")},
     Words{Rule::TimerOnlyForGoodReason, RAFT_TRANSLATE_NOOP("ui::rules", "Restricted timer resets"),
           RAFT_TRANSLATE_NOOP("ui::rules", "A node resets its election timer when it hears from the current leader, grants a vote, or starts an election or pre-vote. Denying a vote does not reset it."),
           RAFT_TRANSLATE_NOOP("ui::rules", "A candidate that cannot win keeps resetting the other nodes' timers, so no leader is elected.")},

@@ -136,7 +136,7 @@ private Q_SLOTS:
         QCOMPARE(refused(why::LogBehind{}), Acted{Line::VoteBehind});
         QCOMPARE(refused(why::LeaderAlive{}), Acted{Line::VoteSticky});
         QCOMPARE(refused(why::LogBehind{}, true), Acted{Line::PreVoteAnswer});
-        QCOMPARE(refused(why::LeaderAlive{}, true), (Acted{Line::VoteSticky, Line::PreVoteAnswer}));
+        QCOMPARE(refused(why::LeaderAlive{}, true), Acted{Line::PreVoteAnswer});
     }
 
     void whoTakesAnEntryDecidesWhichLineActs()

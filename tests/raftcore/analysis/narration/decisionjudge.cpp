@@ -332,7 +332,7 @@ QString orderOf(const Step& step)
     if (!step.message)
         return "(XO)+";
     const std::map<MessageKind, QString> orders{{MessageKind::RequestVote, "T(X|L?VG?)?"},
-                                                {MessageKind::PreVote, "L?TG?"},
+                                                {MessageKind::PreVote, "LTG?"},
                                                 {MessageKind::VoteAccepted, "T(R[XW]?)?"},
                                                 {MessageKind::VoteRejected, "T(R[XW]?)?"},
                                                 {MessageKind::PreVoteAccepted, "R(T[XW]?)?"},

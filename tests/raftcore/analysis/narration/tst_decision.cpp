@@ -94,7 +94,7 @@ private Q_SLOTS:
             for (const Rule rule : {Rule::StepDownOnHigherTerm, Rule::IgnoreStaleReplies, Rule::OneVoteATerm,
                                     Rule::ElectionRestriction, Rule::CountVotersOnce, Rule::StrictMajority,
                                     Rule::TruncateOnConflictOnly, Rule::CommitWithinMatch,
-                                    Rule::CommitOwnTermOnly, Rule::OwnDiskCounts}) {
+                                    Rule::CommitOwnTermOnly, Rule::OwnDiskCounts, Rule::LeaderStickiness}) {
                 books.emplace_back(name + " without " + QString::fromStdString(std::string(toString(rule))),
                                    rulesOf(set));
                 books.back().second.set(rule, false);
