@@ -8,6 +8,7 @@
 #include "app/cli/tr.h"
 #include "app/cli/whytext.h"
 #include "app/support/progress.h"
+#include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/jobs/parallel.h"
 #include "raftcore/scenario/runner.h"
@@ -291,6 +292,13 @@ void tellWhyNotLive(Terminal& terminal, const soak::Found& found, const raft::cl
     tellWhyStuck(terminal, question, state, lab.now(), *lab.trace());
 }
 
+void tellViolation(Terminal& terminal, const soak::Found& found, const std::vector<raft::trace::Violated>& violations)
+{
+    const auto violated = std::ranges::find_if(violations, [&](const auto& each) { return each.why.code == found.code; });
+    if (violated != violations.end())
+        terminal.line(ui::Narrator().tell({found.event, found.at, raft::NodeId(), *violated}).line());
+}
+
 // As a scenario, which is tried at once: whoever opens the file must see what was found.
 int keep(Terminal& terminal, const SoakArguments& arguments, const Seeds::Hit& hit)
 {
@@ -312,6 +320,8 @@ int keep(Terminal& terminal, const SoakArguments& arguments, const Seeds::Hit& h
     }
     if (hit.found().what == "violates " + std::string(toString(raft::trace::Property::Liveness)))
         tellWhyNotLive(terminal, hit.found(), *played->lab);
+    else
+        tellViolation(terminal, hit.found(), played->report.violations);
     terminal.line(SoakTr::tr("Open it in the window, or run: raftarium-cli scenario run %1").arg(path));
     if (!arguments.trace)
         return 0;

@@ -177,7 +177,7 @@ int check(const app::CommandLine& command)
         const QString form = violated.assumption
             ? TraceTr::tr("AN ASSUMPTION WAS BROKEN: %1 (nodes %2, index %3, term %4; %5; events %6)")
             : TraceTr::tr("VIOLATION: %1 (nodes %2, index %3, term %4; %5; events %6)");
-        printLine(form.arg(ui::Narrator::property(violated.property), ui::text::nodes(violated.nodes), ui::text::of(violated.index),
+        printLine(form.arg(ui::requirementText(violated), ui::text::nodes(violated.nodes), ui::text::of(violated.index),
                        ui::text::of(violated.term), numbersOf(violated.why), events.join(QStringLiteral(", "))));
         if (found->events)
             tellProof(violated, *found->events);

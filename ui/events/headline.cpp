@@ -9,6 +9,7 @@
 #include "raftcore/analysis/narration/scene.h"
 #include "raftcore/analysis/narration/stepstory.h"
 #include "raftcore/analysis/narration/text.h"
+#include "raftcore/analysis/narration/violationtext.h"
 #include "raftcore/trace/leadership.h"
 #include "ui/accessible/items.h"
 #include "ui/session/session.h"
@@ -362,8 +363,8 @@ void Headline::alert()
     const Heard before = std::exchange(m_heard, now);
     if (now.violations > before.violations && !state.violations.empty()) {
         const Violated& broken = state.violations.back();
-        accessible::alert(this, broken.assumption ? tr("Property violated after one of Raft's assumptions was broken: %1").arg(Narrator::property(broken.property))
-                                                  : tr("Property violated: %1").arg(Narrator::property(broken.property)));
+        accessible::alert(this, broken.assumption ? tr("Property violated after one of Raft's assumptions was broken: %1").arg(requirementText(broken))
+                                                  : tr("Property violated: %1").arg(requirementText(broken)));
     } else if (leader && (before.leader != now.leader || before.term != now.term)) {
         accessible::alert(this, tr("%1 is the leader of term %2.").arg(text::of(leader->id), text::of(leader->currentTerm)));
     } else if (!leader && before.leader) {

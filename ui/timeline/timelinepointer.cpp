@@ -2,6 +2,7 @@
 // What the pointer and the keys do on the timeline.
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/text.h"
+#include "raftcore/analysis/narration/violationtext.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 #include "ui/theme/wheelturn.h"
@@ -276,7 +277,9 @@ QString TimelineView::explainMark(QPointF point, const Layout& layout) const
             continue;
         const ViolationMark& violation = m_model.violations()[shape.violation];
         const QString form = violation.isExcused ? tr("Violation after a fault that Raft does not tolerate: %1\n%2") : tr("Violation: %1\n%2");
-        return form.arg(Narrator::property(violation.property), text::clock(violation.at));
+        raft::trace::Event event;
+        const auto* violated = m_session.trace()->read(violation.event, event) ? std::get_if<raft::trace::Violated>(&event.body) : nullptr;
+        return form.arg(violated != nullptr ? requirementText(*violated) : Narrator::property(violation.property), text::clock(violation.at));
     }
     if (!layout.frame.marks.adjusted(0, -2, 0, 2).contains(point))
         return {};

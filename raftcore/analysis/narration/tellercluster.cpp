@@ -323,8 +323,8 @@ Text Teller::operator()(const Violated& e)
     m_story.citation = reasons::citationOf(e.property);
     if (Text diagnosis = diagnosisText(e); !diagnosis.isEmpty())
         return diagnosis;
-    return e.assumption ? tr("violated a property after one of Raft's assumptions was broken: %1").arg(Narrator::property(e.property))
-                        : tr("violated a property: %1").arg(Narrator::property(e.property));
+    return e.assumption ? tr("violated a property after one of Raft's assumptions was broken: %1").arg(requirementText(e))
+                        : tr("violated a property: %1").arg(requirementText(e));
 }
 
 Text Teller::operator()(const Ended&)

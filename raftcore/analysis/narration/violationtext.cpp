@@ -4,6 +4,8 @@
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/text.h"
 
+#include <array>
+
 namespace ui {
 
 namespace {
@@ -21,7 +23,129 @@ Text findingNumber(const raft::trace::Violated& violated, std::string_view name)
     return Text("?");
 }
 
+struct Requirement {
+    std::string_view code;
+    const char* words;
+};
+
+// Most properties demand several things, and their names mention only one. These findings break one of the others.
+constexpr std::array requirements{
+    Requirement{"elected-twice",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "a node is elected at most once per term")},
+    Requirement{"promise-before-durable",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "a vote is on disk before the reply is sent")},
+    Requirement{"request-before-durable",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText",
+                                    "a candidate's term and vote are on disk before it requests votes")},
+    Requirement{"vote-not-written",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "a node writes its vote to disk")},
+    Requirement{"vote-lost-by-disk",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "a durable vote survives a restart")},
+    Requirement{"false-claim",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "a candidate reports the true end of its log")},
+    Requirement{"never-asked",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "a node votes only for a candidate that has asked")},
+    Requirement{"no-majority-of-votes",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText",
+                                    "a leader needs durable votes from a majority in its own term")},
+    Requirement{"term-skipped",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "a node acts only in its current term")},
+    Requirement{"message-above-term",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "a node acts only in its current term")},
+    Requirement{"role-in-other-term",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "a node acts only in its current term")},
+    Requirement{"vote-in-other-term",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "a node acts only in its current term")},
+    Requirement{"leader-entry-of-other-term",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "a leader appends only entries of its own term")},
+    Requirement{
+        "entry-above-term",
+        RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "no entry has a higher term than the node that stores it")},
+    Requirement{"entry-terms-fall",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "terms never decrease along a log")},
+    Requirement{"accepted-before-durable",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "a follower acknowledges only what is on its disk")},
+    Requirement{"chosen-truncated",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "a node never deletes a committed entry")},
+    Requirement{"entries-lost-by-disk",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "durable entries survive a restart")},
+    Requirement{"commit-beyond-log",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "the commit index stays within the log")},
+    Requirement{
+        "commit-skipped",
+        RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "a commit continues from the previous commit index")},
+    Requirement{"match-beyond-log",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "matchIndex stays within the leader's log")},
+    Requirement{"apply-beyond-commit",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "a node applies only committed entries")},
+    Requirement{
+        "state-differs",
+        RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "all state machines have the same state at the same index")},
+    Requirement{
+        "acknowledged-lost",
+        RAFT_TRANSLATE_NOOP("ui::DiagnosisText",
+                            "nodes that lead or commit agree on the log up to each acknowledged write")},
+    Requirement{
+        "acknowledged-not-chosen",
+        RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "a reply to a client rests only on committed entries")},
+    Requirement{
+        "acknowledged-other-entry",
+        RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "a write is committed at the index that its reply names")},
+    Requirement{
+        "acknowledged-other-result",
+        RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "a reply carries the result of the committed command")},
+    Requirement{"refused-took-effect",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "a rejected request never takes effect")},
+    Requirement{"stale-read",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "a read sees every entry committed before it")},
+    Requirement{"two-leases",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "only one node holds a lease at a time")},
+    Requirement{"compacted-before-durable",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText",
+                                    "a node discards entries only after their snapshot is on disk")},
+    Requirement{"log-begins-behind-snapshot",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText",
+                                    "a node discards entries only after their snapshot is on disk")},
+    Requirement{"snapshot-beyond-applied",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText",
+                                    "a snapshot replaces only entries that are committed and applied")},
+    Requirement{"compacted-beyond-applied",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText",
+                                    "a snapshot replaces only entries that are committed and applied")},
+    Requirement{"snapshot-not-chosen",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText",
+                                    "a snapshot replaces only entries that are committed and applied")},
+    Requirement{"snapshot-moved-back",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText",
+                                    "a node installs only a snapshot that is ahead of its commit index")},
+    Requirement{"snapshot-lost-by-disk",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "a durable snapshot survives a restart")},
+    Requirement{
+        "majorities-apart",
+        RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "the majorities of consecutive configurations overlap")},
+    Requirement{"change-before-committed",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText",
+                                    "a membership change waits until the previous one is committed")},
+    Requirement{
+        "change-before-own-term",
+        RAFT_TRANSLATE_NOOP("ui::DiagnosisText",
+                            "a leader commits an entry of its term before it changes the membership")},
+    Requirement{"configuration-unreadable",
+                RAFT_TRANSLATE_NOOP("ui::DiagnosisText", "a configuration entry can be read")},
+};
+
 } // namespace
+
+Text requirementText(const raft::trace::Violated& violated)
+{
+    if (violated.why.code == "no-majority-of-votes" && findingNumber(violated, "ownVoteDurable") == Text("0"))
+        return DiagnosisText::tr("a candidate counts its own vote only if that vote is on its disk");
+    for (const Requirement& each : requirements) {
+        if (each.code == violated.why.code)
+            return raft::translate("ui::DiagnosisText", each.words);
+    }
+    return Narrator::property(violated.property);
+}
 
 Text judgedText(const std::vector<raft::trace::Property>& judged)
 {

@@ -4,8 +4,12 @@
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/trace/store.h"
 
-// Verdicts on the runs of other programs.
+// The words for violations, and for verdicts on the runs of other programs.
 namespace ui {
+
+// The requirement that this violation breaks, such as "a vote is on disk before the reply is sent". Prefer it to the
+// name of the property: a node that replies too early has not broken "one vote per term".
+Text requirementText(const raft::trace::Violated& violated);
 
 // "Judged 2 of 25 properties: …". Empty for an empty list, which stands for our own nodes.
 Text judgedText(const std::vector<raft::trace::Property>& judged);

@@ -80,8 +80,11 @@ private:
         if (!concernsGoal(event.body))
             return;
         m_watch->observe(event);
-        if (!m_seen.found && m_watch->isTrue(m_goal->condition))
-            m_seen.found = Found{m_goal->text, {}, event.t, event.n};
+        if (m_seen.found || !m_watch->isTrue(m_goal->condition))
+            return;
+        // Shrinking keeps the code, so it cannot replace this violation with one of another kind.
+        const auto* violated = std::get_if<trace::Violated>(&event.body);
+        m_seen.found = Found{m_goal->text, violated != nullptr ? violated->why.code : std::string(), event.t, event.n};
     }
 
     Seen& m_seen;
