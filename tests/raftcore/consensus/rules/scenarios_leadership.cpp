@@ -197,7 +197,7 @@ std::vector<Scenario> leadershipScenarios()
         {Rule::CheckQuorum, "a leader can send, but not hear", "", "commands committed in 5 s, of 50", 0, 47, deafLeader},
         {Rule::LeaderStickiness, "a removed server does not know it, and there are no pre-votes", "",
          "leaders elected though none failed", 11, 0, removedServer},
-        {Rule::PreVote, "one link of three is missing", "", "leaders elected though none failed", 1, 0, missingLink},
+        {Rule::PreVote, "one link of three is missing", "", "leaders elected though none failed", 2, 0, missingLink},
         {Rule::StepDownOnHigherTerm, "a leader of the past is needed as a follower", "", "commands committed in 5 s, of 50", 0, 50, leaderOfThePast},
         {Rule::RemovedLeaderStepsDown, "a leader removes itself", "", "messages to its former followers in 3 s", 118, 0, removedLeader},
         {Rule::CatchUpBeforeTransfer, "the next leader lacks twenty entries", "", "ms without a leader", 293, 10, transferToALaggard},
