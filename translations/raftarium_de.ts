@@ -14250,6 +14250,150 @@ hat Index %1 und Term %2</translation>
         <source>acknowledged entry %1 (term %2), and after a restart acted as if it lacked it. Figure 2, State: entries survive a restart, and keep their indexes</source>
         <translation>bestätigte Eintrag %1 (Term %2) und verhielt sich nach einem Neustart, als fehlte er ihm. Abbildung 2, Zustand: Einträge überstehen einen Neustart und behalten ihre Indizes</translation>
     </message>
+    <message>
+        <source>a node is elected at most once per term</source>
+        <translation>ein Knoten wird pro Term höchstens einmal gewählt</translation>
+    </message>
+    <message>
+        <source>a vote is on disk before the reply is sent</source>
+        <translation>eine Stimme steht auf der Festplatte, bevor die Antwort gesendet wird</translation>
+    </message>
+    <message>
+        <source>a candidate&apos;s term and vote are on disk before it requests votes</source>
+        <translation>Term und Stimme eines Kandidaten stehen auf der Festplatte, bevor er um Stimmen bittet</translation>
+    </message>
+    <message>
+        <source>a node writes its vote to disk</source>
+        <translation>ein Knoten schreibt seine Stimme auf die Festplatte</translation>
+    </message>
+    <message>
+        <source>a durable vote survives a restart</source>
+        <translation>eine persistente Stimme übersteht einen Neustart</translation>
+    </message>
+    <message>
+        <source>a candidate reports the true end of its log</source>
+        <translation>ein Kandidat nennt das wahre Ende seines Logs</translation>
+    </message>
+    <message>
+        <source>a node votes only for a candidate that has asked</source>
+        <translation>ein Knoten stimmt nur für einen Kandidaten, der darum gebeten hat</translation>
+    </message>
+    <message>
+        <source>a leader needs durable votes from a majority in its own term</source>
+        <translation>ein Leader braucht in seinem Term persistente Stimmen einer Mehrheit</translation>
+    </message>
+    <message>
+        <source>a node acts only in its current term</source>
+        <translation>ein Knoten handelt nur in seinem aktuellen Term</translation>
+    </message>
+    <message>
+        <source>a leader appends only entries of its own term</source>
+        <translation>ein Leader hängt nur Einträge seines eigenen Terms an</translation>
+    </message>
+    <message>
+        <source>no entry has a higher term than the node that stores it</source>
+        <translation>kein Eintrag hat einen höheren Term als der Knoten, der ihn speichert</translation>
+    </message>
+    <message>
+        <source>terms never decrease along a log</source>
+        <translation>die Terms in einem Log werden nie kleiner</translation>
+    </message>
+    <message>
+        <source>a follower acknowledges only what is on its disk</source>
+        <translation>ein Follower bestätigt nur, was auf seiner Festplatte steht</translation>
+    </message>
+    <message>
+        <source>a node never deletes a committed entry</source>
+        <translation>ein Knoten löscht nie einen committeten Eintrag</translation>
+    </message>
+    <message>
+        <source>durable entries survive a restart</source>
+        <translation>persistente Einträge überstehen einen Neustart</translation>
+    </message>
+    <message>
+        <source>the commit index stays within the log</source>
+        <translation>der Commit-Index bleibt innerhalb des Logs</translation>
+    </message>
+    <message>
+        <source>a commit continues from the previous commit index</source>
+        <translation>ein Commit schließt an den vorigen Commit-Index an</translation>
+    </message>
+    <message>
+        <source>matchIndex stays within the leader&apos;s log</source>
+        <translation>matchIndex bleibt innerhalb des Logs des Leaders</translation>
+    </message>
+    <message>
+        <source>a node applies only committed entries</source>
+        <translation>ein Knoten wendet nur committete Einträge an</translation>
+    </message>
+    <message>
+        <source>all state machines have the same state at the same index</source>
+        <translation>alle Zustandsmaschinen haben beim selben Index denselben Zustand</translation>
+    </message>
+    <message>
+        <source>nodes that lead or commit agree on the log up to each acknowledged write</source>
+        <translation>wer führt oder committet, hat bis zu jedem bestätigten Schreibzugriff dasselbe Log</translation>
+    </message>
+    <message>
+        <source>a reply to a client rests only on committed entries</source>
+        <translation>eine Antwort an einen Client beruht nur auf committeten Einträgen</translation>
+    </message>
+    <message>
+        <source>a write is committed at the index that its reply names</source>
+        <translation>ein Schreibzugriff ist bei dem Index committet, den seine Antwort nennt</translation>
+    </message>
+    <message>
+        <source>a reply carries the result of the committed command</source>
+        <translation>eine Antwort enthält das Ergebnis des committeten Befehls</translation>
+    </message>
+    <message>
+        <source>a rejected request never takes effect</source>
+        <translation>eine abgelehnte Anfrage wird nie wirksam</translation>
+    </message>
+    <message>
+        <source>a read sees every entry committed before it</source>
+        <translation>ein Lesezugriff sieht jeden Eintrag, der vorher committet wurde</translation>
+    </message>
+    <message>
+        <source>only one node holds a lease at a time</source>
+        <translation>nie halten zwei Knoten zugleich eine Lease</translation>
+    </message>
+    <message>
+        <source>a node discards entries only after their snapshot is on disk</source>
+        <translation>ein Knoten verwirft Einträge erst, wenn ihr Snapshot auf der Festplatte steht</translation>
+    </message>
+    <message>
+        <source>a snapshot replaces only entries that are committed and applied</source>
+        <translation>ein Snapshot ersetzt nur committete und angewendete Einträge</translation>
+    </message>
+    <message>
+        <source>a node installs only a snapshot that is ahead of its commit index</source>
+        <translation>ein Knoten installiert nur einen Snapshot, der über seinen Commit-Index hinausgeht</translation>
+    </message>
+    <message>
+        <source>a durable snapshot survives a restart</source>
+        <translation>ein persistenter Snapshot übersteht einen Neustart</translation>
+    </message>
+    <message>
+        <source>the majorities of consecutive configurations overlap</source>
+        <translation>die Mehrheiten aufeinanderfolgender Konfigurationen überschneiden sich</translation>
+    </message>
+    <message>
+        <source>a membership change waits until the previous one is committed</source>
+        <translation>eine Konfigurationsänderung wartet, bis die vorige committet ist</translation>
+    </message>
+    <message>
+        <source>a leader commits an entry of its term before it changes the membership</source>
+        <translation>ein Leader committet einen Eintrag seines Terms, bevor er die Konfiguration ändert</translation>
+    </message>
+    <message>
+        <source>a configuration entry can be read</source>
+        <translation>ein Konfigurationseintrag ist lesbar</translation>
+    </message>
+    <message>
+        <source>a candidate counts its own vote only if that vote is on its disk</source>
+        <translation>ein Kandidat zählt seine eigene Stimme nur, wenn sie auf seiner Festplatte steht</translation>
+    </message>
 </context>
 <context>
     <name>ui::DiagramLegend</name>
@@ -20260,10 +20404,6 @@ ab %2</translation>
         <translation>Andernfalls für den Kandidaten stimmen.</translation>
     </message>
     <message>
-        <source>Reply to a pre-vote without changing the term, the vote or the election timer.</source>
-        <translation>Ein Pre-Vote beantworten, ohne Term, Stimme oder Wahl-Timer zu ändern.</translation>
-    </message>
-    <message>
         <source>Reject the request if the leader&apos;s term is out of date.</source>
         <translation>Ablehnen, wenn der Term des Leaders veraltet ist.</translation>
     </message>
@@ -20386,6 +20526,10 @@ ab %2</translation>
     <message>
         <source>MEMBERSHIP AND LEADERSHIP</source>
         <translation>MITGLIEDER UND ÜBERGABE</translation>
+    </message>
+    <message>
+        <source>Deny a pre-vote if a leader is active. A pre-vote changes no term, vote or timer.</source>
+        <translation>Ein Pre-Vote bei aktivem Leader ablehnen. Es ändert weder Term, Stimme noch Timer.</translation>
     </message>
 </context>
 <context>
@@ -22451,6 +22595,10 @@ ab %2</translation>
         <source>its election timer ran for %2 by its own clock without word from %1</source>
         <translation>sein Wahl-Timer lief nach seiner eigenen Uhr %2 lang, ohne dass er von %1 hörte</translation>
     </message>
+    <message>
+        <source>Nodes deny pre-votes while they hear from a leader. A node therefore cannot start an election while a majority hears the leader.</source>
+        <translation>Solange Knoten von einem Leader hören, lehnen sie Pre-Votes ab. Hört eine Mehrheit den Leader, kann also kein Knoten eine Wahl beginnen.</translation>
+    </message>
 </context>
 <context>
     <name>ui::rules</name>
@@ -22473,10 +22621,6 @@ ab %2</translation>
     <message>
         <source>PreVote</source>
         <translation>PreVote</translation>
-    </message>
-    <message>
-        <source>A node increments its term only after a majority says that it would vote for the node.</source>
-        <translation>Ein Knoten erhöht seinen Term erst, wenn eine Mehrheit signalisiert, dass sie für ihn stimmen würde.</translation>
     </message>
     <message>
         <source>An isolated node returns with a higher term and deposes a healthy leader.</source>
@@ -22573,10 +22717,6 @@ ab %2</translation>
     <message>
         <source>A majority is more than half of all voters. Exactly half is not enough.</source>
         <translation>Eine Mehrheit ist mehr als die Hälfte aller Voter. Genau die Hälfte reicht nicht.</translation>
-    </message>
-    <message>
-        <source>With an even number of voters, both halves of a partition can elect a leader and commit.</source>
-        <translation>Bei gerader Voter-Zahl können beide Hälften einer Partition einen Leader wählen und committen.</translation>
     </message>
     <message>
         <source>Restricted timer resets</source>
@@ -22897,6 +23037,14 @@ ab %2</translation>
     <message>
         <source>A slow disk delays the replies to heartbeats, so CheckQuorum can depose a healthy leader.</source>
         <translation>Eine langsame Festplatte verzögert die Antworten auf Heartbeats, sodass CheckQuorum einen gesunden Leader absetzen kann.</translation>
+    </message>
+    <message>
+        <source>A node increments its term only after a majority says that it would vote for the node. A node that hears from a leader says no.</source>
+        <translation>Ein Knoten erhöht seinen Term erst, wenn eine Mehrheit signalisiert, dass sie für ihn stimmen würde. Wer von einem Leader hört, lehnt ab.</translation>
+    </message>
+    <message>
+        <source>Half of the voters, rounded down, are enough. Both sides of a partition can then elect a leader and commit.</source>
+        <translation>Die abgerundete Hälfte der Voter genügt. Beide Seiten einer Partition können dann einen Leader wählen und committen.</translation>
     </message>
 </context>
 <context>

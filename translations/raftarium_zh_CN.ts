@@ -14223,6 +14223,150 @@ index %1 and term %2</source>
         <source>acknowledged entry %1 (term %2), and after a restart acted as if it lacked it. Figure 2, State: entries survive a restart, and keep their indexes</source>
         <translation>确认了条目 %1（任期 %2），重启后却表现得像没有该条目。图 2，状态：条目在重启后必须保留，且索引不变</translation>
     </message>
+    <message>
+        <source>a node is elected at most once per term</source>
+        <translation>一个节点在每个任期最多当选一次</translation>
+    </message>
+    <message>
+        <source>a vote is on disk before the reply is sent</source>
+        <translation>投票先写入磁盘，再发送响应</translation>
+    </message>
+    <message>
+        <source>a candidate&apos;s term and vote are on disk before it requests votes</source>
+        <translation>候选者先将任期和投票写入磁盘，再请求投票</translation>
+    </message>
+    <message>
+        <source>a node writes its vote to disk</source>
+        <translation>节点将自己的投票写入磁盘</translation>
+    </message>
+    <message>
+        <source>a durable vote survives a restart</source>
+        <translation>已持久化的投票在重启后仍然保留</translation>
+    </message>
+    <message>
+        <source>a candidate reports the true end of its log</source>
+        <translation>候选者如实报告其日志的末尾</translation>
+    </message>
+    <message>
+        <source>a node votes only for a candidate that has asked</source>
+        <translation>节点只投票给请求过投票的候选者</translation>
+    </message>
+    <message>
+        <source>a leader needs durable votes from a majority in its own term</source>
+        <translation>领导者需要在本任期获得多数派已持久化的投票</translation>
+    </message>
+    <message>
+        <source>a node acts only in its current term</source>
+        <translation>节点只在其当前任期内行动</translation>
+    </message>
+    <message>
+        <source>a leader appends only entries of its own term</source>
+        <translation>领导者只追加本任期的条目</translation>
+    </message>
+    <message>
+        <source>no entry has a higher term than the node that stores it</source>
+        <translation>条目的任期不高于存储它的节点的任期</translation>
+    </message>
+    <message>
+        <source>terms never decrease along a log</source>
+        <translation>日志中的任期从不递减</translation>
+    </message>
+    <message>
+        <source>a follower acknowledges only what is on its disk</source>
+        <translation>跟随者只确认已写入其磁盘的内容</translation>
+    </message>
+    <message>
+        <source>a node never deletes a committed entry</source>
+        <translation>节点从不删除已提交的条目</translation>
+    </message>
+    <message>
+        <source>durable entries survive a restart</source>
+        <translation>已持久化的条目在重启后仍然保留</translation>
+    </message>
+    <message>
+        <source>the commit index stays within the log</source>
+        <translation>提交索引不超出日志范围</translation>
+    </message>
+    <message>
+        <source>a commit continues from the previous commit index</source>
+        <translation>每次提交都从上一个提交索引继续</translation>
+    </message>
+    <message>
+        <source>matchIndex stays within the leader&apos;s log</source>
+        <translation>matchIndex 不超出领导者的日志范围</translation>
+    </message>
+    <message>
+        <source>a node applies only committed entries</source>
+        <translation>节点只应用已提交的条目</translation>
+    </message>
+    <message>
+        <source>all state machines have the same state at the same index</source>
+        <translation>所有状态机在同一索引处的状态相同</translation>
+    </message>
+    <message>
+        <source>nodes that lead or commit agree on the log up to each acknowledged write</source>
+        <translation>担任领导者或执行提交的节点，在每个已确认的写入及其之前的日志都一致</translation>
+    </message>
+    <message>
+        <source>a reply to a client rests only on committed entries</source>
+        <translation>给客户端的响应只依据已提交的条目</translation>
+    </message>
+    <message>
+        <source>a write is committed at the index that its reply names</source>
+        <translation>写入提交在其响应所指明的索引处</translation>
+    </message>
+    <message>
+        <source>a reply carries the result of the committed command</source>
+        <translation>响应携带已提交命令的结果</translation>
+    </message>
+    <message>
+        <source>a rejected request never takes effect</source>
+        <translation>被拒绝的请求从不生效</translation>
+    </message>
+    <message>
+        <source>a read sees every entry committed before it</source>
+        <translation>读取能看到在它之前提交的所有条目</translation>
+    </message>
+    <message>
+        <source>only one node holds a lease at a time</source>
+        <translation>同一时刻只有一个节点持有租约</translation>
+    </message>
+    <message>
+        <source>a node discards entries only after their snapshot is on disk</source>
+        <translation>节点只在快照写入磁盘后才丢弃相应条目</translation>
+    </message>
+    <message>
+        <source>a snapshot replaces only entries that are committed and applied</source>
+        <translation>快照只取代已提交且已应用的条目</translation>
+    </message>
+    <message>
+        <source>a node installs only a snapshot that is ahead of its commit index</source>
+        <translation>节点只安装超过其提交索引的快照</translation>
+    </message>
+    <message>
+        <source>a durable snapshot survives a restart</source>
+        <translation>已持久化的快照在重启后仍然保留</translation>
+    </message>
+    <message>
+        <source>the majorities of consecutive configurations overlap</source>
+        <translation>相邻配置的多数派必有交集</translation>
+    </message>
+    <message>
+        <source>a membership change waits until the previous one is committed</source>
+        <translation>成员变更须等待上一次变更提交</translation>
+    </message>
+    <message>
+        <source>a leader commits an entry of its term before it changes the membership</source>
+        <translation>领导者先提交本任期的条目，再变更成员</translation>
+    </message>
+    <message>
+        <source>a configuration entry can be read</source>
+        <translation>配置条目可以解析</translation>
+    </message>
+    <message>
+        <source>a candidate counts its own vote only if that vote is on its disk</source>
+        <translation>候选者只在自己的投票已写入磁盘时才计入该票</translation>
+    </message>
 </context>
 <context>
     <name>ui::DiagramLegend</name>
@@ -20207,10 +20351,6 @@ since %2</source>
         <translation>否则，同意投票。</translation>
     </message>
     <message>
-        <source>Reply to a pre-vote without changing the term, the vote or the election timer.</source>
-        <translation>响应预投票时，不改变任期、投票和选举定时器。</translation>
-    </message>
-    <message>
         <source>Reject the request if the leader&apos;s term is out of date.</source>
         <translation>若领导者的任期已过期，则拒绝请求。</translation>
     </message>
@@ -20337,6 +20477,10 @@ since %2</source>
     <message>
         <source>With PreVote, first ask whether a majority would vote for you.</source>
         <translation>启用 PreVote 时，先询问多数派是否愿意投票给自己。</translation>
+    </message>
+    <message>
+        <source>Deny a pre-vote if a leader is active. A pre-vote changes no term, vote or timer.</source>
+        <translation>有活跃的领导者时拒绝预投票。预投票不改变任期、投票和定时器。</translation>
     </message>
 </context>
 <context>
@@ -22398,6 +22542,10 @@ since %2</source>
         <source>its election timer ran for %2 by its own clock without word from %1</source>
         <translation>按其自身时钟，选举定时器已运行 %2，期间未收到 %1 的消息</translation>
     </message>
+    <message>
+        <source>Nodes deny pre-votes while they hear from a leader. A node therefore cannot start an election while a majority hears the leader.</source>
+        <translation>节点能收到领导者的消息时，会拒绝预投票。因此只要多数派能收到领导者的消息，节点就无法发起选举。</translation>
+    </message>
 </context>
 <context>
     <name>ui::rules</name>
@@ -22420,10 +22568,6 @@ since %2</source>
     <message>
         <source>PreVote</source>
         <translation>PreVote</translation>
-    </message>
-    <message>
-        <source>A node increments its term only after a majority says that it would vote for the node.</source>
-        <translation>只有多数派表示愿意投票给它后，节点才将任期加一。</translation>
     </message>
     <message>
         <source>An isolated node returns with a higher term and deposes a healthy leader.</source>
@@ -22516,10 +22660,6 @@ since %2</source>
     <message>
         <source>A majority is more than half of all voters. Exactly half is not enough.</source>
         <translation>多数派须超过全体投票成员的一半，恰好一半不够。</translation>
-    </message>
-    <message>
-        <source>With an even number of voters, both halves of a partition can elect a leader and commit.</source>
-        <translation>投票成员为偶数时，分区的两半可能各自选出领导者并提交。</translation>
     </message>
     <message>
         <source>Restricted timer resets</source>
@@ -22844,6 +22984,14 @@ since %2</source>
     <message>
         <source>A slow disk delays the replies to heartbeats, so CheckQuorum can depose a healthy leader.</source>
         <translation>慢磁盘会拖延对心跳的响应，CheckQuorum 因此可能让健康的领导者退位。</translation>
+    </message>
+    <message>
+        <source>A node increments its term only after a majority says that it would vote for the node. A node that hears from a leader says no.</source>
+        <translation>只有多数派表示愿意投票给它后，节点才将任期加一。能收到领导者消息的节点会拒绝。</translation>
+    </message>
+    <message>
+        <source>Half of the voters, rounded down, are enough. Both sides of a partition can then elect a leader and commit.</source>
+        <translation>半数投票成员（向下取整）即已足够，分区的两侧因此可能各自选出领导者并提交。</translation>
     </message>
 </context>
 <context>
