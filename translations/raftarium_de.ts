@@ -6563,6 +6563,15 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>Nothing happens in the next %1 unless you give a command.</source>
         <translation>In den nächsten %1 geschieht nichts, wenn Sie keinen Befehl geben.</translation>
     </message>
+    <message>
+        <source>What to do:</source>
+        <translation>Abhilfe:</translation>
+    </message>
+    <message>
+        <source>or</source>
+        <comment>between two pieces of advice</comment>
+        <translation>oder</translation>
+    </message>
 </context>
 <context>
     <name>app::scenarios</name>
@@ -8841,10 +8850,6 @@ Am Ende jedes Laufs wird eine zufällige Mehrheit entstört. Sie muss einen Lead
         <translation>Wandeln Sie das Log eines anderen Programms zuerst mit raftarium-cli trace import um.</translation>
     </message>
     <message>
-        <source>What to do in the window: %1</source>
-        <translation>Abhilfe im Fenster: %1</translation>
-    </message>
-    <message>
         <source>“%1” is not a rule set: expected basic, figure-2 or production</source>
         <translation>„%1“ ist kein Regelsatz: erwartet wird basic, figure-2 oder production</translation>
     </message>
@@ -9184,6 +9189,10 @@ Exit-Code: 0 = beantwortet, 1 = --scenario hat keinen Lauf zu schreiben, 2 = ung
             <numerusform>Clients: Die Linearisierbarkeit bleibt für %1 von %Ln Schlüssel offen, da zu viele Ergebnisse unbekannt sind.</numerusform>
             <numerusform>Clients: Die Linearisierbarkeit bleibt für %1 von %Ln Schlüsseln offen, da zu viele Ergebnisse unbekannt sind.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>What to do: %1</source>
+        <translation>Abhilfe: %1</translation>
     </message>
 </context>
 <context>
@@ -18515,8 +18524,8 @@ hat Index %1 und Term %2</translation>
 <context>
     <name>ui::ProofQueue</name>
     <message>
-        <source>Checking the estimate in the Lab…</source>
-        <translation>Die Schätzung wird im Labor geprüft …</translation>
+        <source>Looking for the cause in the Lab…</source>
+        <translation>Das Labor sucht die Ursache …</translation>
     </message>
 </context>
 <context>
@@ -20223,6 +20232,10 @@ ab %2</translation>
     <message>
         <source>Answer the lesson&apos;s question first, so that Why does not give it away.</source>
         <translation>Beantworten Sie zuerst die Frage der Lektion, damit „Warum“ die Lösung nicht verrät.</translation>
+    </message>
+    <message>
+        <source>Do it</source>
+        <translation>Ausführen</translation>
     </message>
 </context>
 <context>
@@ -23538,30 +23551,9 @@ ab %2</translation>
 <context>
     <name>ui::why</name>
     <message>
-        <source>%1 has not asked %2 yet.</source>
-        <translation>%1 hat %2 noch nicht gefragt.</translation>
-    </message>
-    <message>
-        <source>%1 ignored the request: %2.</source>
-        <translation>%1 hat die Anfrage ignoriert: %2.</translation>
-    </message>
-    <message>
-        <source>%1 learned at %2 that entry %3 is committed: %4.</source>
-        <translation>%1 erfuhr bei %2, dass Eintrag %3 committet ist: %4.</translation>
-    </message>
-    <message>
-        <source>Resume %1.</source>
-        <comment>paused nodes</comment>
-        <translation>Setzen Sie %1 fort.</translation>
-    </message>
-    <message>
         <source>%1 %2.</source>
         <comment>who, what happened</comment>
         <translation>%1 %2.</translation>
-    </message>
-    <message>
-        <source>Cause: %1.</source>
-        <translation>Ursache: %1.</translation>
     </message>
     <message>
         <source>%1 from %2 was lost on its way to %3 at %4: %5.</source>
@@ -23572,21 +23564,8 @@ ab %2</translation>
         <translation>%1 von %2 erreichte %3 bei %4.</translation>
     </message>
     <message>
-        <source>%1 sent it at %2: %3.</source>
-        <translation>%1 sendete es bei %2: %3.</translation>
-    </message>
-    <message>
-        <source>%1.</source>
-        <comment>a clause as a sentence</comment>
-        <translation>%1.</translation>
-    </message>
-    <message>
         <source>%1 is down.</source>
         <translation>%1 ist ausgefallen.</translation>
-    </message>
-    <message>
-        <source>It stopped at %1.</source>
-        <translation>Er fiel bei %1 aus.</translation>
     </message>
     <message>
         <source>Why is there no leader?</source>
@@ -23641,474 +23620,24 @@ ab %2</translation>
         <translation>Was geschah von %1 bis %2?</translation>
     </message>
     <message>
-        <source>Nothing happened from %1 to %2.</source>
-        <translation>Von %1 bis %2 geschah nichts.</translation>
-    </message>
-    <message>
-        <source>Leaders that stepped down: %1.</source>
-        <translation>Leader, die zurücktraten: %1.</translation>
-    </message>
-    <message>
-        <source>Requests with an unknown outcome: %1.</source>
-        <translation>Anfragen mit unbekanntem Ergebnis: %1.</translation>
-    </message>
-    <message>
-        <source>%1: %2 %3.</source>
-        <comment>time, who, what happened</comment>
-        <translation>%1: %2 %3.</translation>
-    </message>
-    <message>
-        <source>The request from %2 to %1 was lost at %3: %4.</source>
-        <translation>Die Anfrage von %2 an %1 ging bei %3 verloren: %4.</translation>
-    </message>
-    <message>
-        <source>%2 never sent a request to %1.</source>
-        <translation>%2 hat nie eine Anfrage an %1 gesendet.</translation>
-    </message>
-    <message>
-        <source>%1 did not handle the request from %2 before voting ended.</source>
-        <translation>%1 hat die Anfrage von %2 nicht vor Ende der Abstimmung bearbeitet.</translation>
-    </message>
-    <message>
-        <source>The request from %2 to %1 is being held.</source>
-        <translation>Die Anfrage von %2 an %1 wird zurückgehalten.</translation>
-    </message>
-    <message>
-        <source>The request from %2 has not reached %1 yet.</source>
-        <translation>Die Anfrage von %2 hat %1 noch nicht erreicht.</translation>
-    </message>
-    <message>
-        <source>%1 received the request from %2 at %3 and has not replied yet.</source>
-        <translation>%1 erhielt die Anfrage von %2 bei %3 und hat noch nicht geantwortet.</translation>
-    </message>
-    <message>
-        <source>%1 granted the request: %2.</source>
-        <translation>%1 hat zugestimmt: %2.</translation>
-    </message>
-    <message>
-        <source>%1 granted the request.</source>
-        <translation>%1 hat zugestimmt.</translation>
-    </message>
-    <message>
-        <source>%1 granted the request, but its reply was lost on %1 → %2 at %3: %4.</source>
-        <translation>%1 hat zugestimmt, aber die Antwort ging bei %3 auf %1 → %2 verloren: %4.</translation>
-    </message>
-    <message>
-        <source>%1 granted the request, but voting ended before its reply arrived.</source>
-        <translation>%1 hat zugestimmt, aber die Abstimmung endete, bevor die Antwort ankam.</translation>
-    </message>
-    <message>
-        <source>%1 granted the request, and its reply has not arrived yet.</source>
-        <translation>%1 hat zugestimmt, die Antwort ist noch nicht angekommen.</translation>
-    </message>
-    <message>
-        <source>%1 granted its vote and must make it durable before it replies.</source>
-        <translation>%1 hat zugestimmt und muss die Stimme vor der Antwort persistieren.</translation>
-    </message>
-    <message>
-        <source>%1 denied the request.</source>
-        <translation>%1 hat abgelehnt.</translation>
-    </message>
-    <message>
-        <source>%1 denied the request: %2.</source>
-        <translation>%1 hat abgelehnt: %2.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more voters granted the request: %1.</source>
-        <translation>
-            <numerusform>%n weiterer Voter hat zugestimmt: %1.</numerusform>
-            <numerusform>%n weitere Voter haben zugestimmt: %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more voters granted the request, but their replies were not received: %1.</source>
-        <translation>
-            <numerusform>%n weiterer Voter hat zugestimmt, aber die Antwort kam nicht an: %1.</numerusform>
-            <numerusform>%n weitere Voter haben zugestimmt, aber die Antworten kamen nicht an: %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more voters denied the request: %1.</source>
-        <translation>
-            <numerusform>%n weiterer Voter hat abgelehnt: %1.</numerusform>
-            <numerusform>%n weitere Voter haben abgelehnt: %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>There is no reply from %n more voters: %1.</source>
-        <translation>
-            <numerusform>Von %n weiteren Voter liegt keine Antwort vor: %1.</numerusform>
-            <numerusform>Von %n weiteren Votern liegt keine Antwort vor: %1.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Old configuration (%1): %2 granted, %3 needed.</source>
-        <translation>Alte Konfiguration (%1): %2 dafür, %3 nötig.</translation>
-    </message>
-    <message>
-        <source>New configuration (%1): %2 granted, %3 needed.</source>
-        <translation>Neue Konfiguration (%1): %2 dafür, %3 nötig.</translation>
-    </message>
-    <message>
-        <source>%1 counted its own pre-vote.</source>
-        <translation>%1 hat sein eigenes Pre-Vote gezählt.</translation>
-    </message>
-    <message>
-        <source>%1 voted for itself.</source>
-        <translation>%1 hat für sich selbst gestimmt.</translation>
-    </message>
-    <message>
-        <source>Learners do not vote: %1.</source>
-        <translation>Learner stimmen nicht ab: %1.</translation>
-    </message>
-    <message>
-        <source>For term %2, %1 needs a majority of pre-votes in both the old and the new configuration.</source>
-        <translation>Für Term %2 braucht %1 eine Mehrheit der Pre-Votes in der alten und in der neuen Konfiguration.</translation>
-    </message>
-    <message>
-        <source>To win term %2, %1 needs a majority in both the old and the new configuration.</source>
-        <translation>Um Term %2 zu gewinnen, braucht %1 eine Mehrheit in der alten und in der neuen Konfiguration.</translation>
-    </message>
-    <message>
         <source>%1 is requesting pre-votes for term %2 and has %3 of the %4 it needs.</source>
         <translation>%1 bittet um Pre-Votes für Term %2 und hat %3 von %4 nötigen.</translation>
-    </message>
-    <message>
-        <source>%1 requested pre-votes for term %2 and got %3 of the %4 it needed.</source>
-        <translation>%1 bat um Pre-Votes für Term %2 und erhielt %3 von %4 nötigen.</translation>
-    </message>
-    <message>
-        <source>%1 is requesting votes for term %2 and has %3 of the %4 it needs.</source>
-        <translation>%1 bittet um Stimmen für Term %2 und hat %3 von %4 nötigen.</translation>
     </message>
     <message>
         <source>%1 requested votes for term %2 and got %3 of the %4 it needed.</source>
         <translation>%1 bat um Stimmen für Term %2 und erhielt %3 von %4 nötigen.</translation>
     </message>
     <message>
-        <source>%1 stopped collecting votes at %2: %3.</source>
-        <translation>%1 hörte bei %2 auf, Stimmen zu sammeln: %3.</translation>
-    </message>
-    <message>
-        <source>%1 started a new election at %2: %3.</source>
-        <translation>%1 startete bei %2 eine neue Wahl: %3.</translation>
-    </message>
-    <message>
-        <source>%1 went down at %2: %3.</source>
-        <translation>%1 fiel bei %2 aus: %3.</translation>
-    </message>
-    <message>
-        <source>%1 tried again at %2.</source>
-        <translation>%1 versuchte es bei %2 erneut.</translation>
-    </message>
-    <message>
-        <source>%1, %2</source>
-        <comment>a fault, how it repeats</comment>
-        <translation>%1, %2</translation>
-    </message>
-    <message>
-        <source>%1 to %2</source>
-        <comment>a range of durations</comment>
-        <translation>%1 bis %2</translation>
-    </message>
-    <message>
-        <source>on %1, a disk write takes %2, longer than the election timeout</source>
-        <translation>auf %1 dauert ein Schreibvorgang %2, länger als der Wahl-Timeout</translation>
-    </message>
-    <message>
-        <source>on %1, a disk write takes %2</source>
-        <translation>auf %1 dauert ein Schreibvorgang %2</translation>
-    </message>
-    <message>
-        <source>%1 (ended at %2)</source>
-        <comment>a fault, time</comment>
-        <translation>%1 (endete bei %2)</translation>
-    </message>
-    <message>
-        <source>; </source>
-        <comment>between causes</comment>
-        <translation>; </translation>
-    </message>
-    <message>
-        <source>Causes: %1.</source>
-        <translation>Ursachen: %1.</translation>
-    </message>
-    <message>
-        <source>Fault injected at %1: %2.</source>
-        <translation>Störung ausgelöst bei %1: %2.</translation>
-    </message>
-    <message>
-        <source>%1 has its own timers: election timeout %2, heartbeat interval %3.</source>
-        <translation>%1 hat eigene Timer: Wahl-Timeout %2, Heartbeat-Intervall %3.</translation>
-    </message>
-    <message>
-        <source>Down: %1.</source>
-        <translation>Ausgefallen: %1.</translation>
-    </message>
-    <message>
-        <source>Repair the failed disks, then restart %1.</source>
-        <translation>Reparieren Sie die defekten Festplatten und starten Sie dann %1 neu.</translation>
-    </message>
-    <message>
-        <source>Restart %1.</source>
-        <translation>Starten Sie %1 neu.</translation>
-    </message>
-    <message>
-        <source>Paused: %1.</source>
-        <translation>Angehalten: %1.</translation>
-    </message>
-    <message>
-        <source>Raise the election timeout in the Timers panel.</source>
-        <translation>Erhöhen Sie den Wahl-Timeout im Bereich „Timer“.</translation>
-    </message>
-    <message>
-        <source>Heal this fault in the Faults panel.</source>
-        <translation>Beheben Sie diese Störung im Bereich „Störungen“.</translation>
-    </message>
-    <message>
-        <source>Heal these faults in the Faults panel.</source>
-        <translation>Beheben Sie diese Störungen im Bereich „Störungen“.</translation>
-    </message>
-    <message>
-        <source>Old configuration (%1): %2 acknowledged, %3 needed.</source>
-        <translation>Alte Konfiguration (%1): %2 bestätigt, %3 nötig.</translation>
-    </message>
-    <message>
-        <source>New configuration (%1): %2 acknowledged, %3 needed.</source>
-        <translation>Neue Konfiguration (%1): %2 bestätigt, %3 nötig.</translation>
-    </message>
-    <message>
-        <source>%1 knows that entry %2 is stored on %3.</source>
-        <translation>%1 weiß, dass Eintrag %2 auf %3 liegt.</translation>
-    </message>
-    <message>
-        <source>Learners do not count toward a majority: %1.</source>
-        <translation>Learner zählen nicht zur Mehrheit: %1.</translation>
-    </message>
-    <message>
-        <source>A majority has acknowledged entry %1, so the leader is about to commit it.</source>
-        <translation>Eine Mehrheit hat Eintrag %1 bestätigt; der Leader committet ihn gleich.</translation>
-    </message>
-    <message>
-        <source>Entry %1 has a majority in the old configuration but not in the new one. Joint consensus needs both.</source>
-        <translation>Eintrag %1 hat eine Mehrheit in der alten Konfiguration, aber nicht in der neuen. Joint Consensus braucht beide.</translation>
-    </message>
-    <message>
-        <source>Entry %1 has a majority in the new configuration but not in the old one. Joint consensus needs both.</source>
-        <translation>Eintrag %1 hat eine Mehrheit in der neuen Konfiguration, aber nicht in der alten. Joint Consensus braucht beide.</translation>
-    </message>
-    <message>
-        <source>Entry %1 has a majority in neither the old nor the new configuration. Joint consensus needs both.</source>
-        <translation>Eintrag %1 hat weder in der alten noch in der neuen Konfiguration eine Mehrheit. Joint Consensus braucht beide.</translation>
-    </message>
-    <message>
-        <source>Entry %1 has been acknowledged by %2 of %3 voters and needs %4.</source>
-        <translation>Eintrag %1 ist von %2 der %3 Voter bestätigt und braucht %4.</translation>
-    </message>
-    <message>
         <source>%1 has no entry from term %2 in its log.</source>
         <translation>%1 hat keinen Eintrag aus Term %2 im Log.</translation>
-    </message>
-    <message>
-        <source>Append an entry at %1. Committing it also commits all earlier entries.</source>
-        <translation>Hängen Sie bei %1 einen Eintrag an. Sein Commit schließt alle früheren ein.</translation>
-    </message>
-    <message>
-        <source>A new leader learns which entries are committed only by committing an entry from its own term.</source>
-        <translation>Was committet ist, erfährt ein neuer Leader erst durch den Commit eines Eintrags aus seinem eigenen Term.</translation>
-    </message>
-    <message>
-        <source>Entry %1 is committed, but %2 does not know that yet: its commit index is %3.</source>
-        <translation>Eintrag %1 ist committet, aber %2 weiß das noch nicht: Sein Commit-Index ist %3.</translation>
-    </message>
-    <message>
-        <source>A node learns the commit index from the current leader&apos;s AppendEntries and heartbeats.</source>
-        <translation>Ein Knoten erfährt den Commit-Index aus AppendEntries und Heartbeats des aktuellen Leaders.</translation>
-    </message>
-    <message>
-        <source>There is no leader to tell it.</source>
-        <translation>Es gibt keinen Leader, der es ihm mitteilt.</translation>
-    </message>
-    <message>
-        <source>Entry %1 is stored on a majority, but it is from term %2. %3 can commit it only by committing an entry from its own term, %4.</source>
-        <translation>Eintrag %1 liegt auf einer Mehrheit, stammt aber aus Term %2. %3 kann ihn nur zusammen mit einem Eintrag seines eigenen Terms %4 committen.</translation>
-    </message>
-    <message>
-        <source>Entry %1 is from term %2. The leader can commit it only by committing an entry from its own term, %3.</source>
-        <translation>Eintrag %1 stammt aus Term %2. Der Leader kann ihn nur zusammen mit einem Eintrag seines eigenen Terms %3 committen.</translation>
-    </message>
-    <message>
-        <source>Entry %1 on %2 is from term %3 and will be overwritten: an entry from term %4 is already committed at that index.</source>
-        <translation>Eintrag %1 auf %2 stammt aus Term %3 und wird überschrieben: Bei diesem Index ist schon ein Eintrag aus Term %4 committet.</translation>
-    </message>
-    <message>
-        <source>Entry %1 on %2 is from term %3, but leader %4 has an entry from term %5 at that index.</source>
-        <translation>Eintrag %1 auf %2 stammt aus Term %3, Leader %4 hat dort aber einen Eintrag aus Term %5.</translation>
-    </message>
-    <message>
-        <source>%2 has entry %1, but leader %3 does not: its log ends at %4.</source>
-        <translation>%2 hat Eintrag %1, Leader %3 aber nicht: Dessen Log endet bei %4.</translation>
-    </message>
-    <message>
-        <source>A follower deletes an entry that conflicts with the leader&apos;s, along with all entries after it.</source>
-        <translation>Ein Follower löscht einen Eintrag, der dem des Leaders widerspricht, samt allen folgenden.</translation>
-    </message>
-    <message>
-        <source>It can be committed only if a node that still has it becomes leader.</source>
-        <translation>Er kann nur committet werden, wenn ein Knoten Leader wird, der ihn noch hat.</translation>
-    </message>
-    <message>
-        <source>%1 has since been elected in term %2, but %3 still acts as leader.</source>
-        <translation>Inzwischen wurde %1 in Term %2 gewählt, aber %3 agiert noch als Leader.</translation>
-    </message>
-    <message>
-        <source>Only a leader can commit entry %1, and there is none.</source>
-        <translation>Nur ein Leader kann Eintrag %1 committen, und es gibt keinen.</translation>
-    </message>
-    <message>
-        <source>Index %3 is committed, but %4 does not know that yet. Leader %1 has compacted its log, which now starts at index %2.</source>
-        <translation>Index %3 ist committet, aber %4 weiß das noch nicht. Leader %1 hat sein Log kompaktiert; es beginnt jetzt bei Index %2.</translation>
-    </message>
-    <message>
-        <source>If a follower needs entries that the leader has discarded, the leader sends its snapshot.</source>
-        <translation>Braucht ein Follower schon verworfene Einträge, sendet der Leader seinen Snapshot.</translation>
-    </message>
-    <message>
-        <source>Entry %1 is committed: %2&apos;s commit index is %3.</source>
-        <translation>Eintrag %1 ist committet: Der Commit-Index von %2 ist %3.</translation>
-    </message>
-    <message>
-        <source>Entry %1 was stored on %2 (%3 acknowledged, %4 needed).</source>
-        <translation>Eintrag %1 lag auf %2 (%3 bestätigt, %4 nötig).</translation>
-    </message>
-    <message>
-        <source>Entry %1 is from term %2, so the leader of term %3 should not have committed it by counting replicas.</source>
-        <translation>Eintrag %1 stammt aus Term %2; der Leader von Term %3 hätte ihn nicht durch Zählen von Replikaten committen dürfen.</translation>
-    </message>
-    <message>
-        <source>Entry %1 is from term %2. It was committed along with entry %3, which is from the leader&apos;s own term, %4.</source>
-        <translation>Eintrag %1 stammt aus Term %2. Er wurde zusammen mit Eintrag %3 aus dem eigenen Term %4 des Leaders committet.</translation>
-    </message>
-    <message>
-        <source>It is from the leader&apos;s own term, %1, so a majority is enough to commit it.</source>
-        <translation>Er stammt aus dem eigenen Term %1 des Leaders, daher reicht eine Mehrheit zum Commit.</translation>
-    </message>
-    <message>
-        <source>%1 committed entry %2 at %3, after a majority acknowledged it.</source>
-        <translation>%1 hat Eintrag %2 bei %3 committet, nachdem eine Mehrheit ihn bestätigt hatte.</translation>
-    </message>
-    <message>
-        <source>A follower adopts the leader&apos;s commit index, up to the last entry known to match the leader&apos;s log.</source>
-        <translation>Ein Follower übernimmt den Commit-Index des Leaders, höchstens bis zum letzten mit ihm abgeglichenen Eintrag.</translation>
-    </message>
-    <message>
-        <source>Entry %1 is committed, but %2 has applied entries only up to index %3.</source>
-        <translation>Eintrag %1 ist committet, aber %2 hat Einträge erst bis Index %3 angewendet.</translation>
-    </message>
-    <message>
-        <source>A node applies committed entries to its state machine in log order.</source>
-        <translation>Ein Knoten wendet committete Einträge in Log-Reihenfolge auf seine Zustandsmaschine an.</translation>
-    </message>
-    <message>
-        <source>%1 has entry %2, and there is no record that it replaced another entry.</source>
-        <translation>%1 hat Eintrag %2; dass dieser einen anderen ersetzt hätte, ist nicht aufgezeichnet.</translation>
     </message>
     <message>
         <source>At %3, %1 truncated its log from index %2: %4.</source>
         <translation>Bei %3 kürzte %1 sein Log ab Index %2: %4.</translation>
     </message>
     <message>
-        <source>Trigger: %1 %2.</source>
-        <comment>who, what happened</comment>
-        <translation>Auslöser: %1 %2.</translation>
-    </message>
-    <message>
-        <source>The removed entry %1 was from term %2 and was appended at %3: %4.</source>
-        <translation>Der entfernte Eintrag %1 stammte aus Term %2 und wurde bei %3 angehängt: %4.</translation>
-    </message>
-    <message>
-        <source>It was never committed, so no client was told that it succeeded.</source>
-        <translation>Er wurde nie committet und daher keinem Client bestätigt.</translation>
-    </message>
-    <message>
-        <source>%1 does not have entry %2: its log ends at %3.</source>
-        <translation>%1 hat Eintrag %2 nicht: Sein Log endet bei %3.</translation>
-    </message>
-    <message>
-        <source>There is no leader to send it entries.</source>
-        <translation>Es gibt keinen Leader, der ihm Einträge sendet.</translation>
-    </message>
-    <message>
-        <source>Leader %1 does not have it either: its log ends at %2.</source>
-        <translation>Auch Leader %1 hat ihn nicht: Sein Log endet bei %2.</translation>
-    </message>
-    <message>
-        <source>%2 replaced entry %1 with a snapshot, which covers the log up to index %3. Its log now starts at index %4.</source>
-        <translation>%2 hat Eintrag %1 durch einen Snapshot bis Index %3 ersetzt. Sein Log beginnt jetzt bei Index %4.</translation>
-    </message>
-    <message>
-        <source>%1&apos;s log starts at index %2.</source>
-        <translation>Das Log von %1 beginnt bei Index %2.</translation>
-    </message>
-    <message>
-        <source>The snapshot up to index %1 arrived from %2 at %3.</source>
-        <translation>Der Snapshot bis Index %1 kam bei %3 von %2.</translation>
-    </message>
-    <message>
-        <source>The snapshot up to index %1 was taken at %2: %3.</source>
-        <translation>Der Snapshot bis Index %1 wurde bei %2 erstellt: %3.</translation>
-    </message>
-    <message>
-        <source>A snapshot covers only committed entries. Once it is durable, the node can discard them.</source>
-        <translation>Ein Snapshot umfasst nur committete Einträge. Sobald er persistent ist, kann der Knoten sie verwerfen.</translation>
-    </message>
-    <message>
-        <source>%1 has all of %2&apos;s entries. Its commit index is %3, and the leader&apos;s is %4.</source>
-        <translation>%1 hat alle Einträge von %2. Sein Commit-Index ist %3, der des Leaders %4.</translation>
-    </message>
-    <message>
-        <source>Followers learn the commit index from the leader&apos;s next AppendEntries or heartbeat.</source>
-        <translation>Follower erfahren den Commit-Index mit dem nächsten AppendEntries oder Heartbeat des Leaders.</translation>
-    </message>
-    <message>
-        <source>%1&apos;s log ends at %2; leader %3&apos;s log ends at %4.</source>
-        <translation>Das Log von %1 endet bei %2, das von Leader %3 bei %4.</translation>
-    </message>
-    <message>
-        <source>%1 is not in %2&apos;s configuration, so %2 does not replicate to it.</source>
-        <translation>%1 fehlt in der Konfiguration von %2, daher repliziert %2 nicht dorthin.</translation>
-    </message>
-    <message>
-        <source>%1 rejected AppendEntries from %2 at %3: %4. The leader retries from an earlier index.</source>
-        <translation>%1 lehnte bei %3 AppendEntries von %2 ab: %4. Der Leader versucht es ab einem früheren Index.</translation>
-    </message>
-    <message>
-        <source>One slow follower does not delay commits as long as a majority keeps up.</source>
-        <translation>Ein langsamer Follower verzögert Commits nicht, solange eine Mehrheit mithält.</translation>
-    </message>
-    <message>
         <source>Rule “%1”: %2</source>
         <translation>Regel „%1“: %2</translation>
-    </message>
-    <message>
-        <source>%1 voted for %3 in term %2 at %4.</source>
-        <translation>%1 stimmte bei %4 in Term %2 für %3.</translation>
-    </message>
-    <message>
-        <source>It last heard from %1 at %2.</source>
-        <translation>Zuletzt hörte er bei %2 von %1.</translation>
-    </message>
-    <message>
-        <source>The rule “%1” was off earlier in this run.</source>
-        <translation>Die Regel „%1“ war zuvor in diesem Lauf aus.</translation>
-    </message>
-    <message>
-        <source>The violation is at index %1, in term %2.</source>
-        <translation>Die Verletzung liegt bei Index %1 in Term %2.</translation>
-    </message>
-    <message>
-        <source>The violation is in term %1.</source>
-        <translation>Die Verletzung liegt in Term %1.</translation>
     </message>
     <message>
         <source>This is not a bug: a fault or command broke one of the assumptions that this property depends on.</source>
@@ -24119,167 +23648,24 @@ ab %2</translation>
         <translation>In diesem Lauf war nie eine Safety-Regel aus. Das deutet auf einen Bug in der Implementierung hin.</translation>
     </message>
     <message>
-        <source>%1 has not replied yet.</source>
-        <translation>%1 hat noch nicht geantwortet.</translation>
-    </message>
-    <message>
-        <source>It has a disk write in progress, and votes and entries must be durable before it replies.</source>
-        <translation>Er schreibt noch, und Stimmen und Einträge müssen vor der Antwort persistent sein.</translation>
-    </message>
-    <message>
-        <source>%1 replied at %2: %3.</source>
-        <translation>%1 antwortete bei %2: %3.</translation>
-    </message>
-    <message>
-        <source>The reply was lost on %1 → %2 at %3: %4.</source>
-        <translation>Die Antwort ging bei %3 auf %1 → %2 verloren: %4.</translation>
-    </message>
-    <message>
-        <source>There is no leader to handle the request.</source>
-        <translation>Es gibt keinen Leader, der die Anfrage bearbeitet.</translation>
-    </message>
-    <message>
         <source>This event comes after the playhead.</source>
         <translation>Dieses Ereignis liegt nach der Abspielposition.</translation>
-    </message>
-    <message>
-        <source>This step is part of the Raft protocol.</source>
-        <translation>Dieser Schritt gehört zum Raft-Protokoll.</translation>
     </message>
     <message>
         <source>There is no record of this packet.</source>
         <translation>Zu diesem Paket ist nichts aufgezeichnet.</translation>
     </message>
     <message>
-        <source>Raft tolerates lost messages: nodes retry requests that get no reply.</source>
-        <translation>Raft toleriert Nachrichtenverlust: Unbeantwortete Anfragen werden wiederholt.</translation>
-    </message>
-    <message>
-        <source>%1 from %2 to %3 was sent at %4. No record of its delivery or loss was found.</source>
-        <translation>%1 von %2 an %3 wurde bei %4 gesendet. Zu Zustellung oder Verlust wurde nichts gefunden.</translation>
-    </message>
-    <message>
         <source>%1 from %2 to %3 is being held on the link.</source>
         <translation>%1 von %2 an %3 wird zurückgehalten.</translation>
-    </message>
-    <message>
-        <source>%1 from %2 is queued at %3, which is still busy with earlier work.</source>
-        <translation>%1 von %2 wartet beim noch beschäftigten Knoten %3.</translation>
-    </message>
-    <message>
-        <source>%1 from %2 is queued at %3, which is paused.</source>
-        <translation>%1 von %2 wartet beim angehaltenen Knoten %3.</translation>
-    </message>
-    <message>
-        <source>%1 from %2 will reach %3 in %4.</source>
-        <translation>%1 von %2 erreicht %3 in %4.</translation>
-    </message>
-    <message>
-        <source>%1 from %2 is in flight to %3.</source>
-        <translation>%1 von %2 ist zu %3 unterwegs.</translation>
-    </message>
-    <message>
-        <source>The link %1 → %2 is working normally.</source>
-        <translation>Die Verbindung %1 → %2 funktioniert normal.</translation>
-    </message>
-    <message>
-        <source>The link %1 → %2 is up, but a fault drops or delays its messages.</source>
-        <translation>Die Verbindung %1 → %2 steht, aber eine Störung verwirft oder verzögert ihre Nachrichten.</translation>
-    </message>
-    <message>
-        <source>The opposite direction, %1 → %2, is working.</source>
-        <translation>Die Gegenrichtung %1 → %2 funktioniert.</translation>
-    </message>
-    <message>
-        <source>This link last lost a packet at %1: %2.</source>
-        <translation>Zuletzt verlor diese Verbindung bei %1 ein Paket: %2.</translation>
-    </message>
-    <message>
-        <source>A rejected request has no effect, so it is safe to retry.</source>
-        <translation>Eine abgelehnte Anfrage bleibt ohne Wirkung und lässt sich gefahrlos wiederholen.</translation>
-    </message>
-    <message>
-        <source>The request may have taken effect, or may still do so. A retry with the same serial number is safe, because the session filters out duplicates.</source>
-        <translation>Die Anfrage wurde vielleicht wirksam oder wird es noch. Wiederholen mit derselben Seriennummer ist sicher, weil die Sitzung Duplikate filtert.</translation>
-    </message>
-    <message>
-        <source>The request may have taken effect, or may still do so. A retry could apply it twice.</source>
-        <translation>Die Anfrage wurde vielleicht wirksam oder wird es noch. Eine Wiederholung könnte sie doppelt anwenden.</translation>
-    </message>
-    <message>
-        <source>The reply took %1.</source>
-        <translation>Die Antwort brauchte %1.</translation>
-    </message>
-    <message>
-        <source>It has not been appended to any log.</source>
-        <translation>Die Anfrage wurde an kein Log angehängt.</translation>
-    </message>
-    <message>
-        <source>%2 appended it as entry %1 at %3.</source>
-        <translation>%2 hat die Anfrage bei %3 als Eintrag %1 angehängt.</translation>
     </message>
     <message>
         <source>its election timer was triggered manually</source>
         <translation>sein Wahl-Timer wurde manuell ausgelöst</translation>
     </message>
     <message>
-        <source>the link %1 → %2 has been held since %3</source>
-        <translation>die Verbindung %1 → %2 hält seit Zeitpunkt %3 Pakete zurück</translation>
-    </message>
-    <message>
-        <source>the link %1 → %2 has dropped every packet since %3</source>
-        <translation>die Verbindung %1 → %2 verwirft seit Zeitpunkt %3 jedes Paket</translation>
-    </message>
-    <message>
-        <source>a partition has separated %1 from %2 since %3</source>
-        <translation>eine Partition trennt %1 seit Zeitpunkt %3 von %2</translation>
-    </message>
-    <message>
-        <source>the link %1 → %2 has been cut since %3</source>
-        <translation>die Verbindung %1 → %2 ist seit Zeitpunkt %3 getrennt</translation>
-    </message>
-    <message>
-        <source>index 0 (empty)</source>
-        <comment>a log ends at</comment>
-        <translation>Index 0 (leer)</translation>
-    </message>
-    <message>
-        <source>index %1 (term %2)</source>
-        <comment>a log ends at</comment>
-        <translation>Index %1 (Term %2)</translation>
-    </message>
-    <message>
         <source>%1 has been down since %2: %3.</source>
         <translation>%1 ist bei %2 ausgefallen: %3.</translation>
-    </message>
-    <message>
-        <source>%1 has been down since %2: %3. A restart failed at %4: %5.</source>
-        <comment>who, when, why, when, why</comment>
-        <translation>%1 ist bei %2 ausgefallen: %3. Ein Neustart scheiterte bei %4: %5.</translation>
-    </message>
-    <message>
-        <source>%1 is paused, so its incoming messages are queued.</source>
-        <translation>%1 ist angehalten, eingehende Nachrichten warten daher.</translation>
-    </message>
-    <message>
-        <source>%1 has been paused since %2, so its incoming messages are queued.</source>
-        <translation>%1 wurde bei %2 angehalten, eingehende Nachrichten warten daher.</translation>
-    </message>
-    <message>
-        <source>%1 lost its disk and does not count toward a majority until it has recovered.</source>
-        <translation>%1 hat seine Festplatte verloren und zählt erst nach der Wiederherstellung zur Mehrheit.</translation>
-    </message>
-    <message>
-        <source>%1 cannot vote: its disk has been stalled since %2.</source>
-        <translation>%1 kann nicht abstimmen: Seine Festplatte ist seit Zeitpunkt %2 blockiert.</translation>
-    </message>
-    <message>
-        <source>The rule “%1” is off on %2. %3</source>
-        <translation>Die Regel „%1“ ist auf %2 aus. %3</translation>
-    </message>
-    <message>
-        <source>The rule “%1” is off. %2</source>
-        <translation>Die Regel „%1“ ist aus. %2</translation>
     </message>
     <message>
         <source>%1 %2</source>
@@ -24292,224 +23678,12 @@ ab %2</translation>
         <translation>%1 (%2)</translation>
     </message>
     <message>
-        <source>It sends no heartbeats while it is paused, so the other nodes may elect another leader.</source>
-        <translation>Solange er angehalten ist, sendet er keine Heartbeats; die anderen können daher einen neuen Leader wählen.</translation>
-    </message>
-    <message>
-        <source>It has not seen a higher term, and its heartbeats keep the other nodes from starting an election.</source>
-        <translation>Er hat keinen höheren Term gesehen, und seine Heartbeats halten die anderen von einer Wahl ab.</translation>
-    </message>
-    <message>
-        <source>%1 hears only from %2, too few for a majority.</source>
-        <translation>%1 hört nur von %2; das ist keine Mehrheit.</translation>
-    </message>
-    <message>
-        <source>%1 reaches only %2, too few for a majority.</source>
-        <translation>%1 erreicht nur %2; das ist keine Mehrheit.</translation>
-    </message>
-    <message>
-        <source>In %1 it checks whether a majority has replied, and steps down if not.</source>
-        <translation>In %1 prüft er, ob eine Mehrheit geantwortet hat, und tritt andernfalls zurück.</translation>
-    </message>
-    <message>
-        <source>%1 stepped down at %2 because it did not hear from a majority.</source>
-        <translation>%1 trat bei %2 zurück, weil er von keiner Mehrheit hörte.</translation>
-    </message>
-    <message>
-        <source>%1 stopped being the leader at %2: %3.</source>
-        <translation>%1 verlor bei %2 die Leader-Rolle: %3.</translation>
-    </message>
-    <message>
-        <source>%1 is the leader of term %2, but no heartbeat can reach %3.</source>
-        <translation>%1 ist Leader von Term %2, aber kein Heartbeat kann %3 erreichen.</translation>
-    </message>
-    <message>
-        <source>%1 is the leader of term %2, but %3 is already in term %4 and rejects messages from earlier terms.</source>
-        <translation>%1 ist Leader von Term %2, aber %3 ist schon in Term %4 und lehnt Nachrichten früherer Terms ab.</translation>
-    </message>
-    <message>
-        <source>%1 is the leader of term %2, and %3 has not heard from it lately.</source>
-        <translation>%1 ist Leader von Term %2, und %3 hat zuletzt nichts von ihm gehört.</translation>
-    </message>
-    <message>
-        <source>Its election timer expires in %1.</source>
-        <translation>Sein Wahl-Timer läuft in %1 ab.</translation>
-    </message>
-    <message>
-        <source>%1 won the election for term %2 at %3.</source>
-        <translation>%1 gewann bei %3 die Wahl für Term %2.</translation>
-    </message>
-    <message>
-        <source>%1 is the leader of term %2.</source>
-        <translation>%1 ist Leader von Term %2.</translation>
-    </message>
-    <message>
-        <source>A node must make its votes and entries durable before it replies. If its disk fails, it stops.</source>
-        <translation>Ein Knoten muss Stimmen und Einträge vor der Antwort persistieren. Versagt seine Festplatte, stoppt er.</translation>
-    </message>
-    <message>
-        <source>Repair the disk, then restart %1.</source>
-        <translation>Reparieren Sie die Festplatte und starten Sie dann %1 neu.</translation>
-    </message>
-    <message>
-        <source>Its disk holds term %1, any vote it cast in that term, and a log that ends at %2. Everything that was only in memory is lost.</source>
-        <translation>Seine Festplatte enthält Term %1, eine etwaige Stimme aus diesem Term und ein Log bis %2. Was nur im Arbeitsspeicher lag, ist verloren.</translation>
-    </message>
-    <message>
-        <source>Restart %1. It reloads its state from disk.</source>
-        <translation>Starten Sie %1 neu. Er lädt seinen Zustand von der Festplatte.</translation>
-    </message>
-    <message>
-        <source>A paused node handles no messages and no timers. The other nodes cannot tell it from a node that is down.</source>
-        <translation>Ein angehaltener Knoten verarbeitet weder Nachrichten noch Timer. Für die anderen wirkt er wie ausgefallen.</translation>
-    </message>
-    <message>
-        <source>It was the leader of term %1 when it was paused. After it resumes, it acts as leader until it learns otherwise.</source>
-        <translation>Beim Anhalten war er Leader von Term %1. Läuft er weiter, agiert er als Leader, bis er etwas anderes erfährt.</translation>
-    </message>
-    <message>
-        <source>It loaded this term from its disk, or entered it too long ago to trace.</source>
-        <translation>Er hat diesen Term von der Festplatte geladen oder vor den durchsuchten Ereignissen erreicht.</translation>
-    </message>
-    <message>
         <source>%1 entered term %2 at %3: %4.</source>
         <translation>%1 wechselte bei %3 in Term %2: %4.</translation>
     </message>
     <message>
-        <source>A node that sees a higher term adopts it.</source>
-        <translation>Sieht ein Knoten einen höheren Term, übernimmt er ihn.</translation>
-    </message>
-    <message>
-        <source>A node increments its term when it starts an election.</source>
-        <translation>Ein Knoten erhöht seinen Term, wenn er eine Wahl startet.</translation>
-    </message>
-    <message>
-        <source>%1 lost its disk, so it has forgotten its votes and entries. It votes again once a leader has brought its log up to date and readmitted it.</source>
-        <translation>%1 hat mit seiner Festplatte auch Stimmen und Einträge verloren. Er stimmt wieder ab, sobald ein Leader sein Log aktualisiert und ihn wieder zugelassen hat.</translation>
-    </message>
-    <message>
         <source>%1 is a learner: it receives the log but does not count toward a majority.</source>
         <translation>%1 ist Learner: Er erhält das Log, zählt aber nicht zur Mehrheit.</translation>
-    </message>
-    <message>
-        <source>A new node first catches up as a learner, so that it does not hold up commits.</source>
-        <translation>Ein neuer Knoten holt erst als Learner auf, damit er keine Commits aufhält.</translation>
-    </message>
-    <message>
-        <source>Make it a voter from its context menu or the Members panel.</source>
-        <translation>Machen Sie ihn im Kontextmenü oder im Bereich „Mitglieder“ zum Voter.</translation>
-    </message>
-    <message>
-        <source>%1 is no longer a member of the cluster. It is still the leader, but it does not count itself toward a majority.</source>
-        <translation>%1 ist kein Mitglied mehr. Er ist noch Leader, zählt sich aber nicht zur Mehrheit.</translation>
-    </message>
-    <message>
-        <source>It steps down once the new configuration is committed.</source>
-        <translation>Er tritt zurück, sobald die neue Konfiguration committet ist.</translation>
-    </message>
-    <message>
-        <source>Add it as a voter or learner from its context menu or the Members panel.</source>
-        <translation>Machen Sie ihn im Kontextmenü oder im Bereich „Mitglieder“ zum Voter oder Learner.</translation>
-    </message>
-    <message>
-        <source>%1 is not a member of the cluster, so its vote does not count.</source>
-        <translation>%1 ist kein Mitglied des Clusters, seine Stimme zählt daher nicht.</translation>
-    </message>
-    <message>
-        <source>Initial configuration: %1.</source>
-        <translation>Startkonfiguration: %1.</translation>
-    </message>
-    <message>
-        <source>Configuration at index %1: %2.</source>
-        <translation>Konfiguration bei Index %1: %2.</translation>
-    </message>
-    <message>
-        <source>Too few voters are running: %1 of %2, and an election needs %3.</source>
-        <translation>Zu wenige Voter laufen: %1 von %2, eine Wahl braucht %3.</translation>
-    </message>
-    <message>
-        <source>Too few voters of the old configuration are running: %1 of %2, and joint consensus needs %3.</source>
-        <translation>Zu wenige Voter der alten Konfiguration laufen: %1 von %2, Joint Consensus braucht %3.</translation>
-    </message>
-    <message>
-        <source>Too few voters of the new configuration are running: %1 of %2, and joint consensus needs %3.</source>
-        <translation>Zu wenige Voter der neuen Konfiguration laufen: %1 von %2, Joint Consensus braucht %3.</translation>
-    </message>
-    <message>
-        <source>A candidate needs a majority of all voters, including those that are down.</source>
-        <translation>Ein Kandidat braucht die Mehrheit aller Voter, ausgefallene eingerechnet.</translation>
-    </message>
-    <message>
-        <source>%1 can get votes only from each other.</source>
-        <translation>%1 können nur voneinander Stimmen bekommen.</translation>
-    </message>
-    <message>
-        <source>%1 can get votes only from %2.</source>
-        <translation>Für %1 sind nur Stimmen von %2 erreichbar.</translation>
-    </message>
-    <message>
-        <source>%1 cannot get a vote from any other node.</source>
-        <translation>Für %1 ist keine Stimme eines anderen Knotens erreichbar.</translation>
-    </message>
-    <message>
-        <source>%1 will not vote for %2: the candidate&apos;s log ends at %3, while %4&apos;s log ends at %5.</source>
-        <translation>%2 bekommt keine Stimme von %1: Sein Log endet bei %3, das von %4 bei %5.</translation>
-    </message>
-    <message>
-        <source>The nodes that could win an election never start one.</source>
-        <translation>Die Knoten, die eine Wahl gewinnen könnten, starten nie eine.</translation>
-    </message>
-    <message>
-        <source>Only %1 can reach a majority, and its log is stale.</source>
-        <translation>Nur %1 erreicht eine Mehrheit, und sein Log ist veraltet.</translation>
-    </message>
-    <message>
-        <source>Only %1 can reach a majority, and their logs are stale.</source>
-        <translation>Nur %1 erreichen eine Mehrheit, und ihre Logs sind veraltet.</translation>
-    </message>
-    <message>
-        <source>No node can win a majority in both the old and the new configuration.</source>
-        <translation>Kein Knoten kann in der alten und der neuen Konfiguration zugleich eine Mehrheit gewinnen.</translation>
-    </message>
-    <message>
-        <source>No node can win an election: it takes %1 of %2 votes, and the most any node can get is %3.</source>
-        <translation>Kein Knoten kann eine Wahl gewinnen: Nötig sind %1 von %2 Stimmen, erreichbar höchstens %3.</translation>
-    </message>
-    <message>
-        <source>Even without faults, a message takes %1 and a disk write takes %2.</source>
-        <translation>Schon ohne Störungen braucht eine Nachricht %1 und ein Schreibvorgang %2.</translation>
-    </message>
-    <message>
-        <source>Raft needs a round of messages, including its disk writes, to take much less time than the election timeout.</source>
-        <translation>Bei Raft muss eine Nachrichtenrunde samt Schreibvorgängen viel kürzer sein als der Wahl-Timeout.</translation>
-    </message>
-    <message>
-        <source>Randomized timeouts are off, so the candidates time out together, every %1, and split the vote.</source>
-        <translation>Zufällige Timeouts sind aus. Die Kandidaten treten daher alle %1 gleichzeitig an, und es kommt zum Patt.</translation>
-    </message>
-    <message>
-        <source>The election timeouts differ by at most %1, so the candidates time out together and split the vote.</source>
-        <translation>Die Wahl-Timeouts unterscheiden sich um höchstens %1. Die Kandidaten treten daher gleichzeitig an, und es kommt zum Patt.</translation>
-    </message>
-    <message>
-        <source>Widen the election timeout range in the Timers panel.</source>
-        <translation>Vergrößern Sie die Spanne der Wahl-Timeouts im Bereich „Timer“.</translation>
-    </message>
-    <message>
-        <source>No election is in progress: the nodes are waiting for an election timer to expire.</source>
-        <translation>Es läuft keine Wahl: Die Knoten warten, bis ein Wahl-Timer abläuft.</translation>
-    </message>
-    <message>
-        <source>%1 cannot win, because its log is stale.</source>
-        <translation>%1 kann nicht gewinnen, weil sein Log veraltet ist.</translation>
-    </message>
-    <message>
-        <source>The cluster has no voters, so no leader can be elected.</source>
-        <translation>Der Cluster hat keine Voter und kann daher keinen Leader wählen.</translation>
-    </message>
-    <message>
-        <source>The election has been delayed.</source>
-        <translation>Die Wahl hat sich verzögert.</translation>
     </message>
     <message>
         <source>Why is %1&apos;s commit index still 0?</source>
@@ -24613,180 +23787,6 @@ ab %2</translation>
         <translation>Diesen Knoten gibt es an der Abspielposition nicht.</translation>
     </message>
     <message>
-        <source>Force recovery is in progress: %1 needs replies from a majority of the voters, counting those that lost their disks.</source>
-        <translation>Die erzwungene Wiederherstellung läuft: %1 braucht Antworten von einer Mehrheit der Voter; solche mit verlorener Festplatte zählen mit.</translation>
-    </message>
-    <message>
-        <source>The cluster has stopped because too few voters still have their disks: %1 of %2.</source>
-        <translation>Der Cluster steht still, weil zu wenige Voter ihre Festplatte noch haben: %1 von %2.</translation>
-    </message>
-    <message>
-        <source>The cluster has stopped because too few voters of the old configuration still have their disks: %1 of %2.</source>
-        <translation>Der Cluster steht still, weil zu wenige Voter der alten Konfiguration ihre Festplatte noch haben: %1 von %2.</translation>
-    </message>
-    <message>
-        <source>The cluster has stopped because too few voters of the new configuration still have their disks: %1 of %2.</source>
-        <translation>Der Cluster steht still, weil zu wenige Voter der neuen Konfiguration ihre Festplatte noch haben: %1 von %2.</translation>
-    </message>
-    <message>
-        <source>Only “Force recovery” can get it going again, and that may lose committed entries.</source>
-        <translation>Nur „Wiederherstellung erzwingen“ bringt ihn wieder in Gang; dabei können committete Einträge verloren gehen.</translation>
-    </message>
-    <message>
-        <source>A node that lost its disk has forgotten its votes and entries. If it voted, it could elect a leader that lacks a committed entry.</source>
-        <translation>Mit der Festplatte verliert ein Knoten seine Stimmen und Einträge. Würde er abstimmen, könnte er einen Leader wählen, dem ein committeter Eintrag fehlt.</translation>
-    </message>
-    <message>
-        <source>Make sure that all nodes are up and connected, then choose “Force recovery”. The most up-to-date log survives; entries missing from it are lost for good.</source>
-        <translation>Sorgen Sie dafür, dass alle Knoten laufen und verbunden sind, und wählen Sie „Wiederherstellung erzwingen“. Das aktuellste Log bleibt erhalten; was dort fehlt, ist endgültig verloren.</translation>
-    </message>
-    <message>
-        <source>%1 has appended entry %2, but its disk has been stalled since %3. Its log is durable up to index %4.</source>
-        <translation>%1 hat Eintrag %2 angehängt, aber seine Festplatte ist seit Zeitpunkt %3 blockiert. Sein Log ist bis Index %4 persistent.</translation>
-    </message>
-    <message>
-        <source>%1 has appended entry %2, but each disk write takes %3. Its log is durable up to index %4.</source>
-        <translation>%1 hat Eintrag %2 angehängt, aber jeder Schreibvorgang dauert %3. Sein Log ist bis Index %4 persistent.</translation>
-    </message>
-    <message>
-        <source>%1 has appended entry %2 and is waiting for its disk. Its log is durable up to index %3.</source>
-        <translation>%1 hat Eintrag %2 angehängt und wartet auf seine Festplatte. Sein Log ist bis Index %3 persistent.</translation>
-    </message>
-    <message>
-        <source>the message is queued at %1, which is paused</source>
-        <translation>die Nachricht wartet beim angehaltenen Knoten %1</translation>
-    </message>
-    <message>
-        <source>the message is queued at %1, which is still busy with earlier work</source>
-        <translation>die Nachricht wartet beim noch beschäftigten Knoten %1</translation>
-    </message>
-    <message>
-        <source>the message is being held on the link</source>
-        <translation>die Nachricht wird zurückgehalten</translation>
-    </message>
-    <message>
-        <source>%1 has entry %2, but its reply was lost on %1 → %3 at %4: %5.</source>
-        <translation>%1 hat Eintrag %2, aber seine Antwort ging bei %4 auf %1 → %3 verloren: %5.</translation>
-    </message>
-    <message>
-        <source>%1 has entry %2, but its reply cannot get through: %3.</source>
-        <translation>%1 hat Eintrag %2, aber seine Antwort kommt nicht durch: %3.</translation>
-    </message>
-    <message>
-        <source>%1 has entry %2, and its reply is in flight to %3.</source>
-        <translation>%1 hat Eintrag %2, seine Antwort ist zu %3 unterwegs.</translation>
-    </message>
-    <message>
-        <source>%1 has entry %2, but %3 does not know that yet.</source>
-        <translation>%1 hat Eintrag %2, aber %3 weiß das noch nicht.</translation>
-    </message>
-    <message>
-        <source>%1 has a conflicting entry %2 from term %3, and %4 cannot overwrite it: %5.</source>
-        <translation>%1 hat einen abweichenden Eintrag %2 aus Term %3, den %4 nicht überschreiben kann: %5.</translation>
-    </message>
-    <message>
-        <source>%1 has a conflicting entry %2 from term %3, which %4 will overwrite.</source>
-        <translation>%1 hat einen abweichenden Eintrag %2 aus Term %3, den %4 überschreiben wird.</translation>
-    </message>
-    <message>
-        <source>%1 does not have entry %2: %3.</source>
-        <translation>%1 hat Eintrag %2 nicht: %3.</translation>
-    </message>
-    <message>
-        <source>The message carrying entry %2 was lost on %3 → %1 at %4: %5.</source>
-        <translation>Die Nachricht mit Eintrag %2 ging bei %4 auf %3 → %1 verloren: %5.</translation>
-    </message>
-    <message>
-        <source>Entry %1 is in flight to %2.</source>
-        <translation>Eintrag %1 ist zu %2 unterwegs.</translation>
-    </message>
-    <message>
-        <source>%1 needs a snapshot first and has received %2 of %3.</source>
-        <translation>%1 braucht zuerst einen Snapshot und hat %2 von %3 empfangen.</translation>
-    </message>
-    <message>
-        <source>%1 needs a snapshot first.</source>
-        <translation>%1 braucht zuerst einen Snapshot.</translation>
-    </message>
-    <message>
-        <source>%1 does not have entry %2, and its replies cannot get through: %3.</source>
-        <translation>%1 hat Eintrag %2 nicht, und seine Antworten kommen nicht durch: %3.</translation>
-    </message>
-    <message>
-        <source>%1&apos;s log ends at index %2. %3 will send it entry %4 next.</source>
-        <translation>Das Log von %1 endet bei Index %2. %3 sendet ihm als Nächstes Eintrag %4.</translation>
-    </message>
-    <message>
-        <source>%1 does not have entry %2 yet: its log ends at %3.</source>
-        <translation>%1 hat Eintrag %2 noch nicht: Sein Log endet bei %3.</translation>
-    </message>
-    <message>
-        <source>%1 has never been started.</source>
-        <translation>%1 wurde nie gestartet.</translation>
-    </message>
-    <message>
-        <source>From %1 to %2 (%3). Entries committed: %4; packets sent: %5; packets lost: %6.</source>
-        <comment>time, time, duration</comment>
-        <translation>Von %1 bis %2 (%3). Committete Einträge: %4; gesendete Pakete: %5; verlorene Pakete: %6.</translation>
-    </message>
-    <message>
-        <source>Violations: %1.</source>
-        <translation>Verletzungen: %1.</translation>
-    </message>
-    <message>
-        <source>Violations caused by faults outside Raft&apos;s model: %1.</source>
-        <translation>Verletzungen durch Störungen außerhalb des Modells von Raft: %1.</translation>
-    </message>
-    <message>
-        <source>Faults injected: %1.</source>
-        <translation>Ausgelöste Störungen: %1.</translation>
-    </message>
-    <message>
-        <source>Faults healed: %1.</source>
-        <translation>Behobene Störungen: %1.</translation>
-    </message>
-    <message>
-        <source>Nodes stopped: %1.</source>
-        <translation>Gestoppte Knoten: %1.</translation>
-    </message>
-    <message>
-        <source>Nodes started: %1.</source>
-        <translation>Gestartete Knoten: %1.</translation>
-    </message>
-    <message>
-        <source>Elections started: %1.</source>
-        <translation>Gestartete Wahlen: %1.</translation>
-    </message>
-    <message>
-        <source>Leaders elected: %1.</source>
-        <translation>Gewählte Leader: %1.</translation>
-    </message>
-    <message>
-        <source>Highest new term: %1.</source>
-        <translation>Höchster neuer Term: %1.</translation>
-    </message>
-    <message>
-        <source>Entries committed: %1.</source>
-        <translation>Committete Einträge: %1.</translation>
-    </message>
-    <message>
-        <source>Packets lost (%1): %2.</source>
-        <comment>cause, count</comment>
-        <translation>Verlorene Pakete (%1): %2.</translation>
-    </message>
-    <message>
-        <source>Failed consistency checks: %1.</source>
-        <translation>Fehlgeschlagene Konsistenzprüfungen: %1.</translation>
-    </message>
-    <message>
-        <source>Log truncations: %1.</source>
-        <translation>Log-Kürzungen: %1.</translation>
-    </message>
-    <message>
-        <source>No leader has been elected in this run yet.</source>
-        <translation>In diesem Lauf wurde noch kein Leader gewählt.</translation>
-    </message>
-    <message>
         <source>%1 still acts as the leader of term %2, but too many voters have moved on to a later term.</source>
         <translation>%1 agiert noch als Leader von Term %2, aber zu viele Voter sind schon in einem späteren Term.</translation>
     </message>
@@ -24795,21 +23795,12 @@ ab %2</translation>
         <translation>%1 war bis %3 Leader von Term %2: %4.</translation>
     </message>
     <message>
-        <source>The cause is unknown. These are the active faults and the latest election events.</source>
-        <translation>Die Ursache ist unbekannt. Dies sind die aktiven Störungen und die letzten Wahlereignisse.</translation>
-    </message>
-    <message>
         <source>No election or fault has been recorded yet.</source>
         <translation>Bisher wurde keine Wahl oder Störung aufgezeichnet.</translation>
     </message>
     <message>
         <source>This run does not record its nodes&apos; timers and rules.</source>
         <translation>Dieser Lauf zeichnet Timer und Regeln seiner Knoten nicht auf.</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <comment>a number</comment>
-        <translation>unbekannt</translation>
     </message>
     <message>
         <source>The slowest accepted request took %1.</source>
@@ -24836,24 +23827,6 @@ ab %2</translation>
         <translation>Dieser Lauf zeichnet nicht auf, warum eine Nachricht verloren ging. Der Empfänger kann sie auch verworfen haben, etwa weil die Schlüssel verschieden sind.</translation>
     </message>
     <message>
-        <source>%1; and %2 more</source>
-        <comment>causes</comment>
-        <translation>%1; und %2 weitere</translation>
-    </message>
-    <message>
-        <source>Estimated cause: %1.</source>
-        <translation>Geschätzte Ursache: %1.</translation>
-    </message>
-    <message>
-        <source>Estimated causes: %1.</source>
-        <translation>Geschätzte Ursachen: %1.</translation>
-    </message>
-    <message>
-        <source>Estimated cause: %1</source>
-        <comment>a sentence</comment>
-        <translation>Geschätzte Ursache: %1</translation>
-    </message>
-    <message>
         <source>without %1</source>
         <comment>faults</comment>
         <translation>Ohne %1</translation>
@@ -24864,58 +23837,8 @@ ab %2</translation>
         <translation>Mit %1</translation>
     </message>
     <message>
-        <source>Checked in the Lab: %1, %2.</source>
-        <comment>a change, what happens then</comment>
-        <translation>Im Labor geprüft: %1 %2.</translation>
-    </message>
-    <message>
-        <source>The cause is an estimate, because this run cannot be repeated in the Lab.</source>
-        <translation>Die Ursache ist geschätzt, weil sich dieser Lauf im Labor nicht wiederholen lässt.</translation>
-    </message>
-    <message>
-        <source>It says: %1</source>
-        <comment>a rule</comment>
-        <translation>Sie lautet: %1</translation>
-    </message>
-    <message>
-        <source>There is no leader.</source>
-        <translation>Es gibt keinen Leader.</translation>
-    </message>
-    <message>
-        <source>Leader %1 cannot commit new entries.</source>
-        <translation>Leader %1 kann keine neuen Einträge committen.</translation>
-    </message>
-    <message>
         <source>This fault is not active at the playhead.</source>
         <translation>Diese Störung ist zum angezeigten Zeitpunkt nicht aktiv.</translation>
-    </message>
-    <message>
-        <source>%1 was elected in term %2, and %3, the leader of term %4, has not learned that yet.</source>
-        <translation>%1 wurde in Term %2 gewählt, und %3, der Leader von Term %4, weiß das noch nicht.</translation>
-    </message>
-    <message>
-        <source>Raft allows one leader per term. A majority has moved on to a later term, so %1 cannot commit new entries.</source>
-        <translation>Raft erlaubt einen Leader pro Term. Eine Mehrheit ist schon in einem späteren Term, also kann %1 keine neuen Einträge committen.</translation>
-    </message>
-    <message>
-        <source>%1 started an election for term %4 at %2 because it did not hear from leader %3 in time.</source>
-        <translation>%1 hat bei %2 eine Wahl für Term %4 gestartet, weil er nicht rechtzeitig von Leader %3 gehört hat.</translation>
-    </message>
-    <message>
-        <source>Before that: %1</source>
-        <translation>Davor: %1</translation>
-    </message>
-    <message>
-        <source>It had the votes of %1.</source>
-        <translation>Er hatte die Stimmen von %1.</translation>
-    </message>
-    <message>
-        <source>The cause is an estimate, because this run is too long to repeat.</source>
-        <translation>Die Ursache ist geschätzt, weil dieser Lauf zu lang ist, um ihn zu wiederholen.</translation>
-    </message>
-    <message>
-        <source>The cause is an estimate, because the Lab does not repeat this live run closely enough.</source>
-        <translation>Die Ursache ist geschätzt, weil das Labor diesen Live-Lauf nicht genau genug wiederholt.</translation>
     </message>
     <message>
         <source>Why doesn&apos;t %1 know that index %2 is committed?</source>
@@ -24930,76 +23853,20 @@ ab %2</translation>
         <translation>Warum hat %1 ein Warnzeichen?</translation>
     </message>
     <message>
-        <source>the cluster has a working leader sooner</source>
-        <translation>hat der Cluster früher einen arbeitsfähigen Leader</translation>
-    </message>
-    <message>
-        <source>%1 hears from a majority</source>
-        <translation>hört %1 von einer Mehrheit</translation>
-    </message>
-    <message>
-        <source>the entry is committed sooner</source>
-        <translation>wird der Eintrag früher committet</translation>
-    </message>
-    <message>
-        <source>%1 keeps up with the leader</source>
-        <translation>hält %1 mit dem Leader Schritt</translation>
-    </message>
-    <message>
         <source>%1 hears from the leader</source>
         <translation>hört %1 vom Leader</translation>
-    </message>
-    <message>
-        <source>the request is answered sooner</source>
-        <translation>wird die Anfrage früher beantwortet</translation>
-    </message>
-    <message>
-        <source>%1 steps down</source>
-        <translation>tritt %1 zurück</translation>
     </message>
     <message>
         <source>%1 stays in the leader&apos;s term</source>
         <translation>bleibt %1 im Term des Leaders</translation>
     </message>
     <message>
-        <source>this election does not take place</source>
-        <translation>findet diese Wahl nicht statt</translation>
-    </message>
-    <message>
-        <source>the leader stays in office</source>
-        <translation>bleibt der Leader im Amt</translation>
-    </message>
-    <message>
-        <source>the entry is not committed at that point</source>
-        <translation>wird der Eintrag zu diesem Zeitpunkt nicht committet</translation>
-    </message>
-    <message>
         <source>the property holds</source>
         <translation>gilt die Eigenschaft</translation>
     </message>
     <message>
-        <source>Also violated in this run: %1.</source>
-        <translation>In diesem Lauf ebenfalls verletzt: %1.</translation>
-    </message>
-    <message>
-        <source>%1 was elected in term %2, but %3, the leader of term %4, ignores higher terms.</source>
-        <translation>%1 wurde in Term %2 gewählt, aber %3, der Leader von Term %4, ignoriert höhere Terms.</translation>
-    </message>
-    <message>
-        <source>%1 hears from no other voter, so it cannot commit new entries.</source>
-        <translation>%1 hört von keinem anderen Voter und kann daher keine neuen Einträge committen.</translation>
-    </message>
-    <message>
-        <source>%1 reaches no other voter, so it cannot commit new entries.</source>
-        <translation>%1 erreicht keinen anderen Voter und kann daher keine neuen Einträge committen.</translation>
-    </message>
-    <message>
         <source>%1 may still commit entry %2: a majority has either acknowledged it or not seen a later term.</source>
         <translation>%1 kann Eintrag %2 noch committen: Eine Mehrheit hat ihn bestätigt oder noch keinen späteren Term gesehen.</translation>
-    </message>
-    <message>
-        <source>%1 sends nothing until its new term is on its disk, so the others do not learn of that term.</source>
-        <translation>%1 sendet nichts, bis sein neuer Term auf der Festplatte ist, also erfahren die anderen nicht von diesem Term.</translation>
     </message>
     <message>
         <source>Why is %1 still the leader?</source>
@@ -25438,35 +24305,6 @@ ab %2</translation>
         <translation>der Gewinner erhöht seinen Term noch einmal. Das tut ein Knoten nur, wenn er eine Wahl startet (Abbildung 2, Kandidaten).</translation>
     </message>
     <message>
-        <source>Basic goes back one entry per rejection.</source>
-        <comment>the rule set</comment>
-        <translation>Mit den Basisregeln geht der Leader pro Ablehnung nur einen Eintrag zurück.</translation>
-    </message>
-    <message>
-        <source>The leader goes back one entry per rejection.</source>
-        <translation>Der Leader geht pro Ablehnung nur einen Eintrag zurück.</translation>
-    </message>
-    <message>
-        <source>In search of the last entry that %2 shares with it, %1 has gone back from index %3 to %4 since %5.</source>
-        <translation>%1 sucht den letzten Eintrag, den auch %2 hat, und ist dabei seit %5 von Index %3 auf %4 zurückgegangen.</translation>
-    </message>
-    <message>
-        <source>The rest will take an estimated %1.</source>
-        <translation>Der Rest dauert geschätzt %1.</translation>
-    </message>
-    <message>
-        <source>the rule “%1” is off</source>
-        <translation>die Regel „%1“ ist aus</translation>
-    </message>
-    <message>
-        <source>Turn on “%1” in the Rules panel.</source>
-        <translation>Schalten Sie „%1“ im Bereich „Regeln“ ein.</translation>
-    </message>
-    <message>
-        <source>Adjust the timers in the Timers panel.</source>
-        <translation>Passen Sie die Werte im Bereich „Timer“ an.</translation>
-    </message>
-    <message>
         <source>“%1”</source>
         <comment>a rule</comment>
         <translation>„%1“</translation>
@@ -25489,40 +24327,20 @@ ab %2</translation>
         <translation>%1 von %2 Votern aus</translation>
     </message>
     <message>
-        <source>%1 cannot commit, because too many voters are down.</source>
-        <translation>%1 kann nicht committen, weil zu viele Voter ausgefallen sind.</translation>
-    </message>
-    <message>
         <source>%1 of %2 voters paused</source>
         <translation>%1 von %2 angehalten</translation>
-    </message>
-    <message>
-        <source>%1 cannot commit, because too many voters are paused.</source>
-        <translation>%1 kann nicht committen, weil zu viele Voter angehalten sind.</translation>
     </message>
     <message>
         <source>%1 of %2 disks lost</source>
         <translation>%1 von %2 Platten verloren</translation>
     </message>
     <message>
-        <source>%1 cannot commit, because too many voters have lost their disks.</source>
-        <translation>%1 kann nicht committen, weil zu viele Voter ihre Platte verloren haben.</translation>
-    </message>
-    <message>
         <source>%1 of %2 disks stalled</source>
         <translation>%1 von %2 Platten blockiert</translation>
     </message>
     <message>
-        <source>%1 cannot commit, because too many disks are stalled.</source>
-        <translation>%1 kann nicht committen, weil zu viele Platten blockiert sind.</translation>
-    </message>
-    <message>
         <source>%1 of %2 disks failing</source>
         <translation>%1 von %2 Platten gestört</translation>
-    </message>
-    <message>
-        <source>%1 cannot commit, because too many disks are full or broken.</source>
-        <translation>%1 kann nicht committen, weil zu viele Platten voll oder defekt sind.</translation>
     </message>
     <message>
         <source>%1 reaches %2 of %3</source>
@@ -25537,24 +24355,12 @@ ab %2</translation>
         <translation>%1 erreicht %2 von %3 alten</translation>
     </message>
     <message>
-        <source>%1 cannot commit, because it is cut off from the majority.</source>
-        <translation>%1 kann nicht committen, weil er von der Mehrheit getrennt ist.</translation>
-    </message>
-    <message>
         <source>%1&apos;s term is over</source>
         <translation>Term von %1 ist vorbei</translation>
     </message>
     <message>
-        <source>%1 cannot commit, because voters that it needs are in a later term.</source>
-        <translation>%1 kann nicht committen, weil Voter, die er braucht, schon in einem späteren Term sind.</translation>
-    </message>
-    <message>
         <source>only %1 of %2 can reply</source>
         <translation>nur %1 von %2 antworten</translation>
-    </message>
-    <message>
-        <source>%1 cannot commit, because too few voters can acknowledge an entry.</source>
-        <translation>%1 kann nicht committen, weil zu wenige Voter einen Eintrag bestätigen können.</translation>
     </message>
     <message>
         <source>no leader yet</source>
@@ -25681,50 +24487,6 @@ ab %2</translation>
         <comment>time, a clause, a change, a clause</comment>
         <translation>Links bei %1: %2 – rechts dagegen (%3): %4.</translation>
     </message>
-    <message>
-        <source>%1 gets no entries, because it is not a member.</source>
-        <translation>%1 erhält keine Einträge, weil er kein Mitglied ist.</translation>
-    </message>
-    <message>
-        <source>%1 gets no entries, because it is down.</source>
-        <translation>%1 erhält keine Einträge, weil er ausgefallen ist.</translation>
-    </message>
-    <message>
-        <source>%1 gets no entries, because it is paused.</source>
-        <translation>%1 erhält keine Einträge, weil er angehalten ist.</translation>
-    </message>
-    <message>
-        <source>%1 and the leader cannot exchange entries.</source>
-        <translation>%1 und der Leader können keine Einträge austauschen.</translation>
-    </message>
-    <message>
-        <source>%1 cannot store entries, because its disk is stalled.</source>
-        <translation>%1 kann keine Einträge speichern, weil seine Platte blockiert ist.</translation>
-    </message>
-    <message>
-        <source>%1 rejects the leader, because it is in a later term.</source>
-        <translation>%1 lehnt den Leader ab, weil er in einem späteren Term ist.</translation>
-    </message>
-    <message>
-        <source>%1 is so far behind that it needs a snapshot.</source>
-        <translation>%1 liegt so weit zurück, dass er einen Snapshot braucht.</translation>
-    </message>
-    <message>
-        <source>The newest entries are still on their way to %1.</source>
-        <translation>Die neuesten Einträge sind noch unterwegs zu %1.</translation>
-    </message>
-    <message>
-        <source>%1 can still commit, because a majority replies in time.</source>
-        <translation>%1 kann weiter committen, weil eine Mehrheit rechtzeitig antwortet.</translation>
-    </message>
-    <message>
-        <source>Commits are slow: %1 needs an estimated %2 for each.</source>
-        <translation>Commits sind langsam: %1 braucht für jeden geschätzt %2.</translation>
-    </message>
-    <message>
-        <source>%1 is a stale leader.</source>
-        <translation>%1 ist ein veralteter Leader.</translation>
-    </message>
     <message numerus="yes">
         <source>a partition splits the cluster into %n overlapping groups</source>
         <translation>
@@ -25770,50 +24532,6 @@ ab %2</translation>
     <message>
         <source>the links from %1 to %2 are cut</source>
         <translation>die Verbindungen von %1 zu %2 sind getrennt</translation>
-    </message>
-    <message>
-        <source>%1 are down</source>
-        <translation>%1 sind ausgefallen</translation>
-    </message>
-    <message>
-        <source>%1 are paused</source>
-        <translation>%1 sind angehalten</translation>
-    </message>
-    <message>
-        <source>each of %1 crashes %2</source>
-        <translation>%1 stürzen jeweils ab, %2</translation>
-    </message>
-    <message>
-        <source>%1 take %2 to handle each input</source>
-        <translation>%1 brauchen %2 pro Eingabe</translation>
-    </message>
-    <message>
-        <source>the clocks of %1 run at %2% speed</source>
-        <translation>die Uhren von %1 laufen mit %2 % Tempo</translation>
-    </message>
-    <message>
-        <source>the election timers of %1 are held</source>
-        <translation>die Wahl-Timer von %1 sind angehalten</translation>
-    </message>
-    <message>
-        <source>the disks of %1 are stalled</source>
-        <translation>die Platten von %1 sind blockiert</translation>
-    </message>
-    <message>
-        <source>the disks of %1 are full</source>
-        <translation>die Platten von %1 sind voll</translation>
-    </message>
-    <message>
-        <source>the disks of %1 have I/O errors</source>
-        <translation>die Platten von %1 haben E/A-Fehler</translation>
-    </message>
-    <message>
-        <source>the disks of %1 were wiped</source>
-        <translation>die Platten von %1 wurden gelöscht</translation>
-    </message>
-    <message>
-        <source>the disks of %1 are corrupt</source>
-        <translation>die Platten von %1 sind beschädigt</translation>
     </message>
     <message>
         <source>the crash of %1</source>
@@ -25919,62 +24637,6 @@ ab %2</translation>
         <translation>%1 auf den Verbindungen zu %2</translation>
     </message>
     <message>
-        <source>these cuts</source>
-        <comment>without …</comment>
-        <translation>diese Trennungen</translation>
-    </message>
-    <message>
-        <source>It waits an estimated %1 for replies from a majority.</source>
-        <translation>Er wartet geschätzt %1 auf die Antworten einer Mehrheit.</translation>
-    </message>
-    <message>
-        <source>It no longer hears from a majority.</source>
-        <translation>Er hört keine Mehrheit mehr.</translation>
-    </message>
-    <message>
-        <source>An entry is committed only when a majority has stored it and acknowledged it.</source>
-        <translation>Ein Eintrag wird erst committet, wenn eine Mehrheit ihn gespeichert und bestätigt hat.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n terms have begun since %1, and none has had a leader.</source>
-        <translation>
-            <numerusform>Seit %1 hat %n Term begonnen, und er hatte keinen Leader.</numerusform>
-            <numerusform>Seit %1 haben %n Terms begonnen, und keiner hatte einen Leader.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Too many messages get lost for an election to finish in time.</source>
-        <translation>Es gehen zu viele Nachrichten verloren, als dass eine Wahl rechtzeitig enden könnte.</translation>
-    </message>
-    <message>
-        <source>Elections are so slow that timers can expire first.</source>
-        <translation>Wahlen sind so langsam, dass vorher Timer ablaufen können.</translation>
-    </message>
-    <message>
-        <source>Elections take longer than the election timeout.</source>
-        <translation>Wahlen dauern länger als der Wahl-Timeout.</translation>
-    </message>
-    <message>
-        <source>A candidate needs an estimated %1 to collect a majority of votes, and its election timeout is %2.</source>
-        <translation>Ein Kandidat braucht geschätzt %1, um die Mehrheit der Stimmen zu sammeln, und sein Wahl-Timeout beträgt %2.</translation>
-    </message>
-    <message>
-        <source>%1 cannot win, because it does not reach a majority.</source>
-        <translation>%1 kann nicht gewinnen, weil er keine Mehrheit erreicht.</translation>
-    </message>
-    <message>
-        <source>%1 keeps getting votes that never reach it.</source>
-        <translation>%1 bekommt immer wieder Stimmen, die ihn nie erreichen.</translation>
-    </message>
-    <message>
-        <source>Each vote resets the voter&apos;s election timer, which keeps the others from starting an election of their own.</source>
-        <translation>Jede Stimmabgabe setzt den Wahl-Timer des Voters zurück, daher beginnt kein anderer eine Wahl.</translation>
-    </message>
-    <message>
-        <source>An election is under way.</source>
-        <translation>Eine Wahl läuft.</translation>
-    </message>
-    <message>
         <source>Why is the request at %1 still waiting?</source>
         <translation>Warum wartet die Anfrage bei %1 noch?</translation>
     </message>
@@ -25987,88 +24649,8 @@ ab %2</translation>
         <translation>Warum kann %1 nicht committen?</translation>
     </message>
     <message>
-        <source>The request waits at %1, which is paused.</source>
-        <translation>Die Anfrage wartet bei %1, der angehalten ist.</translation>
-    </message>
-    <message>
-        <source>The request went to %1, which is down.</source>
-        <translation>Die Anfrage ging an %1, der ausgefallen ist.</translation>
-    </message>
-    <message>
-        <source>The request waits at %1, which is cut off.</source>
-        <translation>Die Anfrage wartet bei %1, der abgeschnitten ist.</translation>
-    </message>
-    <message>
-        <source>Send the request to a member. Without a session, it could then be applied twice.</source>
-        <translation>Senden Sie die Anfrage an ein Mitglied. Ohne Session könnte sie dann zweimal angewendet werden.</translation>
-    </message>
-    <message>
-        <source>The request waits at %1, which is not a member.</source>
-        <translation>Die Anfrage wartet bei %1, der kein Mitglied ist.</translation>
-    </message>
-    <message>
-        <source>The request waits for a leader.</source>
-        <translation>Die Anfrage wartet auf einen Leader.</translation>
-    </message>
-    <message>
-        <source>The request waits at %1, which is cut off from the leader.</source>
-        <translation>Die Anfrage wartet bei %1, der vom Leader getrennt ist.</translation>
-    </message>
-    <message>
-        <source>The request waits for %1, a leader that cannot commit.</source>
-        <translation>Die Anfrage wartet auf %1, einen Leader, der nicht committen kann.</translation>
-    </message>
-    <message>
-        <source>The request was lost on its way to the leader.</source>
-        <translation>Die Anfrage ging auf dem Weg zum Leader verloren.</translation>
-    </message>
-    <message>
-        <source>%1 forwarded it to %2, but that message was lost at %3: %4.</source>
-        <translation>%1 hat sie an %2 weitergeleitet, aber diese Nachricht ging bei %3 verloren: %4.</translation>
-    </message>
-    <message>
-        <source>The client has had no reply for %1.</source>
-        <translation>Der Client wartet seit %1 auf eine Antwort.</translation>
-    </message>
-    <message>
-        <source>A request gets its reply once its entry is committed and applied.</source>
-        <translation>Eine Anfrage wird beantwortet, sobald ihr Eintrag committet und angewendet ist.</translation>
-    </message>
-    <message>
-        <source>A read gets its reply once the leader has confirmed its leadership.</source>
-        <translation>Eine Leseanfrage wird beantwortet, sobald der Leader seine Führung bestätigt hat.</translation>
-    </message>
-    <message>
-        <source>The request waits for its entry to be committed.</source>
-        <translation>Die Anfrage wartet darauf, dass ihr Eintrag committet wird.</translation>
-    </message>
-    <message>
         <source>%1 voted for %2.</source>
         <translation>%1 haben für %2 gestimmt.</translation>
-    </message>
-    <message>
-        <source>%1 compete for the same votes.</source>
-        <translation>%1 konkurrieren um dieselben Stimmen.</translation>
-    </message>
-    <message>
-        <source>The vote is split between %1.</source>
-        <translation>Die Stimmen sind zwischen %1 geteilt.</translation>
-    </message>
-    <message>
-        <source>They became candidates for term %1 at the same moment.</source>
-        <translation>Sie wurden im selben Moment Kandidaten für Term %1.</translation>
-    </message>
-    <message>
-        <source>They became candidates for term %1 within %2 of each other.</source>
-        <translation>Sie wurden innerhalb von %2 Kandidaten für Term %1.</translation>
-    </message>
-    <message>
-        <source>Each voter has only one vote per term.</source>
-        <translation>Jeder Voter hat pro Term nur eine Stimme.</translation>
-    </message>
-    <message>
-        <source>Each voter has only one vote per term, and too few are left for any candidate to win. A new election must decide.</source>
-        <translation>Jeder Voter hat pro Term nur eine Stimme, und die übrigen reichen keinem Kandidaten zum Sieg. Eine neue Wahl muss entscheiden.</translation>
     </message>
     <message>
         <source>the leader can commit</source>
@@ -26083,99 +24665,12 @@ ab %2</translation>
         <translation>Wahl-Timeout %1 bis %2</translation>
     </message>
     <message>
-        <source>an election timeout of %1</source>
-        <translation>Wahl-Timeout %1</translation>
-    </message>
-    <message>
         <source>a heartbeat interval of %1</source>
         <translation>Heartbeat-Intervall %1</translation>
     </message>
     <message>
-        <source>One lost heartbeat is enough to start an election.</source>
-        <translation>Ein einziger verlorener Heartbeat genügt, um eine Wahl auszulösen.</translation>
-    </message>
-    <message>
-        <source>Heartbeats are %1 apart, so losing one leaves a gap of %2, and a follower may time out after %3.</source>
-        <translation>Heartbeats kommen alle %1; fehlt einer, entsteht eine Lücke von %2, und der Timer eines Followers kann schon nach %3 ablaufen.</translation>
-    </message>
-    <message>
-        <source>no leader hears from a majority in time</source>
-        <comment>because …</comment>
-        <translation>kein Leader rechtzeitig von einer Mehrheit hört</translation>
-    </message>
-    <message>
-        <source>%1 is not a member but keeps starting elections</source>
-        <comment>because …</comment>
-        <translation>%1 kein Mitglied ist, aber immer wieder Wahlen beginnt</translation>
-    </message>
-    <message>
-        <source>%1 and %2 cannot hear each other</source>
-        <comment>because …</comment>
-        <translation>%1 und %2 einander nicht hören</translation>
-    </message>
-    <message>
-        <source>%1 cannot hear the leader</source>
-        <comment>because …</comment>
-        <translation>%1 den Leader nicht hört</translation>
-    </message>
-    <message>
-        <source>no leader is heard by all nodes</source>
-        <comment>because …</comment>
-        <translation>kein Leader von allen Knoten gehört wird</translation>
-    </message>
-    <message>
-        <source>heartbeats get lost</source>
-        <comment>because …</comment>
-        <translation>Heartbeats verloren gehen</translation>
-    </message>
-    <message>
-        <source>%1 times out before it gets a heartbeat</source>
-        <comment>because …</comment>
-        <translation>der Timer von %1 vor dem nächsten Heartbeat abläuft</translation>
-    </message>
-    <message>
-        <source>followers time out before they get a heartbeat</source>
-        <comment>because …</comment>
-        <translation>die Timer der Follower vor dem nächsten Heartbeat ablaufen</translation>
-    </message>
-    <message>
-        <source>%1 may have to wait an estimated %2 for a heartbeat, but its election timeout is only %3.</source>
-        <translation>%1 muss womöglich geschätzt %2 auf einen Heartbeat warten, aber sein Wahl-Timeout beträgt nur %3.</translation>
-    </message>
-    <message>
-        <source>No leader stays in office for long.</source>
-        <translation>Kein Leader bleibt lange im Amt.</translation>
-    </message>
-    <message>
-        <source>The leader keeps changing, because %1.</source>
-        <translation>Der Leader wechselt ständig, weil %1.</translation>
-    </message>
-    <message>
-        <source>%1 keeps losing its leadership, because %2.</source>
-        <translation>%1 verliert immer wieder die Führung, weil %2.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Leaders have stepped down %n times since %1.</source>
-        <translation>
-            <numerusform>Seit %1 ist %n-mal ein Leader zurückgetreten.</numerusform>
-            <numerusform>Seit %1 ist %n-mal ein Leader zurückgetreten.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 learns that the entry is committed</source>
-        <translation>erfährt %1, dass der Eintrag committet ist</translation>
-    </message>
-    <message>
-        <source>That takes all of them together.</source>
-        <translation>Dazu braucht es sie alle zusammen.</translation>
-    </message>
-    <message>
         <source>%1&apos;s disk is stalled</source>
         <translation>Platte von %1 blockiert</translation>
-    </message>
-    <message>
-        <source>%1 cannot commit, because its disk is stalled.</source>
-        <translation>%1 kann nicht committen, weil seine Platte blockiert ist.</translation>
     </message>
     <message>
         <source>%1&apos;s disk is failing</source>
@@ -26188,10 +24683,6 @@ ab %2</translation>
     <message>
         <source>%1 hears %2 of %3</source>
         <translation>%1 hört %2 von %3</translation>
-    </message>
-    <message>
-        <source>%1 cannot commit, because it does not hear from a majority.</source>
-        <translation>%1 kann nicht committen, weil er von keiner Mehrheit hört.</translation>
     </message>
     <message>
         <source>only %1 of %2 count</source>
@@ -26218,29 +24709,8 @@ ab %2</translation>
         <translation>in Term %1</translation>
     </message>
     <message>
-        <source>%1 cannot keep up with the leader.</source>
-        <translation>%1 hält mit dem Leader nicht Schritt.</translation>
-    </message>
-    <message>
-        <source>%2, the only voter, has not stored entry %1 yet.</source>
-        <translation>%2, der einzige Voter, hat Eintrag %1 noch nicht gespeichert.</translation>
-    </message>
-    <message>
-        <source>The leader is still waiting for a majority.</source>
-        <translation>Der Leader wartet noch auf eine Mehrheit.</translation>
-    </message>
-    <message>
         <source>its first election timeout was shortened to get the run going</source>
         <translation>sein erster Wahl-Timeout wurde verkürzt, damit der Lauf gleich beginnt</translation>
-    </message>
-    <message>
-        <source>This first election timeout was shortened to get the run going.</source>
-        <translation>Dieser erste Wahl-Timeout wurde verkürzt, damit der Lauf gleich beginnt.</translation>
-    </message>
-    <message>
-        <source>To see what it changes, compare this run with one %1.</source>
-        <comment>a change</comment>
-        <translation>%1 lässt sich dieser Lauf zum Vergleich wiederholen.</translation>
     </message>
     <message>
         <source>the clock drift on %1</source>
@@ -26268,33 +24738,8 @@ ab %2</translation>
         <translation>die volle Platte von %1</translation>
     </message>
     <message>
-        <source>A leader takes no new entries during a transfer, so that its successor can catch up.</source>
-        <translation>Während einer Übergabe nimmt ein Leader keine neuen Einträge an, damit sein Nachfolger aufholen kann.</translation>
-    </message>
-    <message>
-        <source>Unless %1 takes over, %2 gives up the transfer in %3.</source>
-        <translation>Übernimmt %1 nicht, gibt %2 die Übergabe in %3 auf.</translation>
-    </message>
-    <message>
-        <source>%1 can count on no other voter, so it cannot commit new entries.</source>
-        <translation>%1 kann auf keinen anderen Voter zählen und daher keine neuen Einträge committen.</translation>
-    </message>
-    <message>
-        <source>%1 can count only on %2, too few for a majority.</source>
-        <translation>%1 kann nur auf %2 zählen; das ist keine Mehrheit.</translation>
-    </message>
-    <message>
         <source>%1 takes no writes while it transfers its leadership to %2.</source>
         <translation>%1 nimmt keine Schreibanfragen an, solange die Leader-Übergabe an %2 läuft.</translation>
-    </message>
-    <message>
-        <source>%1 is campaigning and reaches a majority.</source>
-        <translation>%1 kandidiert und erreicht eine Mehrheit.</translation>
-    </message>
-    <message>
-        <source>%1 cannot win without reaching a majority.</source>
-        <comment>one or more candidates</comment>
-        <translation>Für %1 ist keine Mehrheit erreichbar und damit kein Sieg möglich.</translation>
     </message>
     <message>
         <source>Why is there no new leader?</source>
@@ -26308,22 +24753,6 @@ ab %2</translation>
     <message>
         <source>Why does %1 reject writes?</source>
         <translation>Warum lehnt %1 Schreibanfragen ab?</translation>
-    </message>
-    <message>
-        <source>the cluster soon has a working leader</source>
-        <translation>hat der Cluster bald einen arbeitsfähigen Leader</translation>
-    </message>
-    <message>
-        <source>the entry gets committed</source>
-        <translation>wird der Eintrag committet</translation>
-    </message>
-    <message>
-        <source>the request gets its reply</source>
-        <translation>wird die Anfrage beantwortet</translation>
-    </message>
-    <message>
-        <source>%1 did not win term %2.</source>
-        <translation>%1 hat die Wahl für Term %2 nicht gewonnen.</translation>
     </message>
     <message>
         <source>%1 holds its lock at %2 while it sends on a channel.</source>
@@ -27002,22 +25431,6 @@ ab %2</translation>
         <translation>Eintrag %1 stammt aus einem früheren Term. Der Leader %2 kann ihn nur mit einem Eintrag aus seinem eigenen Term %3 committen und hat noch keinen. Hängen Sie einen an.</translation>
     </message>
     <message>
-        <source>%1 replied to the client at %2.</source>
-        <translation>%1 antwortete dem Client bei %2.</translation>
-    </message>
-    <message>
-        <source>At %1, %2 committed the entry from term %3 there: %4.</source>
-        <translation>Bei %1 committete %2 dort den Eintrag aus Term %3: %4.</translation>
-    </message>
-    <message>
-        <source>At %1, %2 deleted it.</source>
-        <translation>Bei %1 löschte %2 ihn.</translation>
-    </message>
-    <message>
-        <source>%1 had counted the replicas of an entry from an earlier term, as in Figure 8 of the paper.</source>
-        <translation>%1 hatte die Replikate eines Eintrags aus einem früheren Term gezählt, wie in Abbildung 8 des Papers.</translation>
-    </message>
-    <message>
         <source>Two different entries were committed at index %1.</source>
         <translation>An Index %1 wurden zwei verschiedene Einträge committet.</translation>
     </message>
@@ -27042,109 +25455,17 @@ ab %2</translation>
         <translation>die Voter sind %1</translation>
     </message>
     <message>
-        <source>%1 came back without deposing %2, because PreVote kept it from raising its term.</source>
-        <translation>%1 kam zurück, ohne %2 abzusetzen, denn PreVote hielt ihn davon ab, seinen Term zu erhöhen.</translation>
-    </message>
-    <message>
-        <source>%1 timed out early, because its clock ran fast.</source>
-        <translation>Der Timer von %1 lief früh ab, weil seine Uhr zu schnell ging.</translation>
-    </message>
-    <message>
-        <source>%1 is a slow leader, but it stays in office, because no follower has timed out.</source>
-        <translation>%1 ist ein langsamer Leader, bleibt aber im Amt, weil bei keinem Follower der Timer abgelaufen ist.</translation>
-    </message>
-    <message>
-        <source>%1&apos;s clock runs fast and it has timed out early, but PreVote has kept it from deposing %2.</source>
-        <translation>Die Uhr von %1 geht zu schnell, und sein Timer lief zu früh ab, aber PreVote hat verhindert, dass er %2 absetzt.</translation>
-    </message>
-    <message>
-        <source>%1&apos;s clock runs fast, but %2&apos;s heartbeats have always arrived before it timed out.</source>
-        <translation>Die Uhr von %1 geht zu schnell, aber die Heartbeats von %2 kamen bisher immer an, bevor sein Timer ablief.</translation>
-    </message>
-    <message>
-        <source>The entry waits because the leader, %1, is slow.</source>
-        <translation>Der Eintrag wartet, weil der Leader %1 langsam ist.</translation>
-    </message>
-    <message>
-        <source>The request waits because its entry is from an earlier term.</source>
-        <translation>Die Anfrage wartet, weil ihr Eintrag aus einem früheren Term stammt.</translation>
-    </message>
-    <message>
-        <source>The entry waits because it is from an earlier term.</source>
-        <translation>Der Eintrag wartet, weil er aus einem früheren Term stammt.</translation>
-    </message>
-    <message>
-        <source>Entry %1 was stored on a majority of both the old voters (%2) and the new voters (%3).</source>
-        <translation>Eintrag %1 war auf einer Mehrheit sowohl der alten Voter (%2) als auch der neuen Voter (%3) gespeichert.</translation>
-    </message>
-    <message>
-        <source>%1 learned of the commit at %2, when it was itself a leader and committed its log up to index %3.</source>
-        <translation>%1 erfuhr bei %2 von dem Commit, als er selbst Leader war und sein Log bis Index %3 committete.</translation>
-    </message>
-    <message>
         <source>Why are there %1 leaders?</source>
         <comment>three or more</comment>
         <translation>Warum gibt es %1 Leader?</translation>
-    </message>
-    <message>
-        <source>%1 also acts as leader, in term %2.</source>
-        <translation>Auch %1 agiert als Leader, in Term %2.</translation>
-    </message>
-    <message>
-        <source>%1 may time out unless a heartbeat arrives in time.</source>
-        <translation>Bei %1 kann der Timer ablaufen, wenn nicht rechtzeitig ein Heartbeat ankommt.</translation>
-    </message>
-    <message>
-        <source>The membership change waits for %1, which the leader cannot reach.</source>
-        <translation>Die Mitgliedschaftsänderung wartet auf %1, doch der Leader hat dorthin keine Verbindung.</translation>
-    </message>
-    <message>
-        <source>The membership change waits for %1, which is down.</source>
-        <translation>Die Mitgliedschaftsänderung wartet auf %1, der ausgefallen ist.</translation>
-    </message>
-    <message>
-        <source>The membership change waits for %1, which are down.</source>
-        <translation>Die Mitgliedschaftsänderung wartet auf %1, die ausgefallen sind.</translation>
-    </message>
-    <message>
-        <source>The membership change waits for %1, which is paused.</source>
-        <translation>Die Mitgliedschaftsänderung wartet auf %1, der angehalten ist.</translation>
-    </message>
-    <message>
-        <source>The membership change waits for %1, which are not running.</source>
-        <translation>Die Mitgliedschaftsänderung wartet auf %1, die nicht laufen.</translation>
-    </message>
-    <message>
-        <source>No membership change is under way.</source>
-        <translation>Es läuft keine Mitgliedschaftsänderung.</translation>
-    </message>
-    <message>
-        <source>%1 has been working on it since %2.</source>
-        <translation>%1 arbeitet seit %2 daran.</translation>
     </message>
     <message>
         <source>The membership change was given up, because %1 did not catch up in time.</source>
         <translation>Die Mitgliedschaftsänderung wurde aufgegeben, weil %1 nicht rechtzeitig aufgeholt hat.</translation>
     </message>
     <message>
-        <source>%1 waited from %2 to %3.</source>
-        <translation>%1 wartete von %2 bis %3.</translation>
-    </message>
-    <message>
-        <source>The membership change waits for an entry to be committed.</source>
-        <translation>Die Mitgliedschaftsänderung wartet darauf, dass ein Eintrag committet wird.</translation>
-    </message>
-    <message>
         <source>The membership change waits for %1 to catch up.</source>
         <translation>Die Mitgliedschaftsänderung wartet auf das Aufholen von %1.</translation>
-    </message>
-    <message>
-        <source>It changes the voters only after every new node has caught up.</source>
-        <translation>Er ändert die Voter erst, wenn jeder neue Knoten aufgeholt hat.</translation>
-    </message>
-    <message>
-        <source>The voters are still %1, and they can commit other entries.</source>
-        <translation>Voter sind weiterhin %1, und sie können andere Einträge committen.</translation>
     </message>
     <message>
         <source>Why did the membership change fail?</source>
@@ -27155,102 +25476,12 @@ ab %2</translation>
         <translation>Warum ist die Mitgliedschaftsänderung nicht abgeschlossen?</translation>
     </message>
     <message>
-        <source>The request&apos;s entry is committed, but no reply has reached the client.</source>
-        <translation>Der Eintrag der Anfrage ist committet, aber beim Client ist keine Antwort angekommen.</translation>
-    </message>
-    <message>
-        <source>Another entry was committed in place of the request&apos;s, and the client does not know that.</source>
-        <translation>An der Stelle des Eintrags der Anfrage wurde ein anderer committet, und der Client weiß das nicht.</translation>
-    </message>
-    <message>
         <source>%1 stopped at %2 before it replied, and no other node replies for it.</source>
         <translation>%1 stoppte bei %2, bevor er antwortete, und kein anderer Knoten antwortet für ihn.</translation>
     </message>
     <message>
-        <source>The request waits because the new leader, %1, does not have its entry.</source>
-        <translation>Die Anfrage wartet, weil der neue Leader %1 ihren Eintrag nicht hat.</translation>
-    </message>
-    <message>
-        <source>the membership change is completed</source>
-        <translation>wird die Mitgliedschaftsänderung abgeschlossen</translation>
-    </message>
-    <message>
-        <source>%1 was out of touch with %2 until %3, and its term rose from %4 to %5. %2 saw that term at %6 and stepped down.</source>
-        <translation>%1 hatte bis %3 keinen Kontakt zu %2, und sein Term stieg von %4 auf %5. %2 sah diesen Term bei %6 und trat zurück.</translation>
-    </message>
-    <message>
-        <source>%1 was a slow leader: it handled its followers&apos; replies too late, and stepped down.</source>
-        <translation>%1 war ein langsamer Leader: Er bearbeitete die Antworten seiner Follower zu spät und trat zurück.</translation>
-    </message>
-    <message>
-        <source>%1 came back with a higher term and deposed the healthy leader %2.</source>
-        <translation>%1 kam mit einem höheren Term zurück und setzte den gesunden Leader %2 ab.</translation>
-    </message>
-    <message>
-        <source>%1 came back with a higher term and deposed the healthy leader %2, which PreVote prevents.</source>
-        <translation>%1 kam mit einem höheren Term zurück und setzte den gesunden Leader %2 ab, was PreVote verhindern würde.</translation>
-    </message>
-    <message>
-        <source>%2 was a slow leader: its heartbeats came so late that %1 started an election.</source>
-        <translation>%2 war ein langsamer Leader: Seine Heartbeats kamen so spät, dass %1 eine Wahl startete.</translation>
-    </message>
-    <message>
-        <source>%1&apos;s clock ran fast, so it timed out early and deposed the healthy leader %2.</source>
-        <translation>Die Uhr von %1 ging zu schnell, also lief sein Timer zu früh ab, und er setzte den gesunden Leader %2 ab.</translation>
-    </message>
-    <message>
-        <source>%1&apos;s clock ran fast, so it timed out early and challenged the leader %2.</source>
-        <translation>Die Uhr von %1 ging zu schnell, also lief sein Timer zu früh ab, und er trat gegen den Leader %2 an.</translation>
-    </message>
-    <message>
-        <source>%2&apos;s clock ran slow, so its heartbeats came too rarely and %1 started an election.</source>
-        <translation>Die Uhr von %2 ging zu langsam, also kamen seine Heartbeats zu selten, und %1 startete eine Wahl.</translation>
-    </message>
-    <message>
-        <source>%1 keeps coming back with a higher term</source>
-        <comment>because …</comment>
-        <translation>%1 immer wieder mit einem höheren Term zurückkommt</translation>
-    </message>
-    <message>
-        <source>%1&apos;s clock runs fast, so that it times out early</source>
-        <comment>because …</comment>
-        <translation>die Uhr von %1 zu schnell geht und sein Timer deshalb zu früh abläuft</translation>
-    </message>
-    <message>
-        <source>The two leaders, %1 and %2, overlapped for %3.</source>
-        <translation>Die beiden Leader %1 und %2 waren %3 lang gleichzeitig im Amt.</translation>
-    </message>
-    <message>
-        <source>Raft allows one leader per term, and %1 was the leader of the earlier term %2.</source>
-        <translation>Raft erlaubt einen Leader pro Term, und %1 war der Leader des früheren Terms %2.</translation>
-    </message>
-    <message>
-        <source>%1 committed entry %2 at %3, after only %4 of %5 voters acknowledged it. That is not a majority, but the rule “%6” was off.</source>
-        <translation>%1 hat Eintrag %2 bei %3 committet, nachdem ihn nur %4 von %5 Votern bestätigt hatten. Das ist keine Mehrheit, aber die Regel „%6“ war ausgeschaltet.</translation>
-    </message>
-    <message>
-        <source>After a restart, %1 learned of the commit again at %2.</source>
-        <translation>Nach einem Neustart erfuhr %1 bei %2 erneut von dem Commit.</translation>
-    </message>
-    <message>
-        <source>%1 has appended entry %2, but it takes %3 to handle each input, including the end of a disk write. It knows its log to be durable up to index %4.</source>
-        <translation>%1 hat Eintrag %2 angehängt, braucht aber %3 pro Eingabe, auch für den Abschluss eines Schreibvorgangs. Soweit er weiß, ist sein Log bis Index %4 persistent.</translation>
-    </message>
-    <message>
-        <source>Every node begins in term 0, and no election has reached %1 yet.</source>
-        <translation>Jeder Knoten beginnt in Term 0, und noch hat keine Wahl %1 erreicht.</translation>
-    </message>
-    <message>
-        <source>This run does not show the election that began term %1.</source>
-        <translation>Dieser Lauf zeigt die Wahl nicht, mit der Term %1 begann.</translation>
-    </message>
-    <message>
         <source>%1 started an election for term %2 at %3.</source>
         <translation>%1 begann bei %3 eine Wahl für Term %2.</translation>
-    </message>
-    <message>
-        <source>%1 started an election for term %2 at %3, and %4 has entered that term too.</source>
-        <translation>%1 begann bei %3 eine Wahl für Term %2, und auch %4 ist in diesen Term gewechselt.</translation>
     </message>
     <message>
         <source>persist() saves the state without the snapshot that belongs to it.</source>
@@ -27389,20 +25620,8 @@ ab %2</translation>
         <translation>„Wahlen von Hand“ ist eingeschaltet, daher läuft kein Wahl-Timer ab.</translation>
     </message>
     <message>
-        <source>An election can be won by %1.</source>
-        <translation>Wer eine Wahl gewinnen kann: %1.</translation>
-    </message>
-    <message>
-        <source>Click a node&apos;s ring to start its election, or turn off “Elections by hand”.</source>
-        <translation>Klicken Sie auf den Ring eines Knotens, damit er eine Wahl beginnt, oder schalten Sie „Wahlen von Hand“ aus.</translation>
-    </message>
-    <message>
         <source>no leader: click a ring</source>
         <translation>kein Leader: Ring klicken</translation>
-    </message>
-    <message>
-        <source>Elections are by hand, and the cluster is waiting for you to start one.</source>
-        <translation>Wahlen werden von Hand gestartet, und der Cluster wartet darauf, dass Sie eine starten.</translation>
     </message>
     <message>
         <source>too few voters are running</source>
@@ -27411,10 +25630,6 @@ ab %2</translation>
     <message>
         <source>no node can reach a majority</source>
         <translation>kein Knoten eine Mehrheit erreicht</translation>
-    </message>
-    <message>
-        <source>too many disks are stalled or lost</source>
-        <translation>zu viele Platten blockiert oder verloren sind</translation>
     </message>
     <message>
         <source>no voter&apos;s election timer can expire</source>
@@ -27513,20 +25728,12 @@ ab %2</translation>
         <translation>%1 zu wenige Stimmen erhält und kein Timer eine neue Wahl startet</translation>
     </message>
     <message>
-        <source>%1 voted for itself and must make that vote durable before it goes on.</source>
-        <translation>%1 hat für sich selbst gestimmt und muss diese Stimme erst persistent speichern.</translation>
-    </message>
-    <message>
         <source>elections are by hand, so no node times out</source>
         <translation>Wahlen von Hand eingeschaltet sind und kein Timer eine Wahl beginnt</translation>
     </message>
     <message>
         <source>there is no leader, and %1</source>
         <translation>es keinen Leader gibt und %1</translation>
-    </message>
-    <message>
-        <source>A leader never commits an entry from an earlier term by counting replicas, because a majority alone does not make such an entry safe (Figure 8).</source>
-        <translation>Ein Leader committet einen Eintrag aus einem früheren Term nie durch Zählen der Replikate, weil eine Mehrheit allein einen solchen Eintrag nicht sicher macht (Abbildung 8).</translation>
     </message>
     <message>
         <source>Entries are not judged, because this run does not record its nodes&apos; rules, disks and messages.</source>
@@ -27573,18 +25780,6 @@ ab %2</translation>
         <translation>Eintrag %1 ist sicher, weil er committet ist.</translation>
     </message>
     <message>
-        <source>No running node knows that now, because a node forgets its commit index when it crashes.</source>
-        <translation>Kein laufender Knoten weiß das jetzt, denn ein Knoten vergisst seinen Commit-Index, wenn er abstürzt.</translation>
-    </message>
-    <message>
-        <source>These nodes know that: %1.</source>
-        <translation>Diese Knoten wissen das: %1.</translation>
-    </message>
-    <message>
-        <source>Every later leader has every committed entry.</source>
-        <translation>Jeder spätere Leader hat jeden committeten Eintrag.</translation>
-    </message>
-    <message>
         <source>Only committed entries are judged while a membership change is not known to be complete.</source>
         <translation>Solange nicht bekannt ist, dass eine Mitgliedschaftsänderung abgeschlossen ist, werden nur committete Einträge beurteilt.</translation>
     </message>
@@ -27597,14 +25792,6 @@ ab %2</translation>
         <translation>Sein Index ist committet, aber die anderen Knoten haben davon nur einen Snapshot, der den Eintrag nicht zeigt.</translation>
     </message>
     <message>
-        <source>This allows for any crash, restart or partition, and for the sitting leaders, the packets in flight and unfinished writes. It assumes that no disk fails and no old packet is replayed.</source>
-        <translation>Das berücksichtigt alle Abstürze, Neustarts und Partitionen sowie amtierende Leader, Pakete unterwegs und unfertige Schreibvorgänge. Es setzt voraus, dass keine Platte versagt und kein altes Paket erneut gesendet wird.</translation>
-    </message>
-    <message>
-        <source>Of the nodes that can win (%3), %1 times out next, in %2.</source>
-        <translation>Von den Knoten, die gewinnen können (%3), läuft der Timer von %1 als nächster ab, in %2.</translation>
-    </message>
-    <message>
         <source>The AppendEntries from %1 that is in flight reaches %2.</source>
         <translation>Das AppendEntries von %1, das unterwegs ist, erreicht %2.</translation>
     </message>
@@ -27613,105 +25800,887 @@ ab %2</translation>
         <translation>%1, der noch Leader von Term %2 ist, hängt einen Eintrag an.</translation>
     </message>
     <message>
-        <source>Cause: the run began with disks that Raft cannot produce, so its guarantees do not hold here.</source>
-        <translation>Ursache: Der Lauf begann mit Platten, die in Raft nicht entstehen können. Daher gelten seine Garantien hier nicht.</translation>
-    </message>
-    <message>
-        <source>At the start: %1</source>
-        <translation>Zu Beginn: %1</translation>
-    </message>
-    <message>
-        <source>%1 cannot win, because it cannot store its own vote.</source>
-        <translation>%1 kann nicht gewinnen, weil er seine eigene Stimme nicht speichern kann.</translation>
-    </message>
-    <message>
-        <source>But that takes an estimated %1, and its election timer expires first.</source>
-        <translation>Das dauert aber schätzungsweise %1, und sein Wahl-Timer läuft vorher ab.</translation>
-    </message>
-    <message>
-        <source>%1 could get enough votes, but those would arrive after the election timeout.</source>
-        <translation>Für %1 gäbe es genug Stimmen, aber sie kämen erst nach dem Wahl-Timeout an.</translation>
-    </message>
-    <message>
-        <source>%1 cannot win: it gets no vote, and its own does not count.</source>
-        <translation>%1 kann nicht gewinnen: Er bekommt keine Stimme, und seine eigene zählt nicht.</translation>
-    </message>
-    <message>
-        <source>%1 can win: its votes (%2) are a majority of the old and of the new voters.</source>
-        <translation>%1 kann gewinnen: Seine Stimmen (%2) sind eine Mehrheit der alten und der neuen Voter.</translation>
-    </message>
-    <message>
-        <source>%1 cannot win: its votes (%2) are not a majority of both the old and the new voters.</source>
-        <translation>%1 kann nicht gewinnen: Seine Stimmen (%2) sind nicht zugleich eine Mehrheit der alten und der neuen Voter.</translation>
-    </message>
-    <message>
         <source>This assumes that the nodes vote as in Figure 2, and that their logs are as far as this run shows them.</source>
         <translation>Das setzt voraus, dass die Knoten wie in Abbildung 2 stimmen und ihre Logs so weit reichen, wie dieser Lauf sie zeigt.</translation>
-    </message>
-    <message>
-        <source>This holds once the nodes no longer hear from %1. Until then, leader stickiness makes them deny their votes.</source>
-        <translation>Das gilt, sobald die Knoten nichts mehr von %1 hören. Bis dahin verweigern sie wegen Leader-Stickiness ihre Stimme.</translation>
-    </message>
-    <message>
-        <source>Entries are in flight or not yet on disk, so the logs can still change before an election.</source>
-        <translation>Einträge sind unterwegs oder noch nicht auf der Platte, daher können sich die Logs vor einer Wahl noch ändern.</translation>
-    </message>
-    <message>
-        <source>%1 is not a voter, so it starts no election.</source>
-        <translation>%1 ist kein Voter und beginnt daher keine Wahl.</translation>
-    </message>
-    <message>
-        <source>No node can win an election now.</source>
-        <translation>Kein Knoten kann jetzt eine Wahl gewinnen.</translation>
-    </message>
-    <message>
-        <source>These nodes can win an election in a new term: %1.</source>
-        <translation>Diese Knoten können eine Wahl in einem neuen Term gewinnen: %1.</translation>
-    </message>
-    <message>
-        <source>The nodes follow in order, from the most up-to-date log to the least.</source>
-        <translation>Die Knoten folgen der Reihe nach, vom aktuellsten Log zum am wenigsten aktuellen.</translation>
     </message>
     <message>
         <source>Suppose that a crash loses the unfinished writes of %1.</source>
         <translation>Angenommen, bei einem Absturz gehen die laufenden Schreibvorgänge von %1 verloren.</translation>
     </message>
     <message>
-        <source>%1 was also down at that time.</source>
-        <translation>Außerdem war %1 zu dieser Zeit ausgefallen.</translation>
-    </message>
-    <message>
-        <source>These causes do not include %1.</source>
-        <comment>a fault, as after “without”</comment>
-        <translation>Diese Ursachen schließen %1 nicht ein.</translation>
-    </message>
-    <message>
-        <source>No node can win a majority of the voters in its own configuration.</source>
-        <translation>Kein Knoten kann eine Mehrheit der Voter seiner eigenen Konfiguration gewinnen.</translation>
-    </message>
-    <message>
-        <source>In term %1, the vote was split between %2, and no candidate won.</source>
-        <translation>In Term %1 waren die Stimmen zwischen %2 geteilt, und kein Kandidat gewann.</translation>
-    </message>
-    <message>
-        <source>%1 did not win term %2. %3 denied it a vote, because %1&apos;s log was less up-to-date.</source>
-        <translation>%1 hat die Wahl für Term %2 nicht gewonnen. Von %3 bekam er keine Stimme, weil das Log von %1 weniger aktuell war.</translation>
-    </message>
-    <message>
-        <source>%1 did not become a candidate for term %2. %3 denied it a pre-vote, because %1&apos;s log was less up-to-date.</source>
-        <translation>%1 wurde nicht Kandidat für Term %2. Von %3 bekam er kein Pre-Vote, weil das Log von %1 weniger aktuell war.</translation>
-    </message>
-    <message>
         <source>a commit takes at most half as long</source>
         <translation>dauert ein Commit höchstens halb so lange</translation>
     </message>
     <message>
-        <source>It would get the vote of %1 too, but a fault is in the way: %2.</source>
-        <translation>Er bekäme auch die Stimme von %1, aber eine Störung verhindert das: %2.</translation>
+        <source>The cause is unknown, so these are the latest faults and election events.</source>
+        <translation>Die Ursache ist unbekannt, daher folgen die letzten Störungen und Wahlereignisse.</translation>
     </message>
     <message>
-        <source>It would get the vote of %1 too, but faults are in the way: %2.</source>
-        <translation>Er bekäme auch die Stimme von %1, aber Störungen verhindern das: %2.</translation>
+        <source>retry the request at %1</source>
+        <comment>advice</comment>
+        <translation>die Anfrage bei %1 wiederholen</translation>
+    </message>
+    <message>
+        <source>append an entry at %1</source>
+        <comment>advice</comment>
+        <translation>bei %1 einen Eintrag anhängen</translation>
+    </message>
+    <message>
+        <source>force recovery, which may lose committed entries</source>
+        <comment>advice</comment>
+        <translation>die Wiederherstellung erzwingen, wobei committete Einträge verloren gehen können</translation>
+    </message>
+    <message>
+        <source>turn on “%1”</source>
+        <comment>advice</comment>
+        <translation>„%1“ einschalten</translation>
+    </message>
+    <message>
+        <source>heal %1</source>
+        <comment>advice: faults</comment>
+        <translation>%1 beheben</translation>
+    </message>
+    <message>
+        <source>restart %1</source>
+        <comment>advice</comment>
+        <translation>%1 neu starten</translation>
+    </message>
+    <message>
+        <source>restart any one of %1</source>
+        <comment>advice</comment>
+        <translation>einen der Knoten %1 neu starten</translation>
+    </message>
+    <message>
+        <source>resume %1</source>
+        <comment>advice</comment>
+        <translation>%1 fortsetzen</translation>
+    </message>
+    <message>
+        <source>resume any one of %1</source>
+        <comment>advice</comment>
+        <translation>einen der Knoten %1 fortsetzen</translation>
+    </message>
+    <message>
+        <source>start an election at %1</source>
+        <comment>advice</comment>
+        <translation>bei %1 eine Wahl starten</translation>
+    </message>
+    <message>
+        <source>start an election at any one of %1</source>
+        <comment>advice</comment>
+        <translation>bei einem der Knoten %1 eine Wahl starten</translation>
+    </message>
+    <message>
+        <source>the transfer at %1</source>
+        <comment>without …</comment>
+        <translation>die Übergabe bei %1</translation>
+    </message>
+    <message>
+        <source>the timeout by hand at %1</source>
+        <comment>without …</comment>
+        <translation>den Timeout von Hand bei %1</translation>
+    </message>
+    <message>
+        <source>the membership change at %1</source>
+        <comment>without …</comment>
+        <translation>die Mitgliedschaftsänderung bei %1</translation>
+    </message>
+    <message>
+        <source>your command at %1</source>
+        <comment>without …</comment>
+        <translation>Ihren Befehl bei %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln violation(s)</source>
+        <translation>
+            <numerusform>%Ln Verletzung</numerusform>
+            <numerusform>%Ln Verletzungen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln new fault(s)</source>
+        <translation>
+            <numerusform>%Ln neue Störung</numerusform>
+            <numerusform>%Ln neue Störungen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln election(s)</source>
+        <translation>
+            <numerusform>%Ln Wahl</numerusform>
+            <numerusform>%Ln Wahlen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln committed entries</source>
+        <translation>
+            <numerusform>%Ln committeten Eintrag</numerusform>
+            <numerusform>%Ln committete Einträge</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln lost packet(s)</source>
+        <translation>
+            <numerusform>%Ln verlorenes Paket</numerusform>
+            <numerusform>%Ln verlorene Pakete</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A restart failed at %1: %2.</source>
+        <translation>Ein Neustart schlug bei %1 fehl: %2.</translation>
+    </message>
+    <message>
+        <source>%1 was paused at %2, and has handled no message or timer since.</source>
+        <translation>%1 wurde bei %2 angehalten und hat seitdem keine Nachricht und keinen Timer bearbeitet.</translation>
+    </message>
+    <message>
+        <source>%1 are down.</source>
+        <translation>%1 sind ausgefallen.</translation>
+    </message>
+    <message>
+        <source>%1 is paused.</source>
+        <translation>%1 ist angehalten.</translation>
+    </message>
+    <message>
+        <source>%1 are paused.</source>
+        <translation>%1 sind angehalten.</translation>
+    </message>
+    <message>
+        <source>The disk of %1 keeps term %2, its vote, and its log up to index %3.</source>
+        <translation>Die Platte von %1 bewahrt Term %2, die Stimme und das Log bis Index %3.</translation>
+    </message>
+    <message>
+        <source>The disk of %1 is full or broken.</source>
+        <translation>Die Platte von %1 ist voll oder defekt.</translation>
+    </message>
+    <message>
+        <source>The disks of %1 are full or broken.</source>
+        <translation>Die Platten von %1 sind voll oder defekt.</translation>
+    </message>
+    <message>
+        <source>With intact disks on only %1, a committed entry may be gone, so the cluster stops.</source>
+        <translation>Mit intakten Platten bei nur %1 kann ein committeter Eintrag verloren sein, daher steht der Cluster still.</translation>
+    </message>
+    <message>
+        <source>%1 has been forcing a recovery since %2, and has not committed yet.</source>
+        <translation>%1 erzwingt seit %2 eine Wiederherstellung und hat noch nichts committet.</translation>
+    </message>
+    <message>
+        <source>A fault has acted since %1: %2.</source>
+        <translation>Seit %1 wirkt eine Störung: %2.</translation>
+    </message>
+    <message>
+        <source>%1 is not a voter.</source>
+        <translation>%1 ist nicht stimmberechtigt.</translation>
+    </message>
+    <message>
+        <source>%1 are not voters.</source>
+        <translation>%1 sind nicht stimmberechtigt.</translation>
+    </message>
+    <message>
+        <source>%1 is not in the configuration of %2, which therefore sends it no entries or heartbeats.</source>
+        <translation>%1 fehlt in der Konfiguration von %2 und erhält daher von dort weder Einträge noch Heartbeats.</translation>
+    </message>
+    <message>
+        <source>%1 has removed itself from the voters, but has not stepped down.</source>
+        <translation>%1 hat sich aus den Votern entfernt, ist aber nicht zurückgetreten.</translation>
+    </message>
+    <message>
+        <source>The only voter is %1.</source>
+        <translation>Der einzige Voter ist %1.</translation>
+    </message>
+    <message>
+        <source>The voters are %1.</source>
+        <translation>Die Voter sind %1.</translation>
+    </message>
+    <message>
+        <source>This run shows no step by which %1 entered term %2.</source>
+        <translation>Dieser Lauf zeigt keinen Schritt, mit dem %1 in Term %2 eintrat.</translation>
+    </message>
+    <message>
+        <source>%1 is in a later term, and rejects the requests of %2.</source>
+        <translation>%1 ist in einem späteren Term und weist die Anfragen von %2 ab.</translation>
+    </message>
+    <message>
+        <source>%1 are in a later term, and reject the requests of %2.</source>
+        <translation>%1 sind in einem späteren Term und weisen die Anfragen von %2 ab.</translation>
+    </message>
+    <message>
+        <source>%1 ignores messages from later terms.</source>
+        <translation>%1 ignoriert Nachrichten aus späteren Terms.</translation>
+    </message>
+    <message>
+        <source>%1 ignore messages from later terms.</source>
+        <translation>%1 ignorieren Nachrichten aus späteren Terms.</translation>
+    </message>
+    <message>
+        <source>%1 must write term %2 to its disk before it requests votes.</source>
+        <translation>%1 muss Term %2 auf die Platte schreiben, bevor er Stimmen anfordert.</translation>
+    </message>
+    <message>
+        <source>%1 won the election for term %2 at %3, with the vote of %4.</source>
+        <translation>%1 gewann die Wahl für Term %2 bei %3 mit der Stimme von %4.</translation>
+    </message>
+    <message>
+        <source>%1 won the election for term %2 at %3, with the votes of %4.</source>
+        <translation>%1 gewann die Wahl für Term %2 bei %3 mit den Stimmen von %4.</translation>
+    </message>
+    <message>
+        <source>%1 started an election for term %2 at %3: %4.</source>
+        <translation>%1 begann bei %3 eine Wahl für Term %2: %4.</translation>
+    </message>
+    <message>
+        <source>%1 is a candidate for term %2, and has %3 of the %4 votes that it needs.</source>
+        <translation>%1 kandidiert für Term %2 und hat %3 der %4 nötigen Stimmen.</translation>
+    </message>
+    <message>
+        <source>%1 denied the request, because the log of %2 was less up-to-date.</source>
+        <translation>Von %1 kam eine Ablehnung, weil das Log von %2 weniger aktuell war.</translation>
+    </message>
+    <message>
+        <source>%1 had already voted for a candidate other than %2.</source>
+        <translation>Die Stimme von %1 war schon an einen anderen Kandidaten als %2 vergeben.</translation>
+    </message>
+    <message>
+        <source>%1 denied the request of %2, because a leader still seemed to be alive.</source>
+        <translation>Die Anfrage von %2 wurde von %1 abgelehnt, weil noch ein Leader zu leben schien.</translation>
+    </message>
+    <message>
+        <source>%1 granted the request, but %2 does not know that yet.</source>
+        <translation>Von %1 gibt es eine Zusage, von der %2 noch nichts weiß.</translation>
+    </message>
+    <message>
+        <source>No vote from %1 reached %2 before its election ended.</source>
+        <translation>Von %1 kam bei %2 keine Stimme an, bevor seine Wahl endete.</translation>
+    </message>
+    <message>
+        <source>%1 compete for the votes of term %2.</source>
+        <translation>%1 konkurrieren um die Stimmen in Term %2.</translation>
+    </message>
+    <message>
+        <source>%1 split the vote of term %2, so none of them got a majority.</source>
+        <translation>%1 teilten sich die Stimmen in Term %2, daher bekam keiner eine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>Since %2, %1 terms have begun, and no candidate has won any of them.</source>
+        <translation>Seit %2 haben %1 Terms begonnen, und kein Kandidat hat einen davon gewonnen.</translation>
+    </message>
+    <message>
+        <source>No node has won an election yet.</source>
+        <translation>Noch hat kein Knoten eine Wahl gewonnen.</translation>
+    </message>
+    <message>
+        <source>The cluster has no leader that a majority follows.</source>
+        <translation>Der Cluster hat keinen Leader, dem eine Mehrheit folgt.</translation>
+    </message>
+    <message>
+        <source>The election timer of %1 expires in %2, unless it is reset.</source>
+        <translation>Der Wahl-Timer von %1 läuft in %2 ab, wenn er nicht zurückgesetzt wird.</translation>
+    </message>
+    <message>
+        <source>No node has started an election since %1.</source>
+        <translation>Seit %1 hat kein Knoten eine Wahl begonnen.</translation>
+    </message>
+    <message>
+        <source>%1 would deny %2 a vote, because the log of %2 is less up-to-date.</source>
+        <translation>Von %1 bekäme %2 keine Stimme, weil das Log von %2 weniger aktuell ist.</translation>
+    </message>
+    <message>
+        <source>The last message that %1 had sent to %2 before that was lost.</source>
+        <translation>Die letzte Nachricht, die %1 davor an %2 gesendet hatte, ging verloren.</translation>
+    </message>
+    <message>
+        <source>Heartbeats are %1 apart and a follower may time out after %2, so one lost heartbeat can start an election.</source>
+        <translation>Heartbeats kommen alle %1, und der Timer eines Followers kann nach %2 ablaufen, daher kann ein verlorener Heartbeat eine Wahl auslösen.</translation>
+    </message>
+    <message>
+        <source>Since %3, elections started by %1 have deposed a leader %2 times.</source>
+        <translation>Seit %3 haben Wahlen, die von %1 ausgingen, %2-mal einen Leader abgesetzt.</translation>
+    </message>
+    <message>
+        <source>Since %2, a leader has stepped down %1 times because it did not hear from a majority in time.</source>
+        <translation>Seit %2 ist %1-mal ein Leader zurückgetreten, weil er nicht rechtzeitig von einer Mehrheit hörte.</translation>
+    </message>
+    <message>
+        <source>%1 is still waiting for a heartbeat of the leader %2.</source>
+        <translation>%1 wartet noch auf einen Heartbeat des Leaders %2.</translation>
+    </message>
+    <message>
+        <source>%1 can commit: %2 can acknowledge a new entry, and it needs %3.</source>
+        <translation>%1 kann committen: Bei %2 ist die Bestätigung eines neuen Eintrags möglich, nötig sind %3.</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit: only %2 can acknowledge a new entry, and it needs %3.</source>
+        <translation>%1 kann nicht committen: Nur bei %2 ist die Bestätigung eines neuen Eintrags möglich, nötig sind %3.</translation>
+    </message>
+    <message>
+        <source>None of the leaders %1 can commit a new entry, because too few voters can acknowledge it.</source>
+        <translation>Keiner der Leader %1 kann einen neuen Eintrag committen, weil zu wenige Voter ihn bestätigen können.</translation>
+    </message>
+    <message>
+        <source>Without replies from a majority, %1 steps down by %2.</source>
+        <translation>Ohne Antworten einer Mehrheit tritt %1 spätestens bei %2 zurück.</translation>
+    </message>
+    <message>
+        <source>%1 can win an election in a new term.</source>
+        <translation>%1 kann eine Wahl in einem neuen Term gewinnen.</translation>
+    </message>
+    <message>
+        <source>Each of %1 can win an election in a new term.</source>
+        <translation>%1 können jeweils eine Wahl in einem neuen Term gewinnen.</translation>
+    </message>
+    <message>
+        <source>%1 can win only if enough votes arrive before the election timeout.</source>
+        <translation>Ein Sieg ist für %1 nur möglich, wenn vor dem Wahl-Timeout genug Stimmen ankommen.</translation>
+    </message>
+    <message>
+        <source>%1 cannot win, because voters that it needs have more up-to-date logs.</source>
+        <translation>%1 kann nicht gewinnen, weil nötige Voter aktuellere Logs haben.</translation>
+    </message>
+    <message>
+        <source>%1 cannot win, because voters that they need have more up-to-date logs.</source>
+        <translation>%1 können nicht gewinnen, weil nötige Voter aktuellere Logs haben.</translation>
+    </message>
+    <message>
+        <source>%1 cannot get a majority of votes, because of %2.</source>
+        <translation>Eine Mehrheit der Stimmen ist für %1 durch %2 ausgeschlossen.</translation>
+    </message>
+    <message>
+        <source>No node can win an election: the best can get the votes of %1, and needs %2.</source>
+        <translation>Kein Knoten kann eine Wahl gewinnen: Der beste findet Zustimmung bei %1 und braucht %2.</translation>
+    </message>
+    <message>
+        <source>The heartbeats of %1 reach %2.</source>
+        <translation>Die Heartbeats von %1 erreichen %2.</translation>
+    </message>
+    <message>
+        <source>No heartbeat of %1 can reach %2, because of %3.</source>
+        <translation>Die Heartbeats von %1 an %2 werden durch %3 aufgehalten.</translation>
+    </message>
+    <message>
+        <source>No entry from %1 can reach %2, because of %3.</source>
+        <translation>Die Einträge von %1 an %2 werden durch %3 aufgehalten.</translation>
+    </message>
+    <message>
+        <source>No acknowledgment from %2 can reach %1, because of %3.</source>
+        <translation>Die Bestätigungen von %2 an %1 werden durch %3 aufgehalten.</translation>
+    </message>
+    <message>
+        <source>No message from %1 can reach %2, because of %3.</source>
+        <translation>Alle Nachrichten von %1 an %2 werden durch %3 aufgehalten.</translation>
+    </message>
+    <message>
+        <source>No fault acts on the link from %1 to %2.</source>
+        <translation>Auf die Verbindung von %1 nach %2 wirkt keine Störung.</translation>
+    </message>
+    <message>
+        <source>The link from %1 to %2 is up, but disturbed by %3.</source>
+        <translation>Die Verbindung von %1 nach %2 steht, ist aber durch %3 gestört.</translation>
+    </message>
+    <message>
+        <source>Entry %1 has been acknowledged by %2, and it needs %3.</source>
+        <translation>Eintrag %1 ist bei %2 bestätigt, nötig sind %3.</translation>
+    </message>
+    <message>
+        <source>%1 has not finished writing entry %2 to disk.</source>
+        <translation>%1 hat Eintrag %2 noch nicht fertig auf die Platte geschrieben.</translation>
+    </message>
+    <message>
+        <source>%1 have not finished writing entry %2 to disk.</source>
+        <translation>%1 haben Eintrag %2 noch nicht fertig auf die Platte geschrieben.</translation>
+    </message>
+    <message>
+        <source>The last attempt to send entry %2 to %1 was lost.</source>
+        <translation>Der letzte Versuch, Eintrag %2 an %1 zu senden, ging verloren.</translation>
+    </message>
+    <message>
+        <source>%3 must send its snapshot to %1 before it can go on with entry %2.</source>
+        <translation>%3 muss seinen Snapshot an %1 senden, bevor es mit Eintrag %2 weitergeht.</translation>
+    </message>
+    <message>
+        <source>%3 has not yet replicated its entry %2 to %1.</source>
+        <translation>%3 hat seinen Eintrag %2 noch nicht auf %1 repliziert.</translation>
+    </message>
+    <message>
+        <source>%1 goes back one entry per rejection to find where the log of %2 matches: it is at index %3, and must reach %4.</source>
+        <translation>%1 geht je Ablehnung einen Eintrag zurück, um zu finden, wo das Log von %2 passt: Er ist bei Index %3 und muss bis %4.</translation>
+    </message>
+    <message>
+        <source>The log of %1 matches that of %2 up to index %3, and the leader&apos;s ends at %4.</source>
+        <translation>Das Log von %1 stimmt bis Index %3 mit dem von %2 überein, und das des Leaders endet bei %4.</translation>
+    </message>
+    <message>
+        <source>The leader %1 has no such entry, because its log ends at index %2.</source>
+        <translation>Der Leader %1 hat keinen solchen Eintrag, denn sein Log endet bei Index %2.</translation>
+    </message>
+    <message>
+        <source>Entry %1 is from term %2, so %3 can commit it only by committing an entry from its own term, %4.</source>
+        <translation>Eintrag %1 stammt aus Term %2, daher kann %3 ihn nur mit einem Eintrag aus dem eigenen Term %4 committen.</translation>
+    </message>
+    <message>
+        <source>A majority stores entry %1, but that alone does not make such an entry safe (Figure 8).</source>
+        <translation>Eine Mehrheit speichert Eintrag %1, doch das allein macht einen solchen Eintrag nicht sicher (Abbildung 8).</translation>
+    </message>
+    <message>
+        <source>The leader %1 learns that entry %2 is committed only by committing an entry from its own term, %3.</source>
+        <translation>Der Leader %1 erfährt nur durch den Commit eines Eintrags aus dem eigenen Term %3, dass Eintrag %2 committet ist.</translation>
+    </message>
+    <message>
+        <source>The leader %3 has committed up to index %4, but %1 stays at %2 until an AppendEntries or heartbeat tells it.</source>
+        <translation>Der Leader %3 hat bis Index %4 committet, doch %1 bleibt bei %2, bis ein AppendEntries oder Heartbeat es ihm mitteilt.</translation>
+    </message>
+    <message>
+        <source>Entry %1 on %2 is from term %3, but an entry from term %4 is already committed at that index.</source>
+        <translation>Eintrag %1 auf %2 stammt aus Term %3, doch an diesem Index ist schon ein Eintrag aus Term %4 committet.</translation>
+    </message>
+    <message>
+        <source>The newest leader, %1, does not have entry %2 from term %3, and replicates only its own log.</source>
+        <translation>Der neueste Leader, %1, hat Eintrag %2 aus Term %3 nicht und repliziert nur sein eigenes Log.</translation>
+    </message>
+    <message>
+        <source>%1 committed entry %2 at %3, because it was from its own term and a majority had stored it (%4).</source>
+        <translation>%1 committete Eintrag %2 bei %3, weil er aus dem eigenen Term stammte und eine Mehrheit ihn gespeichert hatte (%4).</translation>
+    </message>
+    <message>
+        <source>%1 committed entry %2 at %3, because enough of both the old and the new voters had stored it.</source>
+        <translation>%1 committete Eintrag %2 bei %3, weil genug der alten wie der neuen Voter ihn gespeichert hatten.</translation>
+    </message>
+    <message>
+        <source>%1 committed entry %2 from an earlier term at %3, along with entry %4 from its own term.</source>
+        <translation>%1 committete Eintrag %2 aus einem früheren Term bei %3, zusammen mit Eintrag %4 aus dem eigenen Term.</translation>
+    </message>
+    <message>
+        <source>%1 committed entry %2 at %3 by counting the replicas of an entry from an earlier term, as in Figure 8.</source>
+        <translation>%1 committete Eintrag %2 bei %3, indem er die Kopien eines Eintrags aus einem früheren Term zählte, wie in Abbildung 8.</translation>
+    </message>
+    <message>
+        <source>%1 committed entry %2 at %3, although only %4 had acknowledged it, which is no majority.</source>
+        <translation>%1 committete Eintrag %2 bei %3, obwohl er nur von %4 bestätigt war, was keine Mehrheit ist.</translation>
+    </message>
+    <message>
+        <source>The commit index of %1 is %2.</source>
+        <translation>Der Commit-Index von %1 ist %2.</translation>
+    </message>
+    <message>
+        <source>At %3, %1 committed a different entry at index %2, from term %4.</source>
+        <translation>Bei %3 committete %1 an Index %2 einen anderen Eintrag, aus Term %4.</translation>
+    </message>
+    <message>
+        <source>%1 applies entries in log order, and has reached index %2.</source>
+        <translation>%1 wendet Einträge in Log-Reihenfolge an und ist bei Index %2.</translation>
+    </message>
+    <message>
+        <source>%1 has never truncated an entry at index %2.</source>
+        <translation>%1 hat nie einen Eintrag an Index %2 abgeschnitten.</translation>
+    </message>
+    <message>
+        <source>%1 dropped its entries up to index %2 when a snapshot covered them.</source>
+        <translation>%1 verwarf seine Einträge bis Index %2, als ein Snapshot sie abdeckte.</translation>
+    </message>
+    <message>
+        <source>%1 knows that.</source>
+        <translation>%1 weiß das.</translation>
+    </message>
+    <message>
+        <source>%1 know that.</source>
+        <translation>%1 wissen das.</translation>
+    </message>
+    <message>
+        <source>%1 forwarded the request to %2, but that message was lost at %3: %4.</source>
+        <translation>%1 leitete die Anfrage an %2 weiter, doch diese Nachricht ging bei %3 verloren: %4.</translation>
+    </message>
+    <message>
+        <source>%1 forwarded the request to %2 at %3, and has no result yet.</source>
+        <translation>%1 leitete die Anfrage bei %3 an %2 weiter und hat noch kein Ergebnis.</translation>
+    </message>
+    <message>
+        <source>The request waits at %1, which knows of no leader.</source>
+        <translation>Die Anfrage wartet bei %1, der keinen Leader kennt.</translation>
+    </message>
+    <message>
+        <source>%1 got the request at %2, and has not answered it.</source>
+        <translation>%1 erhielt die Anfrage bei %2 und hat sie nicht beantwortet.</translation>
+    </message>
+    <message>
+        <source>The read waits at %1 until a leader has confirmed its leadership and its commit index.</source>
+        <translation>Die Leseanfrage wartet bei %1, bis ein Leader sein Amt und seinen Commit-Index bestätigt hat.</translation>
+    </message>
+    <message>
+        <source>%1 appended the request as entry %2 at %3, and has not committed that entry.</source>
+        <translation>%1 hängte die Anfrage bei %3 als Eintrag %2 an und hat diesen nicht committet.</translation>
+    </message>
+    <message>
+        <source>The request is committed as entry %1, but the client has not learned that.</source>
+        <translation>Die Anfrage ist als Eintrag %1 committet, doch der Client hat das nicht erfahren.</translation>
+    </message>
+    <message>
+        <source>Another entry was committed in place of the request&apos;s entry %1, but the client has not learned that.</source>
+        <translation>Anstelle von Eintrag %1 der Anfrage wurde ein anderer committet, doch der Client hat das nicht erfahren.</translation>
+    </message>
+    <message>
+        <source>The client has no session, so a retry could apply the request twice.</source>
+        <translation>Der Client hat keine Sitzung, daher könnte eine Wiederholung die Anfrage zweimal anwenden.</translation>
+    </message>
+    <message>
+        <source>The membership change waits for %1 to commit an entry.</source>
+        <translation>Die Mitgliedschaftsänderung wartet darauf, dass %1 einen Eintrag committet.</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <translation>%1.</translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <translation>%1: %2.</translation>
+    </message>
+    <message>
+        <source>Trigger: %1.</source>
+        <translation>Auslöser: %1.</translation>
+    </message>
+    <message>
+        <source>The rule “%1” had been turned off.</source>
+        <translation>Die Regel „%1“ war ausgeschaltet worden.</translation>
+    </message>
+    <message>
+        <source>%1 from %2 has been on its way to %3 since %4.</source>
+        <translation>%1 von %2 ist seit %4 auf dem Weg zu %3.</translation>
+    </message>
+    <message>
+        <source>%1 from %2 waits for %3 to handle it.</source>
+        <translation>%1 von %2 wartet auf die Bearbeitung durch %3.</translation>
+    </message>
+    <message>
+        <source>It met a fault that had acted since %1: %2.</source>
+        <translation>Es traf auf eine Störung, die seit %1 wirkte: %2.</translation>
+    </message>
+    <message>
+        <source>This period had %1.</source>
+        <translation>In diesem Zeitraum gab es %1.</translation>
+    </message>
+    <message>
+        <source>The run records no election, commit, fault or loss in this period.</source>
+        <translation>Der Lauf verzeichnet in diesem Zeitraum keine Wahl, keinen Commit, keine Störung und keinen Verlust.</translation>
+    </message>
+    <message>
+        <source>The run began with disks that Raft cannot produce. %1</source>
+        <translation>Der Lauf begann mit Platten, die Raft nicht erzeugen kann. %1</translation>
+    </message>
+    <message>
+        <source>Checked in the Lab: %1, %2.</source>
+        <translation>Im Labor geprüft: %1 %2.</translation>
+    </message>
+    <message>
+        <source>To see what it changes, compare this run with one %1.</source>
+        <translation>Die Wirkung zeigt ein Vergleich mit dem Lauf „%1“.</translation>
+    </message>
+    <message>
+        <source>no node can win</source>
+        <translation>kein Sieg möglich</translation>
+    </message>
+    <message>
+        <source>This allows for any crash, restart or partition, but not for a failing disk or a replayed packet.</source>
+        <translation>Das berücksichtigt jeden Absturz, Neustart und jede Partition, aber keine defekte Platte und kein erneut gesendetes altes Paket.</translation>
+    </message>
+    <message>
+        <source>the cut between %1 and %2</source>
+        <comment>without …</comment>
+        <translation>die Trennung zwischen %1 und %2</translation>
+    </message>
+    <message>
+        <source>the %1 cuts</source>
+        <comment>without …; two or more</comment>
+        <translation>die %1 Trennungen</translation>
+    </message>
+    <message>
+        <source>no node can get enough votes</source>
+        <translation>kein Knoten genug Stimmen bekommen kann</translation>
+    </message>
+    <message>
+        <source>It is not judged whether %1 can win, because that depends on voters that lost their disks.</source>
+        <translation>Ob für %1 ein Sieg möglich ist, wird nicht beurteilt, denn das hängt von Votern ab, die ihre Platten verloren haben.</translation>
+    </message>
+    <message>
+        <source>This holds once the voters no longer hear from %1.</source>
+        <translation>Das gilt, sobald die Voter nichts mehr von %1 hören.</translation>
+    </message>
+    <message>
+        <source>Entries that are in flight can still change it.</source>
+        <translation>Einträge, die unterwegs sind, können das noch ändern.</translation>
+    </message>
+    <message>
+        <source>No cause is named, because the Lab cannot repeat this run.</source>
+        <translation>Es wird keine Ursache genannt, weil das Labor diesen Lauf nicht wiederholen kann.</translation>
+    </message>
+    <message>
+        <source>No cause is named, because this run is too long to repeat.</source>
+        <translation>Es wird keine Ursache genannt, weil dieser Lauf für eine Wiederholung zu lang ist.</translation>
+    </message>
+    <message>
+        <source>Why did %1 not stay the leader of term %2?</source>
+        <translation>Warum blieb %1 nicht Leader von Term %2?</translation>
+    </message>
+    <message>
+        <source>Why did %1 not win term %2?</source>
+        <translation>Warum hat %1 Term %2 nicht gewonnen?</translation>
+    </message>
+    <message>
+        <source>%1 soon commits the entry</source>
+        <translation>committet %1 den Eintrag bald</translation>
+    </message>
+    <message>
+        <source>%1 soon learns of the commit</source>
+        <translation>erfährt %1 bald vom Commit</translation>
+    </message>
+    <message>
+        <source>%1 is not a stale leader now</source>
+        <translation>ist %1 jetzt kein veralteter Leader</translation>
+    </message>
+    <message>
+        <source>%1 stays the leader</source>
+        <translation>bleibt %1 Leader</translation>
+    </message>
+    <message>
+        <source>the request soon succeeds</source>
+        <translation>gelingt die Anfrage bald</translation>
+    </message>
+    <message>
+        <source>the membership change is soon completed</source>
+        <translation>wird die Mitgliedschaftsänderung bald abgeschlossen</translation>
+    </message>
+    <message>
+        <source>This is caused by %1.</source>
+        <comment>faults, as after “without”</comment>
+        <translation>Das ist durch %1 verursacht.</translation>
+    </message>
+    <message>
+        <source>change to %1</source>
+        <comment>advice: timer settings</comment>
+        <translation>%1 einstellen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n voters</source>
+        <translation>
+            <numerusform>%1 von %n Voter</numerusform>
+            <numerusform>%1 von %n Votern</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n old voters</source>
+        <translation>
+            <numerusform>%1 von %n altem Voter</numerusform>
+            <numerusform>%1 von %n alten Votern</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n new voters</source>
+        <translation>
+            <numerusform>%1 von %n neuem Voter</numerusform>
+            <numerusform>%1 von %n neuen Votern</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The disk of %1 is stalled, and only what is on disk counts.</source>
+        <translation>Die Platte von %1 ist blockiert, und nur was auf der Platte ist, zählt.</translation>
+    </message>
+    <message>
+        <source>The disks of %1 are stalled, and only what is on disk counts.</source>
+        <translation>Die Platten von %1 sind blockiert, und nur was auf der Platte ist, zählt.</translation>
+    </message>
+    <message>
+        <source>%1 lost its disk, and has no vote until a leader readmits it.</source>
+        <translation>%1 hat seine Platte verloren und hat erst wieder eine Stimme, wenn ein Leader ihn aufnimmt.</translation>
+    </message>
+    <message>
+        <source>%1 lost their disks, and have no vote until a leader readmits them.</source>
+        <translation>%1 haben ihre Platten verloren und haben erst wieder eine Stimme, wenn ein Leader sie aufnimmt.</translation>
+    </message>
+    <message>
+        <source>The latest commits took a median of %1, and those before the fault %2.</source>
+        <translation>Die letzten Commits dauerten im Median %1, die vor der Störung %2.</translation>
+    </message>
+    <message>
+        <source>%1 began to request pre-votes at %2: %3.</source>
+        <translation>%1 begann bei %2, um Pre-Votes zu bitten: %3.</translation>
+    </message>
+    <message>
+        <source>The vote of %1 was lost on its way to %2.</source>
+        <translation>Die Stimme von %1 ging auf dem Weg zu %2 verloren.</translation>
+    </message>
+    <message>
+        <source>The votes of %1 were lost on their way to %2.</source>
+        <translation>Die Stimmen von %1 gingen auf dem Weg zu %2 verloren.</translation>
+    </message>
+    <message>
+        <source>The last request of %2 to %1 was lost.</source>
+        <translation>Die letzte Anfrage von %2 an %1 ging verloren.</translation>
+    </message>
+    <message>
+        <source>The last requests of %2 to %1 were lost.</source>
+        <translation>Die letzten Anfragen von %2 an %1 gingen verloren.</translation>
+    </message>
+    <message>
+        <source>A vote reached %1 %2 after it had started its election, but that election had ended after %3.</source>
+        <translation>Eine Stimme erreichte %1 %2 nach Beginn seiner Wahl, doch diese war schon nach %3 beendet.</translation>
+    </message>
+    <message>
+        <source>The election timeouts differ by at most %1, which is less than a vote can take.</source>
+        <translation>Die Wahl-Timeouts unterscheiden sich um höchstens %1, weniger als eine Stimme brauchen kann.</translation>
+    </message>
+    <message>
+        <source>With %1 running, no node can get the %2 votes that it needs.</source>
+        <translation>Mit %1 in Betrieb bekommt kein Knoten die nötigen %2 Stimmen.</translation>
+    </message>
+    <message>
+        <source>Entry %2 is also stored on %1, but %3 has not yet handled an acknowledgment from there.</source>
+        <translation>Eintrag %2 ist auch auf %1 gespeichert, doch %3 hat von dort noch keine Bestätigung bearbeitet.</translation>
+    </message>
+    <message>
+        <source>An earlier entry %1, from term %2, was removed from the log of %3 at %4.</source>
+        <translation>Ein früherer Eintrag %1 aus Term %2 wurde bei %4 aus dem Log von %3 entfernt.</translation>
+    </message>
+    <message>
+        <source>It also helps to run %1.</source>
+        <translation>%1 gelingt das ebenfalls.</translation>
+    </message>
+    <message>
+        <source>a leader can commit</source>
+        <translation>kann ein Leader committen</translation>
+    </message>
+    <message>
+        <source>Joint consensus needs a majority of both the old and the new voters.</source>
+        <translation>Joint Consensus braucht eine Mehrheit der alten und eine der neuen Voter.</translation>
+    </message>
+    <message>
+        <source>No candidate won an election between terms %1 and %2.</source>
+        <translation>Zwischen den Terms %1 und %2 gewann kein Kandidat eine Wahl.</translation>
+    </message>
+    <message>
+        <source>%1 timed out at %2, but has not got enough pre-votes to raise its term.</source>
+        <translation>Der Timer von %1 lief bei %2 ab, doch es gab zu wenige Pre-Votes, um den Term zu erhöhen.</translation>
+    </message>
+    <message>
+        <source>%1 raised its term while it was cut off, came back, and deposed %3 at %4 with term %2.</source>
+        <translation>%1 erhöhte seinen Term, während er abgeschnitten war, kam zurück und setzte %3 bei %4 mit Term %2 ab.</translation>
+    </message>
+    <message>
+        <source>The leader %1 can commit whenever enough packets get through.</source>
+        <translation>Der Leader %1 kann committen, sooft genug Pakete durchkommen.</translation>
+    </message>
+    <message>
+        <source>%1 is still catching up after %2, which ended at %3.</source>
+        <translation>%1 holt noch auf, was er durch %2 bis %3 verpasst hat.</translation>
+    </message>
+    <message>
+        <source>%1 answered from its state at index %2, but entry %3 had already changed that key.</source>
+        <translation>%1 antwortete aus seinem Zustand bei Index %2, doch Eintrag %3 hatte diesen Schlüssel schon geändert.</translation>
+    </message>
+    <message>
+        <source>A local read does not ask the leader, so it may be stale.</source>
+        <translation>Lokales Lesen fragt den Leader nicht und kann daher veraltet sein.</translation>
+    </message>
+    <message>
+        <source>%1 won term %2 at %3, although it lacked that entry.</source>
+        <translation>%1 gewann Term %2 bei %3, obwohl ihm dieser Eintrag fehlte.</translation>
+    </message>
+    <message>
+        <source>Why did the read at %1 return an old value?</source>
+        <translation>Warum lieferte das Lesen bei %1 einen alten Wert?</translation>
+    </message>
+    <message>
+        <source>stop the repeating fault</source>
+        <comment>advice</comment>
+        <translation>die wiederholte Störung beenden</translation>
+    </message>
+    <message>
+        <source>the fault that repeats from %1 on</source>
+        <comment>without …</comment>
+        <translation>die ab %1 wiederholte Störung</translation>
+    </message>
+    <message>
+        <source>A fault has acted since %1: %2, and the same goes for %3.</source>
+        <translation>Seit %1 wirkt eine Störung: %2, und dasselbe gilt für %3.</translation>
+    </message>
+    <message>
+        <source>Requests that are still waiting after more than an election timeout: %1.</source>
+        <translation>Anfragen, die nach mehr als einem Wahl-Timeout noch warten: %1.</translation>
+    </message>
+    <message>
+        <source>The election timeout is always the same, so candidates that start together time out together.</source>
+        <translation>Der Wahl-Timeout ist immer gleich, daher laufen die Timer gleichzeitig gestarteter Kandidaten gleichzeitig ab.</translation>
+    </message>
+    <message>
+        <source>%3 was elected for term %4 at %5, but %1 still considers itself the leader, in term %2.</source>
+        <translation>%3 wurde bei %5 für Term %4 gewählt, doch %1 hält sich noch für den Leader, in Term %2.</translation>
+    </message>
+    <message>
+        <source>Leaders of different terms are no violation: Raft promises only one leader per term.</source>
+        <translation>Leader verschiedener Terms sind keine Verletzung: Raft verspricht nur einen Leader je Term.</translation>
+    </message>
+    <message>
+        <source>This run does not record the answer.</source>
+        <translation>Dieser Lauf enthält die Antwort nicht.</translation>
+    </message>
+    <message>
+        <source>%1 is not left waiting for entry %2</source>
+        <translation>muss %1 nicht lange auf Eintrag %2 warten</translation>
+    </message>
+    <message>
+        <source>A safety property has been violated in this run, so the nodes may not behave as Raft promises.</source>
+        <translation>In diesem Lauf wurde eine Sicherheitseigenschaft verletzt, daher verhalten sich die Knoten womöglich nicht so, wie Raft es verspricht.</translation>
+    </message>
+    <message>
+        <source>%1 lasting past %2</source>
+        <comment>faults and a time, after “without”</comment>
+        <translation>%1 über %2 hinaus</translation>
+    </message>
+    <message>
+        <source>A request for a vote took %1 one way, and its candidate waits only %2 to %3 for the round trip.</source>
+        <translation>Eine Stimmanfrage brauchte %1 für den Hinweg, und ihr Kandidat wartet für Hin- und Rückweg nur %2 bis %3.</translation>
+    </message>
+    <message>
+        <source>From %1 to %2, no node could win, with at most %3 running.</source>
+        <translation>Von %1 bis %2 konnte mit höchstens %3 in Betrieb kein Knoten gewinnen.</translation>
+    </message>
+    <message>
+        <source>%1 stores entry %2, but its last acknowledgment to %3 was lost.</source>
+        <translation>%1 speichert Eintrag %2, doch die letzte Bestätigung an %3 ging verloren.</translation>
+    </message>
+    <message>
+        <source>%1 store entry %2, but their last acknowledgments to %3 were lost.</source>
+        <translation>%1 speichern Eintrag %2, doch ihre letzten Bestätigungen an %3 gingen verloren.</translation>
+    </message>
+    <message>
+        <source>An AppendEntries with entry %2 is on its way to %1.</source>
+        <translation>Ein AppendEntries mit Eintrag %2 ist auf dem Weg zu %1.</translation>
+    </message>
+    <message>
+        <source>The client got its reply at %1.</source>
+        <translation>Der Client erhielt seine Antwort bei %1.</translation>
+    </message>
+    <message>
+        <source>the cluster does not go so long without a leader</source>
+        <translation>bleibt der Cluster nicht so lange ohne Leader</translation>
+    </message>
+    <message>
+        <source>%1 lasting past the election at %2</source>
+        <comment>faults, after “without”</comment>
+        <translation>%1 über die Wahl bei %2 hinaus</translation>
+    </message>
+    <message>
+        <source>The votes of term %2 are split between %1, and none of them has a majority.</source>
+        <translation>Die Stimmen in Term %2 verteilen sich auf %1, und keiner hat eine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>Checked in the Lab: the causes are %1. With any one of them removed, %2.</source>
+        <translation>Im Labor geprüft: Dazu braucht es %1. Fehlt eines davon, %2.</translation>
+    </message>
+    <message>
+        <source>%1 has committed an entry that the leader %2 lacks.</source>
+        <translation>%1 hat einen Eintrag committet, der dem Leader %2 fehlt.</translation>
+    </message>
+    <message>
+        <source>%1 have committed entries that the leader %2 lacks.</source>
+        <translation>%1 haben Einträge committet, die dem Leader %2 fehlen.</translation>
     </message>
 </context>
 </TS>

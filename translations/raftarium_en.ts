@@ -464,34 +464,6 @@
 <context>
     <name>ui::why</name>
     <message numerus="yes">
-        <source>%n more voters granted the request: %1.</source>
-        <translation>
-            <numerusform>%n more voter granted the request: %1.</numerusform>
-            <numerusform>%n more voters granted the request: %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more voters granted the request, but their replies were not received: %1.</source>
-        <translation>
-            <numerusform>%n more voter granted the request, but its reply was not received: %1.</numerusform>
-            <numerusform>%n more voters granted the request, but their replies were not received: %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more voters denied the request: %1.</source>
-        <translation>
-            <numerusform>%n more voter denied the request: %1.</numerusform>
-            <numerusform>%n more voters denied the request: %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>There is no reply from %n more voters: %1.</source>
-        <translation>
-            <numerusform>There is no reply from %n more voter: %1.</numerusform>
-            <numerusform>There is no reply from %n more voters: %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n more act as leaders</source>
         <translation>
             <numerusform>%n more acts as leader</numerusform>
@@ -513,17 +485,59 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n terms have begun since %1, and none has had a leader.</source>
+        <source>%Ln violation(s)</source>
         <translation>
-            <numerusform>%n term has begun since %1, and it has had no leader.</numerusform>
-            <numerusform>%n terms have begun since %1, and none has had a leader.</numerusform>
+            <numerusform>%Ln violation</numerusform>
+            <numerusform>%Ln violations</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Leaders have stepped down %n times since %1.</source>
+        <source>%Ln new fault(s)</source>
         <translation>
-            <numerusform>A leader has stepped down %n time since %1.</numerusform>
-            <numerusform>Leaders have stepped down %n times since %1.</numerusform>
+            <numerusform>%Ln new fault</numerusform>
+            <numerusform>%Ln new faults</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln election(s)</source>
+        <translation>
+            <numerusform>%Ln election</numerusform>
+            <numerusform>%Ln elections</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln committed entries</source>
+        <translation>
+            <numerusform>%Ln committed entry</numerusform>
+            <numerusform>%Ln committed entries</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln lost packet(s)</source>
+        <translation>
+            <numerusform>%Ln lost packet</numerusform>
+            <numerusform>%Ln lost packets</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n voters</source>
+        <translation>
+            <numerusform>%1 of %n voter</numerusform>
+            <numerusform>%1 of %n voters</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n old voters</source>
+        <translation>
+            <numerusform>%1 of %n old voter</numerusform>
+            <numerusform>%1 of %n old voters</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n new voters</source>
+        <translation>
+            <numerusform>%1 of %n new voter</numerusform>
+            <numerusform>%1 of %n new voters</numerusform>
         </translation>
     </message>
 </context>

@@ -6555,6 +6555,15 @@ The file may have been moved or changed since the import.</source>
         <source>Nothing happens in the next %1 unless you give a command.</source>
         <translation>如果你不发出命令，接下来 %1 内不会发生任何事。</translation>
     </message>
+    <message>
+        <source>What to do:</source>
+        <translation>解决办法：</translation>
+    </message>
+    <message>
+        <source>or</source>
+        <comment>between two pieces of advice</comment>
+        <translation>或</translation>
+    </message>
 </context>
 <context>
     <name>app::scenarios</name>
@@ -8828,10 +8837,6 @@ Each run ends by healing a random majority, which must elect a leader, commit, c
         <translation>其他程序的日志请先用 raftarium-cli trace import 转换。</translation>
     </message>
     <message>
-        <source>What to do in the window: %1</source>
-        <translation>可在窗口中这样做：%1</translation>
-    </message>
-    <message>
         <source>“%1” is not a rule set: expected basic, figure-2 or production</source>
         <translation>“%1”不是规则集：应为 basic、figure-2 或 production</translation>
     </message>
@@ -9170,6 +9175,10 @@ Exit code: 0 = answered, 1 = --scenario has no run to write, 2 = invalid argumen
         <translation>
             <numerusform>客户端：未知结果过多，%Ln 个键中有 %1 个无法判定线性一致性。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>What to do: %1</source>
+        <translation>解决办法：%1</translation>
     </message>
 </context>
 <context>
@@ -18477,8 +18486,8 @@ index %1 and term %2</source>
 <context>
     <name>ui::ProofQueue</name>
     <message>
-        <source>Checking the estimate in the Lab…</source>
-        <translation>正在实验室中验证这个估计…</translation>
+        <source>Looking for the cause in the Lab…</source>
+        <translation>正在实验室中查找原因…</translation>
     </message>
 </context>
 <context>
@@ -20174,6 +20183,10 @@ since %2</source>
     <message>
         <source>Answer the lesson&apos;s question first, so that Why does not give it away.</source>
         <translation>请先回答课程中的问题，以免“为什么”透露答案。</translation>
+    </message>
+    <message>
+        <source>Do it</source>
+        <translation>执行</translation>
     </message>
 </context>
 <context>
@@ -23484,30 +23497,9 @@ since %2</source>
 <context>
     <name>ui::why</name>
     <message>
-        <source>%1 has not asked %2 yet.</source>
-        <translation>%1 还没有询问 %2。</translation>
-    </message>
-    <message>
-        <source>%1 ignored the request: %2.</source>
-        <translation>%1 忽略了请求：%2。</translation>
-    </message>
-    <message>
-        <source>%1 learned at %2 that entry %3 is committed: %4.</source>
-        <translation>%1 在 %2 得知条目 %3 已提交：%4。</translation>
-    </message>
-    <message>
-        <source>Resume %1.</source>
-        <comment>paused nodes</comment>
-        <translation>让 %1 继续运行。</translation>
-    </message>
-    <message>
         <source>%1 %2.</source>
         <comment>who, what happened</comment>
         <translation>%1 %2。</translation>
-    </message>
-    <message>
-        <source>Cause: %1.</source>
-        <translation>原因：%1。</translation>
     </message>
     <message>
         <source>%1 from %2 was lost on its way to %3 at %4: %5.</source>
@@ -23518,21 +23510,8 @@ since %2</source>
         <translation>%2 的 %1 于 %4 到达 %3。</translation>
     </message>
     <message>
-        <source>%1 sent it at %2: %3.</source>
-        <translation>%1 在 %2 发送了它：%3。</translation>
-    </message>
-    <message>
-        <source>%1.</source>
-        <comment>a clause as a sentence</comment>
-        <translation>%1。</translation>
-    </message>
-    <message>
         <source>%1 is down.</source>
         <translation>%1 已宕机。</translation>
-    </message>
-    <message>
-        <source>It stopped at %1.</source>
-        <translation>它在 %1 停止。</translation>
     </message>
     <message>
         <source>Why is there no leader?</source>
@@ -23587,466 +23566,24 @@ since %2</source>
         <translation>从 %1 到 %2 发生了什么？</translation>
     </message>
     <message>
-        <source>Nothing happened from %1 to %2.</source>
-        <translation>从 %1 到 %2 什么也没有发生。</translation>
-    </message>
-    <message>
-        <source>Leaders that stepped down: %1.</source>
-        <translation>退位的领导者：%1。</translation>
-    </message>
-    <message>
-        <source>Requests with an unknown outcome: %1.</source>
-        <translation>结果未知的请求：%1。</translation>
-    </message>
-    <message>
-        <source>%1: %2 %3.</source>
-        <comment>time, who, what happened</comment>
-        <translation>%1：%2 %3。</translation>
-    </message>
-    <message>
-        <source>The request from %2 to %1 was lost at %3: %4.</source>
-        <translation>%2 发给 %1 的请求于 %3 丢失：%4。</translation>
-    </message>
-    <message>
-        <source>%2 never sent a request to %1.</source>
-        <translation>%2 从未向 %1 发送请求。</translation>
-    </message>
-    <message>
-        <source>%1 did not handle the request from %2 before voting ended.</source>
-        <translation>%1 未在投票结束前处理 %2 的请求。</translation>
-    </message>
-    <message>
-        <source>The request from %2 to %1 is being held.</source>
-        <translation>%2 发给 %1 的请求正被暂扣。</translation>
-    </message>
-    <message>
-        <source>The request from %2 has not reached %1 yet.</source>
-        <translation>%2 的请求尚未到达 %1。</translation>
-    </message>
-    <message>
-        <source>%1 received the request from %2 at %3 and has not replied yet.</source>
-        <translation>%1 于 %3 收到 %2 的请求，尚未响应。</translation>
-    </message>
-    <message>
-        <source>%1 granted the request: %2.</source>
-        <translation>%1 同意了请求：%2。</translation>
-    </message>
-    <message>
-        <source>%1 granted the request.</source>
-        <translation>%1 同意了请求。</translation>
-    </message>
-    <message>
-        <source>%1 granted the request, but its reply was lost on %1 → %2 at %3: %4.</source>
-        <translation>%1 同意了请求，但响应于 %3 在 %1 → %2 上丢失：%4。</translation>
-    </message>
-    <message>
-        <source>%1 granted the request, but voting ended before its reply arrived.</source>
-        <translation>%1 同意了请求，但响应到达前投票已结束。</translation>
-    </message>
-    <message>
-        <source>%1 granted the request, and its reply has not arrived yet.</source>
-        <translation>%1 同意了请求，响应尚未到达。</translation>
-    </message>
-    <message>
-        <source>%1 granted its vote and must make it durable before it replies.</source>
-        <translation>%1 已同意投票，但必须先持久化才能响应。</translation>
-    </message>
-    <message>
-        <source>%1 denied the request.</source>
-        <translation>%1 拒绝了请求。</translation>
-    </message>
-    <message>
-        <source>%1 denied the request: %2.</source>
-        <translation>%1 拒绝了请求：%2。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more voters granted the request: %1.</source>
-        <translation>
-            <numerusform>另有 %n 个投票成员同意了请求：%1。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more voters granted the request, but their replies were not received: %1.</source>
-        <translation>
-            <numerusform>另有 %n 个投票成员同意了请求，但响应未被收到：%1。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more voters denied the request: %1.</source>
-        <translation>
-            <numerusform>另有 %n 个投票成员拒绝了请求：%1。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>There is no reply from %n more voters: %1.</source>
-        <translation>
-            <numerusform>另有 %n 个投票成员的响应未收到：%1。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Old configuration (%1): %2 granted, %3 needed.</source>
-        <translation>旧配置（%1）：得 %2 票，需 %3 票。</translation>
-    </message>
-    <message>
-        <source>New configuration (%1): %2 granted, %3 needed.</source>
-        <translation>新配置（%1）：得 %2 票，需 %3 票。</translation>
-    </message>
-    <message>
-        <source>%1 counted its own pre-vote.</source>
-        <translation>%1 计入了自己的预投票。</translation>
-    </message>
-    <message>
-        <source>%1 voted for itself.</source>
-        <translation>%1 投票给了自己。</translation>
-    </message>
-    <message>
-        <source>Learners do not vote: %1.</source>
-        <translation>学习者不投票：%1。</translation>
-    </message>
-    <message>
-        <source>For term %2, %1 needs a majority of pre-votes in both the old and the new configuration.</source>
-        <translation>%1 对任期 %2 的预投票需要在新旧配置中都过半。</translation>
-    </message>
-    <message>
-        <source>To win term %2, %1 needs a majority in both the old and the new configuration.</source>
-        <translation>要赢得任期 %2，%1 需要在新旧配置中都过半。</translation>
-    </message>
-    <message>
         <source>%1 is requesting pre-votes for term %2 and has %3 of the %4 it needs.</source>
         <translation>%1 正在请求任期 %2 的预投票，已得 %3 票，需 %4 票。</translation>
-    </message>
-    <message>
-        <source>%1 requested pre-votes for term %2 and got %3 of the %4 it needed.</source>
-        <translation>%1 请求了任期 %2 的预投票，得 %3 票，需 %4 票。</translation>
-    </message>
-    <message>
-        <source>%1 is requesting votes for term %2 and has %3 of the %4 it needs.</source>
-        <translation>%1 正在请求任期 %2 的选票，已得 %3 票，需 %4 票。</translation>
     </message>
     <message>
         <source>%1 requested votes for term %2 and got %3 of the %4 it needed.</source>
         <translation>%1 请求了任期 %2 的选票，得 %3 票，需 %4 票。</translation>
     </message>
     <message>
-        <source>%1 stopped collecting votes at %2: %3.</source>
-        <translation>%1 于 %2 停止收集选票：%3。</translation>
-    </message>
-    <message>
-        <source>%1 started a new election at %2: %3.</source>
-        <translation>%1 于 %2 发起新的选举：%3。</translation>
-    </message>
-    <message>
-        <source>%1 went down at %2: %3.</source>
-        <translation>%1 于 %2 宕机：%3。</translation>
-    </message>
-    <message>
-        <source>%1 tried again at %2.</source>
-        <translation>%1 于 %2 再次尝试。</translation>
-    </message>
-    <message>
-        <source>%1, %2</source>
-        <comment>a fault, how it repeats</comment>
-        <translation>%1，%2</translation>
-    </message>
-    <message>
-        <source>%1 to %2</source>
-        <comment>a range of durations</comment>
-        <translation>%1 至 %2</translation>
-    </message>
-    <message>
-        <source>on %1, a disk write takes %2, longer than the election timeout</source>
-        <translation>%1 的一次磁盘写入耗时 %2，长于选举超时</translation>
-    </message>
-    <message>
-        <source>on %1, a disk write takes %2</source>
-        <translation>%1 的一次磁盘写入耗时 %2</translation>
-    </message>
-    <message>
-        <source>%1 (ended at %2)</source>
-        <comment>a fault, time</comment>
-        <translation>%1（已于 %2 结束）</translation>
-    </message>
-    <message>
-        <source>; </source>
-        <comment>between causes</comment>
-        <translation>；</translation>
-    </message>
-    <message>
-        <source>Causes: %1.</source>
-        <translation>原因：%1。</translation>
-    </message>
-    <message>
-        <source>Fault injected at %1: %2.</source>
-        <translation>于 %1 注入的故障：%2。</translation>
-    </message>
-    <message>
-        <source>%1 has its own timers: election timeout %2, heartbeat interval %3.</source>
-        <translation>%1 有单独的定时器设置：选举超时 %2，心跳间隔 %3。</translation>
-    </message>
-    <message>
-        <source>Down: %1.</source>
-        <translation>宕机：%1。</translation>
-    </message>
-    <message>
-        <source>Repair the failed disks, then restart %1.</source>
-        <translation>修复出故障的磁盘，然后重启 %1。</translation>
-    </message>
-    <message>
-        <source>Restart %1.</source>
-        <translation>重启 %1。</translation>
-    </message>
-    <message>
-        <source>Paused: %1.</source>
-        <translation>已暂停：%1。</translation>
-    </message>
-    <message>
-        <source>Raise the election timeout in the Timers panel.</source>
-        <translation>在“定时器”面板中调大选举超时。</translation>
-    </message>
-    <message>
-        <source>Heal this fault in the Faults panel.</source>
-        <translation>在“故障”面板中解除此故障。</translation>
-    </message>
-    <message>
-        <source>Heal these faults in the Faults panel.</source>
-        <translation>在“故障”面板中解除这些故障。</translation>
-    </message>
-    <message>
-        <source>Old configuration (%1): %2 acknowledged, %3 needed.</source>
-        <translation>旧配置（%1）：%2 个已确认，需要 %3 个。</translation>
-    </message>
-    <message>
-        <source>New configuration (%1): %2 acknowledged, %3 needed.</source>
-        <translation>新配置（%1）：%2 个已确认，需要 %3 个。</translation>
-    </message>
-    <message>
-        <source>%1 knows that entry %2 is stored on %3.</source>
-        <translation>%1 知道条目 %2 已存储在 %3 上。</translation>
-    </message>
-    <message>
-        <source>Learners do not count toward a majority: %1.</source>
-        <translation>学习者不计入多数派：%1。</translation>
-    </message>
-    <message>
-        <source>A majority has acknowledged entry %1, so the leader is about to commit it.</source>
-        <translation>多数派已确认条目 %1，领导者即将提交它。</translation>
-    </message>
-    <message>
-        <source>Entry %1 has a majority in the old configuration but not in the new one. Joint consensus needs both.</source>
-        <translation>条目 %1 在旧配置中已过半，在新配置中尚未过半。联合共识要求两者都过半。</translation>
-    </message>
-    <message>
-        <source>Entry %1 has a majority in the new configuration but not in the old one. Joint consensus needs both.</source>
-        <translation>条目 %1 在新配置中已过半，在旧配置中尚未过半。联合共识要求两者都过半。</translation>
-    </message>
-    <message>
-        <source>Entry %1 has a majority in neither the old nor the new configuration. Joint consensus needs both.</source>
-        <translation>条目 %1 在新旧配置中均未过半。联合共识要求两者都过半。</translation>
-    </message>
-    <message>
-        <source>Entry %1 has been acknowledged by %2 of %3 voters and needs %4.</source>
-        <translation>%3 个投票成员中有 %2 个确认了条目 %1，需要 %4 个。</translation>
-    </message>
-    <message>
         <source>%1 has no entry from term %2 in its log.</source>
         <translation>%1 的日志中没有任期 %2 的条目。</translation>
-    </message>
-    <message>
-        <source>Append an entry at %1. Committing it also commits all earlier entries.</source>
-        <translation>在 %1 上追加一个条目。提交它也就提交了之前的所有条目。</translation>
-    </message>
-    <message>
-        <source>A new leader learns which entries are committed only by committing an entry from its own term.</source>
-        <translation>新领导者只有提交自己任期的条目后，才知道哪些条目已提交。</translation>
-    </message>
-    <message>
-        <source>Entry %1 is committed, but %2 does not know that yet: its commit index is %3.</source>
-        <translation>条目 %1 已提交，但 %2 还不知道：其提交索引为 %3。</translation>
-    </message>
-    <message>
-        <source>A node learns the commit index from the current leader&apos;s AppendEntries and heartbeats.</source>
-        <translation>节点从当前领导者的 AppendEntries 和心跳中获知提交索引。</translation>
-    </message>
-    <message>
-        <source>There is no leader to tell it.</source>
-        <translation>没有领导者来通知它。</translation>
-    </message>
-    <message>
-        <source>Entry %1 is stored on a majority, but it is from term %2. %3 can commit it only by committing an entry from its own term, %4.</source>
-        <translation>条目 %1 已存储在多数派上，但它属于任期 %2。%3 只能通过提交自己任期（%4）的条目来间接提交它。</translation>
-    </message>
-    <message>
-        <source>Entry %1 is from term %2. The leader can commit it only by committing an entry from its own term, %3.</source>
-        <translation>条目 %1 属于任期 %2。领导者只能通过提交自己任期（%3）的条目来间接提交它。</translation>
-    </message>
-    <message>
-        <source>Entry %1 on %2 is from term %3 and will be overwritten: an entry from term %4 is already committed at that index.</source>
-        <translation>%2 上的条目 %1 属于任期 %3，将被覆盖：该索引处已提交了任期 %4 的条目。</translation>
-    </message>
-    <message>
-        <source>Entry %1 on %2 is from term %3, but leader %4 has an entry from term %5 at that index.</source>
-        <translation>%2 上的条目 %1 属于任期 %3，而领导者 %4 在该索引处的条目属于任期 %5。</translation>
-    </message>
-    <message>
-        <source>%2 has entry %1, but leader %3 does not: its log ends at %4.</source>
-        <translation>%2 有条目 %1，但领导者 %3 没有：其日志止于%4。</translation>
-    </message>
-    <message>
-        <source>A follower deletes an entry that conflicts with the leader&apos;s, along with all entries after it.</source>
-        <translation>跟随者会删除与领导者冲突的条目及其后的所有条目。</translation>
-    </message>
-    <message>
-        <source>It can be committed only if a node that still has it becomes leader.</source>
-        <translation>只有仍持有它的节点成为领导者，它才可能被提交。</translation>
-    </message>
-    <message>
-        <source>%1 has since been elected in term %2, but %3 still acts as leader.</source>
-        <translation>%1 此后已在任期 %2 当选，但 %3 仍自认为是领导者。</translation>
-    </message>
-    <message>
-        <source>Only a leader can commit entry %1, and there is none.</source>
-        <translation>只有领导者能提交条目 %1，而当前没有领导者。</translation>
-    </message>
-    <message>
-        <source>Index %3 is committed, but %4 does not know that yet. Leader %1 has compacted its log, which now starts at index %2.</source>
-        <translation>索引 %3 已提交，但 %4 还不知道。领导者 %1 已压缩日志，日志现在从索引 %2 开始。</translation>
-    </message>
-    <message>
-        <source>If a follower needs entries that the leader has discarded, the leader sends its snapshot.</source>
-        <translation>若跟随者需要的条目已被丢弃，领导者就发送快照。</translation>
-    </message>
-    <message>
-        <source>Entry %1 is committed: %2&apos;s commit index is %3.</source>
-        <translation>条目 %1 已提交：%2 的提交索引为 %3。</translation>
-    </message>
-    <message>
-        <source>Entry %1 was stored on %2 (%3 acknowledged, %4 needed).</source>
-        <translation>条目 %1 当时已存储在 %2 上（%3 个已确认，需要 %4 个）。</translation>
-    </message>
-    <message>
-        <source>Entry %1 is from term %2, so the leader of term %3 should not have committed it by counting replicas.</source>
-        <translation>条目 %1 属于任期 %2，任期 %3 的领导者本不应通过统计副本数来提交它。</translation>
-    </message>
-    <message>
-        <source>Entry %1 is from term %2. It was committed along with entry %3, which is from the leader&apos;s own term, %4.</source>
-        <translation>条目 %1 属于任期 %2。它随条目 %3 一并提交，后者属于领导者自己的任期 %4。</translation>
-    </message>
-    <message>
-        <source>It is from the leader&apos;s own term, %1, so a majority is enough to commit it.</source>
-        <translation>它属于领导者自己的任期 %1，因此过半即可提交。</translation>
-    </message>
-    <message>
-        <source>%1 committed entry %2 at %3, after a majority acknowledged it.</source>
-        <translation>多数派确认后，%1 于 %3 提交了条目 %2。</translation>
-    </message>
-    <message>
-        <source>A follower adopts the leader&apos;s commit index, up to the last entry known to match the leader&apos;s log.</source>
-        <translation>跟随者采用领导者的提交索引，但不超过已知与领导者日志匹配的最后一个条目。</translation>
-    </message>
-    <message>
-        <source>Entry %1 is committed, but %2 has applied entries only up to index %3.</source>
-        <translation>条目 %1 已提交，但 %2 只应用到索引 %3。</translation>
-    </message>
-    <message>
-        <source>A node applies committed entries to its state machine in log order.</source>
-        <translation>节点按日志顺序将已提交条目应用到状态机。</translation>
     </message>
     <message>
         <source>At %3, %1 truncated its log from index %2: %4.</source>
         <translation>%1 于 %3 从索引 %2 起截断了日志：%4。</translation>
     </message>
     <message>
-        <source>Trigger: %1 %2.</source>
-        <comment>who, what happened</comment>
-        <translation>起因：%1 %2。</translation>
-    </message>
-    <message>
-        <source>The removed entry %1 was from term %2 and was appended at %3: %4.</source>
-        <translation>被删除的条目 %1 属于任期 %2，追加于 %3：%4。</translation>
-    </message>
-    <message>
-        <source>It was never committed, so no client was told that it succeeded.</source>
-        <translation>它从未提交，因此没有客户端收到过成功的响应。</translation>
-    </message>
-    <message>
-        <source>%1 does not have entry %2: its log ends at %3.</source>
-        <translation>%1 没有条目 %2：其日志止于%3。</translation>
-    </message>
-    <message>
-        <source>There is no leader to send it entries.</source>
-        <translation>没有领导者向它发送条目。</translation>
-    </message>
-    <message>
-        <source>Leader %1 does not have it either: its log ends at %2.</source>
-        <translation>领导者 %1 也没有：其日志止于%2。</translation>
-    </message>
-    <message>
-        <source>%2 replaced entry %1 with a snapshot, which covers the log up to index %3. Its log now starts at index %4.</source>
-        <translation>%2 已用快照取代条目 %1，快照涵盖截至索引 %3 的日志。其日志现在从索引 %4 开始。</translation>
-    </message>
-    <message>
-        <source>%1&apos;s log starts at index %2.</source>
-        <translation>%1 的日志从索引 %2 开始。</translation>
-    </message>
-    <message>
-        <source>The snapshot up to index %1 arrived from %2 at %3.</source>
-        <translation>截至索引 %1 的快照来自 %2，于 %3 到达。</translation>
-    </message>
-    <message>
-        <source>The snapshot up to index %1 was taken at %2: %3.</source>
-        <translation>截至索引 %1 的快照创建于 %2：%3。</translation>
-    </message>
-    <message>
-        <source>A snapshot covers only committed entries. Once it is durable, the node can discard them.</source>
-        <translation>快照只涵盖已提交的条目。快照持久化后，节点即可丢弃这些条目。</translation>
-    </message>
-    <message>
-        <source>%1 has all of %2&apos;s entries. Its commit index is %3, and the leader&apos;s is %4.</source>
-        <translation>%1 已有 %2 的所有条目。其提交索引为 %3，领导者的为 %4。</translation>
-    </message>
-    <message>
-        <source>Followers learn the commit index from the leader&apos;s next AppendEntries or heartbeat.</source>
-        <translation>跟随者从领导者的下一条 AppendEntries 或心跳中获知提交索引。</translation>
-    </message>
-    <message>
-        <source>%1&apos;s log ends at %2; leader %3&apos;s log ends at %4.</source>
-        <translation>%1 的日志止于%2；领导者 %3 的日志止于%4。</translation>
-    </message>
-    <message>
-        <source>%1 is not in %2&apos;s configuration, so %2 does not replicate to it.</source>
-        <translation>%1 不在 %2 的配置中，因此 %2 不向它复制日志。</translation>
-    </message>
-    <message>
-        <source>%1 rejected AppendEntries from %2 at %3: %4. The leader retries from an earlier index.</source>
-        <translation>%1 于 %3 拒绝了 %2 的 AppendEntries：%4。领导者会从更早的索引重试。</translation>
-    </message>
-    <message>
-        <source>One slow follower does not delay commits as long as a majority keeps up.</source>
-        <translation>只要多数派跟得上，个别较慢的跟随者不会拖延提交。</translation>
-    </message>
-    <message>
         <source>Rule “%1”: %2</source>
         <translation>规则“%1”：%2</translation>
-    </message>
-    <message>
-        <source>%1 voted for %3 in term %2 at %4.</source>
-        <translation>%1 于 %4 将任期 %2 的选票投给了 %3。</translation>
-    </message>
-    <message>
-        <source>It last heard from %1 at %2.</source>
-        <translation>它最近一次收到 %1 的消息是在 %2。</translation>
-    </message>
-    <message>
-        <source>The rule “%1” was off earlier in this run.</source>
-        <translation>规则“%1”在此运行中曾被关闭。</translation>
-    </message>
-    <message>
-        <source>The violation is at index %1, in term %2.</source>
-        <translation>违反发生在索引 %1、任期 %2。</translation>
-    </message>
-    <message>
-        <source>The violation is in term %1.</source>
-        <translation>违反发生在任期 %1。</translation>
     </message>
     <message>
         <source>This is not a bug: a fault or command broke one of the assumptions that this property depends on.</source>
@@ -24057,163 +23594,24 @@ since %2</source>
         <translation>此运行从未关闭任何安全性规则，这表明实现中可能存在缺陷。</translation>
     </message>
     <message>
-        <source>%1 has not replied yet.</source>
-        <translation>%1 尚未响应。</translation>
-    </message>
-    <message>
-        <source>It has a disk write in progress, and votes and entries must be durable before it replies.</source>
-        <translation>它正在写入磁盘，投票和条目必须先持久化才能响应。</translation>
-    </message>
-    <message>
-        <source>%1 replied at %2: %3.</source>
-        <translation>%1 于 %2 响应：%3。</translation>
-    </message>
-    <message>
-        <source>The reply was lost on %1 → %2 at %3: %4.</source>
-        <translation>响应于 %3 在 %1 → %2 上丢失：%4。</translation>
-    </message>
-    <message>
-        <source>There is no leader to handle the request.</source>
-        <translation>没有领导者来处理请求。</translation>
-    </message>
-    <message>
         <source>This event comes after the playhead.</source>
         <translation>此事件发生在播放位置之后。</translation>
-    </message>
-    <message>
-        <source>This step is part of the Raft protocol.</source>
-        <translation>这一步是 Raft 协议的一部分。</translation>
     </message>
     <message>
         <source>There is no record of this packet.</source>
         <translation>没有此数据包的记录。</translation>
     </message>
     <message>
-        <source>Raft tolerates lost messages: nodes retry requests that get no reply.</source>
-        <translation>Raft 能容忍消息丢失：节点会重试未得到响应的请求。</translation>
-    </message>
-    <message>
-        <source>%1 from %2 to %3 was sent at %4. No record of its delivery or loss was found.</source>
-        <translation>%2 发给 %3 的“%1”于 %4 发出。未找到送达或丢失的记录。</translation>
-    </message>
-    <message>
         <source>%1 from %2 to %3 is being held on the link.</source>
         <translation>%2 发给 %3 的“%1”正暂扣在链路上。</translation>
-    </message>
-    <message>
-        <source>%1 from %2 is queued at %3, which is still busy with earlier work.</source>
-        <translation>%2 发出的“%1”正在 %3 排队，该节点仍忙于先前的工作。</translation>
-    </message>
-    <message>
-        <source>%1 from %2 is queued at %3, which is paused.</source>
-        <translation>%2 发出的“%1”正在 %3 排队，该节点已暂停。</translation>
-    </message>
-    <message>
-        <source>%1 from %2 will reach %3 in %4.</source>
-        <translation>%2 发出的“%1”将在 %4 后到达 %3。</translation>
-    </message>
-    <message>
-        <source>The link %1 → %2 is working normally.</source>
-        <translation>链路 %1 → %2 正常。</translation>
-    </message>
-    <message>
-        <source>The link %1 → %2 is up, but a fault drops or delays its messages.</source>
-        <translation>链路 %1 → %2 连通，但有故障在丢弃或延迟其消息。</translation>
-    </message>
-    <message>
-        <source>The opposite direction, %1 → %2, is working.</source>
-        <translation>反方向 %1 → %2 正常。</translation>
-    </message>
-    <message>
-        <source>This link last lost a packet at %1: %2.</source>
-        <translation>此链路最近一次丢包是在 %1：%2。</translation>
-    </message>
-    <message>
-        <source>A rejected request has no effect, so it is safe to retry.</source>
-        <translation>被拒绝的请求不会生效，可以安全地重试。</translation>
-    </message>
-    <message>
-        <source>The request may have taken effect, or may still do so. A retry with the same serial number is safe, because the session filters out duplicates.</source>
-        <translation>请求可能已生效，也可能稍后生效。会话会去重，因此用相同的序列号重试是安全的。</translation>
-    </message>
-    <message>
-        <source>The request may have taken effect, or may still do so. A retry could apply it twice.</source>
-        <translation>请求可能已生效，也可能稍后生效。重试可能使其应用两次。</translation>
-    </message>
-    <message>
-        <source>The reply took %1.</source>
-        <translation>响应耗时 %1。</translation>
-    </message>
-    <message>
-        <source>It has not been appended to any log.</source>
-        <translation>它尚未追加到任何日志。</translation>
-    </message>
-    <message>
-        <source>%2 appended it as entry %1 at %3.</source>
-        <translation>%2 于 %3 将其追加为条目 %1。</translation>
     </message>
     <message>
         <source>its election timer was triggered manually</source>
         <translation>其选举定时器被手动触发</translation>
     </message>
     <message>
-        <source>the link %1 → %2 has been held since %3</source>
-        <translation>链路 %1 → %2 自 %3 起被暂扣</translation>
-    </message>
-    <message>
-        <source>the link %1 → %2 has dropped every packet since %3</source>
-        <translation>链路 %1 → %2 自 %3 起丢弃所有数据包</translation>
-    </message>
-    <message>
-        <source>a partition has separated %1 from %2 since %3</source>
-        <translation>%1 与 %2 自 %3 起被分区隔开</translation>
-    </message>
-    <message>
-        <source>the link %1 → %2 has been cut since %3</source>
-        <translation>链路 %1 → %2 自 %3 起被切断</translation>
-    </message>
-    <message>
-        <source>index 0 (empty)</source>
-        <comment>a log ends at</comment>
-        <translation>索引 0（空）</translation>
-    </message>
-    <message>
-        <source>index %1 (term %2)</source>
-        <comment>a log ends at</comment>
-        <translation>索引 %1（任期 %2）</translation>
-    </message>
-    <message>
         <source>%1 has been down since %2: %3.</source>
         <translation>%1 自 %2 起宕机：%3。</translation>
-    </message>
-    <message>
-        <source>%1 has been down since %2: %3. A restart failed at %4: %5.</source>
-        <comment>who, when, why, when, why</comment>
-        <translation>%1 自 %2 起宕机：%3。它于 %4 重启失败：%5。</translation>
-    </message>
-    <message>
-        <source>%1 is paused, so its incoming messages are queued.</source>
-        <translation>%1 已暂停，发给它的消息正在排队。</translation>
-    </message>
-    <message>
-        <source>%1 has been paused since %2, so its incoming messages are queued.</source>
-        <translation>%1 自 %2 起暂停，发给它的消息正在排队。</translation>
-    </message>
-    <message>
-        <source>%1 lost its disk and does not count toward a majority until it has recovered.</source>
-        <translation>%1 丢失了磁盘，完成恢复前不计入多数派。</translation>
-    </message>
-    <message>
-        <source>%1 cannot vote: its disk has been stalled since %2.</source>
-        <translation>%1 无法投票：其磁盘自 %2 起卡住。</translation>
-    </message>
-    <message>
-        <source>The rule “%1” is off on %2. %3</source>
-        <translation>规则“%1”已在 %2 上关闭。%3</translation>
-    </message>
-    <message>
-        <source>The rule “%1” is off. %2</source>
-        <translation>规则“%1”已关闭。%2</translation>
     </message>
     <message>
         <source>%1 %2</source>
@@ -24226,224 +23624,12 @@ since %2</source>
         <translation>%1（%2）</translation>
     </message>
     <message>
-        <source>It sends no heartbeats while it is paused, so the other nodes may elect another leader.</source>
-        <translation>它暂停期间不发送心跳，其他节点可能选出新的领导者。</translation>
-    </message>
-    <message>
-        <source>It has not seen a higher term, and its heartbeats keep the other nodes from starting an election.</source>
-        <translation>它没有见到更高的任期，它的心跳也使其他节点不会发起选举。</translation>
-    </message>
-    <message>
-        <source>%1 hears only from %2, too few for a majority.</source>
-        <translation>%1 只能收到 %2 的消息，不足以构成多数派。</translation>
-    </message>
-    <message>
-        <source>%1 reaches only %2, too few for a majority.</source>
-        <translation>%1 只能联系到 %2，不足以构成多数派。</translation>
-    </message>
-    <message>
-        <source>In %1 it checks whether a majority has replied, and steps down if not.</source>
-        <translation>它将在 %1 后检查多数派是否已响应，若没有则退位。</translation>
-    </message>
-    <message>
-        <source>%1 stepped down at %2 because it did not hear from a majority.</source>
-        <translation>%1 因未收到多数派的消息，于 %2 退位。</translation>
-    </message>
-    <message>
-        <source>%1 stopped being the leader at %2: %3.</source>
-        <translation>%1 自 %2 起不再是领导者：%3。</translation>
-    </message>
-    <message>
-        <source>%1 is the leader of term %2, but no heartbeat can reach %3.</source>
-        <translation>%1 是任期 %2 的领导者，但心跳无法到达 %3。</translation>
-    </message>
-    <message>
-        <source>%1 is the leader of term %2, but %3 is already in term %4 and rejects messages from earlier terms.</source>
-        <translation>%1 是任期 %2 的领导者，但 %3 已进入任期 %4，会拒绝先前任期的消息。</translation>
-    </message>
-    <message>
-        <source>%1 is the leader of term %2, and %3 has not heard from it lately.</source>
-        <translation>%1 是任期 %2 的领导者，但 %3 最近没有收到它的消息。</translation>
-    </message>
-    <message>
-        <source>Its election timer expires in %1.</source>
-        <translation>其选举定时器将在 %1 后超时。</translation>
-    </message>
-    <message>
-        <source>%1 won the election for term %2 at %3.</source>
-        <translation>%1 于 %3 赢得任期 %2 的选举。</translation>
-    </message>
-    <message>
-        <source>%1 is the leader of term %2.</source>
-        <translation>%1 是任期 %2 的领导者。</translation>
-    </message>
-    <message>
-        <source>A node must make its votes and entries durable before it replies. If its disk fails, it stops.</source>
-        <translation>节点必须先持久化投票和条目才能响应。磁盘出故障时，节点就会停止。</translation>
-    </message>
-    <message>
-        <source>Repair the disk, then restart %1.</source>
-        <translation>修复磁盘，然后重启 %1。</translation>
-    </message>
-    <message>
-        <source>Its disk holds term %1, any vote it cast in that term, and a log that ends at %2. Everything that was only in memory is lost.</source>
-        <translation>其磁盘保存着任期 %1、该任期的投票（如有），以及止于%2的日志。仅存于内存的内容均已丢失。</translation>
-    </message>
-    <message>
-        <source>Restart %1. It reloads its state from disk.</source>
-        <translation>重启 %1。它会从磁盘重新加载状态。</translation>
-    </message>
-    <message>
-        <source>A paused node handles no messages and no timers. The other nodes cannot tell it from a node that is down.</source>
-        <translation>暂停的节点不处理消息和定时器。其他节点无法区分它是暂停还是宕机。</translation>
-    </message>
-    <message>
-        <source>It was the leader of term %1 when it was paused. After it resumes, it acts as leader until it learns otherwise.</source>
-        <translation>暂停时它是任期 %1 的领导者。继续运行后，它会照常担任领导者，直到得知情况有变。</translation>
-    </message>
-    <message>
-        <source>It loaded this term from its disk, or entered it too long ago to trace.</source>
-        <translation>此任期是它从磁盘加载的，或是在所搜索的事件之前进入的。</translation>
-    </message>
-    <message>
         <source>%1 entered term %2 at %3: %4.</source>
         <translation>%1 于 %3 进入任期 %2：%4。</translation>
     </message>
     <message>
-        <source>A node that sees a higher term adopts it.</source>
-        <translation>节点见到更高的任期就会采用它。</translation>
-    </message>
-    <message>
-        <source>A node increments its term when it starts an election.</source>
-        <translation>节点发起选举时会将任期加一。</translation>
-    </message>
-    <message>
-        <source>%1 lost its disk, so it has forgotten its votes and entries. It votes again once a leader has brought its log up to date and readmitted it.</source>
-        <translation>%1 丢失了磁盘，已不记得自己的投票和条目。待领导者补齐其日志并重新接纳它后，它才会再次投票。</translation>
-    </message>
-    <message>
         <source>%1 is a learner: it receives the log but does not count toward a majority.</source>
         <translation>%1 是学习者：它接收日志，但不计入多数派。</translation>
-    </message>
-    <message>
-        <source>A new node first catches up as a learner, so that it does not hold up commits.</source>
-        <translation>新节点先以学习者身份追赶日志，以免拖延提交。</translation>
-    </message>
-    <message>
-        <source>Make it a voter from its context menu or the Members panel.</source>
-        <translation>通过其右键菜单或“成员”面板将它设为投票成员。</translation>
-    </message>
-    <message>
-        <source>%1 is no longer a member of the cluster. It is still the leader, but it does not count itself toward a majority.</source>
-        <translation>%1 已不是集群成员。它仍是领导者，但不把自己计入多数派。</translation>
-    </message>
-    <message>
-        <source>It steps down once the new configuration is committed.</source>
-        <translation>它将在新配置提交后退位。</translation>
-    </message>
-    <message>
-        <source>Add it as a voter or learner from its context menu or the Members panel.</source>
-        <translation>通过其右键菜单或“成员”面板将它添加为投票成员或学习者。</translation>
-    </message>
-    <message>
-        <source>%1 is not a member of the cluster, so its vote does not count.</source>
-        <translation>%1 不是集群成员，其选票不计入。</translation>
-    </message>
-    <message>
-        <source>Initial configuration: %1.</source>
-        <translation>初始配置：%1。</translation>
-    </message>
-    <message>
-        <source>Configuration at index %1: %2.</source>
-        <translation>索引 %1 处的配置：%2。</translation>
-    </message>
-    <message>
-        <source>Too few voters are running: %1 of %2, and an election needs %3.</source>
-        <translation>运行中的投票成员太少：%2 个中只有 %1 个，而选举需要 %3 个。</translation>
-    </message>
-    <message>
-        <source>Too few voters of the old configuration are running: %1 of %2, and joint consensus needs %3.</source>
-        <translation>旧配置中运行的投票成员太少：%2 个中只有 %1 个，而联合共识需要 %3 个。</translation>
-    </message>
-    <message>
-        <source>Too few voters of the new configuration are running: %1 of %2, and joint consensus needs %3.</source>
-        <translation>新配置中运行的投票成员太少：%2 个中只有 %1 个，而联合共识需要 %3 个。</translation>
-    </message>
-    <message>
-        <source>A candidate needs a majority of all voters, including those that are down.</source>
-        <translation>候选者需要全体投票成员的过半选票，宕机的成员也计入总数。</translation>
-    </message>
-    <message>
-        <source>%1 can get votes only from each other.</source>
-        <translation>%1 只能获得彼此的选票。</translation>
-    </message>
-    <message>
-        <source>%1 can get votes only from %2.</source>
-        <translation>%1 只能获得 %2 的选票。</translation>
-    </message>
-    <message>
-        <source>%1 cannot get a vote from any other node.</source>
-        <translation>%1 无法获得其他任何节点的选票。</translation>
-    </message>
-    <message>
-        <source>%1 will not vote for %2: the candidate&apos;s log ends at %3, while %4&apos;s log ends at %5.</source>
-        <translation>%1 不会投票给 %2：它自己的日志止于%3，而 %4 的日志止于%5。</translation>
-    </message>
-    <message>
-        <source>The nodes that could win an election never start one.</source>
-        <translation>有可能胜出的节点始终不发起选举。</translation>
-    </message>
-    <message>
-        <source>Only %1 can reach a majority, and its log is stale.</source>
-        <translation>只有 %1 能联系到多数派，但它的日志已落后。</translation>
-    </message>
-    <message>
-        <source>Only %1 can reach a majority, and their logs are stale.</source>
-        <translation>只有 %1 能联系到多数派，但它们的日志已落后。</translation>
-    </message>
-    <message>
-        <source>No node can win a majority in both the old and the new configuration.</source>
-        <translation>没有节点能在新旧配置中都获得多数选票。</translation>
-    </message>
-    <message>
-        <source>No node can win an election: it takes %1 of %2 votes, and the most any node can get is %3.</source>
-        <translation>没有节点能赢得选举：需要 %2 票中的 %1 票，而任何节点最多只能得 %3 票。</translation>
-    </message>
-    <message>
-        <source>Even without faults, a message takes %1 and a disk write takes %2.</source>
-        <translation>即使没有故障，一条消息也需 %1，一次磁盘写入需 %2。</translation>
-    </message>
-    <message>
-        <source>Raft needs a round of messages, including its disk writes, to take much less time than the election timeout.</source>
-        <translation>Raft 要求一轮消息往返（含磁盘写入）的耗时远小于选举超时。</translation>
-    </message>
-    <message>
-        <source>Randomized timeouts are off, so the candidates time out together, every %1, and split the vote.</source>
-        <translation>随机超时已关闭，候选者每隔 %1 同时超时，导致选票瓜分。</translation>
-    </message>
-    <message>
-        <source>The election timeouts differ by at most %1, so the candidates time out together and split the vote.</source>
-        <translation>各选举超时最多相差 %1，候选者同时超时，导致选票瓜分。</translation>
-    </message>
-    <message>
-        <source>Widen the election timeout range in the Timers panel.</source>
-        <translation>在“定时器”面板中扩大选举超时的范围。</translation>
-    </message>
-    <message>
-        <source>No election is in progress: the nodes are waiting for an election timer to expire.</source>
-        <translation>没有正在进行的选举：各节点在等待选举定时器超时。</translation>
-    </message>
-    <message>
-        <source>%1 cannot win, because its log is stale.</source>
-        <translation>%1 的日志已落后，无法胜出。</translation>
-    </message>
-    <message>
-        <source>The cluster has no voters, so no leader can be elected.</source>
-        <translation>集群没有投票成员，无法选出领导者。</translation>
-    </message>
-    <message>
-        <source>The election has been delayed.</source>
-        <translation>选举被推迟了。</translation>
     </message>
     <message>
         <source>Why is %1&apos;s commit index still 0?</source>
@@ -24547,188 +23733,6 @@ since %2</source>
         <translation>此节点在播放位置处不存在。</translation>
     </message>
     <message>
-        <source>Force recovery is in progress: %1 needs replies from a majority of the voters, counting those that lost their disks.</source>
-        <translation>正在强制恢复：%1 需要过半投票成员的响应，丢失磁盘的成员也算在内。</translation>
-    </message>
-    <message>
-        <source>The cluster has stopped because too few voters still have their disks: %1 of %2.</source>
-        <translation>集群已停滞，因为磁盘仍在的投票成员太少：%2 个中只有 %1 个。</translation>
-    </message>
-    <message>
-        <source>The cluster has stopped because too few voters of the old configuration still have their disks: %1 of %2.</source>
-        <translation>集群已停滞，因为旧配置中磁盘仍在的投票成员太少：%2 个中只有 %1 个。</translation>
-    </message>
-    <message>
-        <source>The cluster has stopped because too few voters of the new configuration still have their disks: %1 of %2.</source>
-        <translation>集群已停滞，因为新配置中磁盘仍在的投票成员太少：%2 个中只有 %1 个。</translation>
-    </message>
-    <message>
-        <source>Only “Force recovery” can get it going again, and that may lose committed entries.</source>
-        <translation>只有“强制恢复”能让它重新运转，但这可能丢失已提交的条目。</translation>
-    </message>
-    <message>
-        <source>A node that lost its disk has forgotten its votes and entries. If it voted, it could elect a leader that lacks a committed entry.</source>
-        <translation>丢失磁盘的节点已不记得自己的投票和条目。它若参与投票，可能选出缺少已提交条目的领导者。</translation>
-    </message>
-    <message>
-        <source>Make sure that all nodes are up and connected, then choose “Force recovery”. The most up-to-date log survives; entries missing from it are lost for good.</source>
-        <translation>确保所有节点都在运行且相互连通，然后选择“强制恢复”。最新的日志得以保留，其中缺少的条目将永久丢失。</translation>
-    </message>
-    <message>
-        <source>%1 has appended entry %2, but its disk has been stalled since %3. Its log is durable up to index %4.</source>
-        <translation>%1 已追加条目 %2，但其磁盘自 %3 起卡住。其日志已持久化到索引 %4。</translation>
-    </message>
-    <message>
-        <source>%1 has appended entry %2, but each disk write takes %3. Its log is durable up to index %4.</source>
-        <translation>%1 已追加条目 %2，但每次磁盘写入耗时 %3。其日志已持久化到索引 %4。</translation>
-    </message>
-    <message>
-        <source>%1 has appended entry %2 and is waiting for its disk. Its log is durable up to index %3.</source>
-        <translation>%1 已追加条目 %2，正在等待落盘。其日志已持久化到索引 %3。</translation>
-    </message>
-    <message>
-        <source>the message is queued at %1, which is paused</source>
-        <translation>消息正在 %1 排队，该节点已暂停</translation>
-    </message>
-    <message>
-        <source>the message is queued at %1, which is still busy with earlier work</source>
-        <translation>消息正在 %1 排队，该节点仍忙于先前的工作</translation>
-    </message>
-    <message>
-        <source>the message is being held on the link</source>
-        <translation>消息正暂扣在链路上</translation>
-    </message>
-    <message>
-        <source>%1 has entry %2, but its reply was lost on %1 → %3 at %4: %5.</source>
-        <translation>%1 已有条目 %2，但响应于 %4 在 %1 → %3 上丢失：%5。</translation>
-    </message>
-    <message>
-        <source>%1 has entry %2, but its reply cannot get through: %3.</source>
-        <translation>%1 已有条目 %2，但响应无法送达：%3。</translation>
-    </message>
-    <message>
-        <source>%1 has entry %2, but %3 does not know that yet.</source>
-        <translation>%1 已有条目 %2，但 %3 还不知道。</translation>
-    </message>
-    <message>
-        <source>%1 has a conflicting entry %2 from term %3, and %4 cannot overwrite it: %5.</source>
-        <translation>%1 有一个来自任期 %3 的冲突条目 %2，而 %4 无法覆盖它：%5。</translation>
-    </message>
-    <message>
-        <source>%1 has a conflicting entry %2 from term %3, which %4 will overwrite.</source>
-        <translation>%1 有一个来自任期 %3 的冲突条目 %2，%4 将覆盖它。</translation>
-    </message>
-    <message>
-        <source>%1 does not have entry %2: %3.</source>
-        <translation>%1 没有条目 %2：%3。</translation>
-    </message>
-    <message>
-        <source>The message carrying entry %2 was lost on %3 → %1 at %4: %5.</source>
-        <translation>携带条目 %2 的消息于 %4 在 %3 → %1 上丢失：%5。</translation>
-    </message>
-    <message>
-        <source>%1 needs a snapshot first and has received %2 of %3.</source>
-        <translation>%1 需要先接收快照，已接收 %2 / %3。</translation>
-    </message>
-    <message>
-        <source>%1 needs a snapshot first.</source>
-        <translation>%1 需要先接收快照。</translation>
-    </message>
-    <message>
-        <source>%1 does not have entry %2, and its replies cannot get through: %3.</source>
-        <translation>%1 没有条目 %2，且其响应无法送达：%3。</translation>
-    </message>
-    <message>
-        <source>%1&apos;s log ends at index %2. %3 will send it entry %4 next.</source>
-        <translation>%1 的日志止于索引 %2。%3 接下来会向它发送条目 %4。</translation>
-    </message>
-    <message>
-        <source>%1 does not have entry %2 yet: its log ends at %3.</source>
-        <translation>%1 还没有条目 %2：其日志止于%3。</translation>
-    </message>
-    <message>
-        <source>%1 has never been started.</source>
-        <translation>%1 从未启动过。</translation>
-    </message>
-    <message>
-        <source>From %1 to %2 (%3). Entries committed: %4; packets sent: %5; packets lost: %6.</source>
-        <comment>time, time, duration</comment>
-        <translation>从 %1 到 %2（%3）。提交条目：%4；发送数据包：%5；丢失数据包：%6。</translation>
-    </message>
-    <message>
-        <source>Violations: %1.</source>
-        <translation>违反性质：%1。</translation>
-    </message>
-    <message>
-        <source>Violations caused by faults outside Raft&apos;s model: %1.</source>
-        <translation>因 Raft 模型之外的故障而违反性质：%1。</translation>
-    </message>
-    <message>
-        <source>Faults injected: %1.</source>
-        <translation>注入的故障：%1。</translation>
-    </message>
-    <message>
-        <source>Faults healed: %1.</source>
-        <translation>解除的故障：%1。</translation>
-    </message>
-    <message>
-        <source>Nodes stopped: %1.</source>
-        <translation>停止的节点：%1。</translation>
-    </message>
-    <message>
-        <source>Nodes started: %1.</source>
-        <translation>启动的节点：%1。</translation>
-    </message>
-    <message>
-        <source>Elections started: %1.</source>
-        <translation>发起的选举：%1。</translation>
-    </message>
-    <message>
-        <source>Leaders elected: %1.</source>
-        <translation>选出的领导者：%1。</translation>
-    </message>
-    <message>
-        <source>Highest new term: %1.</source>
-        <translation>最高的新任期：%1。</translation>
-    </message>
-    <message>
-        <source>Entries committed: %1.</source>
-        <translation>提交的条目：%1。</translation>
-    </message>
-    <message>
-        <source>Packets lost (%1): %2.</source>
-        <comment>cause, count</comment>
-        <translation>丢失的数据包（%1）：%2。</translation>
-    </message>
-    <message>
-        <source>Failed consistency checks: %1.</source>
-        <translation>一致性检查失败：%1。</translation>
-    </message>
-    <message>
-        <source>Log truncations: %1.</source>
-        <translation>日志截断：%1。</translation>
-    </message>
-    <message>
-        <source>%1 has entry %2, and there is no record that it replaced another entry.</source>
-        <translation>%1 有条目 %2，没有记录表明它取代过其他条目。</translation>
-    </message>
-    <message>
-        <source>%1 from %2 is in flight to %3.</source>
-        <translation>%2 发出的“%1”正在发往 %3 的途中。</translation>
-    </message>
-    <message>
-        <source>%1 has entry %2, and its reply is in flight to %3.</source>
-        <translation>%1 已有条目 %2，响应正在发往 %3 的途中。</translation>
-    </message>
-    <message>
-        <source>Entry %1 is in flight to %2.</source>
-        <translation>条目 %1 正在发往 %2 的途中。</translation>
-    </message>
-    <message>
-        <source>No leader has been elected in this run yet.</source>
-        <translation>此运行中尚未选出过领导者。</translation>
-    </message>
-    <message>
         <source>%1 still acts as the leader of term %2, but too many voters have moved on to a later term.</source>
         <translation>%1 仍自认为是任期 %2 的领导者，但已有太多投票成员进入了更高的任期。</translation>
     </message>
@@ -24737,21 +23741,12 @@ since %2</source>
         <translation>%1 在 %3 之前是任期 %2 的领导者：%4。</translation>
     </message>
     <message>
-        <source>The cause is unknown. These are the active faults and the latest election events.</source>
-        <translation>原因未知。以下是当前故障和最近的选举事件。</translation>
-    </message>
-    <message>
         <source>No election or fault has been recorded yet.</source>
         <translation>尚未记录到选举或故障。</translation>
     </message>
     <message>
         <source>This run does not record its nodes&apos; timers and rules.</source>
         <translation>这次运行未记录节点的定时器和规则。</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <comment>a number</comment>
-        <translation>未知</translation>
     </message>
     <message>
         <source>The slowest accepted request took %1.</source>
@@ -24778,24 +23773,6 @@ since %2</source>
         <translation>此次运行没有记录消息丢失的原因。接收方也可能拒绝了它，例如因为双方的密钥不同。</translation>
     </message>
     <message>
-        <source>%1; and %2 more</source>
-        <comment>causes</comment>
-        <translation>%1；另有 %2 个</translation>
-    </message>
-    <message>
-        <source>Estimated cause: %1.</source>
-        <translation>估计的原因：%1。</translation>
-    </message>
-    <message>
-        <source>Estimated causes: %1.</source>
-        <translation>估计的原因：%1。</translation>
-    </message>
-    <message>
-        <source>Estimated cause: %1</source>
-        <comment>a sentence</comment>
-        <translation>估计的原因：%1</translation>
-    </message>
-    <message>
         <source>without %1</source>
         <comment>faults</comment>
         <translation>没有%1</translation>
@@ -24806,58 +23783,8 @@ since %2</source>
         <translation>启用%1</translation>
     </message>
     <message>
-        <source>Checked in the Lab: %1, %2.</source>
-        <comment>a change, what happens then</comment>
-        <translation>已在实验室中验证：%1时，%2。</translation>
-    </message>
-    <message>
-        <source>The cause is an estimate, because this run cannot be repeated in the Lab.</source>
-        <translation>原因只是估计，因为这次运行无法在实验室中重现。</translation>
-    </message>
-    <message>
-        <source>It says: %1</source>
-        <comment>a rule</comment>
-        <translation>其内容是：%1</translation>
-    </message>
-    <message>
-        <source>There is no leader.</source>
-        <translation>没有领导者。</translation>
-    </message>
-    <message>
-        <source>Leader %1 cannot commit new entries.</source>
-        <translation>领导者 %1 无法提交新条目。</translation>
-    </message>
-    <message>
         <source>This fault is not active at the playhead.</source>
         <translation>该故障在当前播放位置未生效。</translation>
-    </message>
-    <message>
-        <source>%1 was elected in term %2, and %3, the leader of term %4, has not learned that yet.</source>
-        <translation>%1 在任期 %2 当选，而任期 %4 的领导者 %3 还不知道。</translation>
-    </message>
-    <message>
-        <source>Raft allows one leader per term. A majority has moved on to a later term, so %1 cannot commit new entries.</source>
-        <translation>Raft 允许每个任期有一个领导者。多数派已进入更晚的任期，所以 %1 无法提交新条目。</translation>
-    </message>
-    <message>
-        <source>%1 started an election for term %4 at %2 because it did not hear from leader %3 in time.</source>
-        <translation>%1 在 %2 发起了任期 %4 的选举，因为它没有及时收到领导者 %3 的消息。</translation>
-    </message>
-    <message>
-        <source>Before that: %1</source>
-        <translation>在此之前：%1</translation>
-    </message>
-    <message>
-        <source>It had the votes of %1.</source>
-        <translation>它得到了 %1 的选票。</translation>
-    </message>
-    <message>
-        <source>The cause is an estimate, because this run is too long to repeat.</source>
-        <translation>原因只是估计，因为这次运行太长，无法重现。</translation>
-    </message>
-    <message>
-        <source>The cause is an estimate, because the Lab does not repeat this live run closely enough.</source>
-        <translation>原因只是估计，因为实验室无法足够准确地重现这次实时运行。</translation>
     </message>
     <message>
         <source>Why doesn&apos;t %1 know that index %2 is committed?</source>
@@ -24872,76 +23799,20 @@ since %2</source>
         <translation>为什么 %1 有警告标志？</translation>
     </message>
     <message>
-        <source>the cluster has a working leader sooner</source>
-        <translation>集群更早有可用的领导者</translation>
-    </message>
-    <message>
-        <source>%1 hears from a majority</source>
-        <translation>%1 能收到多数派的消息</translation>
-    </message>
-    <message>
-        <source>the entry is committed sooner</source>
-        <translation>该条目更早被提交</translation>
-    </message>
-    <message>
-        <source>%1 keeps up with the leader</source>
-        <translation>%1 能跟上领导者</translation>
-    </message>
-    <message>
         <source>%1 hears from the leader</source>
         <translation>%1 能收到领导者的消息</translation>
-    </message>
-    <message>
-        <source>the request is answered sooner</source>
-        <translation>该请求更早得到响应</translation>
-    </message>
-    <message>
-        <source>%1 steps down</source>
-        <translation>%1 会退位</translation>
     </message>
     <message>
         <source>%1 stays in the leader&apos;s term</source>
         <translation>%1 留在领导者的任期</translation>
     </message>
     <message>
-        <source>this election does not take place</source>
-        <translation>这次选举不会发生</translation>
-    </message>
-    <message>
-        <source>the leader stays in office</source>
-        <translation>领导者继续在任</translation>
-    </message>
-    <message>
-        <source>the entry is not committed at that point</source>
-        <translation>该条目此时不会被提交</translation>
-    </message>
-    <message>
         <source>the property holds</source>
         <translation>该性质成立</translation>
     </message>
     <message>
-        <source>Also violated in this run: %1.</source>
-        <translation>这次运行还违反了：%1。</translation>
-    </message>
-    <message>
-        <source>%1 was elected in term %2, but %3, the leader of term %4, ignores higher terms.</source>
-        <translation>%1 在任期 %2 当选，但任期 %4 的领导者 %3 无视更高的任期。</translation>
-    </message>
-    <message>
-        <source>%1 hears from no other voter, so it cannot commit new entries.</source>
-        <translation>%1 收不到任何其他投票者的消息，所以无法提交新条目。</translation>
-    </message>
-    <message>
-        <source>%1 reaches no other voter, so it cannot commit new entries.</source>
-        <translation>%1 联系不上任何其他投票者，所以无法提交新条目。</translation>
-    </message>
-    <message>
         <source>%1 may still commit entry %2: a majority has either acknowledged it or not seen a later term.</source>
         <translation>%1 仍可能提交条目 %2：多数派要么已确认它，要么还没见到更晚的任期。</translation>
-    </message>
-    <message>
-        <source>%1 sends nothing until its new term is on its disk, so the others do not learn of that term.</source>
-        <translation>%1 在新任期写入磁盘前不发送任何消息，所以其他节点不知道这个任期。</translation>
     </message>
     <message>
         <source>Why is %1 still the leader?</source>
@@ -25380,35 +24251,6 @@ since %2</source>
         <translation>获胜者再次增加了任期。节点只在发起选举时才这样做（图 2，候选者）。</translation>
     </message>
     <message>
-        <source>Basic goes back one entry per rejection.</source>
-        <comment>the rule set</comment>
-        <translation>在基础规则下，每被拒绝一次只回退一个条目。</translation>
-    </message>
-    <message>
-        <source>The leader goes back one entry per rejection.</source>
-        <translation>领导者每被拒绝一次只回退一个条目。</translation>
-    </message>
-    <message>
-        <source>In search of the last entry that %2 shares with it, %1 has gone back from index %3 to %4 since %5.</source>
-        <translation>为了找到与 %2 一致的最后一个条目，%1 自 %5 起已从索引 %3 回退到 %4。</translation>
-    </message>
-    <message>
-        <source>The rest will take an estimated %1.</source>
-        <translation>估计还需要 %1。</translation>
-    </message>
-    <message>
-        <source>the rule “%1” is off</source>
-        <translation>规则“%1”已关闭</translation>
-    </message>
-    <message>
-        <source>Turn on “%1” in the Rules panel.</source>
-        <translation>在“规则”面板中启用“%1”。</translation>
-    </message>
-    <message>
-        <source>Adjust the timers in the Timers panel.</source>
-        <translation>在“定时器”面板中调整定时器。</translation>
-    </message>
-    <message>
         <source>“%1”</source>
         <comment>a rule</comment>
         <translation>“%1”</translation>
@@ -25431,40 +24273,20 @@ since %2</source>
         <translation>%2 个成员中 %1 个宕机</translation>
     </message>
     <message>
-        <source>%1 cannot commit, because too many voters are down.</source>
-        <translation>宕机的投票成员太多，%1 无法提交。</translation>
-    </message>
-    <message>
         <source>%1 of %2 voters paused</source>
         <translation>%2 个成员中 %1 个暂停</translation>
-    </message>
-    <message>
-        <source>%1 cannot commit, because too many voters are paused.</source>
-        <translation>暂停的投票成员太多，%1 无法提交。</translation>
     </message>
     <message>
         <source>%1 of %2 disks lost</source>
         <translation>%2 块磁盘中 %1 块丢失</translation>
     </message>
     <message>
-        <source>%1 cannot commit, because too many voters have lost their disks.</source>
-        <translation>丢失磁盘的投票成员太多，%1 无法提交。</translation>
-    </message>
-    <message>
         <source>%1 of %2 disks stalled</source>
         <translation>%2 块磁盘中 %1 块卡住</translation>
     </message>
     <message>
-        <source>%1 cannot commit, because too many disks are stalled.</source>
-        <translation>卡住的磁盘太多，%1 无法提交。</translation>
-    </message>
-    <message>
         <source>%1 of %2 disks failing</source>
         <translation>%2 块磁盘中 %1 块故障</translation>
-    </message>
-    <message>
-        <source>%1 cannot commit, because too many disks are full or broken.</source>
-        <translation>已满或损坏的磁盘太多，%1 无法提交。</translation>
     </message>
     <message>
         <source>%1 reaches %2 of %3</source>
@@ -25479,24 +24301,12 @@ since %2</source>
         <translation>%1 只连通 %2/%3 个旧成员</translation>
     </message>
     <message>
-        <source>%1 cannot commit, because it is cut off from the majority.</source>
-        <translation>%1 与多数派隔离，因此无法提交。</translation>
-    </message>
-    <message>
         <source>%1&apos;s term is over</source>
         <translation>%1 的任期已过</translation>
     </message>
     <message>
-        <source>%1 cannot commit, because voters that it needs are in a later term.</source>
-        <translation>%1 所需的投票成员已进入更高的任期，因此它无法提交。</translation>
-    </message>
-    <message>
         <source>only %1 of %2 can reply</source>
         <translation>%2 个中只有 %1 个能响应</translation>
-    </message>
-    <message>
-        <source>%1 cannot commit, because too few voters can acknowledge an entry.</source>
-        <translation>能确认条目的投票成员太少，%1 无法提交。</translation>
     </message>
     <message>
         <source>no leader yet</source>
@@ -25622,50 +24432,6 @@ since %2</source>
         <comment>time, a clause, a change, a clause</comment>
         <translation>在 %1，左侧%2；而右侧（%3）%4。</translation>
     </message>
-    <message>
-        <source>%1 gets no entries, because it is not a member.</source>
-        <translation>%1 不是成员，因此收不到条目。</translation>
-    </message>
-    <message>
-        <source>%1 gets no entries, because it is down.</source>
-        <translation>%1 已宕机，因此收不到条目。</translation>
-    </message>
-    <message>
-        <source>%1 gets no entries, because it is paused.</source>
-        <translation>%1 已暂停，因此收不到条目。</translation>
-    </message>
-    <message>
-        <source>%1 and the leader cannot exchange entries.</source>
-        <translation>%1 与领导者之间无法传递条目。</translation>
-    </message>
-    <message>
-        <source>%1 cannot store entries, because its disk is stalled.</source>
-        <translation>%1 的磁盘卡住，无法保存条目。</translation>
-    </message>
-    <message>
-        <source>%1 rejects the leader, because it is in a later term.</source>
-        <translation>%1 处于更高的任期，因此拒绝该领导者。</translation>
-    </message>
-    <message>
-        <source>%1 is so far behind that it needs a snapshot.</source>
-        <translation>%1 落后太多，需要快照。</translation>
-    </message>
-    <message>
-        <source>The newest entries are still on their way to %1.</source>
-        <translation>最新的条目还在发往 %1 的途中。</translation>
-    </message>
-    <message>
-        <source>%1 can still commit, because a majority replies in time.</source>
-        <translation>多数派能及时响应，因此 %1 仍可提交。</translation>
-    </message>
-    <message>
-        <source>Commits are slow: %1 needs an estimated %2 for each.</source>
-        <translation>提交很慢：%1 每次估计需要 %2。</translation>
-    </message>
-    <message>
-        <source>%1 is a stale leader.</source>
-        <translation>%1 是过时的领导者。</translation>
-    </message>
     <message numerus="yes">
         <source>a partition splits the cluster into %n overlapping groups</source>
         <translation>
@@ -25709,50 +24475,6 @@ since %2</source>
     <message>
         <source>the links from %1 to %2 are cut</source>
         <translation>从 %1 到 %2 的链路已切断</translation>
-    </message>
-    <message>
-        <source>%1 are down</source>
-        <translation>%1 已宕机</translation>
-    </message>
-    <message>
-        <source>%1 are paused</source>
-        <translation>%1 已暂停</translation>
-    </message>
-    <message>
-        <source>each of %1 crashes %2</source>
-        <translation>%1 各自在%2崩溃</translation>
-    </message>
-    <message>
-        <source>%1 take %2 to handle each input</source>
-        <translation>%1 处理每个输入耗时 %2</translation>
-    </message>
-    <message>
-        <source>the clocks of %1 run at %2% speed</source>
-        <translation>%1 的时钟以 %2% 的速度运行</translation>
-    </message>
-    <message>
-        <source>the election timers of %1 are held</source>
-        <translation>%1 的选举定时器被冻结</translation>
-    </message>
-    <message>
-        <source>the disks of %1 are stalled</source>
-        <translation>%1 的磁盘卡住</translation>
-    </message>
-    <message>
-        <source>the disks of %1 are full</source>
-        <translation>%1 的磁盘已满</translation>
-    </message>
-    <message>
-        <source>the disks of %1 have I/O errors</source>
-        <translation>%1 的磁盘出现 I/O 错误</translation>
-    </message>
-    <message>
-        <source>the disks of %1 were wiped</source>
-        <translation>%1 的磁盘已被清空</translation>
-    </message>
-    <message>
-        <source>the disks of %1 are corrupt</source>
-        <translation>%1 的磁盘已损坏</translation>
     </message>
     <message>
         <source>the crash of %1</source>
@@ -25858,61 +24580,6 @@ since %2</source>
         <translation>通往 %2 的链路上的%1</translation>
     </message>
     <message>
-        <source>these cuts</source>
-        <comment>without …</comment>
-        <translation>这些链路切断</translation>
-    </message>
-    <message>
-        <source>It waits an estimated %1 for replies from a majority.</source>
-        <translation>它估计要等 %1 才能收到多数派的响应。</translation>
-    </message>
-    <message>
-        <source>It no longer hears from a majority.</source>
-        <translation>它已收不到多数派的消息。</translation>
-    </message>
-    <message>
-        <source>An entry is committed only when a majority has stored it and acknowledged it.</source>
-        <translation>条目只有在多数派保存并确认之后才会提交。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n terms have begun since %1, and none has had a leader.</source>
-        <translation>
-            <numerusform>自 %1 起已开始 %n 个任期，都没有选出领导者。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Too many messages get lost for an election to finish in time.</source>
-        <translation>丢失的消息太多，选举无法及时完成。</translation>
-    </message>
-    <message>
-        <source>Elections are so slow that timers can expire first.</source>
-        <translation>选举太慢，定时器可能先到期。</translation>
-    </message>
-    <message>
-        <source>Elections take longer than the election timeout.</source>
-        <translation>选举耗时超过了选举超时。</translation>
-    </message>
-    <message>
-        <source>A candidate needs an estimated %1 to collect a majority of votes, and its election timeout is %2.</source>
-        <translation>候选人估计需要 %1 才能获得多数票，而它的选举超时是 %2。</translation>
-    </message>
-    <message>
-        <source>%1 cannot win, because it does not reach a majority.</source>
-        <translation>%1 联系不到多数派，因此无法当选。</translation>
-    </message>
-    <message>
-        <source>%1 keeps getting votes that never reach it.</source>
-        <translation>%1 不断得到选票，却始终收不到。</translation>
-    </message>
-    <message>
-        <source>Each vote resets the voter&apos;s election timer, which keeps the others from starting an election of their own.</source>
-        <translation>每次投票都会重置投票者的选举定时器，因此其他节点不会自己发起选举。</translation>
-    </message>
-    <message>
-        <source>An election is under way.</source>
-        <translation>选举正在进行。</translation>
-    </message>
-    <message>
         <source>Why is the request at %1 still waiting?</source>
         <translation>为什么 %1 上的请求仍在等待？</translation>
     </message>
@@ -25925,88 +24592,8 @@ since %2</source>
         <translation>为什么 %1 无法提交？</translation>
     </message>
     <message>
-        <source>The request waits at %1, which is paused.</source>
-        <translation>请求在已暂停的 %1 上等待。</translation>
-    </message>
-    <message>
-        <source>The request went to %1, which is down.</source>
-        <translation>请求发给了已宕机的 %1。</translation>
-    </message>
-    <message>
-        <source>The request waits at %1, which is cut off.</source>
-        <translation>请求在被隔离的 %1 上等待。</translation>
-    </message>
-    <message>
-        <source>Send the request to a member. Without a session, it could then be applied twice.</source>
-        <translation>请将请求发给某个成员。若没有会话，它可能被应用两次。</translation>
-    </message>
-    <message>
-        <source>The request waits at %1, which is not a member.</source>
-        <translation>请求在 %1 等待，而它不是成员。</translation>
-    </message>
-    <message>
-        <source>The request waits for a leader.</source>
-        <translation>请求在等待领导者。</translation>
-    </message>
-    <message>
-        <source>The request waits at %1, which is cut off from the leader.</source>
-        <translation>请求在 %1 上等待，而它与领导者隔离。</translation>
-    </message>
-    <message>
-        <source>The request waits for %1, a leader that cannot commit.</source>
-        <translation>请求在等待 %1，但这个领导者无法提交。</translation>
-    </message>
-    <message>
-        <source>The request was lost on its way to the leader.</source>
-        <translation>请求在发往领导者的途中丢失了。</translation>
-    </message>
-    <message>
-        <source>%1 forwarded it to %2, but that message was lost at %3: %4.</source>
-        <translation>%1 把它转发给了 %2，但该消息在 %3 丢失：%4。</translation>
-    </message>
-    <message>
-        <source>The client has had no reply for %1.</source>
-        <translation>客户端已有 %1 没有收到响应。</translation>
-    </message>
-    <message>
-        <source>A request gets its reply once its entry is committed and applied.</source>
-        <translation>请求的条目提交并应用之后，请求才会得到响应。</translation>
-    </message>
-    <message>
-        <source>A read gets its reply once the leader has confirmed its leadership.</source>
-        <translation>领导者确认自己的领导地位之后，读请求才会得到响应。</translation>
-    </message>
-    <message>
-        <source>The request waits for its entry to be committed.</source>
-        <translation>请求在等待其条目被提交。</translation>
-    </message>
-    <message>
         <source>%1 voted for %2.</source>
         <translation>%1 投票给了 %2。</translation>
-    </message>
-    <message>
-        <source>%1 compete for the same votes.</source>
-        <translation>%1 在争夺同一批选票。</translation>
-    </message>
-    <message>
-        <source>The vote is split between %1.</source>
-        <translation>选票被 %1 瓜分。</translation>
-    </message>
-    <message>
-        <source>They became candidates for term %1 at the same moment.</source>
-        <translation>它们在同一时刻成为任期 %1 的候选人。</translation>
-    </message>
-    <message>
-        <source>They became candidates for term %1 within %2 of each other.</source>
-        <translation>它们在 %2 之内相继成为任期 %1 的候选人。</translation>
-    </message>
-    <message>
-        <source>Each voter has only one vote per term.</source>
-        <translation>每个投票成员在一个任期内只有一票。</translation>
-    </message>
-    <message>
-        <source>Each voter has only one vote per term, and too few are left for any candidate to win. A new election must decide.</source>
-        <translation>每个投票成员在一个任期内只有一票，剩下的票不够任何候选人当选，只能重新选举。</translation>
     </message>
     <message>
         <source>the leader can commit</source>
@@ -26021,98 +24608,12 @@ since %2</source>
         <translation>%1 到 %2 的选举超时</translation>
     </message>
     <message>
-        <source>an election timeout of %1</source>
-        <translation>%1 的选举超时</translation>
-    </message>
-    <message>
         <source>a heartbeat interval of %1</source>
         <translation>%1 的心跳间隔</translation>
     </message>
     <message>
-        <source>One lost heartbeat is enough to start an election.</source>
-        <translation>丢失一次心跳就足以引发选举。</translation>
-    </message>
-    <message>
-        <source>Heartbeats are %1 apart, so losing one leaves a gap of %2, and a follower may time out after %3.</source>
-        <translation>心跳间隔为 %1，丢失一次就会留下 %2 的空档，而跟随者在 %3 后就可能超时。</translation>
-    </message>
-    <message>
-        <source>no leader hears from a majority in time</source>
-        <comment>because …</comment>
-        <translation>没有领导者能及时收到多数派的消息</translation>
-    </message>
-    <message>
-        <source>%1 is not a member but keeps starting elections</source>
-        <comment>because …</comment>
-        <translation>%1 不是成员，却不断发起选举</translation>
-    </message>
-    <message>
-        <source>%1 and %2 cannot hear each other</source>
-        <comment>because …</comment>
-        <translation>%1 和 %2 互相收不到消息</translation>
-    </message>
-    <message>
-        <source>%1 cannot hear the leader</source>
-        <comment>because …</comment>
-        <translation>%1 收不到领导者的消息</translation>
-    </message>
-    <message>
-        <source>no leader is heard by all nodes</source>
-        <comment>because …</comment>
-        <translation>没有哪个领导者能被所有节点听到</translation>
-    </message>
-    <message>
-        <source>heartbeats get lost</source>
-        <comment>because …</comment>
-        <translation>心跳丢失</translation>
-    </message>
-    <message>
-        <source>%1 times out before it gets a heartbeat</source>
-        <comment>because …</comment>
-        <translation>%1 在收到心跳之前就超时</translation>
-    </message>
-    <message>
-        <source>followers time out before they get a heartbeat</source>
-        <comment>because …</comment>
-        <translation>跟随者在收到心跳之前就超时</translation>
-    </message>
-    <message>
-        <source>%1 may have to wait an estimated %2 for a heartbeat, but its election timeout is only %3.</source>
-        <translation>%1 估计可能要等 %2 才能收到心跳，但它的选举超时只有 %3。</translation>
-    </message>
-    <message>
-        <source>No leader stays in office for long.</source>
-        <translation>没有领导者能长久在位。</translation>
-    </message>
-    <message>
-        <source>The leader keeps changing, because %1.</source>
-        <translation>领导者不断更换，因为%1。</translation>
-    </message>
-    <message>
-        <source>%1 keeps losing its leadership, because %2.</source>
-        <translation>%1 不断失去领导地位，因为%2。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Leaders have stepped down %n times since %1.</source>
-        <translation>
-            <numerusform>自 %1 起，领导者已退位 %n 次。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 learns that the entry is committed</source>
-        <translation>%1 会得知该条目已提交</translation>
-    </message>
-    <message>
-        <source>That takes all of them together.</source>
-        <translation>这些改动缺一不可。</translation>
-    </message>
-    <message>
         <source>%1&apos;s disk is stalled</source>
         <translation>%1 的磁盘卡住</translation>
-    </message>
-    <message>
-        <source>%1 cannot commit, because its disk is stalled.</source>
-        <translation>%1 的磁盘卡住，因此无法提交。</translation>
     </message>
     <message>
         <source>%1&apos;s disk is failing</source>
@@ -26125,10 +24626,6 @@ since %2</source>
     <message>
         <source>%1 hears %2 of %3</source>
         <translation>%1 只收到 %2/%3 的响应</translation>
-    </message>
-    <message>
-        <source>%1 cannot commit, because it does not hear from a majority.</source>
-        <translation>%1 收不到多数派的响应，因此无法提交。</translation>
     </message>
     <message>
         <source>only %1 of %2 count</source>
@@ -26155,29 +24652,8 @@ since %2</source>
         <translation>处于任期 %1</translation>
     </message>
     <message>
-        <source>%1 cannot keep up with the leader.</source>
-        <translation>%1 跟不上领导者。</translation>
-    </message>
-    <message>
-        <source>%2, the only voter, has not stored entry %1 yet.</source>
-        <translation>唯一的投票成员 %2 尚未保存条目 %1。</translation>
-    </message>
-    <message>
-        <source>The leader is still waiting for a majority.</source>
-        <translation>领导者仍在等待多数派。</translation>
-    </message>
-    <message>
         <source>its first election timeout was shortened to get the run going</source>
         <translation>为了让运行尽快开始，其首次选举超时被缩短</translation>
-    </message>
-    <message>
-        <source>This first election timeout was shortened to get the run going.</source>
-        <translation>为了让运行尽快开始，这第一次选举超时被缩短了。</translation>
-    </message>
-    <message>
-        <source>To see what it changes, compare this run with one %1.</source>
-        <comment>a change</comment>
-        <translation>要了解其影响，可与%1时的运行对比。</translation>
     </message>
     <message>
         <source>the clock drift on %1</source>
@@ -26205,33 +24681,8 @@ since %2</source>
         <translation>%1 的磁盘写满</translation>
     </message>
     <message>
-        <source>A leader takes no new entries during a transfer, so that its successor can catch up.</source>
-        <translation>领导者在转移期间不接受新条目，以便继任者追上日志。</translation>
-    </message>
-    <message>
-        <source>Unless %1 takes over, %2 gives up the transfer in %3.</source>
-        <translation>如果 %1 没有接任，%2 将在 %3 后放弃转移。</translation>
-    </message>
-    <message>
-        <source>%1 can count on no other voter, so it cannot commit new entries.</source>
-        <translation>%1 得不到其他任何投票成员的有效确认，所以无法提交新条目。</translation>
-    </message>
-    <message>
-        <source>%1 can count only on %2, too few for a majority.</source>
-        <translation>%1 只能得到 %2 的有效确认，不足以构成多数派。</translation>
-    </message>
-    <message>
         <source>%1 takes no writes while it transfers its leadership to %2.</source>
         <translation>%1 在向 %2 转移领导权期间不接受写入。</translation>
-    </message>
-    <message>
-        <source>%1 is campaigning and reaches a majority.</source>
-        <translation>%1 正在竞选，并且能联系到多数派。</translation>
-    </message>
-    <message>
-        <source>%1 cannot win without reaching a majority.</source>
-        <comment>one or more candidates</comment>
-        <translation>%1 联系不到多数派，无法当选。</translation>
     </message>
     <message>
         <source>Why is there no new leader?</source>
@@ -26245,22 +24696,6 @@ since %2</source>
     <message>
         <source>Why does %1 reject writes?</source>
         <translation>为什么 %1 拒绝写入？</translation>
-    </message>
-    <message>
-        <source>the cluster soon has a working leader</source>
-        <translation>集群很快就有可用的领导者</translation>
-    </message>
-    <message>
-        <source>the entry gets committed</source>
-        <translation>该条目会被提交</translation>
-    </message>
-    <message>
-        <source>the request gets its reply</source>
-        <translation>该请求会得到响应</translation>
-    </message>
-    <message>
-        <source>%1 did not win term %2.</source>
-        <translation>%1 没有赢得任期 %2 的选举。</translation>
     </message>
     <message>
         <source>%1 holds its lock at %2 while it sends on a channel.</source>
@@ -26939,22 +25374,6 @@ since %2</source>
         <translation>条目 %1 来自更早的任期。领导者 %2 只能借助自己任期 %3 的条目来提交它，但目前还没有这样的条目。请追加一个。</translation>
     </message>
     <message>
-        <source>%1 replied to the client at %2.</source>
-        <translation>%1 于 %2 响应了客户端。</translation>
-    </message>
-    <message>
-        <source>At %1, %2 committed the entry from term %3 there: %4.</source>
-        <translation>在 %1，%2 在该位置提交了任期 %3 的条目：%4。</translation>
-    </message>
-    <message>
-        <source>At %1, %2 deleted it.</source>
-        <translation>在 %1，%2 删除了它。</translation>
-    </message>
-    <message>
-        <source>%1 had counted the replicas of an entry from an earlier term, as in Figure 8 of the paper.</source>
-        <translation>%1 此前统计了先前任期条目的副本数，正如论文的图 8。</translation>
-    </message>
-    <message>
         <source>Two different entries were committed at index %1.</source>
         <translation>索引 %1 上提交了两个不同的条目。</translation>
     </message>
@@ -26979,109 +25398,17 @@ since %2</source>
         <translation>投票成员是 %1</translation>
     </message>
     <message>
-        <source>%1 came back without deposing %2, because PreVote kept it from raising its term.</source>
-        <translation>%1 回来后没有迫使 %2 退位，因为 PreVote 使它没有增加任期。</translation>
-    </message>
-    <message>
-        <source>%1 timed out early, because its clock ran fast.</source>
-        <translation>%1 的时钟偏快，所以它提前超时了。</translation>
-    </message>
-    <message>
-        <source>%1 is a slow leader, but it stays in office, because no follower has timed out.</source>
-        <translation>%1 是个很慢的领导者，但没有跟随者超时，所以它仍然在任。</translation>
-    </message>
-    <message>
-        <source>%1&apos;s clock runs fast and it has timed out early, but PreVote has kept it from deposing %2.</source>
-        <translation>%1 的时钟偏快，已经提前超时，但 PreVote 使它没能迫使 %2 退位。</translation>
-    </message>
-    <message>
-        <source>%1&apos;s clock runs fast, but %2&apos;s heartbeats have always arrived before it timed out.</source>
-        <translation>%1 的时钟偏快，但 %2 的心跳总是在它超时之前到达。</translation>
-    </message>
-    <message>
-        <source>The entry waits because the leader, %1, is slow.</source>
-        <translation>条目在等待，因为领导者 %1 很慢。</translation>
-    </message>
-    <message>
-        <source>The request waits because its entry is from an earlier term.</source>
-        <translation>请求在等待，因为它的条目来自先前的任期。</translation>
-    </message>
-    <message>
-        <source>The entry waits because it is from an earlier term.</source>
-        <translation>条目在等待，因为它来自先前的任期。</translation>
-    </message>
-    <message>
-        <source>Entry %1 was stored on a majority of both the old voters (%2) and the new voters (%3).</source>
-        <translation>条目 %1 已存储在旧投票成员（%2）和新投票成员（%3）各自的多数派上。</translation>
-    </message>
-    <message>
-        <source>%1 learned of the commit at %2, when it was itself a leader and committed its log up to index %3.</source>
-        <translation>%1 在 %2 才得知这次提交，当时它自己也是领导者，并把日志提交到了索引 %3。</translation>
-    </message>
-    <message>
         <source>Why are there %1 leaders?</source>
         <comment>three or more</comment>
         <translation>为什么有 %1 个领导者？</translation>
-    </message>
-    <message>
-        <source>%1 also acts as leader, in term %2.</source>
-        <translation>%1 也自认为是领导者，其任期为 %2。</translation>
-    </message>
-    <message>
-        <source>%1 may time out unless a heartbeat arrives in time.</source>
-        <translation>若心跳未及时到达，%1 可能超时。</translation>
-    </message>
-    <message>
-        <source>The membership change waits for %1, which the leader cannot reach.</source>
-        <translation>成员变更在等待 %1，而领导者联系不上。</translation>
-    </message>
-    <message>
-        <source>The membership change waits for %1, which is down.</source>
-        <translation>成员变更在等待已宕机的 %1。</translation>
-    </message>
-    <message>
-        <source>The membership change waits for %1, which are down.</source>
-        <translation>成员变更在等待已宕机的 %1。</translation>
-    </message>
-    <message>
-        <source>The membership change waits for %1, which is paused.</source>
-        <translation>成员变更在等待已暂停的 %1。</translation>
-    </message>
-    <message>
-        <source>The membership change waits for %1, which are not running.</source>
-        <translation>成员变更在等待未在运行的 %1。</translation>
-    </message>
-    <message>
-        <source>No membership change is under way.</source>
-        <translation>当前没有进行中的成员变更。</translation>
-    </message>
-    <message>
-        <source>%1 has been working on it since %2.</source>
-        <translation>%1 从 %2 起就在处理这次变更。</translation>
     </message>
     <message>
         <source>The membership change was given up, because %1 did not catch up in time.</source>
         <translation>%1 没有及时追上，所以成员变更被放弃了。</translation>
     </message>
     <message>
-        <source>%1 waited from %2 to %3.</source>
-        <translation>%1 从 %2 等到了 %3。</translation>
-    </message>
-    <message>
-        <source>The membership change waits for an entry to be committed.</source>
-        <translation>成员变更在等待一个条目被提交。</translation>
-    </message>
-    <message>
         <source>The membership change waits for %1 to catch up.</source>
         <translation>成员变更在等待 %1 追上。</translation>
-    </message>
-    <message>
-        <source>It changes the voters only after every new node has caught up.</source>
-        <translation>所有新节点都追上之后，它才会更换投票成员。</translation>
-    </message>
-    <message>
-        <source>The voters are still %1, and they can commit other entries.</source>
-        <translation>投票成员仍是 %1，它们可以提交其他条目。</translation>
     </message>
     <message>
         <source>Why did the membership change fail?</source>
@@ -27092,102 +25419,12 @@ since %2</source>
         <translation>成员变更为什么还没有完成？</translation>
     </message>
     <message>
-        <source>The request&apos;s entry is committed, but no reply has reached the client.</source>
-        <translation>请求的条目已提交，但客户端还没有收到响应。</translation>
-    </message>
-    <message>
-        <source>Another entry was committed in place of the request&apos;s, and the client does not know that.</source>
-        <translation>请求的条目所在的位置上提交了另一个条目，而客户端并不知情。</translation>
-    </message>
-    <message>
         <source>%1 stopped at %2 before it replied, and no other node replies for it.</source>
         <translation>%1 还没响应就在 %2 停止了，其他节点不会代它响应。</translation>
     </message>
     <message>
-        <source>The request waits because the new leader, %1, does not have its entry.</source>
-        <translation>请求在等待，因为新的领导者 %1 没有它的条目。</translation>
-    </message>
-    <message>
-        <source>the membership change is completed</source>
-        <translation>成员变更得以完成</translation>
-    </message>
-    <message>
-        <source>%1 was out of touch with %2 until %3, and its term rose from %4 to %5. %2 saw that term at %6 and stepped down.</source>
-        <translation>%1 与 %2 失去联系直到 %3，任期从 %4 升到了 %5。%2 在 %6 看到这个任期后退位。</translation>
-    </message>
-    <message>
-        <source>%1 was a slow leader: it handled its followers&apos; replies too late, and stepped down.</source>
-        <translation>%1 是个很慢的领导者：它处理跟随者的响应太迟，于是退位了。</translation>
-    </message>
-    <message>
-        <source>%1 came back with a higher term and deposed the healthy leader %2.</source>
-        <translation>%1 带着更高的任期回来，迫使正常的领导者 %2 退位。</translation>
-    </message>
-    <message>
-        <source>%1 came back with a higher term and deposed the healthy leader %2, which PreVote prevents.</source>
-        <translation>%1 带着更高的任期回来，迫使正常的领导者 %2 退位，而 PreVote 可以防止这种情况。</translation>
-    </message>
-    <message>
-        <source>%2 was a slow leader: its heartbeats came so late that %1 started an election.</source>
-        <translation>%2 是个很慢的领导者：它的心跳来得太迟，于是 %1 发起了选举。</translation>
-    </message>
-    <message>
-        <source>%1&apos;s clock ran fast, so it timed out early and deposed the healthy leader %2.</source>
-        <translation>%1 的时钟偏快，所以它提前超时，迫使正常的领导者 %2 退位。</translation>
-    </message>
-    <message>
-        <source>%1&apos;s clock ran fast, so it timed out early and challenged the leader %2.</source>
-        <translation>%1 的时钟偏快，所以它提前超时，向领导者 %2 发起了挑战。</translation>
-    </message>
-    <message>
-        <source>%2&apos;s clock ran slow, so its heartbeats came too rarely and %1 started an election.</source>
-        <translation>%2 的时钟偏慢，心跳间隔太长，于是 %1 发起了选举。</translation>
-    </message>
-    <message>
-        <source>%1 keeps coming back with a higher term</source>
-        <comment>because …</comment>
-        <translation>%1 一再带着更高的任期回来</translation>
-    </message>
-    <message>
-        <source>%1&apos;s clock runs fast, so that it times out early</source>
-        <comment>because …</comment>
-        <translation>%1 的时钟偏快，总是提前超时</translation>
-    </message>
-    <message>
-        <source>The two leaders, %1 and %2, overlapped for %3.</source>
-        <translation>两个领导者 %1 和 %2 同时在任了 %3。</translation>
-    </message>
-    <message>
-        <source>Raft allows one leader per term, and %1 was the leader of the earlier term %2.</source>
-        <translation>Raft 允许每个任期有一个领导者，而 %1 是较早的任期 %2 的领导者。</translation>
-    </message>
-    <message>
-        <source>%1 committed entry %2 at %3, after only %4 of %5 voters acknowledged it. That is not a majority, but the rule “%6” was off.</source>
-        <translation>%5 个投票者中只有 %4 个确认，%1 就于 %3 提交了条目 %2。这不构成多数派，但规则“%6”当时已关闭。</translation>
-    </message>
-    <message>
-        <source>After a restart, %1 learned of the commit again at %2.</source>
-        <translation>重启后，%1 在 %2 再次得知这次提交。</translation>
-    </message>
-    <message>
-        <source>%1 has appended entry %2, but it takes %3 to handle each input, including the end of a disk write. It knows its log to be durable up to index %4.</source>
-        <translation>%1 已追加条目 %2，但它处理每个输入都耗时 %3，写盘完成的通知也不例外。据它所知，其日志已持久化到索引 %4。</translation>
-    </message>
-    <message>
-        <source>Every node begins in term 0, and no election has reached %1 yet.</source>
-        <translation>每个节点都从任期 0 开始，而还没有任何选举到达 %1。</translation>
-    </message>
-    <message>
-        <source>This run does not show the election that began term %1.</source>
-        <translation>此运行没有显示开启任期 %1 的那次选举。</translation>
-    </message>
-    <message>
         <source>%1 started an election for term %2 at %3.</source>
         <translation>%1 在 %3 发起了任期 %2 的选举。</translation>
-    </message>
-    <message>
-        <source>%1 started an election for term %2 at %3, and %4 has entered that term too.</source>
-        <translation>%1 在 %3 发起了任期 %2 的选举，%4 也进入了该任期。</translation>
     </message>
     <message>
         <source>persist() saves the state without the snapshot that belongs to it.</source>
@@ -27326,20 +25563,8 @@ since %2</source>
         <translation>“手动选举”已启用，因此选举定时器不会到期。</translation>
     </message>
     <message>
-        <source>An election can be won by %1.</source>
-        <translation>可能赢得选举的节点：%1。</translation>
-    </message>
-    <message>
-        <source>Click a node&apos;s ring to start its election, or turn off “Elections by hand”.</source>
-        <translation>点击某个节点的环让它发起选举，或关闭“手动选举”。</translation>
-    </message>
-    <message>
         <source>no leader: click a ring</source>
         <translation>没有领导者：请点击环</translation>
-    </message>
-    <message>
-        <source>Elections are by hand, and the cluster is waiting for you to start one.</source>
-        <translation>当前为手动选举，集群正在等你发起选举。</translation>
     </message>
     <message>
         <source>too few voters are running</source>
@@ -27348,10 +25573,6 @@ since %2</source>
     <message>
         <source>no node can reach a majority</source>
         <translation>没有节点能联系到多数派</translation>
-    </message>
-    <message>
-        <source>too many disks are stalled or lost</source>
-        <translation>卡住或丢失的磁盘太多</translation>
     </message>
     <message>
         <source>no voter&apos;s election timer can expire</source>
@@ -27450,20 +25671,12 @@ since %2</source>
         <translation>%1 得票不足，且没有定时器发起新的选举</translation>
     </message>
     <message>
-        <source>%1 voted for itself and must make that vote durable before it goes on.</source>
-        <translation>%1 已投票给自己，必须先将这一票持久化才能继续。</translation>
-    </message>
-    <message>
         <source>elections are by hand, so no node times out</source>
         <translation>已开启手动选举，没有节点会超时</translation>
     </message>
     <message>
         <source>there is no leader, and %1</source>
         <translation>没有领导者，且%1</translation>
-    </message>
-    <message>
-        <source>A leader never commits an entry from an earlier term by counting replicas, because a majority alone does not make such an entry safe (Figure 8).</source>
-        <translation>领导者从不通过统计副本数来提交先前任期的条目，因为仅凭多数副本不足以让这种条目安全（图 8）。</translation>
     </message>
     <message>
         <source>Entries are not judged, because this run does not record its nodes&apos; rules, disks and messages.</source>
@@ -27510,18 +25723,6 @@ since %2</source>
         <translation>条目 %1 是安全的，因为它已提交。</translation>
     </message>
     <message>
-        <source>No running node knows that now, because a node forgets its commit index when it crashes.</source>
-        <translation>现在没有运行中的节点知道这一点，因为节点崩溃时会忘记提交索引。</translation>
-    </message>
-    <message>
-        <source>These nodes know that: %1.</source>
-        <translation>以下节点知道这一点：%1。</translation>
-    </message>
-    <message>
-        <source>Every later leader has every committed entry.</source>
-        <translation>之后的每个领导者都拥有所有已提交的条目。</translation>
-    </message>
-    <message>
         <source>Only committed entries are judged while a membership change is not known to be complete.</source>
         <translation>在确知成员变更完成之前，只判定已提交的条目。</translation>
     </message>
@@ -27534,14 +25735,6 @@ since %2</source>
         <translation>该索引已提交，但其他节点只有它的快照，从中看不到该条目。</translation>
     </message>
     <message>
-        <source>This allows for any crash, restart or partition, and for the sitting leaders, the packets in flight and unfinished writes. It assumes that no disk fails and no old packet is replayed.</source>
-        <translation>这考虑了任意的崩溃、重启和分区，也考虑了在任的领导者、在途的数据包和未完成的写入。前提是没有磁盘故障，也没有重放旧的数据包。</translation>
-    </message>
-    <message>
-        <source>Of the nodes that can win (%3), %1 times out next, in %2.</source>
-        <translation>在能够胜出的节点（%3）中，%1 将最先超时，还有 %2。</translation>
-    </message>
-    <message>
         <source>The AppendEntries from %1 that is in flight reaches %2.</source>
         <translation>%1 发出的在途 AppendEntries 到达 %2。</translation>
     </message>
@@ -27550,105 +25743,879 @@ since %2</source>
         <translation>仍是任期 %2 领导者的 %1 追加一个条目。</translation>
     </message>
     <message>
-        <source>Cause: the run began with disks that Raft cannot produce, so its guarantees do not hold here.</source>
-        <translation>原因：运行开始时的磁盘内容是 Raft 不可能产生的，因此它的保证在这里不成立。</translation>
-    </message>
-    <message>
-        <source>At the start: %1</source>
-        <translation>开始时：%1</translation>
-    </message>
-    <message>
-        <source>%1 cannot win, because it cannot store its own vote.</source>
-        <translation>%1 不能胜出，因为它无法保存自己的投票。</translation>
-    </message>
-    <message>
-        <source>But that takes an estimated %1, and its election timer expires first.</source>
-        <translation>但这估计需要 %1，它的选举计时器会先到期。</translation>
-    </message>
-    <message>
-        <source>%1 could get enough votes, but those would arrive after the election timeout.</source>
-        <translation>%1 本可得到足够的票，但这些票会在选举超时之后才到达。</translation>
-    </message>
-    <message>
-        <source>%1 cannot win: it gets no vote, and its own does not count.</source>
-        <translation>%1 不能胜出：它得不到任何投票，而它自己的票不计入。</translation>
-    </message>
-    <message>
-        <source>%1 can win: its votes (%2) are a majority of the old and of the new voters.</source>
-        <translation>%1 能胜出：它的选票（%2）在新旧投票成员中都占多数。</translation>
-    </message>
-    <message>
-        <source>%1 cannot win: its votes (%2) are not a majority of both the old and the new voters.</source>
-        <translation>%1 不能胜出：它的选票（%2）没有在新旧投票成员中都占多数。</translation>
-    </message>
-    <message>
         <source>This assumes that the nodes vote as in Figure 2, and that their logs are as far as this run shows them.</source>
         <translation>前提是节点按图 2 投票，且它们的日志就是此运行所显示的那样。</translation>
-    </message>
-    <message>
-        <source>This holds once the nodes no longer hear from %1. Until then, leader stickiness makes them deny their votes.</source>
-        <translation>这要等节点不再收到 %1 的消息才成立。在此之前，领导者粘性会让它们拒绝投票。</translation>
-    </message>
-    <message>
-        <source>Entries are in flight or not yet on disk, so the logs can still change before an election.</source>
-        <translation>还有条目在途或尚未落盘，因此日志在选举之前仍可能改变。</translation>
-    </message>
-    <message>
-        <source>%1 is not a voter, so it starts no election.</source>
-        <translation>%1 不是投票成员，因此不会发起选举。</translation>
-    </message>
-    <message>
-        <source>No node can win an election now.</source>
-        <translation>现在没有节点能赢得选举。</translation>
-    </message>
-    <message>
-        <source>These nodes can win an election in a new term: %1.</source>
-        <translation>以下节点能在新任期中赢得选举：%1。</translation>
-    </message>
-    <message>
-        <source>The nodes follow in order, from the most up-to-date log to the least.</source>
-        <translation>下面按日志从最新到最旧列出各节点。</translation>
     </message>
     <message>
         <source>Suppose that a crash loses the unfinished writes of %1.</source>
         <translation>假设 %1 因崩溃而丢失了未完成的写入。</translation>
     </message>
     <message>
-        <source>%1 was also down at that time.</source>
-        <translation>而且 %1 当时已宕机。</translation>
-    </message>
-    <message>
-        <source>These causes do not include %1.</source>
-        <comment>a fault, as after “without”</comment>
-        <translation>这些原因不包括%1。</translation>
-    </message>
-    <message>
-        <source>No node can win a majority of the voters in its own configuration.</source>
-        <translation>没有节点能在自己的配置中获得多数选票。</translation>
-    </message>
-    <message>
-        <source>In term %1, the vote was split between %2, and no candidate won.</source>
-        <translation>在任期 %1 中，选票被 %2 瓜分，没有候选人获胜。</translation>
-    </message>
-    <message>
-        <source>%1 did not win term %2. %3 denied it a vote, because %1&apos;s log was less up-to-date.</source>
-        <translation>%1 没有赢得任期 %2 的选举。%3 拒绝投票，因为 %1 的日志不够新。</translation>
-    </message>
-    <message>
-        <source>%1 did not become a candidate for term %2. %3 denied it a pre-vote, because %1&apos;s log was less up-to-date.</source>
-        <translation>%1 没有成为任期 %2 的候选人。%3 拒绝了它的预投票请求，因为 %1 的日志不够新。</translation>
-    </message>
-    <message>
         <source>a commit takes at most half as long</source>
         <translation>提交耗时至少减半</translation>
     </message>
     <message>
-        <source>It would get the vote of %1 too, but a fault is in the way: %2.</source>
-        <translation>它本来还能得到 %1 的选票，但有一个故障阻止了这一点：%2。</translation>
+        <source>The cause is unknown, so these are the latest faults and election events.</source>
+        <translation>原因未知，以下是最近的故障和选举事件。</translation>
     </message>
     <message>
-        <source>It would get the vote of %1 too, but faults are in the way: %2.</source>
-        <translation>它本来还能得到 %1 的选票，但这些故障阻止了这一点：%2。</translation>
+        <source>retry the request at %1</source>
+        <comment>advice</comment>
+        <translation>在 %1 重试该请求</translation>
+    </message>
+    <message>
+        <source>append an entry at %1</source>
+        <comment>advice</comment>
+        <translation>在 %1 上追加一个条目</translation>
+    </message>
+    <message>
+        <source>force recovery, which may lose committed entries</source>
+        <comment>advice</comment>
+        <translation>强制恢复（可能丢失已提交的条目）</translation>
+    </message>
+    <message>
+        <source>turn on “%1”</source>
+        <comment>advice</comment>
+        <translation>启用“%1”</translation>
+    </message>
+    <message>
+        <source>heal %1</source>
+        <comment>advice: faults</comment>
+        <translation>解除%1</translation>
+    </message>
+    <message>
+        <source>restart %1</source>
+        <comment>advice</comment>
+        <translation>重启 %1</translation>
+    </message>
+    <message>
+        <source>restart any one of %1</source>
+        <comment>advice</comment>
+        <translation>重启 %1 中的任意一个</translation>
+    </message>
+    <message>
+        <source>resume %1</source>
+        <comment>advice</comment>
+        <translation>让 %1 继续运行</translation>
+    </message>
+    <message>
+        <source>resume any one of %1</source>
+        <comment>advice</comment>
+        <translation>让 %1 中的任意一个继续运行</translation>
+    </message>
+    <message>
+        <source>start an election at %1</source>
+        <comment>advice</comment>
+        <translation>让 %1 发起选举</translation>
+    </message>
+    <message>
+        <source>start an election at any one of %1</source>
+        <comment>advice</comment>
+        <translation>让 %1 中的任意一个发起选举</translation>
+    </message>
+    <message>
+        <source>the transfer at %1</source>
+        <comment>without …</comment>
+        <translation>%1 的领导权转移</translation>
+    </message>
+    <message>
+        <source>the timeout by hand at %1</source>
+        <comment>without …</comment>
+        <translation>%1 的手动超时</translation>
+    </message>
+    <message>
+        <source>the membership change at %1</source>
+        <comment>without …</comment>
+        <translation>%1 的成员变更</translation>
+    </message>
+    <message>
+        <source>your command at %1</source>
+        <comment>without …</comment>
+        <translation>你在 %1 的命令</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln violation(s)</source>
+        <translation>
+            <numerusform>%Ln 次违反</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln new fault(s)</source>
+        <translation>
+            <numerusform>%Ln 个新故障</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln election(s)</source>
+        <translation>
+            <numerusform>%Ln 次选举</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln committed entries</source>
+        <translation>
+            <numerusform>%Ln 个已提交的条目</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln lost packet(s)</source>
+        <translation>
+            <numerusform>%Ln 个丢失的数据包</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A restart failed at %1: %2.</source>
+        <translation>%1 的重启失败：%2。</translation>
+    </message>
+    <message>
+        <source>%1 was paused at %2, and has handled no message or timer since.</source>
+        <translation>%1 在 %2 被暂停，此后未处理任何消息或定时器。</translation>
+    </message>
+    <message>
+        <source>%1 are down.</source>
+        <translation>%1 已宕机。</translation>
+    </message>
+    <message>
+        <source>%1 is paused.</source>
+        <translation>%1 已暂停。</translation>
+    </message>
+    <message>
+        <source>%1 are paused.</source>
+        <translation>%1 已暂停。</translation>
+    </message>
+    <message>
+        <source>The disk of %1 keeps term %2, its vote, and its log up to index %3.</source>
+        <translation>%1 的磁盘保留了任期 %2、投票以及到索引 %3 为止的日志。</translation>
+    </message>
+    <message>
+        <source>The disk of %1 is full or broken.</source>
+        <translation>%1 的磁盘已满或损坏。</translation>
+    </message>
+    <message>
+        <source>The disks of %1 are full or broken.</source>
+        <translation>%1 的磁盘已满或损坏。</translation>
+    </message>
+    <message>
+        <source>With intact disks on only %1, a committed entry may be gone, so the cluster stops.</source>
+        <translation>只有 %1的磁盘完好，已提交的条目可能已经丢失，因此集群停止运行。</translation>
+    </message>
+    <message>
+        <source>%1 has been forcing a recovery since %2, and has not committed yet.</source>
+        <translation>%1 自 %2 起进行强制恢复，尚未提交任何条目。</translation>
+    </message>
+    <message>
+        <source>A fault has acted since %1: %2.</source>
+        <translation>自 %1 起存在故障：%2。</translation>
+    </message>
+    <message>
+        <source>%1 is not a voter.</source>
+        <translation>%1 不是投票成员。</translation>
+    </message>
+    <message>
+        <source>%1 are not voters.</source>
+        <translation>%1 不是投票成员。</translation>
+    </message>
+    <message>
+        <source>%1 is not in the configuration of %2, which therefore sends it no entries or heartbeats.</source>
+        <translation>%1 不在 %2 的配置中，因此收不到它的条目或心跳。</translation>
+    </message>
+    <message>
+        <source>%1 has removed itself from the voters, but has not stepped down.</source>
+        <translation>%1 已将自己移出投票成员，但尚未退位。</translation>
+    </message>
+    <message>
+        <source>The only voter is %1.</source>
+        <translation>投票成员为 %1。</translation>
+    </message>
+    <message>
+        <source>The voters are %1.</source>
+        <translation>投票成员为 %1。</translation>
+    </message>
+    <message>
+        <source>This run shows no step by which %1 entered term %2.</source>
+        <translation>本次运行未显示 %1 进入任期 %2 的步骤。</translation>
+    </message>
+    <message>
+        <source>%1 is in a later term, and rejects the requests of %2.</source>
+        <translation>%1 处于更高的任期，会拒绝 %2 的请求。</translation>
+    </message>
+    <message>
+        <source>%1 are in a later term, and reject the requests of %2.</source>
+        <translation>%1 处于更高的任期，会拒绝 %2 的请求。</translation>
+    </message>
+    <message>
+        <source>%1 ignores messages from later terms.</source>
+        <translation>%1 会忽略来自更高任期的消息。</translation>
+    </message>
+    <message>
+        <source>%1 ignore messages from later terms.</source>
+        <translation>%1 会忽略来自更高任期的消息。</translation>
+    </message>
+    <message>
+        <source>%1 must write term %2 to its disk before it requests votes.</source>
+        <translation>%1 必须先把任期 %2 写入磁盘，才能请求投票。</translation>
+    </message>
+    <message>
+        <source>%1 won the election for term %2 at %3, with the vote of %4.</source>
+        <translation>%1 在 %3 凭 %4 的选票赢得任期 %2 的选举。</translation>
+    </message>
+    <message>
+        <source>%1 won the election for term %2 at %3, with the votes of %4.</source>
+        <translation>%1 在 %3 凭 %4 的选票赢得任期 %2 的选举。</translation>
+    </message>
+    <message>
+        <source>%1 started an election for term %2 at %3: %4.</source>
+        <translation>%1 在 %3 发起任期 %2 的选举：%4。</translation>
+    </message>
+    <message>
+        <source>%1 is a candidate for term %2, and has %3 of the %4 votes that it needs.</source>
+        <translation>%1 是任期 %2 的候选者，已获得所需 %4 票中的 %3 票。</translation>
+    </message>
+    <message>
+        <source>%1 denied the request, because the log of %2 was less up-to-date.</source>
+        <translation>%1 拒绝了请求，因为 %2 的日志不够新。</translation>
+    </message>
+    <message>
+        <source>%1 had already voted for a candidate other than %2.</source>
+        <translation>%1 已经投给了 %2 以外的候选者。</translation>
+    </message>
+    <message>
+        <source>%1 denied the request of %2, because a leader still seemed to be alive.</source>
+        <translation>%1 拒绝了 %2 的请求，因为领导者看起来仍然存活。</translation>
+    </message>
+    <message>
+        <source>%1 granted the request, but %2 does not know that yet.</source>
+        <translation>%1 已同意请求，但 %2 尚不知情。</translation>
+    </message>
+    <message>
+        <source>No vote from %1 reached %2 before its election ended.</source>
+        <translation>在选举结束前，%2 没有收到 %1 的选票。</translation>
+    </message>
+    <message>
+        <source>%1 compete for the votes of term %2.</source>
+        <translation>%1 正在争夺任期 %2 的选票。</translation>
+    </message>
+    <message>
+        <source>%1 split the vote of term %2, so none of them got a majority.</source>
+        <translation>%1 瓜分了任期 %2 的选票，因此无一获得多数。</translation>
+    </message>
+    <message>
+        <source>Since %2, %1 terms have begun, and no candidate has won any of them.</source>
+        <translation>自 %2 起已开始 %1 个任期，但没有候选者赢得其中任何一个。</translation>
+    </message>
+    <message>
+        <source>No node has won an election yet.</source>
+        <translation>还没有节点赢得选举。</translation>
+    </message>
+    <message>
+        <source>The cluster has no leader that a majority follows.</source>
+        <translation>集群没有得到多数派跟随的领导者。</translation>
+    </message>
+    <message>
+        <source>The election timer of %1 expires in %2, unless it is reset.</source>
+        <translation>除非被重置，%1 的选举定时器将在 %2 后到期。</translation>
+    </message>
+    <message>
+        <source>No node has started an election since %1.</source>
+        <translation>自 %1 起没有节点发起选举。</translation>
+    </message>
+    <message>
+        <source>%1 would deny %2 a vote, because the log of %2 is less up-to-date.</source>
+        <translation>%1 会拒绝给 %2 投票，因为 %2 的日志不够新。</translation>
+    </message>
+    <message>
+        <source>The last message that %1 had sent to %2 before that was lost.</source>
+        <translation>在此之前 %1 发给 %2 的最后一条消息丢失了。</translation>
+    </message>
+    <message>
+        <source>Heartbeats are %1 apart and a follower may time out after %2, so one lost heartbeat can start an election.</source>
+        <translation>心跳间隔为 %1，而跟随者可能在 %2 后超时，因此丢失一次心跳就可能引发选举。</translation>
+    </message>
+    <message>
+        <source>Since %3, elections started by %1 have deposed a leader %2 times.</source>
+        <translation>自 %3 起，%1 发起的选举已 %2 次迫使领导者退位。</translation>
+    </message>
+    <message>
+        <source>Since %2, a leader has stepped down %1 times because it did not hear from a majority in time.</source>
+        <translation>自 %2 起，领导者已因未及时收到多数派的回复而退位 %1 次。</translation>
+    </message>
+    <message>
+        <source>%1 is still waiting for a heartbeat of the leader %2.</source>
+        <translation>%1 仍在等待领导者 %2 的心跳。</translation>
+    </message>
+    <message>
+        <source>%1 can commit: %2 can acknowledge a new entry, and it needs %3.</source>
+        <translation>%1 可以提交：%2能确认新条目，需要 %3 个。</translation>
+    </message>
+    <message>
+        <source>%1 cannot commit: only %2 can acknowledge a new entry, and it needs %3.</source>
+        <translation>%1 无法提交：只有 %2能确认新条目，而需要 %3 个。</translation>
+    </message>
+    <message>
+        <source>None of the leaders %1 can commit a new entry, because too few voters can acknowledge it.</source>
+        <translation>领导者 %1 都无法提交新条目，因为能确认它的投票成员太少。</translation>
+    </message>
+    <message>
+        <source>Without replies from a majority, %1 steps down by %2.</source>
+        <translation>收不到多数派的回复，%1 最迟将在 %2 退位。</translation>
+    </message>
+    <message>
+        <source>%1 can win an election in a new term.</source>
+        <translation>%1 能在新任期中赢得选举。</translation>
+    </message>
+    <message>
+        <source>Each of %1 can win an election in a new term.</source>
+        <translation>%1 能在新任期中赢得选举。</translation>
+    </message>
+    <message>
+        <source>%1 can win only if enough votes arrive before the election timeout.</source>
+        <translation>只有在选举超时前收到足够的选票，%1 才能获胜。</translation>
+    </message>
+    <message>
+        <source>%1 cannot win, because voters that it needs have more up-to-date logs.</source>
+        <translation>%1 无法获胜，因为所需的投票成员拥有更新的日志。</translation>
+    </message>
+    <message>
+        <source>%1 cannot win, because voters that they need have more up-to-date logs.</source>
+        <translation>%1 无法获胜，因为所需的投票成员拥有更新的日志。</translation>
+    </message>
+    <message>
+        <source>%1 cannot get a majority of votes, because of %2.</source>
+        <translation>由于%2，%1 无法获得多数选票。</translation>
+    </message>
+    <message>
+        <source>No node can win an election: the best can get the votes of %1, and needs %2.</source>
+        <translation>没有节点能赢得选举：最多只能获得 %1的选票，而需要 %2 票。</translation>
+    </message>
+    <message>
+        <source>The heartbeats of %1 reach %2.</source>
+        <translation>%1 的心跳能到达 %2。</translation>
+    </message>
+    <message>
+        <source>No heartbeat of %1 can reach %2, because of %3.</source>
+        <translation>由于%3，%1 的心跳无法到达 %2。</translation>
+    </message>
+    <message>
+        <source>No entry from %1 can reach %2, because of %3.</source>
+        <translation>由于%3，%1 的条目无法到达 %2。</translation>
+    </message>
+    <message>
+        <source>No acknowledgment from %2 can reach %1, because of %3.</source>
+        <translation>由于%3，%2 的确认无法到达 %1。</translation>
+    </message>
+    <message>
+        <source>No message from %1 can reach %2, because of %3.</source>
+        <translation>由于%3，%1 的消息无法到达 %2。</translation>
+    </message>
+    <message>
+        <source>No fault acts on the link from %1 to %2.</source>
+        <translation>从 %1 到 %2 的链路没有故障。</translation>
+    </message>
+    <message>
+        <source>The link from %1 to %2 is up, but disturbed by %3.</source>
+        <translation>从 %1 到 %2 的链路是连通的，但受到%3的干扰。</translation>
+    </message>
+    <message>
+        <source>Entry %1 has been acknowledged by %2, and it needs %3.</source>
+        <translation>条目 %1 已得到 %2的确认，需要 %3 个。</translation>
+    </message>
+    <message>
+        <source>%1 has not finished writing entry %2 to disk.</source>
+        <translation>%1 尚未把条目 %2 写入磁盘。</translation>
+    </message>
+    <message>
+        <source>%1 have not finished writing entry %2 to disk.</source>
+        <translation>%1 尚未把条目 %2 写入磁盘。</translation>
+    </message>
+    <message>
+        <source>The last attempt to send entry %2 to %1 was lost.</source>
+        <translation>最近一次向 %1 发送条目 %2 的消息丢失了。</translation>
+    </message>
+    <message>
+        <source>%3 must send its snapshot to %1 before it can go on with entry %2.</source>
+        <translation>%3 必须先向 %1 发送快照，才能继续处理条目 %2。</translation>
+    </message>
+    <message>
+        <source>%3 has not yet replicated its entry %2 to %1.</source>
+        <translation>%3 尚未把它的条目 %2 复制到 %1。</translation>
+    </message>
+    <message>
+        <source>%1 goes back one entry per rejection to find where the log of %2 matches: it is at index %3, and must reach %4.</source>
+        <translation>%1 每被拒绝一次就后退一个条目，以寻找与 %2 的日志匹配之处：目前在索引 %3，需要退到 %4。</translation>
+    </message>
+    <message>
+        <source>The log of %1 matches that of %2 up to index %3, and the leader&apos;s ends at %4.</source>
+        <translation>%1 的日志与 %2 的日志匹配到索引 %3，而领导者的日志结束于 %4。</translation>
+    </message>
+    <message>
+        <source>The leader %1 has no such entry, because its log ends at index %2.</source>
+        <translation>领导者 %1 没有这个条目，因为它的日志结束于索引 %2。</translation>
+    </message>
+    <message>
+        <source>Entry %1 is from term %2, so %3 can commit it only by committing an entry from its own term, %4.</source>
+        <translation>条目 %1 来自任期 %2，因此 %3 只能通过提交自己任期 %4 的条目来提交它。</translation>
+    </message>
+    <message>
+        <source>A majority stores entry %1, but that alone does not make such an entry safe (Figure 8).</source>
+        <translation>多数派存储了条目 %1，但仅凭这一点并不能保证这类条目安全（图 8）。</translation>
+    </message>
+    <message>
+        <source>The leader %1 learns that entry %2 is committed only by committing an entry from its own term, %3.</source>
+        <translation>领导者 %1 只有提交自己任期 %3 的条目后，才能得知条目 %2 已提交。</translation>
+    </message>
+    <message>
+        <source>The leader %3 has committed up to index %4, but %1 stays at %2 until an AppendEntries or heartbeat tells it.</source>
+        <translation>领导者 %3 已提交到索引 %4，但在 AppendEntries 或心跳告知之前，%1 仍停留在 %2。</translation>
+    </message>
+    <message>
+        <source>Entry %1 on %2 is from term %3, but an entry from term %4 is already committed at that index.</source>
+        <translation>%2 上的条目 %1 来自任期 %3，但该索引处已提交了任期 %4 的条目。</translation>
+    </message>
+    <message>
+        <source>The newest leader, %1, does not have entry %2 from term %3, and replicates only its own log.</source>
+        <translation>最新的领导者 %1 没有任期 %3 的条目 %2，而它只复制自己的日志。</translation>
+    </message>
+    <message>
+        <source>%1 committed entry %2 at %3, because it was from its own term and a majority had stored it (%4).</source>
+        <translation>%1 在 %3 提交了条目 %2，因为它来自本任期且多数派（%4）已存储。</translation>
+    </message>
+    <message>
+        <source>%1 committed entry %2 at %3, because enough of both the old and the new voters had stored it.</source>
+        <translation>%1 在 %3 提交了条目 %2，因为新旧投票成员中都有足够的节点存储了它。</translation>
+    </message>
+    <message>
+        <source>%1 committed entry %2 from an earlier term at %3, along with entry %4 from its own term.</source>
+        <translation>%1 在 %3 提交本任期的条目 %4 时，一并提交了较早任期的条目 %2。</translation>
+    </message>
+    <message>
+        <source>%1 committed entry %2 at %3 by counting the replicas of an entry from an earlier term, as in Figure 8.</source>
+        <translation>%1 在 %3 通过统计较早任期条目的副本数提交了条目 %2，正如图 8 所示。</translation>
+    </message>
+    <message>
+        <source>%1 committed entry %2 at %3, although only %4 had acknowledged it, which is no majority.</source>
+        <translation>%1 在 %3 提交了条目 %2，尽管只有 %4 确认了它，并不构成多数。</translation>
+    </message>
+    <message>
+        <source>The commit index of %1 is %2.</source>
+        <translation>%1 的提交索引为 %2。</translation>
+    </message>
+    <message>
+        <source>At %3, %1 committed a different entry at index %2, from term %4.</source>
+        <translation>在 %3，%1 在索引 %2 处提交了来自任期 %4 的另一个条目。</translation>
+    </message>
+    <message>
+        <source>%1 applies entries in log order, and has reached index %2.</source>
+        <translation>%1 按日志顺序应用条目，目前到索引 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has never truncated an entry at index %2.</source>
+        <translation>%1 从未截断过索引 %2 处的条目。</translation>
+    </message>
+    <message>
+        <source>%1 dropped its entries up to index %2 when a snapshot covered them.</source>
+        <translation>快照覆盖到索引 %2 后，%1 丢弃了这些条目。</translation>
+    </message>
+    <message>
+        <source>%1 knows that.</source>
+        <translation>%1 知道这一点。</translation>
+    </message>
+    <message>
+        <source>%1 know that.</source>
+        <translation>%1 知道这一点。</translation>
+    </message>
+    <message>
+        <source>%1 forwarded the request to %2, but that message was lost at %3: %4.</source>
+        <translation>%1 把请求转发给了 %2，但该消息在 %3 丢失：%4。</translation>
+    </message>
+    <message>
+        <source>%1 forwarded the request to %2 at %3, and has no result yet.</source>
+        <translation>%1 在 %3 把请求转发给了 %2，尚未得到结果。</translation>
+    </message>
+    <message>
+        <source>The request waits at %1, which knows of no leader.</source>
+        <translation>请求在 %1 等待，而该节点不知道领导者是谁。</translation>
+    </message>
+    <message>
+        <source>%1 got the request at %2, and has not answered it.</source>
+        <translation>%1 在 %2 收到请求，尚未回复。</translation>
+    </message>
+    <message>
+        <source>The read waits at %1 until a leader has confirmed its leadership and its commit index.</source>
+        <translation>读请求在 %1 等待，直到领导者确认其领导地位和提交索引。</translation>
+    </message>
+    <message>
+        <source>%1 appended the request as entry %2 at %3, and has not committed that entry.</source>
+        <translation>%1 在 %3 把请求追加为条目 %2，但没有提交该条目。</translation>
+    </message>
+    <message>
+        <source>The request is committed as entry %1, but the client has not learned that.</source>
+        <translation>请求已作为条目 %1 提交，但客户端并不知情。</translation>
+    </message>
+    <message>
+        <source>Another entry was committed in place of the request&apos;s entry %1, but the client has not learned that.</source>
+        <translation>另一个条目取代该请求的条目 %1 被提交，但客户端并不知情。</translation>
+    </message>
+    <message>
+        <source>The client has no session, so a retry could apply the request twice.</source>
+        <translation>客户端没有会话，因此重试可能使请求被应用两次。</translation>
+    </message>
+    <message>
+        <source>The membership change waits for %1 to commit an entry.</source>
+        <translation>成员变更正在等待 %1 提交一个条目。</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <translation>%1。</translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <translation>%1：%2。</translation>
+    </message>
+    <message>
+        <source>Trigger: %1.</source>
+        <translation>触发原因：%1。</translation>
+    </message>
+    <message>
+        <source>The rule “%1” had been turned off.</source>
+        <translation>规则“%1”曾被关闭。</translation>
+    </message>
+    <message>
+        <source>%1 from %2 has been on its way to %3 since %4.</source>
+        <translation>%2 的 %1 自 %4 起在发往 %3 的途中。</translation>
+    </message>
+    <message>
+        <source>%1 from %2 waits for %3 to handle it.</source>
+        <translation>%2 的 %1 正在等待 %3 处理。</translation>
+    </message>
+    <message>
+        <source>It met a fault that had acted since %1: %2.</source>
+        <translation>它遇到了自 %1 起存在的故障：%2。</translation>
+    </message>
+    <message>
+        <source>This period had %1.</source>
+        <translation>这段时间内有 %1。</translation>
+    </message>
+    <message>
+        <source>The run records no election, commit, fault or loss in this period.</source>
+        <translation>本次运行在这段时间内没有记录到选举、提交、故障或丢包。</translation>
+    </message>
+    <message>
+        <source>The run began with disks that Raft cannot produce. %1</source>
+        <translation>本次运行开始时的磁盘状态是 Raft 不可能产生的。%1</translation>
+    </message>
+    <message>
+        <source>Checked in the Lab: %1, %2.</source>
+        <translation>已在实验室中验证：%1时，%2。</translation>
+    </message>
+    <message>
+        <source>To see what it changes, compare this run with one %1.</source>
+        <translation>要查看它的影响，可与%1的运行作比较。</translation>
+    </message>
+    <message>
+        <source>no node can win</source>
+        <translation>没有节点能获胜</translation>
+    </message>
+    <message>
+        <source>This allows for any crash, restart or partition, but not for a failing disk or a replayed packet.</source>
+        <translation>这考虑了任何崩溃、重启或分区，但不包括磁盘故障或重放的数据包。</translation>
+    </message>
+    <message>
+        <source>the cut between %1 and %2</source>
+        <comment>without …</comment>
+        <translation>%1 与 %2 之间的链路切断</translation>
+    </message>
+    <message>
+        <source>the %1 cuts</source>
+        <comment>without …; two or more</comment>
+        <translation>这 %1 处链路切断</translation>
+    </message>
+    <message>
+        <source>no node can get enough votes</source>
+        <translation>没有节点能获得足够的选票</translation>
+    </message>
+    <message>
+        <source>It is not judged whether %1 can win, because that depends on voters that lost their disks.</source>
+        <translation>不判断 %1 能否获胜，因为这取决于丢失了磁盘的投票成员。</translation>
+    </message>
+    <message>
+        <source>This holds once the voters no longer hear from %1.</source>
+        <translation>这在投票成员不再收到 %1 的消息后才成立。</translation>
+    </message>
+    <message>
+        <source>Entries that are in flight can still change it.</source>
+        <translation>传输中的条目仍可能改变这一结果。</translation>
+    </message>
+    <message>
+        <source>No cause is named, because the Lab cannot repeat this run.</source>
+        <translation>实验室无法重复本次运行，因此不给出原因。</translation>
+    </message>
+    <message>
+        <source>No cause is named, because this run is too long to repeat.</source>
+        <translation>本次运行太长，无法重复，因此不给出原因。</translation>
+    </message>
+    <message>
+        <source>Why did %1 not stay the leader of term %2?</source>
+        <translation>为什么 %1 没能继续担任任期 %2 的领导者？</translation>
+    </message>
+    <message>
+        <source>Why did %1 not win term %2?</source>
+        <translation>为什么 %1 没有赢得任期 %2？</translation>
+    </message>
+    <message>
+        <source>%1 soon commits the entry</source>
+        <translation>%1 很快提交该条目</translation>
+    </message>
+    <message>
+        <source>%1 soon learns of the commit</source>
+        <translation>%1 很快得知该提交</translation>
+    </message>
+    <message>
+        <source>%1 is not a stale leader now</source>
+        <translation>%1 此刻不是过时的领导者</translation>
+    </message>
+    <message>
+        <source>%1 stays the leader</source>
+        <translation>%1 仍是领导者</translation>
+    </message>
+    <message>
+        <source>the request soon succeeds</source>
+        <translation>请求很快成功</translation>
+    </message>
+    <message>
+        <source>the membership change is soon completed</source>
+        <translation>成员变更很快完成</translation>
+    </message>
+    <message>
+        <source>This is caused by %1.</source>
+        <comment>faults, as after “without”</comment>
+        <translation>这是由%1造成的。</translation>
+    </message>
+    <message>
+        <source>change to %1</source>
+        <comment>advice: timer settings</comment>
+        <translation>改用%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n voters</source>
+        <translation>
+            <numerusform>%n 个投票成员中的 %1 个</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n old voters</source>
+        <translation>
+            <numerusform>%n 个旧投票成员中的 %1 个</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n new voters</source>
+        <translation>
+            <numerusform>%n 个新投票成员中的 %1 个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The disk of %1 is stalled, and only what is on disk counts.</source>
+        <translation>%1 的磁盘已卡住，而只有写入磁盘的内容才算数。</translation>
+    </message>
+    <message>
+        <source>The disks of %1 are stalled, and only what is on disk counts.</source>
+        <translation>%1 的磁盘已卡住，而只有写入磁盘的内容才算数。</translation>
+    </message>
+    <message>
+        <source>%1 lost its disk, and has no vote until a leader readmits it.</source>
+        <translation>%1 丢失了磁盘，在领导者重新接纳之前没有投票权。</translation>
+    </message>
+    <message>
+        <source>%1 lost their disks, and have no vote until a leader readmits them.</source>
+        <translation>%1 丢失了磁盘，在领导者重新接纳之前没有投票权。</translation>
+    </message>
+    <message>
+        <source>The latest commits took a median of %1, and those before the fault %2.</source>
+        <translation>最近的提交耗时中位数为 %1，故障之前为 %2。</translation>
+    </message>
+    <message>
+        <source>%1 began to request pre-votes at %2: %3.</source>
+        <translation>%1 在 %2 开始请求预投票：%3。</translation>
+    </message>
+    <message>
+        <source>The vote of %1 was lost on its way to %2.</source>
+        <translation>%1 的选票在发往 %2 的途中丢失了。</translation>
+    </message>
+    <message>
+        <source>The votes of %1 were lost on their way to %2.</source>
+        <translation>%1 的选票在发往 %2 的途中丢失了。</translation>
+    </message>
+    <message>
+        <source>The last request of %2 to %1 was lost.</source>
+        <translation>%2 最近发给 %1 的请求丢失了。</translation>
+    </message>
+    <message>
+        <source>The last requests of %2 to %1 were lost.</source>
+        <translation>%2 最近发给 %1 的请求丢失了。</translation>
+    </message>
+    <message>
+        <source>A vote reached %1 %2 after it had started its election, but that election had ended after %3.</source>
+        <translation>一张选票在 %1 发起选举 %2 后才到达，而该选举在 %3 后就已结束。</translation>
+    </message>
+    <message>
+        <source>The election timeouts differ by at most %1, which is less than a vote can take.</source>
+        <translation>各选举超时最多相差 %1，短于一次投票可能需要的时间。</translation>
+    </message>
+    <message>
+        <source>With %1 running, no node can get the %2 votes that it needs.</source>
+        <translation>有 %1在运行，没有节点能获得所需的 %2 票。</translation>
+    </message>
+    <message>
+        <source>Entry %2 is also stored on %1, but %3 has not yet handled an acknowledgment from there.</source>
+        <translation>条目 %2 也已存储在 %1 上，但 %3 尚未处理来自那里的确认。</translation>
+    </message>
+    <message>
+        <source>An earlier entry %1, from term %2, was removed from the log of %3 at %4.</source>
+        <translation>来自任期 %2 的较早条目 %1 已在 %4 从 %3 的日志中移除。</translation>
+    </message>
+    <message>
+        <source>It also helps to run %1.</source>
+        <translation>%1同样有效。</translation>
+    </message>
+    <message>
+        <source>a leader can commit</source>
+        <translation>有领导者可以提交</translation>
+    </message>
+    <message>
+        <source>Joint consensus needs a majority of both the old and the new voters.</source>
+        <translation>联合共识同时需要旧投票成员的多数和新投票成员的多数。</translation>
+    </message>
+    <message>
+        <source>No candidate won an election between terms %1 and %2.</source>
+        <translation>在任期 %1 与 %2 之间，没有候选者赢得选举。</translation>
+    </message>
+    <message>
+        <source>%1 timed out at %2, but has not got enough pre-votes to raise its term.</source>
+        <translation>%1 在 %2 超时，但预投票不足，没有提升任期。</translation>
+    </message>
+    <message>
+        <source>%1 raised its term while it was cut off, came back, and deposed %3 at %4 with term %2.</source>
+        <translation>%1 在失联期间提高了任期，返回后于 %4 以任期 %2 迫使 %3 退位。</translation>
+    </message>
+    <message>
+        <source>The leader %1 can commit whenever enough packets get through.</source>
+        <translation>只要有足够的数据包到达，领导者 %1 就能提交。</translation>
+    </message>
+    <message>
+        <source>%1 is still catching up after %2, which ended at %3.</source>
+        <translation>%2已于 %3 结束，%1 仍在追赶。</translation>
+    </message>
+    <message>
+        <source>%1 answered from its state at index %2, but entry %3 had already changed that key.</source>
+        <translation>%1 按索引 %2 处的状态作答，但条目 %3 已经修改了该键。</translation>
+    </message>
+    <message>
+        <source>A local read does not ask the leader, so it may be stale.</source>
+        <translation>本地读不询问领导者，因此可能读到旧值。</translation>
+    </message>
+    <message>
+        <source>%1 won term %2 at %3, although it lacked that entry.</source>
+        <translation>%1 在 %3 赢得任期 %2，尽管它没有该条目。</translation>
+    </message>
+    <message>
+        <source>Why did the read at %1 return an old value?</source>
+        <translation>为什么 %1 上的读请求返回了旧值？</translation>
+    </message>
+    <message>
+        <source>stop the repeating fault</source>
+        <comment>advice</comment>
+        <translation>停止重复出现的故障</translation>
+    </message>
+    <message>
+        <source>the fault that repeats from %1 on</source>
+        <comment>without …</comment>
+        <translation>自 %1 起重复出现的故障</translation>
+    </message>
+    <message>
+        <source>A fault has acted since %1: %2, and the same goes for %3.</source>
+        <translation>自 %1 起存在故障：%2，%3 也是如此。</translation>
+    </message>
+    <message>
+        <source>Requests that are still waiting after more than an election timeout: %1.</source>
+        <translation>等待已超过一个选举超时的请求数：%1。</translation>
+    </message>
+    <message>
+        <source>The election timeout is always the same, so candidates that start together time out together.</source>
+        <translation>选举超时始终相同，因此同时开始的候选者也会同时超时。</translation>
+    </message>
+    <message>
+        <source>%3 was elected for term %4 at %5, but %1 still considers itself the leader, in term %2.</source>
+        <translation>%3 在 %5 当选任期 %4 的领导者，但 %1 仍处于任期 %2 并以领导者自居。</translation>
+    </message>
+    <message>
+        <source>Leaders of different terms are no violation: Raft promises only one leader per term.</source>
+        <translation>不同任期各有领导者并不违反规则：Raft 只保证每个任期一个领导者。</translation>
+    </message>
+    <message>
+        <source>This run does not record the answer.</source>
+        <translation>本次运行没有记录答案。</translation>
+    </message>
+    <message>
+        <source>%1 is not left waiting for entry %2</source>
+        <translation>%1 无需久等条目 %2</translation>
+    </message>
+    <message>
+        <source>A safety property has been violated in this run, so the nodes may not behave as Raft promises.</source>
+        <translation>本次运行已违反一项安全属性，因此节点的行为可能不符合 Raft 的保证。</translation>
+    </message>
+    <message>
+        <source>%1 lasting past %2</source>
+        <comment>faults and a time, after “without”</comment>
+        <translation>%1持续到 %2 之后</translation>
+    </message>
+    <message>
+        <source>A request for a vote took %1 one way, and its candidate waits only %2 to %3 for the round trip.</source>
+        <translation>一个投票请求单程用了 %1，而其候选者只为往返等待 %2 到 %3。</translation>
+    </message>
+    <message>
+        <source>From %1 to %2, no node could win, with at most %3 running.</source>
+        <translation>从 %1 到 %2，最多只有 %3在运行，因此没有节点能够获胜。</translation>
+    </message>
+    <message>
+        <source>%1 stores entry %2, but its last acknowledgment to %3 was lost.</source>
+        <translation>%1 已存储条目 %2，但发给 %3 的最后一次确认丢失了。</translation>
+    </message>
+    <message>
+        <source>%1 store entry %2, but their last acknowledgments to %3 were lost.</source>
+        <translation>%1 已存储条目 %2，但发给 %3 的最后一次确认丢失了。</translation>
+    </message>
+    <message>
+        <source>An AppendEntries with entry %2 is on its way to %1.</source>
+        <translation>带有条目 %2 的 AppendEntries 正在发往 %1 的途中。</translation>
+    </message>
+    <message>
+        <source>The client got its reply at %1.</source>
+        <translation>客户端在 %1 收到了回复。</translation>
+    </message>
+    <message>
+        <source>the cluster does not go so long without a leader</source>
+        <translation>集群不会这么久没有领导者</translation>
+    </message>
+    <message>
+        <source>%1 lasting past the election at %2</source>
+        <comment>faults, after “without”</comment>
+        <translation>%1持续到 %2 的选举之后</translation>
+    </message>
+    <message>
+        <source>The votes of term %2 are split between %1, and none of them has a majority.</source>
+        <translation>任期 %2 的选票分散在 %1 之间，目前谁都没有获得多数。</translation>
+    </message>
+    <message>
+        <source>Checked in the Lab: the causes are %1. With any one of them removed, %2.</source>
+        <translation>已在实验室中验证：这需要%1共同作用。缺少其中任何一个，%2。</translation>
+    </message>
+    <message>
+        <source>%1 has committed an entry that the leader %2 lacks.</source>
+        <translation>%1 已提交了领导者 %2 所没有的条目。</translation>
+    </message>
+    <message>
+        <source>%1 have committed entries that the leader %2 lacks.</source>
+        <translation>%1 已提交了领导者 %2 所没有的条目。</translation>
     </message>
 </context>
 </TS>

@@ -285,9 +285,11 @@ void tellWhyNotLive(Terminal& terminal, const soak::Found& found, const raft::cl
     auto question = ui::why::questionIfStuck(state, lab.now(), lab.trace());
     if (!question) {
         const ui::Subject subject = found.nodes.empty() ? ui::Subject() : ui::NodeRef{found.nodes.front()};
-        question = ui::why::questionsFor(subject, state, *lab.trace()).front();
+        const raft::index::RunIndex index = ui::indexOf(*lab.trace());
+        const ui::why::Evidence evidence(state, lab.now(), *lab.trace(), index);
+        question = ui::why::questionsFor(subject, evidence).front();
         if (question->ask == ui::why::Ask::Term) // Nothing is wrong with that node.
-            question = ui::why::questionsFor({}, state, *lab.trace()).front();
+            question = ui::why::questionsFor({}, evidence).front();
     }
     tellWhyStuck(terminal, question, state, lab.now(), *lab.trace());
 }

@@ -117,7 +117,7 @@ QStringList answerLines(const ui::why::Answer& answer, const ui::why::Evidence& 
             lines << words << QStringLiteral("    ") + linksOf(reason);
     }
     if (!answer.help.isEmpty())
-        lines << Tr::tr("What to do in the window: %1").arg(QString(answer.help));
+        lines << Tr::tr("What to do: %1").arg(QString(answer.help));
     if (!answer.limit.isEmpty())
         lines << QString(answer.limit).split(u'\n');
     for (QString& line : lines)

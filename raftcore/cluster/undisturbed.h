@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-// The majorities in which a correct Raft must make progress, whatever happens to the other nodes. Unlike CommitCheck,
+// The majorities in which a correct Raft must make progress, whatever happens to the other nodes. Unlike the Judge,
 // these count a fault that only delays or loses some messages, because their callers blame the program.
 namespace raft::cluster {
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/leadership.h"
 
+#include <algorithm>
+
 namespace raft::trace {
 
 const NodeState* leaderInForce(const ClusterState& state)
@@ -12,7 +14,11 @@ const NodeState* leaderInForce(const ClusterState& state)
         const NodeState* node = state.node(id);
         return node == nullptr || node->currentTerm <= leader->currentTerm;
     };
-    return quorumState(leader->configuration, mayFollow) == QuorumState::Won ? leader : nullptr;
+    if (quorumState(leader->configuration, mayFollow) == QuorumState::Won)
+        return leader;
+    const Needed half = [](std::size_t voters) { return std::max<std::size_t>(voters / 2, 1); };
+    const bool isHalfEnough = !state.rulesOf(leader->id).isOn(Rule::StrictMajority);
+    return isHalfEnough && quorumState(leader->configuration, mayFollow, half) == QuorumState::Won ? leader : nullptr;
 }
 
 } // namespace raft::trace

@@ -79,10 +79,12 @@ function drawInspector(view, isPlaying, select, checks) {
 
 /**
  * @param {{questions: string[], asked: number, verdict: string, limit: string,
+ *          actions: {title: string, commands: string[]}[],
  *          reasons: {text: string, event: number, link?: Record<string, string>}[]}} answer
  * @param {(question: number) => void} ask
+ * @param {(command: Record<string, unknown>) => boolean} give
  */
-function drawAnswer({questions, asked, verdict, reasons, limit}, ask) {
+function drawAnswer({questions, asked, verdict, reasons, actions, limit}, ask, give) {
   // The other questions are above the answer, so that its length does not move them.
   const choice = html("select", "", ...questions.map((words, i) => new Option(words, "", false, i === asked)));
   choice.setAttribute("aria-label", labels.why);
@@ -91,6 +93,8 @@ function drawAnswer({questions, asked, verdict, reasons, limit}, ask) {
   byId("answer").replaceChildren(...questions.length === 0 ? [] : [choice, html("p", "", verdict),
     html("ul", "why", ...reasons.map(({text, link}) =>
       html("li", "", text, " ", link ? showMe({...link, step: "1"}) : ""))),
+    html("p", "", actions.length > 0 ? labels.advice : "", ...actions.flatMap(({title, commands}, i) =>
+      [" ", i > 0 ? `${labels.or} ` : "", button(title, () => commands.every(each => give(JSON.parse(each))))])),
     html("p", "why", limit)]);
   if (hadFocus) choice.focus({preventScroll: true});
 }

@@ -182,6 +182,8 @@ class Player {
 
   /** @param {number} question */
   switchQuestion(question) {
+    // A shorter answer would let the page scroll, and move the list of questions.
+    byId("answer").style.minHeight = `${byId("answer").offsetHeight}px`;
     this.question = question;
     this.pause();
   }
@@ -563,7 +565,8 @@ class Player {
       if (view.isAsking)
         byId("answer").replaceChildren(html("p", "why", labels.answerFirst));
       else if (!byId("why-panel").hidden)
-        drawAnswer(this.ask("why", {...this.selected, question: this.question}), each => this.switchQuestion(each));
+        drawAnswer(this.ask("why", {...this.selected, question: this.question}), each => this.switchQuestion(each),
+          command => this.give(command));
     }
     picture.draw(view, hasChanged);
     const now = performance.now();

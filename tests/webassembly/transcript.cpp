@@ -31,8 +31,7 @@ void printAnswers(const ui::why::Evidence& evidence)
         subjects.emplace_back(ui::EntryRef{node.id, node.log.lastIndex()});
     std::vector<ui::why::Question> asked;
     for (const ui::Subject& subject : subjects) {
-        for (const ui::why::Question& question :
-             ui::why::questionsFor(subject, evidence.state, evidence.store)) {
+        for (const ui::why::Question& question : ui::why::questionsFor(subject, evidence)) {
             if (std::find(asked.begin(), asked.end(), question) == asked.end())
                 printOnce(ui::why::answerTo(asked.emplace_back(question), evidence).toText());
         }

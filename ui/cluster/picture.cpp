@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/cluster/picture.h"
 
-#include "raftcore/analysis/index/commitcheck.h"
+#include "raftcore/analysis/index/judge.h"
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/consensus/rulebook.h"
 #include "raftcore/trace/import/importer.h"

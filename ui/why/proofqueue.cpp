@@ -15,43 +15,44 @@ void ProofQueue::clear()
     m_known.clear();
 }
 
-why::Proof ProofQueue::proofOf(const why::Claim& claim,
+why::Proof ProofQueue::proofOf(const why::Hypothesis& hypothesis,
                                const std::shared_ptr<const raft::trace::TraceStore>& run,
                                const raft::cluster::LabOptions* ofProgram, bool isMoving)
 {
-    const auto known = std::ranges::find(m_known, claim, &std::pair<why::Claim, why::Proof>::first);
+    const auto known = std::ranges::find(m_known, hypothesis, &std::pair<why::Hypothesis, why::Proof>::first);
     if (known != m_known.end())
         return known->second;
     const auto similar =
-        std::ranges::find_if(m_known, [&](const auto& each) { return each.first.isSimilar(claim); });
+        std::ranges::find_if(m_known, [&](const auto& each) { return each.first.isSimilar(hypothesis); });
     const bool hasSimilar = similar != m_known.end();
-    const bool hasCause = hasSimilar && !similar->second.causes.empty();
+    const bool hasCause = hasSimilar && !similar->second.cures.empty();
     const bool isGoodEnough = isMoving && hasSimilar && (hasCause || !m_rest.hasExpired());
     if (!isGoodEnough && !isBusy())
-        check(claim, run, ofProgram);
+        check(hypothesis, run, ofProgram);
     if (hasCause || (hasSimilar && isMoving))
         return similar->second;
-    return {{}, tr("Checking the estimate in the Lab…").toStdString()};
+    return {{}, tr("Looking for the cause in the Lab…").toStdString()};
 }
 
-void ProofQueue::check(const why::Claim& claim, const std::shared_ptr<const raft::trace::TraceStore>& run,
+void ProofQueue::check(const why::Hypothesis& hypothesis,
+                       const std::shared_ptr<const raft::trace::TraceStore>& run,
                        const raft::cluster::LabOptions* ofProgram)
 {
     // The thread has a copy, because the cluster may be closed meanwhile.
     const auto lab = ofProgram != nullptr ? std::make_shared<raft::cluster::LabOptions>(*ofProgram) : nullptr;
-    m_job.start([this, claim, run, lab](const raft::Job::Context& job) -> raft::Job::Callback {
+    m_job.start([this, hypothesis, run, lab](const raft::Job::Context& job) -> raft::Job::Callback {
         QElapsedTimer timer;
         timer.start();
         const auto isWanted = [&job](double /*share*/) { return !job.isCanceled(); };
-        const auto proof = why::prove(claim, *run, isWanted, lab.get());
+        const auto proof = why::prove(hypothesis, *run, isWanted, lab.get());
         if (!proof)
             return {};
-        return [this, claim, proof, took = timer.elapsed()] {
+        return [this, hypothesis, proof, took = timer.elapsed()] {
             constexpr std::size_t mostKept = 64;
             constexpr qint64 restPerCheck = 10; // Repeated checks take a tenth of the time at most.
             if (m_known.size() == mostKept)
                 m_known.pop_back();
-            m_known.emplace_front(claim, *proof);
+            m_known.emplace_front(hypothesis, *proof);
             m_rest.setRemainingTime(restPerCheck * took);
             Q_EMIT proved();
         };

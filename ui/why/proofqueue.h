@@ -12,28 +12,29 @@
 
 namespace ui {
 
-// Checks Why's claims one at a time on a thread, and remembers the latest results. GUI thread.
+// Checks Why's hypotheses one at a time on a thread, and remembers the latest results. GUI thread.
 class ProofQueue : public QObject {
     Q_OBJECT
 
 public:
-    // The result if it is known. Otherwise the result at another playhead stands in for it, or else the claim is an
-    // estimate for now, and proved() follows. A playhead that moves would never get its own result, so it keeps a
+    // The result if it is known. Otherwise the result at another playhead is used, or else there is
+    // none for now, and proved() follows. A playhead that moves would never get its own result, so it keeps a
     // confirmed cause. `ofProgram` has the options of the run's Lab if that has a program, and is null otherwise.
-    why::Proof proofOf(const why::Claim& claim, const std::shared_ptr<const raft::trace::TraceStore>& run,
+    why::Proof proofOf(const why::Hypothesis& hypothesis,
+                       const std::shared_ptr<const raft::trace::TraceStore>& run,
                        const raft::cluster::LabOptions* ofProgram, bool isMoving);
     [[nodiscard]] bool isBusy() const { return m_job.isBusy(); }
     void clear(); // for another run or language
 
 Q_SIGNALS:
-    void proved(); // Ask again: a claim that had to wait is checked next.
+    void proved(); // Ask again: a hypothesis that had to wait is checked next.
 
 private:
-    void check(const why::Claim& claim, const std::shared_ptr<const raft::trace::TraceStore>& run,
+    void check(const why::Hypothesis& hypothesis, const std::shared_ptr<const raft::trace::TraceStore>& run,
                const raft::cluster::LabOptions* ofProgram);
 
-    std::deque<std::pair<why::Claim, why::Proof>> m_known; // the newest first
-    QDeadlineTimer m_rest; // Until then, a playhead that moves has no claim checked again.
+    std::deque<std::pair<why::Hypothesis, why::Proof>> m_known; // the newest first
+    QDeadlineTimer m_rest; // Until then, a playhead that moves has no hypothesis checked again.
     raft::Job m_job;
 };
 

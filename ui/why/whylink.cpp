@@ -38,7 +38,7 @@ void WhyLink::refresh()
     m_question = m_session.isOpen() && !m_isSuppressed ? why::pressing(m_session.selected(), m_session.state()) : std::nullopt;
     // Some questions are answered only for our own nodes, and the link must name the one that it opens.
     if (m_question && !m_session.header().knows(raft::trace::Known::Rules)) {
-        const std::vector<why::Question> offered = why::questionsFor(m_question->about, m_session.state(), *m_session.trace());
+        const std::vector<why::Question> offered = why::questionsFor(m_question->about, {m_session.state(), m_session.playhead(), *m_session.trace(), m_session.index()});
         if (std::ranges::none_of(offered, [this](const why::Question& each) { return each.isSame(*m_question); }))
             m_question = offered.empty() ? std::nullopt : std::optional(offered.front());
     }

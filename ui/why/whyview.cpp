@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/why/whyview.h"
 
+#include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/cluster/lab/labcluster.h"
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/narration/text.h"
@@ -22,6 +23,14 @@ namespace ui {
 namespace {
 
 constexpr int whileRunningMs = 500;
+
+std::vector<raft::cluster::Command> commandsOf(const why::Action& action)
+{
+    std::vector<raft::cluster::Command> commands;
+    for (const std::string& json : action.commands)
+        commands.push_back(*raft::cluster::commandFromTrace(json));
+    return commands;
+}
 
 } // namespace
 
@@ -80,7 +89,7 @@ void WhyView::refresh(bool anew)
         why::Evidence evidence(m_session.state(), m_session.playhead(), *m_session.trace(), m_session.index(), &m_memory);
         const auto* lab = dynamic_cast<const raft::cluster::LabCluster*>(m_session.cluster());
         const raft::cluster::LabOptions* ofProgram = lab && lab->options().program ? &lab->options() : nullptr;
-        evidence.prover = [&](const why::Claim& claim) { return m_proofs.proofOf(claim, m_session.trace(), ofProgram, m_session.isRunning()); };
+        evidence.prover = [&](const why::Hypothesis& hypothesis) { return m_proofs.proofOf(hypothesis, m_session.trace(), ofProgram, m_session.isRunning()); };
         why::Explanation told = why::explain(evidence, m_session.selected(), m_chosen ? why::Choice(*m_chosen) : why::Choice(), why::answerOrDiagnose);
         if (ofProgram && !told.questions.empty())
             why::tellProgramCauses(evidence, told.answer);
@@ -114,7 +123,7 @@ int WhyView::fullyVisibleSteps() const
     }));
 }
 
-// The answer, the check of its cause, the steps, and then what leads elsewhere. A low panel shows what matters most.
+// The verdict, its reasons, the advice, and then what leads elsewhere. A low panel shows what matters most.
 void WhyView::lay()
 {
     m_links.clear();
@@ -134,19 +143,15 @@ void WhyView::lay()
         linkTo([this] { goBack(); });
     }
     lines.push_back({m_answer.question.words, FontRole::Heading, ColorRole::Text, 2});
-    const QString pattern = m_answer.pattern;
-    if (!pattern.isEmpty())
-        lines.push_back({pattern, FontRole::BodyStrong, ColorRole::Text, 3});
-    for (const QString& sentence : QString(m_answer.verdict).mid(pattern.size()).trimmed().split(u'\n', Qt::SkipEmptyParts))
-        lines.push_back({sentence, FontRole::Body, ColorRole::Text, 3});
-    std::vector<why::Reason> reasons = m_answer.reasons; // The proof of the verdict's cause stands next to it.
-    std::ranges::stable_partition(reasons, [](const why::Reason& reason) { return reason.experiment && reason.experiment->symptom; });
+    const bool isDiagnosis = m_answer.question.ask == why::Ask::Failure || !m_answer.findings.empty();
+    for (const QString& sentence : QString(m_answer.verdict).split(u'\n', Qt::SkipEmptyParts))
+        lines.push_back({sentence, isDiagnosis ? FontRole::Body : FontRole::BodyStrong, ColorRole::Text, 3});
     std::vector<raft::Rule> cited;
-    for (const why::Reason& reason : reasons) {
+    for (const why::Reason& reason : m_answer.reasons) {
         const bool isPlain = reason.weight == why::Reason::Weight::Plain;
         const QChar mark = isPlain ? u'•' : reason.weight == why::Reason::Weight::Blocks ? u'✕' : u'✓';
         m_stepLines.push_back(static_cast<int>(lines.size()));
-        lines.push_back({reason.toText(), FontRole::Small, isPlain ? ColorRole::TextMuted : ColorRole::Text, 4, {}, mark});
+        lines.push_back({reason.toText(), FontRole::Small, isPlain && !reason.experiment ? ColorRole::TextMuted : ColorRole::Text, 4, {}, mark});
         if (reason.event != 0 || !std::holds_alternative<std::monostate>(reason.subject))
             linkTo([this, reason] { follow(reason); }, reason.subject);
         if (reason.experiment) {
@@ -165,7 +170,17 @@ void WhyView::lay()
             cited.push_back(*reason.rule);
     }
     if (!m_answer.help.isEmpty())
-        lines.push_back({tr("What to do: %1").arg(m_answer.help), FontRole::Small, ColorRole::Accent, 8});
+        lines.push_back({tr("What to do: %1").arg(m_answer.help), FontRole::Small, ColorRole::Text, 8});
+    for (const why::Action& action : m_answer.actions) {
+        const std::vector<raft::cluster::Command> commands = commandsOf(action);
+        if (!m_session.hasCluster() || std::ranges::any_of(commands, [this](const auto& each) { return !m_session.unsupported(each).isEmpty(); }))
+            continue;
+        lines.push_back({m_answer.actions.size() == 1 ? tr("Do it") : QString(action.words), FontRole::SmallStrong, ColorRole::Hyperlink, 1, {}, QStringLiteral(" ")});
+        linkTo([this, commands] {
+            goBack(); // The advice was tried where the question was asked.
+            m_session.submitAll(commands);
+        });
+    }
     if (!m_answer.limit.isEmpty())
         lines.push_back({m_answer.limit, FontRole::Caption, ColorRole::TextFaint, 8});
     for (const raft::Rule rule : cited) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/tour/tour.h"
 
-#include "raftcore/analysis/index/commitcheck.h"
+#include "raftcore/analysis/index/judge.h"
 #include "raftcore/analysis/narration/text.h"
 #include "ui/rules/rulesets.h"
 
@@ -19,7 +19,7 @@ constexpr std::string_view userClient = "you";
 
 bool areConnected(const ClusterState& state, const NodeState& one, const NodeState& other)
 {
-    return one.up && !one.paused && raft::index::CommitCheck(state).reaches(one.id, other.id);
+    return one.up && !one.paused && raft::index::Judge(state).reaches(one.id, other.id);
 }
 
 template <class Predicate>
@@ -139,8 +139,7 @@ Tour::Advice Tour::adviceFor(const ClusterState& state) const
         return {tr("The rest of the tour needs a cluster of at least three nodes."),
                 QStringLiteral("cluster.new")};
     const auto isViable = [&state](const NodeState& node) {
-        return node.up && !node.paused
-            && raft::index::CommitCheck(state).reachesMajority(node.id, *state.members());
+        return raft::index::Judge(state).reachesMajority(node);
     };
     if (!state.faults.empty() && !findNode(state, isViable))
         return {tr("No node can reach a majority, so the cluster is stuck. Heal all faults to continue."),
@@ -183,7 +182,7 @@ Tour::Advice Tour::partitionAdvice(const ClusterState& state)
                 basic};
     if (!ui::rulesets::neededRulesOff(state).empty())
         return {tr("A rule that Raft needs is off. Switch to the Basic rules to continue."), basic};
-    if (leader.paused || !raft::index::reachesMajority(state, leader))
+    if (!raft::index::Judge(state).reachesMajority(leader))
         return {tr("%1 cannot reach a majority. Wait for the other side to elect its own leader.")
                     .arg(of(leader.id))};
     if (const NodeState* down = downMember(state))

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(raftcore_index
   ENGINE
-    commitcheck.cpp commitwait.cpp durations.cpp eventtable.cpp indexer.cpp leadership.cpp linkeffect.cpp outcome.cpp
+    commitwait.cpp durations.cpp eventtable.cpp indexer.cpp judge.cpp leadership.cpp linkeffect.cpp outcome.cpp
     packettable.cpp samples.cpp series.cpp staleread.cpp statistics.cpp timeline.cpp
   LINK raftcore_cluster raftcore_network raftcore_trace)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/index/commitwait.h"
 
-#include "raftcore/analysis/index/commitcheck.h"
+#include "raftcore/analysis/index/judge.h"
 
 #include <algorithm>
 
@@ -52,10 +52,10 @@ std::optional<CommitWait> overdueCommit(const ClusterState& state, const NodeSta
         wait = {state.t - std::max(history.lastCommit, history.appendedAt(leader, *entry)), *entry,
                 leader.id};
     // A write may also be stuck on its way to the leader. One at a node that is cut off says nothing about the leader.
-    const CommitCheck check(state);
+    const Judge judge(state);
     for (const PendingRequest& pending : state.requests) {
         if (pending.request.op != ClientOp::Append || pending.askedAt < history.lastCommit
-            || state.t - pending.askedAt <= wait.length || !check.reaches(leader.id, pending.node))
+            || state.t - pending.askedAt <= wait.length || !judge.reaches(leader.id, pending.node))
             continue;
         wait.length = state.t - pending.askedAt;
         wait.node = entry ? leader.id : pending.node;

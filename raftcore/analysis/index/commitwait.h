@@ -4,7 +4,7 @@
 #include "raftcore/analysis/index/runindex.h"
 #include "raftcore/trace/clusterstate.h"
 
-// CommitCheck tells from the faults whether a leader can commit. This tells from what happened whether it does.
+// The Judge tells from the faults whether a leader can commit. This tells from what happened whether it does.
 namespace raft::index {
 
 // What a state does not remember of its past.

@@ -44,8 +44,10 @@ std::optional<Duration> Leadership::observe(const trace::Event& event)
     if ((!role && !restarts && !candidacy) || event.node.isEmpty())
         return std::nullopt;
 
-    if (const auto claim = m_claimants.extract(event.node))
+    if (const auto claim = m_claimants.extract(event.node)) {
         m_reigns[claim.mapped()].to = event.t;
+        m_reigns[claim.mapped()].ended = event.n;
+    }
     std::optional<Duration> took;
     m_candidates.erase(event.node);
     if (candidacy) {
@@ -55,7 +57,7 @@ std::optional<Duration> Leadership::observe(const trace::Event& event)
             election.begun = event.t;
     } else if (role && role->to == Role::Leader) {
         m_claimants[event.node] = m_reigns.size();
-        m_reigns.push_back({role->term, event.node, event.t, std::nullopt});
+        m_reigns.push_back({role->term, event.node, event.t, std::nullopt, event.n});
         Election& election = m_elections[role->term];
         if (!std::exchange(election.hasLeader, true) && election.candidates > 0)
             took = event.t - election.begun;

@@ -12,6 +12,8 @@ struct Reign { // one node's claim to lead, from its election until it steps dow
     NodeId leader;
     Time from{};
     std::optional<Time> to; // none: it still leads
+    std::uint64_t elected = 0,
+                  ended = 0; // the events; the second one has the reason, and is 0 while it leads
     friend bool operator==(const Reign&, const Reign&) = default;
 };
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/index/timeline.h"
 
-#include "raftcore/analysis/index/commitcheck.h"
+#include "raftcore/analysis/index/judge.h"
 
 #include <algorithm>
 #include <array>
@@ -161,11 +161,11 @@ void Timeline::updateCommitter(Time time, const std::function<RuleBook(std::size
     const auto nodeOf = [&](const NodeId& id) {
         const auto row = find(id);
         if (!row)
-            return CommitCheck::Node();
+            return Judge::Node();
         const Facts& facts = m_facts[*row];
-        return CommitCheck::Node{facts.term, facts.up, facts.paused,
-                                 facts.role == Role::Learner && facts.configuration.isVoter(id),
-                                 rulesOf(*row)};
+        return Judge::Node{facts.term,    facts.up,
+                           facts.paused,  facts.role == Role::Learner && facts.configuration.isVoter(id),
+                           rulesOf(*row), facts.role};
     };
     std::vector<const Fault*> faults;
     faults.reserve(m_acting.size());
@@ -176,12 +176,13 @@ void Timeline::updateCommitter(Time time, const std::function<RuleBook(std::size
         if (life.spans.back().standing != Standing::Absent)
             present.push_back(life.id);
     }
-    const CommitCheck check(nodeOf, LinkFaults(std::move(faults), present, std::nullopt, time));
+    const Judge judge(nodeOf, LinkFaults(std::move(faults), present, std::nullopt, time));
     LeaderSpan span{time};
     for (const auto& [node, reign] : m_leadership.claimants()) {
         const std::size_t row = m_rows.at(node);
         const Term term = m_leadership.reigns()[reign].term;
-        if ((!span.leader || term > span.term) && check.canCommit(node, m_facts[row].configuration)) {
+        if ((!span.leader || term > span.term)
+            && judge.canCommit(node, m_facts[row].configuration).isPossible()) {
             span = {time, node, term};
             m_lastCommitter = row;
         }

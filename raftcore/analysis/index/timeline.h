@@ -91,7 +91,7 @@ public:
     static std::size_t spanAt(const NodeLife& node, Time time);
 
     const Leadership& leadership() const { return m_leadership; }
-    // The leader that can commit, as CommitCheck decides. Meaningful only if the trace knows its faults.
+    // The leader that can commit, as the Judge decides. Meaningful only if the trace knows its faults.
     const LeaderSpans& committers() const { return m_committers; }
     const std::vector<ElectionMark>& elections() const { return m_elections; }
     const trace::SpilledList<CommitMark>& commits() const { return m_commits; }

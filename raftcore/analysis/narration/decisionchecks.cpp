@@ -4,6 +4,7 @@
 // the message supply only the values.
 #include "raftcore/analysis/narration/decisionchecks.h"
 
+#include "raftcore/analysis/index/judge.h"
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/reasons.h"
 #include "raftcore/analysis/narration/replication.h"
@@ -493,7 +494,7 @@ private:
         if (!m_step.rules.isOn(Rule::StrictMajority))
             return;
         const auto storedOn = [&](const NodeId& voter) {
-            return voter == m_from ? confirmed : scene::confirmedIndexOf(voter, m_node, m_step.rules);
+            return voter == m_from ? confirmed : raft::index::confirmedIndexOf(voter, m_node, m_step.rules);
         };
         const auto holders = [&](Index index) {
             std::vector<NodeId> nodes = m_node.configuration.members();

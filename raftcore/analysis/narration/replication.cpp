@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/narration/replication.h"
 
+#include "raftcore/analysis/index/judge.h"
 #include "raftcore/analysis/narration/lognews.h"
 
 #include <algorithm>
@@ -66,17 +67,13 @@ Overlay::Verdict verdictOn(const EndedPacket& handled, const ClusterState& state
 CommitCount countOf(Index index, const NodeState& leader, const ClusterState& state)
 {
     const raft::RuleBook rules = state.rulesOf(leader.id);
+    const raft::index::Judge judge(state);
     bool suffices = true;
     const auto among = [&](const std::vector<raft::NodeId>& voters) {
-        const auto copies =
-            static_cast<std::size_t>(std::ranges::count_if(voters, [&](const raft::NodeId& voter) {
-                const NodeState* node = state.node(voter);
-                return confirmedIndexOf(voter, leader, rules) >= index
-                    && (node == nullptr || !node->hasLostDisk());
-            }));
-        const std::size_t needed = rules.isOn(raft::Rule::StrictMajority)
-            ? raft::majorityOf(voters.size())
-            : std::max<std::size_t>(voters.size() / 2, 1);
+        const auto [copies, all, needed, half] =
+            judge.count(leader.id, {voters, {}, {}}, [&](const raft::NodeId& voter) {
+                return judge.hasAcknowledged(voter, leader, index);
+            });
         suffices = suffices && copies >= needed;
         return (copies <= needed ? ReplicationTr::tr("%1 of %2 needed")
                                  : ReplicationTr::tr("%1 copies, %2 needed"))
@@ -157,13 +154,6 @@ Text wordsOf(const Overlay& overlay)
         : overlay.prevLogIndex.isZero()
         ? Text("AppendEntries")
         : ReplicationTr::tr("prevLogTerm at %1", "an index").arg(text::of(overlay.prevLogIndex));
-}
-
-Index confirmedIndexOf(const raft::NodeId& voter, const NodeState& leader, const raft::RuleBook& rules)
-{
-    if (voter != leader.id)
-        return matchIndexOf(leader, voter);
-    return rules.isOn(raft::Rule::OwnDiskCounts) ? leader.durableIndex : leader.log.lastIndex();
 }
 
 std::vector<CommitCount> commitCountsOf(const NodeState& leader, const ClusterState& state)

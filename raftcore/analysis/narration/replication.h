@@ -28,10 +28,6 @@ void addOverlay(Overlays& overlays, raft::PacketId chosen, const raft::trace::Cl
                 const raft::trace::Header& header);
 Text wordsOf(const Overlay& overlay); // "prevLogTerm at 9"
 
-// The last index that a leader knows a voter to store, which may be the leader itself.
-raft::Index confirmedIndexOf(const raft::NodeId& voter, const raft::trace::NodeState& leader,
-                             const raft::RuleBook& rules);
-
 // The copies of an entry that a leader knows of.
 struct CommitCount {
     raft::Index index;

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/narration/scene.h"
 
+#include "raftcore/analysis/index/judge.h"
 #include "raftcore/analysis/narration/logstrip.h"
 #include "raftcore/analysis/narration/narrator.h"
+#include "raftcore/analysis/narration/violationtext.h"
 #include "raftcore/trace/filler.h"
 
 #include <algorithm>
@@ -189,7 +191,7 @@ Text violationNotice(const ClusterState& state)
     const raft::trace::Violated* violated = violationIn(state);
     if (violated == nullptr)
         return {};
-    const Text property = Narrator::property(violated->property);
+    const Text property = requirementText(*violated);
     return violated->index.isZero()
         ? SceneTr::tr("Property violated: %1").arg(property)
         : SceneTr::tr("Property violated at index %1: %2").arg(text::of(violated->index), property);
@@ -204,15 +206,15 @@ Text jointNotice(const ClusterState& state, bool knowsProgress)
     const NodeState* leader = knowsProgress ? state.leader() : nullptr;
     const raft::Index entry =
         leader ? std::min(leader->commitIndex.next(), leader->log.lastIndex()) : raft::Index();
+    const raft::index::Judge judge(state);
     const auto hasAcknowledged = [&](const raft::NodeId& voter) {
-        const auto progress = std::ranges::find(leader->progress, voter, &raft::trace::ProgressView::peer);
-        return voter == leader->id ? leader->durableIndex >= entry
-                                   : progress != leader->progress.end() && progress->match >= entry;
+        return leader && judge.hasAcknowledged(voter, *leader, entry);
     };
     const auto countOf = [&](const std::vector<raft::NodeId>& voters) {
-        const std::size_t needed = raft::majorityOf(voters.size());
+        const auto [have, all, needed, half] =
+            judge.count(leader ? leader->id : members->voters.front(), {voters, {}, {}}, hasAcknowledged);
         return leader ? SceneTr::tr("(%1): has %2, needs %3", "voters, their acknowledgments, a majority")
-                            .arg(namesOf(voters), std::ranges::count_if(voters, hasAcknowledged), needed)
+                            .arg(namesOf(voters), have, needed)
                       : SceneTr::tr("(%1): needs %2", "voters, a majority").arg(namesOf(voters), needed);
     };
     return (leader ? SceneTr::tr("Joint consensus on entry %1").arg(text::of(entry))

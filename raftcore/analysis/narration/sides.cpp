@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/narration/sides.h"
 
-#include "raftcore/analysis/index/commitcheck.h"
+#include "raftcore/analysis/index/judge.h"
 
 #include <algorithm>
 #include <map>
@@ -115,66 +115,35 @@ bool canVote(const NodeState& node)
     return node.up && !node.paused && !node.hasLostDisk();
 }
 
-bool areLinked(const ClusterState& state, const NodeId& one, const NodeId& other)
-{
-    return one == other || (!state.isCut(one, other) && !state.isCut(other, one));
-}
-
-std::pair<Term, Index> endOfLog(const NodeState& node)
-{
-    return {node.log.lastTerm(), node.log.lastIndex()};
-}
-
-bool isReachedOn(const Side& side, const NodeState& node, const NodeState& voter, const ClusterState& state)
-{
-    return isOn(side, static_cast<std::size_t>(&voter - state.nodes.data())) && canVote(voter)
-        && areLinked(state, node.id, voter.id);
-}
-
-Configuration configurationOf(const NodeState& node, const Side& side, const ClusterState& state)
-{
-    if (node.role != Role::Leader || !node.configuration.isJoint())
-        return node.configurationOr(*state.members());
-    return raft::index::configurationNeeded(node, [&](const NodeId& id) {
-        return state.node(id) != nullptr && isReachedOn(side, node, *state.node(id), state);
-    });
-}
-
-// Whether a majority on this side follows the node already, or would vote for it.
-bool canLead(const NodeState& node, const Side& side, const ClusterState& state)
-{
-    const Configuration members = configurationOf(node, side, state);
-    const auto hasMajorityThat = [&](const auto& agrees) {
-        return quorumState(members,
-                           [&](const NodeId& id) {
-                               const NodeState* voter = state.node(id);
-                               return voter != nullptr && isReachedOn(side, node, *voter, state)
-                                   && agrees(*voter);
-                           })
-            == QuorumState::Won;
-    };
-    const auto follows = [&](const NodeState& voter) { return voter.currentTerm <= node.currentTerm; };
-    const auto wouldVote = [&](const NodeState& voter) {
-        return endOfLog(voter) <= endOfLog(node) || !state.rulesOf(voter.id).isOn(Rule::ElectionRestriction);
-    };
-    // A voter that is being removed may still start elections (dissertation §4.2.2); its timer shows that.
-    return canVote(node)
-        && ((node.role == Role::Leader && hasMajorityThat(follows))
-            || ((members.isVoter(node.id) || node.electionTimer) && hasMajorityThat(wouldVote)));
-}
-
 // The node by whose configuration a side goes: one that can lead it, and of several the leader, or else the one with
 // the most up-to-date log.
-const NodeState& headOf(const Side& side, const ClusterState& state)
+struct Head {
+    Configuration members;
+    bool canLead = false; // A majority on this side follows it already, or would vote for it.
+};
+
+Head headOf(Side side, const ClusterState& state, const raft::index::Judge& ofAll)
 {
-    const auto rank = [&](std::size_t i) {
+    std::ranges::stable_sort(side, std::greater(), [&](std::size_t i) {
         const NodeState& node = state.nodes[i];
-        return std::tuple(canLead(node, side, state), canVote(node),
-                          node.up && node.role == Role::Leader ? node.currentTerm : Term(), endOfLog(node));
-    };
-    std::vector<decltype(rank(0))> ranks;
-    std::ranges::transform(side, std::back_inserter(ranks), rank);
-    return state.nodes[side[static_cast<std::size_t>(std::ranges::max_element(ranks) - ranks.begin())]];
+        return std::tuple(canVote(node), node.up && node.role == Role::Leader ? node.currentTerm : Term(),
+                          node.log.lastTerm(), node.log.lastIndex());
+    });
+    std::vector<NodeId> ids;
+    for (const std::size_t i : side)
+        ids.push_back(state.nodes[i].id);
+    const raft::index::Judge judge = ofAll.among(ids);
+    const auto isHere = [&ids](const NodeId& id) { return std::ranges::count(ids, id) > 0; };
+    for (const std::size_t i : side) {
+        const NodeState& node = state.nodes[i];
+        const Configuration& members = node.configurationOr(*state.members());
+        if (judge.canCommit(node).isPossible())
+            return {members.isJoint() ? judge.configurationNeeded(node) : members, true};
+        // Counting first spares each frame the election of every node of a minority.
+        if (judge.count(node.id, members, isHere).isEnough() && judge.canWin(node).isPossible())
+            return {members, true};
+    }
+    return {state.nodes[side.front()].configurationOr(*state.members())};
 }
 
 } // namespace
@@ -243,8 +212,9 @@ std::vector<std::size_t> placesFor(const std::vector<Side>& sides, std::size_t n
 
 Standing standingOf(const Side& side, const ClusterState& state)
 {
-    const NodeState& head = headOf(side, state);
-    const Configuration members = configurationOf(head, side, state);
+    const raft::index::Judge judge(state);
+    const Head head = headOf(side, state, judge);
+    const Configuration& members = head.members;
     const auto isHere = [&](const NodeId& id) {
         return std::ranges::any_of(side, [&](std::size_t i) { return state.nodes[i].id == id; });
     };
@@ -261,7 +231,8 @@ Standing standingOf(const Side& side, const ClusterState& state)
         return {(quorumState(members, isHere) == QuorumState::Won ? SidesTr::tr("%1, but too few can vote")
                      : isMinority                                 ? SidesTr::tr("minority, %1")
                                                                   : SidesTr::tr("no majority, %1"))
-                    .arg(count)};
+                    .arg(count),
+                head.canLead};
     }
     TextList hubs;    // the nodes that reach a majority
     TextList bridges; // These reach all nodes in spite of the partition.
@@ -272,8 +243,10 @@ Standing standingOf(const Side& side, const ClusterState& state)
         const NodeId& own = state.nodes[i].id;
         if (!isRunning(own) || state.nodes[i].role == Role::Learner)
             continue;
-        const auto isLinked = [&](const NodeId& id) { return areLinked(state, own, id); };
-        const auto isReached = [&](const NodeId& id) { return isRunning(id) && isLinked(id); };
+        const auto isLinked = [&](const NodeId& id) {
+            return own == id || (!state.isCut(own, id) && !state.isCut(id, own));
+        };
+        const auto isReached = [&](const NodeId& id) { return isHere(id) && judge.reaches(own, id); };
         if (quorumState(members, isReached) == QuorumState::Won)
             hubs.push_back(text::of(own));
         else
@@ -286,7 +259,7 @@ Standing standingOf(const Side& side, const ClusterState& state)
     }
     if (hubs.empty())
         return {SidesTr::tr("no node reaches a majority")};
-    if (!canLead(head, side, state))
+    if (!head.canLead)
         return {SidesTr::tr("no node can win an election")};
     const bool hasBridge = bridges.size() == 1;
     if (hasOthers)

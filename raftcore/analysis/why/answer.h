@@ -46,7 +46,9 @@ enum class Ask : std::uint8_t {
     CannotCommit,     // why could this leader not commit a new entry?
     MemberChange,     // why has this leader's membership change not finished?
     Winners,          // who can win an election?
-    Fate              // what becomes of this entry?
+    Fate,             // what becomes of this entry?
+    LostOffice,       // why did the leader that this event elected lose its office?
+    FailedElection    // why did the election that this event began have no winner?
 };
 
 // A range of time, both ends included: a chart's spike.
@@ -109,14 +111,21 @@ struct Finding {
     friend bool operator==(const Finding&, const Finding&) = default;
 };
 
+// Advice that the Lab has tried.
+struct Action {
+    Text words;                        // "Restart S1"
+    std::vector<std::string> commands; // as JSON (docs/scenarios.md)
+    friend bool operator==(const Action&, const Action&) = default;
+};
+
 struct Answer {
     Question question;
-    Text verdict; // the pattern, what is the case, then its cause
+    Text verdict; // one sentence, except in a diagnosis
     std::vector<Reason> reasons;
     Text help;    // what a person can do about it; may be empty
-    Text limit;   // what the run does not record, and why a cause is only an estimate
+    Text limit;   // what the run does not record, and why no cause is named
     std::vector<Finding> findings{}; // of Ask::Failure: the earliest mistake, what it led to, what was also found
-    Text pattern{};                  // the verdict's first sentence, if it names one
+    std::vector<Action> actions{};   // Each of them does what `help` says.
     friend bool operator==(const Answer&, const Answer&) = default;
     Text toText() const;
 };

@@ -1,39 +1,32 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/analysis/why/evidence.h"
+#include "raftcore/analysis/why/draft.h"
 
 namespace ui::why {
 
-// One try of a node to become leader, or to be told that it could: from its own vote to whatever ended it.
+// One try of a node to get votes or pre-votes, from its own vote to whatever ended it.
 struct Campaign {
     raft::NodeId candidate;
     raft::Term term;
     bool pre = false;
-    std::uint64_t began = 0; // its own vote
-    std::uint64_t ended = 0; // 0 = it goes on
+    std::uint64_t began = 0;           // its own vote
+    std::uint64_t ended = 0;           // 0 = it goes on
     raft::Configuration configuration; // of the candidate, at that time
 };
 
-// A voter's part in it.
-struct Ballot {
-    raft::NodeId voter;
-    enum class Standing : std::uint8_t { Own, OwnNotDurable, Granted, GrantedInFlight, GrantedLost, Refused, NotHeard } standing = Standing::NotHeard;
-    std::uint64_t decided = 0; // its `vote` event
-    Talk talk;
-    bool isGranted() const { return standing == Standing::Own || standing == Standing::OwnNotDurable || standing == Standing::Granted; }
-};
-
-// The newest campaign of a node, or of anybody.
-std::optional<Campaign> lastCampaign(const Evidence& evidence, const std::optional<raft::NodeId>& candidate, std::uint64_t upTo = 0);
-std::vector<Ballot> ballotsOf(const Evidence& evidence, const Campaign& campaign);
-
-// Who blocks whom: one reason a voter, and in a joint configuration one for each half.
-void tellBallots(const Evidence& evidence, const Campaign& campaign, std::vector<Reason>& reasons);
-// "S3 is requesting votes for term 8 and has 2 of the 3 it needs."
-Text campaignWords(const Evidence& evidence, const Campaign& campaign);
-Reason campaignReason(const Evidence& evidence, const Campaign& campaign);
-// How a campaign, or a leadership, ended; nothing when that was not found.
-std::optional<Reason> endOf(const Evidence& evidence, const Campaign& campaign);
+// The newest campaign that began by event `upTo`, of a node or else of any.
+std::optional<Campaign> lastCampaign(const Evidence& evidence, const raft::NodeId& candidate,
+                                     std::uint64_t upTo);
+Nodes votesOf(const Evidence& evidence, const Campaign& campaign); // that reached the candidate
+// Tells of a term without a winner, and returns true, if its candidates shared enough votes for one to win.
+bool tellSplitVote(Draft& draft, raft::Term term);
+// Tells of the latest vote since an event that came after its election, and returns true, if there is one.
+bool tellLateVote(Draft& draft, std::uint64_t since);
+void tellCount(Draft& draft, const Campaign& campaign);
+void tellVoteForStaleLog(Draft& draft, const Campaign& campaign); // without the election restriction
+void tellMissingVotes(Draft& draft, const Campaign& campaign);    // Like votes share a line.
+// Why a node raised its term at event n. With PreVote, that is why it asked for pre-votes.
+void tellStartOfElection(Draft& draft, std::uint64_t n);
 
 } // namespace ui::why

@@ -1,339 +1,298 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/why/causes.h"
 
-#include "raftcore/analysis/narration/commandtext.h"
-#include "raftcore/analysis/narration/text.h"
-#include "raftcore/analysis/why/claims.h"
+#include "raftcore/analysis/narration/rules.h"
+#include "raftcore/analysis/why/claimkinds.h"
 #include "raftcore/analysis/why/faultwords.h"
-#include "raftcore/analysis/why/recovery.h"
+#include "raftcore/cluster/commands/commandcodec.h"
+#include "raftcore/cluster/faultlist.h"
+#include "raftcore/consensus/ruleset.h"
 
 #include <algorithm>
+#include <set>
 
 namespace ui::why {
 
 using namespace raft;
 using namespace raft::trace;
+using raft::index::FaultSpan;
+namespace command = cluster::command;
 
 namespace {
 
-bool stopsNode(const Suspect& suspect)
+constexpr std::size_t maxSuspects = 8; // Each takes a run of the Lab, or several.
+constexpr int timeoutsOfAftermath = 2; // A fault or command can still have an effect this long after it.
+
+template <class... Kind>
+bool isAnyOf(const auto& variant)
 {
-    return std::holds_alternative<fault::Down>(suspect.fault)
-        || std::holds_alternative<fault::Pause>(suspect.fault);
+    return (std::holds_alternative<Kind>(variant) || ...);
 }
 
-bool canStopNode(const Fault& fault)
+cluster::Command commandAt(const Evidence& evidence, std::uint64_t n)
 {
-    using Stopping = std::variant<fault::CrashAt, fault::FullDisk, fault::BrokenDisk, fault::Rot, fault::Wipe,
-                                  fault::RollBack>;
-    return visitSealed([]<class Kind>(const Kind&) { return AlternativeOf<Kind, Stopping>; }, fault);
+    const auto command =
+        cluster::commandFromTrace(evidence.as<CommandGiven>(n).value_or(CommandGiven()).command);
+    return command ? *command : cluster::Command(cluster::command::Note());
 }
 
-Text withRepeat(const Text& words, const ActiveFault& active)
+// The command that injected the fault of event n, if one did so in that instant.
+std::uint64_t injectionAt(const Evidence& evidence, std::uint64_t n)
 {
-    if (!active.repeat)
-        return words;
-    return Tr::tr("%1, %2", "a fault, how it repeats").arg(words, repeatText(*active.repeat));
+    const std::uint64_t last = evidence.all<CommandGiven>().before(n);
+    return evidence.timeOf(last) == evidence.timeOf(n) && cluster::faultBegunBy(commandAt(evidence, last))
+        ? last
+        : 0;
 }
 
-Text rangeWords(Wait shortest, Wait longest)
+// Whether an earlier fault leads to this one: it stops the node, or this is what is left of it.
+bool leadsTo(const FaultSpan& earlier, const FaultSpan& fault)
 {
-    return shortest < longest
-        ? Tr::tr("%1 to %2", "a range of durations").arg(waitWords(shortest), waitWords(longest))
-        : waitWords(shortest);
+    if (isAnyOf<fault::Down>(fault.fault))
+        return targetOf(earlier.fault) == targetOf(fault.fault)
+            && isAnyOf<fault::CrashAt, fault::FullDisk, fault::BrokenDisk, fault::Rot>(earlier.fault);
+    return !targetOf(earlier.fault) && earlier.healed < fault.began && earlier.to == fault.from;
 }
 
-// The nodes that have the same fault with the same numbers. They get the same words, and so are named once.
-std::vector<const Suspect*> alikeCauses(const Diagnosis& diagnosis, const Suspect& cause)
+// Any change can make a run take another course by chance. So a fault is tried only if it can hold up the nodes in question.
+bool canHoldUp(const Fault& what, const Symptom& symptom, const ClusterState& state)
 {
-    std::vector<const Suspect*> alike;
-    for (const Suspect& other : diagnosis.causes) {
-        if ((other.healed == 0) == (cause.healed == 0) && onNode(other.fault, {}) == onNode(cause.fault, {}))
-            alike.push_back(&other);
-    }
-    return alike;
-}
-
-Text faultWords(const ClusterState& state, const Diagnosis& diagnosis,
-                const std::vector<const Suspect*>& alike)
-{
-    const Fault& first = alike.front()->fault;
-    std::vector<NodeId> nodes;
-    Duration timeout{};
-    for (const Suspect* each : alike) {
-        if (const auto node = targetOf(each->fault); node && !isAmong(nodes, *node)) {
-            nodes.push_back(*node);
-            timeout = std::max(timeout, state.tuningOf(*node).electionTimeoutMax);
-        }
-    }
-    std::ranges::sort(nodes);
-    if (const auto* slow = std::get_if<fault::SlowDisk>(&first)) {
-        const Text words = diagnosis.estimate.node && slow->latency > timeout
-            ? Tr::tr("on %1, a disk write takes %2, longer than the election timeout")
-            : Tr::tr("on %1, a disk write takes %2");
-        return words.arg(nodesInRows(nodes), text::duration(slow->latency));
-    }
-    return faultClause(first, nodes);
-}
-
-Text causeWords(const Evidence& evidence, const Diagnosis& diagnosis, const Suspect& any)
-{
-    const std::vector<const Suspect*> alike = alikeCauses(diagnosis, any);
-    const Suspect& cause = *alike.front();
-    Text words = withRepeat(faultWords(evidence.state, diagnosis, alike), cause);
-    if (cause.healed == 0 || cause.repeat)
-        return words;
-    return Tr::tr("%1 (ended at %2)", "a fault, time").arg(words, text::clock(evidence.timeOf(cause.healed)));
-}
-
-// For a node that is down, name the fault that stopped it, if there is one.
-const Suspect& spokesmanOf(const std::vector<Suspect>& causes, const Suspect& cause)
-{
-    const auto explains = [&](const Suspect& other) {
-        return std::holds_alternative<fault::Down>(cause.fault) && canStopNode(other.fault)
-            && targetOf(other.fault) == targetOf(cause.fault);
-    };
-    const auto found = std::ranges::find_if(causes, explains);
-    return found != causes.end() ? *found : cause;
-}
-
-// Faults of links are alike if they are of one kind. Those of nodes also need the same numbers or crash point.
-bool areAlike(const Fault& one, const Fault& other)
-{
-    return targetOf(one) ? onNode(one, {}) == onNode(other, {}) : one.index() == other.index();
-}
-
-// Keeps the causes that the Lab confirms. Likely faults that are told in the same words are tried together, and so are
-// alike ones where there are many, which limits the number of experiments.
-Checked confirm(const Evidence& evidence, Diagnosis& diagnosis, std::vector<TimerSuspect>& timers,
-                const Symptom& symptom, Answer& answer)
-{
-    constexpr std::size_t mostApart = 6;
-    Claim claim{symptom, {}, settledBefore(evidence, symptom)};
-    TextList names;
-    SuspectedFaults faults;
-    std::vector<std::vector<Suspect>> groups;
-    const auto add = [&](const Diagnosis& of, bool isLikely) {
-        const std::size_t first = groups.size();
-        for (const Suspect& cause : of.causes) {
-            const std::uint64_t command = commandOf(evidence, cause);
-            if (command == 0 && !isLikely)
-                continue;
-            const Text name = causeWords(evidence, of, spokesmanOf(of.causes, cause));
-            std::size_t at = first;
-            while (at < groups.size() && (!isLikely || names[at] != name)
-                   && std::ranges::count(claim.suspicions[at].commands, command) == 0
-                   && (of.causes.size() <= mostApart || !areAlike(groups[at].front().fault, cause.fault)))
-                ++at;
-            if (at == groups.size()) {
-                groups.emplace_back();
-                names.push_back(name);
-                faults.emplace_back();
-                claim.suspicions.push_back({{}, {}, isLikely});
-            }
-            faults[at].push_back(spokesmanOf(of.causes, cause).fault);
-            groups[at].push_back(cause);
-            if (command != 0)
-                claim.suspicions[at].commands.push_back(command);
-        }
-    };
-    add(diagnosis, true);
-    add({diagnosis.others, diagnosis.estimate}, false);
-    for (const TimerSuspect& timer : timers) {
-        claim.suspicions.push_back({{}, {}, true, timer.change});
-        faults.emplace_back();
-    }
-    // A step that takes longer than the timeout that limits it is started over, and may never finish.
-    const Estimate& estimate = diagnosis.estimate;
-    const bool isOnlyLate =
-        diagnosis.isOver || (estimate.takes != never && (!estimate.node || estimate.strain() < 1));
-    // Healing a fault does not give a node its office back, so only a symptom of the whole cluster can end that way.
-    const bool cannotElect = symptom.kind == Symptom::Kind::NoLeader && !isOnlyLate;
-    const auto isHealable = [](const Suspect& cause) {
-        return cause.healed == 0 && !cause.repeat && !std::holds_alternative<fault::Wipe>(cause.fault);
-    };
-    if ((cannotElect || symptom.kind == Symptom::Kind::CannotCommit
-         || symptom.kind == Symptom::Kind::SlowCommit)
-        && timers.empty() && std::ranges::all_of(diagnosis.causes, isHealable))
-        claim.standsAt = evidence.state.n;
-    claim.isStandstill = estimate.takes == never;
-    Checked checked = check(evidence, claim, faults, answer, isOnlyLate);
-    std::vector<TimerSuspect> confirmed;
-    for (std::size_t i = 0; i < timers.size(); ++i) {
-        if (checked.isNamed[groups.size() + i])
-            confirmed.push_back(timers[i]);
-    }
-    timers = std::move(confirmed);
-    diagnosis.causes.clear();
-    for (std::size_t i = 0; i < groups.size(); ++i) {
-        if (checked.isNamed[i])
-            diagnosis.causes.insert(diagnosis.causes.end(), groups[i].begin(), groups[i].end());
-    }
-    return checked;
-}
-
-bool tellConfirmed(const Evidence& evidence, Diagnosis diagnosis, std::vector<TimerSuspect> timers,
-                   const Symptom& symptom, Answer& answer)
-{
-    if (diagnosis.causes.empty() && timers.empty())
+    if (isAnyOf<fault::Duplicate, fault::Skew>(what))
         return false;
-    const Checked checked = confirm(evidence, diagnosis, timers, symptom, answer);
-    if (diagnosis.causes.empty() && timers.empty())
-        return false;
-    // A node that is down is plain to see, so the other causes come first.
-    std::vector<Suspect> causes = diagnosis.causes;
-    std::stable_partition(causes.begin(), causes.end(), std::not_fn(stopsNode));
-    TextList words;
-    std::vector<NodeId> stopped;
-    std::size_t healable = 0;
-    for (const Suspect& cause : causes) {
-        words.push_back(causeWords(evidence, diagnosis, spokesmanOf(causes, cause)));
-        if (const auto* wipe = std::get_if<fault::Wipe>(&cause.fault); wipe && cause.healed == 0) {
-            addOnce(answer.reasons, lostDisk(wipe->node));
-        } else if (stopsNode(cause) && !isRunning(evidence.state.node(*targetOf(cause.fault)))) {
-            stopped.push_back(*targetOf(cause.fault));
-        } else {
-            Reason reason = faultReason(cause);
-            if (cause.healed != 0)
-                reason.subject = EventRef{cause.event};
-            addOnce(answer.reasons, reason);
-            const auto repeats = [&](const ActiveFault& round) {
-                return cause.repeat && round.repeat->id == cause.repeat->id;
-            };
-            if ((cause.healed == 0 && !diagnosis.isOver)
-                || std::any_of(evidence.state.repeating.begin(), evidence.state.repeating.end(), repeats))
-                ++healable;
-        }
+    if (const auto target = targetOf(what))
+        return symptom.peer.isEmpty() || target == symptom.node || target == symptom.peer;
+    return symptom.node.isEmpty() || std::ranges::any_of(state.nodes, [&](const NodeState& other) {
+               return other.id != symptom.node && (symptom.peer.isEmpty() || other.id == symptom.peer)
+                   && (cluster::actsOn(what, other.id, symptom.node)
+                       || cluster::actsOn(what, symptom.node, other.id));
+           });
+}
+
+// The commands of faults, and those that steer nodes or packets. Requests and repairs are not suspected.
+std::set<std::uint64_t> suspectedCommands(const Evidence& evidence, const Trouble& trouble,
+                                          std::uint64_t since)
+{
+    std::set<std::uint64_t> commands;
+    std::set<FaultId> repeats;
+    for (const FaultSpan& span : evidence.run.timeline().faults()) {
+        if (span.began <= trouble.last && (span.healed == 0 || span.healed >= since)
+            && canHoldUp(span.fault, trouble.symptom, evidence.state)
+            && (!span.repeat || repeats.insert(span.repeat->id).second))
+            commands.insert(commandOf(evidence, span));
     }
-    for (const TimerSuspect& timer : timers)
-        words.push_back(timer.name);
-    addSentence(answer.verdict, causeSentence(words, checked.isEstimate));
-    if (healable > 0)
-        addSentence(answer.help,
-                    healable == 1 ? Tr::tr("Heal this fault in the Faults panel.")
-                                  : Tr::tr("Heal these faults in the Faults panel."));
-    if (!timers.empty())
-        addSentence(answer.help, Tr::tr("Adjust the timers in the Timers panel."));
-    tellNotRunning(evidence, stopped, answer);
-    for (const Reason& experiment : checked.experiments)
-        addOnce(answer.reasons, experiment);
-    return true;
+    evidence.each(evidence.all<CommandGiven>(), since, trouble.last, [&](const Event& event) {
+        if (isAnyOf<command::Transfer, command::TimeOutNode, command::PinTimeout, command::ForgetLeader,
+                    command::ChangeMembers, command::HandlePacket, command::ReplayPacket,
+                    command::ForceRecovery>(commandAt(evidence, event.n)))
+            commands.insert(event.n);
+    });
+    commands.erase(0);
+    return commands;
+}
+
+// The two directions of a cut are one suspect. If there are too many, so are all faults of one kind and instant.
+std::vector<Suspect> grouped(const Evidence& evidence, const std::set<std::uint64_t>& commands)
+{
+    std::vector<Suspect> suspects;
+    std::map<std::pair<std::size_t, Time>, std::size_t> groups;
+    const bool areMany = commands.size() > maxSuspects;
+    for (const std::uint64_t n : commands) {
+        std::size_t at = suspects.size();
+        if (const auto begun = cluster::faultBegunBy(commandAt(evidence, n));
+            begun && (areMany || isAnyOf<fault::Cut, fault::Hold>(*begun)))
+            at = groups.try_emplace({begun->index(), evidence.timeOf(n)}, at).first->second;
+        suspects.resize(std::max(suspects.size(), at + 1));
+        suspects[at].commands.push_back(n);
+    }
+    const auto newest = std::span(suspects).last(std::min(suspects.size(), maxSuspects));
+    return {newest.begin(), newest.end()};
+}
+
+// Timers that leave too little room (§5.6), each with the value that would leave enough.
+std::vector<cluster::TimerChange> suspectedTimers(const Evidence& evidence)
+{
+    constexpr int heartbeatsPerTimeout = 3;
+    const Header& header = evidence.store.header();
+    RaftTuning tightest = evidence.state.tuning;
+    for (const NodeState& node : evidence.state.nodes) {
+        const RaftTuning& own = evidence.state.tuningOf(node.id);
+        tightest.heartbeatInterval = std::max(tightest.heartbeatInterval, own.heartbeatInterval);
+        tightest.electionTimeoutMin = std::min(tightest.electionTimeoutMin, own.electionTimeoutMin);
+        tightest.electionTimeoutMax = std::min(tightest.electionTimeoutMax, own.electionTimeoutMax);
+    }
+    const Duration vote = usualVoteTime(evidence);
+    const Duration timeout =
+        std::max({tightest.electionTimeoutMin,
+                  std::min(header.electionTimeoutMin, RaftTuning().electionTimeoutMin), 2 * vote});
+    std::vector<cluster::TimerChange> changes;
+    if (timeout > tightest.electionTimeoutMin || tightest.electionTimeoutMax - timeout <= vote)
+        changes.push_back({{}, timeout, 2 * timeout});
+    if (heartbeatsPerTimeout * tightest.heartbeatInterval > timeout)
+        changes.push_back({timeout / heartbeatsPerTimeout});
+    return changes;
+}
+
+// Raft must survive every fault within its model, so those are not suspected of a violation.
+std::vector<Suspect> suspectsOfViolation(const Evidence& evidence, std::uint64_t n)
+{
+    std::vector<Suspect> suspects;
+    const auto assumption = evidence.as<Violated>(n)->assumption;
+    const FaultSpan* span = assumption ? evidence.run.timeline().fault(*assumption, n) : nullptr;
+    if (const std::uint64_t command = span != nullptr ? commandOf(evidence, *span) : 0; command != 0)
+        suspects.push_back({{command}});
+    for (const RuleInfo& info : allRules()) {
+        if (info.harm == Harm::Safety && std::ranges::count(evidence.state.rulesEverOff, info.name) > 0)
+            suspects.push_back({{}, info.rule});
+    }
+    return suspects;
+}
+
+std::vector<Suspect> suspectsOf(const Evidence& evidence, const Trouble& trouble, std::uint64_t since)
+{
+    using enum Symptom::Kind;
+    const Symptom::Kind kind = trouble.symptom.kind;
+    if (kind == Violation)
+        return suspectsOfViolation(evidence, trouble.symptom.event);
+    std::vector<Suspect> suspects = grouped(evidence, suspectedCommands(evidence, trouble, since));
+    const bool isOfTimers = kind == NoLeader || kind == Deposed || kind == Unstable || kind == Unheard;
+    for (const cluster::TimerChange& timers :
+         isOfTimers ? suspectedTimers(evidence) : std::vector<cluster::TimerChange>())
+        suspects.push_back({{}, {}, timers});
+    const RuleBook figure2 = rulesOf(RuleSet::Basic);
+    for (const RuleInfo& info : allRules()) {
+        const auto isOff = [&](const NodeState& node) { return !isOn(evidence.state, info.rule, node.id); };
+        if ((figure2.isOn(info.rule) || std::ranges::count(trouble.rules, info.rule) > 0)
+            && std::ranges::any_of(evidence.state.nodes, isOff))
+            suspects.push_back({{}, info.rule});
+    }
+    return suspects;
 }
 
 } // namespace
 
-bool isNamed(const Diagnosis& diagnosis, const Answer& answer, bool (*isKind)(const Fault&, const NodeId&),
-             const NodeId& node)
+Hypothesis hypothesisFor(const Evidence& evidence, const Trouble& trouble)
 {
-    return std::ranges::any_of(diagnosis.causes, [&](const Suspect& cause) {
-        return isKind(cause.fault, node)
-            && std::ranges::count(answer.reasons, cause.event, &Reason::event) > 0;
+    const std::uint64_t since =
+        evidence.firstAt(evidence.timeOf(trouble.began) - timeoutsOfAftermath * usualTimeout(evidence));
+    Hypothesis hypothesis{trouble.symptom, suspectsOf(evidence, trouble, std::max(since, trouble.elected)),
+                          trouble.last, evidence.all<CommandGiven>().before(trouble.last + 1)};
+    for (const Suspect& suspect : hypothesis.suspects)
+        hypothesis.fork =
+            std::min(hypothesis.fork, (suspect.isSetting() ? since : suspect.commands.front()) - 1);
+    hypothesis.fork = std::max(hypothesis.fork, trouble.elected);
+    hypothesis.otherDice.electionMax = evidence.state.tuning.electionTimeoutMax + Duration(1);
+    return hypothesis;
+}
+
+std::vector<Claim> causesIn(const Proof& proof, const Symptom& symptom)
+{
+    Changes commands;
+    Changes settings;
+    for (const auto& [suspects, change] : proof.cures)
+        (change.with.empty() && !change.without.empty() ? commands : settings).push_back(change);
+    std::vector<Claim> claims;
+    if (!commands.empty())
+        claims.push_back(commands.size() == 1 ? says::cause(commands.front(), symptom)
+                                              : says::causes(commands, symptom));
+    for (const Change& change : std::span(settings).first(std::min(settings.size(), 2 - claims.size())))
+        claims.push_back((claims.empty() ? says::cause : says::alsoCured)(change, symptom));
+    return claims;
+}
+
+std::uint64_t commandOf(const Evidence& evidence, const FaultSpan& fault)
+{
+    const auto& spans = evidence.run.timeline().faults();
+    if (fault.repeat) {
+        const auto isRound = [&](const FaultSpan& span) {
+            return span.repeat && span.repeat->id == fault.repeat->id;
+        };
+        return injectionAt(evidence, std::ranges::find_if(spans, isRound)->began);
+    }
+    if (const std::uint64_t own = injectionAt(evidence, fault.began); own != 0)
+        return own;
+    const auto source = std::find_if(spans.rbegin(), spans.rend(), [&](const FaultSpan& span) {
+        return span.began < fault.began && leadsTo(span, fault);
     });
+    return source != spans.rend() ? commandOf(evidence, *source) : 0;
 }
 
-Text causeSentence(const TextList& all, bool isEstimate)
+Faults faultsBegunBy(const Evidence& evidence, const std::vector<std::uint64_t>& commands)
 {
-    constexpr std::size_t most = 4;
-    TextList causes;
-    for (const Text& cause : all) {
-        if (std::find(causes.begin(), causes.end(), cause) == causes.end())
-            causes.push_back(cause);
+    Faults faults;
+    const auto& spans = evidence.run.timeline().faults();
+    for (const std::uint64_t n : commands) {
+        const auto asked = cluster::faultBegunBy(commandAt(evidence, n));
+        for (auto span = std::ranges::upper_bound(spans, n, {}, &FaultSpan::began);
+             span != spans.end() && injectionAt(evidence, span->began) == n; ++span) {
+            if (span->fault.index() == asked->index()) // A wipe also stops its node.
+                faults.push_back(span->fault);
+        }
     }
-    const Text list =
-        Text::join(std::span(causes).first(std::min(most, causes.size())), Tr::tr("; ", "between causes"));
-    const Text whole = causes.size() > most
-        ? Tr::tr("%1; and %2 more", "causes").arg(list, Text::number(causes.size() - most))
-        : list;
-    if (isEstimate)
-        return (causes.size() == 1 ? Tr::tr("Estimated cause: %1.") : Tr::tr("Estimated causes: %1."))
-            .arg(whole);
-    return (causes.size() == 1 ? Tr::tr("Cause: %1.") : Tr::tr("Causes: %1.")).arg(whole);
+    return faults;
 }
 
-Text waitWords(Wait wait)
+Text commandNames(const Evidence& evidence, const std::vector<std::uint64_t>& commands)
 {
-    constexpr Wait longest = std::chrono::years(100); // keeps the conversion in range
-    return text::duration(std::chrono::round<Duration>(std::min(wait, longest)));
-}
-
-Text timeoutWords(const ClusterState& state, const Estimate& estimate)
-{
-    const RaftTuning& tuning = state.tuningOf(estimate.node->id);
-    const bool isRandom = isOn(state, Rule::RandomTimeouts, estimate.node->id);
-    const double spread =
-        isRandom ? Wait(tuning.electionTimeoutMax) / std::max(tuning.electionTimeoutMin, Duration(1)) : 1;
-    return rangeWords(estimate.allowed, estimate.allowed * spread);
-}
-
-Reason faultReason(const ActiveFault& fault)
-{
-    const Text words = Tr::tr("Fault injected at %1: %2.")
-                           .arg(text::clock(fault.since), withRepeat(faultClause(fault.fault), fault));
-    return {words, {}, fault.event, FaultRef{fault.id}, {}, Reason::Weight::Blocks};
-}
-
-void tellOwnTimers(const NodeState& node, std::vector<Reason>& reasons)
-{
-    if (!node.ownTuning)
-        return;
-    const RaftTuning& own = *node.ownTuning;
-    const Text words = Tr::tr("%1 has its own timers: election timeout %2, heartbeat interval %3.")
-                           .arg(text::of(node.id), rangeWords(own.electionTimeoutMin, own.electionTimeoutMax),
-                                text::duration(own.heartbeatInterval));
-    addOnce(reasons, {words, {}, 0, NodeRef{node.id}, {}, Reason::Weight::Plain});
-}
-
-void tellNotRunning(const Evidence& evidence, const std::vector<NodeId>& nodes, Answer& answer)
-{
-    constexpr std::size_t many = 7;
-    std::vector<NodeId> down, paused;
-    bool hasFailedDisk = false;
-    for (const NodeId& id : nodes) {
-        const NodeState& node = *evidence.state.node(id);
-        (node.up ? paused : down).push_back(id);
-        hasFailedDisk = hasFailedDisk || node.failure();
-        if (nodes.size() < many)
-            addOnce(answer.reasons, notRunning(evidence, node));
+    TextList names;
+    Faults faults;
+    for (const std::uint64_t n : commands) {
+        const cluster::Command given = commandAt(evidence, n);
+        // Each round may hit another node, so the first one does not name such a fault.
+        const bool repeats =
+            isAnyOf<command::Inflict>(given) && std::get<command::Inflict>(given).every != Duration::zero();
+        const Faults begun = repeats ? Faults() : faultsBegunBy(evidence, {n});
+        const Text name = repeats                  ? Tr::tr("the fault that repeats from %1 on", "without …")
+            : isAnyOf<command::Transfer>(given)    ? Tr::tr("the transfer at %1", "without …")
+            : isAnyOf<command::TimeOutNode>(given) ? Tr::tr("the timeout by hand at %1", "without …")
+            : isAnyOf<command::ChangeMembers>(given) ? Tr::tr("the membership change at %1", "without …")
+                                                     : Tr::tr("your command at %1", "without …");
+        faults.insert(faults.end(), begun.begin(), begun.end());
+        if (begun.empty())
+            names.push_back(name.arg(text::clock(evidence.timeOf(n))));
     }
-    const auto tell = [&](const std::vector<NodeId>& list, const Text& summary, const Text& help) {
-        if (list.empty())
-            return;
-        if (nodes.size() >= many)
-            answer.reasons.push_back(
-                {summary.arg(nodesInRows(list)), {}, 0, NodeRef{list.front()}, {}, Reason::Weight::Blocks});
-        addSentence(answer.help, help.arg(nodesInRows(list)));
-    };
-    tell(down, Tr::tr("Down: %1."),
-         hasFailedDisk ? Tr::tr("Repair the failed disks, then restart %1.") : Tr::tr("Restart %1."));
-    tell(paused, Tr::tr("Paused: %1."), Tr::tr("Resume %1.", "paused nodes"));
+    if (!faults.empty())
+        names.push_back(faultNames(faults));
+    return Text::list(names);
 }
 
-void tellLostWrites(const Evidence& evidence, const NodeState& node, std::vector<Reason>& reasons)
+// A fault from before the fork has happened in the experiment too, and only ends there.
+Text omissionNames(const Evidence& evidence, const Change& change)
 {
-    if (const auto event = lostWrites(evidence, node)) {
-        reasons.push_back(eventReason(evidence, *event));
-        reasons.back().weight = Reason::Weight::Blocks;
-    }
+    const auto later = std::ranges::upper_bound(change.without, change.fork);
+    TextList names;
+    const auto role = evidence.as<RoleChanged>(change.fork);
+    const Text lasting = role && role->to == Role::Leader
+        ? Tr::tr("%1 lasting past the election at %2", "faults, after “without”")
+        : Tr::tr("%1 lasting past %2", "faults and a time, after “without”");
+    if (later != change.without.begin())
+        names.push_back(lasting.arg(commandNames(evidence, {change.without.begin(), later}),
+                                    text::clock(evidence.timeOf(change.fork))));
+    if (later != change.without.end())
+        names.push_back(commandNames(evidence, {later, change.without.end()}));
+    return Text::list(names);
 }
 
-bool tellDiagnosis(const Evidence& evidence, const Diagnosis& estimated, const Symptom& symptom,
-                   Answer& answer)
+Text changeWords(const Evidence& evidence, const Change& change)
 {
-    if (estimated.isEmpty())
-        return false;
-    if (estimated.estimate.node)
-        tellOwnTimers(*estimated.estimate.node, answer.reasons);
-    const bool hasCause = tellConfirmed(
-        evidence, estimated, timerSuspects(evidence, estimated.estimate, symptom.kind), symptom, answer);
-    if (estimated.isMistuned && !hasCause)
-        addSentence(answer.help, Tr::tr("Raise the election timeout in the Timers panel."));
-    return hasCause;
+    TextList titles;
+    for (const Rule rule : change.with)
+        titles.push_back(Tr::tr("“%1”", "a rule").arg(rules::title(rule)));
+    TextList parts;
+    if (!change.without.empty())
+        parts.push_back(Tr::tr("without %1", "faults").arg(omissionNames(evidence, change)));
+    if (!titles.empty())
+        parts.push_back(Tr::tr("with %1 on", "rules").arg(Text::list(titles)));
+    if (change.timers != cluster::TimerChange())
+        parts.push_back(Tr::tr("with %1", "timer settings").arg(timerNames(change.timers)));
+    return Text::list(parts);
 }
 
-bool tellTimerCauses(const Evidence& evidence, const std::vector<TimerSuspect>& timers,
-                     const Symptom& symptom, Answer& answer)
+Text timerNames(const cluster::TimerChange& change)
 {
-    return tellConfirmed(evidence, {}, timers, symptom, answer);
+    return change.heartbeat != Duration::zero()
+        ? Tr::tr("a heartbeat interval of %1").arg(text::duration(change.heartbeat))
+        : Tr::tr("an election timeout of %1 to %2")
+              .arg(text::duration(change.electionMin), text::duration(change.electionMax));
 }
 
 } // namespace ui::why

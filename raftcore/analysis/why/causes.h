@@ -1,32 +1,31 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/analysis/why/timers.h"
+#include "raftcore/analysis/why/claim.h"
+#include "raftcore/analysis/why/evidence.h"
 
-// Puts a diagnosis into words.
+// Chooses what to suspect of a symptom, and names what the Lab has confirmed.
 namespace ui::why {
 
-// Appends those causes to the verdict that an experiment confirms, links to each of them among the reasons, and says
-// what to do. Returns whether it named any.
-bool tellDiagnosis(const Evidence& evidence, const Diagnosis& estimated, const Symptom& symptom,
-                   Answer& answer);
-// The same for timer settings alone.
-bool tellTimerCauses(const Evidence& evidence, const std::vector<TimerSuspect>& timers,
-                     const Symptom& symptom, Answer& answer);
-// Whether the answer names one of the estimated causes that passes a test for this node.
-bool isNamed(const Diagnosis& diagnosis, const Answer& answer,
-             bool (*isKind)(const raft::trace::Fault&, const raft::NodeId&), const raft::NodeId& node);
-Text causeSentence(const TextList& all, bool isEstimate);
-// The timers that only this node has, if any.
-void tellOwnTimers(const raft::trace::NodeState& node, std::vector<Reason>& reasons);
-// Why nodes are down or paused; if there are many, only which ones.
-void tellNotRunning(const Evidence& evidence, const std::vector<raft::NodeId>& nodes, Answer& answer);
-void tellLostWrites(const Evidence& evidence, const raft::trace::NodeState& node,
-                    std::vector<Reason>& reasons);
+struct Trouble {
+    Symptom symptom;
+    std::uint64_t began = 0; // Faults and commands are suspected from shortly before this event …
+    std::uint64_t last = 0;  // … up to this one.
+    // The runs are the same until the leader in question is elected. A run with another leader would say little.
+    std::uint64_t elected = 0;
+    std::vector<raft::Rule> rules{}; // optional rules that could prevent it
+};
 
-Reason faultReason(const raft::trace::ActiveFault& fault);
-Text waitWords(Wait wait); // The sentence must call it an estimate.
-// A node's election timeout as the other nodes experience it, clock drift included: "150 ms to 300 ms".
-Text timeoutWords(const raft::trace::ClusterState& state, const Estimate& estimate);
+Hypothesis hypothesisFor(const Evidence& evidence, const Trouble& trouble);
+std::vector<Claim> causesIn(const Proof& proof, const Symptom& symptom); // at most two
+
+// The `command` event that is to blame for a fault, or 0 if there is none.
+std::uint64_t commandOf(const Evidence& evidence, const raft::index::FaultSpan& fault);
+Faults faultsBegunBy(const Evidence& evidence, const std::vector<std::uint64_t>& commands);
+
+Text commandNames(const Evidence& evidence, const std::vector<std::uint64_t>& commands); // "the partition"
+Text omissionNames(const Evidence& evidence, const Change& change);
+Text changeWords(const Evidence& evidence, const Change& change); // "without the partition"
+Text timerNames(const raft::cluster::TimerChange& change);
 
 } // namespace ui::why

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/why/commits.h"
 
-#include "raftcore/analysis/narration/rules.h"
+#include "raftcore/analysis/why/entries.h"
 
 #include <algorithm>
 
@@ -43,6 +43,26 @@ EntryPtr committedBy(const Evidence& evidence, const trace::Event& event, Index 
     return isOfLog ? entryBefore(evidence, event, index) : nullptr;
 }
 
+// Names a search for one entry, so that its result is not remembered for another one at the same index.
+std::string searchKey(const std::string& search, Index index, const EntryPtr& entry)
+{
+    std::string key = search + ' ' + std::to_string(index.value());
+    if (entry) {
+        for (const std::uint64_t part :
+             {std::uint64_t{entry->term.value()}, entry->serial,
+              std::uint64_t{std::hash<std::string>()(entry->client + ' ' + entry->data)}})
+            key += ' ' + std::to_string(part);
+    }
+    return key;
+}
+
+std::uint64_t lastCommitOn(const Evidence& evidence, const EntryRef& ref)
+{
+    return evidence.last(evidence.all<CommitAdvanced>(ref.node),
+                         searchKey("last commit " + ref.node.toString(), ref.index, {}),
+                         [&ref](const trace::Event& event) { return passes(event, ref.index); });
+}
+
 // The entry that a node has at an index, or had before it compacted its log. Null if the run does not show it.
 EntryPtr entryOf(const Evidence& evidence, const EntryRef& ref)
 {
@@ -63,19 +83,6 @@ bool commitsAnother(const Evidence& evidence, const trace::Event& event, Index i
     return isObserved ? entry->term != own->term : *entry != *own;
 }
 
-// Names a search for one entry, so that its result is not remembered for another one at the same index.
-std::string searchKey(const std::string& search, Index index, const EntryPtr& entry)
-{
-    std::string key = search + ' ' + std::to_string(index.value());
-    if (entry) {
-        for (const std::uint64_t part :
-             {std::uint64_t{entry->term.value()}, entry->serial,
-              std::uint64_t{std::hash<std::string>()(entry->client + ' ' + entry->data)}})
-            key += ' ' + std::to_string(part);
-    }
-    return key;
-}
-
 // The event at which the highest commit index of the cluster reached this index, or 0 if it has not.
 std::uint64_t commitIndexReached(const Evidence& evidence, Index index)
 {
@@ -92,28 +99,6 @@ std::uint64_t commitIndexReached(const Evidence& evidence, Index index)
     return low < count ? commits.at(low) : 0;
 }
 
-Text replyWords(const Evidence& evidence, const Entry& entry, Index index, std::uint64_t committed)
-{
-    if (entry.client.empty())
-        return {};
-    const Index lastOfBatch = index + entry.more;
-    const auto isReply = [&](const trace::Event& event) {
-        const auto& reply = std::get<Responded>(event.body);
-        return reply.client == entry.client && reply.outcome == Outcome::Ok && reply.index == lastOfBatch
-            && reply.mode.value_or(ReadMode::Log) == ReadMode::Log;
-    };
-    const auto reply = evidence.event(evidence.first(evidence.all<Responded>(), committed, evidence.state.n,
-                                                     isReply, "reply to " + std::to_string(index.value())));
-    return reply ? Tr::tr("%1 replied to the client at %2.").arg(text::of(reply->node), text::clock(reply->t))
-                 : Text();
-}
-
-Text committedEntryWords(const trace::Event& commit, const Entry& entry)
-{
-    return Tr::tr("At %1, %2 committed the entry from term %3 there: %4.")
-        .arg(text::clock(commit.t), text::of(commit.node), text::of(entry.term), Narrator::entry(entry));
-}
-
 // The first event at which this node, or any if none is given, committed the entry.
 std::uint64_t firstCommitBy(const Evidence& evidence, const NodeId& node, const EntryRef& ref)
 {
@@ -128,22 +113,45 @@ std::uint64_t firstCommitBy(const Evidence& evidence, const NodeId& node, const 
                           searchKey("first commit " + node.toString(), ref.index, own));
 }
 
-// How many voters a leader had when it committed with less than a majority of them. Otherwise 0.
-std::size_t votersIfOutnumbered(const Evidence& evidence, const trace::Event& event)
+// On what grounds a node committed an index.
+Claim commitClaim(const Draft& draft, const trace::Event& event, Index index)
 {
-    const auto* commit = std::get_if<CommitAdvanced>(&event.body);
-    const auto* quorum = commit != nullptr ? std::get_if<raft::why::QuorumReached>(&commit->why) : nullptr;
-    const auto taken = evidence.as<ConfigurationTaken>(
-        evidence.last(evidence.all<ConfigurationTaken>(event.node), {}, {}, event.n));
-    if (quorum == nullptr || !taken || evidence.state.rulesEverOff.empty())
-        return 0;
-    const std::size_t voters = taken->configuration.voters.size();
-    return quorum->have < majorityOf(voters) ? voters : 0;
+    const Evidence& evidence = draft.evidence;
+    const auto* quorum = std::get_if<raft::why::QuorumReached>(&std::get<CommitAdvanced>(event.body).why);
+    const EntryPtr entry = quorum != nullptr ? entryBefore(evidence, event, index) : nullptr;
+    const EntryPtr counted = entry ? entryBefore(evidence, event, quorum->index) : nullptr;
+    const auto* reign = lastReign(evidence, event.n, event.node);
+    if (!counted || reign == nullptr)
+        return says::commitReached(event.node, index, {event.n});
+    const Configuration members = configurationAt(evidence, event.node, event.n);
+    if (counted->term != reign->term)
+        return says::committedByCounting(event.node, index, {event.n});
+    if (quorum->have < majorityOf(members.voters.size()))
+        return says::committedByFew(event.node, index, {event.n}, quorum->nodes);
+    if (entry->term != reign->term)
+        return says::committedAlong(event.node, index, {event.n}, quorum->index);
+    return members.isJoint() ? says::committedJointly(event.node, index, {event.n})
+                             : says::committed(event.node, index, {event.n}, quorum->nodes);
+}
+
+void tellReplyToClient(Draft& draft, const Entry& entry, Index index, std::uint64_t committed)
+{
+    const auto isReply = [&](const trace::Event& event) {
+        const auto& reply = std::get<Responded>(event.body);
+        return reply.client == entry.client && reply.outcome == Outcome::Ok
+            && reply.index == index + entry.more && reply.mode.value_or(ReadMode::Log) == ReadMode::Log;
+    };
+    const Evidence& evidence = draft.evidence;
+    if (const auto reply =
+            evidence.event(evidence.first(evidence.all<Responded>(), committed, draft.state.n, isReply,
+                                          "reply to " + std::to_string(index.value()))))
+        draft.say(says::repliedToClient({reply->n}, index));
 }
 
 // A violation cites the first commit, and last the event that contradicts it.
-bool tellReplacement(const Evidence& evidence, const Violated& violated, Answer& answer)
+bool tellReplacement(Draft& draft, const Violated& violated)
 {
+    const Evidence& evidence = draft.evidence;
     const auto cited = std::ranges::find_if(
         violated.events, [&](std::uint64_t n) { return evidence.as<CommitAdvanced>(n).has_value(); });
     const auto first = cited != violated.events.end() ? evidence.event(*cited) : std::nullopt;
@@ -157,99 +165,74 @@ bool tellReplacement(const Evidence& evidence, const Violated& violated, Answer&
     const bool isCommittedTwice = std::holds_alternative<CommitAdvanced>(last->body) && *other != *committed;
     if (!isCommittedTwice && !(std::holds_alternative<LogTruncated>(last->body) && *other == *committed))
         return false;
-    Text details = committedEntryWords(*first, *committed);
-    addSentence(details,
-                isCommittedTwice
-                    ? committedEntryWords(*last, *other)
-                    : Tr::tr("At %1, %2 deleted it.").arg(text::clock(last->t), text::of(last->node)));
-    if (const auto counted = evidence.narrator().counted(*first); counted && counted->isOlder())
-        addSentence(details,
-                    Tr::tr("%1 had counted the replicas of an entry from an earlier term, as in Figure 8 of "
-                           "the paper.")
-                        .arg(text::of(first->node)));
-    leadWith(answer, details);
-    leadWith(answer,
-             (isCommittedTwice ? Tr::tr("Two different entries were committed at index %1.")
-                               : Tr::tr("A committed entry was deleted at index %1."))
-                 .arg(text::of(violated.index)));
+    draft.say((isCommittedTwice ? says::committedTwice : says::committedAndDeleted)(violated.index,
+                                                                                    {first->n}, {last->n}));
+    draft.say(commitClaim(draft, *first, violated.index));
+    if (const auto* next = lastReign(evidence, last->n); next != nullptr && next->elected > first->n) {
+        const EntryPtr own = entryBefore(evidence, *evidence.event(next->elected), violated.index);
+        if ((!own || *own != *committed) && evidence.run.knows(Known::Disks)
+            && evidence.all<SnapshotNoted>(next->leader).before(next->elected) == 0)
+            draft.say(
+                says::wonWithoutEntry(next->leader, next->term, {next->elected}, violated.index, {first->n}));
+    }
+    draft.say(isCommittedTwice ? says::committedAnother(last->node, violated.index, {last->n}, other->term)
+                               : says::truncated(last->node, std::get<LogTruncated>(last->body).from,
+                                                 {last->n}, {last->n}));
     return true;
 }
 
 } // namespace
 
-std::uint64_t firstCommitOf(const Evidence& evidence, const EntryRef& ref)
+std::uint64_t tellFirstCommit(Draft& draft, const EntryRef& ref)
 {
-    return firstCommitBy(evidence, {}, ref);
+    const std::uint64_t n = firstCommitBy(draft.evidence, {}, ref);
+    if (const auto first = draft.evidence.event(n))
+        draft.say(commitClaim(draft, *first, ref.index));
+    return n;
 }
 
-std::uint64_t firstCommitOn(const Evidence& evidence, const EntryRef& ref)
+void tellRivalCommit(Draft& draft, const EntryRef& ref)
 {
-    return firstCommitBy(evidence, ref.node, ref);
-}
-
-std::uint64_t lastCommitOn(const Evidence& evidence, const EntryRef& ref)
-{
-    return evidence.last(evidence.all<CommitAdvanced>(ref.node),
-                         searchKey("last commit " + ref.node.toString(), ref.index, {}),
-                         [&ref](const trace::Event& event) { return passes(event, ref.index); });
-}
-
-bool lackedMajority(const Evidence& evidence, const trace::Event& commit)
-{
-    return votersIfOutnumbered(evidence, commit) != 0;
-}
-
-Text rivalCommitWords(const Evidence& evidence, const EntryRef& ref)
-{
-    if (evidence.state.violationCount == 0) // This spares a sound run the search.
-        return {};
+    const Evidence& evidence = draft.evidence;
+    if (draft.state.violationCount == 0 || ref.index > draft.state.highestCommit)
+        return;
     const EntryPtr own = entryOf(evidence, ref);
-    const std::uint64_t reached = commitIndexReached(evidence, ref.index);
-    if (!own || reached == 0)
-        return {};
     const auto isRival = [&](const trace::Event& event) {
         return passes(event, ref.index) && commitsAnother(evidence, event, ref.index, own);
     };
-    const auto rival =
-        evidence.event(evidence.first(evidence.all<CommitAdvanced>(), reached, evidence.state.n, isRival,
-                                      searchKey("rival commit", ref.index, own)));
-    if (!rival)
-        return {};
-    Text words = Tr::tr("Two different entries were committed at index %1.").arg(text::of(ref.index));
-    addSentence(words, committedEntryWords(*rival, *committedBy(evidence, *rival, ref.index)));
-    return words;
+    const std::uint64_t n =
+        evidence.first(evidence.all<CommitAdvanced>(), commitIndexReached(evidence, ref.index), draft.state.n,
+                       isRival, searchKey("rival commit", ref.index, own));
+    if (const auto rival = evidence.event(n))
+        draft.say(says::committedAnother(rival->node, ref.index, {n},
+                                         committedBy(evidence, *rival, ref.index)->term));
 }
 
-Text commitAndReplyWords(const Evidence& evidence, Index index, std::uint64_t n)
+void answerCommitted(Draft& draft, const NodeState& node, Index index)
 {
-    const auto event = evidence.event(n);
-    const auto* commit = event ? std::get_if<CommitAdvanced>(&event->body) : nullptr;
-    const auto* quorum = commit != nullptr ? std::get_if<raft::why::QuorumReached>(&commit->why) : nullptr;
-    if (quorum == nullptr)
-        return {};
-    const Text who = text::of(event->node);
-    const Text when = text::clock(event->t);
-    const std::size_t voters = votersIfOutnumbered(evidence, *event);
-    Text words = voters == 0 ? Tr::tr("%1 committed entry %2 at %3, after a majority acknowledged it.")
-                                   .arg(who, text::of(index), when)
-                             : Tr::tr("%1 committed entry %2 at %3, after only %4 of %5 voters acknowledged "
-                                      "it. That is not a majority, but the rule “%6” was off.")
-                                   .arg(who, text::of(index), when, text::of(quorum->have), text::of(voters),
-                                        rules::title(Rule::StrictMajority));
-    if (const EntryPtr entry = entryBefore(evidence, *event, index))
-        addSentence(words, replyWords(evidence, *entry, index, n));
-    return words;
+    const EntryRef ref{node.id, index};
+    const std::uint64_t first = tellFirstCommit(draft, ref);
+    if (first == 0)
+        return draft.say(says::commitIndexIs(node.id, node.commitIndex));
+    const EntryPtr entry = entryOf(draft.evidence, ref);
+    tellRivalCommit(draft, ref);
+    // The reader may have another entry in mind that once had this index.
+    std::uint64_t removal = tellRemovedEntry(draft, node, index);
+    for (const NodeState& other : draft.state.nodes)
+        removal = removal != 0 ? removal : tellRemovedEntry(draft, other, index);
+    if (const std::uint64_t own = firstCommitBy(draft.evidence, node.id, ref); own > first)
+        draft.say(says::commitReached(node.id, index, {own}));
+    if (entry && !entry->client.empty())
+        tellReplyToClient(draft, *entry, index, first);
 }
 
-const Violated* tellReplacedCommit(const Evidence& evidence, Answer& answer)
+bool tellReplacedCommit(Draft& draft)
 {
-    for (const Property property : {Property::StateMachineSafety, Property::CommitDurable}) {
-        const auto& all = evidence.state.violations;
-        const auto violated = std::ranges::find(all, property, &Violated::property);
-        if (violated != all.end() && tellReplacement(evidence, *violated, answer))
-            return &*violated;
-    }
-    return nullptr;
+    return std::ranges::any_of(
+        std::array{Property::StateMachineSafety, Property::CommitDurable}, [&](Property property) {
+            const auto violated = std::ranges::find(draft.state.violations, property, &Violated::property);
+            return violated != draft.state.violations.end() && tellReplacement(draft, *violated);
+        });
 }
 
 } // namespace ui::why

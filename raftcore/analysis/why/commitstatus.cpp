@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/why/commitstatus.h"
 
-#include "raftcore/analysis/index/commitcheck.h"
-#include "raftcore/analysis/why/byhand.h"
 #include "raftcore/analysis/why/leader.h"
-#include "raftcore/analysis/why/replication.h"
 
 #include <algorithm>
 
@@ -12,101 +9,86 @@ namespace ui::why {
 
 using namespace raft;
 using namespace raft::trace;
-using raft::index::CommitCheck;
-using raft::index::Obstacle;
+using raft::index::Judge, raft::index::Obstacle, raft::index::VoterCount;
 
 namespace {
 
-struct Blockage {
-    Text brief;
-    Text sentence;
-};
-
 // Names the first kind of obstacle that takes the majority away by itself.
-Blockage blockageOf(const ClusterState& state, const NodeState& leader)
+Text blockageOf(const Judge& judge, const NodeState& leader)
 {
     const Text who = text::of(leader.id);
-    if (leader.paused)
-        return {Tr::tr("%1 is paused").arg(who), Tr::tr("%1 cannot commit, because it is paused.").arg(who)};
-    const CommitCheck check(state);
-    const std::vector<NodeId> voters = votersOf(leader.configuration);
-    const auto count = [&](Obstacle obstacle) {
-        return std::ranges::count(voters, obstacle,
-                                  [&](const NodeId& id) { return check.obstacle(leader.id, id); });
+    const raft::index::Ruling ruling = judge.canCommit(leader);
+    if (!ruling.own.counts())
+        return (leader.paused ? Tr::tr("%1 is paused") : Tr::tr("%1's disk is failing")).arg(who);
+    const std::size_t voters = ruling.voters.size();
+    const auto countWithout = [&](Obstacle obstacle) {
+        return judge.count(
+            leader.id, leader.configuration,
+            [hindered = ruling.votersWith(obstacle)](const NodeId& id) { return !isAmong(hindered, id); });
     };
-    const auto blocks = [&](Obstacle obstacle) {
-        return !check.isMajority(leader.id, leader.configuration,
-                                 [&](const NodeId& id) { return check.obstacle(leader.id, id) != obstacle; });
-    };
-    const auto told = [&](Obstacle obstacle, const Text& brief, const Text& sentence) {
-        return Blockage{brief.arg(count(obstacle), voters.size()), sentence.arg(who)};
-    };
-    if (blocks(Obstacle::Down))
-        return told(Obstacle::Down, Tr::tr("%1 of %2 voters down"),
-                    Tr::tr("%1 cannot commit, because too many voters are down."));
-    if (blocks(Obstacle::Paused))
-        return told(Obstacle::Paused, Tr::tr("%1 of %2 voters paused"),
-                    Tr::tr("%1 cannot commit, because too many voters are paused."));
-    if (blocks(Obstacle::LostDisk))
-        return told(Obstacle::LostDisk, Tr::tr("%1 of %2 disks lost"),
-                    Tr::tr("%1 cannot commit, because too many voters have lost their disks."));
-    if (voters == std::vector{leader.id} && blocks(Obstacle::StalledDisk))
-        return {Tr::tr("%1's disk is stalled").arg(who),
-                Tr::tr("%1 cannot commit, because its disk is stalled.").arg(who)};
-    if (check.hasFailingDisk(leader.id))
-        return {Tr::tr("%1's disk is failing").arg(who),
-                Tr::tr("%1 cannot commit, because its disk is full or broken.").arg(who)};
-    if (blocks(Obstacle::StalledDisk))
-        return told(Obstacle::StalledDisk, Tr::tr("%1 of %2 disks stalled"),
-                    Tr::tr("%1 cannot commit, because too many disks are stalled."));
-    if (blocks(Obstacle::FailingDisk))
-        return told(Obstacle::FailingDisk, Tr::tr("%1 of %2 disks failing"),
-                    Tr::tr("%1 cannot commit, because too many disks are full or broken."));
-    if (const auto heard = hearsOnly(state, leader))
-        return {Tr::tr("%1 hears %2 of %3").arg(who, heard->size(), voters.size()),
-                Tr::tr("%1 cannot commit, because it does not hear from a majority.").arg(who)};
-    if (!check.reachesMajority(leader.id, leader.configuration) && count(Obstacle::Link) > 0
-        && !reachesInVain(state, leader)) {
-        const Configuration& own = leader.configuration;
-        const bool lacksNew = !check.reachesMajority(leader.id, Configuration::ofVoters(own.voters));
-        const std::vector<NodeId>& half = lacksNew ? own.voters : own.outgoing;
-        const auto reached =
-            std::ranges::count_if(half, [&](const NodeId& id) { return check.reaches(leader.id, id); });
-        const Text brief = !own.isJoint() ? Tr::tr("%1 reaches %2 of %3")
-            : lacksNew                    ? Tr::tr("%1 reaches %2 of %3 new")
-                                          : Tr::tr("%1 reaches %2 of %3 old");
-        return {brief.arg(who, reached, half.size()),
-                Tr::tr("%1 cannot commit, because it is cut off from the majority.").arg(who)};
+    if (voters == 1 && ruling.votersWith(Obstacle::StalledDisk) == Nodes{leader.id})
+        return Tr::tr("%1's disk is stalled").arg(who);
+    for (const auto& [obstacle, words] : {std::pair(Obstacle::Down, Tr::tr("%1 of %2 voters down")),
+                                          {Obstacle::Paused, Tr::tr("%1 of %2 voters paused")},
+                                          {Obstacle::LostDisk, Tr::tr("%1 of %2 disks lost")},
+                                          {Obstacle::StalledDisk, Tr::tr("%1 of %2 disks stalled")},
+                                          {Obstacle::FailingDisk, Tr::tr("%1 of %2 disks failing")}}) {
+        if (!countWithout(obstacle).isEnough())
+            return words.arg(ruling.votersWith(obstacle).size(), voters);
     }
-    if (count(Obstacle::LaterTerm) > 0)
-        return {Tr::tr("%1's term is over").arg(who),
-                Tr::tr("%1 cannot commit, because voters that it needs are in a later term.").arg(who)};
-    return told(Obstacle::None,
-                count(Obstacle::LostDisk) > 0 ? Tr::tr("only %1 of %2 count", "voters")
-                                              : Tr::tr("only %1 of %2 can reply"),
-                Tr::tr("%1 cannot commit, because too few voters can acknowledge an entry."));
+    const auto has = [&ruling](Obstacle obstacle) { return !ruling.votersWith(obstacle).empty(); };
+    const VoterCount reached = judge.count(leader.id, leader.configuration,
+                                           [&](const NodeId& id) { return judge.reaches(leader.id, id); });
+    if (!reached.isEnough() && !has(Obstacle::LostDisk)
+        && has(Obstacle::RepliesStopped) != has(Obstacle::RequestsStopped)) {
+        const Text words = has(Obstacle::RepliesStopped) ? Tr::tr("%1 hears %2 of %3")
+            : reached.half == VoterCount::Half::Only     ? Tr::tr("%1 reaches %2 of %3")
+            : reached.half == VoterCount::Half::New      ? Tr::tr("%1 reaches %2 of %3 new")
+                                                         : Tr::tr("%1 reaches %2 of %3 old");
+        return words.arg(who, reached.have, reached.voters);
+    }
+    if (has(Obstacle::LaterTerm))
+        return Tr::tr("%1's term is over").arg(who);
+    return (has(Obstacle::LostDisk) || has(Obstacle::OtherCommits) ? Tr::tr("only %1 of %2 count", "voters")
+                                                                   : Tr::tr("only %1 of %2 can reply"))
+        .arg(ruling.count.have, ruling.count.voters);
+}
+
+VoterCount runningVoters(const ClusterState& state)
+{
+    return Judge(state).count(state.nodes.front().id, *state.members(),
+                              [&](const NodeId& id) { return isRunning(state.node(id)); });
 }
 
 Text whyNoLeaderBriefly(const ClusterState& state)
 {
     if (isStartingUp(state))
         return Tr::tr("no leader yet");
-    const Configuration& members = *state.members();
-    const auto runs = [&](const NodeId& id) { return isRunning(state.node(id)); };
-    const std::vector<NodeId> voters = votersOf(members);
-    const CommitCheck check(state);
-    const auto isViable = [&](const NodeState& node) {
-        return isRunning(&node) && check.reachesMajority(node.id, node.configurationOr(members));
-    };
-    if (std::ranges::none_of(state.nodes, isViable))
-        return !voters.empty() && !isQuorum(halvesOf(members, state), runs)
-            ? Tr::tr("only %1 of %2 running", "voters")
-                  .arg(std::ranges::count_if(voters, runs), voters.size())
-            : Tr::tr("no majority anywhere");
-    if (awaitsElectionByHand(state))
+    switch (deadlockOf(state)) {
+    case Deadlock::TooFewRunning:
+        return Tr::tr("only %1 of %2 running", "voters")
+            .arg(runningVoters(state).have, runningVoters(state).voters);
+    case Deadlock::NoMajority:
+        return Tr::tr("no majority anywhere");
+    case Deadlock::NoWinner:
+        return Tr::tr("no node can win");
+    case Deadlock::None:
+        break;
+    }
+    const Judge judge(state);
+    if (state.electionsByHand && std::ranges::none_of(state.nodes, [&](const NodeState& node) {
+            return judge.canWinItsElection(node);
+        }))
         return Tr::tr("no leader: click a ring");
     return std::ranges::any_of(state.nodes, isCampaigning) ? Tr::tr("election under way")
                                                            : Tr::tr("no leader");
+}
+
+// It has uncommitted entries, but none from its own term, so it cannot commit them (§5.4.2).
+bool holdsOnlyOldEntries(const ClusterState& state, const NodeState& leader)
+{
+    return leader.log.lastIndex() > std::max(leader.commitIndex, state.highestCommit)
+        && leader.log.lastTerm() < leader.currentTerm;
 }
 
 // What qualifies "can commit".
@@ -148,9 +130,18 @@ bool isStartingUp(const ClusterState& state)
         && state.t < 3 * state.tuning.electionTimeoutMax;
 }
 
-Text cannotCommitWords(const ClusterState& state, const NodeState& leader)
+Deadlock deadlockOf(const ClusterState& state)
 {
-    return raft::index::canCommit(state, leader) ? Text() : blockageOf(state, leader).sentence;
+    const Judge judge(state);
+    if (std::ranges::any_of(state.nodes,
+                            [&](const NodeState& node) { return judge.canWin(node).isPossible(); }))
+        return Deadlock::None;
+    if (!runningVoters(state).isEnough())
+        return Deadlock::TooFewRunning;
+    return std::ranges::any_of(state.nodes,
+                               [&](const NodeState& node) { return judge.reachesMajority(node); })
+        ? Deadlock::NoWinner
+        : Deadlock::NoMajority;
 }
 
 CommitStatus commitStatusOf(const ClusterState& state, const Header& header,
@@ -170,7 +161,7 @@ CommitStatus commitStatusOf(const ClusterState& state, const Header& header,
             committer = &node;
     }
     if (committer == nullptr)
-        return {Cannot, Tr::tr("Cannot commit"), blockageOf(state, *newest).brief};
+        return {Cannot, Tr::tr("Cannot commit"), blockageOf(Judge(state), *newest)};
     if (const auto wait = isKnown && history ? overdueCommit(state, *committer, *history) : std::nullopt)
         return statusOf(*wait);
     return {isKnown ? Can : Unknown,

@@ -22,8 +22,9 @@ struct CommitStatus {
 CommitStatus commitStatusOf(const raft::trace::ClusterState& state, const raft::trace::Header& header,
                             const std::optional<raft::index::CommitHistory>& history = {});
 
-// "S3 cannot commit, because too many disks are stalled." Empty if it can.
-Text cannotCommitWords(const raft::trace::ClusterState& state, const raft::trace::NodeState& leader);
+// What keeps every node from winning an election, in short.
+enum class Deadlock : std::uint8_t { None, TooFewRunning, NoMajority, NoWinner };
+Deadlock deadlockOf(const raft::trace::ClusterState& state);
 // A healthy new cluster is having its first election, so there is nothing to explain yet.
 bool isStartingUp(const raft::trace::ClusterState& state);
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/why/contrast.h"
 
-#include "raftcore/analysis/index/commitcheck.h"
+#include "raftcore/analysis/index/judge.h"
 #include "raftcore/analysis/why/evidence.h"
 
 #include <algorithm>
@@ -75,7 +75,7 @@ Sight nodeSight(const NodeState& node, Symptom::Kind kind)
     if (kind == TermAhead)
         return {Tr::tr("%1 is in term %2").arg(who, text::of(node.currentTerm)), node.currentTerm.value(),
                 Tr::tr("in term %1", "a node is").arg(text::of(node.currentTerm))};
-    if (kind != Unheard && kind != StaysLeader)
+    if (kind != Unheard && kind != Stale)
         return {Tr::tr("%1's commit index is %2").arg(who, text::of(node.commitIndex)),
                 node.commitIndex.value(), text::of(node.commitIndex)};
     if (node.role == Role::Leader)
@@ -111,9 +111,9 @@ Facet facetOf(const Symptom& symptom, const TraceStore& run)
         return progressSight;
     if (symptom.kind == Violation)
         return safetySight;
-    if (symptom.kind == Unstable || symptom.kind == Challenged || symptom.kind == Deposed)
+    if (symptom.kind == Unstable || symptom.kind == Deposed)
         return termSight;
-    if (symptom.kind == NoLeader || symptom.kind == NoMajority || symptom.kind == CannotCommit)
+    if (symptom.kind == NoLeader || symptom.kind == CannotCommit)
         return commitSight;
     return facetOf(symptom.node, symptom.kind);
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/why/ending.h"
 
-#include "raftcore/analysis/index/commitcheck.h"
+#include "raftcore/analysis/index/judge.h"
 #include "raftcore/analysis/why/questions.h"
 #include "raftcore/trace/history.h"
 #include "raftcore/trace/leadership.h"
@@ -38,7 +38,7 @@ bool isVictory(const Event& event)
 bool isElectionPossible(const ClusterState& state)
 {
     return std::any_of(state.nodes.begin(), state.nodes.end(), [&](const NodeState& node) {
-        return isRunning(&node) && raft::index::reachesMajority(state, node);
+        return raft::index::Judge(state).reachesMajority(node);
     });
 }
 
@@ -72,7 +72,7 @@ bool isCutOffSince(raft::Time since, const ClusterState& state, const NodeState&
             || std::holds_alternative<raft::trace::Stopped>(event.body)
             || std::holds_alternative<raft::CommitAdvanced>(event.body);
     };
-    return (!isRunning(&leader) || !raft::index::reachesMajority(state, leader))
+    return !raft::index::Judge(state).reachesMajority(leader)
         && !hasHappenedSince(since, state, store, isChange);
 }
 
@@ -153,7 +153,8 @@ std::optional<Question> questionIfStuck(const ClusterState& state, raft::Time no
 {
     if (state.n == 0 || !isStuck(state, now, store))
         return std::nullopt;
-    for (const Question& question : questionsFor({}, state, *store)) {
+    const raft::index::RunIndex index = indexOf(*store);
+    for (const Question& question : questionsFor({}, Evidence(state, now, *store, index))) {
         // A violation is reported by itself, and neither a fault nor an old leader is what a run is stuck on.
         if (question.ask != Ask::Event && question.ask != Ask::Fault && question.ask != Ask::TwoLeaders)
             return question;

@@ -125,10 +125,8 @@ std::map<NodeId, Talk> Evidence::talks(Category category, const NodeId& asker, s
             return;
         Talk& talk = talks[leg->second.peer];
         Trip& trip = leg->second.isReply ? talk.reply : talk.request;
-        if (leg->second.isReply && !lost) {
-            talk.gotReply = true;
+        if (leg->second.isReply && !lost)
             talk.gotAt = event.n;
-        }
         // A copy that is lost changes nothing where the original has come through.
         if (trip.packet.number != id.number || (lost && trip.fate == Trip::Fate::Delivered))
             return;
@@ -226,32 +224,11 @@ bool isRunning(const NodeState* node)
     return node && node->up && !node->paused;
 }
 
-std::vector<Half> halvesOf(const Configuration& configuration, const ClusterState& state, const NodeId& counter)
-{
-    const bool strict = isOn(state, Rule::StrictMajority, counter);
-    const auto needed = [strict](std::size_t voters) { return strict ? majorityOf(voters) : std::max<std::size_t>(voters / 2, 1); };
-    if (!configuration.isJoint())
-        return {{Half::Which::Only, configuration.voters, needed(configuration.voters.size())}};
-    return {{Half::Which::Old, configuration.outgoing, needed(configuration.outgoing.size())},
-            {Half::Which::New, configuration.voters, needed(configuration.voters.size())}};
-}
-
 std::vector<NodeId> votersOf(const Configuration& configuration)
 {
     std::vector<NodeId> voters = configuration.members();
     std::erase_if(voters, [&](const NodeId& id) { return !configuration.isVoter(id); });
     return voters;
-}
-
-std::size_t countOf(const Half& half, const Counts& counts)
-{
-    return static_cast<std::size_t>(std::count_if(half.voters.begin(), half.voters.end(), counts));
-}
-
-bool isQuorum(const std::vector<Half>& halves, const Counts& counts)
-{
-    return !halves.empty()
-        && std::all_of(halves.begin(), halves.end(), [&](const Half& half) { return !half.voters.empty() && countOf(half, counts) >= half.needed; });
 }
 
 // ------------------------------------------------------------ what stands in the way
@@ -261,30 +238,6 @@ const ActiveFault* blockOf(const ClusterState& state, const NodeId& from, const 
     const Fault* block = raft::index::LinkFaults(state, state.t).effectOn(from, to).stoppedBy;
     const auto found = std::ranges::find(state.faults, block, [](const ActiveFault& active) { return &active.fault; });
     return found == state.faults.end() ? nullptr : &*found;
-}
-
-Text blockWords(const ActiveFault& block, const NodeId& from, const NodeId& to)
-{
-    const Text since = text::clock(block.since);
-    if (const auto* rule = std::get_if<fault::PacketRule>(&block.fault); rule ? rule->deed == PacketDeed::Hold : std::holds_alternative<fault::Hold>(block.fault))
-        return Tr::tr("the link %1 → %2 has been held since %3").arg(text::of(from), text::of(to), since);
-    if (raft::index::dropsPackets(block.fault))
-        return Tr::tr("the link %1 → %2 has dropped every packet since %3").arg(text::of(from), text::of(to), since);
-    if (std::holds_alternative<fault::Partition>(block.fault))
-        return Tr::tr("a partition has separated %1 from %2 since %3").arg(text::of(from), text::of(to), since);
-    return Tr::tr("the link %1 → %2 has been cut since %3").arg(text::of(from), text::of(to), since);
-}
-
-Reason blockReason(const ActiveFault& block, const NodeId& from, const NodeId& to)
-{
-    Text words = blockWords(block, from, to);
-    words = words.capitalized();
-    return {Tr::tr("%1.", "a clause as a sentence").arg(words), {}, block.event, LinkRef{from, to}, {}, Reason::Weight::Blocks};
-}
-
-Text place(Index index, Term term)
-{
-    return index.isZero() ? Tr::tr("index 0 (empty)", "a log ends at") : Tr::tr("index %1 (term %2)", "a log ends at").arg(text::of(index), text::of(term));
 }
 
 namespace {
@@ -318,175 +271,65 @@ Text nodesInRows(const std::vector<NodeId>& list)
     return names.empty() ? text::nodes(list) : Text::list(names);
 }
 
-namespace {
-
-// A start that fails stops a node once more: it is down since the first time after it last ran.
-Reason notUp(const Evidence& evidence, const NodeId& id)
+bool leads(const NodeState* node)
 {
-    const Evidence::Events stops = evidence.all<Stopped>(id);
-    const std::uint64_t last = evidence.last(stops), ran = evidence.last(evidence.all<trace::Started, TimerSet>(id));
-    const std::uint64_t n = ran == 0 ? last : evidence.first(stops, ran + 1, last);
-    const auto stopped = evidence.as<Stopped>(n), again = evidence.as<Stopped>(last);
-    const Text who = text::of(id), since = text::clock(evidence.timeOf(n));
-    const Text words = !stopped || !again ? Tr::tr("%1 is down.").arg(who)
-                        : n == last          ? Tr::tr("%1 has been down since %2: %3.").arg(who, since, Narrator::why(stopped->why))
-                                             : Tr::tr("%1 has been down since %2: %3. A restart failed at %4: %5.", "who, when, why, when, why")
-                                                   .arg(who, since, Narrator::why(stopped->why), text::clock(evidence.timeOf(last)), Narrator::why(again->why));
-    return {words, {}, n, NodeRef{id}, {}, Reason::Weight::Blocks};
+    return node && node->up && node->role == Role::Leader;
 }
 
-} // namespace
-
-Reason notRunning(const Evidence& evidence, const NodeState& node)
-{
-    const NodeId id = node.id;
-    if (!node.up)
-        return notUp(evidence, id);
-    const std::uint64_t n = evidence.last(evidence.all<Paused>(id));
-    const Text words = n == 0 ? Tr::tr("%1 is paused, so its incoming messages are queued.").arg(text::of(id))
-                                 : Tr::tr("%1 has been paused since %2, so its incoming messages are queued.").arg(text::of(id), text::clock(evidence.timeOf(n)));
-    return {words, {}, n, NodeRef{id}, {}, Reason::Weight::Blocks};
-}
-
-// Its own configuration has it as a voter, and yet it is none.
 bool leadsItsTerm(const NodeState& node)
 {
-    return node.up && node.role == Role::Leader && node.leader == node.id;
+    return leads(&node) && node.leader == node.id;
 }
 
-bool hasLostDisk(const NodeState* node)
+const raft::index::Reign* lastReign(const Evidence& evidence, std::uint64_t n, const NodeId& node)
 {
-    return node && node->hasLostDisk();
+    const auto& all = evidence.run.timeline().leadership().reigns();
+    const auto later = std::ranges::upper_bound(all, n, {}, &raft::index::Reign::elected);
+    const auto found = std::find_if(std::reverse_iterator(later), all.rend(), [&](const auto& each) { return node.isEmpty() || each.leader == node; });
+    return found != all.rend() ? &*found : nullptr;
 }
 
-Reason notInConfiguration(const NodeId& node, const NodeId& leader)
+std::uint64_t endOf(const Evidence& evidence, const raft::index::Reign& reign)
 {
-    return {Tr::tr("%1 is not in %2's configuration, so %2 does not replicate to it.").arg(text::of(node), text::of(leader)), cite::paper("6"), 0, NodeRef{leader}, {}, Reason::Weight::Blocks};
+    return reign.ended <= evidence.state.n ? reign.ended : 0;
 }
 
-Reason lostDisk(const NodeId& node)
+Configuration configurationAt(const Evidence& evidence, const NodeId& node, std::uint64_t n)
 {
-    return {Tr::tr("%1 lost its disk and does not count toward a majority until it has recovered.").arg(text::of(node)), {}, 0, NodeRef{node}, {}, Reason::Weight::Blocks};
+    const auto taken = evidence.as<ConfigurationTaken>(evidence.all<ConfigurationTaken>(node).before(n));
+    return taken ? taken->configuration : evidence.store.header().configuration;
 }
 
-const ActiveFault* stallOf(const ClusterState& state, const NodeId& node)
+bool wasOn(const Evidence& evidence, Rule rule, const trace::Event& at)
 {
-    return isOn(state, Rule::DurableVote, node) ? faultOf<fault::StallDisk>(state, node) : nullptr;
+    const auto switchesIt = [&](const trace::Event& event) { return std::get<RuleSwitched>(event.body).name == toString(rule) && (event.node.isEmpty() || event.node == at.node); };
+    const auto switched = evidence.as<RuleSwitched>(evidence.last(evidence.all<RuleSwitched>(), {}, switchesIt, at.n));
+    return switched ? switched->on : std::ranges::count(evidence.store.header().rulesOff, toString(rule)) == 0;
 }
 
-Reason stalledDisk(const ActiveFault& stall, const NodeId& node)
+Duration usualVoteTime(const Evidence& evidence)
 {
-    return {Tr::tr("%1 cannot vote: its disk has been stalled since %2.").arg(text::of(node), text::clock(stall.since)), cite::dissertation("3.8"), stall.event, NodeRef{node}, Rule::DurableVote,
-            Reason::Weight::Blocks};
+    const Header& header = evidence.store.header();
+    return 2 * (header.delay + header.jitter + header.diskLatency);
 }
 
-Reason ruleOff(const ClusterState& state, Rule rule, const NodeId& node)
+Duration usualReplicationTime(const Evidence& evidence)
 {
-    // What goes wrong without a liveness rule is one story among several, which may not be this run's.
-    const bool isOfSafety = std::ranges::find(allRules(), rule, &RuleInfo::rule)->harm == Harm::Safety;
-    const Text about = isOfSafety ? rules::without(rule) : Tr::tr("It says: %1", "a rule").arg(rules::what(rule));
-    const Text words = isOn(state, rule, {}) && !isOn(state, rule, node) ? Tr::tr("The rule “%1” is off on %2. %3").arg(rules::title(rule), text::of(node), about)
-                                                                            : Tr::tr("The rule “%1” is off. %2").arg(rules::title(rule), about);
-    return {words, rules::firstCitation(rule), 0, {}, rule, Reason::Weight::Plain};
+    const Header& header = evidence.store.header();
+    return 3 * (header.delay + header.jitter + header.diskLatency) + evidence.state.tuning.heartbeatInterval / 2;
 }
 
-Reason eventReason(const Evidence& evidence, const trace::Event& event)
+Duration usualTimeout(const Evidence& evidence)
 {
-    const Story story = evidence.narrator().tell(event);
-    const Text words = Tr::tr("%1: %2 %3.", "time, who, what happened").arg(text::clock(event.t), story.subject, story.sentence);
-    return {words, story.citation, event.n, EventRef{event.n}, {}, Reason::Weight::Plain};
-}
-
-Text told(const Story& story)
-{
-    const std::string words = Tr::tr("%1 %2.", "who, what happened").arg(story.subject, story.sentence);
-    const Text sentence = Text(words.substr(words.starts_with(' ') ? 1 : 0)).capitalized();
-    return sentence;
-}
-
-void addOnce(std::vector<Reason>& reasons, const Reason& reason)
-{
-    if (std::find(reasons.begin(), reasons.end(), reason) == reasons.end())
-        reasons.push_back(reason);
+    constexpr int maxRounds = 20;
+    const Duration round = usualReplicationTime(evidence);
+    return std::clamp(evidence.state.tuning.electionTimeoutMax, round, maxRounds * round);
 }
 
 void addSentence(Text& text, const Text& sentence)
 {
     if (!text.contains(sentence) && !sentence.isEmpty())
         text = text.isEmpty() ? sentence : Tr::tr("%1 %2", "two sentences").arg(text, sentence);
-}
-
-void beginWith(Answer& answer, const Text& pattern)
-{
-    if (!answer.pattern.isEmpty() || pattern.isEmpty() || answer.verdict.contains(pattern))
-        return;
-    answer.pattern = pattern;
-    addSentence(answer.verdict, std::exchange(answer.verdict, pattern));
-}
-
-void leadWith(Answer& answer, const Text& story)
-{
-    if (story.isEmpty())
-        return;
-    answer.pattern = story;
-    addSentence(answer.verdict, std::exchange(answer.verdict, story));
-}
-
-namespace {
-
-// A sentence ends with a full stop and a blank, or with the full stop of Chinese.
-TextList sentencesOf(std::string_view words)
-{
-    constexpr std::string_view stop = ". ", wideStop = "。";
-    TextList sentences;
-    while (!words.empty()) {
-        const std::size_t narrow = words.find(stop), wide = words.find(wideStop);
-        const std::size_t length = narrow < wide ? narrow + 1 : wide < narrow ? wide + wideStop.size() : words.size();
-        sentences.emplace_back(words.substr(0, length));
-        words.remove_prefix(narrow < wide ? narrow + stop.size() : length);
-    }
-    return sentences;
-}
-
-Text withoutRepeats(const Text& words)
-{
-    const TextList all = sentencesOf(words);
-    TextList kept;
-    for (const Text& sentence : all) {
-        if (std::ranges::find(kept, sentence) == kept.end())
-            kept.push_back(sentence);
-    }
-    if (kept.size() == all.size())
-        return words;
-    Text joined;
-    for (const Text& sentence : kept)
-        addSentence(joined, sentence);
-    return joined;
-}
-
-} // namespace
-
-void dropRepeats(Answer& answer)
-{
-    for (Text* words : {&answer.verdict, &answer.help, &answer.limit})
-        *words = withoutRepeats(*words);
-    for (Reason& reason : std::exchange(answer.reasons, {})) {
-        const bool isTold = std::ranges::count(answer.reasons, reason.sentence, &Reason::sentence) > 0
-            || (!reason.experiment && answer.verdict.contains(reason.sentence));
-        if (!isTold)
-            answer.reasons.push_back(std::move(reason));
-    }
-}
-
-void continueWith(Answer& answer, const Answer& next)
-{
-    if (answer.verdict.isEmpty())
-        answer.pattern = next.pattern;
-    addSentence(answer.verdict, next.verdict);
-    for (const Reason& reason : next.reasons)
-        addOnce(answer.reasons, reason);
-    addSentence(answer.help, next.help);
-    addSentence(answer.limit, next.limit);
 }
 
 Text Reason::toText() const

@@ -22,7 +22,6 @@ struct Memory {
         std::uint64_t to = 0; // … up to this event
     };
     std::map<std::string, Found> found;
-    std::pair<std::uint64_t, Answer> span; // the last answer about a time range, and the last event that it covers
     std::any diagnosis; // what the diagnosis has read of another program's run
 };
 
@@ -39,8 +38,7 @@ struct Trip {
 // What was asked of a node, and what it answered; the newest of each.
 struct Talk {
     Trip request, reply;
-    bool gotReply = false;     // one of its answers arrived
-    std::uint64_t gotAt = 0;   // n of that
+    std::uint64_t gotAt = 0; // the last event at which one of its answers arrived
 };
 
 // A packet whose beginning, and maybe end, was found.
@@ -99,7 +97,7 @@ public:
     const raft::trace::TraceStore& store;
     const raft::index::RunIndex& run;
     Memory* const memory; // may be null
-    Prover prover;        // without one, every cause is an estimate
+    Prover prover;        // without one, no cause is named
 
 private:
     Events select(bool (raft::index::EventClass::*isKind)() const, const raft::NodeId& node) const;
@@ -114,26 +112,14 @@ struct Tr {
 bool isOn(const raft::trace::ClusterState& state, raft::Rule rule, const raft::NodeId& node); // an empty node: the cluster
 bool isAmong(const std::vector<raft::NodeId>& nodes, const raft::NodeId& node);
 bool isCampaigning(const raft::trace::NodeState& node);
+bool leads(const raft::trace::NodeState* node); // up, and in the role of leader
 bool leadsItsTerm(const raft::trace::NodeState& node); // A leader adopts a higher term one event before it steps down.
 bool isRunning(const raft::trace::NodeState* node); // up, and not paused
 
-// The voters that decide: two halves while a configuration is joint, else one.
-struct Half {
-    enum class Which : std::uint8_t { Only, Old, New };
-    Which which = Which::Only;
-    std::vector<raft::NodeId> voters;
-    std::size_t needed = 0;
-};
-std::vector<Half> halvesOf(const raft::Configuration& configuration, const raft::trace::ClusterState& state, const raft::NodeId& counter = {});
 std::vector<raft::NodeId> votersOf(const raft::Configuration& configuration); // of both halves, each once
-using Counts = std::function<bool(const raft::NodeId&)>;
-std::size_t countOf(const Half& half, const Counts& counts);
-bool isQuorum(const std::vector<Half>& halves, const Counts& counts);
 
 // What keeps messages from coming through from one node to the other; null when nothing does.
 const raft::trace::ActiveFault* blockOf(const raft::trace::ClusterState& state, const raft::NodeId& from, const raft::NodeId& to);
-Text blockWords(const raft::trace::ActiveFault& block, const raft::NodeId& from, const raft::NodeId& to);
-Reason blockReason(const raft::trace::ActiveFault& block, const raft::NodeId& from, const raft::NodeId& to);
 template <class Kind>
 const raft::trace::ActiveFault* faultOf(const raft::trace::ClusterState& state, const raft::NodeId& node)
 {
@@ -144,30 +130,18 @@ const raft::trace::ActiveFault* faultOf(const raft::trace::ClusterState& state, 
     return nullptr;
 }
 
-Text place(raft::Index index, raft::Term term); // "index 7 (term 3)"
 Text nodesInRows(const std::vector<raft::NodeId>& list); // "S1, S3"; of many in a row the ends only, "S1–S25"
-// "S4 has been down since 12.4 s: it was killed"; "S4 is paused …"
-Reason notRunning(const Evidence& evidence, const raft::trace::NodeState& node);
-// It came up with an empty disk, and counts for no majority until it has caught up.
-bool hasLostDisk(const raft::trace::NodeState* node);
-Reason lostDisk(const raft::NodeId& node);
-Reason notInConfiguration(const raft::NodeId& node, const raft::NodeId& leader);
-// A vote waits for the disk: one that stalls gives none.
-const raft::trace::ActiveFault* stallOf(const raft::trace::ClusterState& state, const raft::NodeId& node);
-Reason stalledDisk(const raft::trace::ActiveFault& stall, const raft::NodeId& node);
-Reason ruleOff(const raft::trace::ClusterState& state, raft::Rule rule, const raft::NodeId& node); // that it is; tellRulesOff() names it as a cause
-Reason eventReason(const Evidence& evidence, const raft::trace::Event& event); // its time and its sentence
-
-Text told(const Story& story); // "S5 → S3 was lost: …" as a sentence of its own
-void addOnce(std::vector<Reason>& reasons, const Reason& reason);
 void addSentence(Text& text, const Text& sentence);
-// Puts the sentence that names the pattern before the rest of the verdict, unless it has one.
-void beginWith(Answer& answer, const Text& pattern);
-// Puts a sentence before the rest of the verdict, and makes it the pattern, even if the answer has one.
-void leadWith(Answer& answer, const Text& story);
-// Keeps only the first of each sentence and reason, because the parts of an answer may rest on the same fact.
-void dropRepeats(Answer& answer);
-// Continues an answer with the answer to the next "why?".
-void continueWith(Answer& answer, const Answer& next);
+
+// The newest leadership that began by event n, of this node or of any. Null if there is none.
+const raft::index::Reign* lastReign(const Evidence& evidence, std::uint64_t n, const raft::NodeId& node = {});
+std::uint64_t endOf(const Evidence& evidence, const raft::index::Reign& reign); // 0 while it lasts
+raft::Configuration configurationAt(const Evidence& evidence, const raft::NodeId& node, std::uint64_t n);
+bool wasOn(const Evidence& evidence, raft::Rule rule, const raft::trace::Event& at); // for the event's node
+// A generous bound on how long a healthy follower takes to acknowledge an entry.
+raft::Duration usualReplicationTime(const Evidence& evidence);
+raft::Duration usualVoteTime(const Evidence& evidence); // at most, with both disk writes
+// An election timeout, but not one that is so long that it is never meant to expire.
+raft::Duration usualTimeout(const Evidence& evidence);
 
 } // namespace ui::why

@@ -3,6 +3,7 @@
 
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/why/entries.h"
+#include "raftcore/analysis/why/recovery.h"
 #include "raftcore/analysis/why/start.h"
 
 #include <algorithm>
@@ -37,11 +38,8 @@ Text brokenGuarantee(const Evidence& evidence)
     const auto losesWrites = [&](const raft::index::FaultSpan& span) {
         return span.began <= state.n && isOutsideModel(span.fault);
     };
-    const auto isForced = [](const trace::Event& event) {
-        return std::get<AdminGiven>(event.body).what == "force-recovery";
-    };
     if (std::ranges::any_of(evidence.run.timeline().faults(), losesWrites)
-        || evidence.last(evidence.all<AdminGiven>(), "forced", isForced) != 0)
+        || lastForcedRecovery(evidence) != 0)
         return Tr::tr("Entries are not judged, because durable data may have been lost in this run.");
     return {};
 }
@@ -57,7 +55,7 @@ Text unsoundDisk(const Evidence& evidence)
         const bool isDamaged = std::holds_alternative<fault::TearWrites>(span.fault)
             || std::holds_alternative<fault::Rot>(span.fault);
         const bool isWiped = std::holds_alternative<fault::Wipe>(span.fault)
-            && (hasLostDisk(node) || node->disk.log.lastIndex().isZero());
+            && (node->hasLostDisk() || node->disk.log.lastIndex().isZero());
         if (isWiped || (isDamaged && span.actsAt(evidence.state.n)))
             return Tr::tr("Only committed entries are judged, because the disk of %1 is wiped or damaged, or "
                           "tears writes.")
@@ -91,37 +89,21 @@ bool areMembersChanging(const ClusterState& state, const RunProspects& run)
         || std::ranges::any_of(state.inFlight, carriesOne);
 }
 
-Text briefWords(Fate fate, Index index)
+Claim fateClaim(Fate fate, const NodeState& node, Index index)
 {
-    const Text words = fate == Fate::Safe
-        ? Tr::tr("Entry %1 is safe, although no leader of this run has committed it yet.")
-        : fate == Fate::Open
-        ? Tr::tr("Entry %1 is open: it can still be committed, and it can still be overwritten.")
-        : fate == Fate::Doomed ? Tr::tr("Entry %1 is doomed: it can never be committed.")
-                               : Tr::tr("It is undecided what becomes of entry %1.");
-    return words.arg(text::of(index));
+    return (fate == Fate::Safe ? says::safe : fate == Fate::Open ? says::open : says::doomed)(index, node.id);
 }
 
-void tellWhoKnows(const ClusterState& state, Index index, Answer& answer)
+void tellWhoKnows(Draft& draft, const NodeState& holder, Index index)
 {
-    std::vector<NodeId> knowing;
-    for (const NodeState& node : state.nodes) {
+    Nodes knowing;
+    for (const NodeState& node : draft.state.nodes) {
         if (node.up && node.commitIndex >= index)
             knowing.push_back(node.id);
     }
-    beginWith(answer, Tr::tr("Entry %1 is safe, because it is committed.").arg(text::of(index)));
-    addSentence(
-        answer.verdict,
-        knowing.empty()
-            ? Tr::tr(
-                  "No running node knows that now, because a node forgets its commit index when it crashes.")
-            : Tr::tr("These nodes know that: %1.").arg(nodesInRows(knowing)));
-    answer.reasons.push_back({Tr::tr("Every later leader has every committed entry."),
-                              cite::paper("5.4"),
-                              0,
-                              {},
-                              Rule::ElectionRestriction,
-                              Reason::Weight::Helps});
+    draft.say(says::committedAndSafe(index, holder.id));
+    if (!knowing.empty())
+        draft.say(says::knownCommitted(knowing, index));
 }
 
 } // namespace
@@ -179,15 +161,18 @@ Fate RunFates::fateOf(const NodeState& node, Index index)
     return m_fates->judge({node.log.at(index)->term.value(), index.value()}).fate;
 }
 
-Reason RunFates::futureReason(const position::Future& future, position::EntryId entry, bool keeps) const
+void RunFates::tellFuture(Draft& draft, const position::Future& future, const EntryRef& ref, bool keeps) const
 {
     TextList sentences = m_run->preludes[future.start];
     sentences.push_back(position::Fates::storyOf(
         future, keeps, [this](std::size_t i) { return text::of(m_run->voters[i]); }));
-    Reason reason{
-        {}, cite::paper("5.4.2"), 0, {}, {}, keeps ? Reason::Weight::Helps : Reason::Weight::Blocks};
+    Text story;
     for (const Text& sentence : sentences)
-        addSentence(reason.sentence, sentence);
+        addSentence(story, sentence);
+    Claim claim = (keeps ? says::keepingFuture : says::losingFuture)(story, ref.index, ref.node);
+    const position::EntryId entry{draft.state.node(ref.node)->log.at(ref.index)->term.value(),
+                                  ref.index.value()};
+
     position::Position start;
     bool areNamesKept = m_run->base.index == 0;
     for (std::size_t i = 0; areNamesKept && i < m_run->voters.size(); ++i) {
@@ -196,68 +181,47 @@ Reason RunFates::futureReason(const position::Future& future, position::EntryId 
         areNamesKept = m_run->voters[i] == position::idOf(i);
     }
     if (areNamesKept && position::isWithinLimits(start))
-        reason.future = {start,
-                         keeps ? position::Demonstration::Kind::Keeps : position::Demonstration::Kind::Loses,
-                         entry};
-    return reason;
+        claim.future = {start,
+                        keeps ? position::Demonstration::Kind::Keeps : position::Demonstration::Kind::Loses,
+                        entry};
+    draft.say(claim);
 }
 
-void RunFates::answer(const NodeState& node, Index index, Answer& answer)
+void RunFates::answer(Draft& draft, const NodeState& node, Index index)
 {
     const Fate fate = fateOf(node, index);
     const bool isInTree = m_fates && index.value() > m_run->base.index && m_run->hasBase(node.log);
     if (isCommitted(node, index) || (fate == Fate::Safe && !isInTree))
-        return tellWhoKnows(m_evidence.state, index, answer);
-    beginWith(answer, briefWords(fate, index));
-    if (!m_fates) {
-        addSentence(answer.verdict, m_unjudged);
-    } else if (!isInTree) {
-        addSentence(answer.verdict,
-                    fate == Fate::Doomed
-                        ? Tr::tr("It conflicts with the committed log, which reaches index %1.")
-                              .arg(m_run->base.index)
-                        : Tr::tr("Its index is committed, but the other nodes have only a snapshot of it, "
-                                 "which does not show the entry."));
-    } else {
-        const position::EntryId entry{node.log.at(index)->term.value(), index.value()};
-        const position::Judgement judgement = m_fates->judge(entry);
-        if (fate == Fate::Safe || fate == Fate::Doomed)
-            answer.reasons.push_back(
-                {m_fates->proofOf(fate, [this](std::size_t i) { return text::of(m_run->voters[i]); }),
-                 cite::paper("5.4.1"),
-                 0,
-                 {},
-                 Rule::ElectionRestriction,
-                 Reason::Weight::Plain});
-        else if (fate == Fate::Undecided)
-            addSentence(answer.verdict, position::Fates::undecidedWords());
-        if (judgement.keeps)
-            answer.reasons.push_back(futureReason(*judgement.keeps, entry, true));
-        if (judgement.loses)
-            answer.reasons.push_back(futureReason(*judgement.loses, entry, false));
-        answer.limit =
-            Tr::tr("This allows for any crash, restart or partition, and for the sitting leaders, the "
-                   "packets in flight "
-                   "and unfinished writes. It assumes that no disk fails and no old packet is replayed.");
+        return tellWhoKnows(draft, node, index);
+    if (fate == Fate::Undecided) {
+        draft.withholdVerdict(Tr::tr("It is undecided what becomes of entry %1.").arg(text::of(index)));
+        return draft.limit(!m_fates       ? m_unjudged
+                               : isInTree ? position::Fates::undecidedWords()
+                                          : Tr::tr("Its index is committed, but the other nodes have only a "
+                                                   "snapshot of it, which does not show the entry."));
     }
+    draft.say(fateClaim(fate, node, index));
+    if (!isInTree)
+        return draft.say(says::provenFate(
+            Tr::tr("It conflicts with the committed log, which reaches index %1.").arg(m_run->base.index),
+            index, node.id));
+    const position::Judgement judgement = m_fates->judge({node.log.at(index)->term.value(), index.value()});
+    if (fate != Fate::Open)
+        draft.say(says::provenFate(
+            m_fates->proofOf(fate, [this](std::size_t i) { return text::of(m_run->voters[i]); }), index,
+            node.id));
+    if (judgement.keeps)
+        tellFuture(draft, *judgement.keeps, {node.id, index}, true);
+    if (judgement.loses)
+        tellFuture(draft, *judgement.loses, {node.id, index}, false);
+    draft.limit(Tr::tr(
+        "This allows for any crash, restart or partition, but not for a failing disk or a replayed packet."));
 }
 
-void answerFate(const Evidence& evidence, const EntryRef& entry, Answer& answer)
+void tellFateBriefly(Draft& draft, const NodeState& node, Index index)
 {
-    const NodeState& node = *evidence.state.node(entry.node);
-    if (node.log.contains(entry.index))
-        RunFates(evidence).answer(node, entry.index, answer);
-    else
-        answerRemoved(evidence, entry, answer);
-}
-
-bool tellFateBriefly(const Evidence& evidence, const EntryRef& entry, std::vector<Reason>& reasons)
-{
-    const Fate fate = RunFates(evidence).fateOf(*evidence.state.node(entry.node), entry.index);
-    if (fate != Fate::Undecided)
-        reasons.push_back(
-            {briefWords(fate, entry.index), cite::paper("5.4"), 0, entry, {}, Reason::Weight::Plain});
-    return fate != Fate::Undecided;
+    if (const Fate fate = RunFates(draft.evidence).fateOf(node, index); fate != Fate::Undecided)
+        draft.say(fateClaim(fate, node, index));
 }
 
 } // namespace ui::why

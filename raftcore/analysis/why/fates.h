@@ -6,6 +6,8 @@
 
 namespace ui::why {
 
+class Draft;
+
 // What becomes of the entries at one moment of a run. The evidence must outlive it.
 class RunFates {
 public:
@@ -13,14 +15,14 @@ public:
 
     raft::position::Fate fateOf(const raft::trace::NodeState& node,
                                 raft::Index index); // of an entry in its log
-    void answer(const raft::trace::NodeState& node, raft::Index index, Answer& answer);
+    void answer(Draft& draft, const raft::trace::NodeState& node, raft::Index index);
 
 private:
     [[nodiscard]] bool isCommitted(const raft::trace::NodeState& node, raft::Index index);
     [[nodiscard]] raft::position::Fate fateBesideBase(const raft::trace::NodeState& node,
                                                       raft::Index index) const;
-    [[nodiscard]] Reason futureReason(const raft::position::Future& future, raft::position::EntryId entry,
-                                      bool keeps) const;
+    void tellFuture(Draft& draft, const raft::position::Future& future, const EntryRef& ref,
+                    bool keeps) const;
 
     const Evidence& m_evidence;
     Text m_unjudged;             // why uncommitted entries are not judged; empty if they are
@@ -30,8 +32,7 @@ private:
     std::map<raft::NodeId, raft::Index> m_committed;
 };
 
-void answerFate(const Evidence& evidence, const EntryRef& entry, Answer& answer);
-// One line for an answer about an uncommitted entry. False if its fate is undecided.
-bool tellFateBriefly(const Evidence& evidence, const EntryRef& entry, std::vector<Reason>& reasons);
+// One line for an answer about an uncommitted entry, unless its fate is undecided.
+void tellFateBriefly(Draft& draft, const raft::trace::NodeState& node, raft::Index index);
 
 } // namespace ui::why

@@ -1,15 +1,9 @@
 // SPDX-License-Identifier: MIT
-// Answers about what is most likely to surprise: a fault, a warning sign, and two leaders.
-#include "raftcore/analysis/why/causes.h"
-#include "raftcore/analysis/why/claims.h"
-#include "raftcore/analysis/why/commitstatus.h"
-#include "raftcore/analysis/why/disruptions.h"
-#include "raftcore/analysis/why/entries.h"
-#include "raftcore/analysis/why/events.h"
-#include "raftcore/analysis/why/faultwords.h"
+// What a fault does to the cluster, a node or a link.
+#include "raftcore/analysis/why/answers.h"
+
 #include "raftcore/analysis/why/leader.h"
-#include "raftcore/analysis/why/memberchange.h"
-#include "raftcore/analysis/why/noleader.h"
+#include "raftcore/analysis/why/predictions.h"
 #include "raftcore/analysis/why/unseating.h"
 #include "raftcore/trace/leadership.h"
 
@@ -22,112 +16,94 @@ using namespace raft::trace;
 
 namespace {
 
-void tellFault(const Evidence& evidence, const ActiveFault& fault, Answer& answer)
+constexpr Count timedCommits = 15;
+
+// The median time from append to commit, of the last commits among these events.
+std::optional<Duration> commitTime(const Evidence& evidence, std::uint64_t from, std::uint64_t to)
 {
-    Reason reason = faultReason(fault);
-    addSentence(answer.verdict, reason.sentence);
-    const std::uint64_t command = commandOf(evidence, fault);
-    if (command == 0 || !evidence.run.knows(Known::Inputs))
-        return;
-    const Text change = Tr::tr("without %1", "faults").arg(faultNames({fault.fault}));
-    reason.sentence = Tr::tr("To see what it changes, compare this run with one %1.", "a change").arg(change);
-    reason.weight = Reason::Weight::Plain;
-    reason.experiment = Experiment{{command - 1, evidence.state.n, {command}}, change};
-    answer.reasons.push_back(reason);
+    const Evidence::Events commits = evidence.all(raft::index::Milestone::Commit);
+    std::vector<Duration> times;
+    for (std::uint64_t n = commits.before(to + 1); n > from && times.size() < timedCommits;
+         n = commits.before(n)) {
+        const Event commit = *evidence.event(n);
+        const auto isOfIt = [&](const Event& each) {
+            return std::get<EntryAppended>(each.body).index == std::get<CommitAdvanced>(commit.body).to;
+        };
+        if (const std::uint64_t appended =
+                evidence.last(evidence.all<EntryAppended>(commit.node), {}, isOfIt, n);
+            appended > from)
+            times.push_back(commit.t - evidence.timeOf(appended));
+    }
+    constexpr std::size_t fewest = 3; // for a median
+    std::ranges::sort(times);
+    return times.size() >= fewest ? std::optional(times[times.size() / 2]) : std::nullopt;
 }
 
-// How the cluster is doing under all of its faults.
-void tellEffect(const Evidence& evidence, Answer& answer)
+// The leader can commit, so the fault may still have cost an election, or slow the commits down.
+void tellMildEffect(Draft& draft, const NodeState& leader, const ActiveFault& fault)
 {
-    const ClusterState& state = evidence.state;
-    const NodeState* leader = leaderInForce(state);
-    if (leader == nullptr) {
-        addSentence(answer.verdict, Tr::tr("There is no leader."));
-        tellNoLeader(evidence, answer);
-        return;
+    const Evidence& evidence = draft.evidence;
+    const raft::index::Reign* then = lastReign(evidence, fault.event);
+    // With a later change, what has happened since may not be this fault's doing.
+    const bool isLatest = evidence.last(evidence.all<FaultBegan, FaultHealed>()) == fault.event;
+    const auto before = commitTime(evidence, 0, fault.event);
+    const auto after = before && isLatest ? commitTime(evidence, fault.event, draft.state.n) : std::nullopt;
+    if (!after || draft.judge.canCommit(leader).verdict == raft::index::Ruling::Yes)
+        tellWhetherItCommits(draft, leader);
+    if (after)
+        draft.say(says::commitTimes(*after, *before, {fault.event}, timedCommits));
+    const auto isOverdue = [&](const PendingRequest& each) {
+        return evidence.playhead - each.askedAt > draft.state.tuning.electionTimeoutMax;
+    };
+    if (const auto overdue = std::ranges::count_if(draft.state.requests, isOverdue); overdue > 0 && isLatest)
+        draft.say(says::overdueRequests(static_cast<Count>(overdue)));
+    if (then != nullptr && then->term < leader.currentTerm
+        && (endOf(evidence, *then) == 0 || then->ended > fault.event)) {
+        if (evidence.timeOf(then->ended) == fault.since)
+            tellEndOfLeadership(draft, *then);
+        blameEndOfLeadership(draft, *then);
     }
-    const Text who = text::of(leader->id);
-    Diagnosis next = diagnose(evidence, majorityGoal(evidence, *leader, leader->log.lastIndex().next()),
-                              {state.n, state.n});
-    Text effect = cannotCommitWords(state, *leader);
-    if (effect.isEmpty())
-        effect = transferWords(*leader);
-    if (effect.isEmpty())
-        effect = next.isEmpty() ? Tr::tr("%1 can still commit, because a majority replies in time.").arg(who)
-            : next.estimate.takes == never ? Tr::tr("Leader %1 cannot commit new entries.").arg(who)
-                                           : Tr::tr("Commits are slow: %1 needs an estimated %2 for each.")
-                                                 .arg(who, waitWords(next.estimate.takes));
-    if (answer.question.ask == Ask::Fault)
-        beginWith(answer, effect);
-    addSentence(answer.verdict, effect);
-    const bool isSlow = next.estimate.takes != never;
-    if (isSlow) // Each of them would save a little time, without being a cause.
-        next.others.clear();
-    tellDiagnosis(evidence, next,
-                  lastingSymptom(evidence, isSlow ? Symptom::Kind::SlowCommit : Symptom::Kind::CannotCommit),
-                  answer);
-    addSentence(answer.verdict, blockedChangeWords(state));
-    for (const NodeState& node : state.nodes) {
-        if (const ActiveFault* block = blockOf(state, leader->id, node.id);
-            block != nullptr && &node != leader)
-            answer.reasons.push_back(blockReason(*block, leader->id, node.id));
-    }
-}
+    const std::vector<raft::index::NodeObstacle> voters = draft.judge.canCommit(leader).voters;
+    const auto missesOnlyHeartbeats = [&](const auto& voter) {
+        return voter.counts() && !draft.judge.hears(voter.node, leader).counts();
+    };
+    if (std::ranges::any_of(voters, missesOnlyHeartbeats))
+        tellWhoHears(draft, leader);
+    else if (std::ranges::count(voters, &fault.fault, &raft::index::NodeObstacle::fault) == 0)
+        tellFault(draft, fault.fault);
+    tellObstacles(draft, leader.id, voters);
+    if (isLatest)
+        tellFailedPreVote(draft, leader, fault.event);
+    // Before one timeout has passed, it is too early to say that nothing comes of the fault.
+    if (evidence.last(evidence.all<VoteDecided>()) < fault.event
+        && evidence.playhead - fault.since > draft.state.tuning.electionTimeoutMax)
+        draft.say(says::noElectionSince({fault.event}));
 
-// The Lab has confirmed causes of the cluster's trouble, and the fault of this command is none of them.
-bool blamesOnlyOthers(const Answer& answer, std::uint64_t command)
-{
-    bool hasCause = false;
-    for (const Reason& reason : answer.reasons) {
-        if (reason.experiment && std::ranges::count(reason.experiment->change.without, command) > 0)
-            return false;
-        hasCause = hasCause || reason.experiment;
-    }
-    return hasCause && command != 0;
-}
-
-void tellTolerated(const Evidence& evidence, const ActiveFault& fault, Answer& answer)
-{
-    const NodeState* leader = leaderInForce(evidence.state);
-    if (leader != nullptr && cannotCommitWords(evidence.state, *leader).isEmpty())
-        leadWith(answer, toleratedWords(evidence, fault, *leader));
+    const Symptom slow{.kind = Symptom::Kind::SlowCommit,
+                       .node = leader.id,
+                       .term = leader.currentTerm,
+                       .from = evidence.playhead,
+                       .until = evidence.playhead + 2 * usualTimeout(evidence),
+                       .tolerated = usualReplicationTime(evidence)};
+    draft.blame({slow, draft.state.n, draft.state.n, draft.state.n});
 }
 
 } // namespace
 
-void answerFault(const Evidence& evidence, FaultId id, Answer& answer)
+void answerFault(Draft& draft, const ActiveFault& fault)
 {
-    const auto fault = std::ranges::find(evidence.state.faults, id, &ActiveFault::id);
-    if (fault == evidence.state.faults.end()) {
-        answer.verdict = Tr::tr("This fault is not active at the playhead.");
-        return;
+    const NodeState* leader = leaderInForce(draft.state);
+    const bool isMild = leader != nullptr && draft.judge.canCommit(*leader).isPossible();
+    if (isMild) {
+        tellMildEffect(draft, *leader, fault);
+    } else if (leader != nullptr) {
+        answerCannotCommit(draft, *leader);
+    } else {
+        draft.say(says::leaderless());
+        answerNoLeader(draft);
     }
-    Answer effect;
-    effect.question = answer.question;
-    tellEffect(evidence, effect);
-    Answer own;
-    tellFault(evidence, *fault, own);
-    if (blamesOnlyOthers(effect, commandOf(evidence, *fault))) {
-        addSentence(effect.verdict,
-                    Tr::tr("These causes do not include %1.", "a fault, as after “without”")
-                        .arg(faultNames({fault->fault})));
-        own.verdict.clear();
-        continueWith(answer, effect);
-    }
-    continueWith(answer, own);
-    if (const std::uint64_t elected = lastElected(evidence);
-        elected > fault->event && leaderInForce(evidence.state) != nullptr) {
-        Answer loss;
-        const Text story = tellLeaderLoss(evidence, lastElected(evidence, elected - 1), loss);
-        loss.help.clear();
-        if (std::ranges::count(loss.reasons, fault->event, &Reason::event) > 0) // This fault is its cause.
-            leadWith(answer, story);
-        continueWith(answer, loss);
-        tellOverlap(evidence, elected, answer);
-    }
-    beginWith(answer, effect.pattern);
-    continueWith(answer, effect);
-    tellTolerated(evidence, *fault, answer);
+    if (const auto* span = draft.evidence.run.timeline().fault(fault.id, draft.state.n))
+        draft.compareWithout(commandOf(draft.evidence, *span), isMild);
 }
 
 bool isWarning(const ActiveFault& fault, const NodeId& node)
@@ -135,79 +111,32 @@ bool isWarning(const ActiveFault& fault, const NodeId& node)
     return targetOf(fault.fault) == node && !std::holds_alternative<fault::HoldTimer>(fault.fault);
 }
 
-void answerWarning(const Evidence& evidence, const NodeId& id, Answer& answer)
+void answerWarning(Draft& draft, const NodeState& node)
 {
-    for (const ActiveFault& fault : evidence.state.faults) {
-        if (isWarning(fault, id))
-            tellFault(evidence, fault, answer);
+    const ActiveFault* newest = nullptr;
+    for (const ActiveFault& fault : draft.state.faults) {
+        if (isWarning(fault, node.id)) {
+            tellFault(draft, fault.fault);
+            newest = &fault;
+        }
     }
-    const NodeState* leader = leaderInForce(evidence.state);
-    const NodeState& node = *evidence.state.node(id);
-    if (leader != nullptr && leader != &node && node.log.lastIndex() < leader->log.lastIndex()) {
-        Answer behind;
-        answerBehind(evidence, id, behind);
-        continueWith(answer, behind);
-    }
-    tellEffect(evidence, answer);
-    for (const ActiveFault& fault : evidence.state.faults) {
-        if (isWarning(fault, id))
-            tellTolerated(evidence, fault, answer);
-    }
+    if (newest != nullptr)
+        answerFault(draft, *newest);
 }
 
-void answerTwoLeaders(const Evidence& evidence, const NodeId& id, Answer& answer)
+void answerLink(Draft& draft, const LinkRef& link)
 {
-    const NodeState& old = *evidence.state.node(id);
-    const NodeState* newest = evidence.state.leader();
-    if (newest == nullptr || newest->currentTerm <= old.currentTerm || old.role != Role::Leader) {
-        answerLeads(evidence, id, answer);
-        return;
-    }
-    for (const NodeState& other : evidence.state.nodes) {
-        if (other.up && other.role == Role::Leader && &other != &old && &other != newest)
-            answer.reasons.push_back({Tr::tr("%1 also acts as leader, in term %2.")
-                                          .arg(text::of(other.id), text::of(other.currentTerm)),
-                                      {},
-                                      0,
-                                      NodeRef{other.id},
-                                      {},
-                                      Reason::Weight::Plain});
-    }
-    const std::uint64_t elected = evidence.last(evidence.all(raft::index::Milestone::Leader, newest->id));
-    if (tellRulesOff(evidence, lastingSymptom(evidence, Symptom::Kind::StaysLeader, id),
-                     {Rule::StepDownOnHigherTerm}, elected, answer)) {
-        answer.verdict =
-            Tr::tr("%1 was elected in term %2, but %3, the leader of term %4, ignores higher terms.")
-                .arg(text::of(newest->id), text::of(newest->currentTerm), text::of(id),
-                     text::of(old.currentTerm));
-        return;
-    }
-    answer.verdict =
-        Tr::tr("%1 was elected in term %2, and %3, the leader of term %4, has not learned that yet.")
-            .arg(text::of(newest->id), text::of(newest->currentTerm), text::of(id),
-                 text::of(old.currentTerm));
-    beginWith(answer, Tr::tr("%1 is a stale leader.").arg(text::of(id)));
-    answer.reasons.push_back(
-        {Tr::tr("Raft allows one leader per term. A majority has moved on to a later term, so "
-                "%1 cannot commit new entries.")
-             .arg(text::of(id)),
-         cite::paper("5.2"), 0, NodeRef{id}, Rule::StepDownOnHigherTerm, Reason::Weight::Plain});
-    const std::uint64_t own = evidence.last(evidence.all(raft::index::Milestone::Leader, id));
-    leadWith(answer, tellLeaderLoss(evidence, own, answer));
-    // The first election may have failed, and the successor may have been replaced since.
-    const std::uint64_t successor = evidence.first(
-        evidence.all(raft::index::Milestone::Leader), own + 1, elected,
-        [&](const Event& event) { return std::get<RoleChanged>(event.body).term > old.currentTerm; });
-    addSentence(answer.verdict, victoryWords(evidence, successor != 0 ? successor : elected));
-    if (const auto victory = evidence.event(successor))
-        tellEndOfLeadership(evidence, *victory, answer.reasons);
-    // The fault that keeps it stale may not be the one that caused the election.
-    if (const ActiveFault* block = blockOf(evidence.state, newest->id, id))
-        addOnce(answer.reasons, faultReason(*block));
-    if (old.paused)
-        answer.reasons.push_back(notRunning(evidence, old));
-    else
-        tellMinority(evidence, old, answer);
+    Nodes stopped{link.from, link.to};
+    std::erase_if(stopped, [&](const NodeId& id) {
+        return draft.state.node(id) == nullptr || isRunning(draft.state.node(id));
+    });
+    const bool isBlocked = blockOf(draft.state, link.from, link.to) != nullptr;
+    for (const NodeId& id : isBlocked ? Nodes() : stopped)
+        tellNotRunning(draft, *draft.state.node(id));
+    tellLink(draft, link);
+    tellLink(draft, {link.to, link.from});
+    if (isBlocked)
+        draft.advise({.kind = Symptom::Kind::Blocked, .node = link.from, .peer = link.to});
 }
 
 } // namespace ui::why

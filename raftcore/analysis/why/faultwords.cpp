@@ -50,34 +50,6 @@ Text cutClause(const fault::Cut& cut)
         .arg(nodesInRows(cut.from), nodesInRows(cut.to));
 }
 
-// Empty for the faults that have no plural.
-Text pluralClause(const Fault& what, const Text& nodes)
-{
-    return visitSealed(
-        Overloaded{
-            [&](const fault::Down&) { return Tr::tr("%1 are down").arg(nodes); },
-            [&](const fault::Pause&) { return Tr::tr("%1 are paused").arg(nodes); },
-            [&](const fault::CrashAt& crash) {
-                return Tr::tr("each of %1 crashes %2")
-                    .arg(nodes, Narrator::crashPoint(toString(crash.point)));
-            },
-            [&](const fault::SlowNode& slow) {
-                return Tr::tr("%1 take %2 to handle each input").arg(nodes, text::duration(slow.latency));
-            },
-            [&](const fault::Drift& drift) {
-                return Tr::tr("the clocks of %1 run at %2% speed").arg(nodes, text::percent(drift.ratePpm));
-            },
-            [&](const fault::HoldTimer&) { return Tr::tr("the election timers of %1 are held").arg(nodes); },
-            [&](const fault::StallDisk&) { return Tr::tr("the disks of %1 are stalled").arg(nodes); },
-            [&](const fault::FullDisk&) { return Tr::tr("the disks of %1 are full").arg(nodes); },
-            [&](const fault::BrokenDisk&) { return Tr::tr("the disks of %1 have I/O errors").arg(nodes); },
-            [&](const fault::Wipe&) { return Tr::tr("the disks of %1 were wiped").arg(nodes); },
-            [&](const fault::Rot&) { return Tr::tr("the disks of %1 are corrupt").arg(nodes); },
-            [](const auto&) { return Text(); },
-        },
-        what);
-}
-
 // The name of a node's fault has %1 for the nodes.
 Text kindName(const Fault& what)
 {
@@ -134,46 +106,48 @@ Text onItsLinks(const Text& name, const Fault& what)
     return visitSealed(
         [&name](const auto& kind) {
             if constexpr (requires { kind.from.empty(); }) {
-                if (!kind.from.empty() && !kind.to.empty())
+                // A long list would only repeat the nodes that the sentence is about.
+                constexpr std::size_t maxListed = 2;
+                const bool hasFrom = !kind.from.empty() && kind.from.size() <= maxListed;
+                const bool hasTo = !kind.to.empty() && kind.to.size() <= maxListed;
+                if (hasFrom && hasTo)
                     return Tr::tr("%1 from %2 to %3", "a fault, nodes, nodes")
                         .arg(name, nodesInRows(kind.from), nodesInRows(kind.to));
-                if (!kind.from.empty() || !kind.to.empty())
-                    return kind.to.empty()
-                        ? Tr::tr("%1 on the links from %2").arg(name, nodesInRows(kind.from))
-                        : Tr::tr("%1 on the links to %2").arg(name, nodesInRows(kind.to));
+                if (hasFrom || hasTo)
+                    return hasFrom ? Tr::tr("%1 on the links from %2").arg(name, nodesInRows(kind.from))
+                                   : Tr::tr("%1 on the links to %2").arg(name, nodesInRows(kind.to));
             }
             return name;
         },
         what);
 }
 
+// Several cuts are usually the two directions of one link.
+Text cutsName(const std::vector<Fault>& faults)
+{
+    std::vector<fault::Cut> cuts;
+    for (const Fault& what : faults) {
+        if (const auto* cut = std::get_if<fault::Cut>(&what);
+            cut != nullptr && std::ranges::count(cuts, *cut) == 0)
+            cuts.push_back(*cut);
+    }
+    const fault::Cut& first = cuts.front();
+    if (cuts.size() == 2 && cuts.back() == fault::Cut{first.to, first.from} && first.from.size() == 1
+        && first.to.size() == 1)
+        return Tr::tr("the cut between %1 and %2", "without …")
+            .arg(nodesInRows(first.from), nodesInRows(first.to));
+    return Tr::tr("the %1 cuts", "without …; two or more").arg(cuts.size());
+}
+
 } // namespace
 
-Text faultClause(const Fault& fault, const std::vector<NodeId>& nodes)
+Text faultClause(const Fault& fault)
 {
     if (const auto* partition = std::get_if<fault::Partition>(&fault))
         return partitionClause(*partition);
     if (const auto* cut = std::get_if<fault::Cut>(&fault))
         return cutClause(*cut);
-    if (nodes.size() < 2)
-        return Narrator::fault(fault);
-    if (Text plural = pluralClause(fault, nodesInRows(nodes)); !plural.isEmpty())
-        return plural;
-    TextList clauses;
-    for (const NodeId& node : nodes)
-        clauses.push_back(Narrator::fault(onNode(fault, node)));
-    return Text::list(clauses);
-}
-
-Fault onNode(Fault fault, const NodeId& node)
-{
-    visitSealed(
-        [&node](auto& kind) {
-            if constexpr (requires { kind.node; })
-                kind.node = node;
-        },
-        fault);
-    return fault;
+    return Narrator::fault(fault);
 }
 
 Text faultNames(const std::vector<Fault>& faults)
@@ -193,7 +167,7 @@ Text faultNames(const std::vector<Fault>& faults)
         std::ranges::sort(nodes);
         const Text name = !nodes.empty()               ? kind.arg(nodesInRows(nodes))
             : !hasOtherLinks                           ? onItsLinks(kind, what)
-            : std::holds_alternative<fault::Cut>(what) ? Tr::tr("these cuts", "without …")
+            : std::holds_alternative<fault::Cut>(what) ? cutsName(faults)
                                                        : kind;
         if (std::ranges::count(names, name) == 0)
             names.push_back(name);

@@ -7,10 +7,7 @@
 // Faults as parts of a sentence. The labels of Narrator::fault() are too terse for that.
 namespace ui::why {
 
-// "the link S1 → S3 is cut". With several `nodes`, each of them has this fault: "S1 and S2 are down".
-Text faultClause(const raft::trace::Fault& fault, const std::vector<raft::NodeId>& nodes = {});
-// The same fault on another node.
-raft::trace::Fault onNode(raft::trace::Fault fault, const raft::NodeId& node);
+Text faultClause(const raft::trace::Fault& fault); // "the link from S1 to S3 is cut"
 // What follows "without": "the crash of S1 and S2", "the partition and the packet loss".
 Text faultNames(const std::vector<raft::trace::Fault>& faults);
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/why/outlook.h"
 
-#include "raftcore/analysis/index/commitcheck.h"
+#include "raftcore/analysis/index/judge.h"
+#include "raftcore/analysis/why/commitstatus.h"
 #include "raftcore/analysis/why/evidence.h"
 #include "raftcore/trace/leadership.h"
 
@@ -80,20 +81,17 @@ bool isSteady(const ClusterState& state, cluster::Lab& lab)
 
 Text missingMajority(const ClusterState& state)
 {
-    const Configuration& members = *state.members();
-    if (!isQuorum(halvesOf(members, state), [&](const NodeId& id) { return isRunning(state.node(id)); }))
+    switch (deadlockOf(state)) {
+    case Deadlock::TooFewRunning:
         return Tr::tr("too few voters are running");
-    const raft::index::CommitCheck check(state);
-    const auto reaches = [&](const NodeState& node) {
-        return isRunning(&node) && check.reachesMajority(node.id, node.configuration);
-    };
-    if (std::ranges::none_of(state.nodes, reaches))
+    case Deadlock::NoMajority:
         return Tr::tr("no node can reach a majority");
-    const auto canVote = [&](const NodeId& id) {
-        return isRunning(state.node(id)) && !hasLostDisk(state.node(id)) && !stallOf(state, id);
-    };
-    return isQuorum(halvesOf(members, state), canVote) ? Text()
-                                                       : Tr::tr("too many disks are stalled or lost");
+    case Deadlock::NoWinner:
+        return Tr::tr("no node can get enough votes");
+    case Deadlock::None:
+        break;
+    }
+    return {};
 }
 
 Text stoppedTimers(const ClusterState& state)
@@ -142,7 +140,9 @@ Text causeOfAbsence(Until until, const ClusterState& state, const Meanwhile& mea
         return leader || timers.isEmpty() ? Tr::tr("no node has anything to send") : timers;
     }
     Text majority = missingMajority(state);
-    if ((until == Until::Commit || until == Until::Leader) && !majority.isEmpty())
+    const bool needsElection = until == Until::Leader
+        || (until == Until::Commit && !(leader && raft::index::canCommit(state, *leader)));
+    if (needsElection && !majority.isEmpty())
         return majority;
     if (until == Until::Commit && leader)
         return whyLeaderCommitsNothing(state, *leader);

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/why/programruns.h"
 
-#include "raftcore/analysis/check/safetymonitor.h"
-#include "raftcore/analysis/index/commitcheck.h"
+#include "raftcore/analysis/index/judge.h"
+#include "raftcore/analysis/why/measure.h"
 #include "raftcore/cluster/lab/changedrun.h"
-#include "raftcore/trace/history.h"
 #include "raftcore/trace/leadership.h"
 #include "raftcore/trace/observe/witness.h"
 
@@ -34,27 +33,20 @@ bool programShows(const Symptom& symptom, const ClusterState& state)
         return node->commitIndex < std::min(symptom.index, leader->commitIndex);
     return node != leader
         && (node->currentTerm != leader->currentTerm || node->leader != leader->id
-            || blockOf(state, leader->id, node->id) != nullptr);
+            || !raft::index::Judge(state).hears(node->id, *leader).counts());
 }
 
 // Whether a run has a violation of the same property, or breaks down in the same way.
 bool failsAlike(const Event& failure, const TraceStore& run)
 {
-    const auto* violated = std::get_if<Violated>(&failure.body);
-    const auto* seen = std::get_if<Witnessed>(&failure.body);
-    raft::check::SafetyMonitor monitor(run.header());
-    std::vector<EventBody> found;
+    if (const auto* violated = std::get_if<Violated>(&failure.body))
+        return violates(violated->property, run);
     bool isSeen = false;
     run.forEach(1, run.size(), [&](const Event& event) {
-        monitor.observe(event, found);
-        isSeen = seen != nullptr && witness::of(event, seen->what) != nullptr;
+        isSeen = witness::of(event, std::get<Witnessed>(failure.body).what) != nullptr;
         return !isSeen;
     });
-    monitor.conclude(found);
-    return isSeen || std::ranges::any_of(found, [violated](const EventBody& body) {
-               const auto* again = std::get_if<Violated>(&body);
-               return violated != nullptr && again != nullptr && again->property == violated->property;
-           });
+    return isSeen;
 }
 
 std::vector<Time> sendingTimes(const TraceStore& run, Time before)
@@ -100,7 +92,6 @@ Question aboutFailure(const raft::trace::ClusterState& state, const raft::trace:
 Result<Duration> measureProgram(const Symptom& symptom, const TraceStore& run, const cluster::LabOptions& lab,
                                 const cluster::RunChange& change, const std::function<bool(double)>& progress)
 {
-    constexpr Duration samplePeriod{10'000}; // shorter than any election
     const auto changed = cluster::runChanged(run, change, {symptom.until, {}, progress, {}, &lab});
     if (!changed || !*changed)
         return changed ? Error{} : changed.error();
@@ -108,14 +99,10 @@ Result<Duration> measureProgram(const Symptom& symptom, const TraceStore& run, c
     if (change.without.empty()
         && sendingTimes(run, symptom.from) != sendingTimes(*(*changed)->trace(), symptom.from))
         return Error{"the control differs"};
-    if (Event failure; !symptom.lasts())
+    if (Event failure; symptom.kind == Symptom::Kind::Violation)
         return Duration(run.read(symptom.event, failure) && failsAlike(failure, *(*changed)->trace()) ? 1
                                                                                                       : 0);
-    History history((*changed)->trace());
-    Duration total{};
-    for (Time at = symptom.from; at < symptom.until; at += samplePeriod)
-        total += programShows(symptom, history.stateAt(at)) ? samplePeriod : Duration();
-    return total;
+    return sampledDuration(symptom, (*changed)->trace(), programShows);
 }
 
 } // namespace ui::why

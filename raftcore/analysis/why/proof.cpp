@@ -2,6 +2,7 @@
 #include "raftcore/analysis/why/proof.h"
 
 #include "raftcore/analysis/why/evidence.h"
+#include "raftcore/analysis/why/measure.h"
 #include "raftcore/analysis/why/programruns.h"
 
 #include <algorithm>
@@ -9,12 +10,13 @@
 namespace ui::why {
 
 using namespace raft;
+using namespace raft::trace;
 
 namespace {
 
-constexpr std::uint64_t mostEvents = 3'000'000; // Each experiment repeats them.
+constexpr std::uint64_t maxRepeatedEvents = 3'000'000; // Each experiment repeats them.
 
-using Set = std::vector<std::size_t>; // positions among the suspicions
+using Set = std::vector<std::size_t>; // positions among the suspects
 
 Set without(Set set, std::size_t member)
 {
@@ -22,232 +24,216 @@ Set without(Set set, std::size_t member)
     return set;
 }
 
-// All experiments of one search fork at the same event, so that one unchanged run serves as their control.
-class CauseSearch {
+class CureSearch {
 public:
-    CauseSearch(const Claim& claim, const trace::TraceStore& run, const std::function<bool(double)>& progress,
-                const cluster::LabOptions* ofProgram)
-        : m_claim(claim)
+    CureSearch(const Hypothesis& hypothesis, const TraceStore& run,
+               const std::function<bool(double)>& progress, const cluster::LabOptions* ofProgram)
+        : m_hypothesis(hypothesis)
         , m_run(run)
         , m_progress(progress)
         , m_ofProgram(ofProgram)
+        , m_fork(hypothesis.fork)
     { }
 
-    // Returns false if the symptom does not show in the control.
-    bool search(const Set& candidates, std::uint64_t rulesFrom)
+    std::vector<Proof::Cure> search()
     {
-        forkBefore(candidates, rulesFrom);
-        if (m_control == Duration::zero())
-            return false;
-        Set rest;
-        for (const std::size_t each : candidates) {
-            if (m_claim.suspicions[each].isLikely && cures({each}))
-                causes.push_back({{each}, changeOf({each})});
-            else
-                rest.push_back(each);
+        std::vector<Set> sets = curingSets();
+        // A late fork keeps the runs close, but the damage behind a violation can be as old as the run.
+        if (sets.empty() && m_hypothesis.symptom.kind == Symptom::Kind::Violation && m_ofProgram == nullptr) {
+            m_fork = 0;
+            sets = curingSets();
         }
-        // What remains unnamed must not be needed for the symptom.
-        for (Set cure = cureAmong(rest); !cure.empty() && findJointCauses(cure); cure = cureAmong(rest))
-            std::erase_if(rest, [this](std::size_t each) { return isNamed(each); });
-        return true;
+        std::vector<Proof::Cure> found;
+        std::ranges::transform(sets, std::back_inserter(found),
+                               [this](const Set& set) { return fromTheStart(set); });
+        return found;
     }
 
-    // The same cause, with an experiment in which its faults never happen, if that cures the symptom too.
-    Proof::Cause fromTheStart(const Proof::Cause& cause)
+    Duration lasts(Set set, std::uint64_t fork)
     {
-        forkBefore(cause.suspicions, m_claim.rulesFrom);
-        return m_control != Duration::zero() && cures(cause.suspicions)
-            ? Proof::Cause{cause.suspicions, changeOf(cause.suspicions)}
-            : cause;
+        std::ranges::sort(set);
+        const auto [known, isNew] = m_known.try_emplace({set, fork});
+        if (failure || !isNew)
+            return known->second;
+        std::vector<std::string> remedies;
+        for (const std::size_t each : isOfRemedies() ? set : Set())
+            remedies.push_back(m_hypothesis.suspects[each].remedy);
+        const Symptom& symptom = m_hypothesis.symptom;
+        const Result<Duration> measured = m_ofProgram != nullptr
+            ? measureProgram(symptom, m_run, *m_ofProgram, changeOf(set, fork), m_progress)
+            : measure(symptom, m_run, changeOf(set, fork), remedies, m_progress);
+        if (measured)
+            known->second = *measured;
+        else
+            failure = measured.error();
+        return known->second;
     }
 
-    std::vector<Proof::Cause> causes;
     std::optional<Error> failure;
 
 private:
-    void forkBefore(const Set& candidates, std::uint64_t rulesFrom)
-    {
-        std::uint64_t fork = m_run.size();
-        for (const std::size_t each : candidates) {
-            const Suspicion& suspicion = m_claim.suspicions[each];
-            fork =
-                std::min(fork, suspicion.isSetting() ? rulesFrom : std::ranges::min(suspicion.commands) - 1);
-        }
-        m_fork = m_claim.standsAt != 0 ? m_claim.standsAt : fork;
-        m_known.clear();
-        m_control = lasts({});
-    }
+    [[nodiscard]] bool isOfRemedies() const { return !m_hypothesis.suspects.front().remedy.empty(); }
 
-    [[nodiscard]] cluster::RunChange changeOf(const Set& set) const
+    [[nodiscard]] cluster::RunChange changeOf(const Set& set, std::uint64_t fork) const
     {
-        cluster::RunChange change{m_fork, m_claim.lastCommand};
+        cluster::RunChange change{.fork = fork, .last = m_hypothesis.lastCommand, .timers = m_timers};
         for (const std::size_t each : set) {
-            const Suspicion& suspicion = m_claim.suspicions[each];
-            change.without.insert(change.without.end(), suspicion.commands.begin(), suspicion.commands.end());
-            if (suspicion.rule)
-                change.with.push_back(*suspicion.rule);
-            cluster::TimerChange& timers = change.timers;
-            timers = {std::max(timers.heartbeat, suspicion.timers.heartbeat),
-                      std::max(timers.electionMin, suspicion.timers.electionMin),
-                      std::max(timers.electionMax, suspicion.timers.electionMax)};
+            const Suspect& suspect = m_hypothesis.suspects[each];
+            change.without.insert(change.without.end(), suspect.commands.begin(), suspect.commands.end());
+            if (suspect.rule)
+                change.with.push_back(*suspect.rule);
+            if (suspect.timers != cluster::TimerChange())
+                change.timers = suspect.timers;
         }
+        std::ranges::sort(change.without);
         return change;
     }
 
-    Duration lasts(Set set)
+    // The control forks at the same event, because the Lab repeats a live run only roughly from there on.
+    bool cures(const Set& set, std::uint64_t fork)
     {
-        std::ranges::sort(set);
-        if (!failure && !m_known.contains(set)) {
-            const Result<Duration> measured = m_ofProgram != nullptr
-                ? measureProgram(m_claim.symptom, m_run, *m_ofProgram, changeOf(set), m_progress)
-                : measure(m_claim.symptom, m_run, changeOf(set), m_progress);
-            if (measured)
-                m_known.emplace(set, *measured);
-            else
-                failure = measured.error();
-        }
-        return failure ? m_control : m_known.at(set);
+        const Duration control = lasts({}, fork);
+        return !set.empty() && control > m_hypothesis.symptom.tolerated && 2 * lasts(set, fork) <= control
+            && !failure;
     }
 
-    bool cures(const Set& set) { return !set.empty() && 2 * lasts(set) <= m_control; }
+    // Each suspect that is enough alone, and then those of the others that are enough together.
+    std::vector<Set> curingSets()
+    {
+        std::vector<Set> found;
+        Set rest;
+        for (std::size_t each = 0; each < m_hypothesis.suspects.size(); ++each) {
+            if (cures({each}, m_fork))
+                found.push_back({each});
+            else if (!m_hypothesis.suspects[each].isSetting()
+                     || m_hypothesis.symptom.kind == Symptom::Kind::Violation)
+                rest.push_back(each);
+        }
+        dropLuckyOnes(found);
+        if (isOfRemedies()) // One that only just helps is the last choice.
+            std::ranges::stable_partition(
+                found, [this](const Set& set) { return 4 * lasts(set, m_fork) <= lasts({}, m_fork); });
+        if (const Set together = isOfRemedies() && !found.empty() ? Set() : cureAmong(rest);
+            !together.empty())
+            found.push_back(isOfRemedies() ? smallest(together)
+                                           : withReplacements(smallest(together), together));
+        return found;
+    }
 
-    // Healing can also do harm: a removed node that is no longer cut off disrupts the others. So if all changes
-    // together are no cure, this leaves out the unlikely ones, and then each of those in turn.
+    // Leaving out even one lost packet can make an election end otherwise. If some of several causes also hold with
+    // other timeouts, the rest were luck.
+    void dropLuckyOnes(std::vector<Set>& found)
+    {
+        const auto isOfCommands = [this](const Set& set) {
+            return !m_hypothesis.suspects[set.front()].commands.empty();
+        };
+        if (m_hypothesis.otherDice == cluster::TimerChange()
+            || std::ranges::count_if(found, isOfCommands) < 2)
+            return;
+        CureSearch again(m_hypothesis, m_run, m_progress, m_ofProgram);
+        again.m_timers = m_hypothesis.otherDice;
+        std::vector<Set> kept = found;
+        std::erase_if(kept, [&](const Set& set) { return isOfCommands(set) && !again.cures(set, m_fork); });
+        if (std::ranges::any_of(kept, isOfCommands))
+            found = kept;
+        if (again.failure)
+            failure = again.failure;
+    }
+
+    // One of the changes may do harm: a membership change that is left out is never completed.
     Set cureAmong(const Set& set)
     {
-        Set likely = set;
-        std::erase_if(likely, [this](std::size_t each) { return !m_claim.suspicions[each].isLikely; });
-        std::vector<Set> tries{set, likely};
-        for (const std::size_t each : set) {
-            if (m_claim.standsAt != 0 && causes.empty() && !m_claim.suspicions[each].isLikely)
-                tries.push_back(without(set, each));
-        }
-        const auto found = std::ranges::find_if(tries, [this](const Set& each) { return cures(each); });
-        return found != tries.end() ? *found : Set();
+        if (cures(set, m_fork))
+            return set;
+        const auto harmful =
+            std::ranges::find_if(set, [&](std::size_t each) { return cures(without(set, each), m_fork); });
+        return harmful != set.end() ? without(set, *harmful) : Set();
     }
 
-    // The unlikely ones are listed last, so they are dropped first.
-    Set smallest(Set set)
+    Set smallest(const Set& set)
     {
         for (std::size_t i = set.size(); i-- > 0;) {
-            if (const Set fewer = without(set, set[i]); cures(fewer))
-                set = fewer;
+            if (const Set fewer = without(set, set[i]); cures(fewer, m_fork))
+                return smallest(fewer); // A change that was needed beside this one may no longer be.
         }
         return set;
     }
 
-    [[nodiscard]] bool isNamed(std::size_t suspicion) const
+    // Of four crashes, any two may have to go. Each that can replace another in the smallest set is a cause too.
+    Set withReplacements(const Set& smallest, Set candidates)
     {
-        return std::ranges::any_of(causes, [&](const Proof::Cause& cause) {
-            return std::ranges::count(cause.suspicions, suspicion) > 0;
+        std::erase_if(candidates, [&](std::size_t each) {
+            return std::ranges::count(smallest, each) == 0
+                && std::ranges::none_of(smallest, [&](std::size_t replaced) {
+                       Set other = smallest;
+                       std::ranges::replace(other, replaced, each);
+                       return cures(other, m_fork);
+                   });
         });
+        return cures(candidates, m_fork) ? candidates : smallest;
     }
 
-    // Of four cut links, any two may be needed. Each that can replace another in the smallest set is a cause too.
-    bool findJointCauses(const Set& candidates)
+    // An experiment in which the faults never happen is plainer than one that heals them, if it cures the symptom too.
+    Proof::Cure fromTheStart(const Set& set)
     {
-        const auto isLikely = [this](std::size_t each) { return m_claim.suspicions[each].isLikely; };
-        const Set first = smallest(candidates);
-        // Any change can make a run take another course by chance, but chance does not end a standstill.
-        if (!(m_claim.standsAt != 0 && m_claim.isStandstill) && std::ranges::none_of(first, isLikely))
-            return false;
-        causes.push_back({first, changeOf(first)});
-        for (const std::size_t each : candidates) {
-            for (std::size_t replaced = first.size(); replaced-- > 0 && isLikely(each) && !isNamed(each);) {
-                Set other = first;
-                other[replaced] = each;
-                if (cures(other) && smallest(other) == other)
-                    causes.push_back({other, changeOf(other)});
-            }
-        }
-        return true;
+        const cluster::RunChange change = changeOf(set, m_fork);
+        const std::uint64_t start =
+            change.without.empty() ? m_fork : std::min(m_fork, change.without.front() - 1);
+        return {set, cures(set, start) ? changeOf(set, start) : change};
     }
 
-    const Claim& m_claim;
-    const trace::TraceStore& m_run;
+    const Hypothesis& m_hypothesis;
+    const TraceStore& m_run;
     const std::function<bool(double)>& m_progress;
     const cluster::LabOptions* m_ofProgram;
-    std::uint64_t m_fork = 0;
-    Duration m_control{};
-    std::map<Set, Duration> m_known;
+    std::uint64_t m_fork;
+    cluster::TimerChange m_timers;
+    std::map<std::pair<Set, std::uint64_t>, Duration> m_known;
 };
 
 } // namespace
 
-bool Claim::isSimilar(const Claim& other) const
+bool Hypothesis::isSimilar(const Hypothesis& other) const
 {
-    const auto key = [](const Claim& claim) {
-        const Symptom& of = claim.symptom;
-        return std::tie(of.kind, of.node, of.index, of.term, of.event, claim.suspicions, claim.lastCommand,
-                        claim.isStandstill);
+    const auto key = [](const Hypothesis& hypothesis) {
+        const Symptom& of = hypothesis.symptom;
+        return std::tie(of.kind, of.node, of.peer, of.index, of.term, of.event, hypothesis.suspects,
+                        hypothesis.lastCommand);
     };
     return key(*this) == key(other);
 }
 
-std::optional<Proof> prove(const Claim& claim, const trace::TraceStore& run,
-                           const std::function<bool(double)>& progress, const cluster::LabOptions* ofProgram)
+Proof unrepeatable()
 {
-    const trace::Header& header = run.header();
-    if (!header.knows(trace::Known::Inputs) && ofProgram == nullptr)
-        return Proof{{}, Tr::tr("The cause is an estimate, because this run cannot be repeated in the Lab.")};
-    if (run.firstAtOrAfter(claim.symptom.from) > mostEvents)
-        return Proof{{}, Tr::tr("The cause is an estimate, because this run is too long to repeat.")};
-    Set likely;
-    Set all;
-    for (std::size_t i = 0; i < claim.suspicions.size(); ++i) {
-        all.push_back(i);
-        if (claim.suspicions[i].isLikely)
-            likely.push_back(i);
-    }
-    Claim past = claim;
-    past.standsAt = 0;
-    CauseSearch search(past, run, progress, ofProgram);
-    // A run without a fault may have another leader and other members, and then says little about what holds up this
-    // one. So faults that still act are first healed where the run stands.
-    if (trace::Event event; ofProgram == nullptr && claim.standsAt != 0 && run.read(claim.standsAt, event)) {
-        Claim present = claim;
-        if (claim.symptom.kind == Symptom::Kind::NoLeader) {
-            constexpr int patience =
-                3; // The election still lies ahead, and a few split votes must not decide.
-            present.symptom.from = event.t;
-            present.symptom.until = event.t + patience * (claim.symptom.until - event.t);
-        }
-        CauseSearch healing(present, run, progress, nullptr);
-        healing.search(all, 0);
-        Proof proof;
-        for (const Proof::Cause& cause : healing.causes)
-            proof.causes.push_back(search.fromTheStart(cause));
-        if (healing.failure)
-            search.failure = healing.failure;
-        if (!search.failure && !proof.causes.empty())
-            return proof;
-    }
-    const bool isRepeated = search.search(likely, claim.rulesFrom);
-    // A late fork keeps the runs close, but the damage behind a violation can be as old as the run.
-    const bool isViolation = claim.symptom.kind == Symptom::Kind::Violation && ofProgram == nullptr;
-    const bool isRepeatedWhole = isRepeated && search.causes.empty() && (all != likely || isViolation)
-        ? search.search(all, isViolation ? 0 : claim.rulesFrom)
-        : isRepeated;
-    if (search.failure && search.failure->message.empty())
-        return std::nullopt;
-    if (search.failure)
-        return Proof{{}, Tr::tr("The cause is an estimate, because this run cannot be repeated in the Lab.")};
-    const bool isLive =
-        header.mode == trace::Mode::Live || (header.origin && header.origin->mode == trace::Mode::Live);
-    if (!isRepeatedWhole && isLive)
-        return Proof{
-            {},
-            Tr::tr(
-                "The cause is an estimate, because the Lab does not repeat this live run closely enough.")};
-    return Proof{std::move(search.causes), {}};
+    return {{}, Tr::tr("No cause is named, because the Lab cannot repeat this run.")};
 }
 
-Prover proverFor(const trace::TraceStore& run)
+std::optional<Proof> prove(const Hypothesis& hypothesis, const TraceStore& run,
+                           const std::function<bool(double)>& progress, const cluster::LabOptions* ofProgram)
 {
-    return [&run, known = std::vector<std::pair<Claim, Proof>>()](const Claim& claim) mutable {
-        const auto found = std::ranges::find(known, claim, &std::pair<Claim, Proof>::first);
-        return found != known.end() ? found->second
-                                    : known.emplace_back(claim, prove(claim, run).value_or(Proof())).second;
+    const Header& header = run.header();
+    if (!header.knows(Known::Inputs) && ofProgram == nullptr)
+        return unrepeatable();
+    if (run.firstAtOrAfter(hypothesis.symptom.from) > maxRepeatedEvents)
+        return Proof{{}, Tr::tr("No cause is named, because this run is too long to repeat.")};
+    CureSearch search(hypothesis, run, progress, ofProgram);
+    Proof proof{search.search()};
+    if (search.failure && search.failure->message.empty())
+        return std::nullopt;
+    const bool isLive = header.mode == Mode::Live || (header.origin && header.origin->mode == Mode::Live);
+    const bool isMissed =
+        isLive && proof.cures.empty() && search.lasts({}, hypothesis.fork) == Duration::zero();
+    return search.failure || isMissed ? unrepeatable() : proof;
+}
+
+Prover proverFor(const TraceStore& run)
+{
+    using Tried = std::pair<Hypothesis, Proof>;
+    return [&run, known = std::vector<Tried>()](const Hypothesis& hypothesis) mutable {
+        const auto found = std::ranges::find(known, hypothesis, &Tried::first);
+        return found != known.end()
+            ? found->second
+            : known.emplace_back(hypothesis, prove(hypothesis, run).value_or(Proof())).second;
     };
 }
 

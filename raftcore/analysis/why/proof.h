@@ -2,54 +2,56 @@
 #pragma once
 
 #include "raftcore/analysis/why/symptom.h"
+#include "raftcore/trace/store.h"
+
+#include <functional>
 
 namespace raft::cluster {
 struct LabOptions;
 } // namespace raft::cluster
 
-// Checks a suspected cause by running the Lab without it.
+// Tries suspected causes and possible remedies in the Lab. A change cures a symptom if that lasts longer than is
+// tolerated in an unchanged run, and at most half as long with the change.
 namespace ui::why {
 
-// A fault, by the commands that injected it, a rule that is off, or a timer setting.
-struct Suspicion {
-    std::vector<std::uint64_t> commands{};
-    std::optional<raft::Rule> rule{};
-    bool isLikely = true; // else it is tried only if the likely ones are not enough, and only along with them
+// One thing to try. Exactly one member is set.
+struct Suspect {
+    std::vector<std::uint64_t> commands{}; // to leave out
+    std::optional<raft::Rule> rule{};      // to turn on
     raft::cluster::TimerChange timers{};
-    [[nodiscard]] bool isSetting() const { return rule || timers != raft::cluster::TimerChange(); }
-    friend bool operator==(const Suspicion&, const Suspicion&) = default;
+    std::string remedy{}; // a command to give, in JSON
+    [[nodiscard]] bool isSetting() const { return commands.empty() && remedy.empty(); }
+    friend bool operator==(const Suspect&, const Suspect&) = default;
 };
 
-struct Claim {
+struct Hypothesis {
     Symptom symptom;
-    std::vector<Suspicion> suspicions;
-    std::uint64_t rulesFrom = 0;   // the event after which a rule or timer is changed
+    std::vector<Suspect> suspects;
+    std::uint64_t fork = 0;        // Settings change after this event, and older faults are healed there.
     std::uint64_t lastCommand = 0; // the event of the last command that is repeated
-    std::uint64_t standsAt =
-        0; // an event at which all likely faults still act, if healing them can end the symptom
-    bool isStandstill = false; // They make a step impossible, and not only slow or unlikely.
+    raft::cluster::TimerChange otherDice{}; // a tiny change that makes all nodes draw other timeouts
 
-    // The same claim at another playhead. Its proof can differ, because the symptom is looked for at another time.
-    [[nodiscard]] bool isSimilar(const Claim& other) const;
-    friend bool operator==(const Claim&, const Claim&) = default;
+    // The same at another playhead. Its proof can differ, because the symptom is looked for at another time.
+    [[nodiscard]] bool isSimilar(const Hypothesis& other) const;
+    friend bool operator==(const Hypothesis&, const Hypothesis&) = default;
 };
 
 struct Proof {
-    struct Cause {
-        std::vector<std::size_t> suspicions; // the symptom is gone without all of them, and not without fewer
+    struct Cure {
+        std::vector<std::size_t> suspects;
         raft::cluster::RunChange change;
     };
-    std::vector<Cause> causes{};
-    Text obstacle{}; // why there is no result, as a sentence; the claim then remains an estimate
+    std::vector<Cure> cures{}; // Each is enough.
+    Text obstacle{};           // why there is no result, as a sentence
 };
 
-// A symptom that lasts counts as gone if it lasts at most half as long. Nothing means cancelled. Any thread.
-// `ofProgram` is as in ChangedRunOptions.
-std::optional<Proof> prove(const Claim& claim, const raft::trace::TraceStore& run,
+// Nothing means cancelled. Any thread. `ofProgram` is as in ChangedRunOptions.
+std::optional<Proof> prove(const Hypothesis& hypothesis, const raft::trace::TraceStore& run,
                            const std::function<bool(double)>& progress = {},
                            const raft::cluster::LabOptions* ofProgram = nullptr);
+Proof unrepeatable(); // of a run that the Lab cannot repeat
 
-using Prover = std::function<Proof(const Claim&)>;
+using Prover = std::function<Proof(const Hypothesis&)>;
 // Runs the experiments at once, and each of them only once. The run must outlive the result.
 Prover proverFor(const raft::trace::TraceStore& run);
 

@@ -1,27 +1,22 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/why/questions.h"
 
-#include "raftcore/analysis/index/commitcheck.h"
+#include "raftcore/analysis/index/judge.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/analysis/position/report.h"
 #include "raftcore/trace/leadership.h"
-#include "raftcore/analysis/why/backoff.h"
-#include "raftcore/analysis/why/byhand.h"
+#include "raftcore/analysis/why/answers.h"
 #include "raftcore/analysis/why/commitstatus.h"
 #include "raftcore/analysis/why/entries.h"
-#include "raftcore/analysis/why/events.h"
-#include "raftcore/analysis/why/fates.h"
 #include "raftcore/analysis/why/faultwords.h"
 #include "raftcore/analysis/why/leader.h"
 #include "raftcore/analysis/why/memberchange.h"
-#include "raftcore/analysis/why/noleader.h"
 #include "raftcore/analysis/why/programruns.h"
+#include "raftcore/analysis/why/replication.h"
 #include "raftcore/analysis/why/requests.h"
 #include "raftcore/analysis/why/unseating.h"
-#include "raftcore/analysis/why/winners.h"
 
 #include <algorithm>
-#include <set>
 
 namespace ui::why {
 
@@ -71,11 +66,6 @@ Question aboutWaiting(const PendingRequest& request)
 Question aboutMemberChange(const NodeState& leader)
 {
     return make(Ask::MemberChange, NodeRef{leader.id}, hasChangeFailed(leader) ? Tr::tr("Why did the membership change fail?") : Tr::tr("Why is the membership change not finished?"));
-}
-
-bool isChangeBlocked(const ClusterState& state, const NodeState& leader)
-{
-    return leader.change && leader.change->isUnderWay() && !blockedChangeWords(state).isEmpty();
 }
 
 // The first violation of a safety property, however long ago it was. It is recorded soon after the last event that it cites.
@@ -164,8 +154,10 @@ Question aboutViolation(std::uint64_t n)
 }
 
 // Of the cluster, behind the questions about what is selected.
-void askOfCluster(const ClusterState& state, const TraceStore& store, std::vector<Question>& list)
+void askOfCluster(const Evidence& evidence, std::vector<Question>& list)
 {
+    const ClusterState& state = evidence.state;
+    const TraceStore& store = evidence.store;
     if (state.nodes.empty())
         return;
     const auto late = lateViolation(state, store);
@@ -173,12 +165,14 @@ void askOfCluster(const ClusterState& state, const TraceStore& store, std::vecto
         list.push_back(aboutViolation(*late));
     const NodeState* leader = leaderInForce(state);
     const bool isOurs = store.header().knows(Known::Rules);
-    if (isOurs && !repeatedStepDowns(state, store).empty())
+    if (isOurs && !repeatedStepDowns(evidence).empty())
         list.push_back(make(Ask::Unstable, {}, Tr::tr("Why does the leader keep changing?")));
     if (!leader) {
         list.push_back(aboutNoLeader(state));
         return;
     }
+    if (const ClientRequestView* read = isOurs ? recentStaleRead(evidence) : nullptr)
+        list.push_back(make(Ask::Request, EventRef{read->event}, Tr::tr("Why did the read at %1 return an old value?").arg(text::of(read->node))));
     if (const auto two = isOurs ? aboutTwoLeaders(state) : std::nullopt)
         list.push_back(*two);
     if (isOurs && !leader->configuration.isMember(leader->id) && leader->configurationIndex <= leader->commitIndex)
@@ -200,8 +194,32 @@ void askOfCluster(const ClusterState& state, const TraceStore& store, std::vecto
         list.push_back(aboutCommit(state, *leader));
 }
 
-void askOfNode(const NodeState& node, const ClusterState& state, const Header& header, std::vector<Question>& list)
+Question aboutFailedElection(const trace::Event& candidacy, Term term)
 {
+    return make(Ask::FailedElection, EventRef{candidacy.n}, Tr::tr("Why did %1 not win term %2?").arg(text::of(candidacy.node), text::of(term)));
+}
+
+// How the last leader lost its office, and the last election that failed between it and its successor.
+void askOfEarlierTerms(const Evidence& evidence, std::vector<Question>& list)
+{
+    const NodeState* leader = leaderInForce(evidence.state);
+    const auto* present = leader ? lastReign(evidence, evidence.state.n, leader->id) : nullptr;
+    const auto* previous = lastReign(evidence, present ? present->elected - 1 : evidence.state.n);
+    if (previous && (!present || previous->term < present->term))
+        list.push_back(make(Ask::LostOffice, EventRef{previous->elected}, Tr::tr("Why did %1 not stay the leader of term %2?").arg(text::of(previous->leader), text::of(previous->term))));
+    if (!present || present->term <= (previous ? previous->term : Term()).next())
+        return;
+    const Term failed(present->term.value() - 1);
+    const raft::index::Timeline& timeline = evidence.run.timeline();
+    const auto isOfIt = [&](const trace::Event& event) { return timeline.termAfter(*timeline.find(event.node), event.n) == failed; };
+    if (const std::uint64_t n = evidence.last(evidence.all(raft::index::Milestone::Election), {}, isOfIt, present->elected); n != 0)
+        list.push_back(aboutFailedElection(*evidence.event(n), failed));
+}
+
+void askOfNode(const NodeState& node, const Evidence& evidence, std::vector<Question>& list)
+{
+    const ClusterState& state = evidence.state;
+    const Header& header = evidence.store.header();
     const NodeRef ref{node.id};
     const Text who = text::of(node.id);
     const NodeState* leader = leaderInForce(state);
@@ -229,8 +247,11 @@ void askOfNode(const NodeState& node, const ClusterState& state, const Header& h
     } else if (leader && leader->id != node.id && (node.log.lastIndex() < leader->log.lastIndex() || node.commitIndex < leader->commitIndex)) {
         list.push_back(aboutBehind(node, *leader));
     }
-    if ((members && !members->isVoter(node.id)) || hasLostDisk(&node))
+    if ((members && !members->isVoter(node.id)) || node.hasLostDisk())
         list.push_back(make(Ask::NoVote, ref, Tr::tr("Why can't %1 vote?").arg(who)));
+    const bool hasLost = isOurs && node.role == Role::Follower && node.votedFor == node.id && leader && leader->currentTerm == node.currentTerm;
+    if (const auto candidacy = hasLost ? evidence.event(evidence.last(evidence.all(raft::index::Milestone::Election, node.id))) : std::nullopt)
+        list.push_back(aboutFailedElection(*candidacy, node.currentTerm));
     if (node.up && !node.currentTerm.isZero())
         list.push_back(make(Ask::Term, ref, Tr::tr("Why is %1 in term %2?").arg(who, text::of(node.currentTerm))));
 }
@@ -280,8 +301,10 @@ Text wordsOf(const trace::Event& event)
                       event.body);
 }
 
-void askOfEvent(const EventRef& ref, const ClusterState& state, const TraceStore& store, std::vector<Question>& list)
+void askOfEvent(const EventRef& ref, const Evidence& evidence, std::vector<Question>& list)
 {
+    const ClusterState& state = evidence.state;
+    const TraceStore& store = evidence.store;
     trace::Event event;
     if (ref.n == 0 || ref.n > state.n || !store.read(ref.n, event))
         return;
@@ -301,7 +324,7 @@ void askOfEvent(const EventRef& ref, const ClusterState& state, const TraceStore
         list.push_back(make(Ask::Removed, EntryRef{event.node, cut->from}, Tr::tr("Was entry %1 removed from %2's log?").arg(text::of(cut->from), text::of(event.node))));
     if (!event.node.isEmpty()) {
         if (const NodeState* node = state.node(event.node))
-            askOfNode(*node, state, store.header(), list);
+            askOfNode(*node, evidence, list);
     }
 }
 
@@ -312,12 +335,14 @@ bool isListed(const std::vector<Question>& list, const Question& question)
 
 } // namespace
 
-std::vector<Question> questionsFor(const Subject& subject, const ClusterState& state, const TraceStore& store)
+std::vector<Question> questionsFor(const Subject& subject, const Evidence& evidence)
 {
+    const ClusterState& state = evidence.state;
+    const TraceStore& store = evidence.store;
     std::vector<Question> list;
     const auto ofNode = [&](const NodeId& id) {
         if (const NodeState* node = state.node(id))
-            askOfNode(*node, state, store.header(), list);
+            askOfNode(*node, evidence, list);
     };
     std::visit(Overloaded{
                    [](const std::monostate&) {},
@@ -331,7 +356,7 @@ std::vector<Question> questionsFor(const Subject& subject, const ClusterState& s
                        list.push_back(make(Ask::Link, ref, blockOf(state, ref.from, ref.to) ? Tr::tr("Why can't %1 reach %2?").arg(text::of(ref.from), text::of(ref.to))
                                                                                             : Tr::tr("Can %1 reach %2?").arg(text::of(ref.from), text::of(ref.to))));
                    },
-                   [&](const EventRef& ref) { askOfEvent(ref, state, store, list); },
+                   [&](const EventRef& ref) { askOfEvent(ref, evidence, list); },
                    [&](const FaultRef& ref) {
                        for (const ActiveFault& fault : state.faults) {
                            if (fault.id == ref.fault)
@@ -341,7 +366,9 @@ std::vector<Question> questionsFor(const Subject& subject, const ClusterState& s
                },
                subject);
     std::vector<Question> general;
-    askOfCluster(state, store, general);
+    askOfCluster(evidence, general);
+    if (store.header().knows(Known::Rules))
+        askOfEarlierTerms(evidence, general);
     if (isDiagnosable(store.header()) && state.n > 0) {
         const bool isPressing = state.violationCount > 0 || hasFailedBy(state.n, store);
         general.insert(isPressing ? general.begin() : general.end(), aboutFailure(state, store));
@@ -389,141 +416,14 @@ Question aboutSpan(const Span& span)
     return {Ask::Span, {}, span, Tr::tr("What happened from %1 to %2?").arg(text::clock(span.from), text::clock(span.to))};
 }
 
-namespace {
-
-// Recorded events alone answer these. The other answers reason about timers, disks and rules.
-bool isAnsweredByEvents(Ask ask)
-{
-    constexpr std::array asks{Ask::Down, Ask::Paused, Ask::Term, Ask::Committed, Ask::Removed, Ask::Compacted, Ask::Event, Ask::Packet, Ask::Span};
-    return std::find(asks.begin(), asks.end(), ask) != asks.end();
-}
-
-// Lists what is known without naming a cause, which could accuse another program falsely.
-void answerWithFacts(const Evidence& evidence, Answer& answer)
-{
-    answer.verdict = Tr::tr("The cause is unknown. These are the active faults and the latest election events.");
-    std::set<std::uint64_t> events;
-    const Evidence::Events elections = evidence.all<RoleChanged, VoteDecided, Stopped>();
-    for (std::uint64_t n = elections.before(evidence.state.n + 1); n != 0 && events.size() < 8; n = elections.before(n))
-        events.insert(n);
-    for (const ActiveFault& fault : evidence.state.faults)
-        events.insert(fault.event);
-    for (const std::uint64_t n : events) {
-        if (const auto event = evidence.event(n))
-            answer.reasons.push_back(eventReason(evidence, *event));
-    }
-    if (events.empty())
-        answer.verdict = Tr::tr("No election or fault has been recorded yet.");
-}
-
-// The recording of an embedded node shows nothing of the other members, not even whether they were up.
-std::vector<NodeId> unrecordedNodes(const Evidence& evidence)
-{
-    std::vector<NodeId> nodes;
-    if (evidence.run.knows(Known::Messages) || !evidence.run.knows(Known::Timers))
-        return nodes;
-    for (const NodeState& node : evidence.state.nodes) {
-        if (evidence.all<trace::Started>(node.id).before(evidence.store.size() + 1) == 0)
-            nodes.push_back(node.id);
-    }
-    return nodes;
-}
-
-// Says what the run does not record, and returns true if the question needs just that.
-bool tellLimit(const Evidence& evidence, const NodeState* subject, Answer& answer)
-{
-    const Ask ask = answer.question.ask;
-    if (std::holds_alternative<EntryRef>(answer.question.about) && !evidence.run.knows(Known::Logs) && !isAnsweredByEvents(ask)) {
-        answer.verdict = Tr::tr("This run does not record the entries in its nodes' logs.");
-        return true;
-    }
-    if (const std::vector<NodeId> missing = unrecordedNodes(evidence); !missing.empty()) {
-        answer.limit = Tr::tr("This run has no recording of %1. Merge the recordings of all nodes.").arg(text::nodes(missing));
-        if (isAnsweredByEvents(ask) && !(subject && isAmong(missing, subject->id)))
-            return false;
-        answer.verdict = Tr::tr("This recording cannot tell, because it does not show what %1 did.").arg(text::nodes(missing));
-        return true;
-    }
-    if (ask == Ask::Winners || ask == Ask::Fate) // They say themselves what they do not judge.
-        return false;
-    if (!evidence.run.knows(Known::Timers) || !evidence.run.knows(Known::Rules)) {
-        answer.limit = Tr::tr("This run does not record its nodes' timers and rules.");
-        if (isAnsweredByEvents(ask) || (ask == Ask::Leads && evidence.run.knows(Known::Votes)))
-            return false;
-        answerWithFacts(evidence, answer);
-        return true;
-    }
-    const bool isAboutMessages = ask == Ask::Packet || (ask != Ask::Leads && !isAnsweredByEvents(ask));
-    if (isAboutMessages && !evidence.run.knows(Known::Faults))
-        answer.limit = Tr::tr("This run does not record why a message was lost. Its receiver may have rejected it, for example because their keys differ.");
-    return false;
-}
-
-} // namespace
-
 Answer answerTo(const Question& question, const Evidence& evidence)
 {
-    Answer answer;
-    answer.question = question;
-    const auto* node = std::get_if<NodeRef>(&question.about);
-    const auto* entry = std::get_if<EntryRef>(&question.about);
-    const auto* event = std::get_if<EventRef>(&question.about);
-    const auto* packet = std::get_if<PacketRef>(&question.about);
-    const auto* link = std::get_if<LinkRef>(&question.about);
-    const NodeState* state = node ? evidence.state.node(node->node) : entry ? evidence.state.node(entry->node) : nullptr;
-    if ((node || entry) && !state) {
-        answer.verdict = Tr::tr("This node does not exist at the playhead.");
-        return answer;
-    }
-    if (tellLimit(evidence, state, answer))
-        return answer;
-    switch (question.ask) {
-    case Ask::Unstable:
-        if (answerUnstable(evidence, answer))
-            break;
-        [[fallthrough]];
-    case Ask::NoLeader: leaderInForce(evidence.state) ? answerLeads(evidence, leaderInForce(evidence.state)->id, answer) : answerNoLeader(evidence, answer); break;
-    case Ask::NoLeaderHere: if (node) answerNoLeaderHere(evidence, node->node, answer); break;
-    case Ask::Leads: if (node) answerLeads(evidence, node->node, answer); break;
-    case Ask::CannotCommit: if (node) answerCannotCommit(evidence, node->node, answer); break;
-    case Ask::CommitsNothing: if (node) answerNotCommitted(evidence, {node->node, awaitedBy(evidence.state, *state)}, answer); break;
-    case Ask::Down: if (node) answerDown(evidence, node->node, answer); break;
-    case Ask::Paused: if (node) answerPaused(evidence, node->node, answer); break;
-    case Ask::Behind: if (node) answerBehind(evidence, node->node, answer); break;
-    case Ask::Term: if (node) answerTerm(evidence, node->node, answer); break;
-    case Ask::NoVote: if (node) answerNoVote(evidence, node->node, answer); break;
-    case Ask::NotCommitted: if (entry) answerNotCommitted(evidence, *entry, answer); break;
-    case Ask::Committed: if (entry) answerCommitted(evidence, *entry, answer); break;
-    case Ask::NotApplied: if (entry) answerNotApplied(evidence, *entry, answer); break;
-    case Ask::Removed: if (entry) answerRemoved(evidence, *entry, answer); break;
-    case Ask::Missing: if (entry) answerMissing(evidence, *entry, answer); break;
-    case Ask::Compacted: if (entry) answerCompacted(evidence, *entry, answer); break;
-    case Ask::Event: if (event) answerEvent(evidence, event->n, answer); break;
-    case Ask::Packet: if (packet) answerPacket(evidence, packet->packet, answer); break;
-    case Ask::Link: if (link) answerLink(evidence, *link, answer); break;
-    case Ask::Request: if (event) answerRequest(evidence, event->n, answer); break;
-    case Ask::Fault: if (const auto* fault = std::get_if<FaultRef>(&question.about)) answerFault(evidence, fault->fault, answer); break;
-    case Ask::Warning: if (node) answerWarning(evidence, node->node, answer); break;
-    case Ask::TwoLeaders: if (node) answerTwoLeaders(evidence, node->node, answer); break;
-    case Ask::MemberChange: if (node) answerMemberChange(evidence, *state, answer); break;
-    case Ask::Winners: answerWinners(evidence, answer); break;
-    case Ask::Fate: if (entry) answerFate(evidence, *entry, answer); break;
-    case Ask::Span: answerSpan(evidence, question.span, answer); break;
-    case Ask::Failure: break;
-    }
-    for (const Ask ask : {Ask::NoLeader, Ask::NoLeaderHere, Ask::Leads, Ask::CannotCommit, Ask::CommitsNothing}) {
-        if (question.ask == ask) // The majority may be waiting for an election while a stale leader is still there.
-            tellElectionsByHand(evidence, answer);
-    }
-    dropRepeats(answer);
-    // A comparison that proves nothing is an offer, and comes last.
-    std::ranges::stable_partition(answer.reasons, [](const Reason& reason) { return !reason.experiment || reason.experiment->symptom; });
-    return answer;
+    return inWords(accountFor(question, evidence), question, evidence);
 }
 
 Explanation explain(const Evidence& evidence, const Subject& subject, const Choice& choice, Answerer answerer)
 {
-    Explanation told{questionsFor(subject, evidence.state, evidence.store), {}};
+    Explanation told{questionsFor(subject, evidence), {}};
     const auto* chosen = std::get_if<Question>(&choice);
     const auto* position = std::get_if<std::size_t>(&choice);
     const Question* open = told.questions.empty() ? nullptr : &told.questions.front();

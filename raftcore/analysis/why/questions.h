@@ -6,7 +6,7 @@
 namespace ui::why {
 
 // What can be asked about a thing at this instant, the most pressing first. Nothing selected: about the cluster.
-std::vector<Question> questionsFor(const Subject& subject, const raft::trace::ClusterState& state, const raft::trace::TraceStore& store);
+std::vector<Question> questionsFor(const Subject& subject, const Evidence& evidence);
 // The question behind the toolbar's "S3 can commit" or "Cannot commit".
 Question aboutCommitting(const raft::trace::ClusterState& state);
 // The question behind the toolbar's "violated"; none while every property holds.

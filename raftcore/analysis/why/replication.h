@@ -1,28 +1,22 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/analysis/why/evidence.h"
+#include "raftcore/analysis/why/draft.h"
 
+// How an entry gets from a leader to the other nodes, and their acknowledgments back.
 namespace ui::why {
 
-// How an entry gets from a leader to one other node, and the word of it back.
+// Where a node's log begins to lack the leader's entries, or to differ from them.
+raft::Index firstDifference(const raft::Log& own, const raft::Log& leader);
+// How many entries a leader without fast backtracking has yet to go back; 0 if it is doing something else.
+std::uint64_t entriesToGoBack(const raft::trace::ClusterState& state, const raft::trace::NodeState& leader,
+                              const raft::trace::NodeState& follower);
 
-const raft::trace::ProgressView* progressOf(const raft::trace::NodeState& leader, const raft::NodeId& peer);
-// The talk about an entry, since it entered the leader's log or the leader was elected.
-std::map<raft::NodeId, Talk> talksAbout(const Evidence& evidence, const raft::trace::NodeState& leader, raft::Index index);
-// Why a node does not hold it.
-Reason entryWaits(const Evidence& evidence, const raft::trace::NodeState& leader, const raft::trace::NodeState& peer, raft::Index index, const Talk& talk);
-// Why a voter does not count for it yet.
-Reason missing(const Evidence& evidence, const raft::trace::NodeState& leader, const raft::NodeId& voter, raft::Index index, const Talk& talk);
-// Whom a leader hears, when its messages get to a majority and only the answers do not come back; else nothing.
-std::optional<std::vector<raft::NodeId>> hearsOnly(const raft::trace::ClusterState& state, const raft::trace::NodeState& leader);
-// Its entries arrive at a voter that has lost its disk, or whose replies do not get back.
-bool reachesInVain(const raft::trace::ClusterState& state, const raft::trace::NodeState& leader);
-// How far the leader counts a voter's log: its own as far as it is durable, and nothing of a recovering node.
-raft::Index matchOf(const raft::trace::ClusterState& state, const raft::trace::NodeState& leader, const raft::NodeId& voter);
-// The event since which the leader has been replicating an entry: its append, or the leader's election.
-std::uint64_t replicatingSince(const Evidence& evidence, const raft::trace::NodeState& leader, raft::Index index);
-// A generous bound on how long a healthy follower takes to acknowledge an entry.
-raft::Duration usualReplicationTime(const Evidence& evidence);
+// How many voters have acknowledged an entry, and what keeps the others.
+void tellShortfall(Draft& draft, const raft::trace::NodeState& leader, raft::Index index);
+void tellLag(Draft& draft, const raft::trace::NodeState& leader, const raft::trace::NodeState& follower,
+             raft::Index index); // It lacks that entry.
+void tellUnaware(Draft& draft, const raft::trace::NodeState& leader, const raft::trace::NodeState& follower,
+                 raft::Index index); // The leader has committed it.
 
 } // namespace ui::why

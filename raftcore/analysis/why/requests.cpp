@@ -1,17 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/why/requests.h"
 
-#include "raftcore/analysis/index/commitcheck.h"
-#include "raftcore/analysis/why/causes.h"
-#include "raftcore/analysis/why/claims.h"
+#include "raftcore/analysis/index/staleread.h"
+#include "raftcore/analysis/why/answers.h"
 #include "raftcore/analysis/why/commits.h"
 #include "raftcore/analysis/why/entries.h"
-#include "raftcore/analysis/why/events.h"
 #include "raftcore/analysis/why/leader.h"
-#include "raftcore/analysis/why/noleader.h"
-#include "raftcore/analysis/why/replication.h"
-#include "raftcore/cluster/commands/command.h"
+#include "raftcore/analysis/why/predictions.h"
 #include "raftcore/cluster/coresetup.h"
+#include "raftcore/trace/leadership.h"
 
 #include <algorithm>
 
@@ -22,152 +19,135 @@ using namespace raft::trace;
 
 namespace {
 
-using Weight = Reason::Weight;
-
-// Where a request is stuck, as far as the state shows; else nothing.
-Text requestPattern(const ClusterState& state, const NodeState& node, const NodeState* leader)
+// Entries, forwarded entries, requests and replies all name their client and serial number.
+bool isOfSameRequest(const auto& one, const auto& other)
 {
-    const Text who = text::of(node.id);
-    const raft::index::CommitCheck check(state);
-    const auto isCutOff = [&](const NodeState& other) {
-        return &other == &node || !isRunning(&other) || blockOf(state, node.id, other.id) != nullptr
-            || blockOf(state, other.id, node.id) != nullptr;
-    };
-    const auto isOtherRunning = [&](const NodeState& other) { return &other != &node && isRunning(&other); };
-    if (!isRunning(&node))
-        return (node.up ? Tr::tr("The request waits at %1, which is paused.")
-                        : Tr::tr("The request went to %1, which is down."))
-            .arg(who);
-    if (std::ranges::any_of(state.nodes, isOtherRunning) && std::ranges::all_of(state.nodes, isCutOff))
-        return Tr::tr("The request waits at %1, which is cut off.").arg(who);
-    if (leader == nullptr)
-        return Tr::tr("The request waits for a leader.");
-    if (blockOf(state, node.id, leader->id) != nullptr || blockOf(state, leader->id, node.id) != nullptr)
-        return Tr::tr("The request waits at %1, which is cut off from the leader.").arg(who);
-    return check.canCommit(leader->id, leader->configuration)
-        ? Text()
-        : Tr::tr("The request waits for %1, a leader that cannot commit.").arg(text::of(leader->id));
+    return one.client == other.client && one.serial == other.serial;
 }
 
-// Whatever becomes of the request's entry, no leader tells a node that it has removed.
-bool tellNotAMember(const NodeState& node, const NodeState* leader, Answer& answer)
+// The first packet with such a message that a node sent after an event.
+template <class Kind>
+std::optional<PacketStory> sentAfter(const Evidence& evidence, const Event& since, const std::string& key,
+                                     const std::function<bool(const Kind&)>& test, const NodeId& to = {})
 {
-    if (leader == nullptr || leader == &node || leader->configuration.voters.empty()
-        || leader->configuration.isMember(node.id) || node.leader == leader->id)
-        return false;
-    beginWith(answer, Tr::tr("The request waits at %1, which is not a member.").arg(text::of(node.id)));
-    answer.reasons.push_back(notInConfiguration(node.id, leader->id));
-    answer.help = Tr::tr("Send the request to a member. Without a session, it could then be applied twice.");
-    return true;
-}
-
-// Returns whether it has named the cause of such a loss.
-bool tellLostForward(const Evidence& evidence, const trace::Event& asked, Answer& answer)
-{
-    const auto& request = std::get<Requested>(asked.body);
-    const auto forwards = [&request](const trace::Event& event) {
-        const auto* forward = std::get_if<Forward>(&std::get<PacketSent>(event.body).msg);
-        return forward != nullptr && std::ranges::any_of(forward->entries, [&](const ForwardedEntry& entry) {
-                   return entry.client == request.client && entry.serial == request.serial;
-               });
+    const auto isIt = [&](const Event& event) {
+        const auto* message = std::get_if<Kind>(&std::get<PacketSent>(event.body).msg);
+        return message != nullptr && (to.isEmpty() || std::get<PacketSent>(event.body).to == to)
+            && test(*message);
     };
-    const auto sent = evidence.as<PacketSent>(evidence.first(
-        evidence.all<PacketSent>(asked.node), asked.n + 1, evidence.state.n, forwards, "forward"));
-    const auto packet = sent ? evidence.packet(sent->id) : std::nullopt;
-    if (!packet || packet->trip.fate != Trip::Fate::Lost)
-        return false;
-    beginWith(answer, Tr::tr("The request was lost on its way to the leader."));
-    answer.reasons.push_back(
-        {Tr::tr("%1 forwarded it to %2, but that message was lost at %3: %4.")
-             .arg(text::of(packet->from), text::of(packet->to), text::clock(packet->trip.endedAt),
-                  Narrator::cause(packet->trip.cause)),
-         {},
-         packet->trip.ended,
-         LinkRef{packet->from, packet->to},
-         {},
-         Weight::Blocks});
-    const Goal goal = [&](const Conditions& conditions) {
-        return Estimate{conditions.roundTrip(*evidence.state.node(packet->from),
-                                             *evidence.state.node(packet->to), MessageKind::Forward,
-                                             MessageKind::ForwardResult),
-                        usualReplicationTime(evidence)};
-    };
-    return tellDiagnosis(evidence, diagnose(evidence, goal, {asked.n, packet->trip.ended, true}),
-                         lastingSymptom(evidence, Symptom::Kind::Unanswered, {}, {}, asked.n), answer);
+    const auto sent = evidence.as<PacketSent>(
+        evidence.first(evidence.all<PacketSent>(since.node), since.n, evidence.state.n, isIt, key));
+    return sent ? evidence.packet(sent->id) : std::nullopt;
 }
 
 // Once the fate of the request's entry is decided, only the leader that appended it tells the client.
-void tellMissingReply(const Evidence& evidence, const NodeId& asked, const trace::Event& appended,
-                      Answer& answer)
+void tellEntryOfRequest(Draft& draft, const Event& asked, const Event& appended)
 {
-    const auto& [index, entry] = std::get<EntryAppended>(appended.body);
-    const std::vector<NodeState>& nodes = evidence.state.nodes;
-    const auto knower = std::ranges::find_if(nodes, [at = index](const NodeState& node) {
-        return node.commitIndex >= at && node.log.contains(at);
-    });
-    if (knower == nodes.end())
-        return;
-    if (*knower->log.at(index) == *entry) {
-        beginWith(answer, Tr::tr("The request's entry is committed, but no reply has reached the client."));
-        addSentence(answer.verdict,
-                    commitAndReplyWords(evidence, index, firstCommitOf(evidence, {knower->id, index})));
-    } else {
-        beginWith(answer,
-                  Tr::tr("Another entry was committed in place of the request's, and the client does not "
-                         "know that."));
-    }
-    const auto isResult = [&, lastOfBatch = index + entry->more](const trace::Event& event) {
-        const auto& sent = std::get<PacketSent>(event.body);
-        const auto* result = std::get_if<ForwardResult>(&sent.msg);
-        return result != nullptr && sent.to == asked && result->lastIndex == lastOfBatch;
+    const Evidence& evidence = draft.evidence;
+    const Index index = std::get<EntryAppended>(appended.body).index;
+    const Entry& entry = *std::get<EntryAppended>(appended.body).entry;
+    const auto knows = [&](const NodeState& node) {
+        return node.log.contains(index) && committedIn(draft.state, node) >= index;
     };
-    const std::uint64_t last = evidence.state.n;
-    const auto sent = evidence.as<PacketSent>(
-        evidence.first(evidence.all<PacketSent>(appended.node), appended.n, last, isResult, "result"));
-    const auto packet = sent ? evidence.packet(sent->id) : std::nullopt;
-    const auto stopped =
-        evidence.event(evidence.first(evidence.all<Stopped>(appended.node), appended.n, last));
-    if (packet && packet->trip.fate == Trip::Fate::Lost)
-        answer.reasons.push_back(
-            {Tr::tr("The reply was lost on %1 → %2 at %3: %4.")
-                 .arg(text::of(packet->from), text::of(packet->to), text::clock(packet->trip.endedAt),
-                      Narrator::cause(packet->trip.cause)),
-             {},
-             packet->trip.ended,
-             LinkRef{packet->from, packet->to},
-             {},
-             Weight::Blocks});
-    else if (!sent && stopped && appended.node != asked)
-        answer.reasons.push_back(
-            {Tr::tr("%1 stopped at %2 before it replied, and no other node replies for it.")
-                 .arg(text::of(appended.node), text::clock(stopped->t)),
-             {},
-             stopped->n,
-             NodeRef{appended.node},
-             {},
-             Weight::Blocks});
+    const auto knower = std::ranges::find_if(draft.state.nodes, knows);
+    if (knower != draft.state.nodes.end())
+        draft.say((*knower->log.at(index) == entry ? says::requestCommitted
+                                                   : says::requestReplaced)(index, {appended.n}));
+    else if (index > draft.state.highestCommit)
+        draft.say(says::requestAppended(appended.node, index, {appended.n}));
+    else // Only snapshots know which entry was committed there.
+        draft.say(says::happenedAt({appended.n}, {appended.n}));
+
+    const auto result = sentAfter<ForwardResult>(
+        evidence, appended, "result",
+        [&](const ForwardResult& each) { return each.lastIndex == index + entry.more; }, asked.node);
+    const std::uint64_t stopped =
+        evidence.first(evidence.all<Stopped>(appended.node), appended.n, draft.state.n);
+    const NodeState& holder = *draft.state.node(appended.node);
+    if (result)
+        tellFateOfPacket(draft, *result);
+    else if (stopped != 0)
+        draft.say(says::stoppedBeforeReply(appended.node, {stopped}));
+    else if (knower != draft.state.nodes.end() && leads(&holder) && holder.commitIndex < index)
+        answerCannotCommit(draft, holder);
+    if (knower == draft.state.nodes.end() && holder.log.contains(index) && *holder.log.at(index) == entry)
+        answerNotCommitted(draft, holder, index);
 }
 
-// A request that has no entry waits for the leader, and a read also for a majority to confirm that leader.
-void tellWaitForLeader(const Evidence& evidence, const NodeState* node, const NodeState* leader,
-                       std::uint64_t asked, Answer& answer)
+// The last message that forwarded a request and has not been answered, and the result if one was sent. A node forwards
+// the request again if the receiver was not the leader.
+std::pair<std::optional<PacketStory>, std::optional<PacketStory>> openForwardOf(const Evidence& evidence,
+                                                                                const Event& asked)
 {
-    if (!leader) {
-        addSentence(answer.verdict, Tr::tr("There is no leader to handle the request."));
-        return tellNoLeader(evidence, answer);
-    }
-    const Goal majority = majorityGoal(evidence, *leader, {});
-    const Goal goal = [&](const Conditions& conditions) {
-        Estimate estimate = majority(conditions);
-        if (node && node != leader)
-            estimate.takes = std::max(
-                estimate.takes,
-                conditions.roundTrip(*node, *leader, MessageKind::Forward, MessageKind::ForwardResult));
-        return estimate;
+    const auto carriesIt = [&](const Forward& each) {
+        return std::ranges::any_of(each.entries, [&](const ForwardedEntry& entry) {
+            return isOfSameRequest(entry, std::get<Requested>(asked.body));
+        });
     };
-    tellDiagnosis(evidence, diagnose(evidence, goal, {asked, evidence.state.n}),
-                  lastingSymptom(evidence, Symptom::Kind::Unanswered, {}, {}, asked), answer);
-    tellMinority(evidence, *leader, answer);
+    for (Event since = asked;;) {
+        const auto forward =
+            sentAfter<Forward>(evidence, since, "forward " + std::to_string(asked.n), carriesIt);
+        if (!forward || forward->trip.fate != Trip::Fate::Delivered)
+            return {forward, std::nullopt};
+        const auto answersIt = [&](const ForwardResult& each) {
+            return each.request == std::get<Forward>(*forward->msg).request;
+        };
+        const auto result = sentAfter<ForwardResult>(evidence, *evidence.event(forward->trip.ended),
+                                                     "refusal", answersIt, asked.node);
+        if (!result || result->trip.fate != Trip::Fate::Delivered)
+            return {forward, result};
+        since = *evidence.event(result->trip.ended);
+    }
+}
+
+// Where a request is stuck that is in no log.
+void tellWayToLeader(Draft& draft, const Event& asked, bool isPending)
+{
+    const auto& request = std::get<Requested>(asked.body);
+    const auto [forward, result] = openForwardOf(draft.evidence, asked);
+    if (forward && forward->trip.fate == Trip::Fate::Lost)
+        return draft.say(
+            says::requestLost(forward->from, forward->to, {forward->trip.ended}, forward->trip.cause));
+    if (!isPending)
+        return;
+    const NodeState& node = *draft.state.node(asked.node);
+    const ReadMode mode = request.mode.value_or(ReadMode::Log);
+    if (forward) {
+        draft.say(says::requestForwarded(forward->from, forward->to, {forward->trip.sent}));
+        if (result)
+            tellFateOfPacket(draft, *result);
+        else if (const NodeState* receiver = draft.state.node(forward->to); !isRunning(receiver))
+            tellNotRunning(draft, *receiver);
+    } else if (!isRunning(&node)) {
+        tellNotRunning(draft, node);
+    } else if (!node.leader && mode != ReadMode::Local) {
+        draft.say(says::knowsNoLeader(node.id));
+        answerNoLeaderHere(draft, node);
+    } else if (mode == ReadMode::Log || mode == ReadMode::Local) {
+        draft.say(says::requestWaits(node.id, {asked.n}));
+        if (!hearsLeader(draft.state, node))
+            answerNoLeaderHere(draft, node);
+    } else {
+        draft.say(says::readWaits(node.id));
+        if (const NodeState* leader = draft.state.node(*node.leader); leads(leader))
+            tellObstacles(draft, leader->id, draft.judge.canCommit(*leader).voters);
+    }
+}
+
+void tellStaleRead(Draft& draft, const Event& asked, std::uint64_t answered)
+{
+    ClientRequestView read;
+    read.request = std::get<Requested>(asked.body);
+    read.response = draft.evidence.as<Responded>(answered);
+    read.event = asked.n;
+    const auto missed = raft::index::missedWrite(read, draft.evidence.store, draft.evidence.run);
+    if (!missed)
+        return;
+    draft.say(says::staleRead(asked.node, read.response->index, *missed, {answered}));
+    if (read.response->mode == ReadMode::Local)
+        draft.say(says::localRead({answered}));
+    if (const NodeState& node = *draft.state.node(asked.node); node.commitIndex < *missed)
+        answerNotCommitted(draft, node, *missed);
 }
 
 } // namespace
@@ -193,11 +173,11 @@ const PendingRequest* stalledWrite(const ClusterState& state, const NodeState& l
         if (each.response.outcome == Outcome::Ok && !each.response.mode)
             lastAccepted = each.answeredAt;
     }
-    const raft::index::CommitCheck check(state);
+    const raft::index::Judge judge(state);
     const auto found = std::ranges::find_if(state.requests, [&](const PendingRequest& each) {
         return each.request.op == ClientOp::Append && each.askedAt >= lastAccepted
             && state.t - each.askedAt > state.tuning.electionTimeoutMin
-            && check.reaches(leader.id, each.node);
+            && judge.reaches(leader.id, each.node);
     });
     return found != state.requests.end() ? &*found : nullptr;
 }
@@ -207,121 +187,67 @@ bool isStreamFlowing(const ClusterState& state, const NodeState& leader)
     if (!leader.log.contains(leader.commitIndex.next()))
         return false;
     const Entry& entry = *leader.log.at(leader.commitIndex.next());
-    const PendingRequest* request = requestFor(state, entry);
-    return request != nullptr && entry.client == cluster::command::AppendStream().client
+    const auto request = std::ranges::find_if(
+        state.requests, [&](const PendingRequest& each) { return isOfSameRequest(each.request, entry); });
+    return request != state.requests.end() && entry.client == cluster::command::AppendStream().client
         && entry.term == leader.currentTerm && state.t - request->askedAt <= state.tuning.electionTimeoutMin;
 }
 
-void answerRequest(const Evidence& evidence, std::uint64_t n, Answer& answer)
+const ClientRequestView* recentStaleRead(const Evidence& evidence)
 {
-    const auto event = evidence.event(n);
-    const Requested* request = event ? std::get_if<Requested>(&event->body) : nullptr;
-    if (!request)
-        return answerEvent(evidence, n, answer);
-    const auto isAnswer = [&](const trace::Event& later) {
-        const auto* response = std::get_if<Responded>(&later.body);
-        return response && response->client == request->client && response->serial == request->serial;
+    const Time since =
+        evidence.state.t - cluster::electionTimeoutsPerRequest * evidence.state.tuning.electionTimeoutMax;
+    for (const ClientView& client : evidence.state.clients) {
+        const ClientRequestView* last = client.history.empty() ? nullptr : &client.history.back();
+        if (last != nullptr && last->changedAt > since
+            && raft::index::missedWrite(*last, evidence.store, evidence.run))
+            return last;
+    }
+    return nullptr;
+}
+
+void answerRequest(Draft& draft, const Event& asked)
+{
+    const Evidence& evidence = draft.evidence;
+    const auto& request = std::get<Requested>(asked.body);
+    const auto isReply = [&](const Event& later) {
+        return isOfSameRequest(std::get<Responded>(later.body), request);
+    };
+    const auto isEntry = [&](const Event& later) {
+        return isOfSameRequest(*std::get<EntryAppended>(later.body).entry, request);
     };
     const std::uint64_t answered =
-        evidence.first(evidence.all<Responded>(), n + 1, evidence.state.n, isAnswer, "answer");
-    if (const auto response = evidence.event(answered)) {
-        answer.verdict = told(evidence.narrator().tell(*response));
-        const auto& body = std::get<Responded>(response->body);
-        const bool isOnce = !request->session.isZero() && isOn(evidence.state, Rule::Sessions, event->node);
-        answer.reasons.push_back(
-            {body.outcome == Outcome::Refused
-                 ? Tr::tr("A rejected request has no effect, so it is safe to retry.")
-                 : body.outcome == Outcome::Unknown && isOnce
-                 ? Tr::tr("The request may have taken effect, or may still do so. A retry with the same "
-                          "serial number is safe, because the session filters out duplicates.")
-                 : body.outcome == Outcome::Unknown
-                 ? Tr::tr(
-                       "The request may have taken effect, or may still do so. A retry could apply it twice.")
-                 : Tr::tr("The reply took %1.").arg(text::duration(response->t - event->t)),
-             body.outcome == Outcome::Unknown ? cite::paper("8") : Citation(),
-             answered,
-             EventRef{answered},
-             {},
-             Weight::Plain});
-        return;
-    }
-    const NodeState* node = evidence.state.node(event->node);
-    const ReadMode mode = request->mode.value_or(ReadMode::Log);
-    const bool isRange = request->op == ClientOp::Range, isThroughLog = !isRange && mode == ReadMode::Log;
-    answer.verdict =
-        Tr::tr("The client has had no reply for %1.").arg(text::duration(evidence.playhead - event->t));
-    if (!isRange && mode != ReadMode::Local)
-        answer.reasons.push_back(
-            {isThroughLog ? Tr::tr("A request gets its reply once its entry is committed and applied.")
-                          : Tr::tr("A read gets its reply once the leader has confirmed its leadership."),
-             cite::paper("8"),
-             n,
-             EventRef{n},
-             {},
-             Weight::Plain});
-    if (node && !isRunning(node))
-        answer.reasons.push_back(notRunning(evidence, *node));
-    const NodeState* leader = leaderFor(evidence.state, event->node);
-    const bool needsLeader = !isRange && mode != ReadMode::Local;
-    if (needsLeader && leader && leader->id != event->node && !isRunning(leader))
-        answer.reasons.push_back(notRunning(evidence, *leader));
-    if (!needsLeader)
-        return;
-    if (isRunning(node) && tellNotAMember(*node, evidence.state.leader(), answer))
-        return;
-    const Text stuck = node ? requestPattern(evidence.state, *node, leader) : Text();
-    if (!isThroughLog) {
-        beginWith(answer, stuck);
-        return tellWaitForLeader(evidence, node, leader, n, answer);
-    }
-    // The entry that came of it, in the log of whoever leads.
-    const std::uint64_t appended = evidence.first(
-        evidence.all<EntryAppended>(), n + 1, evidence.state.n,
-        [&](const trace::Event& later) {
-            const auto* entry = std::get_if<EntryAppended>(&later.body);
-            return entry && entry->entry->client == request->client
-                && entry->entry->serial == request->serial;
-        },
-        "entry");
-    const auto entry = evidence.event(appended);
-    if (!entry) {
-        answer.reasons.push_back({Tr::tr("It has not been appended to any log."),
-                                  {},
-                                  n,
-                                  NodeRef{event->node},
-                                  {},
-                                  Weight::Blocks});
-        if (tellLostForward(evidence, *event, answer)) // It is not sent again, whatever blocks the node now.
+        evidence.first(evidence.all<Responded>(), asked.n, draft.state.n, isReply, "answer");
+    const auto appended = evidence.event(
+        evidence.first(evidence.all<EntryAppended>(), asked.n, draft.state.n, isEntry, "entry"));
+    if (const auto reply = evidence.as<Responded>(answered)) {
+        tellStaleRead(draft, asked, answered);
+        draft.say(says::happenedAt({answered}, {answered}));
+        if (reply->outcome == Outcome::Ok && appended)
+            tellFirstCommit(draft, {appended->node, std::get<EntryAppended>(appended->body).index});
+        const auto accepts = [&](const Event& later) {
+            return isReply(later) && std::get<Responded>(later.body).outcome == Outcome::Ok;
+        };
+        const std::uint64_t accepted =
+            evidence.first(evidence.all<Responded>(), answered, draft.state.n, accepts, "acceptance");
+        if (accepted > answered) // The client has tried again.
+            draft.say(says::happenedAt({accepted}, {accepted}));
+        if (reply->outcome != Outcome::Unknown || accepted != 0)
             return;
-        beginWith(answer, stuck);
-        return tellWaitForLeader(evidence, node, leader, n, answer);
     }
-    beginWith(answer, stuck);
-    const EntryRef ref{entry->node, std::get<EntryAppended>(entry->body).index};
-    answer.reasons.push_back({Tr::tr("%2 appended it as entry %1 at %3.")
-                                  .arg(text::of(ref.index), text::of(ref.node), text::clock(entry->t)),
-                              cite::paper("5.3"),
-                              appended,
-                              ref,
-                              {},
-                              Weight::Plain});
-    const NodeState* holder = evidence.state.node(ref.node);
-    const bool isHeld = holder && holder->log.contains(ref.index)
-        && holder->log.termAt(ref.index) == std::get<EntryAppended>(entry->body).entry->term;
-    tellMissingReply(evidence, event->node, *entry, answer);
-    if (isHeld && holder->commitIndex < ref.index) {
-        Answer inner;
-        answerNotCommitted(evidence, ref, inner);
-        const NodeState* newest = evidence.state.leader();
-        if (newest != nullptr && ref.index > newest->log.baseIndex()
-            && newest->log.termAt(ref.index) != holder->log.termAt(ref.index))
-            beginWith(answer,
-                      Tr::tr("The request waits because the new leader, %1, does not have its entry.")
-                          .arg(text::of(newest->id)));
-        beginWith(answer, inner.pattern);
-        beginWith(answer, Tr::tr("The request waits for its entry to be committed."));
-        continueWith(answer, inner);
-    }
+    const auto* reign = lastReign(evidence, asked.n);
+    draft.blameWait({.kind = Symptom::Kind::Unanswered, .event = asked.n}, asked.n,
+                    reign != nullptr ? reign->leader : NodeId());
+    appended ? tellEntryOfRequest(draft, asked, *appended) : tellWayToLeader(draft, asked, answered == 0);
+
+    // A retry could apply a write twice that is already in a log, unless a session filters it out.
+    const bool mayDouble = appended && request.op == ClientOp::Append && request.session.isZero();
+    const NodeState* leader = leaderInForce(draft.state);
+    if (mayDouble && answered != 0)
+        draft.say(says::hasNoSession({asked.n}));
+    if (!mayDouble && evidence.playhead - asked.t > usualReplicationTime(evidence))
+        draft.suggest(cluster::command::RetryRequest{request.client, request.serial,
+                                                     leader != nullptr ? leader->id : asked.node});
 }
 
 } // namespace ui::why

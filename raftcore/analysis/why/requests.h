@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/analysis/why/evidence.h"
+#include "raftcore/analysis/why/draft.h"
 
 namespace ui::why {
 
@@ -13,6 +13,9 @@ const raft::trace::PendingRequest* stalledWrite(const raft::trace::ClusterState&
                                                 const raft::trace::NodeState& leader);
 // The leader's oldest uncommitted entry belongs to the stream of writes, and has not waited long. That is no news.
 bool isStreamFlowing(const raft::trace::ClusterState& state, const raft::trace::NodeState& leader);
-void answerRequest(const Evidence& evidence, std::uint64_t n, Answer& answer);
+// A client's latest request, if that was a read that has lately returned an old value. Otherwise null.
+const raft::trace::ClientRequestView* recentStaleRead(const Evidence& evidence);
+
+void answerRequest(Draft& draft, const raft::trace::Event& asked);
 
 } // namespace ui::why

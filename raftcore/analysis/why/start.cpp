@@ -42,21 +42,4 @@ std::optional<position::Objection> objectionToStart(const TraceStore& run)
     return isPlain ? position::objectionToDisks(disks, commitIndexes) : std::nullopt;
 }
 
-bool tellImpossibleStart(const Evidence& evidence, Answer& answer)
-{
-    const auto objection = objectionToStart(evidence.store);
-    if (!objection)
-        return false;
-    addSentence(answer.verdict,
-                Tr::tr("Cause: the run began with disks that Raft cannot produce, so its "
-                       "guarantees do not hold here."));
-    answer.reasons.push_back({Tr::tr("At the start: %1").arg(objection->sentence),
-                              objection->citation,
-                              evidence.firstAt(Time(1)) - 1,
-                              {},
-                              {},
-                              Reason::Weight::Blocks});
-    return true;
-}
-
 } // namespace ui::why

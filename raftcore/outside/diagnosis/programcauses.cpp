@@ -2,9 +2,7 @@
 #include "raftcore/outside/diagnosis/programcauses.h"
 
 #include "raftcore/analysis/why/causes.h"
-#include "raftcore/analysis/why/claims.h"
-#include "raftcore/analysis/why/entries.h"
-#include "raftcore/analysis/why/faultwords.h"
+#include "raftcore/analysis/why/claimkinds.h"
 #include "raftcore/cluster/undisturbed.h"
 #include "raftcore/outside/diagnosis/failure.h"
 #include "raftcore/outside/diagnosis/thresholds.h"
@@ -12,6 +10,7 @@
 #include "raftcore/trace/observe/witness.h"
 
 #include <algorithm>
+#include <set>
 
 namespace ui::why {
 
@@ -176,31 +175,30 @@ bool tellWaitForOwnEntry(const Evidence& evidence, const Symptom& symptom, Answe
     answer.verdict = Tr::tr("Entry %1 is from an earlier term. The leader %2 can commit it only with an "
                             "entry from its own term, %3, and has none yet. Append one.")
                          .arg(text::of(symptom.index), text::of(leader->id), text::of(leader->currentTerm));
-    answer.reasons = {ownTermOnlyReason()};
+    answer.reasons = {inWords(says::noOwnEntry(leader->id, leader->currentTerm), evidence)};
     return true;
 }
 
 // A failure may need a fault that has ended long ago. What lasts is blamed only on those that last too.
-void suspectFaults(const Evidence& evidence, Claim& claim, SuspectedFaults& faults)
+Hypothesis suspectFaults(const Evidence& evidence, const Symptom& symptom)
 {
-    const Symptom& symptom = claim.symptom;
-    const std::uint64_t n = symptom.lasts() ? evidence.state.n : symptom.event;
-    std::map<std::uint64_t, std::vector<Fault>> byCommand;
+    const bool isPast = symptom.kind == Symptom::Kind::Violation;
+    const std::uint64_t n = isPast ? symptom.event : evidence.state.n;
+    std::set<std::uint64_t> commands;
     for (const raft::index::FaultSpan& span : evidence.run.timeline().faults()) {
-        if (span.began > n || (symptom.lasts() && !span.actsAt(n)))
-            continue;
-        if (const std::uint64_t command =
-                commandOf(evidence, {span.id, span.fault, span.from, span.began, {}, span.repeat});
-            command != 0 && std::ranges::count(byCommand[command], span.fault) == 0)
-            byCommand[command].push_back(span.fault);
+        if (isPast ? span.began <= n : span.actsAt(n))
+            commands.insert(commandOf(evidence, span));
     }
-    while (byCommand.size() > maxTriedFaults)
-        byCommand.erase(byCommand.begin());
-    for (auto& [command, injected] : byCommand) {
-        claim.suspicions.push_back({{command}});
-        faults.push_back(std::move(injected));
-    }
-    claim.lastCommand = evidence.all<CommandGiven>().before(n + 1);
+    commands.erase(0);
+    while (commands.size() > maxTriedFaults)
+        commands.erase(commands.begin());
+    Hypothesis hypothesis{symptom,
+                          {},
+                          commands.empty() ? 0 : *commands.begin() - 1,
+                          evidence.all<CommandGiven>().before(n + 1)};
+    for (const std::uint64_t command : commands)
+        hypothesis.suspects.push_back({{command}});
+    return hypothesis;
 }
 
 } // namespace
@@ -211,28 +209,20 @@ void tellProgramCauses(const Evidence& evidence, Answer& answer)
     if (!symptom || tellWaitForOwnEntry(evidence, *symptom, answer)
         || tellIdleMajority(evidence, *symptom, answer) || !evidence.prover)
         return;
-    Claim claim{*symptom, {}};
-    SuspectedFaults suspected;
-    suspectFaults(evidence, claim, suspected);
-    if (claim.suspicions.empty())
+    const Hypothesis hypothesis = suspectFaults(evidence, *symptom);
+    if (hypothesis.suspects.empty())
         return;
-    const Proof proof = evidence.prover(claim);
+    const Proof proof = evidence.prover(hypothesis);
     addSentence(answer.limit, proof.obstacle);
-    const Text outcome = symptom->lasts() || evidence.as<Violated>(symptom->event)
-        ? reliefWords(*symptom)
-        : Tr::tr("the program does not fail in this way");
-    TextList clauses;
-    for (const Proof::Cause& cause : proof.causes) {
-        answer.reasons.push_back(experimentReason(claim, cause, suspected, outcome));
-        for (const std::size_t each : cause.suspicions) {
-            if (const Text clause = faultClause(suspected[each].front());
-                std::ranges::count(clauses, clause) == 0)
-                clauses.push_back(clause);
-        }
+    std::vector<std::uint64_t> commands;
+    for (const Proof::Cure& cure : proof.cures) {
+        answer.reasons.push_back(inWords(says::cause(cure.change, *symptom), evidence));
+        std::ranges::copy(cure.change.without, std::back_inserter(commands));
     }
     // A fault only exposes a bug, so it does not replace a diagnosis.
-    if (!clauses.empty() && symptom->lasts() && answer.findings.empty())
-        answer.verdict = causeSentence(clauses, false);
+    if (!commands.empty() && symptom->kind != Symptom::Kind::Violation && answer.findings.empty())
+        answer.verdict = Tr::tr("This is caused by %1.", "faults, as after “without”")
+                             .arg(commandNames(evidence, commands));
 }
 
 } // namespace ui::why

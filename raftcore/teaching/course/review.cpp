@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/teaching/course/review.h"
 
-#include "raftcore/analysis/index/commitcheck.h"
+#include "raftcore/analysis/index/judge.h"
 #include "raftcore/cluster/commands/verbs.h"
 #include "raftcore/files/errortext.h"
 #include "raftcore/scenario/moves.h"

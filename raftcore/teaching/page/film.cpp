@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/teaching/page/film.h"
 
-#include "raftcore/analysis/index/commitcheck.h"
+#include "raftcore/analysis/index/judge.h"
 #include "raftcore/analysis/narration/keymoments.h"
 #include "raftcore/analysis/narration/labels.h"
 #include "raftcore/analysis/narration/lognews.h"

@@ -67,6 +67,8 @@ Value labels()
         {"nextLesson", PageTr::tr("Next lesson")},
         {"nextVariant", PageTr::tr("Next variant")},
         {"otherEndings", PageTr::tr("Also try:")},
+        {"advice", PageTr::tr("What to do:")},
+        {"or", PageTr::tr("or", "between two pieces of advice")},
         {"answerFirst", PageTr::tr("Answer the lesson's question first, so that Why does not give it away.")},
         {"noTarget", PageTr::tr("This command applies to no node right now.")},
         {"again", PageTr::tr("Start over")},

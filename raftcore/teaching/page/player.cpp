@@ -370,16 +370,22 @@ private:
         Values reasons;
         for (const ui::why::Reason& reason : told.reasons) {
             if (!reason.experiment
-                || reason.event == 0) // The page cannot show a second run, so it offers none.
+                || reason.experiment->symptom) // The page cannot show a second run, so it offers none.
                 reasons.push_back(Value::object({{"text", reason.toText()},
                                                  {"event", reason.event},
                                                  {"link", reason.future ? linkOf(*reason.future) : Value()},
                                                  {"weight", static_cast<int>(reason.weight)}}));
         }
+        Values actions;
+        for (const ui::why::Action& action : told.actions)
+            actions.push_back(
+                Value::object({{"title", action.words},
+                               {"commands", Values(action.commands.begin(), action.commands.end())}}));
         return Value::object({{"questions", words},
                               {"asked", asked},
                               {"verdict", told.verdict},
                               {"reasons", reasons},
+                              {"actions", actions},
                               {"limit", told.limit}});
     }
 

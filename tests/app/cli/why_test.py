@@ -37,11 +37,12 @@ class WhyTest(unittest.TestCase):
         self.assertEqual(answer["question"], "Why is there no leader?")
         events = [json.loads(line) for line in (self.folder / "run.raftlog").read_text().splitlines()[1:]]
         text = self.call("why run.raftlog")
-        for node in ("S1", "S2"):
-            step, = (each for each in answer["reasons"] if each["text"].startswith(f"{node} has been down"))
-            cited = events[step["events"][0] - 1]
-            self.assertEqual((cited["kind"], cited["node"], step["weight"]), ("stopped", node, "blocks"))
-            self.assertIn(f"{step['text']} [event {cited['n']} at ", text)
+        step, cause = answer["reasons"]
+        cited = events[step["events"][0] - 1]
+        self.assertEqual((cited["kind"], cited["node"], step["weight"]), ("role", "S3", "plain"))
+        self.assertIn(f"{step['text']} ({step['citation']}) [event {cited['n']} at ", text)
+        self.assertEqual(events[cause["experiment"]["without"][0] - 1]["command"]["do"], "kill")
+        self.assertEqual(answer["help"], "Restart any one of S1 and S2.")
         self.assertIn(f"{STUCK} Why is there no leader?\n{answer['verdict']}\n", summary)
         self.assertEqual(self.ask("--entry 1")["question"], "Why is entry 1 committed?")
         self.assertEqual(self.call("why -", input=(self.folder / "run.raftlog").read_text()), text)
@@ -85,7 +86,7 @@ class WhyTest(unittest.TestCase):
                               ("--kill leader@1s --kill follower-1@1s", False)):
             self.record(f"lab --nodes 3 --rules basic --for 3s --elections-by-hand on@0s --time-out S1@1ms {faults}")
             answer = self.call("why run.raftlog")
-            self.assertEqual("Click a node's ring" in answer, helps, answer)
+            self.assertEqual("What to do: Start an election" in answer, helps, answer)
             self.assertNotRegex(answer, "times out next|timer to expire|timer expires in|longer than the election")
 
     def test_mistakes_are_named(self):
@@ -113,7 +114,7 @@ class WhyTest(unittest.TestCase):
             self.assertNotIn(STUCK, self.call(f"lab --quiet {arguments}"), arguments)
         for arguments, cause in (("--partition S1,S2|S3,S4|S5@1s", "partition"), ("--loss 100%@1s", "packet"),
                                  ("--append 9/s,node=leader --disk-stall all@1s", "stalled"),
-                                 ("--rules figure-2 --kill followers@1s --append 5/s,node=leader", "down")):
+                                 ("--rules figure-2 --kill followers@1s --append 5/s,node=leader", "the crash of")):
             self.assertIn(cause, self.call(f"lab --quiet --for 4s {arguments}").partition(STUCK)[2], arguments)
 
     def test_a_soak_that_fails_for_liveness_says_why(self):
@@ -121,31 +122,29 @@ class WhyTest(unittest.TestCase):
         self.assertIn("violates liveness", output)
         self.assertIn(f"{STUCK} Why", output)
         output = self.call("soak --jobs 1 --nodes 3 --seeds 150 --for 10s --rule-off checkQuorum", 1)
-        self.assertIn("“CheckQuorum” is off", output.partition(STUCK)[2])
+        self.assertIn("with “CheckQuorum” on", output.partition(STUCK)[2])
 
     def test_a_leader_that_cannot_commit_is_stuck_even_if_it_changes_or_no_entry_waits(self):
         for arguments, words in (("--append 10/s --rule-packet drop,types=append_entries@1s", "drops"),
-                                 ("--pause-node all@1s", "Resume S1, S2, and S3"),
+                                 ("--pause-node all@1s", "Resume S1 and S2"),
                                  ("--hold-timer followers@0.5s --pause-node leader@1s", "Resume S")):
             summary = self.call(f"lab --nodes 3 --quiet --for 8s --delay 5ms {arguments} --write a@7s")
             self.assertIn(words, summary.partition(STUCK)[2], arguments)
 
     def test_a_crash_of_all_nodes_does_not_undo_a_commit(self):
         self.record("lab --nodes 3 --for 3s --write a@0.5s --kill all@1s --restart S1@1.5s")
-        self.assertIn("Entry 2 is committed, but S1 does not know that yet", self.ask("--entry 2")["verdict"])
+        self.assertEqual(self.ask("--entry 2")["question"], "Why doesn't S1 know that entry 2 is committed?")
         self.record("lab --nodes 3 --for 3s --kill followers@0.5s --write a,node=leader@0.51s --kill leader@0.6s")
         self.assertEqual(self.ask("--entry 2")["question"], "Why is entry 2 not committed yet?")
 
-    def test_the_fault_that_took_the_majority_is_named_beside_one_that_slows_the_next_election(self):
+    def test_the_fault_that_took_the_majority_is_named_and_not_one_that_slows_the_next_election(self):
         self.record("lab --nodes 3 --for 3s --delay 5ms --link-delay 80ms@0.5s --isolate leader@1s")
-        verdict = self.ask("--at 1.01s")["verdict"]
-        self.assertRegex(verdict, r"cut off from the majority. Cause: S. is cut off from the rest.*Cause: 80 ms delay")
+        self.assertIn("without the isolation of S3, the leader can commit", self.call("why run.raftlog --at 1.01s"))
 
     def test_a_timer_setting_is_checked_like_a_fault(self):
         self.record("lab --delay 12ms --jitter 3ms --disk-latency 5ms --rules basic --for 3s "
                     "--tune heartbeat=140ms@0.5s --loss 30%@0.5s")
         answer = self.ask()
-        self.assertTrue(answer["verdict"].startswith("One lost heartbeat is enough"), answer["verdict"])
         self.assertIn({"heartbeatUs": 50_000},
                       [each["experiment"]["timers"] for each in answer["reasons"] if each["experiment"]])
 
@@ -155,29 +154,29 @@ class WhyTest(unittest.TestCase):
 
     def test_a_leader_is_explained_by_its_own_election(self):
         for faults in ("--pause-node S4@1s --write x@1.05s,node=S4", "--slow-node S4=100ms@1s --append 20/s"):
-            text = self.tell(faults)
+            text = self.tell(faults, "--node S3")
             self.assertIn("S3 started an election for term 2 at 1.18", text)
-            self.assertNotRegex(text, "S2 started|estimated")
+            self.assertNotRegex(text, "S2 started")
             self.assertEqual(len(set(text.splitlines())), len(text.splitlines()), text)
 
     def test_the_candidate_that_can_win_comes_first(self):
         self.assertRegex(self.tell("--partition S4,S5|others@10ms", "--at 170ms"),
-                         r"leader\?\nS[123] is campaigning and reaches a majority.* S[45] cannot win")
+                         r"yet.\n.* S[123] is a candidate.*\n.* S[45] cannot get a majority")
 
     def test_the_words_fit_what_happens(self):
         for faults, question, said, unsaid in (
                 ("--isolate S1@0.99s --transfer S1@1s", "--at 1.1s",
                  "S4 takes no writes while it transfers its leadership to S1", "can still commit"),
                 ("--wipe S1,for=100ms@1s --kill S2@1s --kill S3@1s --write x@1.5s,node=S4", "",
-                 "without the disk wipe on S1, the entry gets committed", "reaches"),
+                 "S1 lost its disk", "reaches"),
                 ("--rule-packet drop,types=append_entries_res@1s --write x@1.1s,node=S1", "",
-                 "S4 hears from no other voter", "reaches|cut off"),
+                 "No acknowledgment from S1, S2, S3, and S5 can reach S4", "reaches|cut off"),
                 ("--write x@0.5s --kill all@1s --restart all@1.2s", "",
-                 "S4 learns that the entry is committed", "sooner"),
-                ("--disk-slow all=5s@1s --write x@1.1s,node=S4", "--at 1.2s", "committed sooner", "held up"),
-                ("--nodes 1 --disk-stall S1@1s --write x@1.5s", "", "its disk is stalled", "too many|of 1 voters"),
+                 "S4 learns that entry 1 is committed only", "sooner"),
+                ("--disk-slow all=5s@1s --write x@1.1s,node=S4", "--at 1.2s", "5 s per write", "held up"),
+                ("--nodes 1 --disk-stall S1@1s --write x@1.5s", "", "disk of S1 is stalled", "too many|of 1 voters"),
                 ("--nodes 4 --partition S1,S2|others@1s", "", "no new leader?", "yet|sooner"),
-                ("", "", "first election timeout was shortened", "Cause")):
+                ("", "", "first election timeout was shortened", "Checked")):
             text = self.tell(faults, question)
             self.assertIn(said, text)
             self.assertNotRegex(text, unsaid)

@@ -193,6 +193,17 @@ class Engine(CourseTest):
         self.find("#stage").click()
         self.assertEqual(self.browser.title, "Play freely")
 
+    def test_a_click_gives_the_advice_of_why(self):
+        self.open(self.course, "nodes=3&rules=basic&seed=1")
+        for _ in range(2):
+            self.play_until(lambda: self.with_role("leader"))
+            killed = self.with_role("leader")[0]
+            self.press("l")
+        self.press("w")
+        self.assertIn("1 of 3 voters running", self.find("#answer").text)
+        self.choose(f"Restart {killed}", "#answer")
+        self.play_until(lambda: self.with_role("leader"))
+
     def test_no_control_moves_when_it_is_used(self):
         self.open(self.course)
         for size in ((1024, 700), (390, 844)):

@@ -592,8 +592,16 @@ private Q_SLOTS:
         EVENTUALLY(status->text() == u"Cannot commit"
                    && status->accessibleDescription() == u"3 of 5 disks stalled");
         status->click();
-        const auto* why = m_window->findChild<ui::WhyView*>();
-        EVENTUALLY(why->isVisible() && why->answer().pattern.contains("too many disks are stalled"));
+        auto* why = m_window->findChild<ui::WhyView*>();
+        EVENTUALLY(why->isVisible() && why->answer().verdict.contains("cannot commit: only 2 of 5"));
+        EVENTUALLY(why->answer().help == raft::Text("Heal the disk stall on S3."));
+        int advice = 0;
+        while (advice < why->itemCount() && why->itemName(advice) != u"Do it")
+            ++advice;
+        why->activate(advice);
+        EVENTUALLY(status->text().endsWith(u" can commit") && left().state().faults.size() == 2);
+        left().seek(1500ms);
+        EVENTUALLY(status->text() == u"Cannot commit");
         left().seek(500ms);
         EVENTUALLY(status->text().endsWith(u" can commit"));
     }
@@ -612,7 +620,7 @@ private Q_SLOTS:
                    && status->accessibleDescription().startsWith(u"entry 1 waits at S"));
         status->click();
         const auto* why = m_window->findChild<ui::WhyView*>();
-        EVENTUALLY(why->isVisible() && QString(why->answer().verdict).contains(u"waiting for a majority"));
+        EVENTUALLY(why->isVisible() && QString(why->answer().verdict).contains(u"voters, and it needs 3"));
         left().seek(1300ms);
         EVENTUALLY(status->text().endsWith(u" can commit"));
     }

@@ -21,7 +21,7 @@ class WhyRoomTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void theAnswerItsCauseAndSixStepsFit_data()
+    void allReasonsFit_data()
     {
         QTest::addColumn<QString>("run"); // a lesson and its variant, or the options of a Lab
         for (const char* run :
@@ -32,7 +32,7 @@ private Q_SLOTS:
             QTest::newRow(run) << run;
     }
 
-    void theAnswerItsCauseAndSixStepsFit()
+    void allReasonsFit()
     {
         QFETCH(QString, run);
         std::unique_ptr<cluster::Lab> lab;
@@ -58,10 +58,8 @@ private Q_SLOTS:
             session.seekEvent(lab->trace()->size());
             QVERIFY(QTest::qWaitFor([&view] { return view.isSettled(); }, 60'000));
             const std::vector<ui::why::Reason>& reasons = view.answer().reasons;
-            const auto checks =
-                std::ranges::count_if(reasons, [](const auto& each) { return each.experiment.has_value(); });
             QVERIFY(!reasons.empty());
-            QVERIFY2(view.fullyVisibleSteps() >= std::min(std::ssize(reasons), 6 + checks), language);
+            QVERIFY2(view.fullyVisibleSteps() == std::ssize(reasons), language);
             for (const ui::why::Reason& reason : reasons) // Nothing is cut.
                 QVERIFY(view.toPlainText().simplified().contains(QString(reason.toText()).simplified()));
             view.resize(400, 90);

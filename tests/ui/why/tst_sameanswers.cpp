@@ -129,6 +129,7 @@ private Q_SLOTS:
                                                {"time", static_cast<qint64>(at.count())},
                                                {"node", node}});
             QCOMPARE(linesOf(drawn["questions"][drawn["asked"].toInt()], drawn), cited);
+            QCOMPARE(drawn["actions"].toArray().size(), std::ssize(shown.actions));
         }
     }
 
@@ -146,19 +147,20 @@ private Q_SLOTS:
         whyruns::record(QStringLiteral("--loss 99%,to=leader@1s --rules basic --write x@1.1s,node=S3"), 2s,
                         store);
         QVERIFY(store);
-        ui::why::Claim claim;
-        const auto keepClaim = [&claim](const ui::why::Claim& made) {
-            claim = made;
+        ui::why::Hypothesis hypothesis;
+        const auto keep = [&hypothesis](const ui::why::Hypothesis& made) {
+            if (made.suspects.front().remedy.empty())
+                hypothesis = made;
             return ui::why::Proof();
         };
-        whyruns::firstAnswer(*store, ui::indexOf(*store), trace::History(store).stateAt(2s), 2s, {},
-                             keepClaim);
-        ui::why::Claim early = claim;
+        whyruns::firstAnswer(*store, ui::indexOf(*store), trace::History(store).stateAt(2s), 2s, {}, keep);
+        ui::why::Hypothesis early = hypothesis;
         early.symptom.from = early.symptom.until = 1050ms; // Nothing waits yet.
         ui::ProofQueue queue;
         QTRY_VERIFY(queue.proofOf(early, store, nullptr, isMoving).obstacle.isEmpty());
-        QVERIFY(queue.proofOf(early, store, nullptr, isMoving).causes.empty());
-        QTRY_COMPARE_WITH_TIMEOUT(queue.proofOf(claim, store, nullptr, isMoving).causes.size(), 1U, 60'000);
+        QVERIFY(queue.proofOf(early, store, nullptr, isMoving).cures.empty());
+        QTRY_COMPARE_WITH_TIMEOUT(queue.proofOf(hypothesis, store, nullptr, isMoving).cures.size(), 1U,
+                                  60'000);
     }
 };
 

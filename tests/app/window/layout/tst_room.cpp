@@ -176,8 +176,8 @@ private Q_SLOTS:
         const auto& why = view<ui::WhyView>();
         for (const QString workspace : {"learn", "faults", "analyze"}) {
             QVERIFY(m_shown->run("view.workspace." + workspace) && m_shown->run("view.why"));
-            QTRY_VERIFY_WITH_TIMEOUT(why.isSettled() && why.answer().reasons.size() >= 6, 60'000);
-            check("why-" + workspace, [&] { return Amounts{{"the steps", why.fullyVisibleSteps(), 6}}; });
+            QTRY_VERIFY_WITH_TIMEOUT(why.isSettled() && why.answer().reasons.size() == 4, 60'000);
+            check("why-" + workspace, [&] { return Amounts{{"the reasons", why.fullyVisibleSteps(), 4}}; });
         }
     }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-#include "raftcore/analysis/index/commitcheck.h"
+#include "raftcore/analysis/index/judge.h"
 #include "raftcore/analysis/narration/labels.h"
 #include "raftcore/cluster/lab/lab.h"
 #include "raftcore/trace/history.h"

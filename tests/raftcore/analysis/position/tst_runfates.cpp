@@ -141,7 +141,7 @@ struct Asked {
         const raft::index::RunIndex index = ui::indexOf(store);
         trace::History history(run.lab->trace());
         const ui::why::Evidence evidence(history.stateAfter(store.size()), run.lab->now(), store, index);
-        for (const ui::why::Question& question : ui::why::questionsFor(subject, evidence.state, store)) {
+        for (const ui::why::Question& question : ui::why::questionsFor(subject, evidence)) {
             if (question.ask == ask)
                 return ui::why::answerTo(question, evidence);
         }
@@ -226,10 +226,10 @@ private Q_SLOTS:
         QVERIFY(!notCommitted.contains(u"overwritten"));
         const std::string commit = elect
             + R"(, "do": [{"do": "append", "node": "S1", "entries": ["set x 1"]}]}, {"until": {"committed": 2})";
-        VERIFY_SAYS(Asked(disks, commit + "}]").fate("S2", 1),
-                    "because it is committed. These nodes know that: S1.");
-        VERIFY_SAYS(Asked(disks, commit + R"(, "do": [{"do": "kill", "node": "S1"}]}])").fate("S2", 2),
-                    "No running node knows that");
+        VERIFY_SAYS(Asked(disks, commit + "}]").fate("S2", 1), "because it is committed.\nS1 knows that.");
+        QVERIFY(Asked(disks, commit + R"(, "do": [{"do": "kill", "node": "S1"}]}])")
+                    .fate("S2", 2)
+                    .endsWith(u"because it is committed."));
     }
 
     // By the logs alone, 1 2 / 1 2 / 1, the entry is safe.
@@ -247,11 +247,8 @@ private Q_SLOTS:
              asked.answer(ui::why::Ask::Fate, ui::EntryRef{NodeId("S1"), Index(2)}).reasons)
             QVERIFY(scenario::run(*scenario::lessonOf(reason.future.value()))->report.passed());
         const QString winners = asked.answer(ui::why::Ask::Winners).toText();
-        VERIFY_SAYS(winners, "can win an election in a new term: S1, S2.");
-        VERIFY_SAYS(winners,
-                    "S3 cannot win: it gets 1 of 3 votes (S3), and needs 2. Denied by S1, S2: last term 2 is "
-                    "higher than 1.");
-        VERIFY_SAYS(winners, "It would get the vote of S3 too, but a fault");
+        VERIFY_SAYS(winners, "S1, S2 can win an election in a new term.");
+        VERIFY_SAYS(winners, "S3 cannot get a majority of votes, because of the isolation of S3.");
     }
 
     void entryIsOpenUntilItIsDurable()
@@ -293,7 +290,7 @@ private Q_SLOTS:
         }
         const Asked asked(lesson);
         const QString answer = asked.answer(ui::why::Ask::Event).toText();
-        VERIFY_SAYS(answer, "Cause: the run began with disks that Raft cannot produce");
+        VERIFY_SAYS(answer, "The run began with disks that Raft cannot produce");
         VERIFY_SAYS(answer, "only 1 of 7 nodes can have reached that term");
         QVERIFY(!answer.contains(u"bug in the implementation"));
         VERIFY_SAYS(asked.fate("S2", 1), "not judged");

@@ -173,29 +173,4 @@ inline bool winsElection(cluster::Lab& lab, const NodeId& id)
     return campaign();
 }
 
-enum class Health : std::uint8_t { Well, Ailing, Stuck };
-
-// Left to itself, a cluster is well if it soon elects a leader that stays and commits, and stuck if it elects none.
-inline Health healthOf(cluster::Lab& lab)
-{
-    const trace::ClusterState before = stateOf(lab);
-    const auto isNewLeader = [&](const NodeId& id) {
-        const trace::NodeState& node = *before.node(id);
-        return leads(lab, id)
-            && (node.role != Role::Leader || raftOf(lab, id)->currentTerm() > node.currentTerm);
-    };
-    const std::vector<NodeId> nodes = lab.core().nodeIds();
-    const Time start = lab.now();
-    lab.runUntil(start + 2 * patience, [&] { return std::ranges::any_of(nodes, isNewLeader); });
-    const auto leader = std::ranges::find_if(nodes, isNewLeader);
-    if (leader == nodes.end())
-        return Health::Stuck;
-    const bool isSoon = lab.now() - start < 3 * before.tuning.electionTimeoutMax;
-    const Term term = raftOf(lab, *leader)->currentTerm();
-    lab.runUntil(lab.now() + 1s);
-    return isSoon && timeToCommit(lab, *leader) && raftOf(lab, *leader)->currentTerm() == term
-        ? Health::Well
-        : Health::Ailing;
-}
-
 } // namespace predictions

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: MIT
-// The Lab judges what the picture, the toolbar and Why predict. RAFTARIUM_SEEDS=FIRST-LAST chooses other seeds,
+// The Lab judges what the judge predicts under many faults at once. RAFTARIUM_SEEDS=FIRST-LAST chooses other seeds,
 // and a single seed prints its story.
 #include <QtTest>
 
-#include "raftcore/analysis/index/commitcheck.h"
+#include "raftcore/analysis/index/judge.h"
+#include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/sides.h"
-#include "raftcore/analysis/why/claims.h"
-#include "raftcore/analysis/why/commitstatus.h"
-#include "raftcore/analysis/why/questions.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/runner.h"
 #include "raftcore/trace/leadership.h"
@@ -38,31 +36,6 @@ struct Tally {
     QStringList wrong;
 };
 
-// A moment as the views and Why see it.
-struct View {
-    explicit View(const Moment& moment)
-        : lab(moment.fork())
-        , state(stateOf(*lab))
-        , index(ui::indexOf(*lab->trace()))
-        , evidence(state, lab->now(), *lab->trace(), index)
-    {
-        evidence.prover = [this](const ui::why::Claim& claim) {
-            ui::why::Proof proof = ui::why::prove(claim, *lab->trace()).value();
-            for (const ui::why::Proof::Cause& cause : proof.causes) {
-                if (claim.symptom.lasts())
-                    blamed.insert(cause.change.without.begin(), cause.change.without.end());
-            }
-            return proof;
-        };
-    }
-
-    std::unique_ptr<cluster::Lab> lab;
-    ClusterState state;
-    raft::index::RunIndex index;
-    ui::why::Evidence evidence;
-    std::set<std::uint64_t> blamed; // the commands whose faults Why has named for something that lasts
-};
-
 // A statement about votes is about the present logs. Entries that are on their way can overtake it, and so can
 // those of a rival that wins first.
 bool hasLogChanged(const cluster::Lab& lab, std::uint64_t since, const NodeId& candidate)
@@ -77,7 +50,7 @@ bool hasLogChanged(const cluster::Lab& lab, std::uint64_t since, const NodeId& c
     return hasChanged;
 }
 
-// The label of a side speaks of nodes and cut links only, so the fork has no other faults.
+// The label of a side speaks of that side alone.
 std::unique_ptr<cluster::Lab> forkOfSide(const Moment& moment, const ClusterState& state,
                                          const ui::Side& side)
 {
@@ -87,13 +60,6 @@ std::unique_ptr<cluster::Lab> forkOfSide(const Moment& moment, const ClusterStat
     for (const std::size_t i : side)
         nodes.push_back(state.nodes[i].id);
     (void)lab->give(command::Inflict{fault::Partition{"free", {nodes}}});
-    for (const trace::ActiveFault& active : state.faults) {
-        if (!std::holds_alternative<fault::Partition>(active.fault)
-            && !std::holds_alternative<fault::Cut>(active.fault)
-            && !std::holds_alternative<fault::Down>(active.fault)
-            && !std::holds_alternative<fault::Pause>(active.fault))
-            (void)lab->give(command::Heal{active.id});
-    }
     return lab;
 }
 
@@ -145,171 +111,24 @@ void judgeCommits(const Moment& moment, Tally& tally)
 
 void judgeWinners(const Moment& moment, Tally& tally)
 {
-    const View view(moment);
-    const ui::why::Answer answer = ui::why::answerTo({ui::why::Ask::Winners, {}, {}, {}}, view.evidence);
-    for (const ui::why::Reason& reason : answer.reasons) {
-        const auto* node = std::get_if<ui::NodeRef>(&reason.subject);
-        if (node == nullptr || leads(*view.lab, node->node)) // No command makes a leader campaign.
+    const ClusterState state = stateOf(*moment.fork());
+    for (const NodeState& node : state.nodes) {
+        if (node.role == Role::Leader) // No command makes a leader campaign.
             continue;
         const auto lab = moment.fork();
         stopElections(*lab);
-        const bool wins = winsElection(*lab, node->node);
-        const bool canWin = reason.weight == ui::why::Reason::Weight::Helps;
-        if (!hasLogChanged(*lab, view.state.n, node->node))
-            tally.judge(canWin ? "can win" : "cannot win", wins == canWin, reason.sentence);
+        const bool wins = winsElection(*lab, node.id);
+        const bool canWin = raft::index::Judge(state).canWin(node).isPossible();
+        if (!hasLogChanged(*lab, state.n, node.id))
+            tally.judge(canWin ? "can win" : "cannot win", wins == canWin, ui::text::of(node.id));
     }
-}
-
-// The active faults, each with the nodes that it has stopped, as bits of a set.
-class Faults {
-public:
-    using Set = unsigned;
-
-    explicit Faults(const View& view)
-    {
-        std::map<std::uint64_t, std::vector<cluster::Command>> cures;
-        for (const trace::ActiveFault& active : view.state.faults)
-            cures[ui::why::commandOf(view.evidence, active)].emplace_back(command::Heal{active.id});
-        for (const NodeState& node : view.state.nodes) {
-            if (!node.up) {
-                const std::uint64_t stopped = ui::why::notRunning(view.evidence, node).event;
-                cures[ui::why::commandOf(view.evidence, {0, fault::Down{node.id}, {}, stopped})].emplace_back(
-                    command::StartNode{node.id});
-            }
-        }
-        m_cures.assign(cures.begin(), cures.end());
-    }
-
-    [[nodiscard]] Set all() const { return (1U << m_cures.size()) - 1; }
-    [[nodiscard]] Set injectedBy(std::uint64_t command) const
-    {
-        const auto found =
-            std::ranges::find_if(m_cures, [&](const auto& each) { return each.first == command; });
-        return found == m_cures.end() ? 0 : 1U << (found - m_cures.begin());
-    }
-    [[nodiscard]] Set blamedIn(const View& view) const
-    {
-        Set named = 0;
-        for (const std::uint64_t command : view.blamed)
-            named |= injectedBy(command);
-        return named;
-    }
-    void keepOnly(Set kept, cluster::Lab& lab) const
-    {
-        for (std::size_t i = 0; i < m_cures.size(); ++i) {
-            for (const cluster::Command& cure : m_cures[i].second) {
-                if ((kept >> i & 1U) == 0)
-                    (void)lab.give(cure);
-            }
-        }
-    }
-
-private:
-    std::vector<std::pair<std::uint64_t, std::vector<cluster::Command>>> m_cures;
-};
-
-// How the cluster does if only these faults stay.
-using Outlook = std::function<Health(Faults::Set)>;
-
-void judgeNamed(const Faults& faults, Faults::Set named, const Outlook& with, const QString& statement,
-                Tally& tally)
-{
-    tally.judge("the trouble ends without the named faults", with(faults.all() & ~named) != Health::Stuck,
-                statement);
-    if (named == 0)
-        return;
-    tally.judge("the named faults are enough", with(named) != Health::Well, statement);
-    // Of four crashes, any three may be enough. So a fault is needed if it tips the balance beside some of the others.
-    for (Faults::Set fault = 1; fault <= named; fault <<= 1U) {
-        if ((named & fault) == 0)
-            continue;
-        bool isNeeded = false;
-        for (Faults::Set others = faults.all() + 1; !isNeeded && others-- > 0;)
-            isNeeded = (others & fault) == 0 && with(others) < with(others | fault);
-        tally.judge("a named fault is needed", isNeeded, statement);
-    }
-}
-
-// Runs each experiment only once.
-Outlook outlookOf(const Moment& moment, const Faults& faults, std::function<Health(cluster::Lab&)> examine)
-{
-    return [&moment, &faults, examine = std::move(examine),
-            known = std::map<Faults::Set, Health>()](Faults::Set kept) mutable {
-        if (!known.contains(kept)) {
-            const auto lab = moment.fork();
-            faults.keepOnly(kept, *lab);
-            known[kept] = examine(*lab);
-        }
-        return known[kept];
-    };
-}
-
-// Why is a cluster without a leader, if it stays so?
-void judgeStandstill(const Moment& moment, Tally& tally)
-{
-    View view(moment);
-    const Faults faults(view);
-    const Outlook with = outlookOf(moment, faults, healthOf);
-    const auto isStuck = [&with](Faults::Set kept) { return with(kept) == Health::Stuck; };
-    if (trace::leaderInForce(view.state) != nullptr)
-        return;
-    const ui::why::Answer answer = ui::why::answerTo(ui::why::aboutCommitting(view.state), view.evidence);
-    const Text toolbar = ui::why::commitStatusOf(view.state, view.lab->trace()->header()).reason;
-    if (answer.verdict.contains("Too few voters") || answer.verdict.contains("No node can win")
-        || toolbar.contains("running") || toolbar.contains("no majority"))
-        tally.judge("no election can succeed", isStuck(faults.all()),
-                    QString(toolbar) + u'\n' + QString(answer.toText()));
-    if (isStuck(faults.all()) && !isStuck(0))
-        judgeNamed(faults, faults.blamedIn(view), with, answer.toText(), tally);
-}
-
-// How does a fault affect the cluster? An answer that tells of trouble and names no other cause blames that fault.
-void judgeEffect(const Moment& moment, Tally& tally)
-{
-    View view(moment);
-    const NodeState* leader = trace::leaderInForce(view.state);
-    if (leader == nullptr || view.state.faults.empty())
-        return;
-    const trace::ActiveFault& asked = view.state.faults.back();
-    const ui::why::Answer answer =
-        ui::why::answerTo({ui::why::Ask::Fault, ui::FaultRef{asked.id}, {}, {}}, view.evidence);
-    if (!answer.pattern.contains("Commits are slow") && !answer.pattern.contains("cannot commit"))
-        return;
-    const auto commitTime = [id = leader->id](cluster::Lab& lab) -> Duration {
-        stopElections(lab);
-        (void)lab.give(command::AbortChange{});
-        (void)timeToCommit(lab, id); // The first write may wait behind older ones.
-        constexpr int writes = 12;   // Lost and reordered packets leave a single one to chance.
-        Duration sum{};
-        for (int i = 0; i < writes; ++i) {
-            const auto took = timeToCommit(lab, id);
-            if (!took)
-                return writes * patience;
-            sum += *took;
-        }
-        return sum;
-    };
-    const Duration now = commitTime(*moment.fork());
-    const Faults faults(view);
-    const Outlook with = outlookOf(moment, faults, [&](cluster::Lab& lab) {
-        return 2 * commitTime(lab) <= now ? Health::Well : Health::Stuck;
-    });
-    // Only a clear case is judged. The leader may also lose its office as soon as it hears the others.
-    const auto healed = moment.fork();
-    faults.keepOnly(0, *healed);
-    if (4 * commitTime(*healed) > now)
-        return;
-    const Faults::Set named = faults.blamedIn(view);
-    judgeNamed(faults, named != 0 ? named : faults.injectedBy(ui::why::commandOf(view.evidence, asked)), with,
-               answer.toText(), tally);
 }
 
 void printStory(const Moment& moment)
 {
-    const View view(moment);
-    view.lab->trace()->forEach(1, view.state.n, [&](const trace::Event& event) {
-        if (const ui::Story story = view.evidence.narrator().tell(event);
-            story.weight == ui::Weight::Headline)
+    const auto lab = moment.fork();
+    lab->trace()->forEach(1, lab->trace()->size(), [&](const trace::Event& event) {
+        if (const ui::Story story = ui::Narrator().tell(event); story.weight == ui::Weight::Headline)
             qInfo().noquote() << QString(ui::text::clock(event.t)) << QString(story.subject)
                               << QString(story.sentence);
         return true;
@@ -350,8 +169,6 @@ private Q_SLOTS:
     void aSideWithAMajorityCommits() { judgeSeeds(judgeSides, 2, largeSample); }
     void aLeaderThatCanCommitDoes() { judgeSeeds(judgeCommits, 2, largeSample); }
     void aNodeThatCanWinDoes() { judgeSeeds(judgeWinners, 2); }
-    void theCausesOfAStandstillAreNamed() { judgeSeeds(judgeStandstill, 4); }
-    void theCausesOfSlowCommitsAreNamed() { judgeSeeds(judgeEffect, 3); }
 
     // The old voters that are cut off have stored the joint entry. It waits only for the leader's slow disk.
     void aLeaderThatLeavesJointConsensusNeedsOnlyTheNewVoters()

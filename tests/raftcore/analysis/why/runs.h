@@ -6,6 +6,7 @@
 #include "app/cli/labcommand.h"
 #include "app/cli/runoptions.h"
 #include "app/support/commandline.h"
+#include "raftcore/analysis/why/claim.h"
 #include "raftcore/analysis/why/questions.h"
 #include "raftcore/cluster/lab/lab.h"
 #include "raftcore/trace/history.h"
@@ -65,6 +66,16 @@ inline void record(const QString& options, Time until, std::shared_ptr<const tra
         store = lab->trace();
 }
 
+inline std::vector<ui::why::Claim> claimsOf(const ui::why::Account& account)
+{
+    std::vector<ui::why::Claim> all = account.reasons;
+    if (account.verdict)
+        all.insert(all.begin(), *account.verdict);
+    if (account.advice)
+        all.push_back(*account.advice);
+    return all;
+}
+
 // What the panel shows when it is opened.
 inline ui::why::Answer firstAnswer(const trace::TraceStore& store, const raft::index::RunIndex& run,
                                    const trace::ClusterState& state, Time at,
@@ -75,7 +86,7 @@ inline ui::why::Answer firstAnswer(const trace::TraceStore& store, const raft::i
     return ui::why::explain(evidence, selected).answer;
 }
 
-// One to three faults of the table, each at a time of its own.
+// One to three faults or commands of the table, each at a time of its own, and sometimes one rule off.
 inline QString generatedOptions(raft::test::Prng& prng)
 {
     static const QStringList faults =
@@ -85,7 +96,11 @@ inline QString generatedOptions(raft::test::Prng& prng)
             "--link-delay 400ms,from=leader|--link-delay 600ms,to=A|--disk-slow A=400ms|--disk-stall A|"
             "--slow-node A=100ms|--drift A=200%|--hold-timer A|--rule-packet drop,types=AppendEntries,to=A|"
             "--duplicate 30%|--cut followers->A|--loss 30%|--tune heartbeat=140ms|--isolate A,for=300ms|"
-            "--slow-node leader=100ms|--drift leader=50%|--loss 99%,to=leader")
+            "--slow-node leader=100ms|--drift leader=50%|--loss 99%,to=leader|"
+            "--rule-packet drop,types=heartbeat,to=A|--rule-packet "
+            "drop,types=request_vote,from=A|--rule-packet drop,count=1,to=A|"
+            "--transfer A|--time-out A|--members A,B|--members-single S1,S2,S3,S4|--kill "
+            "A,for=300ms|--disk-full A|--wipe A,for=50ms")
             .split(u'|');
     const std::array sets{"basic", "figure-2", "production"};
     const std::array extras{"--append 20/s",
@@ -94,10 +109,13 @@ inline QString generatedOptions(raft::test::Prng& prng)
                             "--write x@1350ms,node=S1",
                             "--tune heartbeat=130ms@200ms --loss 25%@200ms",
                             "--cut S1->S2@200ms --cut S2->S1@200ms --time-out S1@201ms"};
-    QString options = QStringLiteral("--seed %1 --rules %2 %3")
+    QString options = QStringLiteral("--jitter 3ms --disk-latency 5ms --seed %1 --rules %2 %3")
                           .arg(1 + prng.below(1'000'000))
                           .arg(QLatin1String(sets.at(prng.below(3))))
                           .arg(QLatin1String(extras.at(prng.below(extras.size()))));
+    if (prng.chance(30))
+        options += QStringLiteral(" --rule %1=off@100ms")
+                       .arg(QString(Text(allRules().at(prng.below(allRules().size())).name)));
     for (std::uint64_t i = 0, count = 1 + prng.below(3); i < count; ++i) {
         QString fault =
             faults.at(static_cast<qsizetype>(prng.below(static_cast<std::uint64_t>(faults.size()))));

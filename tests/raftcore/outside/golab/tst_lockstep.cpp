@@ -136,8 +136,8 @@ ui::why::Answer ask(const Lab& lab, ui::why::Ask what, const ui::Subject& about 
     const trace::ClusterState state = stateOf(lab);
     const index::RunIndex index = ui::indexOf(*lab.trace());
     ui::why::Evidence evidence(state, lab.now(), *lab.trace(), index);
-    evidence.prover = [&lab](const ui::why::Claim& claim) {
-        return ui::why::prove(claim, *lab.trace(), {}, &lab.options()).value_or(ui::why::Proof());
+    evidence.prover = [&lab](const ui::why::Hypothesis& hypothesis) {
+        return ui::why::prove(hypothesis, *lab.trace(), {}, &lab.options()).value_or(ui::why::Proof());
     };
     ui::why::Answer answer = ui::why::answerOrDiagnose({what, about, {}, {}}, evidence);
     ui::why::tellProgramCauses(evidence, answer);
@@ -347,7 +347,7 @@ private Q_SLOTS:
         QVERIFY(fork.error().message.find("does not repeat") != std::string::npos);
         QVERIFY(lab->give(command::KillLeader{}));
         const QString answer = ask(*lab, ui::why::Ask::NoLeader).toText();
-        QVERIFY2(answer.contains("cannot be repeated") && !answer.contains("Checked"), qPrintable(answer));
+        QVERIFY2(answer.contains("cannot repeat") && !answer.contains("Checked"), qPrintable(answer));
     }
 
     void aPanicEndsTheRunWithItsLine()
@@ -407,7 +407,7 @@ private Q_SLOTS:
         const QString name = QString::fromStdString(follower.toString());
         const QString checked = "Checked in the Lab: without the isolation of " + name + ", ";
         QCOMPARE(experimentsOf(ask(lab, ui::why::Ask::Behind, ui::NodeRef{follower})),
-                 QStringList(checked + name + " keeps up with the leader."));
+                 QStringList(checked + name + " is not left waiting for entry 1."));
         QVERIFY(lab.give(command::HealAll{}));
         lab.runUntil(3s);
         QCOMPARE(experimentsOf(ask(lab, ui::why::Ask::Failure)),

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/analysis/why/draft.h"
+
+// Answers about single nodes, faults, events, packets, links and periods.
+namespace ui::why {
+
+void tellNotRunning(Draft& draft, const raft::trace::NodeState& node);
+void answerNotRunning(Draft& draft, const raft::trace::NodeState& node);
+void answerTerm(Draft& draft, const raft::trace::NodeState& node);
+void answerNoVote(Draft& draft, const raft::trace::NodeState& node);
+
+void answerFault(Draft& draft, const raft::trace::ActiveFault& fault);
+bool isWarning(const raft::trace::ActiveFault& fault,
+               const raft::NodeId& node); // It gives a running node a warning sign.
+void answerWarning(Draft& draft, const raft::trace::NodeState& node);
+void answerLink(Draft& draft, const LinkRef& link);
+
+void tellRuleAndTrigger(Draft& draft, const raft::trace::Event& event);
+void tellFaultOfLoss(Draft& draft,
+                     std::uint64_t n); // the newest that can have taken the packet of this event
+void tellFateOfPacket(Draft& draft, const PacketStory& packet);
+void answerEvent(Draft& draft, const raft::trace::Event& event);
+void answerPacket(Draft& draft, raft::PacketId id);
+void answerSpan(Draft& draft, const Span& span);
+
+} // namespace ui::why

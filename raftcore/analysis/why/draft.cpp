@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/analysis/why/draft.h"
+
+#include "raftcore/analysis/why/advice.h"
+
+#include <algorithm>
+
+namespace ui::why {
+
+using namespace raft;
+using namespace raft::trace;
+
+namespace {
+
+bool hasDetails(const Fault& what)
+{
+    using Detailed =
+        std::variant<fault::Loss, fault::Burst, fault::Corrupt, fault::Delay, fault::Offset, fault::Reorder,
+                     fault::Rate, fault::PacketRule, fault::SlowDisk, fault::SlowNode, fault::Drift>;
+    return visitSealed([]<class Kind>(const Kind&) { return AlternativeOf<Kind, Detailed>; }, what);
+}
+
+Fault onNode(Fault fault, const NodeId& node)
+{
+    visitSealed(
+        [&node](auto& kind) {
+            if constexpr (requires { kind.node; })
+                kind.node = node;
+        },
+        fault);
+    return fault;
+}
+
+std::uint64_t electionOf(const Evidence& evidence, const NodeId& leader)
+{
+    const auto* reign = lastReign(evidence, evidence.state.n, leader);
+    return reign != nullptr ? reign->elected : 0;
+}
+
+} // namespace
+
+Draft::Draft(const Evidence& of) : evidence(of), state(of.state), judge(of.state, usualVoteTime(of)) { }
+
+void Draft::say(Claim claim, Faults restates)
+{
+    claim.restates = std::move(restates);
+    const auto* count = claim.first<raft::index::VoterCount>();
+    const bool countsOneHalf = count != nullptr && count->half != raft::index::VoterCount::Half::Only;
+    // Two parts of an answer may rest on the same fact.
+    const auto covers = [&claim](const Claim& earlier) {
+        const auto isRestated = [&](const Fault& fault) {
+            return std::ranges::count(earlier.restates, fault) > 0;
+        };
+        return earlier == claim
+            || (!claim.restates.empty() && std::ranges::all_of(claim.restates, isRestated));
+    };
+    if (std::exchange(m_isVerdictOpen, false))
+        m_account.verdict = std::move(claim);
+    else if (!(m_account.verdict && covers(*m_account.verdict))
+             && std::ranges::none_of(m_account.reasons, covers))
+        m_account.reasons.push_back(std::move(claim));
+    if (countsOneHalf)
+        say(says::jointConsensus());
+}
+
+void Draft::limit(const Text& sentence)
+{
+    if (!sentence.isEmpty())
+        m_account.limits.push_back(sentence);
+}
+
+void Draft::withholdVerdict(const Text& why)
+{
+    m_isVerdictOpen = false;
+    m_account.limits.insert(m_account.limits.begin(), why);
+}
+
+void Draft::blameNow(Symptom symptom, const NodeId& leader, std::vector<Rule> rules)
+{
+    symptom.from = symptom.until = evidence.playhead;
+    // A leader that is about to be deposed has no time for a commit.
+    if (symptom.kind == Symptom::Kind::CannotCommit)
+        symptom.until += 2 * usualReplicationTime(evidence);
+    blame({symptom, state.n, state.n, electionOf(evidence, leader), std::move(rules)});
+    advise(symptom);
+}
+
+void Draft::blameWait(Symptom symptom, std::uint64_t since, const NodeId& leader, std::vector<Rule> rules)
+{
+    // The run goes on long enough for a healthy cluster to get over the symptom several times.
+    symptom.from = evidence.timeOf(since);
+    symptom.until = evidence.playhead + 2 * usualTimeout(evidence);
+    symptom.tolerated = 2 * usualReplicationTime(evidence) + state.tuning.heartbeatInterval;
+    blame({symptom, since, state.n, std::min(since, electionOf(evidence, leader)), std::move(rules)});
+    advise(symptom);
+}
+
+void Draft::compareWithout(std::uint64_t command, bool isAlone)
+{
+    m_askedCommand = command;
+    m_isAskedAlone = isAlone;
+}
+
+void Draft::advise(const Symptom& symptom)
+{
+    m_toCure = m_toCure.value_or(symptom);
+}
+
+std::vector<Claim> Draft::findCauses()
+{
+    constexpr std::size_t maxTroubles = 2; // A later one is too far from the question.
+    for (const Trouble& trouble : std::span(m_troubles).first(std::min(m_troubles.size(), maxTroubles))) {
+        const Hypothesis hypothesis = hypothesisFor(evidence, trouble);
+        const auto hasAsked = [this](const std::vector<std::uint64_t>& commands) {
+            return std::ranges::count(commands, m_askedCommand) > 0;
+        };
+        if (hypothesis.suspects.empty()
+            || (m_isAskedAlone && std::ranges::none_of(hypothesis.suspects, hasAsked, &Suspect::commands)))
+            continue;
+        const Proof proof = evidence.prover ? evidence.prover(hypothesis) : unrepeatable();
+        limit(proof.obstacle);
+        if (!proof.obstacle.isEmpty())
+            break;
+        const bool namesAsked = std::ranges::any_of(
+            proof.cures, [&](const Proof::Cure& cure) { return hasAsked(cure.change.without); });
+        if (proof.cures.empty() || (m_isAskedAlone && !namesAsked))
+            continue;
+        std::ranges::transform(proof.cures, std::back_inserter(m_cures), &Proof::Cure::change);
+        if (namesAsked)
+            m_askedCommand = 0; // The cause has its own comparison.
+        return causesIn(proof, trouble.symptom);
+    }
+    return {};
+}
+
+// A cause gives only the name of a fault. How long a delay is, or what a packet rule does, takes a line of its own.
+void Draft::describeOneOf(const Faults& named)
+{
+    const auto found =
+        std::find_if(state.faults.rbegin(), state.faults.rend(), [&](const ActiveFault& active) {
+            const auto target = targetOf(active.fault);
+            return hasDetails(active.fault) && (!target || isRunning(state.node(*target)))
+                && std::ranges::count(named, active.fault) > 0;
+        });
+    if (found == state.faults.rend())
+        return;
+    std::vector<Claim>& reasons = m_account.reasons;
+    Nodes alike;
+    for (const ActiveFault& other : state.faults) {
+        if (const auto target = targetOf(other.fault);
+            target && &other != &*found && onNode(found->fault, *target) == other.fault)
+            alike.push_back(*target);
+    }
+    say(alike.empty() ? says::faultActs({found->event}, found->fault)
+                      : says::faultActsAlike({found->event}, found->fault, alike),
+        {found->fault});
+    if (const auto line = std::ranges::find(reasons, Faults{found->fault}, &Claim::restates);
+        line != reasons.end() && line - reasons.begin() > 1)
+        std::rotate(reasons.begin() + 1, line, line + 1); // so that it is not cut off
+}
+
+// The picture no longer shows a fault of the network that has ended.
+void Draft::tellEndOfCause()
+{
+    const auto& spans = evidence.run.timeline().faults();
+    const auto found = std::find_if(spans.rbegin(), spans.rend(), [&](const raft::index::FaultSpan& span) {
+        const auto omitsIt = [&](const Change& cure) {
+            return std::ranges::count(cure.without, commandOf(evidence, span)) > 0;
+        };
+        return span.began <= state.n && !span.repeat && !targetOf(span.fault)
+            && std::ranges::any_of(m_cures, omitsIt);
+    });
+    if (found != spans.rend() && !found->actsAt(state.n))
+        say(says::happenedAt({found->healed}, {found->healed}), {found->fault});
+}
+
+Account Draft::finish()
+{
+    std::vector<Claim> ofLab = findCauses();
+    Faults named;
+    for (const Change& cure : m_cures)
+        std::ranges::copy(faultsBegunBy(evidence, cure.without), std::back_inserter(named));
+    std::vector<Claim>& reasons = m_account.reasons;
+    std::erase_if(reasons, [&named](const Claim& claim) {
+        const auto isNamed = [&](const Fault& fault) { return std::ranges::count(named, fault) > 0; };
+        return (claim.kind == &says::areDown || claim.kind == &says::arePaused)
+            && std::ranges::all_of(claim.restates, isNamed);
+    });
+    describeOneOf(named);
+    tellEndOfCause();
+
+    if (m_askedCommand != 0 && evidence.run.knows(Known::Inputs))
+        ofLab.push_back(says::comparable(
+            {m_askedCommand - 1, evidence.all<CommandGiven>().before(state.n + 1), {m_askedCommand}}));
+    reasons.resize(std::min(reasons.size(), Account::maxReasons - ofLab.size()));
+    reasons.insert(reasons.end(), ofLab.begin(), ofLab.end());
+    if (!m_account.verdict && m_account.limits.empty())
+        limit(Tr::tr("This run does not record the answer."));
+    if (m_toCure)
+        m_account.advice = adviceFor(evidence, *m_toCure, m_suggested, m_cures);
+    return std::move(m_account);
+}
+
+} // namespace ui::why
