@@ -10,6 +10,7 @@
 #include "raftcore/files/input.h"
 #include "raftcore/files/output.h"
 #include "raftcore/scenario/library.h"
+#include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/scenario/runner.h"
 #include "raftcore/teaching/page/runlink.h"
 #include "tests/app/window/saving/savingwindow.h"
@@ -302,6 +303,34 @@ private Q_SLOTS:
               with(R"("sharedWith":0)", R"("sharedWith":9)"),
               with(R"("branches":2)", R"("branches":99999999999)")})
             QVERIFY(errorOf(damaged).contains(u"damaged or incomplete"));
+    }
+
+    // The setup in such a file does not tell that its nodes granted pre-votes while they heard a leader.
+    void aRunWithTheFormerPreVotesIsRepeatedAndGoesOnWithTodays()
+    {
+        const QString link = testclass::sourcePath("tests/raftcore/scenario/soak/release-0.6.0/link.txt");
+        auto options = raft::page::runOfLink(*raft::files::readText(link.toStdString(), 1U << 24U))->options;
+        options.strictPreVotesFrom = 0;
+        raft::cluster::Lab old(options, raft::scenario::monitors());
+        old.runUntil(3s);
+        options.strictPreVotesFrom = 1;
+        app::SavedRun run;
+        app::SavedBranch& branch = run.branches.emplace_back();
+        branch.trace = old.trace();
+        branch.events = old.trace()->size();
+        branch.continues = true;
+        branch.now = old.now();
+        branch.setup = options;
+        for (const auto events : {raft::scenario::Events::All, raft::scenario::Events::OnlyNeeded}) {
+            QVERIFY(raft::scenario::writeSavedRun(pathOf("old.raftrun"), run, events, goOn));
+            const auto resumed = app::resumeRun(pathOf("old.raftrun"), goOn);
+            QVERIFY(resumed && resumed->problem.isEmpty());
+            raft::cluster::Lab& lab = *resumed->branches.front().lab;
+            QCOMPARE(lab.trace()->hash(), old.trace()->hash());
+            QCOMPARE(lab.schedule().size(), old.schedule().size());
+            lab.runUntil(4s);
+            QVERIFY(!lab.core().hasLenientPreVotes());
+        }
     }
 
     void watchingIsNeverAskedAbout()
