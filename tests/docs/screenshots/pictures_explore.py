@@ -240,7 +240,7 @@ def turn_rule_off(studio):
     studio.click(1219, 94)  # swaps the two branches
     studio.key("w")
     time.sleep(2)
-    studio.take("explore-violation", (858, 80, 422, 630))
+    studio.take("explore-violation", (858, 80, 422, 360))
     studio.key("ctrl+s")
     wait_for("the violation in the saved run", lambda: "VIOLATION: Leader Completeness" in check())
 
