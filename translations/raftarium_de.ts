@@ -26495,10 +26495,6 @@ ab %2</translation>
         <translation>%1 haben ihre Platten verloren und haben erst wieder eine Stimme, wenn ein Leader sie aufnimmt.</translation>
     </message>
     <message>
-        <source>The latest commits took a median of %1, and those before the fault %2.</source>
-        <translation>Die letzten Commits dauerten im Median %1, die vor der Störung %2.</translation>
-    </message>
-    <message>
         <source>%1 began to request pre-votes at %2: %3.</source>
         <translation>%1 begann bei %2, um Pre-Votes zu bitten: %3.</translation>
     </message>
@@ -26681,6 +26677,10 @@ ab %2</translation>
     <message>
         <source>%1 have committed entries that the leader %2 lacks.</source>
         <translation>%1 haben Einträge committet, die dem Leader %2 fehlen.</translation>
+    </message>
+    <message>
+        <source>The latest commits took a median of %1, against %2 before %3.</source>
+        <translation>Die letzten Commits dauerten im Median %1, gegenüber %2 vor %3.</translation>
     </message>
 </context>
 </TS>

@@ -26430,10 +26430,6 @@ since %2</source>
         <translation>%1 丢失了磁盘，在领导者重新接纳之前没有投票权。</translation>
     </message>
     <message>
-        <source>The latest commits took a median of %1, and those before the fault %2.</source>
-        <translation>最近的提交耗时中位数为 %1，故障之前为 %2。</translation>
-    </message>
-    <message>
         <source>%1 began to request pre-votes at %2: %3.</source>
         <translation>%1 在 %2 开始请求预投票：%3。</translation>
     </message>
@@ -26616,6 +26612,10 @@ since %2</source>
     <message>
         <source>%1 have committed entries that the leader %2 lacks.</source>
         <translation>%1 已提交了领导者 %2 所没有的条目。</translation>
+    </message>
+    <message>
+        <source>The latest commits took a median of %1, against %2 before %3.</source>
+        <translation>最近的提交耗时中位数为 %1，而 %3 之前为 %2。</translation>
     </message>
 </context>
 </TS>

@@ -53,7 +53,7 @@ inline const Fact<At, Fault> faultActs{RAFT_TRANSLATE_NOOP("ui::why", "A fault h
 inline const Fact<At, Fault, Nodes> faultActsAlike{
     RAFT_TRANSLATE_NOOP("ui::why", "A fault has acted since %1: %2, and the same goes for %3."), Blocks};
 inline const Fact<Duration, Duration, At, Count> commitTimes{
-    RAFT_TRANSLATE_NOOP("ui::why", "The latest commits took a median of %1, and those before the fault %2.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "The latest commits took a median of %1, against %2 before %3.")};
 inline const Fact<Count> overdueRequests{
     RAFT_TRANSLATE_NOOP("ui::why",
                         "Requests that are still waiting after more than an election timeout: %1."),

@@ -3,6 +3,7 @@
 #include "raftcore/analysis/why/answers.h"
 
 #include "raftcore/analysis/why/campaign.h"
+#include "raftcore/analysis/why/memberchange.h"
 #include "raftcore/analysis/why/recovery.h"
 #include "raftcore/analysis/why/unseating.h"
 
@@ -101,6 +102,10 @@ void answerNoVote(Draft& draft, const NodeState& node)
                         draft.evidence.last(draft.evidence.all<ConfigurationTaken>(node.id)), node.id);
     } else {
         draft.say(members.isMember(node.id) ? says::learner(node.id) : says::notAVoter({node.id}));
+        const NodeState* leader = draft.state.leader();
+        if (leader != nullptr && leader->change && (leader->change->isUnderWay() || hasChangeFailed(*leader))
+            && std::ranges::count(leader->change->newcomers, node.id, &CatchUpView::peer) > 0)
+            return answerMemberChange(draft, *leader);
     }
     draft.say(says::votersAre(votersOf(members)));
 }

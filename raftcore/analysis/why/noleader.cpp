@@ -51,6 +51,30 @@ void tellNextTimeout(Draft& draft, const Nodes& winners)
         tellFault(draft, hold->fault);
 }
 
+// Where requests are that slow, a split vote is not the reason: without it, the votes would come too late.
+bool tellSlowRequest(Draft& draft, std::uint64_t since)
+{
+    const Evidence& evidence = draft.evidence;
+    const auto isOfVoter = [](const Event& event) {
+        return std::get<VoteDecided>(event.body).candidate != event.node;
+    };
+    const auto vote = evidence.event(evidence.last(evidence.all<VoteDecided>(), "voter", isOfVoter));
+    const auto arrival =
+        vote && vote->n > since ? evidence.as<PacketDelivered>(evidence.causeOf(*vote)) : std::nullopt;
+    const auto packet = arrival ? evidence.packet(arrival->id) : std::nullopt;
+    if (!packet || draft.state.node(packet->from) == nullptr)
+        return false;
+    const raft::index::Ruling ruling = draft.judge.canWin(*draft.state.node(packet->from));
+    const RaftTuning& tuning = draft.state.tuningOf(packet->from);
+    const Duration took = packet->trip.endedAt - packet->sentAt;
+    if (2 * took < tuning.electionTimeoutMin || ruling.verdict == raft::index::Ruling::Yes
+        || draft.state.electionsByHand)
+        return false;
+    draft.say(
+        says::slowRequest(took, tuning.electionTimeoutMin, tuning.electionTimeoutMax, {packet->trip.ended}));
+    return true;
+}
+
 // Nothing rules an election out. This tells the one that is under way, or what the next one waits for.
 void tellElection(Draft& draft)
 {
@@ -77,7 +101,9 @@ void tellElection(Draft& draft)
     const auto isSure = [&](const NodeId& id) {
         return draft.judge.canWin(*state.node(id)).verdict == raft::index::Ruling::Yes;
     };
-    if (std::ranges::none_of(winners, isSure) && !tellLateVote(draft, last != nullptr ? last->elected : 0))
+    const std::uint64_t since = last != nullptr ? last->elected : 0;
+    if (std::ranges::none_of(winners, isSure) && !tellLateVote(draft, since)
+        && !tellSlowRequest(draft, since))
         tellWinners(draft);
     const bool hasRivals = (last == nullptr || last->term < term) && tellSplitVote(draft, term);
     if (campaign && (isOpen || !hasRivals))
@@ -87,30 +113,6 @@ void tellElection(Draft& draft)
         tellMissingVotes(draft, *campaign);
     if (!isOpen)
         tellNextTimeout(draft, winners);
-}
-
-// Where requests are that slow, a split vote is not the reason: without it, the votes would come too late.
-bool tellSlowRequest(Draft& draft, std::uint64_t since)
-{
-    const Evidence& evidence = draft.evidence;
-    const auto isOfVoter = [](const Event& event) {
-        return std::get<VoteDecided>(event.body).candidate != event.node;
-    };
-    const auto vote = evidence.event(evidence.last(evidence.all<VoteDecided>(), "voter", isOfVoter));
-    const auto arrival =
-        vote && vote->n > since ? evidence.as<PacketDelivered>(evidence.causeOf(*vote)) : std::nullopt;
-    const auto packet = arrival ? evidence.packet(arrival->id) : std::nullopt;
-    if (!packet || draft.state.node(packet->from) == nullptr)
-        return false;
-    const raft::index::Ruling ruling = draft.judge.canWin(*draft.state.node(packet->from));
-    const RaftTuning& tuning = draft.state.tuningOf(packet->from);
-    const Duration took = packet->trip.endedAt - packet->sentAt;
-    if (2 * took < tuning.electionTimeoutMin || ruling.verdict == raft::index::Ruling::Yes
-        || draft.state.electionsByHand)
-        return false;
-    draft.say(
-        says::slowRequest(took, tuning.electionTimeoutMin, tuning.electionTimeoutMax, {packet->trip.ended}));
-    return true;
 }
 
 // The terms that have begun among the nodes that can win. A node that is cut off begins many in vain.

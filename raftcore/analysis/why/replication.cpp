@@ -143,6 +143,7 @@ void tellShortfall(Draft& draft, const NodeState& leader, Index index)
     tellObstacles(draft, leader.id, hindered);
     if (isBlocked)
         tellSuccession(draft, leader);
+    draft.advise({Symptom::Kind::Uncommitted, {}, index, *leader.log.termAt(index)}); // Any leader will do.
     draft.blameWait({Symptom::Kind::Uncommitted, leader.id, index, *leader.log.termAt(index)},
                     replicatingSince(draft.evidence, leader, index), leader.id);
 }

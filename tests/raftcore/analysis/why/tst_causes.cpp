@@ -209,7 +209,7 @@ private Q_SLOTS:
         const auto add = [](const char* options, int atMs, const char* story, const char* contrast) {
             QTest::newRow(options) << options << atMs << story << contrast;
         };
-        add("--partition S4,S5|others@1s", 1250, "S2, S3 split the vote",
+        add("--partition S4,S5|others@1s", 1250, "votes of term 2 are split between S2, S3",
             "term 2 has no leader on the left.*S4 is the leader of term 1 on the right, without the "
             "partition");
         add("--isolate S1@0.5s --heal-at 2s", 2800, "S1 raised its term .* came back.*“PreVote” on",

@@ -63,6 +63,14 @@ Scene sceneOf(const QString& options, Time at)
     return {lab->trace(), lab->trace()->size(), at};
 }
 
+Account firstAccount(In scene, const ui::Subject& subject = {})
+{
+    const raft::index::RunIndex index = ui::indexOf(*scene.run);
+    ui::why::Evidence evidence(scene.state, scene.now, *scene.run, index);
+    evidence.prover = ui::why::proverFor(*scene.run);
+    return ui::why::accountFor(ui::why::questionsFor(subject, evidence).front(), evidence);
+}
+
 // The cluster, each node and fault, the entries at which something changes, and a sample of the rest.
 std::vector<ui::Subject> subjectsOf(In s, test::Prng& random)
 {
@@ -331,16 +339,33 @@ private Q_SLOTS:
         QFETCH(int, row);
         const Case& each = cases.at(static_cast<std::size_t>(row));
         const Scene scene = sceneOf(QLatin1String(each.run.options), each.run.atMs * 1ms);
-        const raft::index::RunIndex index = ui::indexOf(*scene.run);
-        ui::why::Evidence evidence(scene.state, scene.now, *scene.run, index);
-        evidence.prover = ui::why::proverFor(*scene.run);
-        const std::vector<Claim> claims =
-            claimsOf(ui::why::accountFor(ui::why::questionsFor(each.subject, evidence).front(), evidence));
+        const std::vector<Claim> claims = claimsOf(firstAccount(scene, each.subject));
         for (const ClaimKind* kind : each.kinds)
             QVERIFY2(std::ranges::count(claims, kind, &Claim::kind) == 1, kind->sentence.one);
         if (each.wrong)
             QVERIFY(verify(scene, each.wrong(scene)) == false);
         askEverything({scene.run, scene.state.n, scene.now}, QLatin1String(each.run.options));
+    }
+
+    // S2 and S3 store the entry, and the next leader commits it just as soon if no cut is healed.
+    void thereIsNoAdviceForAnEntryThatTheNextLeaderCommits()
+    {
+        const Scene scene = sceneOf(
+            QLatin1String(NETWORK "--seed 8617 --nodes 3 --append 5/s --cut S2->S1@1s --cut S3->S1@1s"),
+            1250ms);
+        const Account account = firstAccount(scene);
+        QVERIFY(account.verdict->kind == &says::acknowledged && !account.advice);
+    }
+
+    void aLearnerIsToldWhomItsPromotionAwaits()
+    {
+        const Scene scene = sceneOf(
+            QLatin1String(
+                NETWORK
+                "--nodes 3 --add S4@200ms --add S5@200ms --kill S5@210ms --members S1,S2,S3,S4,S5@220ms"),
+            900ms);
+        const Account account = firstAccount(scene, ui::NodeRef{NodeId("S4")});
+        QVERIFY(account.reasons.at(0) == says::awaitsCatchUp({NodeId("S5")}, scene.state.leader()->id));
     }
 
     // Without the crash, S1 commits no sooner. It helps only to end the crash, because S3 then has lost its commit index.
