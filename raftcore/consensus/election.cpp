@@ -2,6 +2,7 @@
 #include "raftcore/consensus/raft.h"
 
 #include "raftcore/consensus/assertions.h"
+#include "raftcore/consensus/quorumrule.h"
 
 #include <algorithm>
 
@@ -23,9 +24,7 @@ bool Raft::mayCampaign() const
 // How many of n voters make a quorum: for votes, commitment, check-quorum and reads alike.
 Needed Raft::needed() const
 {
-    if (m_options.rules.isOn(Rule::StrictMajority))
-        return majorityOf;
-    return [](std::size_t voters) { return std::max<std::size_t>(voters / 2, 1); };
+    return neededUnder(m_options.rules);
 }
 
 // §5.2: increment currentTerm, vote for self, reset the election timer, ask all others.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/leadership.h"
 
-#include <algorithm>
+#include "raftcore/consensus/quorumrule.h"
 
 namespace raft::trace {
 
@@ -16,9 +16,8 @@ const NodeState* leaderInForce(const ClusterState& state)
     };
     if (quorumState(leader->configuration, mayFollow) == QuorumState::Won)
         return leader;
-    const Needed half = [](std::size_t voters) { return std::max<std::size_t>(voters / 2, 1); };
-    const bool isHalfEnough = !state.rulesOf(leader->id).isOn(Rule::StrictMajority);
-    return isHalfEnough && quorumState(leader->configuration, mayFollow, half) == QuorumState::Won ? leader : nullptr;
+    const Needed needed = neededUnder(state.rulesOf(leader->id)); // Fewer than a majority may be enough.
+    return quorumState(leader->configuration, mayFollow, needed) == QuorumState::Won ? leader : nullptr;
 }
 
 } // namespace raft::trace

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/index/judge.h"
 
+#include "raftcore/consensus/quorumrule.h"
+
 #include <algorithm>
 
 namespace raft::index {
@@ -234,11 +236,10 @@ VoterCount Judge::count(const NodeId& node, const Configuration& configuration, 
     using enum VoterCount::Half;
     if (configuration.voters.empty()) // Another program's log may not reveal its voters.
         return {};
-    const bool isStrict = m_nodes(node).rules.isOn(Rule::StrictMajority);
+    const Needed needed = neededUnder(m_nodes(node).rules);
     const auto of = [&](const std::vector<NodeId>& voters, VoterCount::Half half) {
         return VoterCount{static_cast<std::size_t>(std::ranges::count_if(voters, counts)), voters.size(),
-                          isStrict ? majorityOf(voters.size()) : std::max<std::size_t>(voters.size() / 2, 1),
-                          half};
+                          needed(voters.size()), half};
     };
     if (!configuration.isJoint())
         return of(configuration.voters, Only);
