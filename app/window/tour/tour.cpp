@@ -138,9 +138,8 @@ Tour::Advice Tour::adviceFor(const ClusterState& state) const
     if (m_step >= Step::Kill && state.members()->voters.size() < 3)
         return {tr("The rest of the tour needs a cluster of at least three nodes."),
                 QStringLiteral("cluster.new")};
-    const auto isViable = [&state](const NodeState& node) {
-        return raft::index::Judge(state).reachesMajority(node);
-    };
+    const raft::index::Judge judge(state);
+    const auto isViable = [&judge](const NodeState& node) { return judge.reachesMajority(node); };
     if (!state.faults.empty() && !findNode(state, isViable))
         return {tr("No node can reach a majority, so the cluster is stuck. Heal all faults to continue."),
                 healAction};

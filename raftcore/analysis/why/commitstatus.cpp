@@ -65,9 +65,10 @@ Text whyNoLeaderBriefly(const ClusterState& state)
     if (isStartingUp(state))
         return Tr::tr("no leader yet");
     switch (deadlockOf(state)) {
-    case Deadlock::TooFewRunning:
-        return Tr::tr("only %1 of %2 running", "voters")
-            .arg(runningVoters(state).have, runningVoters(state).voters);
+    case Deadlock::TooFewRunning: {
+        const VoterCount running = runningVoters(state);
+        return Tr::tr("only %1 of %2 running", "voters").arg(running.have, running.voters);
+    }
     case Deadlock::NoMajority:
         return Tr::tr("no majority anywhere");
     case Deadlock::NoWinner:

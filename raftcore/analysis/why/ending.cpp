@@ -37,9 +37,9 @@ bool isVictory(const Event& event)
 // Some running node exchanges messages with a majority, so an election can succeed.
 bool isElectionPossible(const ClusterState& state)
 {
-    return std::any_of(state.nodes.begin(), state.nodes.end(), [&](const NodeState& node) {
-        return raft::index::Judge(state).reachesMajority(node);
-    });
+    const raft::index::Judge judge(state);
+    return std::ranges::any_of(state.nodes,
+                               [&](const NodeState& node) { return judge.reachesMajority(node); });
 }
 
 bool isLeaderlessSince(raft::Time since, const ClusterState& state,

@@ -6,7 +6,6 @@
 #include "raftcore/analysis/why/fates.h"
 #include "raftcore/analysis/why/leader.h"
 #include "raftcore/analysis/why/replication.h"
-#include "raftcore/trace/leadership.h"
 
 #include <algorithm>
 
@@ -36,17 +35,6 @@ void tellOwnEntry(Draft& draft, const NodeState& leader, Index index)
                         {Rule::NoOpAtTermStart});
     else
         answerCannotCommit(draft, leader);
-}
-
-// The leader that the voters follow. If there is none, this tells why.
-const NodeState* leaderOrWhyNot(Draft& draft)
-{
-    const NodeState* leader = leaderInForce(draft.state);
-    if (leader == nullptr) {
-        draft.say(says::leaderless());
-        answerNoLeader(draft);
-    }
-    return leader;
 }
 
 void answerUnaware(Draft& draft, const NodeState& node, Index index)

@@ -5,7 +5,6 @@
 #include "raftcore/analysis/why/leader.h"
 #include "raftcore/analysis/why/predictions.h"
 #include "raftcore/analysis/why/unseating.h"
-#include "raftcore/trace/leadership.h"
 
 #include <algorithm>
 
@@ -48,7 +47,8 @@ void tellMildEffect(Draft& draft, const NodeState& leader, const ActiveFault& fa
     const bool isLatest = evidence.last(evidence.all<FaultBegan, FaultHealed>()) == fault.event;
     const auto before = commitTime(evidence, 0, fault.event);
     const auto after = before && isLatest ? commitTime(evidence, fault.event, draft.state.n) : std::nullopt;
-    if (!after || draft.judge.canCommit(leader).verdict == raft::index::Ruling::Yes)
+    const raft::index::Ruling ruling = draft.judge.canCommit(leader);
+    if (!after || ruling.verdict == raft::index::Ruling::Yes)
         tellWhetherItCommits(draft, leader);
     if (after)
         draft.say(says::commitTimes(*after, *before, {fault.event}, timedCommits));
@@ -63,7 +63,7 @@ void tellMildEffect(Draft& draft, const NodeState& leader, const ActiveFault& fa
             tellEndOfLeadership(draft, *then);
         blameEndOfLeadership(draft, *then);
     }
-    const std::vector<raft::index::NodeObstacle> voters = draft.judge.canCommit(leader).voters;
+    const std::vector<raft::index::NodeObstacle>& voters = ruling.voters;
     const auto missesOnlyHeartbeats = [&](const auto& voter) {
         return voter.counts() && !draft.judge.hears(voter.node, leader).counts();
     };
@@ -92,16 +92,12 @@ void tellMildEffect(Draft& draft, const NodeState& leader, const ActiveFault& fa
 
 void answerFault(Draft& draft, const ActiveFault& fault)
 {
-    const NodeState* leader = leaderInForce(draft.state);
+    const NodeState* leader = leaderOrWhyNot(draft);
     const bool isMild = leader != nullptr && draft.judge.canCommit(*leader).isPossible();
-    if (isMild) {
+    if (isMild)
         tellMildEffect(draft, *leader, fault);
-    } else if (leader != nullptr) {
+    else if (leader != nullptr)
         answerCannotCommit(draft, *leader);
-    } else {
-        draft.say(says::leaderless());
-        answerNoLeader(draft);
-    }
     if (const auto* span = draft.evidence.run.timeline().fault(fault.id, draft.state.n))
         draft.compareWithout(commandOf(draft.evidence, *span), isMild);
 }

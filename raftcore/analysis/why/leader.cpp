@@ -39,6 +39,16 @@ bool mayStillCommit(const Draft& draft, const NodeState& leader, Index index)
         && draft.judge.count(leader.id, leader.configuration, counts).isEnough();
 }
 
+const NodeState* leaderOrWhyNot(Draft& draft)
+{
+    const NodeState* leader = leaderInForce(draft.state);
+    if (leader == nullptr) {
+        draft.say(says::leaderless());
+        answerNoLeader(draft);
+    }
+    return leader;
+}
+
 void tellFailedPreVote(Draft& draft, const NodeState& leader, std::uint64_t since)
 {
     const Evidence& evidence = draft.evidence;

@@ -7,6 +7,8 @@
 namespace ui::why {
 
 void answerNoLeader(Draft& draft);
+// The leader that the voters follow. If there is none, this tells why.
+const raft::trace::NodeState* leaderOrWhyNot(Draft& draft);
 void answerFailedElection(Draft& draft, std::uint64_t n); // of the candidacy that began with this event
 // Tells of a time between a leader's end and event n in which too few voters ran, if there was one.
 bool tellTooFewRan(Draft& draft, const raft::index::Reign* previous, std::uint64_t n);

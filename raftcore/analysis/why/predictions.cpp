@@ -273,7 +273,8 @@ void answerWinners(Draft& draft)
     Nodes all;
     std::ranges::transform(state.nodes, std::back_inserter(all), &NodeState::id);
     tellLosers(draft, all);
-    for (const NodeId& id : possibleWinners(draft)) { // That such a node can win surprises most learners.
+    const Nodes winners = possibleWinners(draft);
+    for (const NodeId& id : winners) { // That such a node can win surprises most learners.
         if (const Nodes ahead = draft.judge.canWin(*state.node(id)).votersWith(Obstacle::BetterLog);
             !ahead.empty()) {
             draft.say(says::betterLogs(ahead, id));
@@ -287,7 +288,7 @@ void answerWinners(Draft& draft)
     if (!draft.evidence.run.knows(Known::Rules))
         draft.limit(Tr::tr("This assumes that the nodes vote as in Figure 2, and that their logs are as far "
                            "as this run shows them."));
-    else if (state.leader() != nullptr && !possibleWinners(draft).empty()
+    else if (state.leader() != nullptr && !winners.empty()
              && (isOn(state, Rule::LeaderStickiness, {}) || isOn(state, Rule::PreVote, {})))
         draft.limit(
             Tr::tr("This holds once the voters no longer hear from %1.").arg(text::of(state.leader()->id)));

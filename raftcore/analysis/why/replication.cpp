@@ -65,16 +65,17 @@ void tellProgress(Draft& draft, const NodeState& leader, const Nodes& nodes, Ind
     auto talks = draft.evidence.talks(Category::Replication, leader.id,
                                       replicatingSince(draft.evidence, leader, index), draft.state.n,
                                       carriesIt, acknowledgesIt);
+    std::map<const ClaimKind*, Nodes> byKind;
+    for (const NodeId& id : nodes)
+        byKind[&progressClaim(leader, *draft.state.node(id), index, talks[id])].push_back(id);
     for (const auto* kind :
          {&says::entryLost, &says::acknowledgmentLost, &says::needsSnapshot, &says::notDurable,
           &says::entryInFlight, &says::notAcknowledged, &says::lacksEntry}) {
-        Nodes alike = nodes;
-        std::erase_if(alike, [&](const NodeId& id) {
-            return &progressClaim(leader, *draft.state.node(id), index, talks[id]) != kind;
-        });
-        if (!alike.empty())
-            draft.say((*kind)(alike, index, leader.id));
-        if (!alike.empty() && kind == &says::entryLost)
+        const Nodes& alike = byKind[kind];
+        if (alike.empty())
+            continue;
+        draft.say((*kind)(alike, index, leader.id));
+        if (kind == &says::entryLost)
             tellFaultOfLoss(draft, talks[alike.front()].request.ended);
     }
 }
@@ -189,8 +190,9 @@ void tellLag(Draft& draft, const NodeState& leader, const NodeState& follower, I
 void tellUnaware(Draft& draft, const NodeState& leader, const NodeState& follower, Index index)
 {
     draft.say(says::awaitsCommitIndex(follower.id, follower.commitIndex, leader.id, leader.commitIndex));
-    tellObstacles(draft, leader.id, {draft.judge.hears(follower.id, leader)}, says::heartbeatsStopped);
-    if (draft.judge.hears(follower.id, leader).counts())
+    const NodeObstacle hearing = draft.judge.hears(follower.id, leader);
+    tellObstacles(draft, leader.id, {hearing}, says::heartbeatsStopped);
+    if (hearing.counts())
         tellEndedFault(draft, leader.id, follower.id, replicatingSince(draft.evidence, leader, index));
     draft.blameWait({.kind = Symptom::Kind::Unaware, .node = follower.id, .index = index, .peer = leader.id},
                     draft.state.n, leader.id);
