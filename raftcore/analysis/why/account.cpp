@@ -144,7 +144,7 @@ void answerAboutEvent(Draft& draft, Ask ask, std::uint64_t n)
     else if (ask == Ask::Request)
         answerRequest(draft, *event);
     else if (ask == Ask::LostOffice)
-        answerLostOffice(draft, *lastReign(draft.evidence, n));
+        answerLostOffice(draft, *lastLeadership(draft.evidence, n));
     else if (ask == Ask::FailedElection)
         answerFailedElection(draft, n);
     else

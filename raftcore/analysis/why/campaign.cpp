@@ -145,7 +145,7 @@ bool tellSplitVote(Draft& draft, Term term)
         return rise == nullptr || rise->to <= term;
     };
     std::map<NodeId, NodeId> choices; // of each voter
-    const auto* next = lastReign(evidence, draft.state.n);
+    const auto* next = lastLeadership(evidence, draft.state.n);
     if (next != nullptr && next->term == term)
         return false;
     const std::uint64_t end = next != nullptr && next->term > term ? next->elected : draft.state.n;

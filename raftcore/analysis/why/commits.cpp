@@ -120,15 +120,15 @@ Claim commitClaim(const Draft& draft, const trace::Event& event, Index index)
     const auto* quorum = std::get_if<raft::why::QuorumReached>(&std::get<CommitAdvanced>(event.body).why);
     const EntryPtr entry = quorum != nullptr ? entryBefore(evidence, event, index) : nullptr;
     const EntryPtr counted = entry ? entryBefore(evidence, event, quorum->index) : nullptr;
-    const auto* reign = lastReign(evidence, event.n, event.node);
-    if (!counted || reign == nullptr)
+    const auto* leadership = lastLeadership(evidence, event.n, event.node);
+    if (!counted || leadership == nullptr)
         return says::commitReached(event.node, index, {event.n});
     const Configuration members = configurationAt(evidence, event.node, event.n);
-    if (counted->term != reign->term)
+    if (counted->term != leadership->term)
         return says::committedByCounting(event.node, index, {event.n});
     if (quorum->have < majorityOf(members.voters.size()))
         return says::committedByFew(event.node, index, {event.n}, quorum->nodes);
-    if (entry->term != reign->term)
+    if (entry->term != leadership->term)
         return says::committedAlong(event.node, index, {event.n}, quorum->index);
     return members.isJoint() ? says::committedJointly(event.node, index, {event.n})
                              : says::committed(event.node, index, {event.n}, quorum->nodes);
@@ -168,7 +168,7 @@ bool tellReplacement(Draft& draft, const Violated& violated)
     draft.say((isCommittedTwice ? says::committedTwice : says::committedAndDeleted)(violated.index,
                                                                                     {first->n}, {last->n}));
     draft.say(commitClaim(draft, *first, violated.index));
-    if (const auto* next = lastReign(evidence, last->n); next != nullptr && next->elected > first->n) {
+    if (const auto* next = lastLeadership(evidence, last->n); next != nullptr && next->elected > first->n) {
         const EntryPtr own = entryBefore(evidence, *evidence.event(next->elected), violated.index);
         if ((!own || *own != *committed) && evidence.run.knows(Known::Disks)
             && evidence.all<SnapshotNoted>(next->leader).before(next->elected) == 0)

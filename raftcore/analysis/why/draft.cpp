@@ -33,8 +33,8 @@ Fault onNode(Fault fault, const NodeId& node)
 
 std::uint64_t electionOf(const Evidence& evidence, const NodeId& leader)
 {
-    const auto* reign = lastReign(evidence, evidence.state.n, leader);
-    return reign != nullptr ? reign->elected : 0;
+    const auto* leadership = lastLeadership(evidence, evidence.state.n, leader);
+    return leadership != nullptr ? leadership->elected : 0;
 }
 
 } // namespace

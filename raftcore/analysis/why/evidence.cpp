@@ -281,7 +281,7 @@ bool leadsItsTerm(const NodeState& node)
     return leads(&node) && node.leader == node.id;
 }
 
-const raft::index::Reign* lastReign(const Evidence& evidence, std::uint64_t n, const NodeId& node)
+const raft::index::Reign* lastLeadership(const Evidence& evidence, std::uint64_t n, const NodeId& node)
 {
     const auto& all = evidence.run.timeline().leadership().reigns();
     const auto later = std::ranges::upper_bound(all, n, {}, &raft::index::Reign::elected);
@@ -289,9 +289,9 @@ const raft::index::Reign* lastReign(const Evidence& evidence, std::uint64_t n, c
     return found != all.rend() ? &*found : nullptr;
 }
 
-std::uint64_t endOf(const Evidence& evidence, const raft::index::Reign& reign)
+std::uint64_t endOf(const Evidence& evidence, const raft::index::Reign& leadership)
 {
-    return reign.ended <= evidence.state.n ? reign.ended : 0;
+    return leadership.ended <= evidence.state.n ? leadership.ended : 0;
 }
 
 Configuration configurationAt(const Evidence& evidence, const NodeId& node, std::uint64_t n)

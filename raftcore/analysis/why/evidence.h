@@ -134,8 +134,8 @@ Text nodesInRows(const std::vector<raft::NodeId>& list); // "S1, S3"; of many in
 void addSentence(Text& text, const Text& sentence);
 
 // The newest leadership that began by event n, of this node or of any. Null if there is none.
-const raft::index::Reign* lastReign(const Evidence& evidence, std::uint64_t n, const raft::NodeId& node = {});
-std::uint64_t endOf(const Evidence& evidence, const raft::index::Reign& reign); // 0 while it lasts
+const raft::index::Reign* lastLeadership(const Evidence& evidence, std::uint64_t n, const raft::NodeId& node = {});
+std::uint64_t endOf(const Evidence& evidence, const raft::index::Reign& leadership); // 0 while it lasts
 raft::Configuration configurationAt(const Evidence& evidence, const raft::NodeId& node, std::uint64_t n);
 bool wasOn(const Evidence& evidence, raft::Rule rule, const raft::trace::Event& at); // for the event's node
 // A generous bound on how long a healthy follower takes to acknowledge an entry.

@@ -42,7 +42,7 @@ std::optional<Duration> commitTime(const Evidence& evidence, std::uint64_t from,
 void tellMildEffect(Draft& draft, const NodeState& leader, const ActiveFault& fault)
 {
     const Evidence& evidence = draft.evidence;
-    const raft::index::Reign* then = lastReign(evidence, fault.event);
+    const raft::index::Reign* then = lastLeadership(evidence, fault.event);
     // With a later change, what has happened since may not be this fault's doing.
     const bool isLatest = evidence.last(evidence.all<FaultBegan, FaultHealed>()) == fault.event;
     const auto before = commitTime(evidence, 0, fault.event);

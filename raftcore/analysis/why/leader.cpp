@@ -65,7 +65,7 @@ void tellFailedPreVote(Draft& draft, const NodeState& leader, std::uint64_t sinc
 void answerLeads(Draft& draft, const NodeState& leader)
 {
     const Evidence& evidence = draft.evidence;
-    const Reign* own = lastReign(evidence, draft.state.n, leader.id);
+    const Reign* own = lastLeadership(evidence, draft.state.n, leader.id);
     if (own == nullptr || !leads(&leader))
         return;
     const auto campaign = lastCampaign(evidence, leader.id, own->elected);
@@ -82,7 +82,7 @@ void answerLeads(Draft& draft, const NodeState& leader)
     const auto isDeaf = [&](const NodeId& id) {
         return draft.judge.hears(id, leader).obstacle == raft::index::Obstacle::RequestsStopped;
     };
-    const Reign* previous = lastReign(evidence, own->elected - 1);
+    const Reign* previous = lastLeadership(evidence, own->elected - 1);
     const bool wasBlocked = tellTooFewRan(draft, previous, own->elected);
     if (previous != nullptr && previous->term < own->term) {
         // Its own victory is the verdict, so of a stale leader only the challenge remains to be told.
@@ -112,8 +112,8 @@ void answerCannotCommit(Draft& draft, const NodeState& leader)
     }
     tellLostDisks(draft);
     tellWhetherItCommits(draft, leader);
-    if (const Reign* own = lastReign(draft.evidence, draft.state.n, leader.id);
-        own && lastReign(draft.evidence, draft.state.n)->term > own->term)
+    if (const Reign* own = lastLeadership(draft.evidence, draft.state.n, leader.id);
+        own && lastLeadership(draft.evidence, draft.state.n)->term > own->term)
         tellEndOfLeadership(draft, *own);
     if (ruling.own.counts())
         tellObstacles(draft, leader.id, ruling.voters);
@@ -136,10 +136,12 @@ void answerTwoLeaders(Draft& draft, const NodeState& old)
 {
     const ClusterState& state = draft.state;
     const NodeState* newest = state.leader();
-    const Reign* reign = newest != nullptr ? lastReign(draft.evidence, state.n, newest->id) : nullptr;
-    if (reign == nullptr || newest->currentTerm <= old.currentTerm || !leads(&old))
+    const Reign* leadership =
+        newest != nullptr ? lastLeadership(draft.evidence, state.n, newest->id) : nullptr;
+    if (leadership == nullptr || newest->currentTerm <= old.currentTerm || !leads(&old))
         return answerLeads(draft, old);
-    draft.say(says::superseded(old.id, old.currentTerm, newest->id, newest->currentTerm, {reign->elected}));
+    draft.say(
+        says::superseded(old.id, old.currentTerm, newest->id, newest->currentTerm, {leadership->elected}));
     const auto lacksVoters = [&](const NodeState& leader) {
         const Ruling ruling = draft.judge.canCommit(leader);
         return ruling.verdict == Ruling::No && !ruling.count.isEnough();
@@ -160,7 +162,7 @@ void answerTwoLeaders(Draft& draft, const NodeState& old)
     if (!old.paused && !newest->paused)
         tellObstacles(draft, newest->id, {draft.judge.hears(old.id, *newest)}, says::heartbeatsStopped);
     draft.blameNow({Symptom::Kind::Stale, old.id}, old.id, {Rule::CheckQuorum});
-    if (const Reign* own = lastReign(draft.evidence, state.n, old.id))
+    if (const Reign* own = lastLeadership(draft.evidence, state.n, old.id))
         blameEndOfLeadership(draft, *own);
 }
 

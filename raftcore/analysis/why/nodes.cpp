@@ -79,14 +79,14 @@ void answerTerm(Draft& draft, const NodeState& node)
         tellStartOfElection(draft, n);
     else if (first && std::holds_alternative<raft::why::HigherTerm>(rise->why))
         tellStartOfElection(draft, evidence.all<TermChanged>(first->node).before(first->n));
-    const auto isEarlier = [&node](const raft::index::Reign* reign) {
-        return reign != nullptr && reign->term < node.currentTerm;
+    const auto isEarlier = [&node](const raft::index::Reign* leadership) {
+        return leadership != nullptr && leadership->term < node.currentTerm;
     };
     const NodeState* leader = draft.state.leader();
     if (leader != nullptr && leader->currentTerm < node.currentTerm)
         draft.blameNow({.kind = Symptom::Kind::TermAhead, .node = node.id, .peer = leader->id}, leader->id,
                        {Rule::PreVote});
-    else if (const auto* before = lastReign(evidence, first ? first->n : n);
+    else if (const auto* before = lastLeadership(evidence, first ? first->n : n);
              isEarlier(before) && before->ended != 0 && before->ended < n)
         tellEndOfLeadership(draft, *before);
 }

@@ -97,7 +97,7 @@ void tellElection(Draft& draft)
     Term term;
     for (const NodeId& id : winners)
         term = std::max(term, state.node(id)->currentTerm);
-    const Reign* last = lastReign(draft.evidence, state.n);
+    const Reign* last = lastLeadership(draft.evidence, state.n);
     const auto isSure = [&](const NodeId& id) {
         return draft.judge.canWin(*state.node(id)).verdict == raft::index::Ruling::Yes;
     };
@@ -228,7 +228,7 @@ void suggestElections(Draft& draft)
 void answerNoLeader(Draft& draft)
 {
     const ClusterState& state = draft.state;
-    const Reign* last = lastReign(draft.evidence, state.n);
+    const Reign* last = lastLeadership(draft.evidence, state.n);
     const bool isBlocked = tellBlockedElection(draft);
     if (!isBlocked && tellTooFewRan(draft, last, state.n)) {
         tellElection(draft);
@@ -266,7 +266,7 @@ void answerFailedElection(Draft& draft, std::uint64_t n)
     tellCount(draft, *campaign);
     if (!isSplit)
         tellMissingVotes(draft, *campaign);
-    if (const Reign* winner = lastReign(evidence, draft.state.n);
+    if (const Reign* winner = lastLeadership(evidence, draft.state.n);
         winner != nullptr && winner->term == campaign->term)
         draft.say(says::happenedAt({winner->elected}, {winner->elected}));
 }

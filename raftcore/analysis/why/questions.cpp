@@ -203,8 +203,8 @@ Question aboutFailedElection(const trace::Event& candidacy, Term term)
 void askOfEarlierTerms(const Evidence& evidence, std::vector<Question>& list)
 {
     const NodeState* leader = leaderInForce(evidence.state);
-    const auto* present = leader ? lastReign(evidence, evidence.state.n, leader->id) : nullptr;
-    const auto* previous = lastReign(evidence, present ? present->elected - 1 : evidence.state.n);
+    const auto* present = leader ? lastLeadership(evidence, evidence.state.n, leader->id) : nullptr;
+    const auto* previous = lastLeadership(evidence, present ? present->elected - 1 : evidence.state.n);
     if (previous && (!present || previous->term < present->term))
         list.push_back(make(Ask::LostOffice, EventRef{previous->elected}, Tr::tr("Why did %1 not stay the leader of term %2?").arg(text::of(previous->leader), text::of(previous->term))));
     if (!present || present->term <= (previous ? previous->term : Term()).next())

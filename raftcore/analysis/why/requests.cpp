@@ -235,9 +235,9 @@ void answerRequest(Draft& draft, const Event& asked)
         if (reply->outcome != Outcome::Unknown || accepted != 0)
             return;
     }
-    const auto* reign = lastReign(evidence, asked.n);
+    const auto* leadership = lastLeadership(evidence, asked.n);
     draft.blameWait({.kind = Symptom::Kind::Unanswered, .event = asked.n}, asked.n,
-                    reign != nullptr ? reign->leader : NodeId());
+                    leadership != nullptr ? leadership->leader : NodeId());
     appended ? tellEntryOfRequest(draft, asked, *appended) : tellWayToLeader(draft, asked, answered == 0);
 
     // A retry could apply a write twice that is already in a log, unless a session filters it out.

@@ -24,30 +24,30 @@ std::optional<Kind> reasonAt(const Evidence& evidence, std::uint64_t n)
 }
 
 // The leader of a later term that was elected while this one was still in office.
-const Reign* earlySuccessorOf(const Evidence& evidence, const Reign& reign)
+const Reign* earlySuccessorOf(const Evidence& evidence, const Reign& leadership)
 {
     const auto& all = evidence.run.timeline().leadership().reigns();
-    const std::uint64_t end = endOf(evidence, reign);
-    const auto next = std::find_if(all.begin() + (&reign - all.data()), all.end(),
-                                   [&](const Reign& later) { return later.term > reign.term; });
+    const std::uint64_t end = endOf(evidence, leadership);
+    const auto next = std::find_if(all.begin() + (&leadership - all.data()), all.end(),
+                                   [&](const Reign& later) { return later.term > leadership.term; });
     return next != all.end() && next->elected <= (end != 0 ? end : evidence.state.n) ? &*next : nullptr;
 }
 
 // The event at which a node began the term that overtook the leader's. That term may have come by way of other nodes.
-std::optional<Event> challengeOf(const Evidence& evidence, const Reign& reign)
+std::optional<Event> challengeOf(const Evidence& evidence, const Reign& leadership)
 {
     NodeId node;
-    if (const Reign* next = earlySuccessorOf(evidence, reign))
+    if (const Reign* next = earlySuccessorOf(evidence, leadership))
         node = next->leader;
-    else if (const auto seen = reasonAt<raft::why::HigherTerm>(evidence, endOf(evidence, reign)))
+    else if (const auto seen = reasonAt<raft::why::HigherTerm>(evidence, endOf(evidence, leadership)))
         node = seen->from;
-    else if (endOf(evidence, reign) == 0)
+    else if (endOf(evidence, leadership) == 0)
         node = std::ranges::max_element(evidence.state.nodes, {}, &NodeState::currentTerm)->id;
-    const auto overtakes = [&reign](const Event& event) {
+    const auto overtakes = [&leadership](const Event& event) {
         const auto& rise = std::get<TermChanged>(event.body);
-        return rise.from <= reign.term && reign.term < rise.to;
+        return rise.from <= leadership.term && leadership.term < rise.to;
     };
-    for (std::uint64_t n = endOf(evidence, reign); !node.isEmpty();) {
+    for (std::uint64_t n = endOf(evidence, leadership); !node.isEmpty();) {
         n = evidence.last(evidence.all<TermChanged>(node), {}, overtakes, n);
         const auto adopted = reasonAt<raft::why::HigherTerm>(evidence, n);
         if (!adopted || adopted->from == node)
@@ -58,30 +58,30 @@ std::optional<Event> challengeOf(const Evidence& evidence, const Reign& reign)
 }
 
 // The node that deposed a leader after a fault had cut it off, in both directions, from that leader and its majority.
-std::optional<NodeId> comebackOf(const Evidence& evidence, const Reign& reign, const Event& challenge)
+std::optional<NodeId> comebackOf(const Evidence& evidence, const Reign& leadership, const Event& challenge)
 {
     const raft::index::Timeline& timeline = evidence.run.timeline();
     const auto wasCut = [&](const NodeId& from, const NodeId& to) {
         return std::ranges::any_of(timeline.faults(), [&](const raft::index::FaultSpan& span) {
-            return span.actsAt(challenge.n) && !span.actsAt(reign.ended) && cuts(span.fault, from, to);
+            return span.actsAt(challenge.n) && !span.actsAt(leadership.ended) && cuts(span.fault, from, to);
         });
     };
-    const auto seen = reasonAt<raft::why::HigherTerm>(evidence, endOf(evidence, reign));
-    if (!seen || earlySuccessorOf(evidence, reign) != nullptr || !wasCut(reign.leader, challenge.node)
-        || !wasCut(challenge.node, reign.leader))
+    const auto seen = reasonAt<raft::why::HigherTerm>(evidence, endOf(evidence, leadership));
+    if (!seen || earlySuccessorOf(evidence, leadership) != nullptr
+        || !wasCut(leadership.leader, challenge.node) || !wasCut(challenge.node, leadership.leader))
         return std::nullopt;
-    const Nodes voters = votersOf(configurationAt(evidence, reign.leader, challenge.n));
-    const NodeId node = wasCut(reign.leader, seen->from) ? seen->from : challenge.node;
+    const Nodes voters = votersOf(configurationAt(evidence, leadership.leader, challenge.n));
+    const NodeId node = wasCut(leadership.leader, seen->from) ? seen->from : challenge.node;
     const std::size_t row = *timeline.find(node);
     const bool roseWhileAway =
         std::ranges::any_of(timeline.faults(), [&](const raft::index::FaultSpan& span) {
-            return span.actsAt(challenge.n) && cuts(span.fault, reign.leader, node)
-                && timeline.termAfter(row, span.healed) > reign.term;
+            return span.actsAt(challenge.n) && cuts(span.fault, leadership.leader, node)
+                && timeline.termAfter(row, span.healed) > leadership.term;
         });
     const bool wasMinority =
-        2 * std::ranges::count_if(voters, [&](const NodeId& id) { return wasCut(reign.leader, id); })
+        2 * std::ranges::count_if(voters, [&](const NodeId& id) { return wasCut(leadership.leader, id); })
         < std::ssize(voters);
-    return roseWhileAway && wasMinority && timeline.termAfter(row, reign.ended) >= seen->messageTerm
+    return roseWhileAway && wasMinority && timeline.termAfter(row, leadership.ended) >= seen->messageTerm
         ? std::optional(node)
         : std::nullopt;
 }
@@ -94,62 +94,63 @@ void tellFragileTimers(Draft& draft, const NodeId& leader, const NodeId& followe
 }
 
 // What kept the leader's heartbeats from its challenger.
-void tellSilence(Draft& draft, const Reign& reign, const Event& challenge)
+void tellSilence(Draft& draft, const Reign& leadership, const Event& challenge)
 {
     const Evidence& evidence = draft.evidence;
     if (reasonAt<raft::why::TransferAsked>(evidence, challenge.n)
-        || evidence.as<AdminGiven>(evidence.causeOf(challenge)) || challenge.n < reign.elected)
+        || evidence.as<AdminGiven>(evidence.causeOf(challenge)) || challenge.n < leadership.elected)
         return;
-    if (!draft.state.node(reign.leader)->configuration.isMember(challenge.node))
-        return draft.say(says::notAMember(challenge.node, reign.leader));
-    if (const ActiveFault* block = blockOf(draft.state, reign.leader, challenge.node);
+    if (!draft.state.node(leadership.leader)->configuration.isMember(challenge.node))
+        return draft.say(says::notAMember(challenge.node, leadership.leader));
+    if (const ActiveFault* block = blockOf(draft.state, leadership.leader, challenge.node);
         block != nullptr && block->event < challenge.n)
-        return tellLink(draft, {reign.leader, challenge.node});
+        return tellLink(draft, {leadership.leader, challenge.node});
     const auto isToChallenger = [&](const Event& event) {
         return std::get<PacketSent>(event.body).to == challenge.node;
     };
     const auto sent = evidence.as<PacketSent>(
-        evidence.last(evidence.all<PacketSent>(reign.leader), {}, isToChallenger, challenge.n));
+        evidence.last(evidence.all<PacketSent>(leadership.leader), {}, isToChallenger, challenge.n));
     if (const auto packet = sent ? evidence.packet(sent->id) : std::nullopt;
         packet && packet->trip.fate == Trip::Fate::Lost)
-        draft.say(says::heartbeatsLost(reign.leader, challenge.node, {challenge.n}));
-    tellFragileTimers(draft, reign.leader, challenge.node);
+        draft.say(says::heartbeatsLost(leadership.leader, challenge.node, {challenge.n}));
+    tellFragileTimers(draft, leadership.leader, challenge.node);
 }
 
 } // namespace
 
-void tellEndOfLeadership(Draft& draft, const Reign& reign)
+void tellEndOfLeadership(Draft& draft, const Reign& leadership)
 {
-    const std::uint64_t end = endOf(draft.evidence, reign);
-    const auto challenge = challengeOf(draft.evidence, reign);
-    const Reign* next = earlySuccessorOf(draft.evidence, reign);
+    const std::uint64_t end = endOf(draft.evidence, leadership);
+    const auto challenge = challengeOf(draft.evidence, leadership);
+    const Reign* next = earlySuccessorOf(draft.evidence, leadership);
 
-    if (const auto back = challenge ? comebackOf(draft.evidence, reign, *challenge) : std::nullopt)
+    if (const auto back = challenge ? comebackOf(draft.evidence, leadership, *challenge) : std::nullopt)
         draft.say(says::cameBack(*back, reasonAt<raft::why::HigherTerm>(draft.evidence, end)->messageTerm,
-                                 reign.leader, {end}));
+                                 leadership.leader, {end}));
     else if (end != 0)
-        draft.say(says::ledUntil(reign.leader, reign.term, {end}, {end}));
+        draft.say(says::ledUntil(leadership.leader, leadership.term, {end}, {end}));
     else if (next != nullptr)
-        draft.say(says::superseded(reign.leader, reign.term, next->leader, next->term, {next->elected}));
+        draft.say(
+            says::superseded(leadership.leader, leadership.term, next->leader, next->term, {next->elected}));
     else
-        draft.say(says::abandoned(reign.leader, reign.term));
+        draft.say(says::abandoned(leadership.leader, leadership.term));
 }
 
-void tellChallenge(Draft& draft, const Reign& reign)
+void tellChallenge(Draft& draft, const Reign& leadership)
 {
-    if (const auto challenge = challengeOf(draft.evidence, reign);
-        challenge && !comebackOf(draft.evidence, reign, *challenge))
+    if (const auto challenge = challengeOf(draft.evidence, leadership);
+        challenge && !comebackOf(draft.evidence, leadership, *challenge))
         tellStartOfElection(draft, challenge->n);
 }
 
-void blameEndOfLeadership(Draft& draft, const Reign& reign)
+void blameEndOfLeadership(Draft& draft, const Reign& leadership)
 {
     const Evidence& evidence = draft.evidence;
-    const auto challenge = challengeOf(evidence, reign);
-    if (!challenge && evidence.as<Stopped>(endOf(evidence, reign))) // Its reason needs no experiment.
+    const auto challenge = challengeOf(evidence, leadership);
+    if (!challenge && evidence.as<Stopped>(endOf(evidence, leadership))) // Its reason needs no experiment.
         return;
-    const Reign* next = earlySuccessorOf(evidence, reign);
-    const std::uint64_t end = next != nullptr ? next->elected : endOf(evidence, reign);
+    const Reign* next = earlySuccessorOf(evidence, leadership);
+    const std::uint64_t end = next != nullptr ? next->elected : endOf(evidence, leadership);
     const std::uint64_t last = end != 0 ? end : draft.state.n;
     // A transfer is meant to end a leadership. Its trouble is that it has left the cluster without a leader.
     if (const Time at = evidence.timeOf(last);
@@ -160,27 +161,27 @@ void blameEndOfLeadership(Draft& draft, const Reign& reign)
                              .tolerated = usualVoteTime(evidence)},
                             challenge->n,
                             last,
-                            reign.elected});
+                            leadership.elected});
     // A change that only puts the end off for a moment is no cause.
     const Time later = evidence.timeOf(last) + usualTimeout(evidence);
-    draft.blame({{Symptom::Kind::Deposed, reign.leader, {}, reign.term, 0, later, later},
+    draft.blame({{Symptom::Kind::Deposed, leadership.leader, {}, leadership.term, 0, later, later},
                  challenge ? challenge->n : last,
                  last,
-                 reign.elected,
+                 leadership.elected,
                  challenge ? std::vector{Rule::PreVote, Rule::LeaderStickiness} : std::vector<Rule>()});
 }
 
-void answerLostOffice(Draft& draft, const Reign& reign)
+void answerLostOffice(Draft& draft, const Reign& leadership)
 {
-    const auto challenge = challengeOf(draft.evidence, reign);
-    if (challenge && comebackOf(draft.evidence, reign, *challenge))
-        tellEndOfLeadership(draft, reign);
+    const auto challenge = challengeOf(draft.evidence, leadership);
+    if (challenge && comebackOf(draft.evidence, leadership, *challenge))
+        tellEndOfLeadership(draft, leadership);
     if (challenge) {
         tellStartOfElection(draft, challenge->n);
-        tellSilence(draft, reign, *challenge);
+        tellSilence(draft, leadership, *challenge);
     }
-    tellEndOfLeadership(draft, reign);
-    blameEndOfLeadership(draft, reign);
+    tellEndOfLeadership(draft, leadership);
+    blameEndOfLeadership(draft, leadership);
 }
 
 std::vector<const Reign*> repeatedStepDowns(const Evidence& evidence)
@@ -198,9 +199,9 @@ std::vector<const Reign*> repeatedStepDowns(const Evidence& evidence)
             since = std::max({since, span.began, span.healed <= state.n ? span.healed : 0});
     }
     std::vector<const Reign*> found;
-    for (const Reign& reign : evidence.run.timeline().leadership().reigns()) {
-        if (endOf(evidence, reign) > since && evidence.as<RoleChanged>(reign.ended))
-            found.push_back(&reign);
+    for (const Reign& leadership : evidence.run.timeline().leadership().reigns()) {
+        if (endOf(evidence, leadership) > since && evidence.as<RoleChanged>(leadership.ended))
+            found.push_back(&leadership);
     }
     std::ranges::sort(found, {}, &Reign::ended);
     // A leader that all nodes hear has ended the changes once it has outlasted their timeouts.
@@ -225,12 +226,12 @@ void answerUnstable(Draft& draft)
     Nodes challengers;
     std::vector<const Reign*> deposed;
     std::vector<const Reign*> unheard;
-    for (const Reign* reign : all) {
-        const auto challenge = reasonAt<raft::why::HigherTerm>(evidence, reign->ended)
-            ? challengeOf(evidence, *reign)
+    for (const Reign* leadership : all) {
+        const auto challenge = reasonAt<raft::why::HigherTerm>(evidence, leadership->ended)
+            ? challengeOf(evidence, *leadership)
             : std::nullopt;
-        if (challenge || reasonAt<raft::why::QuorumLost>(evidence, reign->ended))
-            (challenge ? deposed : unheard).push_back(reign);
+        if (challenge || reasonAt<raft::why::QuorumLost>(evidence, leadership->ended))
+            (challenge ? deposed : unheard).push_back(leadership);
         if (challenge && !isAmong(challengers, challenge->node))
             challengers.push_back(challenge->node);
     }

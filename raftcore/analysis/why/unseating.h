@@ -7,11 +7,11 @@
 namespace ui::why {
 
 // One claim about how it ended, or that the voters have left it.
-void tellEndOfLeadership(Draft& draft, const raft::index::Reign& reign);
+void tellEndOfLeadership(Draft& draft, const raft::index::Reign& leadership);
 void tellChallenge(Draft& draft,
-                   const raft::index::Reign& reign); // the election that unseated it, if one did
-void blameEndOfLeadership(Draft& draft, const raft::index::Reign& reign);
-void answerLostOffice(Draft& draft, const raft::index::Reign& reign);
+                   const raft::index::Reign& leadership); // the election that unseated it, if one did
+void blameEndOfLeadership(Draft& draft, const raft::index::Reign& leadership);
+void answerLostOffice(Draft& draft, const raft::index::Reign& leadership);
 
 // The leaders that stepped down lately, oldest first. Empty unless that keeps happening by itself.
 std::vector<const raft::index::Reign*> repeatedStepDowns(const Evidence& evidence);

@@ -140,7 +140,7 @@ Result<Assignment> assignFor(const Submission& submission, scenario::Scenario ex
     Result<Assignment> assignment = assign(std::move(exercise), submission.student, normalizedStudent);
     if (!assignment)
         return assignment;
-    // Whoever starts over plays under today's rules.
+    // A student who starts over plays under today's rules.
     if (hasStaleRounds) {
         assignment->scenario.cluster.freshRoundsFrom = 1;
         assignment->options.freshRoundsFrom = assignment->startEvent + 1;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// A violation is told by the requirement that it breaks, which the name of its property often does not mention.
+// The sentence about a violation names the broken requirement, which the name of its property often does not mention.
 #include <QTest>
 
 #include "raftcore/analysis/narration/narrator.h"
