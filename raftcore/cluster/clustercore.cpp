@@ -398,6 +398,20 @@ void ClusterCore::bringUp(const NodeId& id, DiskContents contents)
     if (node.isPinnedAtReset && node.pinnedTimeout->has_value())
         node.replica->redrawElectionTimeout();
     node.replica->start(node.localNow(), node);
+    if (now() == Time() && m_seen.size() == nodeIds().size())
+        installInitialLeader();
+}
+
+void ClusterCore::installInitialLeader()
+{
+    const InitialLeader given = std::exchange(m_options.leader, {});
+    if (node(given.node) == nullptr || !at(given.node).replica)
+        return;
+    std::map<NodeId, Index> nextIndex;
+    for (std::size_t i = 0; i < std::min(given.nextIndex.size(), nodeIds().size()); ++i)
+        nextIndex[nodeIds()[i]] = given.nextIndex[i];
+    ServerNode& leader = at(given.node);
+    leader.replica->assumeLeadership(leader.localNow(), nextIndex, leader);
 }
 
 void ClusterCore::stop(ServerNode& node, Why why)

@@ -35,6 +35,7 @@ struct CoreOptions {
     std::set<NodeId> newcomers;   // nodes that were added later: they know of no members but from their log
     bool latePackets = false;     // as in ClusterOptions
     bool electionsByHand = false; // see command::ElectionsByHand
+    InitialLeader leader{};
 };
 
 // A cluster without a clock of its own, sockets and files: the nodes, the network and the one queue of all that
@@ -229,6 +230,7 @@ private:
     void crashDisk(ServerNode& node, std::optional<trace::CrashPoint> point);
     void diskChanged(ServerNode& node, const DiskChange& change);
     void bringDisk(ServerNode& node, DiskContents& contents);
+    void installInitialLeader();
     std::optional<NodeId> strangerIn(const Restored& disk) const;
     bool mustRecover(const ServerNode& node) const;
     bool legacyOthersSuffice(const ServerNode& wiped) const;

@@ -214,15 +214,31 @@ void Raft::becomeLeader(Step& step)
     RAFT_ASSERT(m_votedFor == m_options.id);
     RAFT_ASSERT(m_durability.isDurable(promisedTermAndVote()));
     const why::ElectionWon why{votesGranted(), needed()(configuration().voters.size())};
+    lead(step, why, m_isForced || !std::get<Candidate>(m_role).abstentions.empty(), {});
+}
+
+void Raft::assumeLeadership(Time now, const std::map<NodeId, Index>& nextIndex, Effects& out)
+{
+    if (m_votedFor != m_options.id || m_currentTerm.isZero() || role() != Role::Follower)
+        return;
+    Step step = beginStep(now, out);
+    lead(step, why::Started{}, false, nextIndex);
+    finishStep(step);
+}
+
+void Raft::lead(Step& step, const Why& why, bool readmitsEarly, const std::map<NodeId, Index>& nextIndex)
+{
     // Figure 2: nextIndex starts after the own last entry, matchIndex at 0.
     Leader leader;
-    leader.readmitsEarly = m_isForced || !std::get<Candidate>(m_role).abstentions.empty();
+    leader.readmitsEarly = readmitsEarly;
     for (const NodeId& peer : configuration().members()) {
         if (peer == m_options.id)
             continue;
         Progress& progress = leader.progress.emplace_back();
         progress.peer = peer;
         progress.next = m_log.lastIndex().next();
+        if (const auto given = nextIndex.find(peer); given != nextIndex.end() && !given->second.isZero())
+            progress.next = std::min(progress.next, given->second);
     }
     changeRole(step, Role::Leader, why, std::move(leader));
     step.out.emplace_back(SetTimer{Timer::Election, std::nullopt});

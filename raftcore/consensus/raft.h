@@ -210,6 +210,9 @@ public:
 
     void start(Time now, Effects& out); // once, first: takes the configuration and arms the election timer
     void step(Time now, const Input& input, Effects& out);
+    // Only for a simulation that begins in the middle of a term, and only right after start(): this node leads without
+    // an election. It does nothing unless it has voted for itself.
+    void assumeLeadership(Time now, const std::map<NodeId, Index>& nextIndex, Effects& out);
     // Accepts the loss of too many disks: this node starts an election in which recovering nodes count as votes, and
     // then gives them its log. Committed entries that are missing from this log are lost.
     void forceRecovery(Time now, Effects& out);
@@ -344,6 +347,7 @@ private:
     void voteAnswered(Step& step, const NodeId& from, const RaftMessage& message, bool granted);
     void tally(Step& step);
     void becomeLeader(Step& step);
+    void lead(Step& step, const Why& why, bool readmitsEarly, const std::map<NodeId, Index>& nextIndex);
 
     // prevote.cpp: dissertation §9.6, and the voters' side of §4.2.3
     void askBeforehand(Step& step);

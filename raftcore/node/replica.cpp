@@ -82,6 +82,12 @@ void Replica::forgetLeader(Time now, ReplicaHost& host) { feed(now, ForgetLeader
 void Replica::tune(Time now, const RaftTuning& tuning, ReplicaHost& host) { feed(now, Tune{tuning}, host); }
 void Replica::loseLease(Time now, ReplicaHost& host) { feed(now, LoseLease{}, host); }
 
+void Replica::assumeLeadership(Time now, const std::map<NodeId, Index>& nextIndex, ReplicaHost& host)
+{
+    m_raft.assumeLeadership(now, nextIndex, m_effects);
+    feed(now, LoseLease{}, host); // carries out the effects
+}
+
 void Replica::forceRecovery(Time now, ReplicaHost& host)
 {
     m_raft.forceRecovery(now, m_effects);

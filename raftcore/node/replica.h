@@ -61,6 +61,7 @@ public:
     void abortChange(Time now, ReplicaHost& host);
     void takeSnapshot(Time now, ReplicaHost& host);
     void forgetLeader(Time now, ReplicaHost& host);
+    void assumeLeadership(Time now, const std::map<NodeId, Index>& nextIndex, ReplicaHost& host); // as in Raft
     void forceRecovery(Time now, ReplicaHost& host); // see Raft::forceRecovery
     void beginRecovery(Time now, ReplicaHost& host); // see Raft::beginRecovery
     void discardLog(Time now, const NodeId& source, ReplicaHost& host); // see Raft::discardLog

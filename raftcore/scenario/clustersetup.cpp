@@ -64,7 +64,7 @@ public:
         if (!m_object.IsObject())
             return m_lines.error(m_object, {}, ErrorText::tr("“cluster” should be an object"));
         std::vector<std::string_view> names{"nodes", "seed", "rules", "paper", "off", "on", "disks", "maxAppendBytes", "latePackets", "electionsByHand",
-                                            "strictPreVotesFrom"};
+                                            "strictPreVotesFrom", "leader", "nextIndex"};
         for (const NamedTime& each : timesOf(m_out))
             names.push_back(each.name);
         for (const NamedLimit& each : limitsOf(m_out))
@@ -87,6 +87,7 @@ public:
         number("strictPreVotesFrom", m_out.strictPreVotesFrom, Term::limit - 1);
         readRules();
         readDisks();
+        readLeader();
         if (m_error)
             return *m_error;
         if (const auto sound = cluster::checkLab(m_out); !sound)
@@ -188,6 +189,31 @@ private:
             if (disk.votedFor)
                 disk.votedFor = cluster::exactName(*disk.votedFor, nodes);
         }
+    }
+
+    void readLeader()
+    {
+        InitialLeader& leader = m_out.leader;
+        trace::JsonIn in;
+        if (trace::find(m_object, "leader")) {
+            leader = {};
+            in.member(m_object, "leader", leader.node);
+            leader.node = cluster::exactName(leader.node, cluster::numberedNodes(m_out.nodes));
+        }
+        if (trace::find(m_object, "nextIndex")) {
+            leader.nextIndex.clear();
+            in.member(m_object, "nextIndex", leader.nextIndex);
+        }
+        if (!in.isFine() && !m_error)
+            m_error = m_lines.error(in);
+        if (leader == InitialLeader())
+            return;
+        const auto disk = m_out.disks.find(leader.node);
+        if (disk == m_out.disks.end() || disk->second.votedFor != leader.node || disk->second.currentTerm.isZero())
+            return fail("leader", ErrorText::tr("should be a node whose disk has a term and its vote for itself"));
+        const Index end = disk->second.log.lastIndex().next();
+        if (!leader.nextIndex.empty() && (leader.nextIndex.size() != m_out.nodes || std::ranges::max(leader.nextIndex) > end))
+            fail("nextIndex", ErrorText::tr("should have a number up to %1 for each node").arg(end.value()));
     }
 
     void readDisk(const Json& object, Restored& out)
@@ -341,6 +367,10 @@ std::string toJson(const LabOptions& given)
         out.member("on", on);
     if (!options.disks.empty())
         writeDisks(out, writer, options);
+    if (!options.leader.node.isEmpty())
+        out.member("leader", options.leader.node);
+    if (!options.leader.nextIndex.empty())
+        out.member("nextIndex", options.leader.nextIndex);
     writer.EndObject();
     return {buffer.GetString(), buffer.GetSize()};
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/consensus/configuration.h"
+#include "raftcore/consensus/initialleader.h"
 #include "raftcore/consensus/rulebook.h"
 #include "raftcore/consensus/tuning.h"
 #include "raftcore/trace/known.h"
@@ -53,6 +54,7 @@ struct Header : RaftTuning {
     bool electionsByHand = false;     // at the beginning; an `admin` event changes it
     // The first event at which PreVote alone protects an active leader (see RaftOptions::lenientPreVotes). 0 = never.
     std::uint64_t strictPreVotesFrom = 1;
+    InitialLeader leader{};
 
     bool knows(Known fact) const
     {

@@ -134,6 +134,10 @@ Result<Header> headerFromJson(std::string_view line)
     header.strictPreVotesFrom = 0;
     if (find(document, "strictPreVotesFrom"))
         in.member(document, "strictPreVotesFrom", header.strictPreVotesFrom);
+    if (find(document, "leader")) {
+        in.member(document, "leader", header.leader.node);
+        in.member(document, "nextIndex", header.leader.nextIndex);
+    }
     in.member(document, "latePackets", header.latePackets);
     in.member(document, "electionsByHand", header.electionsByHand);
     in.member(document, "noAbstentions", header.noAbstentions);

@@ -215,7 +215,8 @@ void ElectionCheck::on(NodeMirror& node, const RoleChanged& change)
         return;
     }
     checkAlone(node);
-    checkQuorum(node);
+    if (std::exchange(m_world.initialLeader, {}) != node.id || !std::holds_alternative<why::Started>(change.why))
+        checkQuorum(node);
 }
 
 void ElectionCheck::checkAlone(const NodeMirror& leader)

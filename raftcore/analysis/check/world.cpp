@@ -3,7 +3,7 @@
 
 namespace raft::check {
 
-World::World(const trace::Header& header)
+World::World(const trace::Header& header) : initialLeader(header.leader.node)
 {
     for (const NodeId& id : header.nodes)
         place(id);

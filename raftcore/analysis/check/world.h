@@ -105,6 +105,8 @@ class World {
 public:
     explicit World(const trace::Header& header);
 
+    NodeId initialLeader; // until it takes office; its election lies before the run
+
     std::uint64_t n = 0; // the event being observed
     Time t{};
     std::deque<NodeMirror> nodes; // a deque: references stay valid as nodes appear

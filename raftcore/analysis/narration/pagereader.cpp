@@ -211,7 +211,8 @@ void Reader::role(Node& node, const raft::RoleChanged& change, Acted& acted)
     node.firstOwn = {};
     if (change.from == Role::Leader)
         node.isTimerFirst = true;
-    if (change.to == Role::Leader && !is<why::ElectionWon>(change.why)) // an imported run gives no reason
+    if (change.to == Role::Leader
+        && !is<why::ElectionWon, why::Started>(change.why)) // an imported run gives no reason
         acted.set(Line::Win);
 }
 

@@ -489,6 +489,8 @@ public:
     Info operator()(const why::Unknown&) const { return {say(RAFT_TR_NOOP("the reason was not recorded"))}; }
     Info operator()(const why::Started&) const
     {
+        if (const auto* change = in<RoleChanged>(); change != nullptr && change->to == Role::Leader)
+            return {say(RAFT_TR_NOOP("it won this term before the run began"))};
         if (in<VoteDecided>() == nullptr)
             return {say(RAFT_TR_NOOP("it has just started"))};
         return {say(RAFT_TR_NOOP(

@@ -21,6 +21,7 @@ trace::Header headerOf(const LabOptions& options)
     header.started = options.started;
     header.freshRoundsFrom = options.freshRoundsFrom;
     header.strictPreVotesFrom = options.strictPreVotesFrom;
+    header.leader = options.leader;
     header.requestTimeout = options.requestTimeout;
     header.maxAppendBytes = options.maxAppendBytes;
     if (!options.schedule.empty())
@@ -63,6 +64,7 @@ CoreOptions Lab::coreOptions(const LabOptions& options)
     CoreOptions core = coreOptionsOf(options, Configuration::ofVoters(nodes), nodes, codec);
     core.replica.raft.repeatsStaleRounds = options.freshRoundsFrom != 1;
     core.replica.raft.lenientPreVotes = options.strictPreVotesFrom != 1;
+    core.leader = options.leader;
     if (options.maxAppendBytes != 0)
         core.replica.raft.maxAppendBytes = options.maxAppendBytes;
     if (options.requestTimeout > Duration::zero())

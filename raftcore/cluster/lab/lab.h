@@ -26,6 +26,7 @@ struct LabOptions : ClusterOptions {
     // Its nodes run in place of ours (labprogram.h). It has its own timers, rules and disks.
     std::shared_ptr<const LabProgram> program{};
     std::uint64_t strictPreVotesFrom = 1; // as in trace::Header; it is for the runs of releases up to 0.6.0
+    InitialLeader leader{};               // Its disk must hold its vote for itself.
 };
 
 // Whether `strictPreVotesFrom` can change this run. For that, the rules or the schedule must have PreVote on at some
