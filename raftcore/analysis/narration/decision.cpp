@@ -25,7 +25,20 @@ bool startsAnotherStep(const trace::EventBody& body)
         body);
 }
 
-// Nothing if a crash point cut the step short, because a missing effect then proves nothing.
+Text titleOfStep(const trace::Event& input, const raft::Message* message)
+{
+    const Text node = text::of(input.node);
+    const Text time = text::clock(input.t);
+    if (const auto* delivered = std::get_if<trace::PacketDelivered>(&input.body))
+        return DecisionTr::tr("%1 receives “%2” from %3 at %4")
+            .arg(node, Narrator::messageName(raft::kindOf(*message)), text::of(delivered->from), time);
+    if (const auto* fired = std::get_if<trace::TimerFired>(&input.body))
+        return DecisionTr::tr("%1's %2 expires at %3").arg(node, Narrator::timer(fired->timer), time);
+    return DecisionTr::tr("%1's disk finishes a write at %2").arg(node, time);
+}
+
+} // namespace
+
 std::optional<std::vector<trace::EventBody>> effectsOf(const trace::Event& input,
                                                        const trace::TraceStore& store)
 {
@@ -45,20 +58,6 @@ std::optional<std::vector<trace::EventBody>> effectsOf(const trace::Event& input
     });
     return isCutShort ? std::nullopt : std::optional(std::move(effects));
 }
-
-Text titleOfStep(const trace::Event& input, const raft::Message* message)
-{
-    const Text node = text::of(input.node);
-    const Text time = text::clock(input.t);
-    if (const auto* delivered = std::get_if<trace::PacketDelivered>(&input.body))
-        return DecisionTr::tr("%1 receives “%2” from %3 at %4")
-            .arg(node, Narrator::messageName(raft::kindOf(*message)), text::of(delivered->from), time);
-    if (const auto* fired = std::get_if<trace::TimerFired>(&input.body))
-        return DecisionTr::tr("%1's %2 expires at %3").arg(node, Narrator::timer(fired->timer), time);
-    return DecisionTr::tr("%1's disk finishes a write at %2").arg(node, time);
-}
-
-} // namespace
 
 Text symbolOf(Mark mark)
 {

@@ -49,26 +49,6 @@ public:
 private:
     // ------------------------------------------------------------ what the step recorded
 
-    template <class Observation>
-    [[nodiscard]] const Observation* seen() const
-    {
-        for (const raft::trace::EventBody& effect : m_step.effects) {
-            if (const auto* observation = std::get_if<Observation>(&effect))
-                return observation;
-        }
-        return nullptr;
-    }
-
-    template <class Reason>
-    [[nodiscard]] const Reason* reason() const
-    {
-        for (const raft::trace::EventBody& effect : m_step.effects) {
-            if (const Reason* found = std::get_if<Reason>(reasons::whyOf(effect)))
-                return found;
-        }
-        return nullptr;
-    }
-
     [[nodiscard]] const raft::ProgressChanged* progressOfSender() const
     {
         for (const raft::trace::EventBody& effect : m_step.effects) {
@@ -159,7 +139,7 @@ private:
     // Ends the checks with the core's own reason, if it ignored the message.
     bool isIgnored()
     {
-        const auto* ignored = seen<raft::MessageIgnored>();
+        const auto* ignored = m_step.seen<raft::MessageIgnored>();
         if (ignored != nullptr)
             add(Mark::Refused, Narrator::why(ignored->why), tr("ignore the message"),
                 reasons::lineOf(*ignored));
@@ -173,7 +153,8 @@ private:
         const MessageKind kind = raft::kindOf(message);
         if (kind == MessageKind::Forward || kind == MessageKind::ForwardResult)
             return;
-        if ((reason<why::ForgedSender>() != nullptr || reason<why::ForgedTerm>() != nullptr) && isIgnored())
+        if ((m_step.reason<why::ForgedSender>() != nullptr || m_step.reason<why::ForgedTerm>() != nullptr)
+            && isIgnored())
             return;
         // A pre-vote and its grant name a future term, and a node that lost its disk has lost its term too.
         const auto* denial = std::get_if<raft::VoteRejected>(&message);
@@ -196,7 +177,7 @@ private:
         const bool isAppend = std::holds_alternative<raft::AppendEntries>(message);
         const bool isRequest = isVote || isAppend || std::holds_alternative<raft::InstallSnapshot>(message);
         const Line line = isVote ? Line::VoteOld : isRequest ? Line::AppendOld : Line::StaleAnswer;
-        if (reason<why::StaleTerm>() != nullptr) {
+        if (m_step.reason<why::StaleTerm>() != nullptr) {
             add(Mark::Refused, terms(),
                 isVote          ? tr("deny the vote")
                     : isRequest ? tr("reject")
@@ -204,13 +185,13 @@ private:
                 line);
             return false;
         }
-        if (reason<why::HigherTerm>() == nullptr) {
+        if (m_step.reason<why::HigherTerm>() == nullptr) {
             const bool isOld = raft::termOf(message) < m_node.currentTerm;
             add(Mark::Passed, terms(), goOn(), line,
                 isOld ? std::optional(Rule::IgnoreStaleReplies) : std::nullopt);
             return true;
         }
-        if (seen<raft::TermChanged>() == nullptr) {
+        if (m_step.seen<raft::TermChanged>() == nullptr) {
             add(Mark::Refused, terms(), tr("ignore the message"), Line::HigherTerm,
                 Rule::StepDownOnHigherTerm);
             return false;
@@ -225,7 +206,7 @@ private:
     // False if the node's role has no use for the reply.
     bool checkRole()
     {
-        const bool isWrong = reason<why::WrongRole>() != nullptr;
+        const bool isWrong = m_step.reason<why::WrongRole>() != nullptr;
         add(isWrong ? Mark::Refused : Mark::Passed, role(), isWrong ? tr("ignore the message") : goOn(),
             Line::StaleAnswer);
         return !isWrong;
@@ -238,17 +219,17 @@ private:
 
     void handle(const raft::RequestVote& request)
     {
-        const auto* vote = seen<raft::VoteDecided>();
+        const auto* vote = m_step.seen<raft::VoteDecided>();
         if (vote == nullptr)
             return;
         const Text deny = request.pre ? tr("deny the pre-vote") : tr("deny the vote");
-        const bool isLogCompared = vote->granted || reason<why::LogBehind>() != nullptr;
-        const bool isTaken = reason<why::AlreadyVoted>() != nullptr;
-        const bool isNotAhead = reason<why::TermNotAhead>() != nullptr;
+        const bool isLogCompared = vote->granted || m_step.reason<why::LogBehind>() != nullptr;
+        const bool isTaken = m_step.reason<why::AlreadyVoted>() != nullptr;
+        const bool isNotAhead = m_step.reason<why::TermNotAhead>() != nullptr;
         if (!isLogCompared && !isTaken && !isNotAhead) // It has an active leader, or has lost its disk.
             return add(Mark::Refused, reasons::of(*vote).clause, deny, reasons::lineOf(*vote));
 
-        const auto votedFor = seen<raft::TermChanged>() != nullptr ? std::nullopt : m_node.votedFor;
+        const auto votedFor = m_step.seen<raft::TermChanged>() != nullptr ? std::nullopt : m_node.votedFor;
         const bool isSticky = m_step.rules.isOn(Rule::LeaderStickiness);
         const bool looksForLeader =
             request.pre ? isSticky || m_step.hasStrictPreVotes : isSticky && !request.transfer && !votedFor;
@@ -281,7 +262,7 @@ private:
         if (!checkRole())
             return;
         if (isPre && std::holds_alternative<raft::VoteAccepted>(*m_step.message)) {
-            if (reason<why::StaleReply>() != nullptr)
+            if (m_step.reason<why::StaleReply>() != nullptr)
                 return add(Mark::Refused, terms(), tr("ignore the message"), Line::StaleAnswer);
             add(Mark::Passed, terms(), goOn(), Line::StaleAnswer);
         }
@@ -324,13 +305,13 @@ private:
     // False while the election is open.
     bool hasTallied()
     {
-        if (const auto* won = reason<why::ElectionWon>())
+        if (const auto* won = m_step.reason<why::ElectionWon>())
             add(Mark::Acted, majority(*won, m_node.configuration.isJoint()), tr("become leader"), Line::Win,
                 Rule::StrictMajority);
-        else if (const auto* preWon = reason<why::PreVoteWon>())
+        else if (const auto* preWon = m_step.reason<why::PreVoteWon>())
             add(Mark::Acted, majority(*preWon, m_node.configuration.isJoint()), startElection(),
                 Line::RaiseTerm, Rule::StrictMajority);
-        else if (const auto* lost = reason<why::ElectionLost>())
+        else if (const auto* lost = m_step.reason<why::ElectionLost>())
             add(Mark::Acted, Narrator::why(*lost), tr("become a follower"), Line::GiveUp);
         else
             return false;
@@ -339,7 +320,7 @@ private:
 
     void handle(const raft::TimeoutNow& /*unused*/)
     {
-        if (const auto* asked = reason<why::TransferAsked>(); !isIgnored() && asked != nullptr)
+        if (const auto* asked = m_step.reason<why::TransferAsked>(); !isIgnored() && asked != nullptr)
             add(Mark::Acted, Narrator::why(*asked), startElection(), Line::Transfer);
     }
 
@@ -347,7 +328,7 @@ private:
 
     void hearLeader()
     {
-        if (reason<why::LeaderFound>() != nullptr)
+        if (m_step.reason<why::LeaderFound>() != nullptr)
             add(Mark::Acted, role(), tr("become a follower"), Line::Yield);
     }
 
@@ -355,7 +336,7 @@ private:
     // changes nothing. Without shortcuts, that also happens if the log has all of the request already.
     [[nodiscard]] bool isBehindCommit(const raft::AppendEntries& request) const
     {
-        if (request.prevLogIndex >= m_node.commitIndex || seen<raft::EntryAppended>() != nullptr)
+        if (request.prevLogIndex >= m_node.commitIndex || m_step.seen<raft::EntryAppended>() != nullptr)
             return false;
         Index index = request.prevLogIndex;
         const auto isInLog = [&](const raft::EntryPtr& entry) {
@@ -370,7 +351,7 @@ private:
     void handle(const raft::AppendEntries& request)
     {
         const bool isMismatch =
-            reason<why::TermMismatch>() != nullptr || reason<why::LogTooShort>() != nullptr;
+            m_step.reason<why::TermMismatch>() != nullptr || m_step.reason<why::LogTooShort>() != nullptr;
         if (!isMismatch && isIgnored())
             return;
         hearLeader();
@@ -385,7 +366,7 @@ private:
         add(Mark::Passed, previous, goOn(), Line::AppendMismatch, Rule::LogMatchingCheck);
 
         const Index last = request.prevLogIndex + request.entries.size();
-        if (const auto* conflict = reason<why::Conflict>()) {
+        if (const auto* conflict = m_step.reason<why::Conflict>()) {
             const Text facts = m_step.rules.isOn(Rule::TruncateOnConflictOnly)
                 ? both(termAt(conflict->index, conflict->ownTerm),
                        tr("the new entry's term is %1").arg(text::of(conflict->leaderTerm)))
@@ -396,7 +377,7 @@ private:
             add(Mark::Passed, tr("no entry conflicts with a new one"), goOn(), Line::AppendConflict);
         }
 
-        const auto* appended = seen<raft::EntryAppended>();
+        const auto* appended = m_step.seen<raft::EntryAppended>();
         if (appended == nullptr)
             add(Mark::Passed, tr("the request has no new entries"), goOn(), Line::AppendNew);
         else if (appended->index == last)
@@ -410,7 +391,7 @@ private:
         Text commits = both(is("leaderCommit", request.leaderCommit), is("commitIndex", m_node.commitIndex));
         if (request.leaderCommit > std::max(last, m_node.commitIndex))
             commits = both(commits, tr("the request ends at index %1").arg(text::of(last)));
-        const auto* commit = seen<raft::CommitAdvanced>();
+        const auto* commit = m_step.seen<raft::CommitAdvanced>();
         add(Mark::Acted, commits,
             commit != nullptr ? tr("set commitIndex to %1 and accept").arg(text::of(commit->to))
                               : tr("accept"),
@@ -421,7 +402,7 @@ private:
     {
         const Index last = chunk.lastIncludedIndex;
         const bool isCovered = last <= m_node.commitIndex;
-        if ((isCovered || reason<why::SameTermLeader>() != nullptr) && isIgnored())
+        if ((isCovered || m_step.reason<why::SameTermLeader>() != nullptr) && isIgnored())
             return;
         hearLeader();
         const Text indexes = both(is("lastIncludedIndex", last), is("commitIndex", m_node.commitIndex));
@@ -429,13 +410,13 @@ private:
             return add(Mark::Acted, indexes, tr("accept"), Line::InstallSnapshot);
         add(Mark::Passed, indexes, goOn(), Line::InstallSnapshot);
         const Text entry = compared("lastIncludedIndex", last, "lastIncludedTerm", chunk.lastIncludedTerm);
-        if (const auto* commit = seen<raft::CommitAdvanced>())
+        if (const auto* commit = m_step.seen<raft::CommitAdvanced>())
             return add(Mark::Acted, entry, tr("set commitIndex to %1 and accept").arg(text::of(commit->to)),
                        Line::InstallSnapshot);
         add(Mark::Passed, entry, goOn(), Line::InstallSnapshot);
         if (isIgnored())
             return;
-        const auto* noted = seen<raft::SnapshotNoted>();
+        const auto* noted = m_step.seen<raft::SnapshotNoted>();
         if (noted != nullptr && noted->what == raft::SnapshotNoted::What::Installed)
             add(Mark::Acted, tr("all chunks have arrived"), tr("replace the log with the snapshot"),
                 Line::InstallSnapshot);
@@ -485,7 +466,7 @@ private:
                 tr("set %1 to %2").arg("commitIndex", text::of(quorum->index)), Line::CommitOwn,
                 Rule::CommitOwnTermOnly);
         }
-        return seen<raft::CommitAdvanced>() != nullptr;
+        return m_step.seen<raft::CommitAdvanced>() != nullptr;
     }
 
     // The core records no reason for not committing. Its quorum function tells which of the two checks failed.
@@ -547,13 +528,13 @@ private:
             checkQuorum();
         else if (timer == raft::Timer::Heartbeat && m_node.role == Role::Leader)
             add(Mark::Acted, role(), tr("send heartbeats"), Line::Heartbeat);
-        else if (timer == raft::Timer::Heartbeat && seen<raft::trace::PacketSent>() != nullptr)
+        else if (timer == raft::Timer::Heartbeat && m_step.seen<raft::trace::PacketSent>() != nullptr)
             add(Mark::Acted, role(), tr("ask the voters that have not replied"), Line::AskForVotes);
     }
 
     void askBeforehand()
     {
-        const auto* ownVote = seen<raft::VoteDecided>();
+        const auto* ownVote = m_step.seen<raft::VoteDecided>();
         if (ownVote == nullptr)
             return;
         const bool isRetry = m_node.role == Role::Candidate || m_node.role == Role::PreCandidate;
@@ -569,7 +550,7 @@ private:
 
     void checkQuorum()
     {
-        if (const auto* lost = reason<why::QuorumLost>())
+        if (const auto* lost = m_step.reason<why::QuorumLost>())
             return add(Mark::Acted, Narrator::why(*lost), tr("become a follower"), Line::QuorumLost);
         if (!m_step.rules.isOn(Rule::CheckQuorum) || m_node.role != Role::Leader || !m_node.quorumTimer)
             return;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/analysis/narration/decision.h"
+#include "raftcore/analysis/narration/reasons.h"
 
 namespace ui::decision {
 
@@ -14,7 +15,31 @@ struct Step {
     raft::RuleBook rules;
     const raft::index::RunIndex& run;
     bool hasStrictPreVotes = true; // false in the runs of releases up to 0.6.0
+
+    template <class Observation>
+    [[nodiscard]] const Observation* seen() const
+    {
+        for (const raft::trace::EventBody& effect : effects) {
+            if (const auto* observation = std::get_if<Observation>(&effect))
+                return observation;
+        }
+        return nullptr;
+    }
+
+    template <class Reason>
+    [[nodiscard]] const Reason* reason() const
+    {
+        for (const raft::trace::EventBody& effect : effects) {
+            if (const Reason* found = std::get_if<Reason>(reasons::whyOf(effect)))
+                return found;
+        }
+        return nullptr;
+    }
 };
+
+// Nothing if a crash point cut the step short, because a missing effect then proves nothing.
+std::optional<std::vector<raft::trace::EventBody>> effectsOf(const raft::trace::Event& input,
+                                                             const raft::trace::TraceStore& store);
 
 // Empty if the step has no checks, or if its effects do not tell how it ended.
 std::vector<Check> checksOf(const Step& step);
