@@ -3341,6 +3341,17 @@ Esc  Beenden</translation>
     </message>
 </context>
 <context>
+    <name>app::QuizPlayer</name>
+    <message>
+        <source>This run does not record why its nodes decided.</source>
+        <translation>Dieser Lauf enthält nicht, warum seine Knoten so entschieden haben.</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>Fortsetzen</translation>
+    </message>
+</context>
+<context>
     <name>app::RunController</name>
     <message>
         <source>Reading the logs in %1…</source>
@@ -5534,6 +5545,14 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>Plays the lesson up to its next caption. A second press skips there.</source>
         <translation>Spielt die Lektion bis zur nächsten Erläuterung ab. Ein zweiter Druck springt dorthin.</translation>
     </message>
+    <message>
+        <source>Ask me</source>
+        <translation>Frag mich</translation>
+    </message>
+    <message>
+        <source>Stops before a node decides something, and lets you predict the decision.</source>
+        <translation>Hält an, bevor ein Knoten etwas entscheidet, und lässt Sie die Entscheidung vorhersagen.</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -6131,10 +6150,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Diese Seite spielt nur ab. Für Befehle und Übungen exportieren Sie sie aus einem Raftarium, das mit ./run --web gebaut wurde.</translation>
     </message>
     <message>
-        <source>A appends, L kills the leader, H heals, Z undoes, W asks why, and 1 to 9 select a node.</source>
-        <translation>A hängt an, L lässt den Leader abstürzen, H behebt, Z macht rückgängig, W fragt nach dem Warum, und 1 bis 9 wählen einen Knoten.</translation>
-    </message>
-    <message>
         <source>Allowed: %1</source>
         <translation>Erlaubt: %1</translation>
     </message>
@@ -6571,6 +6586,22 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>or</source>
         <comment>between two pieces of advice</comment>
         <translation>oder</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>Fortsetzen</translation>
+    </message>
+    <message>
+        <source>Stop asking</source>
+        <translation>Nicht mehr fragen</translation>
+    </message>
+    <message>
+        <source>Play the repair</source>
+        <translation>Reparatur abspielen</translation>
+    </message>
+    <message>
+        <source>A appends, L kills the leader, H heals, Z undoes, W asks why, Q switches Ask me, and 1 to 9 select a node.</source>
+        <translation>A hängt an, L lässt den Leader abstürzen, H behebt, Z macht rückgängig, W fragt nach dem Warum, Q schaltet „Frag mich“ um, und 1 bis 9 wählen einen Knoten.</translation>
     </message>
 </context>
 <context>
@@ -9164,20 +9195,8 @@ Exit-Code: 0 = nichts ist fehlgeschlagen, 1 = ein Prüffall ist fehlgeschlagen, 
         <translation>Klausurfragen zu gegebenen Logs beantworten.</translation>
     </message>
     <message>
-        <source>Tells whether the logs can occur, who can win an election, and what becomes of each entry. Write the terms of each log, with / between logs, - for an empty log and ? for an unknown one.
-A log may be followed by “term 3”, “vote S2” and “down”. A position can have 9 nodes, 20 entries in a log, and terms up to 15.
-Exit code: 0 = answered, 1 = --scenario has no run to write, 2 = invalid arguments, 3 = the file cannot be written.</source>
-        <translation>Sagt, ob die Logs vorkommen können, wer eine Wahl gewinnen kann und was aus jedem Eintrag wird. Schreiben Sie die Terms jedes Logs, mit / zwischen den Logs, - für ein leeres Log und ? für ein unbekanntes.
-Auf ein Log können „term 3“, „vote S2“ und „down“ folgen. Eine Stellung kann 9 Knoten, 20 Einträge je Log und Terms bis 15 haben.
-Exit-Code: 0 = beantwortet, 1 = --scenario hat keinen Lauf zu schreiben, 2 = ungültige Argumente, 3 = die Datei kann nicht geschrieben werden.</translation>
-    </message>
-    <message>
         <source>These nodes are down, such as S1,S2.</source>
         <translation>Diese Knoten sind ausgefallen, etwa S1,S2.</translation>
-    </message>
-    <message>
-        <source>Write the run from empty disks to this file, as a scenario.</source>
-        <translation>Den Lauf ab leeren Platten als Szenario in diese Datei schreiben.</translation>
     </message>
     <message>
         <source>Safety: no bug was found, but linearizability could not be decided for every key.</source>
@@ -9193,6 +9212,26 @@ Exit-Code: 0 = beantwortet, 1 = --scenario hat keinen Lauf zu schreiben, 2 = ung
     <message>
         <source>What to do: %1</source>
         <translation>Abhilfe: %1</translation>
+    </message>
+    <message>
+        <source>--fast-backtracking needs a leader; write “leader” after its log</source>
+        <translation>--fast-backtracking braucht einen Leader; schreiben Sie „leader“ hinter sein Log</translation>
+    </message>
+    <message>
+        <source>Tells whether the logs can occur, who can win an election, and what becomes of each entry. Write the terms of each log, with / between logs, - for an empty log and ? for an unknown one.
+A log may be followed by “term 3”, “vote S2”, “down”, “leader” and “nextIndex 4”. With a leader, a table shows how it repairs the other logs. A position can have 9 nodes, 20 entries in a log, and 15 different terms.
+Exit code: 0 = answered, 1 = --scenario has no run to write, 2 = invalid arguments, 3 = the file cannot be written.</source>
+        <translation>Sagt, ob die Logs vorkommen können, wer eine Wahl gewinnen kann und was aus jedem Eintrag wird. Schreiben Sie die Terms jedes Logs, mit / zwischen den Logs, - für ein leeres Log und ? für ein unbekanntes.
+Auf ein Log können „term 3“, „vote S2“, „down“, „leader“ und „nextIndex 4“ folgen. Gibt es einen Leader, zeigt eine Tabelle, wie er die anderen Logs repariert. Eine Stellung kann 9 Knoten, 20 Einträge je Log und 15 verschiedene Terms haben.
+Exit-Code: 0 = beantwortet, 1 = --scenario hat keinen Lauf zu schreiben, 2 = ungültige Argumente, 3 = die Datei kann nicht geschrieben werden.</translation>
+    </message>
+    <message>
+        <source>Let the leader skip a term with each rejection.</source>
+        <translation>Den Leader bei jeder Ablehnung einen Term überspringen lassen.</translation>
+    </message>
+    <message>
+        <source>Write a scenario to this file: the leader&apos;s repair, or else the run from empty disks.</source>
+        <translation>Ein Szenario in diese Datei schreiben: die Reparatur durch den Leader, sonst den Lauf von Anfang an.</translation>
     </message>
 </context>
 <context>
@@ -11624,6 +11663,14 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <source>should be the name of a variant</source>
         <translation>sollte der Name einer Variante sein</translation>
     </message>
+    <message>
+        <source>should be a node whose disk has a term and its vote for itself</source>
+        <translation>sollte ein Knoten sein, der einen Term und seine Stimme für sich selbst gespeichert hat</translation>
+    </message>
+    <message>
+        <source>should have a number up to %1 for each node</source>
+        <translation>sollte für jeden Knoten eine Zahl bis %1 enthalten</translation>
+    </message>
 </context>
 <context>
     <name>raft::outside::OutsideText</name>
@@ -12003,10 +12050,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>%1 kann eine Wahl gewinnen, Einträge auf %2 überschreiben und abstürzen. %3</translation>
     </message>
     <message>
-        <source>%1, but a position can have at most %2 nodes, %3 entries in a log, and terms up to %4</source>
-        <translation>%1, aber eine Stellung kann höchstens %2 Knoten, %3 Einträge je Log und Terms bis %4 haben</translation>
-    </message>
-    <message>
         <source>the text has more than %1 bytes</source>
         <translation>der Text hat mehr als %1 Bytes</translation>
     </message>
@@ -12017,14 +12060,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>there are %1 logs</source>
         <translation>es gibt %1 Logs</translation>
-    </message>
-    <message>
-        <source>“%1” was read as “%2”, one term for each digit. To mean one entry, put its term in brackets.</source>
-        <translation>„%1“ wurde als „%2“ gelesen, ein Term je Ziffer. Für einen einzelnen Eintrag setzen Sie seinen Term in Klammern.</translation>
-    </message>
-    <message>
-        <source>“%1” was skipped as a heading. Indexes count from 1.</source>
-        <translation>„%1“ wurde als Überschrift übersprungen. Die Indizes zählen ab 1.</translation>
     </message>
     <message>
         <source>The nodes are named in order: %1.</source>
@@ -12049,14 +12084,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>%1 has %2 entries</source>
         <translation>%1 hat %2 Einträge</translation>
-    </message>
-    <message>
-        <source>%1 has term %2</source>
-        <translation>%1 hat Term %2</translation>
-    </message>
-    <message>
-        <source>A position has no snapshots, and at most %1 nodes, %2 entries in a log, and terms up to %3.</source>
-        <translation>Eine Stellung hat keine Snapshots und höchstens %1 Knoten, %2 Einträge je Log und Terms bis %3.</translation>
     </message>
     <message>
         <source>Figure 8 (%1)</source>
@@ -12097,10 +12124,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>Term %1 had a leader, which needs a majority of votes, but only %2 of %3 nodes can have reached that term.</source>
         <translation>Term %1 hatte einen Leader, der eine Mehrheit der Stimmen braucht, aber nur %2 von %3 Knoten können diesen Term erreicht haben.</translation>
-    </message>
-    <message>
-        <source>Term %1 had a leader, but the votes of that term give no node a majority.</source>
-        <translation>Term %1 hatte einen Leader, aber die Stimmen dieses Terms geben keinem Knoten eine Mehrheit.</translation>
     </message>
     <message>
         <source>No node can have won term %1: the winner&apos;s log ended before index %2, so at least %3 of %4 nodes had a more up-to-date log and denied their votes, or have not reached that term.</source>
@@ -12357,10 +12380,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>Ihre Antwort war nicht richtig. %1</translation>
     </message>
     <message>
-        <source>This run gives %1 the terms %2.</source>
-        <translation>Dieser Lauf gibt %1 die Terms %2.</translation>
-    </message>
-    <message>
         <source>Safe: no future loses it</source>
         <translation>Sicher: Keine Zukunft verliert ihn</translation>
     </message>
@@ -12401,18 +12420,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>%1 Kein solches Log hat diesen Eintrag, also hat ihn kein künftiger Leader.</translation>
     </message>
     <message>
-        <source>The first row or column counts 1, 2, 3, and was read as terms. If it numbers the entries or the nodes, delete it.</source>
-        <translation>Die erste Zeile oder Spalte zählt 1, 2, 3 und wurde als Terms gelesen. Wenn sie die Einträge oder Knoten nummeriert, löschen Sie sie.</translation>
-    </message>
-    <message>
-        <source>“%1” in the log of %2 is not a term; write one log in each line, and only the term of each entry</source>
-        <translation>„%1“ im Log von %2 ist kein Term; schreiben Sie ein Log pro Zeile und von jedem Eintrag nur den Term</translation>
-    </message>
-    <message>
-        <source>the log of %1 has several brackets; write one log in each line, and only the term of each entry</source>
-        <translation>das Log von %1 hat mehrere Klammern; schreiben Sie ein Log pro Zeile und von jedem Eintrag nur den Term</translation>
-    </message>
-    <message>
         <source>Each node that can have won term %1 (%2) is still in that term, but lacks its entry %3. That cannot occur if a leader stores an entry before it sends it. A leader that does both at once can lose the entry in a crash (dissertation §10.2.1).</source>
         <translation>Jeder Knoten, der Term %1 gewonnen haben kann (%2), ist noch in diesem Term, hat aber dessen Eintrag %3 nicht. Das kann nicht vorkommen, wenn ein Leader einen Eintrag speichert, bevor er ihn sendet. Ein Leader, der beides zugleich tut, kann den Eintrag bei einem Absturz verlieren (Dissertation §10.2.1).</translation>
     </message>
@@ -12429,16 +12436,280 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>Verweigert von %1: Ein Knoten stimmt nicht für ein Log, das weniger aktuell ist als sein eigenes (§5.4.1).</translation>
     </message>
     <message>
-        <source>a label such as “S1:” is missing or repeated; write one log in each line, and only the term of each entry</source>
-        <translation>eine Bezeichnung wie „S1:“ fehlt oder wiederholt sich; schreiben Sie ein Log pro Zeile und von jedem Eintrag nur den Term</translation>
-    </message>
-    <message>
         <source>Suppose that all nodes are running again. %1</source>
         <translation>Angenommen, alle Knoten laufen wieder. %1</translation>
     </message>
     <message>
-        <source>Suppose that the entries of %1 had the terms %2 instead. Can these logs occur, with any current terms?</source>
-        <translation>Angenommen, die Einträge von %1 hätten stattdessen die Terms %2. Können diese Logs vorkommen, bei beliebigen aktuellen Terms?</translation>
+        <source>the bracket “%1” is not closed</source>
+        <translation>die Klammer „%1“ wird nicht geschlossen</translation>
+    </message>
+    <message>
+        <source>“%1” is followed by another number; write it after the log, as in “1 1 2 term 3”</source>
+        <translation>auf „%1“ folgt eine weitere Zahl; schreiben Sie es hinter das Log, wie in „1 1 2 term 3“</translation>
+    </message>
+    <message>
+        <source>“%1” names no node; write a vote as in “term 3 vote S2”, or leave it out</source>
+        <translation>„%1“ nennt keinen Knoten; schreiben Sie eine Stimme wie in „term 3 vote S2“ oder lassen Sie sie weg</translation>
+    </message>
+    <message>
+        <source>This was read as “%1”. It can also mean “%2”.</source>
+        <translation>Dies wurde als „%1“ gelesen. Es kann auch „%2“ bedeuten.</translation>
+    </message>
+    <message>
+        <source>Use the other reading</source>
+        <translation>Andere Lesart verwenden</translation>
+    </message>
+    <message>
+        <source>A cluster of one node is assumed. If it has more, add “/ ?” for each unknown log.</source>
+        <translation>Angenommen wird ein Cluster aus einem Knoten. Hat er mehr, ergänzen Sie „/ ?“ für jedes unbekannte Log.</translation>
+    </message>
+    <message>
+        <source>A cluster of two nodes is assumed. If it has more, add “/ ?” for each unknown log.</source>
+        <translation>Angenommen wird ein Cluster aus zwei Knoten. Hat er mehr, ergänzen Sie „/ ?“ für jedes unbekannte Log.</translation>
+    </message>
+    <message>
+        <source>Make it %1 nodes</source>
+        <translation>Auf %1 Knoten ergänzen</translation>
+    </message>
+    <message>
+        <source>A position has no snapshots, and at most %1 nodes, %2 entries in a log, and %3 different terms.</source>
+        <translation>Eine Stellung hat keine Snapshots und höchstens %1 Knoten, %2 Einträge je Log und %3 verschiedene Terms.</translation>
+    </message>
+    <message>
+        <source>%1 leads term %2, so it has voted for itself and for no other node.</source>
+        <translation>%1 ist Leader in Term %2, hat also für sich selbst und für keinen anderen Knoten gestimmt.</translation>
+    </message>
+    <message>
+        <source>%1 leads term %2 and lacks entry %3 from that term, but only the leader creates such entries, and it never deletes one.</source>
+        <translation>%1 ist Leader in Term %2 und hat Eintrag %3 aus diesem Term nicht. Solche Einträge erzeugt aber nur der Leader, und er löscht nie einen.</translation>
+    </message>
+    <message>
+        <source>Term %1 had a leader, but the votes of that term give it no majority.</source>
+        <translation>Term %1 hatte einen Leader, aber die Stimmen dieses Terms geben ihm keine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>%1 cannot have won term %2: at least %3 of %4 nodes have a more up-to-date log, or have not reached that term.</source>
+        <translation>%1 kann Term %2 nicht gewonnen haben: Mindestens %3 von %4 Knoten haben ein aktuelleres Log oder haben diesen Term nicht erreicht.</translation>
+    </message>
+    <message>
+        <source>reject: in term %1</source>
+        <comment>a reply</comment>
+        <translation>Nein: in Term %1</translation>
+    </message>
+    <message>
+        <source>accept</source>
+        <comment>a reply</comment>
+        <translation>Ja</translation>
+    </message>
+    <message>
+        <source>reject</source>
+        <comment>a reply</comment>
+        <translation>Nein</translation>
+    </message>
+    <message>
+        <source>reject: log ends at %1</source>
+        <comment>a reply</comment>
+        <translation>Nein: Log endet bei %1</translation>
+    </message>
+    <message>
+        <source>reject: term %1 begins at %2</source>
+        <comment>a reply</comment>
+        <translation>Nein: Term %1 beginnt bei %2</translation>
+    </message>
+    <message>
+        <source>%1 is in term %2, so its reply makes the leader step down (§5.1).</source>
+        <translation>%1 ist in Term %2, daher tritt der Leader nach dieser Antwort zurück (§5.1).</translation>
+    </message>
+    <message>
+        <source>%1 keeps its entries after index %2 until a leader sends it another entry for index %3.</source>
+        <translation>%1 behält die Einträge nach Index %2, bis ein Leader einen anderen Eintrag für Index %3 sendet.</translation>
+    </message>
+    <message>
+        <source>%1 has led term %2, but is down, so it sends nothing.</source>
+        <translation>%1 war Leader in Term %2, ist aber ausgefallen und sendet daher nichts.</translation>
+    </message>
+    <message>
+        <source>Nothing can be played, because no node can have such a log, term or vote.</source>
+        <translation>Es lässt sich nichts abspielen, weil kein Knoten ein solches Log, einen solchen Term oder eine solche Stimme haben kann.</translation>
+    </message>
+    <message>
+        <source>No follower&apos;s log is given.</source>
+        <translation>Es ist kein Log eines Followers angegeben.</translation>
+    </message>
+    <message>
+        <source>%1 leads term %2. Rejections: %3 as in Figure 2, and %4 with fast backtracking.</source>
+        <translation>%1 ist Leader in Term %2. Ablehnungen: %3 nach Abbildung 2 und %4 mit schnellem Backtracking.</translation>
+    </message>
+    <message>
+        <source>entries</source>
+        <comment>a heading</comment>
+        <translation>Einträge</translation>
+    </message>
+    <message>
+        <source>reply</source>
+        <comment>a heading</comment>
+        <translation>Antwort</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <comment>a heading</comment>
+        <translation>gelöscht</translation>
+    </message>
+    <message>
+        <source>What happens next?</source>
+        <translation>Was geschieht als Nächstes?</translation>
+    </message>
+    <message>
+        <source>These logs can occur, but no series of leaders leads to them if %1 votes for %2 in term %3.</source>
+        <translation>Diese Logs können vorkommen, aber keine Folge von Leadern führt zu ihnen, wenn %1 in Term %3 für %2 stimmt.</translation>
+    </message>
+    <message>
+        <source>%1 has voted for %2 in term %3, but its own log is more up-to-date. No series of leaders can have made it so after the vote.</source>
+        <translation>%1 hat in Term %3 für %2 gestimmt, hat aber selbst das aktuellere Log. Keine Folge von Leadern kann das erst nach der Stimmabgabe bewirkt haben.</translation>
+    </message>
+    <message>
+        <source>With the vote of %1, only %2 can have won term %3. But %2 lacks an entry from that term, and no later leaders can have left the logs like this.</source>
+        <translation>Mit der Stimme von %1 kann nur %2 Term %3 gewonnen haben. %2 fehlt aber ein Eintrag aus diesem Term, und spätere Leader können die Logs nicht so hinterlassen haben.</translation>
+    </message>
+    <message>
+        <source>Raftarium has checked every series of leaders that the voting rules allow, and none leads here from empty disks.</source>
+        <translation>Raftarium hat jede Folge von Leadern geprüft, die die Wahlregeln erlauben, und keine führt von leeren Logs hierher.</translation>
+    </message>
+    <message>
+        <source>%1 This assumes that a leader stores an entry before it sends it. One that does both at once can lose the entry in a crash (dissertation §10.2.1).</source>
+        <translation>%1 Dabei wird angenommen, dass ein Leader einen Eintrag speichert, bevor er ihn sendet. Tut er beides zugleich, kann er den Eintrag bei einem Absturz verlieren (Dissertation §10.2.1).</translation>
+    </message>
+    <message>
+        <source>Suppose that the leader first appends an entry. %1</source>
+        <translation>Angenommen, der Leader hängt zuerst einen Eintrag an. %1</translation>
+    </message>
+    <message>
+        <source>“%1” stands twice; write all about one node in one line</source>
+        <translation>„%1“ kommt zweimal vor; schreiben Sie alles über einen Knoten in eine Zeile</translation>
+    </message>
+    <message>
+        <source>“%1” looks like a name, but not every log has such a name; name all logs or none, and put # before a title or a remark</source>
+        <translation>„%1“ sieht wie ein Name aus, aber nicht jedes Log hat einen solchen; benennen Sie alle Logs oder keines und setzen Sie # vor einen Titel oder eine Anmerkung</translation>
+    </message>
+    <message>
+        <source>“%1” should be a pair of a term and the index %2</source>
+        <translation>„%1“ sollte ein Paar aus einem Term und dem Index %2 sein</translation>
+    </message>
+    <message>
+        <source>“%1” is written unlike the other entries of %2; write one log in each line, and a node&apos;s term as “term 3”</source>
+        <translation>„%1“ ist anders geschrieben als die übrigen Einträge von %2; schreiben Sie ein Log je Zeile und den Term eines Knotens als „term 3“</translation>
+    </message>
+    <message>
+        <source>the indexes begin at “%1”, and the earlier entries are unknown; count the indexes from 1</source>
+        <translation>die Indizes beginnen bei „%1“, und die früheren Einträge sind unbekannt; zählen Sie die Indizes ab 1</translation>
+    </message>
+    <message>
+        <source>The entries before index %1 are assumed to be from term %2.</source>
+        <translation>Für die Einträge vor Index %1 wird Term %2 angenommen.</translation>
+    </message>
+    <message>
+        <source>“%1” stands twice, but a position can have only one leader</source>
+        <translation>„%1“ kommt zweimal vor, aber eine Stellung kann nur einen Leader haben</translation>
+    </message>
+    <message>
+        <source>%1 has a term above %2</source>
+        <translation>%1 hat einen Term über %2</translation>
+    </message>
+    <message>
+        <source>“%1” needs a leader whose log is known; write “leader” after that log</source>
+        <translation>„%1“ braucht einen Leader, dessen Log bekannt ist; schreiben Sie „leader“ hinter dieses Log</translation>
+    </message>
+    <message>
+        <source>“%1” is not between 1 and %2, the index after the leader&apos;s last entry</source>
+        <translation>„%1“ liegt nicht zwischen 1 und %2, dem Index nach dem letzten Eintrag des Leaders</translation>
+    </message>
+    <message>
+        <source>there are %1 different terms</source>
+        <translation>es gibt %1 verschiedene Terms</translation>
+    </message>
+    <message>
+        <source>%1, but a position can have at most %2 nodes, %3 entries in a log, and %4 different terms</source>
+        <translation>%1, aber eine Stellung kann höchstens %2 Knoten, %3 Einträge je Log und %4 verschiedene Terms haben</translation>
+    </message>
+    <message>
+        <source>“%1” stands under no node; write “-” where a node has no entry</source>
+        <translation>„%1“ steht unter keinem Knoten; schreiben Sie „-“, wo ein Knoten keinen Eintrag hat</translation>
+    </message>
+    <message>
+        <source>“%1” does not fit among the indexes, which count 1, 2, 3 and so on</source>
+        <translation>„%1“ passt nicht zu den Indizes, die 1, 2, 3 und so weiter zählen</translation>
+    </message>
+    <message>
+        <source>“%1” stands between two entries; write it before or after the log</source>
+        <translation>„%1“ steht zwischen zwei Einträgen; schreiben Sie es vor oder hinter das Log</translation>
+    </message>
+    <message>
+        <source>“%1” is not a term, and has no other meaning here; write a node as in “S1: 1 1 2 term 3 leader”, and put # before a title or a remark</source>
+        <translation>„%1“ ist kein Term und hat hier keine andere Bedeutung; schreiben Sie einen Knoten wie in „S1: 1 1 2 term 3 leader“ und setzen Sie # vor einen Titel oder eine Anmerkung</translation>
+    </message>
+    <message>
+        <source>These are the logs, and %1 leads.</source>
+        <translation>Das sind die Logs, und %1 ist Leader.</translation>
+    </message>
+    <message>
+        <source>It is cut off. To let it repair the logs, heal the partition.</source>
+        <translation>Er ist abgeschnitten. Heben Sie die Partition auf, damit er die Logs repariert.</translation>
+    </message>
+    <message>
+        <source>AppendEntries has succeeded on %1.</source>
+        <translation>AppendEntries war bei %1 erfolgreich.</translation>
+    </message>
+    <message>
+        <source>It has failed on %1.</source>
+        <translation>Bei %1 ist es fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>AppendEntries has failed on %1.</source>
+        <translation>AppendEntries ist bei %1 fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>these logs have no leader that repairs them</source>
+        <translation>diese Logs haben keinen Leader, der sie repariert</translation>
+    </message>
+    <message>
+        <source>%1 leads term %2, and has sent AppendEntries to its followers.</source>
+        <translation>%1 ist Leader in Term %2 und hat seinen Followern AppendEntries gesendet.</translation>
+    </message>
+    <message>
+        <source>To predict each step yourself, turn on Ask me.</source>
+        <translation>Um jeden Schritt selbst vorherzusagen, schalten Sie „Frag mich“ ein.</translation>
+    </message>
+    <message>
+        <source>The leader&apos;s log stands in for the unknown log of %1.</source>
+        <translation>Das Log des Leaders steht für das unbekannte Log von %1.</translation>
+    </message>
+    <message>
+        <source>After a rejection, the leader lowers nextIndex and tries again (§5.3).</source>
+        <translation>Nach einer Ablehnung senkt der Leader nextIndex und versucht es erneut (§5.3).</translation>
+    </message>
+    <message>
+        <source>The repair, with fast backtracking</source>
+        <translation>Die Reparatur mit schnellem Backtracking</translation>
+    </message>
+    <message>
+        <source>The repair of these logs</source>
+        <translation>Die Reparatur dieser Logs</translation>
+    </message>
+    <message>
+        <source>this run needs an election for each term, and has more than %1 steps; use lower terms to see it</source>
+        <translation>dieser Lauf braucht für jeden Term eine Wahl und hat mehr als %1 Schritte; verwenden Sie kleinere Terms, um ihn zu sehen</translation>
+    </message>
+    <message>
+        <source>How many entries did the leader of term %1 have when it was elected?</source>
+        <translation>Wie viele Einträge hatte der Leader von Term %1 bei seiner Wahl?</translation>
+    </message>
+    <message>
+        <source>The entries of term %1 begin at index %2, as %3 shows, and a leader only appends to its log (§5.3).</source>
+        <translation>Die Einträge aus Term %1 beginnen bei Index %2, wie %3 zeigt, und ein Leader hängt an sein Log nur an (§5.3).</translation>
+    </message>
+    <message>
+        <source>%1 has won, repaired the other logs, and committed a new entry.</source>
+        <translation>%1 hat gewonnen, die anderen Logs repariert und einen neuen Eintrag committet.</translation>
     </message>
 </context>
 <context>
@@ -18433,6 +18704,10 @@ hat Index %1 und Term %2</translation>
         <source>%1 The marks are ✓ for safe, ? for open and ✕ for doomed. Click an entry to ask about it.</source>
         <translation>%1 Die Marken sind ✓ für sicher, ? für offen und ✕ für verloren. Klicken Sie auf einen Eintrag, um nach ihm zu fragen.</translation>
     </message>
+    <message>
+        <source>Play the repair</source>
+        <translation>Reparatur abspielen</translation>
+    </message>
 </context>
 <context>
     <name>ui::PositionModel</name>
@@ -18460,6 +18735,10 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>Vote</source>
         <translation>Stimme</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>Leader</translation>
     </message>
 </context>
 <context>
@@ -22211,6 +22490,184 @@ ab %2</translation>
     </message>
 </context>
 <context>
+    <name>ui::quiz</name>
+    <message>
+        <source>%1 of %2 right</source>
+        <translation>%1 von %2 richtig</translation>
+    </message>
+    <message>
+        <source>%1. Mistakes: %2</source>
+        <translation>%1. Fehler: %2</translation>
+    </message>
+    <message>
+        <source>Ask me</source>
+        <translation>Frag mich</translation>
+    </message>
+    <message>
+        <source>The run now stops before a node decides something. For harder questions, append, partition, and kill the leader.</source>
+        <translation>Der Lauf hält jetzt an, bevor ein Knoten etwas entscheidet. Schwerer wird es mit Einträgen, Partitionen und ausgefallenen Leadern.</translation>
+    </message>
+    <message>
+        <source>Message: %1</source>
+        <translation>Nachricht: %1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a node, its state</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>“%1” is off.</source>
+        <translation>„%1“ ist aus.</translation>
+    </message>
+    <message>
+        <source>log %1</source>
+        <translation>Log %1</translation>
+    </message>
+    <message>
+        <source>%1 asks %2 for a pre-vote.</source>
+        <translation>%1 bittet %2 um ein Pre-Vote.</translation>
+    </message>
+    <message>
+        <source>%1 asks %2 for its vote.</source>
+        <translation>%1 bittet %2 um die Stimme.</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <comment>no vote</comment>
+        <translation>leer</translation>
+    </message>
+    <message>
+        <source>Does %1 grant it?</source>
+        <translation>Stimmt %1 zu?</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>Ja</translation>
+    </message>
+    <message>
+        <source>No: the term is old</source>
+        <translation>Nein: Der Term ist alt</translation>
+    </message>
+    <message>
+        <source>No: it has already voted</source>
+        <translation>Nein: Die Stimme ist schon vergeben</translation>
+    </message>
+    <message>
+        <source>No: its log is more up-to-date</source>
+        <translation>Nein: Das eigene Log ist aktueller</translation>
+    </message>
+    <message>
+        <source>AppendEntries from %1 reaches %2.</source>
+        <translation>AppendEntries von %1 erreicht %2.</translation>
+    </message>
+    <message>
+        <source>Does %1 accept, and what is its log afterward?</source>
+        <translation>Nimmt %1 an, und wie sieht das Log danach aus?</translation>
+    </message>
+    <message>
+        <source>No: the logs do not match</source>
+        <translation>Nein: Die Logs passen nicht zusammen</translation>
+    </message>
+    <message>
+        <source>Yes: %1</source>
+        <comment>a log</comment>
+        <translation>Ja: %1</translation>
+    </message>
+    <message>
+        <source>What is %1 now?</source>
+        <translation>Welchen Wert hat %1 jetzt?</translation>
+    </message>
+    <message>
+        <source>no hint</source>
+        <translation>kein Hinweis</translation>
+    </message>
+    <message>
+        <source>hint: the log ends at index %1</source>
+        <translation>Hinweis: Das Log endet bei Index %1</translation>
+    </message>
+    <message>
+        <source>hint: it has term %1 there, which begins at index %2</source>
+        <translation>Hinweis: Dort steht Term %1, der bei Index %2 beginnt</translation>
+    </message>
+    <message>
+        <source>A rejection from %1 reaches %2, which uses fast backtracking.</source>
+        <translation>Eine Ablehnung von %1 erreicht %2, der schnelles Backtracking nutzt.</translation>
+    </message>
+    <message>
+        <source>A rejection from %1 reaches the leader %2.</source>
+        <translation>Eine Ablehnung von %1 erreicht den Leader %2.</translation>
+    </message>
+    <message>
+        <source>rejects prevLogIndex %1; %2</source>
+        <translation>lehnt prevLogIndex %1 ab; %2</translation>
+    </message>
+    <message>
+        <source>An OK from %1 reaches the leader %2.</source>
+        <translation>Ein OK von %1 erreicht den Leader %2.</translation>
+    </message>
+    <message>
+        <source>confirms the log up to index %1</source>
+        <translation>bestätigt das Log bis Index %1</translation>
+    </message>
+    <message>
+        <source>matchIndex so far: %1</source>
+        <translation>matchIndex bisher: %1</translation>
+    </message>
+    <message>
+        <source>May %1 commit more now?</source>
+        <translation>Darf %1 jetzt weitere Einträge committen?</translation>
+    </message>
+    <message>
+        <source>Yes, up to index %1</source>
+        <translation>Ja, bis Index %1</translation>
+    </message>
+    <message>
+        <source>No: too few copies</source>
+        <translation>Nein: zu wenige Kopien</translation>
+    </message>
+    <message>
+        <source>No: the entry is from an earlier term</source>
+        <translation>Nein: Der Eintrag stammt aus einem früheren Term</translation>
+    </message>
+    <message>
+        <source>old terms</source>
+        <translation>alte Terms</translation>
+    </message>
+    <message>
+        <source>one vote per term</source>
+        <translation>eine Stimme je Term</translation>
+    </message>
+    <message>
+        <source>up-to-date logs</source>
+        <translation>aktuelle Logs</translation>
+    </message>
+    <message>
+        <source>the consistency check</source>
+        <translation>Konsistenzprüfung</translation>
+    </message>
+    <message>
+        <source>deleting conflicts</source>
+        <translation>Löschen von Konflikten</translation>
+    </message>
+    <message>
+        <source>counting copies</source>
+        <translation>Zählen der Kopien</translation>
+    </message>
+    <message>
+        <source>committing in the current term</source>
+        <translation>Commit im aktuellen Term</translation>
+    </message>
+    <message>
+        <source>log %1 from index %2 to %3</source>
+        <translation>Log %1 von Index %2 bis %3</translation>
+    </message>
+    <message>
+        <source>%1 checks:</source>
+        <translation>%1 prüft:</translation>
+    </message>
+</context>
+<context>
     <name>ui::reasons</name>
     <message>
         <source>a message from %1 has term %2, higher than its own term %3</source>
@@ -22611,6 +23068,10 @@ ab %2</translation>
     <message>
         <source>Nodes deny pre-votes while they hear from a leader. A node therefore cannot start an election while a majority hears the leader.</source>
         <translation>Solange Knoten von einem Leader hören, lehnen sie Pre-Votes ab. Hört eine Mehrheit den Leader, kann also kein Knoten eine Wahl beginnen.</translation>
+    </message>
+    <message>
+        <source>it won this term before the run began</source>
+        <translation>er hat diesen Term vor Beginn des Laufs gewonnen</translation>
     </message>
 </context>
 <context>
@@ -23321,6 +23782,10 @@ ab %2</translation>
     <message>
         <source>Play to the next caption</source>
         <translation>Bis zur nächsten Erläuterung abspielen</translation>
+    </message>
+    <message>
+        <source>Stop asking</source>
+        <translation>Nicht mehr fragen</translation>
     </message>
 </context>
 <context>

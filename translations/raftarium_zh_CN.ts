@@ -3334,6 +3334,17 @@ Esc  退出</translation>
     </message>
 </context>
 <context>
+    <name>app::QuizPlayer</name>
+    <message>
+        <source>This run does not record why its nodes decided.</source>
+        <translation>本次运行没有记录节点做出决定的原因。</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>继续</translation>
+    </message>
+</context>
+<context>
     <name>app::RunController</name>
     <message>
         <source>Reading the logs in %1…</source>
@@ -5526,6 +5537,14 @@ The file may have been moved or changed since the import.</source>
         <source>Plays the lesson up to its next caption. A second press skips there.</source>
         <translation>播放课程直到下一条解说。再按一次可直接跳到该处。</translation>
     </message>
+    <message>
+        <source>Ask me</source>
+        <translation>考考我</translation>
+    </message>
+    <message>
+        <source>Stops before a node decides something, and lets you predict the decision.</source>
+        <translation>在节点做出决定之前暂停，让你预测它的决定。</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -6123,10 +6142,6 @@ The file may have been moved or changed since the import.</source>
         <translation>本网页只能播放。如需发出命令和完成练习，请用以 ./run --web 构建的 Raftarium 导出。</translation>
     </message>
     <message>
-        <source>A appends, L kills the leader, H heals, Z undoes, W asks why, and 1 to 9 select a node.</source>
-        <translation>A 追加，L 杀死领导者，H 修复，Z 撤销，W 询问原因，1 到 9 选择节点。</translation>
-    </message>
-    <message>
         <source>Allowed: %1</source>
         <translation>允许：%1</translation>
     </message>
@@ -6563,6 +6578,22 @@ The file may have been moved or changed since the import.</source>
         <source>or</source>
         <comment>between two pieces of advice</comment>
         <translation>或</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>Stop asking</source>
+        <translation>停止提问</translation>
+    </message>
+    <message>
+        <source>Play the repair</source>
+        <translation>播放修复过程</translation>
+    </message>
+    <message>
+        <source>A appends, L kills the leader, H heals, Z undoes, W asks why, Q switches Ask me, and 1 to 9 select a node.</source>
+        <translation>A 追加，L 杀死领导者，H 修复，Z 撤销，W 询问原因，Q 开关“考考我”，1 到 9 选择节点。</translation>
     </message>
 </context>
 <context>
@@ -9151,20 +9182,8 @@ Exit code: 0 = nothing failed, 1 = an item failed, 2 = invalid arguments, 3 = no
         <translation>回答关于给定日志的考题。</translation>
     </message>
     <message>
-        <source>Tells whether the logs can occur, who can win an election, and what becomes of each entry. Write the terms of each log, with / between logs, - for an empty log and ? for an unknown one.
-A log may be followed by “term 3”, “vote S2” and “down”. A position can have 9 nodes, 20 entries in a log, and terms up to 15.
-Exit code: 0 = answered, 1 = --scenario has no run to write, 2 = invalid arguments, 3 = the file cannot be written.</source>
-        <translation>判断这些日志能否出现、谁能赢得选举，以及每个条目的命运。请写出每份日志的任期：日志之间用 / 分隔，- 表示空日志，? 表示未知日志。
-日志后面可以跟“term 3”、“vote S2”和“down”。一个局面最多有 9 个节点，每份日志最多 20 个条目，任期最大为 15。
-退出码：0 = 已回答，1 = --scenario 没有可写的运行，2 = 参数无效，3 = 无法写入文件。</translation>
-    </message>
-    <message>
         <source>These nodes are down, such as S1,S2.</source>
         <translation>这些节点已宕机，例如 S1,S2。</translation>
-    </message>
-    <message>
-        <source>Write the run from empty disks to this file, as a scenario.</source>
-        <translation>把从空磁盘开始的运行作为场景写入此文件。</translation>
     </message>
     <message>
         <source>Safety: no bug was found, but linearizability could not be decided for every key.</source>
@@ -9179,6 +9198,26 @@ Exit code: 0 = answered, 1 = --scenario has no run to write, 2 = invalid argumen
     <message>
         <source>What to do: %1</source>
         <translation>解决办法：%1</translation>
+    </message>
+    <message>
+        <source>--fast-backtracking needs a leader; write “leader” after its log</source>
+        <translation>--fast-backtracking 需要一个领导者；请在其日志后写上“leader”</translation>
+    </message>
+    <message>
+        <source>Tells whether the logs can occur, who can win an election, and what becomes of each entry. Write the terms of each log, with / between logs, - for an empty log and ? for an unknown one.
+A log may be followed by “term 3”, “vote S2”, “down”, “leader” and “nextIndex 4”. With a leader, a table shows how it repairs the other logs. A position can have 9 nodes, 20 entries in a log, and 15 different terms.
+Exit code: 0 = answered, 1 = --scenario has no run to write, 2 = invalid arguments, 3 = the file cannot be written.</source>
+        <translation>判断这些日志能否出现、谁能赢得选举，以及每个条目的命运。请写出每份日志的任期：日志之间用 / 分隔，- 表示空日志，? 表示未知日志。
+日志后面可以跟“term 3”、“vote S2”、“down”、“leader”和“nextIndex 4”。有领导者时，会用表格显示它如何修复其他日志。一个局面最多有 9 个节点、15 个不同的任期，每份日志最多 20 个条目。
+退出码：0 = 已回答，1 = --scenario 没有可写的运行，2 = 参数无效，3 = 无法写入文件。</translation>
+    </message>
+    <message>
+        <source>Let the leader skip a term with each rejection.</source>
+        <translation>让领导者每次被拒绝时跳过一个任期。</translation>
+    </message>
+    <message>
+        <source>Write a scenario to this file: the leader&apos;s repair, or else the run from empty disks.</source>
+        <translation>将场景写入此文件：领导者的修复过程；若没有，则为从空磁盘开始的运行。</translation>
     </message>
 </context>
 <context>
@@ -11600,6 +11639,14 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <source>should be the name of a variant</source>
         <translation>应为某个变体的名称</translation>
     </message>
+    <message>
+        <source>should be a node whose disk has a term and its vote for itself</source>
+        <translation>应为磁盘上存有任期且投票给自己的节点</translation>
+    </message>
+    <message>
+        <source>should have a number up to %1 for each node</source>
+        <translation>应为每个节点给出一个不超过 %1 的数</translation>
+    </message>
 </context>
 <context>
     <name>raft::outside::OutsideText</name>
@@ -11979,10 +12026,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>%1 可以赢得选举，覆盖 %2 上的条目，然后崩溃。%3</translation>
     </message>
     <message>
-        <source>%1, but a position can have at most %2 nodes, %3 entries in a log, and terms up to %4</source>
-        <translation>%1，但一个局面最多有 %2 个节点，每份日志最多 %3 个条目，任期最大为 %4</translation>
-    </message>
-    <message>
         <source>the text has more than %1 bytes</source>
         <translation>文本超过 %1 字节</translation>
     </message>
@@ -11993,14 +12036,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>there are %1 logs</source>
         <translation>共有 %1 份日志</translation>
-    </message>
-    <message>
-        <source>“%1” was read as “%2”, one term for each digit. To mean one entry, put its term in brackets.</source>
-        <translation>“%1”被读作“%2”，每个数字是一个任期。若只表示一个条目，请给任期加上括号。</translation>
-    </message>
-    <message>
-        <source>“%1” was skipped as a heading. Indexes count from 1.</source>
-        <translation>“%1”被当作标题跳过。索引从 1 开始计。</translation>
     </message>
     <message>
         <source>The nodes are named in order: %1.</source>
@@ -12025,14 +12060,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>%1 has %2 entries</source>
         <translation>%1 有 %2 个条目</translation>
-    </message>
-    <message>
-        <source>%1 has term %2</source>
-        <translation>%1 有任期 %2</translation>
-    </message>
-    <message>
-        <source>A position has no snapshots, and at most %1 nodes, %2 entries in a log, and terms up to %3.</source>
-        <translation>局面不能有快照，最多有 %1 个节点，每份日志最多 %2 个条目，任期最大为 %3。</translation>
     </message>
     <message>
         <source>Figure 8 (%1)</source>
@@ -12073,10 +12100,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>Term %1 had a leader, which needs a majority of votes, but only %2 of %3 nodes can have reached that term.</source>
         <translation>任期 %1 有过领导者，而这需要多数选票，但 %3 个节点中只有 %2 个可能到达过该任期。</translation>
-    </message>
-    <message>
-        <source>Term %1 had a leader, but the votes of that term give no node a majority.</source>
-        <translation>任期 %1 有过领导者，但该任期的投票没有让任何节点获得多数。</translation>
     </message>
     <message>
         <source>No node can have won term %1: the winner&apos;s log ended before index %2, so at least %3 of %4 nodes had a more up-to-date log and denied their votes, or have not reached that term.</source>
@@ -12333,10 +12356,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>你的答案不对。%1</translation>
     </message>
     <message>
-        <source>This run gives %1 the terms %2.</source>
-        <translation>这段运行让 %1 得到任期 %2。</translation>
-    </message>
-    <message>
         <source>Safe: no future loses it</source>
         <translation>安全：任何未来都不会丢失它</translation>
     </message>
@@ -12377,18 +12396,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>%1这样的日志都没有这个条目，所以未来的领导者都不会有它。</translation>
     </message>
     <message>
-        <source>The first row or column counts 1, 2, 3, and was read as terms. If it numbers the entries or the nodes, delete it.</source>
-        <translation>第一行或第一列是 1、2、3，已按任期读取。如果它只是条目或节点的编号，请将其删除。</translation>
-    </message>
-    <message>
-        <source>“%1” in the log of %2 is not a term; write one log in each line, and only the term of each entry</source>
-        <translation>%2 的日志中的“%1”不是任期；请每行写一个日志，且只写每个条目的任期</translation>
-    </message>
-    <message>
-        <source>the log of %1 has several brackets; write one log in each line, and only the term of each entry</source>
-        <translation>%1 的日志中有多组括号；请每行写一个日志，且只写每个条目的任期</translation>
-    </message>
-    <message>
         <source>Each node that can have won term %1 (%2) is still in that term, but lacks its entry %3. That cannot occur if a leader stores an entry before it sends it. A leader that does both at once can lose the entry in a crash (dissertation §10.2.1).</source>
         <translation>每个可能赢得任期 %1 的节点（%2）都仍处于该任期，却没有该任期的条目 %3。如果领导者先存储条目再发送，这种情况就不会出现。同时进行这两步的领导者则可能在崩溃时丢失该条目（博士论文 §10.2.1）。</translation>
     </message>
@@ -12405,16 +12412,280 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>%1 拒绝投票：节点不会投票给不如自己新的日志（§5.4.1）。</translation>
     </message>
     <message>
-        <source>a label such as “S1:” is missing or repeated; write one log in each line, and only the term of each entry</source>
-        <translation>“S1:”这样的标签缺失或重复；请每行写一个日志，且只写每个条目的任期</translation>
-    </message>
-    <message>
         <source>Suppose that all nodes are running again. %1</source>
         <translation>假设所有节点都已恢复运行。%1</translation>
     </message>
     <message>
-        <source>Suppose that the entries of %1 had the terms %2 instead. Can these logs occur, with any current terms?</source>
-        <translation>假设 %1 的条目的任期改为 %2。如果各节点的当前任期不限，这些日志能出现吗？</translation>
+        <source>the bracket “%1” is not closed</source>
+        <translation>括号“%1”没有闭合</translation>
+    </message>
+    <message>
+        <source>“%1” is followed by another number; write it after the log, as in “1 1 2 term 3”</source>
+        <translation>“%1”后面还有数字；请把它写在日志之后，如“1 1 2 term 3”</translation>
+    </message>
+    <message>
+        <source>“%1” names no node; write a vote as in “term 3 vote S2”, or leave it out</source>
+        <translation>“%1”没有指明节点；请按“term 3 vote S2”的形式写投票，或将其省略</translation>
+    </message>
+    <message>
+        <source>This was read as “%1”. It can also mean “%2”.</source>
+        <translation>已读作“%1”。它也可能表示“%2”。</translation>
+    </message>
+    <message>
+        <source>Use the other reading</source>
+        <translation>使用另一种读法</translation>
+    </message>
+    <message>
+        <source>A cluster of one node is assumed. If it has more, add “/ ?” for each unknown log.</source>
+        <translation>已假定集群只有一个节点。如果还有更多，请为每份未知日志加上“/ ?”。</translation>
+    </message>
+    <message>
+        <source>A cluster of two nodes is assumed. If it has more, add “/ ?” for each unknown log.</source>
+        <translation>已假定集群只有两个节点。如果还有更多，请为每份未知日志加上“/ ?”。</translation>
+    </message>
+    <message>
+        <source>Make it %1 nodes</source>
+        <translation>补足 %1 个节点</translation>
+    </message>
+    <message>
+        <source>A position has no snapshots, and at most %1 nodes, %2 entries in a log, and %3 different terms.</source>
+        <translation>局面不能有快照，最多有 %1 个节点、%3 个不同的任期，每份日志最多 %2 个条目。</translation>
+    </message>
+    <message>
+        <source>%1 leads term %2, so it has voted for itself and for no other node.</source>
+        <translation>%1 是任期 %2 的领导者，因此它只会投票给自己。</translation>
+    </message>
+    <message>
+        <source>%1 leads term %2 and lacks entry %3 from that term, but only the leader creates such entries, and it never deletes one.</source>
+        <translation>%1 是任期 %2 的领导者，却没有该任期的条目 %3；但只有领导者会创建这样的条目，而且它从不删除条目。</translation>
+    </message>
+    <message>
+        <source>Term %1 had a leader, but the votes of that term give it no majority.</source>
+        <translation>任期 %1 有过领导者，但该任期的投票不足以让它获得多数。</translation>
+    </message>
+    <message>
+        <source>%1 cannot have won term %2: at least %3 of %4 nodes have a more up-to-date log, or have not reached that term.</source>
+        <translation>%1 不可能赢得任期 %2：%4 个节点中至少有 %3 个的日志更新，或尚未进入该任期。</translation>
+    </message>
+    <message>
+        <source>reject: in term %1</source>
+        <comment>a reply</comment>
+        <translation>拒绝：处于任期 %1</translation>
+    </message>
+    <message>
+        <source>accept</source>
+        <comment>a reply</comment>
+        <translation>接受</translation>
+    </message>
+    <message>
+        <source>reject</source>
+        <comment>a reply</comment>
+        <translation>拒绝</translation>
+    </message>
+    <message>
+        <source>reject: log ends at %1</source>
+        <comment>a reply</comment>
+        <translation>拒绝：日志止于 %1</translation>
+    </message>
+    <message>
+        <source>reject: term %1 begins at %2</source>
+        <comment>a reply</comment>
+        <translation>拒绝：任期 %1 始于 %2</translation>
+    </message>
+    <message>
+        <source>%1 is in term %2, so its reply makes the leader step down (§5.1).</source>
+        <translation>%1 处于任期 %2，因此它的回复会使领导者退位（§5.1）。</translation>
+    </message>
+    <message>
+        <source>%1 keeps its entries after index %2 until a leader sends it another entry for index %3.</source>
+        <translation>%1 会保留索引 %2 之后的条目，直到某个领导者为索引 %3 发来另一个条目。</translation>
+    </message>
+    <message>
+        <source>%1 has led term %2, but is down, so it sends nothing.</source>
+        <translation>%1 曾是任期 %2 的领导者，但已宕机，因此不会发送任何消息。</translation>
+    </message>
+    <message>
+        <source>Nothing can be played, because no node can have such a log, term or vote.</source>
+        <translation>无法播放，因为任何节点都不可能有这样的日志、任期或投票。</translation>
+    </message>
+    <message>
+        <source>No follower&apos;s log is given.</source>
+        <translation>没有给出任何跟随者的日志。</translation>
+    </message>
+    <message>
+        <source>%1 leads term %2. Rejections: %3 as in Figure 2, and %4 with fast backtracking.</source>
+        <translation>%1 是任期 %2 的领导者。被拒绝的次数：按图 2 为 %3 次，使用快速回退为 %4 次。</translation>
+    </message>
+    <message>
+        <source>entries</source>
+        <comment>a heading</comment>
+        <translation>条目</translation>
+    </message>
+    <message>
+        <source>reply</source>
+        <comment>a heading</comment>
+        <translation>回复</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <comment>a heading</comment>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>What happens next?</source>
+        <translation>接下来会发生什么？</translation>
+    </message>
+    <message>
+        <source>These logs can occur, but no series of leaders leads to them if %1 votes for %2 in term %3.</source>
+        <translation>这些日志可以出现，但如果 %1 在任期 %3 投票给 %2，无论领导者如何更替都不会得到它们。</translation>
+    </message>
+    <message>
+        <source>%1 has voted for %2 in term %3, but its own log is more up-to-date. No series of leaders can have made it so after the vote.</source>
+        <translation>%1 在任期 %3 投票给了 %2，但它自己的日志更新。无论领导者如何更替，都不可能在投票之后才变成这样。</translation>
+    </message>
+    <message>
+        <source>With the vote of %1, only %2 can have won term %3. But %2 lacks an entry from that term, and no later leaders can have left the logs like this.</source>
+        <translation>根据 %1 的投票，只有 %2 可能赢得任期 %3。但 %2 缺少该任期的一个条目，而之后的领导者不可能让日志变成这样。</translation>
+    </message>
+    <message>
+        <source>Raftarium has checked every series of leaders that the voting rules allow, and none leads here from empty disks.</source>
+        <translation>Raftarium 已检查投票规则允许的所有领导者更替顺序，没有一种能从空磁盘到达这里。</translation>
+    </message>
+    <message>
+        <source>%1 This assumes that a leader stores an entry before it sends it. One that does both at once can lose the entry in a crash (dissertation §10.2.1).</source>
+        <translation>%1这里假定领导者先存储条目再发送。同时进行这两步的领导者可能在崩溃时丢失该条目（博士论文 §10.2.1）。</translation>
+    </message>
+    <message>
+        <source>Suppose that the leader first appends an entry. %1</source>
+        <translation>假设领导者先追加一个条目。%1</translation>
+    </message>
+    <message>
+        <source>“%1” stands twice; write all about one node in one line</source>
+        <translation>“%1”出现了两次；请把一个节点的所有信息写在同一行</translation>
+    </message>
+    <message>
+        <source>“%1” looks like a name, but not every log has such a name; name all logs or none, and put # before a title or a remark</source>
+        <translation>“%1”像是一个名称，但并非每份日志都有这样的名称；请为所有日志命名或都不命名，并在标题或备注前加上 #</translation>
+    </message>
+    <message>
+        <source>“%1” should be a pair of a term and the index %2</source>
+        <translation>“%1”应为由任期和索引 %2 组成的数对</translation>
+    </message>
+    <message>
+        <source>“%1” is written unlike the other entries of %2; write one log in each line, and a node&apos;s term as “term 3”</source>
+        <translation>“%1”的写法与 %2 的其他条目不同；请每行写一份日志，节点的任期写作“term 3”</translation>
+    </message>
+    <message>
+        <source>the indexes begin at “%1”, and the earlier entries are unknown; count the indexes from 1</source>
+        <translation>索引从“%1”开始，而之前的条目未知；请从 1 开始编号</translation>
+    </message>
+    <message>
+        <source>The entries before index %1 are assumed to be from term %2.</source>
+        <translation>已假定索引 %1 之前的条目都来自任期 %2。</translation>
+    </message>
+    <message>
+        <source>“%1” stands twice, but a position can have only one leader</source>
+        <translation>“%1”出现了两次，但一个局面只能有一个领导者</translation>
+    </message>
+    <message>
+        <source>%1 has a term above %2</source>
+        <translation>%1 有大于 %2 的任期</translation>
+    </message>
+    <message>
+        <source>“%1” needs a leader whose log is known; write “leader” after that log</source>
+        <translation>“%1”需要一个日志已知的领导者；请在该日志后写上“leader”</translation>
+    </message>
+    <message>
+        <source>“%1” is not between 1 and %2, the index after the leader&apos;s last entry</source>
+        <translation>“%1”不在 1 到 %2（领导者最后一个条目之后的索引）之间</translation>
+    </message>
+    <message>
+        <source>there are %1 different terms</source>
+        <translation>共有 %1 个不同的任期</translation>
+    </message>
+    <message>
+        <source>%1, but a position can have at most %2 nodes, %3 entries in a log, and %4 different terms</source>
+        <translation>%1，但一个局面最多有 %2 个节点、%4 个不同的任期，每份日志最多 %3 个条目</translation>
+    </message>
+    <message>
+        <source>“%1” stands under no node; write “-” where a node has no entry</source>
+        <translation>“%1”不在任何节点的下方；请在节点没有条目的位置写上“-”</translation>
+    </message>
+    <message>
+        <source>“%1” does not fit among the indexes, which count 1, 2, 3 and so on</source>
+        <translation>“%1”不符合索引的顺序，索引应为 1、2、3，依此类推</translation>
+    </message>
+    <message>
+        <source>“%1” stands between two entries; write it before or after the log</source>
+        <translation>“%1”位于两个条目之间；请把它写在日志之前或之后</translation>
+    </message>
+    <message>
+        <source>“%1” is not a term, and has no other meaning here; write a node as in “S1: 1 1 2 term 3 leader”, and put # before a title or a remark</source>
+        <translation>“%1”不是任期，在这里也没有其他含义；请按“S1: 1 1 2 term 3 leader”的形式写节点，并在标题或备注前加上 #</translation>
+    </message>
+    <message>
+        <source>These are the logs, and %1 leads.</source>
+        <translation>这就是给定的日志，%1 是领导者。</translation>
+    </message>
+    <message>
+        <source>It is cut off. To let it repair the logs, heal the partition.</source>
+        <translation>它已被隔离。恢复分区后，它就会修复日志。</translation>
+    </message>
+    <message>
+        <source>AppendEntries has succeeded on %1.</source>
+        <translation>AppendEntries 在 %1 上成功了。</translation>
+    </message>
+    <message>
+        <source>It has failed on %1.</source>
+        <translation>在 %1 上则失败了。</translation>
+    </message>
+    <message>
+        <source>AppendEntries has failed on %1.</source>
+        <translation>AppendEntries 在 %1 上失败了。</translation>
+    </message>
+    <message>
+        <source>these logs have no leader that repairs them</source>
+        <translation>没有领导者来修复这些日志</translation>
+    </message>
+    <message>
+        <source>%1 leads term %2, and has sent AppendEntries to its followers.</source>
+        <translation>%1 是任期 %2 的领导者，已向跟随者发送 AppendEntries。</translation>
+    </message>
+    <message>
+        <source>To predict each step yourself, turn on Ask me.</source>
+        <translation>想自己预测每一步，请打开“考考我”。</translation>
+    </message>
+    <message>
+        <source>The leader&apos;s log stands in for the unknown log of %1.</source>
+        <translation>%1 的日志未知，这里用领导者的日志代替。</translation>
+    </message>
+    <message>
+        <source>After a rejection, the leader lowers nextIndex and tries again (§5.3).</source>
+        <translation>被拒绝后，领导者会减小 nextIndex 并重试（§5.3）。</translation>
+    </message>
+    <message>
+        <source>The repair, with fast backtracking</source>
+        <translation>使用快速回退的修复过程</translation>
+    </message>
+    <message>
+        <source>The repair of these logs</source>
+        <translation>这些日志的修复过程</translation>
+    </message>
+    <message>
+        <source>this run needs an election for each term, and has more than %1 steps; use lower terms to see it</source>
+        <translation>这段运行每个任期都需要一次选举，超过了 %1 步；请改用较小的任期</translation>
+    </message>
+    <message>
+        <source>How many entries did the leader of term %1 have when it was elected?</source>
+        <translation>任期 %1 的领导者当选时有多少个条目？</translation>
+    </message>
+    <message>
+        <source>The entries of term %1 begin at index %2, as %3 shows, and a leader only appends to its log (§5.3).</source>
+        <translation>从 %3 可以看出，任期 %1 的条目从索引 %2 开始，而领导者只会向自己的日志追加条目（§5.3）。</translation>
+    </message>
+    <message>
+        <source>%1 has won, repaired the other logs, and committed a new entry.</source>
+        <translation>%1 已当选，修复了其他日志，并提交了一个新条目。</translation>
     </message>
 </context>
 <context>
@@ -18395,6 +18666,10 @@ index %1 and term %2</source>
         <source>%1 The marks are ✓ for safe, ? for open and ✕ for doomed. Click an entry to ask about it.</source>
         <translation>%1标记 ✓ 表示安全，? 表示未定，✕ 表示注定丢失。点击条目即可查看它的命运。</translation>
     </message>
+    <message>
+        <source>Play the repair</source>
+        <translation>播放修复过程</translation>
+    </message>
 </context>
 <context>
     <name>ui::PositionModel</name>
@@ -18422,6 +18697,10 @@ index %1 and term %2</source>
     <message>
         <source>Vote</source>
         <translation>投票</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>领导者</translation>
     </message>
 </context>
 <context>
@@ -22158,6 +22437,184 @@ since %2</source>
     </message>
 </context>
 <context>
+    <name>ui::quiz</name>
+    <message>
+        <source>%1 of %2 right</source>
+        <translation>%2 题答对 %1 题</translation>
+    </message>
+    <message>
+        <source>%1. Mistakes: %2</source>
+        <translation>%1。错在：%2</translation>
+    </message>
+    <message>
+        <source>Ask me</source>
+        <translation>考考我</translation>
+    </message>
+    <message>
+        <source>The run now stops before a node decides something. For harder questions, append, partition, and kill the leader.</source>
+        <translation>现在，运行会在节点做出决定之前暂停。追加条目、制造分区或让领导者宕机，可以得到更难的题目。</translation>
+    </message>
+    <message>
+        <source>Message: %1</source>
+        <translation>消息：%1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a node, its state</comment>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>“%1” is off.</source>
+        <translation>“%1”已关闭。</translation>
+    </message>
+    <message>
+        <source>log %1</source>
+        <translation>日志 %1</translation>
+    </message>
+    <message>
+        <source>%1 asks %2 for a pre-vote.</source>
+        <translation>%1 向 %2 请求预投票。</translation>
+    </message>
+    <message>
+        <source>%1 asks %2 for its vote.</source>
+        <translation>%1 向 %2 请求投票。</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <comment>no vote</comment>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>Does %1 grant it?</source>
+        <translation>%1 会同意吗？</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>会</translation>
+    </message>
+    <message>
+        <source>No: the term is old</source>
+        <translation>不会：任期已过时</translation>
+    </message>
+    <message>
+        <source>No: it has already voted</source>
+        <translation>不会：它已经投过票</translation>
+    </message>
+    <message>
+        <source>No: its log is more up-to-date</source>
+        <translation>不会：它自己的日志更新</translation>
+    </message>
+    <message>
+        <source>AppendEntries from %1 reaches %2.</source>
+        <translation>%1 的 AppendEntries 到达 %2。</translation>
+    </message>
+    <message>
+        <source>Does %1 accept, and what is its log afterward?</source>
+        <translation>%1 会接受吗？之后它的日志是什么？</translation>
+    </message>
+    <message>
+        <source>No: the logs do not match</source>
+        <translation>不会：日志不匹配</translation>
+    </message>
+    <message>
+        <source>Yes: %1</source>
+        <comment>a log</comment>
+        <translation>会：%1</translation>
+    </message>
+    <message>
+        <source>What is %1 now?</source>
+        <translation>%1 现在是多少？</translation>
+    </message>
+    <message>
+        <source>no hint</source>
+        <translation>没有提示</translation>
+    </message>
+    <message>
+        <source>hint: the log ends at index %1</source>
+        <translation>提示：日志止于索引 %1</translation>
+    </message>
+    <message>
+        <source>hint: it has term %1 there, which begins at index %2</source>
+        <translation>提示：该处的任期为 %1，始于索引 %2</translation>
+    </message>
+    <message>
+        <source>A rejection from %1 reaches %2, which uses fast backtracking.</source>
+        <translation>%1 的拒绝回复到达使用快速回退的 %2。</translation>
+    </message>
+    <message>
+        <source>A rejection from %1 reaches the leader %2.</source>
+        <translation>%1 的拒绝回复到达领导者 %2。</translation>
+    </message>
+    <message>
+        <source>rejects prevLogIndex %1; %2</source>
+        <translation>拒绝 prevLogIndex %1；%2</translation>
+    </message>
+    <message>
+        <source>An OK from %1 reaches the leader %2.</source>
+        <translation>%1 的确认到达领导者 %2。</translation>
+    </message>
+    <message>
+        <source>confirms the log up to index %1</source>
+        <translation>确认日志至索引 %1</translation>
+    </message>
+    <message>
+        <source>matchIndex so far: %1</source>
+        <translation>目前的 matchIndex：%1</translation>
+    </message>
+    <message>
+        <source>May %1 commit more now?</source>
+        <translation>%1 现在可以提交更多条目吗？</translation>
+    </message>
+    <message>
+        <source>Yes, up to index %1</source>
+        <translation>可以，提交至索引 %1</translation>
+    </message>
+    <message>
+        <source>No: too few copies</source>
+        <translation>不可以：副本太少</translation>
+    </message>
+    <message>
+        <source>No: the entry is from an earlier term</source>
+        <translation>不可以：该条目来自更早的任期</translation>
+    </message>
+    <message>
+        <source>old terms</source>
+        <translation>过时的任期</translation>
+    </message>
+    <message>
+        <source>one vote per term</source>
+        <translation>每个任期一票</translation>
+    </message>
+    <message>
+        <source>up-to-date logs</source>
+        <translation>比较日志新旧</translation>
+    </message>
+    <message>
+        <source>the consistency check</source>
+        <translation>一致性检查</translation>
+    </message>
+    <message>
+        <source>deleting conflicts</source>
+        <translation>删除冲突条目</translation>
+    </message>
+    <message>
+        <source>counting copies</source>
+        <translation>统计副本</translation>
+    </message>
+    <message>
+        <source>committing in the current term</source>
+        <translation>只提交当前任期的条目</translation>
+    </message>
+    <message>
+        <source>log %1 from index %2 to %3</source>
+        <translation>日志 %1（索引 %2 至 %3）</translation>
+    </message>
+    <message>
+        <source>%1 checks:</source>
+        <translation>%1 的检查：</translation>
+    </message>
+</context>
+<context>
     <name>ui::reasons</name>
     <message>
         <source>a message from %1 has term %2, higher than its own term %3</source>
@@ -22558,6 +23015,10 @@ since %2</source>
     <message>
         <source>Nodes deny pre-votes while they hear from a leader. A node therefore cannot start an election while a majority hears the leader.</source>
         <translation>节点能收到领导者的消息时，会拒绝预投票。因此只要多数派能收到领导者的消息，节点就无法发起选举。</translation>
+    </message>
+    <message>
+        <source>it won this term before the run began</source>
+        <translation>它在运行开始之前就赢得了这个任期</translation>
     </message>
 </context>
 <context>
@@ -23268,6 +23729,10 @@ since %2</source>
     <message>
         <source>Play to the next caption</source>
         <translation>播放到下一条解说</translation>
+    </message>
+    <message>
+        <source>Stop asking</source>
+        <translation>停止提问</translation>
     </message>
 </context>
 <context>

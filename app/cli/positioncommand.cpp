@@ -49,6 +49,32 @@ QStringList reasonsOf(const position::EntryFate& told)
     return sentencesOf({told.argument, told.keeps, told.loses});
 }
 
+QJsonArray repairsJson(const position::Report& report)
+{
+    const auto number = [](std::uint64_t value) { return static_cast<qint64>(value); };
+    QJsonArray repairs;
+    for (const position::Repair& repair : report.repairs.value_or(position::Repairs()).followers) {
+        QJsonArray exchanges;
+        for (const position::Exchange& each : repair.exchanges) {
+            QJsonObject exchange{{QStringLiteral("prevLogIndex"), number(each.previous.index)},
+                                 {QStringLiteral("prevLogTerm"), number(each.previous.term)},
+                                 {QStringLiteral("success"), each.success},
+                                 {QStringLiteral("nextIndex"), number(each.nextIndex)}};
+            if (each.hint) {
+                exchange[u"conflictIndex"] = number(each.hint->index);
+                exchange[u"conflictTerm"] = number(each.hint->term);
+            }
+            if (each.deletedFrom != 0)
+                exchange[u"deletedFrom"] = number(each.deletedFrom);
+            exchanges.append(exchange);
+        }
+        repairs.append(QJsonObject{{QStringLiteral("follower"), QString(position::nameOf(repair.follower))},
+                                   {QStringLiteral("matchIndex"), number(repair.matchIndex)},
+                                   {QStringLiteral("exchanges"), exchanges}});
+    }
+    return repairs;
+}
+
 QJsonObject positionJson(const position::Report& report, const raft::TextList& notes)
 {
     QJsonArray nodes;
@@ -71,14 +97,17 @@ QJsonObject positionJson(const position::Report& report, const raft::TextList& n
             {QStringLiteral("reason"), QString(report.occurrence.reason)},
             {QStringLiteral("electable"), namesJson(report.electable())},
             {QStringLiteral("nodes"), nodes},
-            {QStringLiteral("entries"), entries}};
+            {QStringLiteral("entries"), entries},
+            {QStringLiteral("repairs"), repairsJson(report)}};
 }
 
 // The cells that an objection is about are in brackets.
 QString gridOf(const position::Report& report)
 {
-    const auto cell = [](const QString& text, bool isMarked) {
-        return (isMarked ? QString(u'[' + text + u']') : QString(text + u' ')).rightJustified(4);
+    const qsizetype cellWidth =
+        std::max<qsizetype>(4, QString::number(highestTermOf(report.position)).size() + 2);
+    const auto cell = [cellWidth](const QString& text, bool isMarked) {
+        return (isMarked ? QString(u'[' + text + u']') : QString(text + u' ')).rightJustified(cellWidth);
     };
     std::size_t width = 0;
     for (const position::Node& node : report.position)
@@ -139,6 +168,30 @@ QString fatesOf(const position::Report& report)
     return hasSafe ? text + app::wrapped(position::aboutSafeAndCommitted(), {}, 2) : text;
 }
 
+QString tableOf(const position::Repairs& repairs)
+{
+    // A Chinese character takes two columns of a terminal.
+    const auto widthOf = [](const QString& text) {
+        return text.size()
+            + std::ranges::count_if(text, [](QChar each) { return each.unicode() >= u'\u2E80'; });
+    };
+    std::map<std::size_t, qsizetype> widths;
+    for (const raft::TextList& row : repairs.table) {
+        for (std::size_t i = 0; i < row.size(); ++i)
+            widths[i] = std::max(widths[i], widthOf(row[i]));
+    }
+    QString text;
+    for (const raft::TextList& row : repairs.table) {
+        text += u"  ";
+        for (std::size_t i = 0; i + 1 < row.size(); ++i)
+            text += QString(row[i]) + QString(widths[i] - widthOf(row[i]) + 2, u' ');
+        text += QString(row.back()) + u'\n';
+    }
+    for (const raft::Text& remark : repairs.remarks)
+        text += app::wrapped(remark, {}, 2);
+    return text;
+}
+
 void printReport(const position::Report& report, const raft::TextList& notes)
 {
     const auto heading = [](const QString& question, const QString& answer) {
@@ -149,6 +202,8 @@ void printReport(const position::Report& report, const raft::TextList& notes)
         text += app::wrapped(note);
     text += heading(position::questionOfOccurrence(), report.occurrence.verdict)
         + app::wrapped(report.occurrence.reason, {}, 2);
+    if (report.repairs)
+        text += heading(position::questionOfRepair(), report.repairs->summary) + tableOf(*report.repairs);
     text += heading(position::questionOfElection(), report.winners);
     if (!report.order.isEmpty())
         text += app::wrapped(report.order, {}, 2);
@@ -189,19 +244,23 @@ app::Usage positionUsage()
         Tr::tr("Tells whether the logs can occur, who can win an election, and what becomes of each entry. "
                "Write the "
                "terms of each log, with / between logs, - for an empty log and ? for an unknown one.\n"
-               "A log may be followed by “term 3”, “vote S2” and “down”. A position can have 9 nodes, 20 "
-               "entries in a "
-               "log, and terms up to 15.\n"
+               "A log may be followed by “term 3”, “vote S2”, “down”, “leader” and “nextIndex 4”. With a "
+               "leader, a table shows how it repairs the other logs. A position can have 9 nodes, 20 entries "
+               "in a log, and 15 different terms.\n"
                "Exit code: 0 = answered, 1 = --scenario has no run to write, 2 = invalid arguments, 3 = the "
                "file cannot be written."),
         {{Tr::tr("Options"),
           {{QStringLiteral("down"), QStringLiteral("NODES"), Tr::tr("These nodes are down, such as S1,S2.")},
+           {QStringLiteral("fast-backtracking"),
+            {},
+            Tr::tr("Let the leader skip a term with each rejection.")},
            {QStringLiteral("scenario"), QStringLiteral("FILE"),
-            Tr::tr("Write the run from empty disks to this file, as a scenario.")},
+            Tr::tr("Write a scenario to this file: the leader's repair, or else the run from empty disks.")},
            {QStringLiteral("json"), {}, Tr::tr("Print one JSON object.")},
            forceOption()}}},
         {QStringLiteral("raftarium-cli position \"1 1 1 / 1 1 2 2 2 / 1 1 3\""),
          QStringLiteral("raftarium-cli position \"1 2 4 / 1 2 / 1 2 / 1 / 1 3\" --down S1 --json"),
+         QStringLiteral("raftarium-cli position \"4 6 6 6 leader / 4 5 5 / ?\" --fast-backtracking"),
          QStringLiteral("raftarium-cli position \"5 6 7 / 5 8 / 5 8\" --scenario how.json")}};
 }
 
@@ -213,7 +272,7 @@ int runPosition(const QStringList& arguments)
     };
     // Logs that begin with an empty one are no option.
     QStringList words = arguments;
-    words.replaceInStrings(QRegularExpression(QStringLiteral("^-(?=[\\s/,;|])")), QStringLiteral(" -"));
+    words.replaceInStrings(QRegularExpression(QStringLiteral("^-(?=[\\s/,;|]|--)")), QStringLiteral(" -"));
     app::CommandLine line(positionUsage());
     const auto read = line.read(words);
     const auto reading = read ? readLogs(line) : read.error();
@@ -226,14 +285,24 @@ int runPosition(const QStringList& arguments)
         files.addOutput(path, FileKind::Scenario);
     if (const int code = files.check(isJson); code != 0)
         return code;
-    const position::Report report = position::reportOn(reading->position);
+    const bool backtracksFast = line.isSet(QStringLiteral("fast-backtracking"));
+    if (backtracksFast && !position::leaderOf(reading->position))
+        return fail(
+            {Tr::tr("--fast-backtracking needs a leader; write “leader” after its log").toStdString()}, 2);
+    const position::Report report = position::reportOn(reading->position, backtracksFast);
     if (isJson)
         app::console::printJson(QJsonDocument(positionJson(report, reading->notes)).toJson().toStdString());
     else
         printReport(report, reading->notes);
     if (path.empty())
         return 0;
-    const auto lesson = raft::scenario::lessonOf({reading->position});
+    using Kind = position::Demonstration::Kind;
+    const auto lesson = raft::scenario::lessonOf({reading->position,
+                                                  !report.hasRepair()  ? Kind::History
+                                                      : backtracksFast ? Kind::FastRepair
+                                                                       : Kind::Repair});
+    if (!lesson && report.occurrence.plan)
+        return fail(lesson.error(), 1);
     if (!lesson)
         return fail(
             {Tr::tr("no scenario was written, because no run leads to these logs as far as Raftarium knows")

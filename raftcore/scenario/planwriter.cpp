@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/scenario/planwriter.h"
 
+#include "raftcore/analysis/position/repair.h"
 #include "raftcore/consensus/ruleset.h"
 #include "raftcore/scenario/clustersetup.h"
 #include "raftcore/trace/filler.h"
@@ -58,10 +59,15 @@ PlanWriter::PlanWriter(position::Position disks, position::LogTree tree)
             disk.log.append(plainEntry(Term(term), disk.log.lastIndex().next()));
         m_logs.push_back(position::lastOf(*disks[i].log));
         m_terms.push_back(*disks[i].term);
-        if (disks[i].isDown)
+        m_isDown[i] = disks[i].isDown;
+        if (disks[i].isDown && position::leaderOf(disks)) // Its leader does not wait.
+            give(cluster::command::KillNode{idOf(i)});
+        else if (disks[i].isDown)
             crash(i);
     }
     m_news.clear();
+    if (const auto leader = position::leaderOf(disks); leader && !disks[*leader].isDown)
+        m_cluster.leader = position::initialLeaderOf(disks);
 }
 
 void PlanWriter::await(const std::string& condition)
@@ -103,11 +109,12 @@ Expectation PlanWriter::hasLog(std::size_t node) const
 void PlanWriter::connect(const Nodes& side)
 {
     std::optional<trace::fault::Partition> wanted;
-    if (side.size() < m_logs.size()) {
-        wanted = {"free", {{}, {}}};
-        for (const std::size_t node : everybody())
-            wanted->groups[std::ranges::count(side, node) > 0 ? 0 : 1].push_back(idOf(node));
-    }
+    std::vector<std::vector<NodeId>> groups(3);
+    for (const std::size_t node : everybody())
+        groups[node == m_keptLeader ? 2 : std::ranges::count(side, node) > 0 ? 0 : 1].push_back(idOf(node));
+    std::erase_if(groups, [](const std::vector<NodeId>& group) { return group.empty(); });
+    if (groups.size() > 1)
+        wanted = {"free", groups};
     if (wanted == m_partition)
         return;
     if (m_partition)
@@ -150,7 +157,7 @@ void PlanWriter::timeOutUntil(std::size_t node, std::uint64_t term)
     restart(everybody());
     connect({node});
     const Text news = m_news;
-    for (; m_terms[node] < term; ++m_terms[node]) {
+    for (; m_terms[node] < term && m_steps.size() <= mostSteps; ++m_terms[node]) {
         give(cluster::command::TimeOutNode{idOf(node)});
         await(std::string(settled));
         if (m_logs.size() == 1) { // Its own vote is a majority.
@@ -167,8 +174,10 @@ void PlanWriter::elect(const position::Round& round)
 {
     restart(everybody());
     timeOutUntil(round.candidate, round.term - 1);
-    const bool areVotesGiven = std::ranges::any_of(
-        m_goal, [&](const position::Node& node) { return node.term == round.term && node.votedFor; });
+    const bool areVotesGiven = std::ranges::any_of(m_goal, [&](const position::Node& node) {
+        return node.term == round.term && node.votedFor
+            && (!node.isLeader || node.votedFor != round.candidate);
+    });
     Nodes asked = areVotesGiven ? round.voters : everybody();
     std::erase_if(asked,
                   [&](std::size_t node) { return m_goal[node].term.value_or(round.term) < round.term; });
@@ -260,6 +269,26 @@ void PlanWriter::replicate(const position::Round& round)
                                 : PositionTr::tr("That has overwritten conflicting entries on %1 (§5.3).")
                                       .arg(namesOf(overwritten)));
     }
+}
+
+void PlanWriter::endRound(const position::Round& round)
+{
+    const position::Node& wanted = m_goal[round.candidate];
+    if (!wanted.isLeader || wanted.isDown || wanted.term != round.term)
+        return crash(round.candidate);
+    m_keptLeader = round.candidate;
+    connect(everybody());
+}
+
+Condition atTime(Time time, std::uint64_t events)
+{
+    return *conditionFromText(R"({"time":")" + std::to_string(time.count()) + R"(us","events":)"
+                              + std::to_string(events) + '}');
+}
+
+void PlanWriter::awaitTime(Time time)
+{
+    m_steps.emplace_back().until = atTime(time);
 }
 
 void PlanWriter::awaitCommit(std::uint64_t index)

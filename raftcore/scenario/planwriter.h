@@ -10,7 +10,7 @@ namespace raft::scenario {
 // hand: elections, appends, partitions and crashes.
 class PlanWriter {
 public:
-    // The run begins with these disks, of which each has a log and a term.
+    // The run begins with these disks, of which each has a log and a term, and with their leader.
     PlanWriter(position::Position disks, position::LogTree tree);
 
     // These shape the elections so that each node ends with the term and vote that the goal gives it, if any.
@@ -21,6 +21,8 @@ public:
     void elect(const position::Round& round);
     void replicate(const position::Round& round); // what its winner appends and sends
     void crash(std::size_t node);
+    void endRound(const position::Round& round); // Its winner crashes, unless it is the goal's leader.
+    void awaitTime(Time time);
     void awaitCommit(std::uint64_t index); // on all nodes
 
     [[nodiscard]] const cluster::LabOptions& cluster() const { return m_cluster; }
@@ -46,7 +48,10 @@ private:
     std::vector<std::uint64_t> m_terms;
     std::vector<bool> m_isDown;
     std::optional<trace::fault::Partition> m_partition;
-    Text m_news; // a crash or restart that the next caption begins with
+    std::optional<std::size_t> m_keptLeader; // It stays cut off, so that it changes no log.
+    Text m_news;                             // a crash or restart that the next caption begins with
 };
+
+Condition atTime(Time time, std::uint64_t events = 0); // and after that many events
 
 } // namespace raft::scenario

@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/scenario/practice.h"
 
+#include "raftcore/analysis/narration/labels.h"
+#include "raftcore/analysis/narration/quiz.h"
 #include "raftcore/analysis/position/notation.h"
 #include "raftcore/analysis/position/report.h"
 #include "raftcore/network/coin.h"
 #include "raftcore/scenario/clustersetup.h"
+#include "raftcore/scenario/planwriter.h"
 #include "raftcore/scenario/positionlesson.h"
 
 #include <algorithm>
+#include <numeric>
 #include <set>
 #include <utility>
 
@@ -31,8 +35,6 @@ constexpr std::size_t longestPracticeLog = 5;
 struct Puzzle {
     position::Report report;
     EntryId entry;
-    std::size_t changedNode = 0; // The first question is about another log for this node.
-    position::Report changed;
 };
 
 class PuzzleDrawer {
@@ -45,7 +47,8 @@ public:
         const auto fate = static_cast<Fate>(below(3));
         const bool isChangePossible = below(2) == 0;
         for (;;) {
-            Puzzle puzzle{position::reportOn(randomPosition()), {}, below(practiceNodes), {}};
+            Puzzle puzzle{position::reportOn(randomPosition()), {}};
+            const std::size_t changedNode = below(practiceNodes);
             const auto entry =
                 std::ranges::find_if(puzzle.report.entries, [&](const position::EntryFate& each) {
                     return each.judgement.fate == fate && misleads(puzzle.report, each);
@@ -54,14 +57,7 @@ public:
                 || puzzle.report.electable().size() == practiceNodes)
                 continue;
             puzzle.entry = entry->entry;
-            Position changed = puzzle.report.position;
-            Terms& log = *changed[puzzle.changedNode].log;
-            log.resize(log.size() - below(std::min<std::size_t>(log.size(), 2)));
-            log.push_back(log.back() + below(practiceTerms + 2 - log.back()));
-            puzzle.changed = position::reportOn(changed);
-            const auto isNew = [&](const position::Node& node) { return node.log != log; };
-            if (puzzle.changed.occurrence.isPossible == isChangePossible
-                && std::ranges::all_of(puzzle.report.position, isNew))
+            if (hasNeighbor(puzzle.report.position, changedNode, isChangePossible))
                 return puzzle;
         }
     }
@@ -72,6 +68,19 @@ public:
     }
 
 private:
+    // Whether one changed entry gives logs that can occur, or cannot. Links and saved runs name their logs by the seed
+    // alone, so no draw may be left out.
+    bool hasNeighbor(const Position& position, std::size_t node, bool isPossible)
+    {
+        Position changed = position;
+        Terms& log = *changed[node].log;
+        log.resize(log.size() - below(std::min<std::size_t>(log.size(), 2)));
+        log.push_back(log.back() + below(practiceTerms + 2 - log.back()));
+        return std::ranges::count(position, log, &position::Node::log) == 0
+            && (position::objectionTo(changed) ? !isPossible
+                                               : isPossible && position::findHistory(changed).plan);
+    }
+
     // Each term continues one of the earlier logs.
     Position randomPosition()
     {
@@ -108,36 +117,33 @@ private:
     std::uint64_t m_seed, m_drawn = 0;
 };
 
-// The right set of winners, and those that common mistakes give.
-std::set<Nodes> guessesOfWinners(const position::Report& report)
+// The right set of winners, and others of the same size: the longest logs, and random nodes.
+std::set<Nodes> guessesOfWinners(const position::Report& report, PuzzleDrawer& drawer)
 {
-    const auto winnersBy = [&](const auto& rank, std::size_t needed) {
-        Nodes winners;
-        for (std::size_t i = 0; i < practiceNodes; ++i) {
-            const auto votes = std::ranges::count_if(report.position, [&](const position::Node& voter) {
-                return rank(*voter.log) <= rank(*report.position[i].log);
-            });
-            if (std::cmp_greater_equal(votes, needed))
-                winners.push_back(i);
-        }
-        return winners;
-    };
-    const std::size_t majority = majorityOf(practiceNodes);
     constexpr std::size_t offered = 4;
-    std::set<Nodes> guesses{report.electable()};
-    for (const Nodes& guess : {winnersBy([](const Terms& log) { return log.size(); }, majority),
-                               winnersBy(position::lastOf, practiceNodes),
-                               winnersBy([](const Terms& log) { return log.back(); }, majority),
-                               winnersBy(position::lastOf, majority - 1), winnersBy(position::lastOf, 1)}) {
-        if (guesses.size() < offered)
-            guesses.insert(guess);
+    const Nodes winners = report.electable();
+    std::set<Nodes> guesses{winners};
+    Nodes nodes(practiceNodes);
+    std::iota(nodes.begin(), nodes.end(), 0);
+    std::ranges::stable_sort(nodes, std::greater(),
+                             [&](std::size_t node) { return report.position[node].log->size(); });
+    while (guesses.size() < offered) {
+        Nodes guess(nodes.begin(), nodes.begin() + std::ssize(winners));
+        std::ranges::sort(guess);
+        guesses.insert(guess);
+        for (std::size_t i = 1; i < nodes.size(); ++i)
+            std::swap(nodes[i], nodes[drawer.below(i + 1)]);
     }
     return guesses;
 }
 
 class PracticeWriter {
 public:
-    PracticeWriter(Scenario& lesson, Puzzle puzzle) : m_lesson(lesson), m_puzzle(std::move(puzzle)) { }
+    PracticeWriter(Scenario& lesson, std::uint64_t seed)
+        : m_lesson(lesson)
+        , m_drawer(seed)
+        , m_puzzle(m_drawer.draw())
+    { }
 
     void write()
     {
@@ -148,11 +154,12 @@ public:
         m_lesson.steps.clear();
         Step step = start.steps.back();
         step.in = {std::string(standard)};
-        for (const Question& question : {askOccurrence(), askWinners(), askFate()}) {
+        for (const Question& question : {askElection(), askWinners(), askFate()}) {
             step.ask = question;
             m_lesson.steps.push_back(step);
             step.until = *conditionFromText(R"({"after":"1ms"})");
         }
+        addRepair();
         m_lesson.steps.insert(m_lesson.steps.end(), m_refutations.begin(), m_refutations.end());
     }
 
@@ -161,7 +168,7 @@ private:
 
     AnswerKey refutedBy(Scenario run, const Text& why)
     {
-        const std::string name = "run-" + std::to_string(m_lesson.variants.size() + 1);
+        const std::string name = "refutation-" + std::to_string(m_lesson.variants.size() + 1);
         for (std::size_t i = 0; i < practiceNodes; ++i)
             run.cluster.disks.try_emplace(
                 position::idOf(i)); // A variant keeps the disks that it does not name.
@@ -176,28 +183,82 @@ private:
         return {why, std::nullopt, name};
     }
 
-    Question askOccurrence()
+    // Every argument about whether logs can occur begins with this.
+    [[nodiscard]] Question askElection() const
     {
-        const position::Occurrence& occurrence = m_puzzle.changed.occurrence;
-        const Text name = position::nameOf(m_puzzle.changedNode);
-        TextList terms;
-        for (const std::uint64_t term : *m_puzzle.changed.position[m_puzzle.changedNode].log)
-            terms.emplace_back(std::to_string(term));
-        const Text log = Text::join(terms, ",\xC2\xA0"); // A line does not break there.
-        Question question{{},
-                          PositionTr::tr("Suppose that the entries of %1 had the terms %2 instead. Can these "
-                                         "logs occur, with any current terms?")
-                              .arg(name, log),
-                          {PositionTr::tr("Yes"), PositionTr::tr("No")},
-                          *occurrence.isPossible ? 0U : 1U,
-                          occurrence.reason,
-                          {{}, {}}};
-        if (*occurrence.isPossible)
-            question.keys[1] = refutedBy(*lessonOf({m_puzzle.changed.position}),
-                                         PositionTr::tr("This run gives %1 the terms %2.").arg(name, log));
-        else
-            question.keys[0].why = occurrence.reason;
+        const std::size_t node = m_puzzle.report.candidacies.front().node;
+        const Terms& log = *logs()[node].log;
+        const auto before = static_cast<std::size_t>(std::ranges::find(log, log.back()) - log.begin());
+        Question question{
+            {},
+            PositionTr::tr("How many entries did the leader of term %1 have when it was elected?")
+                .arg(log.back()),
+            {},
+            before,
+            PositionTr::tr("The entries of term %1 begin at index %2, as %3 shows, and a leader only appends "
+                           "to its log (§5.3).")
+                .arg(log.back(), before + 1, position::nameOf(node))};
+        for (std::size_t count = 0; count <= longestPracticeLog; ++count)
+            question.answers.push_back(std::to_string(count));
         return question;
+    }
+
+    // One question about each kind of decision that the nodes take in this run.
+    std::vector<ui::quiz::StepQuestion> chooseQuestions(const std::shared_ptr<trace::TraceStore>& run,
+                                                        const index::RunIndex& index)
+    {
+        using ui::quiz::Kind;
+        trace::History history(run);
+        ui::quiz::Quiz quiz;
+        std::map<Kind::Decision, std::map<Kind, ui::quiz::StepQuestion>> found;
+        for (std::uint64_t n = 0; const auto* question = quiz.ask(n, run->size(), history, index);
+             n = question->event)
+            found[question->kind.decision].emplace(question->kind, *question);
+        std::vector<ui::quiz::StepQuestion> chosen;
+        chosen.reserve(found.size());
+        for (const auto& [decision, byKind] : found)
+            chosen.push_back(
+                std::next(byKind.begin(), static_cast<std::ptrdiff_t>(m_drawer.below(byKind.size())))
+                    ->second);
+        return chosen;
+    }
+
+    // The weakest node that can win gets both kinds of votes, and has the most to repair.
+    void addRepair()
+    {
+        using namespace std::chrono_literals;
+        constexpr Time electionAt = 10ms, writeAt = 190ms, end = 225ms; // The longest repair fits in between.
+        const auto& ranked = m_puzzle.report.candidacies;
+        const std::size_t leader = ranked[m_puzzle.report.electable().size() - 1].node;
+        const NodeId id = position::idOf(leader);
+        std::map<std::pair<Time, std::uint64_t>, Step> steps; // by the time and the event that each waits for
+        steps[{electionAt, 0}].commands = {cluster::command::TimeOutNode{id}};
+        steps[{writeAt, 0}].commands = {cluster::command::AppendCommand{id, "you", {"set x 1"}, {}, {}}};
+        steps[{end, 0}].caption =
+            PositionTr::tr("%1 has won, repaired the other logs, and committed a new entry.")
+                .arg(position::nameOf(leader));
+
+        cluster::Lab lab(m_lesson.cluster);
+        for (const auto& [at, step] : steps) {
+            lab.runUntil(at.first);
+            for (const cluster::Command& command : step.commands)
+                (void)lab.give(command);
+        }
+        const index::RunIndex index = ui::indexOf(*lab.trace());
+        for (const ui::quiz::StepQuestion& question : chooseQuestions(lab.trace(), index)) {
+            Step& step = steps[{index.events().timeOf(question.event) - 1us, question.event - 1}];
+            step.caption = question.situation;
+            step.why = question.facts;
+            step.highlight = {question.node};
+            step.ask = {{}, question.text, {}, question.right, question.checks};
+            for (const ui::quiz::Answer& answer : question.answers)
+                step.ask->answers.push_back(answer.text);
+        }
+        for (auto& [at, step] : steps) {
+            step.in = {std::string(standard)};
+            step.until = atTime(at.first, at.second);
+            m_lesson.steps.push_back(std::move(step));
+        }
     }
 
     [[nodiscard]] Text candidacyWords(std::size_t node) const
@@ -209,7 +270,7 @@ private:
     {
         const Nodes winners = m_puzzle.report.electable();
         Question question{{}, position::questionOfElection(), {}, 0, m_puzzle.report.order};
-        for (const Nodes& guess : guessesOfWinners(m_puzzle.report)) {
+        for (const Nodes& guess : guessesOfWinners(m_puzzle.report, m_drawer)) {
             Nodes misjudged;
             std::ranges::set_symmetric_difference(guess, winners, std::back_inserter(misjudged));
             if (misjudged.empty())
@@ -260,6 +321,7 @@ private:
     }
 
     Scenario& m_lesson;
+    PuzzleDrawer m_drawer;
     Puzzle m_puzzle;
     std::vector<Step> m_refutations;
 };
@@ -270,7 +332,7 @@ Scenario drawPractice(Scenario lesson, std::uint64_t seed)
 {
     lesson.isPractice = true;
     lesson.cluster.seed = seed;
-    PracticeWriter(lesson, PuzzleDrawer(seed).draw()).write();
+    PracticeWriter(lesson, seed).write();
     return lesson;
 }
 

@@ -224,6 +224,7 @@ const COMMANDS = {
     ...player.verbs.size > 0 ? [button(`${labels.command}…`, () => askForCommand(player))] : [],
     ...player.menuItems({}),
     ...player.allows("rule") ? [button(`${labels.rules}…`, () => askForRules(player))] : [],
+    player.quiz.menuItem(),
     player.fatesSwitch(),
     button(labels.open, () => byId("file").click()),
     ...player.exercise ? [] : [button(labels.newCluster, () => askForCluster(player.ask("words").ruleSets)),

@@ -10,7 +10,7 @@
  * Any reply can be `{error}`.
  *
  *     words                                            the page's labels, the rule sets, and examples of logs
- *     position {logs}                                  the answers about a position
+ *     position {logs, fast}                            the answers about a position
  *     demonstration {logs, show, index, term}          the file of a lesson that shows one of them
  *     identify {file}                                  a dropped file's scenario, and a submission's student
  *     relate {files, attempts}                         which submissions belong to each exercise
@@ -21,6 +21,7 @@
  *     undo
  *     menu, forms, why {question}, fates, logs, goal   these ask about it
  *     decision {packet}, link, save, handIn {student, answers}
+ *     question {until}, answer {answer}, endQuiz       Ask me; the last two return the tally
  */
 class Engine {
   /** @param {WebAssembly.Exports} exports */

@@ -328,6 +328,7 @@ const KEYS = {
   "Escape": shown => shown.select(byId("menu").hidden ? {} : shown.selected, null),
   ...Object.fromEntries([..."123456789"].map((key, i) => [key, (/** @type {Player} */ shown) =>
     shown.selectElement(document.querySelectorAll(".node")[i] || null)])),
+  q: shown => engine && shown.quiz.toggle(),
   ...Object.fromEntries(Object.entries({a: "append", l: "killLeader", p: "partition", h: "heal", z: "undo", w: "why"})
     .map(([key, id]) => [key, (/** @type {Player} */ shown) =>
       !byId(id).closest("[hidden]") && ACTIONS[id](shown)])),

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // The playhead of one run, and what is shown for it.
-/* global COMMANDS, Narration, Picture, button, byId, countWhile, decisionParts, drawAnswer, drawInspector, drawMarks,
-   drawPanels, engine, extend, filled, go, hideMenu, html, kept, labels, linkToVariant, notify, questionParts,
-   remember, rowAt, seconds, sequelOf, showMenu, visit */
+/* global COMMANDS, Narration, Picture, Quiz, button, byId, countWhile, decisionParts, drawAnswer, drawInspector,
+   drawMarks, drawPanels, engine, extend, filled, go, hideMenu, html, kept, labels, linkToVariant, notify,
+   questionParts, remember, rowAt, seconds, sequelOf, showMenu, visit */
 /* exported Player */
 "use strict";
 
@@ -56,6 +56,7 @@ class Player {
     this.picks = this.captions.map(() => []);
     /** @type {ExercisePanel | undefined} */
     this.exercise = undefined;
+    this.quiz = new Quiz(this);
     /** @type {Set<string>} */
     this.verbs = new Set(engine ? this.ask("forms").forms.map((/** @type {Form} */ form) => form.verb) : []);
   }
@@ -237,6 +238,7 @@ class Player {
     const from = this.steppedFrom || {frame: this.frame, time: this.time, step: this.step};
     const isDue = () => !steps[place] && this.isLive && this.ask("next").time >= 0;
     while (direction > 0 && isDue() && this.advance(this.ask("next").time));
+    if (direction > 0 && steps[place] && this.quiz.stopsOnWayTo(steps[place][0])) return;
     const returns = place >= -1 && place < steps.length && steps[place] === this.stepAt(from.frame);
     if (returns) Object.assign(this, from);
     else if (steps[place]) this.seekFrame(steps[place][0]);
@@ -260,6 +262,8 @@ class Player {
       const stop = this.captions[target];
       before = now;
       const goesOn = time <= this.film.end || (this.isLive && this.advance(time));
+      const frame = countWhile(this.film.times, each => each <= time) - 1;
+      if (this.quiz.stopsOnWayTo(stop ? Math.min(frame, this.frameOf(stop.event)) : frame)) return;
       if (stop && time >= stop.time) this.seekStep(target);
       else this.seek(time);
       if (stop ? time >= stop.time : !goesOn) return this.pause();
@@ -335,6 +339,7 @@ class Player {
   }
 
   next() {
+    if (this.quiz.question) return this.quiz.next();
     if (!this.lesson || this.exercise) return this.takeStep(1);
     if (this.isLive) return this.returnToLesson();
     if (this.hidesAnswer() && !this.isTurning) return this.pick(-1);
@@ -345,6 +350,7 @@ class Player {
   turn() {
     if (this.isAtLastStep()) return;
     if (this.isTurning || matchMedia("(prefers-reduced-motion: reduce)").matches) {
+      if (this.quiz.stopsOnWayTo(this.frameOf(this.captions[this.step + 1].event))) return;
       this.seekStep(this.step + 1);
       return this.pause();
     }
@@ -366,7 +372,9 @@ class Player {
       if (legs.length === 0) return this.turn();
       const [event, time, travel, , isTold] = legs[0];
       this.time = elapsed < travel ? from + (time - from) * elapsed / travel : time;
-      this.frame = Math.min(countWhile(this.film.times, each => each <= this.time) - 1, this.frameOf(event));
+      const frame = Math.min(countWhile(this.film.times, each => each <= this.time) - 1, this.frameOf(event));
+      if (this.quiz.stopsOnWayTo(frame)) return;
+      this.frame = frame;
       if (isTold && elapsed >= travel && this.told !== this.stepAt(this.frame)) {
         this.told = this.stepAt(this.frame);
         // On a phone, long logs reach below the screen, and an AppendEntries is shown in them.
@@ -456,6 +464,7 @@ class Player {
   }
 
   drawStory() {
+    if (this.quiz.draw()) return;
     const {story, step, captions, lesson, exercise} = this;
     const caption = captions[step];
     const isOwn = this.isLive && !exercise;
@@ -531,6 +540,7 @@ class Player {
   draw(isForced = false) {
     const {film, frame, time, step, drawn, captions} = this;
     const caption = captions[step];
+    if (this.quiz.followPlayhead()) drawn.step = -2;
     // On the way to a caption, the picture already has the parts that it will talk about.
     const {show} = !this.exercise && ((!caption || time > caption.time) && captions[step + 1] || caption) ||
       {show: undefined};
@@ -538,9 +548,10 @@ class Player {
     const actor = told && film.nodes[told[3]];
     /** @type {View} */
     const view = {film, frame, time, selected: this.selected, step: told,
-      highlight: actor ? [actor.name] : caption && !this.told ? caption.highlight : [],
+      highlight: this.quiz.question ? [this.quiz.question.node]
+        : actor ? [actor.name] : caption && !this.told ? caption.highlight : [],
       speed: this.isTurning ? film.style.fastestSlowMotion : this.animation ? Number(speedBox.value) : 0,
-      isAsking: !this.exercise && Boolean(this.hidesAnswer()),
+      isAsking: this.quiz.isOpen() || (!this.exercise && Boolean(this.hidesAnswer())),
       shows: part => show ? show.includes(part) : part !== "values" || this.isLive || Boolean(this.story.showsValues)};
     const sentences = countWhile(film.sentences, row => row[0] <= frame);
     const hasChanged = isForced || step !== drawn.step || frame !== drawn.frame;

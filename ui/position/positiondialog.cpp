@@ -25,6 +25,8 @@ public:
     AnswerView(const char* name, ThemeManager& themes, QWidget* parent) : TextView(themes, parent)
     {
         setObjectName(QLatin1String(name));
+        setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored); // The grid gets its room first.
+        setMinimumHeight(static_cast<int>(themes.theme().scaled(120)));
     }
 
     void begin(const QString& question, const QString& verdict)
@@ -49,6 +51,18 @@ public:
         setLines(m_shown);
         setAccessibleDescription(allText());
     }
+    // Beside the table of a repair, there is room for only one view, so it shows the answers of the hidden ones too.
+    void finishBetween(const AnswerView& before, const AnswerView& after)
+    {
+        if (before.isHidden()) {
+            m_shown.insert(m_shown.begin(), before.m_shown.begin(), before.m_shown.end());
+            m_shown.insert(m_shown.end(), after.m_shown.begin(), after.m_shown.end());
+            for (Line& line : std::span(m_shown).subspan(1))
+                line.gap = line.font == FontRole::Heading ? 12 : line.gap;
+        }
+        finish();
+    }
+
     void activate(int item) override
     {
         if (item >= 0 && item < itemCount())
@@ -79,6 +93,9 @@ PositionDialog::PositionDialog(const QString& text, const raft::Result<std::stri
     , m_occurrence(new AnswerView("occurrence", themes, this))
     , m_election(new AnswerView("election", themes, this))
     , m_fate(new AnswerView("fate", themes, this))
+    , m_repair(new RepairView(themes, this))
+    , m_offers(new QHBoxLayout)
+
 {
     m_text->setTabChangesFocus(true);
     m_text->setFont(themes.theme().font(FontRole::Mono));
@@ -87,18 +104,21 @@ PositionDialog::PositionDialog(const QString& text, const raft::Result<std::stri
     m_note->setWordWrap(true);
     m_note->setFont(themes.theme().font(FontRole::Small));
     auto* answers = new QHBoxLayout;
+    answers->addWidget(m_repair, 8);
     answers->addWidget(m_occurrence, 3);
     answers->addWidget(m_election, 4);
     answers->addWidget(m_fate, 4);
+    m_offers->addWidget(m_note, 1);
     auto* layout = new QVBoxLayout(this);
     layout->addLayout(makeSources(onScreen));
-    layout->addWidget(m_note);
+    layout->addLayout(m_offers);
     layout->addWidget(m_grid);
     layout->addLayout(makeGridButtons());
     layout->addLayout(answers, 1);
     layout->addWidget(makeDialogButtons());
     connect(m_text, &QPlainTextEdit::textChanged, this, &PositionDialog::readText);
-    connect(&m_model, &PositionModel::edited, this, &PositionDialog::writeText);
+    connect(&m_model, &PositionModel::edited, this, [this] { writeText(m_model.position()); });
+    connect(m_repair, &RepairView::switched, this, &PositionDialog::ask);
     connect(m_grid->selectionModel(), &QItemSelectionModel::currentChanged, this, &PositionDialog::showFate);
     connect(m_grid, &PositionGrid::pasteWanted, this, [this] {
         m_text->selectAll();
@@ -106,7 +126,7 @@ PositionDialog::PositionDialog(const QString& text, const raft::Result<std::stri
     });
     connect(m_grid, &PositionGrid::undoWanted, m_text, &QPlainTextEdit::undo);
     connect(m_grid, &PositionGrid::redoWanted, m_text, &QPlainTextEdit::redo);
-    takeRoom({1000, 720}, themes.theme());
+    takeRoom({1000, 800}, themes.theme());
     say([this] {
         setWindowTitle(tr("New from logs"));
         m_text->setAccessibleName(tr("Logs as text"));
@@ -185,13 +205,21 @@ QWidget* PositionDialog::makeDialogButtons()
                                   [skips] { return skips ? tr("Skip to its end") : tr("Play the run"); });
         button->setAutoDefault(false);
         if (!skips)
-            setKind(button, "primary");
+            m_playRun = button;
         connect(button, &QPushButton::clicked, this, [this, skips] {
             m_skipsToEnd = skips;
             choose(Demonstration::Kind::History);
         });
         m_buttons.emplace_back(button, [this] { return m_report && m_report->occurrence.plan; });
     }
+    m_playRepair =
+        say(box->addButton(QString(), QDialogButtonBox::ActionRole), [] { return tr("Play the repair"); });
+    m_playRepair->setAutoDefault(false);
+    m_playRepair->hide();
+    setKind(m_playRepair, "primary");
+    connect(m_playRepair, &QPushButton::clicked, this, [this] {
+        choose(m_repair->backtracksFast() ? Demonstration::Kind::FastRepair : Demonstration::Kind::Repair);
+    });
     return box;
 }
 
@@ -216,6 +244,7 @@ void PositionDialog::readText()
                                                : reading->notes.empty() ? ColorRole::TextMuted
                                                                         : ColorRole::Text));
     m_note->setPalette(colors);
+    showOffers(reading ? reading->offers : std::vector<raft::position::Reading::Offer>());
     if (!reading) {
         m_note->setText(tr("%1.", "a clause as a sentence")
                             .arg(QString(raft::Text(reading.error().message).capitalized())));
@@ -231,19 +260,37 @@ void PositionDialog::readText()
     ask();
 }
 
-void PositionDialog::writeText()
+void PositionDialog::showOffers(const std::vector<raft::position::Reading::Offer>& offers)
+{
+    while (const std::unique_ptr<QLayoutItem> item{m_offers->takeAt(1)}) {
+        item->widget()->hide();
+        item->widget()->deleteLater(); // Its click may be what led here.
+    }
+    for (const raft::position::Reading::Offer& offer : offers) {
+        auto* button = new QPushButton(QString(offer.title), this);
+        button->setAutoDefault(false);
+        connect(button, &QPushButton::clicked, this,
+                [this, position = offer.position] { writeText(position); });
+        m_offers->addWidget(button);
+        setTabOrder(m_grid->previousInFocusChain(), button);
+    }
+}
+
+void PositionDialog::writeText(const raft::position::Position& position)
 {
     QTextCursor all(m_text->document());
     all.select(QTextCursor::Document);
-    all.insertText(QString::fromStdString(raft::position::toText(m_model.position()))); // This asks again.
+    all.insertText(QString::fromStdString(raft::position::toText(position))); // This asks again.
 }
 
 void PositionDialog::ask()
 {
     m_search.abandon();
-    m_search.start([this, position = m_model.position()](const raft::Job::Context&) {
+    m_search.start([this, position = m_model.position(),
+                    isFast = m_repair->backtracksFast()](const raft::Job::Context&) {
         return [this,
-                report = std::make_shared<const raft::position::Report>(raft::position::reportOn(position))] {
+                report = std::make_shared<const raft::position::Report>(
+                    raft::position::reportOn(position, isFast))] {
             m_report = report;
             showAnswers();
         };
@@ -253,6 +300,14 @@ void PositionDialog::ask()
 void PositionDialog::showAnswers()
 {
     m_model.setReport(m_report);
+    const bool hasLeader = m_report && m_report->repairs;
+    if (hasLeader)
+        m_repair->setRepairs(*m_report->repairs);
+    m_repair->setVisible(hasLeader);
+    m_occurrence->setHidden(hasLeader);
+    m_election->setHidden(hasLeader);
+    m_playRepair->setVisible(hasLeader && m_report->hasRepair());
+    setKind(m_playRun, m_playRepair->isHidden() ? "primary" : "");
     m_occurrence->begin(raft::position::questionOfOccurrence(), m_report ? m_report->occurrence.verdict : "");
     m_election->begin(raft::position::questionOfElection(), m_report ? m_report->winners : "");
     if (m_report) {
@@ -286,7 +341,7 @@ void PositionDialog::showFate()
         told = m_report->mostTelling();
     if (told == nullptr || told->argument == m_report->fates) { // No entry is judged.
         m_fate->begin(tr("What becomes of an entry?"), m_report ? m_report->fates : "");
-        return m_fate->finish();
+        return m_fate->finishBetween(*m_occurrence, *m_election);
     }
     m_fate->begin(raft::position::questionOfFate(told->entry), raft::position::titleOf(told->judgement.fate));
     m_fate->add({told->argument});
@@ -309,7 +364,7 @@ void PositionDialog::showFate()
         {tr("%1 The marks are ✓ for safe, ? for open and ✕ for doomed. Click an entry to ask about it.")
              .arg(QString(m_report->fates)),
          FontRole::Small, ColorRole::TextMuted, 8});
-    m_fate->finish();
+    m_fate->finishBetween(*m_occurrence, *m_election);
 }
 
 void PositionDialog::refreshButtons()

@@ -6,14 +6,16 @@
 #include "raftcore/analysis/position/notation.h"
 #include "raftcore/jobs/job.h"
 #include "ui/position/positiongrid.h"
+#include "ui/position/repairview.h"
 
+class QBoxLayout;
 class QLabel;
 class QPlainTextEdit;
 class QPushButton;
 
 namespace ui {
 
-// File › New from logs: the user sets up a position, as text or in a grid, and the three answers follow each edit.
+// File › New from logs: the user sets up a position, as text or in a grid, and the answers follow each edit.
 // It is accepted when the user wants to see a run.
 class PositionDialog : public SpokenDialog {
     Q_OBJECT
@@ -37,7 +39,8 @@ private:
     QLayout* makeGridButtons();
     QWidget* makeDialogButtons();
     void readText();
-    void writeText();
+    void writeText(const raft::position::Position& position);
+    void showOffers(const std::vector<raft::position::Reading::Offer>& offers);
     void ask();
     void showAnswers();
     void showFate();
@@ -50,6 +53,9 @@ private:
     QLabel* m_note;
     PositionGrid* m_grid;
     AnswerView *m_occurrence, *m_election, *m_fate;
+    RepairView* m_repair;
+    QBoxLayout* m_offers;
+    QPushButton *m_playRun = nullptr, *m_playRepair = nullptr;
     std::vector<std::pair<QPushButton*, std::function<bool()>>> m_buttons; // and when each is enabled
     std::shared_ptr<const raft::position::Report> m_report; // null while the text cannot be read
     raft::position::Demonstration m_wanted;

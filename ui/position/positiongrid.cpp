@@ -30,7 +30,7 @@ public:
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& cell) const override
     {
-        if (cell.column() == PositionModel::Down)
+        if (PositionModel::isBox(cell))
             return QStyledItemDelegate::paint(painter, option, cell);
         const Theme& theme = m_themes.theme();
         const double corner = theme.size(SizeRole::RadiusSmall);
@@ -65,7 +65,8 @@ public:
                           const QModelIndex& cell) const override
     {
         auto* box = new QComboBox(parent);
-        box->addItems(cell.data(PositionModel::choicesRole).toStringList());
+        for (const int choice : m_model.choicesAt(cell))
+            box->addItem(m_model.textOf(cell, choice), choice);
         box->setMaxVisibleItems(box->count());
         connect(box, &QComboBox::activated, this, [self = const_cast<CellDelegate*>(this), box] {
             Q_EMIT self->commitData(box);
@@ -81,11 +82,12 @@ public:
     }
     void setEditorData(QWidget* editor, const QModelIndex& cell) const override
     {
-        static_cast<QComboBox*>(editor)->setCurrentIndex(cell.data(Qt::EditRole).toInt());
+        auto* box = static_cast<QComboBox*>(editor);
+        box->setCurrentIndex(box->findData(cell.data(Qt::EditRole)));
     }
     void setModelData(QWidget* editor, QAbstractItemModel* model, const QModelIndex& cell) const override
     {
-        model->setData(cell, static_cast<QComboBox*>(editor)->currentIndex());
+        model->setData(cell, static_cast<QComboBox*>(editor)->currentData());
     }
 
 private:
@@ -117,9 +119,16 @@ PositionGrid::PositionGrid(PositionModel& model, ThemeManager& themes, QWidget* 
     }
     for (int column = 0; column < PositionModel::FirstEntry; ++column)
         horizontalHeader()->setSectionResizeMode(column, QHeaderView::ResizeToContents);
-    connect(&model, &PositionModel::dataChanged, this, &QWidget::updateGeometry);
+    connect(&model, &PositionModel::dataChanged, this, [this, side] {
+        setColumnHidden(PositionModel::NextIndex, position::maxNextIndex(m_model.position()) == 0);
+        const auto digits =
+            static_cast<int>(QString::number(position::highestTermOf(m_model.position())).size());
+        for (int column = PositionModel::FirstEntry; column < m_model.columnCount(); ++column)
+            setColumnWidth(column, side * std::max(4, digits + 2) / 4);
+        updateGeometry();
+    });
     connect(this, &QTableView::clicked, this, [this](const QModelIndex& cell) {
-        if (cell.column() == PositionModel::Term || cell.column() == PositionModel::Vote)
+        if (!PositionModel::isBox(cell) && cell.column() < PositionModel::FirstEntry)
             edit(cell);
         else if (cell == m_model.endOf(cell.row()))
             editNode([](position::Node& node) {
@@ -195,7 +204,7 @@ void PositionGrid::removeNode()
 void PositionGrid::type(int term)
 {
     const QModelIndex cell = currentIndex();
-    if (cell.column() == PositionModel::Term
+    if (cell.column() == PositionModel::Term || cell.column() == PositionModel::NextIndex
         || (cell.column() == PositionModel::Vote && term <= m_model.rowCount()))
         m_model.setData(cell, cell.column() == PositionModel::Term ? term + 1 : term, Qt::EditRole);
     if (cell.column() < PositionModel::FirstEntry || term == 0)
@@ -239,7 +248,7 @@ void PositionGrid::keyPressEvent(QKeyEvent* event)
         setCurrentIndex(cell.siblingAtColumn(column));
         removeEntry();
         setCurrentIndex(cell.siblingAtColumn(column));
-    } else if (key != Qt::Key_Space || cell.column() == PositionModel::Down) {
+    } else if (key != Qt::Key_Space || PositionModel::isBox(cell)) {
         QTableView::keyPressEvent(event);
     }
 }

@@ -2,6 +2,7 @@
 #include "ui/position/positionmodel.h"
 
 #include <algorithm>
+#include <numeric>
 
 namespace ui {
 
@@ -41,6 +42,10 @@ void PositionModel::edit(const std::function<void(position::Position&)>& change)
             node.log->pop_back();
         if (!node.term || node.votedFor >= changed.size())
             node.votedFor.reset();
+    }
+    for (position::Node& node : changed) {
+        if (node.nextIndex > position::maxNextIndex(changed))
+            node.nextIndex.reset();
     }
     if (changed == m_position || !position::isWithinLimits(changed))
         return;
@@ -89,7 +94,7 @@ bool PositionModel::isObjectedTo(const QModelIndex& cell) const
 {
     const position::Cell wanted{static_cast<std::size_t>(cell.row()),
                                 cell.column() < FirstEntry ? 0 : placeInLog(cell) + 1};
-    return report() != nullptr && cell.column() != Down
+    return report() != nullptr && !isBox(cell) && cell.column() != NextIndex
         && std::ranges::count(report()->occurrence.cells, wanted) > 0;
 }
 
@@ -103,15 +108,32 @@ int PositionModel::columnCount(const QModelIndex& parent) const
     return parent.isValid() ? 0 : FirstEntry + static_cast<int>(position::maxEntries);
 }
 
-QStringList PositionModel::choicesAt(const QModelIndex& cell) const
+std::vector<int> PositionModel::choicesAt(const QModelIndex& cell) const
 {
-    QStringList choices{cell.column() < FirstEntry ? tr("any", "term or vote") : QStringLiteral("–")};
-    for (std::size_t node = 0; cell.column() == Vote && node < m_position.size(); ++node)
-        choices << position::nameOf(node);
-    for (std::uint64_t term = cell.column() == Term ? 0 : 1;
-         cell.column() != Vote && term <= position::maxTerm; ++term)
-        choices << QString::number(term);
+    if (cell.column() == Vote || cell.column() == NextIndex) {
+        std::vector<int> choices(
+            1 + (cell.column() == Vote ? m_position.size() : position::maxNextIndex(m_position)));
+        std::iota(choices.begin(), choices.end(), 0);
+        return choices;
+    }
+    std::vector<int> choices = cell.column() == Term ? std::vector{0, 1} : std::vector{0};
+    for (const std::uint64_t term : position::termsToOffer(m_position))
+        choices.push_back(static_cast<int>(term) + (cell.column() == Term ? 1 : 0));
     return choices;
+}
+
+QString PositionModel::textOf(const QModelIndex& cell, int choice) const
+{
+    if (choice != 0)
+        return cell.column() == Vote ? QString(position::nameOf(static_cast<std::size_t>(choice - 1)))
+                                     : QString::number(choice - (cell.column() == Term ? 1 : 0));
+    const auto row = static_cast<std::size_t>(cell.row());
+    const bool isImplied = choiceAt(cell) == 0 && report() != nullptr && report()->repairs;
+    if (isImplied && cell.column() == Term)
+        return QStringLiteral("(%1)").arg(*report()->completed[row].term);
+    if (isImplied && cell.column() == NextIndex)
+        return QStringLiteral("(%1)").arg(position::initialLeaderOf(m_position).nextIndex[row].value());
+    return cell.column() < NextIndex ? tr("any", "term or vote") : QStringLiteral("–");
 }
 
 int PositionModel::choiceAt(const QModelIndex& cell) const
@@ -121,20 +143,22 @@ int PositionModel::choiceAt(const QModelIndex& cell) const
         return node.term ? static_cast<int>(*node.term) + 1 : 0;
     if (cell.column() == Vote)
         return node.votedFor ? static_cast<int>(*node.votedFor) + 1 : 0;
+    if (cell.column() == NextIndex)
+        return static_cast<int>(node.nextIndex.value_or(0));
     return static_cast<int>(entryAt(cell).value_or(position::EntryId()).term);
 }
 
 QVariant PositionModel::data(const QModelIndex& cell, int role) const
 {
-    if (cell.column() == Down)
-        return role == Qt::CheckStateRole ? QVariant(nodeAt(cell).isDown ? Qt::Checked : Qt::Unchecked)
-                                          : QVariant();
+    if (isBox(cell)) {
+        const bool isChecked = cell.column() == Down ? nodeAt(cell).isDown : nodeAt(cell).isLeader;
+        return role == Qt::CheckStateRole ? QVariant(isChecked ? Qt::Checked : Qt::Unchecked) : QVariant();
+    }
     if (role == Qt::EditRole)
         return choiceAt(cell);
-    if (role == choicesRole)
-        return choicesAt(cell);
+
     if (role == Qt::DisplayRole && (cell.column() < FirstEntry || entryAt(cell)))
-        return choicesAt(cell).value(choiceAt(cell));
+        return textOf(cell, choiceAt(cell));
     if (role == Qt::DisplayRole && cell == endOf(cell.row()))
         return nodeAt(cell).log ? QStringLiteral("+") : QStringLiteral("?");
     if ((role == Qt::ToolTipRole || role == Qt::AccessibleDescriptionRole)
@@ -151,14 +175,13 @@ QVariant PositionModel::headerData(int section, Qt::Orientation orientation, int
         return {};
     if (orientation == Qt::Vertical)
         return QString(position::nameOf(static_cast<std::size_t>(section)));
-    return QStringList{tr("Down"), tr("Term"), tr("Vote")}.value(section,
-                                                                 QString::number(section - FirstEntry + 1));
+    return QStringList{tr("Leader"), tr("Down"), tr("Term"), tr("Vote"), QStringLiteral("nextIndex")}.value(
+        section, QString::number(section - FirstEntry + 1));
 }
 
 Qt::ItemFlags PositionModel::flags(const QModelIndex& cell) const
 {
-    return QAbstractTableModel::flags(cell)
-        | (cell.column() == Down ? Qt::ItemIsUserCheckable : Qt::ItemIsEditable);
+    return QAbstractTableModel::flags(cell) | (isBox(cell) ? Qt::ItemIsUserCheckable : Qt::ItemIsEditable);
 }
 
 bool PositionModel::setData(const QModelIndex& cell, const QVariant& value, int /*role*/)
@@ -168,6 +191,11 @@ bool PositionModel::setData(const QModelIndex& cell, const QVariant& value, int 
         position::Node& node = nodes.at(static_cast<std::size_t>(cell.row()));
         if (cell.column() == Down) {
             node.isDown = choice != 0;
+        } else if (cell.column() == Leader) {
+            for (position::Node& each : nodes)
+                each.isLeader = &each == &node ? choice != 0 : each.isLeader && choice == 0;
+        } else if (cell.column() == NextIndex) {
+            node.nextIndex = choice == 0 ? std::nullopt : std::optional<std::uint64_t>(choice);
         } else if (cell.column() == Term) {
             node.term = choice == 0 ? std::nullopt : std::optional<std::uint64_t>(choice - 1);
         } else if (cell.column() == Vote) {

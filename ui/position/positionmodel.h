@@ -12,10 +12,7 @@ class PositionModel : public QAbstractTableModel {
     Q_OBJECT
 
 public:
-    enum Column : std::uint8_t { Down, Term, Vote, FirstEntry };
-    // In the edit role, a cell is a place in this list of texts.
-    static constexpr int choicesRole = Qt::UserRole;
-
+    enum Column : std::uint8_t { Leader, Down, Term, Vote, NextIndex, FirstEntry };
     using QAbstractTableModel::QAbstractTableModel;
 
     [[nodiscard]] const raft::position::Position& position() const { return m_position; }
@@ -28,6 +25,11 @@ public:
     [[nodiscard]] QModelIndex endOf(int row) const; // the cell after the node's last entry
     [[nodiscard]] raft::position::Fate fateAt(const QModelIndex& cell) const;
     [[nodiscard]] bool isObjectedTo(const QModelIndex& cell) const;
+
+    // In the edit role, a cell is a number. 0 leaves it open, and a node's term and vote are one higher than they are.
+    [[nodiscard]] std::vector<int> choicesAt(const QModelIndex& cell) const;
+    [[nodiscard]] QString textOf(const QModelIndex& cell, int choice) const;
+    static bool isBox(const QModelIndex& cell) { return cell.column() == Leader || cell.column() == Down; }
 
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
     [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override;
@@ -42,7 +44,7 @@ Q_SIGNALS:
 private:
     [[nodiscard]] const raft::position::Node& nodeAt(const QModelIndex& cell) const;
     [[nodiscard]] const raft::position::Report* report() const;
-    [[nodiscard]] QStringList choicesAt(const QModelIndex& cell) const;
+
     [[nodiscard]] int choiceAt(const QModelIndex& cell) const;
 
     raft::position::Position m_position;

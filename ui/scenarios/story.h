@@ -50,6 +50,7 @@ struct Story {
     QStringList failures;   // what did not, in words
     QString moral{};        // shown at the end
     bool isGuided = false;  // it introduces the picture part by part
+    bool isOneQuestion = false; // of Ask me; it has no other captions to go to
 };
 
 // The last caption at or before event n; −1 = none yet.

@@ -347,7 +347,10 @@ void StoryPanel::tell()
     const bool isOpen = hasOpenQuestion();
     const bool leaves = isStory && isLast && !isOpen;
     m_previous->setEnabled(!isStory || m_hasPrevious || m_position.caption >= (m_story.isGuided ? 1 : 0));
-    m_stops->setVisible(isStory && !m_story.isGuided);
+    m_stops->setVisible(isStory && !m_story.isGuided && !m_story.isOneQuestion);
+    m_play->setVisible(!m_story.isOneQuestion);
+    m_close->setToolTip(m_story.isOneQuestion ? tr("Stop asking") : tr("End the lesson"));
+    m_close->setAccessibleName(m_close->toolTip());
     m_next->setText(leaves && !m_onward.isEmpty() ? m_onward : isOpen ? tr("Show answer") : tr("Next"));
     m_next->setMinimumWidth(isStory ? std::max(m_onwardWidth, m_next->sizeHint().width()) : 0);
     m_next->setToolTip(leaves || isOpen ? QString() : m_position.isRunning ? tr("Skip to the next caption") : tr("Play to the next caption"));
@@ -422,7 +425,10 @@ void StoryPanel::showQuestion(const Caption* caption)
             choice->setFocusPolicy(Qt::TabFocus);
             choice->setCheckable(true);
             setKind(choice, "pill");
-            connect(choice, &QPushButton::clicked, this, [this, i] { answer(i); });
+            connect(choice, &QPushButton::clicked, this, [this, i] {
+                answer(i);
+                Q_EMIT answered(i);
+            });
             m_answers->layout()->addWidget(choice);
             choice->show(); // at once: it counts for the height
         }
@@ -482,8 +488,8 @@ void StoryPanel::fitAnswers()
 void StoryPanel::fitHead()
 {
     const bool isStory = m_position.place == Place::Story;
-    m_previous->setVisible(true);
-    m_count->setVisible(isStory);
+    m_previous->setVisible(!m_story.isOneQuestion);
+    m_count->setVisible(isStory && !m_story.isOneQuestion);
     m_back->setVisible(!isStory);
     m_close->setVisible(true);
     const QMargins margins = layout()->contentsMargins();
@@ -491,7 +497,7 @@ void StoryPanel::fitHead()
     m_head->invalidate();
     const int others = m_head->sizeHint().width() + (m_title->isHidden() ? m_head->spacing() : -m_title->sizeHint().width());
     const int room = std::max(1, width() - margins.left() - margins.right() - others);
-    m_title->setVisible(width() >= m_themes.theme().scaled(440) && (!isStory || inLines(m_title->text(), m_title->font(), room).size() <= 2));
+    m_title->setVisible(width() >= m_themes.theme().scaled(440) && (!isStory || m_story.isOneQuestion || inLines(m_title->text(), m_title->font(), room).size() <= 2));
     for (QWidget* each : {static_cast<QWidget*>(m_count), static_cast<QWidget*>(m_back), static_cast<QWidget*>(m_close)}) {
         m_head->invalidate();
         if (m_head->minimumSize().width() <= width() - margins.left() - margins.right())
@@ -591,8 +597,6 @@ void StoryPanel::retranslate()
     m_back->setText(tr("Back to the lesson"));
     m_stops->setToolTip(tr("Pause at each caption"));
     m_stops->setAccessibleName(m_stops->toolTip());
-    m_close->setToolTip(tr("End the lesson"));
-    m_close->setAccessibleName(m_close->toolTip());
     tell();
 }
 

@@ -65,6 +65,7 @@ Q_SIGNALS:
     void backToStoryWanted();
     void closeWanted();
     void endingWanted(const QString& variant);
+    void answered(int chosen); // by the user
     void questionChanged(); // hasOpenQuestion()
 
 protected:

@@ -109,7 +109,7 @@ void Session::close()
     m_playhead = m_lastClock = Time{};
     m_shownEvent = m_shownViolations = m_indexedTo = 0;
     m_following = true;
-    m_playing = m_backwards = m_pinnedToEvent = m_catchingUp = m_waits = m_holds = m_isPlanned = false;
+    m_playing = m_backwards = m_pinnedToEvent = m_catchingUp = m_waits = m_holds = m_isPlanned = m_isAtStop = false;
     select({});
     hover({});
     m_timeMarks.pointAt({});
@@ -274,7 +274,7 @@ void Session::readClock()
         m_clock.rate = before.rate; // the picture's own
     if (m_usualRate && m_clock.rate == cluster::PacedClock::slowest)
         m_clock.rate = *m_usualRate;
-    if (before.paused && !m_clock.paused) {
+    if (before.paused && !m_clock.paused && !(m_holds && m_isAtStop)) {
         m_holds = false;
         if (m_following && !(m_stepper && m_stepper->isBusy()))
             endStepping();

@@ -79,6 +79,11 @@ public:
     // Makes observers like those of the clusters, so that a step can look ahead in a fork. It outlasts open() and close().
     using MakeObservers = std::function<std::vector<std::unique_ptr<raft::cluster::EventObserver>>()>;
     void setObservers(MakeObservers make) { m_makeObservers = std::move(make); }
+    // Returns the first event after `from` and up to `to` that playing and stepping must stop before, or 0. Seeking does
+    // not ask. It outlasts open() and close().
+    using Stops = std::function<std::uint64_t(std::uint64_t from, std::uint64_t to)>;
+    void setStops(Stops stops) { m_stops = std::move(stops); }
+    bool stopsOnWayTo(std::uint64_t n); // If there is a stop up to that event, the playhead goes there.
     void asOneAction(const std::function<void()>& act); // All that `act` submits makes one call of submitAll().
     QString unsupported(const raft::cluster::Command& command) const; // why the cluster or the policy refuses it, or empty
 
@@ -162,6 +167,7 @@ Q_SIGNALS:
     void indexed();          // the index grew; at most ten times a second
     void readingFinished(const QString& remark); // what is missing or damaged in the recording, if anything
     void wayEnded();
+    void stopped();          // before the event that Stops has returned
     void policyChanged();
     void submitted(const std::vector<raft::cluster::Command>& commands); // to the cluster
     void selectionChanged();
@@ -197,6 +203,7 @@ private:
     void moveTo(raft::Time time);
     void showAt(raft::Time time); // the history is already there
     bool moveNearer(raft::Time time);
+    bool playNearer(raft::Time time);
     void leavePresent();
     void onFollowingFrame();
     void onPlayingFrame(double wall);
@@ -215,6 +222,8 @@ private:
     bool m_isStepping = false;
     Judgement m_judgement;
     CommandPolicy m_policy;
+    Stops m_stops;
+    bool m_isAtStop = false; // until the next command, although the cluster may still report that it runs
     MakeObservers m_makeObservers;
     std::vector<raft::cluster::Command>* m_gathered = nullptr; // during asOneAction()
     Bookmarks m_bookmarks;

@@ -81,7 +81,7 @@ void Session::deliver(const std::vector<cluster::Command>& commands)
             m_usualRate = speed->rate;
         if (m_holds && !std::holds_alternative<cluster::command::Pause>(command)
             && !std::holds_alternative<cluster::command::SetRate>(command)) {
-            m_holds = false;
+            m_holds = m_isAtStop = false;
             wake();
         }
         // A command on one packet has no headline, so the views show its step's sentence.

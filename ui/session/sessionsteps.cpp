@@ -98,13 +98,16 @@ struct Session::Way {
 
 void Session::makeStepper()
 {
-    m_stepper = std::make_shared<Stepper>(
-        *this,
-        Stepper::Hooks{.deliver = std::bind_front(&Session::deliver, this),
-                       .makeObservers = m_makeObservers,
-                       .showPresent = [this] { showPresent(); },
-                       .showStepAfter =
-                           [this](std::uint64_t n) { return !m_following || showNext(Waypoint::Event, n); }});
+    m_stepper = std::make_shared<Stepper>(*this,
+                                          Stepper::Hooks{.deliver = std::bind_front(&Session::deliver, this),
+                                                         .makeObservers = m_makeObservers,
+                                                         .showPresent = [this] { showPresent(); },
+                                                         .showStepAfter =
+                                                             [this](std::uint64_t n) {
+                                                                 return !m_following
+                                                                     || (m_holds && m_isAtStop)
+                                                                     || showNext(Waypoint::Event, n);
+                                                             }});
 }
 
 void Session::setStepBy(Waypoint kind)
@@ -135,9 +138,10 @@ void Session::showPresent()
         return;
     readClock();
     m_lastClock = m_clock.now;
-    if (!m_holds)
+    if (!m_holds && !stopsOnWayTo(eventAt(m_lastClock)))
         moveNearer(m_lastClock);
-    beginStepping();
+    if (!m_holds || !m_isAtStop)
+        beginStepping();
 }
 
 void Session::stepForwardTo(Waypoint kind)
@@ -196,14 +200,35 @@ bool Session::showNext(Waypoint kind, std::uint64_t after)
     m_history->finishUnlessFromFile();
     m_history->indexUpTo(m_trace->size());
     const auto next = nextWaypoint(index(), kind, after);
-    if (next)
+    if (next && !stopsOnWayTo(*next))
         showStep(RunSteps(index()).at(*next), kind);
     return next.has_value();
+}
+
+bool Session::stopsOnWayTo(std::uint64_t n)
+{
+    if (!m_stops || n <= state().n)
+        return false;
+    m_history->indexUpTo(n);
+    const std::uint64_t stop = m_stops(state().n, std::min(n, index().size()));
+    if (stop == 0)
+        return false;
+    endLingering();
+    endStepping();
+    m_playing = m_catchingUp = false;
+    m_isAtStop = m_holds = m_following && m_cluster;
+    if (m_holds)
+        submitNow({cluster::command::Pause{}});
+    pinAt(stop - 1, index().events().timeOf(stop) - raft::Duration(1));
+    Q_EMIT stopped();
+    Q_EMIT transportChanged();
+    return true;
 }
 
 // Without a step, it returns to where stepping began, before the first step of the run.
 void Session::showStep(const std::optional<StepSpan>& step, Waypoint kind)
 {
+    m_isAtStop = false;
     beginStepping();
     const RunSteps steps(index());
     auto [n, time] = m_steppedFrom.value_or(std::pair<std::uint64_t, raft::Time>());
@@ -275,6 +300,8 @@ void Session::onWayFrame(double wall)
         way.from = way.legs.front().to;
         way.legs.pop_front();
     }
+    if (stopsOnWayTo(way.from.event))
+        return;
     if (way.legs.empty()) {
         pinAt(way.from.event, way.from.time);
         endStepping();
@@ -286,8 +313,10 @@ void Session::onWayFrame(double wall)
     if (way.elapsed < leg.travel) {
         const raft::Time time = way.from.time
             + std::chrono::floor<raft::Duration>((leg.to.time - way.from.time) * (way.elapsed / leg.travel));
-        pinAt(std::min(std::max(eventAt(time), way.from.event), leg.to.event), time);
-    } else if (state().n != leg.to.event) {
+        if (const std::uint64_t n = std::min(std::max(eventAt(time), way.from.event), leg.to.event);
+            !stopsOnWayTo(n))
+            pinAt(n, time);
+    } else if (state().n != leg.to.event && !stopsOnWayTo(leg.to.event)) {
         way.told = leg.isTold ? leg.to.event : way.told;
         pinAt(leg.to.event, leg.to.time);
     }

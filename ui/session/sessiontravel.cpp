@@ -204,7 +204,7 @@ void Session::onFollowingFrame()
     const bool rests = reading.paused && !reading.stepping && target == reading.now;
     // A cluster that is late sets its clock back. Following it there would restore a keyframe and fold events again,
     // just when time is scarce.
-    const bool isThere = moveNearer(reading.paused ? target : std::max(target, std::min(m_playhead, m_trace->lastTime())));
+    const bool isThere = playNearer(reading.paused ? target : std::max(target, std::min(m_playhead, m_trace->lastTime())));
     if (rests && isThere && m_history->current().n >= m_trace->size())
         m_frameTimer.stop();
 }
@@ -221,7 +221,9 @@ void Session::onPlayingFrame(double wall)
     }
     const Time edge = liveEdge();
     if (m_playhead + advance < edge || (!controlsTime() && !m_clock.paused && m_clock.rate < 1)) {
-        moveNearer(std::min(edge, m_playhead + advance));
+        playNearer(std::min(edge, m_playhead + advance));
+    } else if (m_stops && !playNearer(edge)) {
+        return;
     } else if (m_cluster) {
         follow();
     } else if (moveNearer(edge) && !isReading()) {
@@ -247,6 +249,17 @@ void Session::showAt(Time time)
     m_playhead = time;
     m_pinnedToEvent = false;
     showState(moved);
+}
+
+// The same as moveNearer(), but not past a stop.
+bool Session::playNearer(Time time)
+{
+    if (!m_stops)
+        return moveNearer(time);
+    const std::uint64_t farthest = state().n + atOnce; // Looking for a stop takes longer than folding.
+    m_history->indexUpTo(std::min(farthest, m_trace->size()));
+    const Time next = eventAt(time) > farthest && index().size() >= farthest ? index().events().timeOf(farthest) : time;
+    return !stopsOnWayTo(eventAt(next)) && moveNearer(next) && next == time;
 }
 
 // As far towards an instant as a frame has time for; true when it is there.

@@ -45,7 +45,8 @@ constexpr MenuLayout menuLayouts[] = {
     {"view/docks", nullptr, "* | view.nextPanel view.previousPanel"},
 
     {"run", nullptr,
-     "run.togglePlay run.step run.stepBack run/forward run/back run/speed run/breakpoints | time.fork "
+     "run.togglePlay run.step run.stepBack run/forward run/back run/speed run/breakpoints run.askMe | "
+     "time.fork "
      "time.whatIf run/branches | * cluster.experiments"},
     {"run/forward", nullptr, "run.toEnd | *"},
     {"run/back", nullptr, "run.toStart run.playBackwards | *"},

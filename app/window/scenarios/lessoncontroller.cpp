@@ -9,6 +9,7 @@
 #include "app/window/scenarios/keptattempts.h"
 #include "app/window/scenarios/lessoneditor.h"
 #include "app/window/scenarios/lessonplayer.h"
+#include "app/window/scenarios/quizplayer.h"
 #include "app/window/scenarios/scenariocatalog.h"
 #include "app/window/scenarios/scenariopictures.h"
 #include "app/window/scenarios/syllabus.h"
@@ -34,6 +35,7 @@ LessonController::LessonController(const WindowContext& context)
     , m_lesson(new LessonPlayer(context, this))
     , m_exercise(new ExercisePlayer(context, this))
     , m_editor(new LessonEditor(context, this))
+    , m_quiz(new QuizPlayer(context, this))
     , m_exporting(&context.window)
     , m_preparing(&context.window)
 {
@@ -82,6 +84,14 @@ LessonController::LessonController(const WindowContext& context)
             &LessonController::toolbarChanged);
     connect(m_exercise, &ExercisePlayer::commandsChanged, this, &LessonController::toolbarChanged);
     connect(this, &LessonController::changed, this, &LessonController::toolbarChanged);
+    connect(m_quiz, &QuizPlayer::changed, this, &LessonController::showBars);
+    connect(m_quiz, &QuizPlayer::changed, this, &LessonController::toolbarChanged);
+    connect(m_quiz, &QuizPlayer::continueWanted, this, [this] {
+        StoryTeller& teller = m_lesson->teller();
+        const bool hasNextCaption = teller.position().place == ui::scenarios::StoryPanel::Place::Story
+            && teller.position().caption + 1 < std::ssize(teller.story().captions);
+        hasNextCaption ? teller.playToNext() : m_context.session.play();
+    });
     makePresenter();
     declarePlayingActions();
     declareAuthoringActions();
@@ -101,17 +111,20 @@ void LessonController::makePresenter()
     stage.logs = m_context.panels.dock(QStringLiteral("logs"));
     stage.logsRoom = [this] { return m_logs.room(m_context.themes.theme()).toSize(); };
     stage.picture = &m_context.picture;
-    stage.next = [this] { m_lesson->teller().isOn() ? m_lesson->next() : m_context.session.stepForward(); };
+    stage.next = [this] {
+        m_lesson->teller().isOn() || m_quiz->isShown() ? next() : m_context.session.stepForward();
+    };
     stage.back = [this] { m_lesson->teller().isOn() ? m_lesson->previous() : m_context.session.stepBack(); };
     stage.blanked = [this] {
         if (m_context.session.isOnWay())
             m_context.session.pause();
     };
-    stage.captions = {&m_lesson->panel(), &m_exercise->panel(), &m_editor->panel()};
+    stage.captions = {&m_lesson->panel(), &m_exercise->panel(), &m_editor->panel(), &m_quiz->panel()};
     stage.home = &m_context.belowPicture;
     m_presenter = new Presenter(m_context.window, m_context.themes, std::move(stage));
     connect(m_presenter, &Presenter::changed, this, [this] {
         m_lesson->panel().setPresenting(isPresenting());
+        m_quiz->panel().setPresenting(isPresenting());
         if (isPresenting()) {
             measureLogs();
             arrangePresenter();
@@ -180,7 +193,7 @@ void LessonController::declarePlayingActions()
         .keys({QKeySequence(Qt::CTRL | Qt::Key_Right)})
         .unless(needsLesson)
         .separated()
-        .does([this] { m_lesson->next(); });
+        .does([this] { next(); });
     menu.action("scenario.previous", "player-skip-back")
         .words(QT_TRANSLATE_NOOP("app::actions", "Previous caption"),
                QT_TRANSLATE_NOOP("app::actions", "Returns to the previous caption of the lesson."))
@@ -260,7 +273,12 @@ bool LessonController::isGuided() const
 }
 bool LessonController::hasOpenQuestion() const
 {
-    return m_lesson->panel().hasOpenQuestion();
+    return m_quiz->isShown() ? m_quiz->hasOpenQuestion() : m_lesson->panel().hasOpenQuestion();
+}
+
+void LessonController::next()
+{
+    m_quiz->isShown() ? m_quiz->next() : m_lesson->next();
 }
 ExerciseCommands* LessonController::exerciseCommands() const
 {
@@ -294,14 +312,15 @@ void LessonController::showBars()
     const bool tellsStep =
         m_context.session.isStepping() && m_exercise->isOn(); // A lesson's bar tells it itself.
     const bool narrates = (!isOn() || isExperimenting || tellsStep) && !m_context.comparison.isOn();
-    const std::array<std::pair<QWidget*, bool>, 4> bars{
+    const std::array<std::pair<QWidget*, bool>, 5> bars{
         {{m_context.window.findChild<ui::Headline*>(), narrates},
          {&m_lesson->panel(), m_lesson->teller().isOn()},
          {&m_exercise->panel(), m_exercise->isOn()},
-         {&m_editor->panel(), m_editor->isOn() && !playing()}}};
+         {&m_editor->panel(), m_editor->isOn() && !playing()},
+         {&m_quiz->panel(), false}}};
     for (const bool shows : {false, true}) { // Two at once would make a small window grow.
         for (const auto& [bar, isShown] : bars) {
-            if (isShown == shows)
+            if ((m_quiz->isShown() ? bar == &m_quiz->panel() : isShown) == shows)
                 bar->setVisible(shows);
         }
     }

@@ -25,6 +25,7 @@ class ExercisePlayer;
 class LessonEditor;
 class LessonPlayer;
 class Presenter;
+class QuizPlayer;
 class ScenarioPictures;
 class Syllabus;
 struct Footage;
@@ -91,6 +92,7 @@ private:
     bool isOfCourse() const; // The lesson or exercise that is on counts for the progress, and has neighbors.
     bool isRefuting() const; // A wrong answer has played this variant.
     static Scenario freshly(const Scenario& lesson); // A practice gets new logs.
+    void next();                                     // in the question of Ask me, or else in the lesson
     void arrange();
     void showBars();
     void measureLogs();
@@ -123,6 +125,7 @@ private:
     LessonPlayer* m_lesson;
     ExercisePlayer* m_exercise;
     LessonEditor* m_editor;
+    QuizPlayer* m_quiz;
     Presenter* m_presenter = nullptr;
     ScenarioPictures* m_pictures = nullptr; // once the gallery was opened
     BackgroundWork m_exporting;

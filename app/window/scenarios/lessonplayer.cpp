@@ -109,6 +109,15 @@ raft::Result<BackgroundWork::Finish> LessonPlayer::prepareToResume(const QJsonOb
         return fits.error();
     if (const auto file = fileReferredToBy(state[u"file"])) // The translations lie beside it.
         lesson->path = file->path;
+    // A practice that release 0.6.0 saved has no election in its plan, so it ends after the questions about its logs.
+    if (lesson->isPractice && run.saved.branches.front().setup->schedule.empty()) {
+        const auto hasCommands = [](const raft::scenario::Step& step) { return !step.commands.empty(); };
+        const auto isStandard = [](const raft::scenario::Step& step) {
+            return raft::scenario::isIn(step.in, raft::scenario::standard);
+        };
+        lesson->steps.erase(std::ranges::find_if(lesson->steps, hasCommands),
+                            std::ranges::find_if_not(lesson->steps, isStandard));
+    }
     auto made = raft::scenario::ScenarioPlayer::prepare(*lesson, state[u"variant"].toString().toStdString(),
                                                         progress);
     if (!made)

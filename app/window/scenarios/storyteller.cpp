@@ -263,6 +263,10 @@ void StoryTeller::arrive()
     const ui::scenarios::Caption& caption = m_story.captions[static_cast<std::size_t>(m_wanted)];
     if (m_lab && m_run->size() < caption.n)
         return;
+    if (!m_playsWay && m_wanted == captionNow() + 1 && m_wanted > 0 && m_session.stopsOnWayTo(caption.n)) {
+        m_wanted = -1;
+        return;
+    }
     if (!m_playsWay)
         return goTo(m_wanted);
     m_reached = std::exchange(m_wanted, -1) - 1;

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(raftcore_position
   ENGINE
-    fate.cpp history.cpp logtree.cpp notation.cpp objection.cpp position.cpp report.cpp tokens.cpp
+    exclusion.cpp fate.cpp history.cpp logtree.cpp meanings.cpp notation.cpp objection.cpp position.cpp repair.cpp report.cpp
+    rowreader.cpp rows.cpp tokens.cpp
   LINK raftcore_narration)

@@ -141,6 +141,18 @@ Prospects prospectsOf(const Position& position)
     Prospects prospects{{}, {{}}};
     for (const Node& node : position)
         prospects.starts.front().push_back(prospects.tree.add(node.log.value_or(Terms())));
+    const auto leader = leaderOf(position);
+    if (!leader || position[*leader].isDown || !position[*leader].term)
+        return prospects;
+    // A leader can append and replicate without winning another election.
+    const std::uint64_t term = *position[*leader].term;
+    EntryId& log = prospects.starts.emplace_back(Logs(prospects.starts.front()))[*leader];
+    if (log.term != term)
+        prospects.tree.addTerm(term, log);
+    log = {term, log.index + 1};
+    prospects.senders.push_back({log, nodesWhere(position, [term](const Node& node) {
+                                     return !node.isLeader && node.term <= term;
+                                 })});
     return prospects;
 }
 

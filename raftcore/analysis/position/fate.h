@@ -21,7 +21,7 @@ using Logs = std::vector<EntryId>; // one for each voter
 
 Round electionOf(std::size_t candidate, const Logs& logs); // in which all nodes take part; without its term
 
-// What may happen to the voters' logs without another election. A position has only one start, and no senders.
+// What may happen to the voters' logs without another election. A position's second start, if any, has a new entry at its leader.
 struct Prospects {
     // A leader that is still in office, or a message in flight.
     struct Sender {

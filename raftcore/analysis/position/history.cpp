@@ -4,6 +4,8 @@
 // have had any log that lacks what it was sent. Only the leader, its log and its voters are searched.
 #include "raftcore/analysis/position/history.h"
 
+#include "raftcore/analysis/position/objection.h"
+
 #include <algorithm>
 #include <array>
 #include <cassert>
@@ -31,6 +33,7 @@ public:
     [[nodiscard]] bool isWithin(const LogSet& other) const { return (*this & other) == *this; }
     [[nodiscard]] std::uint64_t hash(std::uint64_t seed) const
     {
+        seed *= 0xD6E8FEB86659FD93ULL; // Its low bits must not cancel those of the first word.
         for (const std::uint64_t word : m_words) {
             seed = (seed ^ word) * 0x9E3779B97F4A7C15ULL;
             seed = (seed ^ seed >> 32U) * 0xD6E8FEB86659FD93ULL;
@@ -59,14 +62,15 @@ using LogSets = std::array<LogSet, maxNodes>; // for each node
 
 class HistorySearch {
 public:
-    explicit HistorySearch(const Position& position) : m_position(position), m_size(position.size())
+    explicit HistorySearch(const Position& position)
+        : m_position(position)
+        , m_size(position.size())
+        , m_terms(differentTermsOf(position))
+        , m_givenVotes(votesByTerm(position))
     {
         numberLogs();
-        for (std::size_t i = 0; i < m_size; ++i) {
-            const Node& node = position[i];
-            if (node.term && node.votedFor)
-                m_givenVotes[*node.term][*node.votedFor].insert({i, *node.votedFor});
-        }
+        if (const auto leader = leaderOf(position))
+            m_leadersTerm = position[*leader].term.value_or(0);
     }
 
     // With `sendsAll`, a follower gets at least the entries that the leader had when it was elected.
@@ -98,7 +102,6 @@ private:
         std::size_t leader = 0, log = 0;
         LogSets after;
     };
-    using Votes = std::map<std::size_t, std::set<std::size_t>>; // the voters of each candidate
 
     void numberLogs()
     {
@@ -161,14 +164,22 @@ private:
     {
         const bool isNamed = !m_givenVotes.empty() && m_givenVotes.begin()->first <= term;
         const std::uint64_t reached = std::min(term, m_position[node].term.value_or(term));
-        return logs.hash(term << 16U | reached << 8U | (isNamed ? node + 1 : 0));
+        return logs.hash(term << 32U | reached << 8U | (isNamed ? node + 1 : 0));
+    }
+
+    // Between two terms of the position, more elections than `extraTerms` are of no more use than above the highest.
+    [[nodiscard]] std::uint64_t usefulTermUpTo(std::uint64_t term) const
+    {
+        const auto above = std::ranges::upper_bound(m_terms, term);
+        return std::min(term, (above == m_terms.begin() ? 0 : *(above - 1)) + extraTerms);
     }
 
     // Whether some run up to this term gives each node one of its logs. If so, m_undone has its rounds.
     bool undo(std::uint64_t term, const LogSets& after)
     {
+        term = usefulTermUpTo(term);
         std::uint64_t key = 0;
-        bool isStart = true;
+        bool isStart = m_leadersTerm == 0 || term < m_leadersTerm;
         for (std::size_t i = 0; i < m_size; ++i) {
             if (after[i].isEmpty())
                 return false;
@@ -183,7 +194,9 @@ private:
         const std::size_t newest = numberOf({term, maxEntries});
         if (m_logs[newest].id.term == term)
             return undoLeaders(term, newest, after);
-        if (undoRivals(term, m_size, votesIn(term).begin(), after)) // The term needs no leader.
+        if (term == m_leadersTerm
+                ? undoLeaders(term, 0, after)
+                : undoRivals(term, m_size, votesIn(term).begin(), after)) // It needs no leader.
             return true;
         for (std::size_t log = newest; log > 0; --log) {
             if (undoLeaders(term, log, after))
@@ -196,7 +209,8 @@ private:
     {
         Nodes leaders;
         for (std::size_t i = 0; i < m_size; ++i) {
-            if (after[i].has(log) && reaches(i, term) && givenVote(i, term).value_or(i) == i)
+            if (after[i].has(log) && reaches(i, term) && givenVote(i, term).value_or(i) == i
+                && (term != m_leadersTerm || m_position[i].isLeader))
                 leaders.push_back(i);
         }
         // The natural leader keeps its entries, and is not the one that leads next.
@@ -241,7 +255,7 @@ private:
         LogSets before;
         Nodes voters{round.leader};
         Nodes optional;
-        bool helps = elected != round.log;
+        bool helps = elected != round.log || round.term == m_leadersTerm;
         for (std::size_t i = 0; i < m_size; ++i) {
             const bool follows = i != round.leader && reaches(i, round.term);
             const std::size_t sent = follows ? longestSent(round, round.after[i], m_sendsAll) : 0;
@@ -329,7 +343,10 @@ private:
     {
         Plan plan{m_tree, {}};
         std::array<std::size_t, maxNodes> logs{};
-        for (std::uint64_t term = 1; term <= lastTerm; ++term) {
+        std::set<std::uint64_t> terms;
+        for (std::uint64_t term = lastTerm; term > 0; term = usefulTermUpTo(term - 1))
+            terms.insert(term);
+        for (const std::uint64_t term : terms) {
             const auto undone = std::ranges::find(m_undone, term, &Undone::term);
             for (const auto& [candidate, voters] : votesIn(term)) {
                 if (undone == m_undone.end() || undone->leader != candidate)
@@ -362,6 +379,8 @@ private:
 
     const Position& m_position;
     std::size_t m_size;
+    Terms m_terms;
+    std::uint64_t m_leadersTerm = 0; // 0 without a leader
     LogTree m_tree;
     std::vector<Known> m_logs;
     std::vector<LogSet> m_upTo; // for each log, those that would vote for it
@@ -374,9 +393,39 @@ private:
 
 } // namespace
 
+Position withLeadersTerm(const Position& position)
+{
+    const auto leader = leaderOf(position);
+    if (!leader)
+        return position;
+    const auto leadingIn = [&](std::uint64_t term) {
+        Position filled = position;
+        filled[*leader].term = term;
+        filled[*leader].votedFor = filled[*leader].votedFor.value_or(*leader);
+        const std::uint64_t highest = highestTermOf(filled);
+        for (Node& node : filled)
+            node.term = node.term.value_or(highest);
+        return filled;
+    };
+    const Node& given = position[*leader];
+    if (given.term)
+        return leadingIn(*given.term);
+    std::uint64_t lowest = std::max<std::uint64_t>(highestTermOf(position), 1);
+    const auto isAhead = [&](const Node& node) {
+        return node.log && given.log && lastOf(*node.log).term == lowest
+            && lastOf(*node.log) > lastOf(*given.log);
+    };
+    lowest += std::ranges::any_of(position, isAhead) ? 1U : 0U;
+    for (std::uint64_t term = lowest; term <= lowest + extraTerms; ++term) {
+        if (Position filled = leadingIn(term); !objectionTo(filled) && findHistory(filled).plan)
+            return filled;
+    }
+    return leadingIn(lowest);
+}
+
 History findHistory(const Position& position)
 {
-    assert(isWithinLimits(position));
+    assert(position.size() <= maxNodes);
     const std::uint64_t highest = highestTermOf(position);
     const bool areTermsGiven =
         std::ranges::all_of(position, [](const Node& node) { return node.term.has_value(); });

@@ -14,4 +14,8 @@ struct History {
 // Looks for a short run that leads to the position. It must be within the limits, and have no objection.
 History findHistory(const Position& position);
 
+// If the position has a leader, this gives every node a term, and the leader its own vote. The leader gets the first
+// term in which it can be the newest leader, and the others get the highest term. All answers build on the result.
+Position withLeadersTerm(const Position& position);
+
 } // namespace raft::position

@@ -12,13 +12,21 @@ class ClusterState;
 namespace raft::position {
 
 struct Reading {
+    // Another position that the user may have meant. A note tells of it, and a button offers it.
+    struct Offer {
+        Text title;
+        Position position;
+    };
+
     Position position;               // within the limits
     std::vector<std::string> labels; // as written, for each node; may be empty
     TextList notes;                  // how the text was read, where there was a choice
 
+    std::vector<Offer> offers;
     [[nodiscard]] std::optional<std::size_t> find(std::string_view nameOrLabel) const;
 };
 
+// Every word and number gets a meaning, or the error names it.
 Result<Reading> readPosition(std::string_view text);
 std::string toText(const Position& position); // one line, which reads back as the same position
 std::string toText(const Terms& log);

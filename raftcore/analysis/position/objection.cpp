@@ -45,6 +45,11 @@ std::optional<Objection> objectionToTermAndVote(const Position& position, std::s
                          {{voter, 0}, {voter, last.index}}};
     if (!node.votedFor)
         return std::nullopt;
+    if (node.isLeader && node.votedFor != voter)
+        return Objection{PositionTr::tr("%1 leads term %2, so it has voted for itself and for no other node.")
+                             .arg(nameOf(voter), *node.term),
+                         cite::paper("5.2"),
+                         {{voter, 0}}};
     const Node& candidate = position[*node.votedFor];
     Text sentence;
     if (*node.term == 0)
@@ -79,6 +84,8 @@ public:
             if (auto found = addLog(node))
                 return found;
         }
+        if (auto found = addLeader())
+            return found;
         for (const auto& [term, first] : m_firstCells) {
             for (const auto check : {&ElectionCheck::checkVotes, &ElectionCheck::checkLogs}) {
                 if (auto found = (this->*check)(term))
@@ -130,6 +137,29 @@ private:
         return std::nullopt;
     }
 
+    // The leader's term had an election, even if it has no entries.
+    std::optional<Objection> addLeader()
+    {
+        const auto leader = leaderOf(m_position);
+        if (!leader || !m_position[*leader].term || !m_position[*leader].log)
+            return std::nullopt;
+        const Node& node = m_position[*leader];
+        const EntryId own = lastOf(*node.log);
+        for (std::size_t i = 0; i < m_position.size() && !node.isDown; ++i) {
+            const EntryId theirs = olderPart(m_position[i].log.value_or(Terms()), *node.term + 1);
+            if (theirs.term == node.term && theirs > own)
+                return Objection{
+                    PositionTr::tr("%1 leads term %2 and lacks entry %3 from that term, but only the leader "
+                                   "creates such entries, and it never deletes one.")
+                        .arg(nameOf(*leader), *node.term, theirs.index),
+                    cite::paper("5.3"),
+                    {{*leader, 0}, {i, theirs.index}}};
+        }
+        if (m_firstCells.emplace(*node.term, Cell{*leader, 0}).second)
+            m_tree.addTerm(*node.term, own);
+        return std::nullopt;
+    }
+
     // As far as the given terms and votes tell.
     [[nodiscard]] Nodes possibleWinnersOf(std::uint64_t term) const
     {
@@ -145,6 +175,8 @@ private:
                 && std::cmp_greater_equal(votes, majorityOf(m_position.size())))
                 winners.push_back(i);
         }
+        if (const auto leader = leaderOf(m_position); leader && m_position[*leader].term == term)
+            std::erase_if(winners, [&](std::size_t winner) { return winner != leader; });
         return winners;
     }
 
@@ -166,7 +198,7 @@ private:
             ? PositionTr::tr("Term %1 had a leader, which needs a majority of votes, but only %2 of %3 nodes "
                              "can have reached that term.")
                   .arg(term, size - behind, size)
-            : PositionTr::tr("Term %1 had a leader, but the votes of that term give no node a majority.")
+            : PositionTr::tr("Term %1 had a leader, but the votes of that term give it no majority.")
                   .arg(term);
         return Objection{sentence, cite::paper("5.2"), cells};
     }
@@ -233,6 +265,10 @@ private:
                              "least %3 of %4 nodes had a more up-to-date log and denied their votes.");
         Objection found{sentence.arg(term, leadersLog.index + 1, deniers.size(), m_position.size()),
                         cite::paper("5.4.1"), deniers};
+        if (const Cell first = m_firstCells.at(term); first.index == 0)
+            found.sentence = PositionTr::tr("%1 cannot have won term %2: at least %3 of %4 nodes have a more "
+                                            "up-to-date log, or have not reached that term.")
+                                 .arg(nameOf(first.node), term, deniers.size(), m_position.size());
         found.cells.push_back(m_firstCells.at(term));
         return found;
     }

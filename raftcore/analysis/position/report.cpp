@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/position/report.h"
 
+#include "raftcore/analysis/position/exclusion.h"
+
 #include <algorithm>
 #include <set>
 
@@ -8,14 +10,45 @@ namespace raft::position {
 
 namespace {
 
-Nodes nodesWhere(const Position& position, const std::function<bool(const Node&)>& test)
+// There is a run without this node's vote, and none with it.
+Objection objectionToVote(const Position& position, std::size_t voter)
 {
-    Nodes nodes;
-    for (std::size_t i = 0; i < position.size(); ++i) {
-        if (test(position[i]))
-            nodes.push_back(i);
+    const Node& node = position[voter];
+    const std::size_t candidate = *node.votedFor;
+    const auto lastIn = [](const Node& each) { return lastOf(each.log.value_or(Terms())); };
+    const auto entriesOfTerm = [&](const Node& each) {
+        return std::ranges::count(each.log.value_or(Terms()), *node.term);
+    };
+    const Node& theirs = position[candidate];
+    const bool isOnlyWinner =
+        position.size() - votesByTerm(position)[*node.term][candidate].size() < majorityOf(position.size());
+    Text words = PositionTr::tr(
+        "These logs can occur, but no series of leaders leads to them if %1 votes for %2 in term %3.");
+    if (theirs.log && lastIn(node) > lastIn(theirs) && lastIn(node).term < node.term)
+        words = PositionTr::tr("%1 has voted for %2 in term %3, but its own log is more up-to-date. No "
+                               "series of leaders can have made it so after the vote.");
+    else if (theirs.log && isOnlyWinner
+             && entriesOfTerm(theirs) < entriesOfTerm(std::ranges::max(position, {}, entriesOfTerm)))
+        words = PositionTr::tr("With the vote of %1, only %2 can have won term %3. But %2 lacks an entry "
+                               "from that term, and no later leaders can have left the logs like this.");
+    return {words.arg(nameOf(voter), nameOf(candidate), *node.term),
+            cite::paper("5.4.1"),
+            {{voter, 0}, {voter, lastIn(node).index}, {candidate, lastIn(theirs).index}}};
+}
+
+Objection objectionAfterExclusion(const Position& position)
+{
+    for (const std::size_t voter :
+         nodesWhere(position, [](const Node& node) { return node.votedFor && !node.isLeader; })) {
+        Position without = position;
+        without[voter].votedFor.reset();
+        if (findHistory(without).plan)
+            return objectionToVote(position, voter);
     }
-    return nodes;
+    return {PositionTr::tr("Raftarium has checked every series of leaders that the voting rules allow, and "
+                           "none leads here from empty disks."),
+            cite::paper("5.4.1"),
+            {}};
 }
 
 Occurrence occurrenceOf(const Position& position)
@@ -25,6 +58,15 @@ Occurrence occurrenceOf(const Position& position)
     if (const Text doubt = doubtAbout(position); !doubt.isEmpty())
         return {std::nullopt, titleOf(Fate::Undecided), doubt};
     History history = findHistory(position);
+    const Exclusion exclusion = history.plan ? Exclusion::None : exclusionOf(position);
+    if (exclusion != Exclusion::None) {
+        const Objection objection = objectionAfterExclusion(position);
+        const Text words = exclusion == Exclusion::Proven
+            ? Text("%1")
+            : PositionTr::tr("%1 This assumes that a leader stores an entry before it sends it. One that "
+                             "does both at once can lose the entry in a crash (dissertation §10.2.1).");
+        return {false, PositionTr::tr("No"), words.arg(objection.toText()), objection.cells};
+    }
     if (!history.plan)
         return {std::nullopt, titleOf(Fate::Undecided),
                 PositionTr::tr(
@@ -104,7 +146,7 @@ Candidacy candidacyOf(const Position& position, std::size_t candidate)
 
 void addElections(Report& report)
 {
-    const Position& position = report.position;
+    const Position& position = report.completed;
     const auto logOf = [&](std::size_t node) {
         return position[node].log ? std::optional(lastOf(*position[node].log)) : std::nullopt;
     };
@@ -141,10 +183,16 @@ EntryFate fateOf(EntryId entry, Fates& fates, bool isAnyDown)
         isAnyDown ? PositionTr::tr("Suppose that all nodes are running again. %1") : Text("%1");
     EntryFate told{entry, fates.judge(entry)};
     const Judgement& judgement = told.judgement;
+    const auto tell = [&](const Future& future, bool keeps) {
+        const Text start = future.start == 0
+            ? Text("%1")
+            : PositionTr::tr("Suppose that the leader first appends an entry. %1");
+        return story.arg(start.arg(Fates::storyOf(future, keeps)));
+    };
     if (judgement.keeps)
-        told.keeps = story.arg(Fates::storyOf(*judgement.keeps, true));
+        told.keeps = tell(*judgement.keeps, true);
     if (judgement.loses)
-        told.loses = story.arg(Fates::storyOf(*judgement.loses, false));
+        told.loses = tell(*judgement.loses, false);
     if (judgement.fate == Fate::Open)
         told.argument =
             PositionTr::tr("The entry is not committed, and what becomes of it depends on who is elected.");
@@ -160,18 +208,18 @@ void addFates(Report& report)
     std::optional<Fates> fates;
     if (report.occurrence.isPossible == false)
         report.fates = PositionTr::tr("No entry is judged, because these logs cannot occur.");
-    else if (std::ranges::any_of(report.position, [](const Node& node) { return !node.log; }))
+    else if (std::ranges::any_of(report.completed, [](const Node& node) { return !node.log; }))
         report.fates = PositionTr::tr("No entry is judged, because an unknown log may be the next leader's.");
     else
-        fates.emplace(prospectsOf(report.position));
+        fates.emplace(prospectsOf(report.completed));
     std::set<std::pair<std::uint64_t, std::uint64_t>> entries;
-    for (const Node& node : report.position) {
+    for (const Node& node : report.completed) {
         for (std::size_t i = 0; node.log && i < node.log->size(); ++i) {
             if ((*node.log)[i] != hole)
                 entries.emplace(i + 1, (*node.log)[i]);
         }
     }
-    const bool isAnyDown = std::ranges::any_of(report.position, &Node::isDown);
+    const bool isAnyDown = std::ranges::any_of(report.completed, &Node::isDown);
     std::uint64_t safeUpTo = 0;
     for (const auto& [index, term] : entries) {
         report.entries.push_back(fates ? fateOf({term, index}, *fates, isAnyDown)
@@ -213,13 +261,16 @@ const EntryFate* Report::mostTelling() const
     return open != entries.end() ? &*open : entries.empty() ? nullptr : &entries.back();
 }
 
-Report reportOn(const Position& position)
+Report reportOn(const Position& position, bool backtracksFast)
 {
     Report report;
     report.position = position;
-    report.occurrence = occurrenceOf(position);
+    report.completed = withLeadersTerm(position);
+    report.occurrence = occurrenceOf(report.completed);
     addElections(report);
     addFates(report);
+    if (leaderOf(position))
+        report.repairs = repairsOf(report.completed, backtracksFast);
     return report;
 }
 

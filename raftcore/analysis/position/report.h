@@ -4,8 +4,9 @@
 #include "raftcore/analysis/position/fate.h"
 #include "raftcore/analysis/position/history.h"
 #include "raftcore/analysis/position/objection.h"
+#include "raftcore/analysis/position/repair.h"
 
-// The answers to the three questions. The window, the page and the command line only lay them out.
+// The answers about a position. The window, the page and the command line only lay them out.
 namespace raft::position {
 
 struct Occurrence {
@@ -34,6 +35,7 @@ struct EntryFate {
 
 struct Report {
     Position position;
+    Position completed; // by withLeadersTerm()
     Occurrence occurrence;
     Text winners;                       // "S2, S4, and S5 can win."
     Text order;                         // of how up-to-date the logs are
@@ -41,12 +43,15 @@ struct Report {
     std::vector<EntryFate> entries;     // by index, and then by term
     Text fates;                         // one sentence about all entries
 
+    std::optional<Repairs> repairs; // if it has a leader
+
+    [[nodiscard]] bool hasRepair() const { return repairs && !repairs->followers.empty(); }
     [[nodiscard]] Nodes electable() const;
     [[nodiscard]] const EntryFate* find(EntryId entry) const;
     [[nodiscard]] const EntryFate* mostTelling() const; // the entry to show first; null if there is none
 };
 
-Report reportOn(const Position& position); // which must be within the limits
+Report reportOn(const Position& position, bool backtracksFast = false); // It must be within the limits
 
 Text questionOfOccurrence();
 Text questionOfElection();

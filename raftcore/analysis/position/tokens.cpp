@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/position/tokens.h"
 
+#include "raftcore/analysis/narration/text.h"
 #include "raftcore/analysis/position/position.h"
 #include "raftcore/text/ascii.h"
 #include "raftcore/text/utf8.h"
 
 #include <algorithm>
 #include <charconv>
-#include <span>
 #include <utility>
 
 namespace raft::position {
@@ -16,40 +16,56 @@ namespace {
 
 constexpr std::string_view termDigits = "0123456789";
 
-bool isTermDigit(char character)
+bool isOneOf(char32_t character, std::u32string_view characters)
 {
-    return termDigits.find(character) != std::string_view::npos;
+    return characters.find(character) != std::u32string_view::npos;
+}
+
+bool beginsWithDigit(std::string_view text)
+{
+    return !text.empty() && termDigits.find(text.front()) != std::string_view::npos;
 }
 
 // A bar or a semicolon separates the cells of a table, or the logs of a single line.
 bool separatesCells(char separator, std::string_view text)
 {
-    int lines = 0;
+    int lines = text.starts_with(separator) ? 1 : 0;
     for (std::size_t end = 0; !text.empty(); text.remove_prefix(std::min(end + 1, text.size()))) {
         end = std::min(text.find('\n'), text.size());
-        lines += isTermDigit(text.front()) || text.find(separator) < end ? 1 : 0;
+        lines += beginsWithDigit(text) || (text.front() != '#' && text.find(separator) < end) ? 1 : 0;
     }
     return lines > 1;
 }
 
+// "|---|:-:|", "=====" and the like.
+bool isRuleOfTable(std::string_view line)
+{
+    const auto has = [line](std::string_view part) { return line.find(part) != std::string_view::npos; };
+    const bool isLong =
+        has("---") || has("===") || has("|-|") || has("|--") || has("| --") || has(":-") || has("\u2500");
+    while (isLong && !line.empty()) {
+        const char32_t character = takeCharacter(line);
+        const bool drawsBoxes = character >= U'\u2500' && character <= U'\u257F';
+        if (!drawsBoxes && !isOneOf(character, U"-=+|: \t"))
+            return false;
+    }
+    return isLong;
+}
+
 TokenKind kindOfCharacter(char32_t character)
 {
-    const auto isIn = [character](std::u32string_view characters) {
-        return characters.find(character) != std::u32string_view::npos;
-    };
-    if (isIn(U"\n\r\v/|;\uFF1B\u2028"))
-        return TokenKind::Break;
-    if (character <= ' ' || isIn(U"\"'`*.\u00A0\u2009\u200B\u202F\u3000\uFEFF\u2022"))
-        return TokenKind::Space;
-    for (const auto& [characters, kind] : {std::pair(U"-_\u2013\u2014\u2212\u2205", TokenKind::Empty),
+    for (const auto& [characters, kind] : {std::pair(U"\n\r\v/|;\uFF1B\u2028", TokenKind::Break),
+                                           {U"-_\u2013\u2014\u2212\u2205", TokenKind::Empty},
                                            {U"?\uFF1F", TokenKind::Unknown},
                                            {U":=\uFF1A", TokenKind::Colon},
                                            {U",\uFF0C\u3001", TokenKind::Comma},
                                            {U"[({<\uFF08\u27E8", TokenKind::Open},
                                            {U"])}>\uFF09\u27E9", TokenKind::Close}}) {
-        if (isIn(characters))
+        if (isOneOf(character, characters))
             return kind;
     }
+    if (character <= ' ' || isOneOf(character, U"\"`\u201C\u201D\u00A0\u2009\u200B\u202F\u3000\uFEFF\u2022"))
+        return TokenKind::Space;
     return TokenKind::Word;
 }
 
@@ -66,6 +82,20 @@ std::string_view takeItemNumber(std::string_view& text)
     return std::exchange(text, text.substr(next)).substr(begin, end - begin);
 }
 
+void classifyWord(Token& token)
+{
+    const std::string_view number = std::string_view(token.text).substr(token.hasTermPrefix() ? 1 : 0);
+    if (number.find_first_not_of(termDigits) == std::string_view::npos) {
+        token.kind = TokenKind::Number;
+        token.value = std::numeric_limits<std::uint64_t>::max(); // It stays if there are too many digits.
+        std::from_chars(number.data(), number.data() + number.size(), token.value);
+    } else if (token.isAnyOf({"null", "unknown"})) {
+        token.kind = TokenKind::Unknown;
+    } else if (token.isAnyOf({"empty", "none"})) {
+        token.kind = TokenKind::Empty;
+    }
+}
+
 class Tokenizer {
 public:
     explicit Tokenizer(std::string_view text)
@@ -77,50 +107,102 @@ public:
     Tokens read()
     {
         while (!m_text.empty()) {
-            const bool beginsRow = m_tokens.empty() || m_tokens.back().kind == TokenKind::Break;
-            if (m_text.front() == '#') {
-                m_text.remove_prefix(std::min(m_text.find('\n'), m_text.size()));
-            } else if (const auto number = beginsRow ? takeItemNumber(m_text) : ""; !number.empty()) {
-                m_tokens.push_back({TokenKind::Word, std::string(number)});
-                m_tokens.push_back({TokenKind::Colon, ":"});
-            } else {
+            if (m_text.front() == '#')
+                m_text.remove_prefix(restOfLine().size());
+            else if (m_text.starts_with("**")) // Markdown's bold type
+                m_text.remove_prefix(2);
+            else if (!beginsRow() || !takeLineMark())
                 add(takeCharacter(m_text));
-            }
         }
         for (Token& token : m_tokens) {
-            if (std::ranges::all_of(token.text, isTermDigit))
-                token.kind = TokenKind::Number;
-            else if (token.isAnyOf({"null", "unknown"}))
-                token.kind = TokenKind::Unknown;
-            else if (token.isAnyOf({"empty", "none"}))
-                token.kind = TokenKind::Empty;
+            if (token.is(TokenKind::Word))
+                classifyWord(token);
         }
         return std::move(m_tokens);
     }
 
 private:
+    [[nodiscard]] std::string_view restOfLine() const
+    {
+        return m_text.substr(0, m_text.find_first_of("\n\r"));
+    }
+    [[nodiscard]] bool beginsRow() const { return m_tokens.empty() || m_tokens.back().is(TokenKind::Break); }
+
+    // A table's rule, or the bullet or number of a list. A dash is no bullet yet, because it may be an empty log.
+    bool takeLineMark()
+    {
+        if (m_next.column == 0 && isRuleOfTable(restOfLine())) {
+            push(TokenKind::Rule, restOfLine());
+            m_text.remove_prefix(restOfLine().size());
+        } else if (m_text.starts_with("* ") || m_text.starts_with("+ ")) {
+            m_text.remove_prefix(1);
+        } else if (const std::string_view number = takeItemNumber(m_text); !number.empty()) {
+            push(TokenKind::Name, number);
+            push(TokenKind::Colon, ":");
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    void push(TokenKind kind, std::string_view text)
+    {
+        Token& token = m_tokens.emplace_back(m_next);
+        token.kind = kind;
+        token.text = text;
+        m_next.followsSpace = false;
+        m_next.separator = 0;
+    }
+
+    // Some marks belong to a word: "1.2", "-1", "2'" and "..." are no terms, and "next_index" is one word.
+    TokenKind kindInContext(char32_t character)
+    {
+        std::string_view rest = m_text;
+        const bool wordFollows = !rest.empty() && kindOfCharacter(takeCharacter(rest)) == TokenKind::Word;
+        if (isOneOf(character, U"-_") && wordFollows)
+            return TokenKind::Word;
+        if (character == '.' && m_isInWord && !wordFollows && m_previous != '.')
+            return TokenKind::Space;
+        if (character == '\'' && (m_isInQuotes || !m_isInWord)) {
+            m_isInQuotes = !m_isInQuotes;
+            return TokenKind::Space;
+        }
+        return kindOfCharacter(character);
+    }
+
+    // Two separators in a row leave out an entry, or a log. Tabs also serve to indent, so they count only after an entry.
+    [[nodiscard]] bool endsBlank(char32_t character, bool endsCell) const
+    {
+        if (m_previous == '\t' && beginsRow())
+            return isOneOf(character, U"\n\r") && !m_tokens.empty(); // a blank row of a spreadsheet
+        if (character != m_previous)
+            return false;
+        if (character == '\t')
+            return m_tokens.back().is(TokenKind::Empty) || beginsWithDigit(m_tokens.back().text)
+                || m_tokens.back().hasTermPrefix();
+        return endsCell || (character == '/' && m_tokens.size() > 1);
+    }
+
     void add(char32_t character)
     {
-        const bool endsCell = character == '\t' || character == ',' || (character == '|' && m_hasBarCells)
+        const bool isBorder = isOneOf(character, U"\t\u2502") || (character == '|' && m_hasBarCells)
             || (character == ';' && m_hasSemicolonCells);
-        TokenKind kind = endsCell && character != ',' ? TokenKind::Space : kindOfCharacter(character);
-        if ((character == '.' || (character == '-' && m_followsEntry)) && m_isInWord && !m_text.empty()
-            && isTermDigit(m_text.front()))
-            kind = TokenKind::Word; // "1.2" and "1-2" are neither one term nor two.
-        // A blank between two separators is a missing entry after an entry, or an empty log between slashes.
-        if (character == m_previous
-            && ((endsCell && m_followsEntry) || (character == '/' && m_tokens.size() > 1)))
-            m_tokens.push_back({TokenKind::Empty, "-"});
-        if (kind == TokenKind::Break && m_previous == '\t' && !m_tokens.empty()
-            && m_tokens.back().kind == kind)
-            m_tokens.push_back({TokenKind::Empty, "\t"}); // a blank row of a spreadsheet
-        if (kind != TokenKind::Space && (kind != TokenKind::Word || !m_isInWord)) {
-            m_tokens.push_back({kind, {}});
-            if (kind != TokenKind::Comma)
-                m_followsEntry = character >= '0' && character <= '9';
-        }
+        const TokenKind kind = isBorder ? TokenKind::Space : kindInContext(character);
+        const bool endsCell = isBorder || kind == TokenKind::Comma;
+        if (endsBlank(character, endsCell))
+            push(TokenKind::Empty, {});
+        if (kind != TokenKind::Space && (kind != TokenKind::Word || !m_isInWord))
+            push(kind, {});
         if (kind != TokenKind::Space)
             appendUtf8(m_tokens.back().text, character);
+        m_next.followsSpace = kind == TokenKind::Space;
+        m_next.column += character == U'\uFEFF' ? 0U : 1U;
+        m_isInBrackets = kind == TokenKind::Open || (m_isInBrackets && kind != TokenKind::Close);
+        m_next.cell += isBorder || (endsCell && !m_isInBrackets) ? 1U : 0U;
+        if (endsCell && character != '\t')
+            m_next.separator = character;
+        if (isOneOf(character, U"\n\r"))
+            m_next = {};
         m_isInWord = kind == TokenKind::Word;
         m_previous = character == ' ' ? m_previous : character;
     }
@@ -128,134 +210,59 @@ private:
     std::string_view m_text;
     bool m_hasBarCells, m_hasSemicolonCells;
     Tokens m_tokens;
+    Token m_next;            // the place of the next token
     char32_t m_previous = 0; // the last character that is no space
-    bool m_isInWord = false, m_followsEntry = false;
+    bool m_isInWord = false, m_isInQuotes = false, m_isInBrackets = false;
 };
-
-// Keeps only the brackets around logs. "(a)" and "a)" become labels, and "[]" is an empty log.
-Tokens withPlainBrackets(const Tokens& tokens)
-{
-    Tokens plain;
-    bool isOpen = false;
-    std::size_t opened = 0; // where the contents of the innermost bracket begin
-    for (const Token& token : tokens) {
-        if (token.kind == TokenKind::Open) {
-            opened = plain.size();
-        } else if (token.kind != TokenKind::Close) {
-            plain.push_back(token);
-            continue;
-        } else if (!plain.empty() && plain.back().isShortName() && (!isOpen || opened + 1 == plain.size())) {
-            plain.push_back({TokenKind::Colon, {}});
-        } else if (isOpen) {
-            if (opened == plain.size())
-                plain.push_back({TokenKind::Empty, {}});
-            const auto contents = std::span(plain).subspan(opened);
-            for (Token& each : contents)
-                each.isInBrackets = true;
-            if (std::ranges::count(contents, TokenKind::Word, &Token::kind) == 0)
-                plain.insert(plain.begin() + static_cast<std::ptrdiff_t>(opened), {TokenKind::Open, {}});
-        }
-        isOpen = token.kind == TokenKind::Open;
-    }
-    return plain;
-}
-
-// Several lines, or parts between slashes, have logs. Then neither brackets nor commas separate logs.
-bool hasSeveralRows(const Tokens& tokens)
-{
-    int rows = 0;
-    bool isCounted = false;
-    for (const Token& token : tokens) {
-        if (token.kind == TokenKind::Break)
-            isCounted = false;
-        else if (!std::exchange(isCounted, true) && (token.kind != TokenKind::Word || token.isShortName()))
-            ++rows;
-    }
-    return rows > 1;
-}
-
-// Whether this token is a label that begins the next log in the same line. It must look like the row's own label.
-bool beginsNextLog(const Tokens& row, const Token& token, bool hasColon)
-{
-    if (row.empty() || !token.isShortName() || (token.text.size() == 1 && !hasColon))
-        return false;
-    const bool isVote = row.back().saysVote()
-        || (row.size() > 1 && row.back().kind == TokenKind::Colon && row[row.size() - 2].saysVote());
-    if (row.front().isShortName())
-        return !isVote && row.size() > 1 && row.front().stem() == token.stem();
-    return !isVote && hasColon
-        && (row.front().kind != TokenKind::Word
-            || std::ranges::count(row, TokenKind::Colon, &Token::kind) > 0);
-}
-
-// One for each log or title.
-std::vector<Tokens> rowsOf(const Tokens& tokens, bool splitsAtCommas)
-{
-    const bool isOneRow = !hasSeveralRows(tokens);
-    std::vector<Tokens> rows(1);
-    for (std::size_t i = 0; i < tokens.size(); ++i) {
-        const Token& token = tokens[i];
-        const Tokens& row = rows.back();
-        const bool hasLabel = std::ranges::count(row, TokenKind::Colon, &Token::kind) > 0
-            || (!row.empty() && row.front().isShortName());
-        const bool isTitle = !hasLabel && !row.empty() && row.front().kind == TokenKind::Word;
-        const bool isComma = token.kind == TokenKind::Comma;
-        const bool separates =
-            (token.kind == TokenKind::Open && !isTitle) || (isComma && splitsAtCommas && !token.isInBrackets);
-        if (token.kind == TokenKind::Break || (separates && isOneRow && !hasLabel)
-            || beginsNextLog(row, token, i + 1 < tokens.size() && tokens[i + 1].kind == TokenKind::Colon))
-            rows.emplace_back();
-        if (token.kind != TokenKind::Break && !isComma)
-            rows.back().push_back(token);
-    }
-    std::erase_if(rows, [](const Tokens& row) { return row.empty(); });
-    return rows;
-}
-
-// Commas separate logs where they cannot separate terms: between brackets, and in "1 1, 1 2" or "111, 112".
-bool doCommasSeparateLogs(const Tokens& tokens)
-{
-    if (std::ranges::count(tokens, TokenKind::Open, &Token::kind) > 0)
-        return true;
-    const auto isNoTerm = [](const Token& token) {
-        return token.kind == TokenKind::Number && token.value() > maxTerm;
-    };
-    const auto areTerms = [](const Token& one, const Token& next) {
-        return one.kind == TokenKind::Number && next.kind == TokenKind::Number;
-    };
-    return rowsOf(tokens, false).size() == 1
-        && (std::ranges::any_of(tokens, isNoTerm)
-            || std::ranges::adjacent_find(tokens, areTerms) != tokens.end());
-}
 
 } // namespace
 
 bool Token::isAnyOf(std::initializer_list<std::string_view> words) const
 {
-    return kind == Kind::Word && std::ranges::count(words, toAsciiLower(text)) > 0;
+    std::string word = toAsciiLower(text);
+    std::erase_if(word, [](char each) { return each == '-' || each == '_'; });
+    return kind == Kind::Word && std::ranges::count(words, word) > 0;
 }
 
-bool Token::isShortName() const
+bool Token::hasTermPrefix() const
 {
-    return kind == Kind::Word && !isTermDigit(text.front()) && (text.size() == 1 || isTermDigit(text.back()));
+    return toAsciiLower(text).starts_with('t') && beginsWithDigit(std::string_view(text).substr(1));
 }
 
-std::string Token::stem() const
+std::optional<std::string> Token::stem() const
 {
-    return text.size() == 1 ? "" : toAsciiLower(text.substr(0, text.find_last_not_of(termDigits) + 1));
+    const std::string name = toAsciiLower(text);
+    const std::string first = name.substr(0, name.find_first_of(" -_0123456789"));
+    if (first.empty() || first.find_first_not_of("abcdefghijklmnopqrstuvwxyz") != std::string::npos)
+        return kind == Kind::Name && beginsWithDigit(name) ? std::optional<std::string>("1") : std::nullopt;
+    if (name.size() == 1)
+        return "";
+    const bool isNumbered = first != name
+        && (name[first.size()] == ' '
+            || name.find_first_not_of("-_0123456789", first.size()) == std::string::npos);
+    return isNumbered ? std::optional(first) : std::nullopt;
 }
 
-std::uint64_t Token::value() const
+Tokens tokensOf(std::string_view text)
 {
-    auto number = std::numeric_limits<std::uint64_t>::max(); // It stays if there are too many digits.
-    std::from_chars(text.data(), text.data() + text.size(), number);
-    return number;
+    return Tokenizer(text).read();
 }
 
-std::vector<Tokens> rowsOfText(std::string_view text)
+Token merged(TokenKind kind, std::span<const Token> parts)
 {
-    const Tokens tokens = withPlainBrackets(Tokenizer(text).read());
-    return rowsOf(tokens, doCommasSeparateLogs(tokens));
+    Token token = parts.front();
+    token.kind = kind;
+    token.value = parts.back().value;
+    for (const Token& part : parts.subspan(1))
+        token.text.append(part.followsSpace ? " " : "").append(part.text);
+    return token;
+}
+
+Error refusalOf(const Token& token)
+{
+    return {PositionTr::tr("“%1” is not a term, and has no other meaning here; write a node as in “S1: 1 1 2 "
+                           "term 3 leader”, and put # before a title or a remark")
+                .arg(ui::text::plain(token.text, 30))};
 }
 
 } // namespace raft::position

@@ -1,32 +1,75 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/consensus/result.h"
+
 #include <cstdint>
+#include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
-// Splits pasted text into rows of words and numbers, whatever separates them. notation.h gives them their meaning.
+// Pasted logs are read in four stages: characters become tokens (here), words get their meanings (meanings.h), the
+// tokens are divided among the nodes (rows.h), and each row becomes a node (notation.h). No stage drops a word or a number.
 namespace raft::position {
 
 struct Token {
-    enum class Kind : std::uint8_t { Number, Word, Empty, Unknown, Colon, Comma, Open, Close, Break, Space };
+    enum class Kind : std::uint8_t {
+        Number, // also with a T before it
+        Word,
+        Empty,
+        Unknown,
+        Space, // or a quotation mark; it makes no token
+        Colon,
+        Comma,
+        Open,
+        Close,
+        Break, // between two logs
+        Rule,  // the line under a table's header
+        // Words become one of these:
+        Pair, // of an index and a term
+        Name,
+        Leader,
+        Follower,
+        Down,
+        Up,
+        Term,
+        Vote,
+        NextIndex,
+        Index,   // the heading of a row or column of indexes
+        Heading, // "node" or "log"
+    };
     Kind kind = Kind::Word;
-    std::string text;
-    bool isInBrackets = false;
+    std::string text; // as written; empty for a blank cell
+    std::uint64_t value = 0;
+    // A pair's term and index. It has a second way to be read unless it says which number is which.
+    std::vector<std::pair<std::uint64_t, std::uint64_t>> ways{};
+    std::string candidate{}; // of a vote
 
-    [[nodiscard]] bool isAnyOf(std::initializer_list<std::string_view> words) const;
-    [[nodiscard]] bool saysDown() const { return isAnyOf({"down", "crashed", "dead"}); }
-    [[nodiscard]] bool saysTerm() const { return isAnyOf({"term", "currentterm"}); }
-    [[nodiscard]] bool saysVote() const { return isAnyOf({"vote", "voted", "votedfor", "for"}); }
-    [[nodiscard]] bool isShortName() const; // "S1", "node2", "a"
-    [[nodiscard]] std::string stem() const; // of those: "s", "node", and nothing
-    [[nodiscard]] std::uint64_t value() const;
+    bool followsSpace = false;
+    char32_t separator = 0;           // the comma, bar or semicolon before it
+    std::size_t cell = 0, column = 0; // in its line
+    std::size_t group = 0;            // numbers the innermost brackets around it
+
+    template <class... Kinds>
+    [[nodiscard]] bool is(Kinds... kinds) const
+    {
+        return ((kind == kinds) || ...);
+    }
+    [[nodiscard]] bool isEntry() const { return is(Kind::Number, Kind::Pair, Kind::Empty, Kind::Unknown); }
+    [[nodiscard]] bool isAnyOf(
+        std::initializer_list<std::string_view> words) const; // in any case, and with - or _
+    [[nodiscard]] bool hasTermPrefix() const;                 // "T1"
+    // What the names of one series share: "s" for "S1", "node" for "Node 2", and "" for "a". None for any other word.
+    [[nodiscard]] std::optional<std::string> stem() const;
 };
 using Tokens = std::vector<Token>;
 using TokenKind = Token::Kind;
 
-// One for each log or title. None is empty, or has a comma, a closing bracket, a break or a space.
-std::vector<Tokens> rowsOfText(std::string_view text);
+Tokens tokensOf(std::string_view text);
+Token merged(TokenKind kind,
+             std::span<const Token> parts); // with the place of the first and the value of the last
+Error refusalOf(const Token& token);        // says that it has no meaning where it stands
 
 } // namespace raft::position

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/teaching/page/labels.h"
 
+#include "raftcore/analysis/narration/quiz.h"
 #include "raftcore/analysis/narration/replication.h"
+#include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/narration/scene.h"
 #include "raftcore/analysis/narration/steps.h"
 #include "raftcore/cluster/commands/verbs.h"
@@ -134,8 +136,8 @@ Value labels()
                     "that was built with ./run --web.")},
         {"download", PageTr::tr("Save this exercise to solve it in Raftarium")},
         {"moreKeys",
-         PageTr::tr(
-             "A appends, L kills the leader, H heals, Z undoes, W asks why, and 1 to 9 select a node.")},
+         PageTr::tr("A appends, L kills the leader, H heals, Z undoes, W asks why, Q switches Ask me, and 1 "
+                    "to 9 select a node.")},
         {"allowed", PageTr::tr("Allowed: %1")},
         {"stopped", PageTr::tr("The engine has stopped. Reload the page.")},
         {"highestTerm", PageTr::tr("Highest term")},
@@ -204,6 +206,12 @@ Value labels()
         {"entry", PageTr::tr("Entry")},
         {"entryFrom", PageTr::tr("Entry %1 from term %2")},
         {"entryOf", PageTr::tr("%1, index %2")},
+        {"askMe", ui::quiz::Quiz::title()},
+        {"aboutAskMe", ui::quiz::Quiz::hint()},
+        {"goOn", PageTr::tr("Continue")},
+        {"stopAsking", PageTr::tr("Stop asking")},
+        {"fastBacktracking", ui::rules::title(Rule::FastBacktracking)},
+        {"playRepair", PageTr::tr("Play the repair")},
         {"playRun", PageTr::tr("Play the run")},
         {"skipToEnd", PageTr::tr("Skip to its end")},
         {"showMe", PageTr::tr("Show me")},

@@ -2,6 +2,7 @@
 #include "raftcore/teaching/page/player.h"
 
 #include "raftcore/analysis/narration/decision.h"
+#include "raftcore/analysis/narration/quiz.h"
 #include "raftcore/analysis/narration/scene.h"
 #include "raftcore/analysis/narration/steps.h"
 #include "raftcore/analysis/position/notation.h"
@@ -101,7 +102,9 @@ public:
             return Value::object(
                 {{"labels", labels()}, {"ruleSets", ruleSets()}, {"examples", examplesOfLogs()}});
         if (ask == "position")
-            return answersAbout(request.text("logs"));
+            return answersAbout(request.text("logs"), request.number("fast") != 0);
+        if (ask == "endQuiz")
+            return Value(std::exchange(m_quiz, {}).tally());
         if (ask == "demonstration")
             return demonstrationFile(request);
         if (ask == "identify")
@@ -138,6 +141,12 @@ public:
             return why(request);
         if (ask == "decision")
             return decision(request);
+        if (ask == "question")
+            return question(request);
+        if (ask == "answer") {
+            m_quiz.answer(static_cast<std::size_t>(request.number("answer")));
+            return Value(m_quiz.tally());
+        }
         if (ask == "fates")
             return fates(request);
         if (ask == "logs") {
@@ -178,6 +187,7 @@ private:
         m_history = std::make_unique<trace::History>(m_run.lab->trace());
         m_tracker = m_run.assignment ? std::make_unique<course::GoalTracker>(*m_run.assignment) : nullptr;
         m_failsByWaiting.reset();
+        m_quiz.beginRun();
     }
 
     void begin(StagedLesson run, bool isLesson)
@@ -410,6 +420,28 @@ private:
                               {"arrival", found->arrival}});
     }
 
+    // The first question of Ask me between the playhead and the event `until`, or null.
+    Value question(const Request& request)
+    {
+        const ui::quiz::StepQuestion* found =
+            m_quiz.ask(request.number("event"), std::min(request.number("until"), events().size()),
+                       *m_history, m_camera->indexOfRun());
+        if (found == nullptr)
+            return {};
+        Values answers;
+        for (const ui::quiz::Answer& answer : found->answers)
+            answers.push_back(Value::object({{"text", answer.text}, {"why", ""}}));
+        return Value::object({{"event", found->event},
+                              {"node", found->node.view()},
+                              {"situation", found->situation},
+                              {"facts", found->facts},
+                              {"tally", m_quiz.tally()},
+                              {"text", found->text},
+                              {"answers", answers},
+                              {"right", found->right},
+                              {"why", found->checks}});
+    }
+
     // For each node, those of its last entries that it does not know to be committed.
     Value fates(const Request& request)
     {
@@ -490,6 +522,7 @@ private:
     std::unique_ptr<Camera> m_camera;
     std::unique_ptr<trace::History> m_history;
     std::unique_ptr<course::GoalTracker> m_tracker;
+    ui::quiz::Quiz m_quiz;
     std::optional<bool> m_failsByWaiting; // after the last move of the budget
 };
 

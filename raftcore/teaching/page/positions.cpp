@@ -13,7 +13,8 @@ using position::Demonstration;
 
 namespace {
 
-constexpr std::array<std::string_view, 3> demonstrationNames{"run", "keeps", "loses"};
+constexpr std::array<std::string_view, 5> demonstrationNames{"run", "keeps", "loses", "repair",
+                                                             "fast-repair"};
 
 template <class Item>
 Value orNull(const std::optional<Item>& item)
@@ -31,13 +32,30 @@ Value rowsOf(const position::Report& report)
             if (cell.node == i)
                 marked.emplace_back(cell.index);
         }
-        rows.push_back(Value::object({{"log", orNull(node.log)},
-                                      {"isDown", node.isDown},
-                                      {"term", orNull(node.term)},
-                                      {"vote", orNull(node.votedFor)},
-                                      {"marked", marked}}));
+        rows.push_back(Value::object(
+            {{"log", orNull(node.log)},
+             {"isDown", node.isDown},
+             {"term", orNull(node.term)},
+             {"vote", orNull(node.votedFor)},
+             {"isLeader", node.isLeader},
+             {"next", orNull(node.nextIndex)},
+             {"implied",
+              report.repairs ? Values{*report.completed[i].term,
+                                      position::initialLeaderOf(report.position).nextIndex[i].value()}
+                             : Values()},
+             {"marked", marked}}));
     }
     return rows;
+}
+
+Value repairOf(const position::Report& report)
+{
+    if (!report.repairs)
+        return {};
+    return Value::object({{"words",
+                           Values{position::questionOfRepair(), report.repairs->summary,
+                                  Text::join(report.repairs->remarks, " ")}},
+                          {"table", report.repairs->table}});
 }
 
 Value entryOf(const position::Report& report, const position::EntryFate& told)
@@ -64,12 +82,15 @@ Value entryOf(const position::Report& report, const position::EntryFate& told)
 
 } // namespace
 
-Result<Value> answersAbout(std::string_view logs)
+Result<Value> answersAbout(std::string_view logs, bool backtracksFast)
 {
     const Result<position::Reading> reading = position::readPosition(logs);
     if (!reading)
         return reading.error();
-    const position::Report report = position::reportOn(reading->position);
+    const position::Report report = position::reportOn(reading->position, backtracksFast);
+    Values offers;
+    for (const position::Reading::Offer& offer : reading->offers)
+        offers.push_back(Value::object({{"title", offer.title}, {"logs", position::toText(offer.position)}}));
     Values candidacies;
     for (const position::Candidacy& each : report.candidacies)
         candidacies.push_back(
@@ -80,7 +101,10 @@ Result<Value> answersAbout(std::string_view logs)
     return Value::object(
         {{"logs", position::toText(report.position)},
          {"notes", reading->notes},
-         {"limits", Values{position::maxNodes, position::maxEntries, position::maxTerm}},
+         {"offers", offers},
+         {"maxEntries", position::maxEntries},
+         {"terms", position::termsToOffer(report.position)},
+         {"repair", repairOf(report)},
          {"rows", rowsOf(report)},
          {"occurrence",
           Values{position::questionOfOccurrence(), report.occurrence.verdict, report.occurrence.reason}},
@@ -118,7 +142,7 @@ Result<Demonstration> demonstrationOf(std::string_view logs, std::string_view sh
             && (*node.log)[static_cast<std::size_t>(entry.index - 1)] == entry.term;
     };
     if (kind == std::ssize(demonstrationNames)
-        || (kind > 0 && std::ranges::none_of(reading->position, hasEntry)))
+        || ((show == "keeps" || show == "loses") && std::ranges::none_of(reading->position, hasEntry)))
         return Error{PageTr::tr("the link is damaged or incomplete")};
     return Demonstration{std::move(reading->position), static_cast<Demonstration::Kind>(kind), entry};
 }

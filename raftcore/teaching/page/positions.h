@@ -8,7 +8,7 @@
 // Positions for the page, as resources/page/position.js describes them.
 namespace raft::page {
 
-Result<Value> answersAbout(std::string_view logs);
+Result<Value> answersAbout(std::string_view logs, bool backtracksFast);
 Value examplesOfLogs();
 
 // The members of the link that plays a demonstration, and the way back from them.

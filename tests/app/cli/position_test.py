@@ -33,7 +33,23 @@ class PositionTest(unittest.TestCase):
                          [(1, 3, "safe"), (2, 3, "doomed"), (2, 4, "open"), (2, 5, "open"), (3, 5, "open")])
         self.assertEqual([each["name"] for each in answer["nodes"]], ["S4", "S3", "S1", "S2", "S5"])
         self.assertIs(self.ask("1 3 2 / ? / ?")["possible"], False)
-        self.assertIsNone(self.ask("4 4 5 5 6 / 4 4 5 5 5 / 2 2 3 3 / 2")["possible"])
+        self.assertIsNone(self.ask("1 2 2 term 4 vote S2 / 1 2 / 1 2 2 / 1 2 2 / 1 2 3")["possible"])
+
+    def test_json_has_the_repairs_and_the_scenario_plays_them(self):
+        self.assertEqual(self.ask("1 / 1 / 1")["repairs"], [])
+        logs = "4 6 6 6 leader nextIndex 4 / 4 5 5 / ?"
+        self.assertEqual([each["nextIndex"] for each in self.ask(logs)["repairs"][0]["exchanges"]], [3, 2, 5])
+        self.assertEqual(self.ask(logs, "--fast-backtracking", "--scenario", "repair.json")["repairs"], [{
+            "follower": "S2", "matchIndex": 4, "exchanges": [
+                {"prevLogIndex": 3, "prevLogTerm": 6, "success": False, "nextIndex": 2, "conflictTerm": 5,
+                 "conflictIndex": 2},
+                {"prevLogIndex": 1, "prevLogTerm": 4, "success": True, "nextIndex": 5, "deletedFrom": 2}]}])
+        self.call("scenario", "run", "repair.json")
+        for change, cause in (({"leader": "S2"}, "vote for itself"), ({"nextIndex": [1, 6, 1]}, "up to 5")):
+            lesson = json.loads((self.folder / "repair.json").read_text())
+            lesson["cluster"].update(change)
+            (self.folder / "wrong.json").write_text(json.dumps(lesson))
+            self.assertIn(cause, self.call("scenario", "run", "wrong.json", code=2).stderr)
 
     def test_logs_may_begin_with_a_dash_or_lack_quotes(self):
         for words in (["- / 1 1 / 1"], ["-/1 1/1"], "- / 1 1 / 1".split(), ["-\n1 1\n1"], ["--", "- / 1 1 / 1"]):

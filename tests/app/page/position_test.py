@@ -9,6 +9,9 @@ from selenium.webdriver.support.ui import Select
 
 LOGS = """return [...document.querySelectorAll("#logs tr")].slice(1).map(row =>
   [...row.querySelectorAll(".entry")].map(cell => cell.firstChild.textContent).join(" ") || "-").join(" / ")"""
+IS_CAPTION_IN_VIEW = """const [caption, buttons] = ["caption", "turn"].map(id =>
+  document.getElementById(id).getBoundingClientRect());
+return caption.top >= 0 && caption.bottom <= buttons.top + 1 && buttons.bottom <= innerHeight + 1"""
 FIGURE_8 = "1 2 4 / 1 2 / 1 2 / 1 / 1 3"
 
 
@@ -26,7 +29,7 @@ class Positions(CourseTest):
         self.wait_for("#dialog", "Can this occur?")
         self.find("#logs-text").clear()
         self.find("#logs-text").send_keys("111 / 11222 / 113")
-        self.assertIn("one term for each digit", self.find("#logs-note").text)
+        self.assertIn("It can also mean", self.find("#logs-note").text)
         self.assertIn(json.loads(self.cli("position", "--json", "111/11222/113"))["reason"], self.find("#dialog").text)
         self.assertEqual(len(self.browser.find_elements("css selector", "#logs-grid .marked")), 3)
         Select(self.find("#cell-0-3")).select_by_index(0)
@@ -60,9 +63,45 @@ class Positions(CourseTest):
         self.wait_for("#dialog", "Can this occur?")
         self.assertEqual(self.find("#logs-text").get_attribute("value"), FIGURE_8)
 
+    def test_on_a_phone_a_leader_repairs_and_ten_questions_are_in_view(self):
+        self.resize(390, 664)
+        self.open_logs("1 1 1 4 4 5 5 6 6 6 / 1 1 1 2 2 2 3 3 3 3 3")
+        self.choose("Make it 3 nodes", "#dialog")
+        self.find("#cell-0-leader").click()
+        self.assertEqual(len(self.browser.find_elements("css selector", "#logs-answers tr")), 9)
+        self.find("#cell-fast").click()
+        self.assertIn("term 3 begins at 7", self.find("#logs-answers table").text)
+        self.assertLessEqual(self.find("#dialog").get_property("scrollWidth"), 390)
+        self.find("#cell-fast").click()
+        self.choose("Play the repair", "#dialog")
+        self.wait_for("#caption", "S1 leads term 6")
+        self.choose("More", "#commands")
+        self.choose("Ask me")
+        for count in range(1, 11):
+            while self.find("#next").is_displayed():
+                self.find("#next").click()
+            self.assertTrue(self.browser.execute_script(IS_CAPTION_IN_VIEW))
+            self.find("#answer-0").click()
+            self.assertIn(f" of {count} right", self.find("#caption .tally").text)
+            self.assertTrue(self.browser.execute_script(IS_CAPTION_IN_VIEW))
+            self.choose("Continue", "#turn")
+        self.press("q")
+        self.assertIn("Mistakes: the consistency check", self.find("#notice").text)
+
+    def test_a_free_run_stops_before_a_vote_and_takes_it_after_the_answer(self):
+        self.open(self.course, "nodes=3&seed=1&rules=basic")
+        self.press("q")
+        self.wait(lambda: "for its vote" in self.find("#caption").text or self.press("."))
+        events = self.find("#events").text
+        self.choose("Yes", "#caption")
+        self.assertIn("grant the vote", self.find("#caption").text)
+        self.assertNotEqual(self.find("#events").text, events)
+        self.choose("Stop asking", "#turn")
+        self.assertFalse(self.find("#turn").is_displayed())
+
     def test_a_damaged_link_names_its_problem_and_its_text_stays_text(self):
         self.open(self.course, "logs=1+/+1+%3Cimg%3E", ready="#logs-note")
-        self.assertIn("“img” in the log of S2", self.find("#logs-note").text)
+        self.assertIn("“img” is not a term", self.find("#logs-note").text)
         self.open(self.course, "logs=1/1&show=loses&index=9&term=1", ready="#logs-note")
         self.assertIn("damaged", self.find("#notice").get_attribute("textContent"))
 

@@ -2,18 +2,35 @@
 """The pictures of guide-position.md."""
 
 
-def scene_position(studio):
+def open_dialog(studio):
     studio.desktop.environment["RAFTARIUM_REDUCED_MOTION"] = "1"  # Next then jumps.
     studio.start("--rules", "basic", "--seed", "1")
     studio.find_action("New from logs")
     studio.focus("^New from logs")
     dialog = studio.desktop.windows("^New from logs")[0]
     studio.desktop.do("windowmove", dialog, 0, 0, "windowsize", "--sync", dialog, 1000, 640)
-    studio.key("End")
     lines = studio.desktop.do("getwindowgeometry", "--shell", dialog).split()
     geometry = {name: int(value) for name, value in (line.split("=") for line in lines)}
-    studio.take("position-dialog", (geometry["X"], geometry["Y"], 1000, 640))
-    studio.click(geometry["X"] + 740, geometry["Y"] + 612)  # Play the run
+    return geometry["X"], geometry["Y"]
+
+
+def scene_position(studio):
+    left, top = open_dialog(studio)
+    studio.key("End")
+    studio.take("position-dialog", (left, top, 1000, 640))
+    studio.click(left + 740, top + 612)  # Play the run
     studio.focus()
     studio.key(*["ctrl+Right"] * 5)
     studio.take("position-run")
+
+
+def scene_repair(studio):
+    left, top = open_dialog(studio)
+    studio.desktop.do("type", "4 6 6 6 leader nextIndex 4 / 4 5 5 / ?")
+    studio.settle()
+    studio.click(left + 600, top + 310)  # Fast backtracking
+    studio.take("position-repair", (left, top, 1000, 640))
+    studio.click(left + 850, top + 612)  # Play the repair
+    studio.focus()
+    studio.key("q", "ctrl+Right")
+    studio.take("position-ask")

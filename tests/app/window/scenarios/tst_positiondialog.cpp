@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
+#include "raftcore/consensus/ruleset.h"
 #include "tests/app/window/answers.h"
 #include "tests/app/window/scenarios/lessonroom.h"
 #include "tests/support/testclass.h"
@@ -9,8 +10,10 @@
 #include "ui/position/positiondialog.h"
 #include "ui/session/session.h"
 
+#include <QCheckBox>
 #include <QClipboard>
 #include <QPlainTextEdit>
+#include <QTableWidget>
 
 namespace tst_positiondialog {
 
@@ -111,6 +114,76 @@ private Q_SLOTS:
         QVERIFY(answers.areGiven());
     }
 
+    void leaderRepairsAndAskMeStopsBeforeEachDecision()
+    {
+        Room room;
+        const Answers answers({[&](QWidget& dialog) {
+            buttonIn(dialog, QStringLiteral("Make it 3 nodes")).click();
+            QAbstractItemModel* grid = dialog.findChild<ui::PositionGrid*>()->model();
+            grid->setData(grid->index(0, ui::PositionModel::Leader), Qt::Checked, Qt::CheckStateRole);
+            grid->setData(grid->index(1, ui::PositionModel::NextIndex), 4);
+            QCOMPARE(qobject_cast<ui::PositionDialog*>(&dialog)->text(),
+                     "4 6 6 6 leader / 4 5 5 nextIndex 4 / ?");
+            QVERIFY(eventually([&] { return dialog.findChild<QTableWidget*>()->rowCount() == 3; }));
+            dialog.findChild<QCheckBox*>()->click();
+            QVERIFY(eventually([&] { return dialog.findChild<QTableWidget*>()->rowCount() == 2; }));
+            buttonIn(dialog, QStringLiteral("Play the repair")).click();
+        }});
+        room.lessons.askAboutLogs(QStringLiteral("4 6 6 6 / 4 5 5"));
+        QVERIFY(eventually([&] { return room.shows(QStringLiteral("S1 leads term 6, and")); }));
+        room.window.actions().spec(QStringLiteral("run.askMe"))->run({});
+        for (const char* answer : {"No: the logs do not", "3", "Yes, up to index 4", "Yes: [4, 6, 6, 6]"}) {
+            QVERIFY(eventually([&] {
+                if (!room.lessons.hasOpenQuestion() && !room.window.session().isRunning())
+                    room.window.actions().spec(QStringLiteral("scenario.next"))->run({});
+                return room.lessons.hasOpenQuestion();
+            }));
+            QCOMPARE(logsOn(room), "4 6 6 6 / 4 5 5 / 4 6 6 6");
+            QVERIFY2(room.button(answer), answer);
+            room.button(answer)->click();
+            QVERIFY(eventually([&] { return !room.lessons.hasOpenQuestion(); }));
+        }
+        QCOMPARE(logsOn(room), "4 6 6 6 / 4 6 6 6 / 4 6 6 6");
+        QVERIFY(room.shows(QStringLiteral("3 of 4 right. Mistakes: nextIndex (1)")));
+        QVERIFY(room.shows(QStringLiteral("delete the entries from index 2 on")));
+    }
+
+    void askMeStopsAFreeRun_data()
+    {
+        QTest::addColumn<bool>("steps");
+        QTest::newRow("playing") << false;
+        QTest::newRow("stepping") << true;
+    }
+
+    void askMeStopsAFreeRun()
+    {
+        QFETCH(bool, steps);
+        Room room;
+        ui::Session& session = room.window.session();
+        raft::cluster::LabOptions options;
+        options.rules = raft::rulesOf(raft::RuleSet::Basic);
+        room.window.actions().spec(QStringLiteral("run.askMe"))->run({});
+        const std::shared_ptr lab = raft::cluster::LabCluster::adopt(
+            std::make_unique<raft::cluster::Lab>(options), {.rate = 10, .paused = true});
+        session.open(lab, lab->trace());
+        QVERIFY(eventually([&] {
+            if (!room.lessons.hasOpenQuestion() && !session.isRunning())
+                steps ? session.stepForward() : session.play();
+            return room.lessons.hasOpenQuestion();
+        }));
+        const auto votes = [&] {
+            return std::ranges::count_if(session.state().nodes,
+                                         [](const auto& node) { return node.votedFor.has_value(); });
+        };
+        QVERIFY(eventually([&] { return !session.isRunning(); }));
+        QCOMPARE(votes(), 1);
+        room.button(QStringLiteral("Yes"))->click();
+        QVERIFY(eventually([&] { return room.shows(QStringLiteral("1 of 1 right")); }));
+        QCOMPARE(votes(), 2);
+        room.button(QStringLiteral("Continue"))->click();
+        QVERIFY(eventually([&] { return session.state().leader() != nullptr; }));
+    }
+
     void futureLeadsBackToTheLessonThatItInterrupts()
     {
         Room room;
@@ -141,6 +214,7 @@ private Q_SLOTS:
         QVERIFY(eventually([&] { return room.shows(question.text); }));
         QCOMPARE(logsOn(room), logs);
         room.button(question.answers[question.right].left(4))->click();
+        QVERIFY(room.goTo(room.teller.story().captions.size() - 1));
         room.button(QStringLiteral("Other logs"))->click();
         QVERIFY(eventually([&] {
             return room.lessons.playing() != nullptr && room.lessons.playing()->cluster.seed != seed;

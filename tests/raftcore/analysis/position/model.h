@@ -106,12 +106,26 @@ inline raft::position::Position positionOf(const Cluster& cluster, bool withTerm
     return position;
 }
 
+// The end of a random run, with one of the nodes that still lead, if there is one.
+inline raft::position::Position positionWithLeader(unsigned seed)
+{
+    std::mt19937 random(seed);
+    const Cluster cluster = randomCluster(random, 3 + seed % 3, 2 + seed % 5, 8);
+    raft::position::Position position = positionOf(cluster, true);
+    const auto rank = [seed](const Server& each) {
+        return std::pair(each.leads, seed % 4 == 0 ? 0 : each.term);
+    };
+    const auto leader = std::ranges::max_element(cluster, {}, rank);
+    position[static_cast<std::size_t>(leader - cluster.begin())].isLeader = leader->leads;
+    return position;
+}
+
 // Changes one entry, the length of a log, or whose log it is.
 inline void editAtRandom(std::mt19937& random, raft::position::Position& position)
 {
     Terms& log = *position[random() % position.size()].log;
-    const std::uint64_t term =
-        1 + random() % std::min(raft::position::highestTermOf(position) + 1, raft::position::maxTerm);
+    const std::uint64_t term = 1
+        + random() % std::min(raft::position::highestTermOf(position) + 1, raft::position::maxDifferentTerms);
     const auto kind = random() % 4;
     if (kind == 0 && !log.empty())
         log[random() % log.size()] = term;
@@ -145,7 +159,7 @@ inline raft::position::Position randomPosition(unsigned seed)
 {
     std::mt19937 random(seed);
     const std::size_t nodes = 1 + random() % raft::position::maxNodes;
-    const std::uint64_t terms = 2 + random() % (raft::position::maxTerm - 1);
+    const std::uint64_t terms = 2 + random() % (raft::position::maxDifferentTerms - 1);
     const std::size_t entries = 1 + random() % raft::position::maxEntries;
     if (seed % 4 == 3)
         return tangledPosition(random, nodes, terms);

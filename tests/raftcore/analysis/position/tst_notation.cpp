@@ -10,6 +10,74 @@ namespace tst_notation {
 
 using namespace raft::position;
 
+namespace {
+
+// One log has three entries, because very short logs can have a second reading.
+Position positionToWrite(std::mt19937& random)
+{
+    Position position = model::tangledPosition(random, 2 + random() % 5, 5);
+    position.front().log->resize(3 + random() % 3, 6);
+    const std::uint64_t offset = random() % 2 * 16;
+    for (Node& node : position) {
+        for (std::uint64_t& term : *node.log)
+            term += offset;
+        node.isDown = random() % 5 == 0;
+        if (random() % 3 == 0)
+            node.term = 7 + offset;
+        if (node.term && random() % 2 == 0)
+            node.votedFor = 1;
+    }
+    position[1].isLeader = random() % 2 == 0;
+    return position;
+}
+
+QString inRandomForm(const Position& position, std::mt19937& random)
+{
+    const auto anyOf = [&](const QStringList& forms) {
+        return forms[static_cast<qsizetype>(random() % static_cast<unsigned>(forms.size()))];
+    };
+    const bool hasColumns = random() % 4 == 0;
+    const QString entry = hasColumns || random() % 2 == 0
+        ? anyOf({"$", "$", "T$"})
+        : anyOf({"[$]", "(#,$)", "($, #)", "[$:#]", "#:$", "$,#", "#/$", "$.#", "$@#", "<#, T$>",
+                 "{term: $, index: #}"});
+    const QString name = anyOf({"S%1", "s%1", "Node %1", "server-%1"});
+    const QString gap =
+        anyOf(hasColumns ? QStringList{" | ", "\t", " ", ";"} : QStringList{" ", ", ", "\t", " | "});
+    const QString line = anyOf({"%1 %3: %2", "%1: [%2] %3", "- %1: %2 %3", "%1 %3 = [%2]", "%1  %2 %3"});
+    QStringList lines;
+    std::size_t longest = 0;
+    for (const Node& node : position)
+        longest = std::max(longest, node.log->size());
+    for (std::size_t index = 0; hasColumns && index <= longest; ++index)
+        lines << (index == 0 ? anyOf({"index", "Idx"}) : QString::number(index)).leftJustified(6);
+    for (std::size_t i = 0; i < position.size(); ++i) {
+        const Node& node = position[i];
+        QStringList facts{
+            node.isLeader ? "Leader" : "",
+            node.term ? anyOf({"term %1", "currentTerm=%1", "current term: %1"}).arg(*node.term) : "",
+            node.votedFor ? anyOf({"vote %1", "votedFor=%1", "voted for %1"}).arg(name.arg(2)) : "",
+            node.isDown ? anyOf({"down", "failed"}) : ""};
+        facts.removeAll("");
+        const QString brackets = facts.isEmpty() ? QString() : QString("(%1)").arg(facts.join(", "));
+        QStringList entries;
+        for (const std::uint64_t term : *node.log)
+            entries << QString(entry)
+                           .replace('$', QString::number(term))
+                           .replace('#', QString::number(entries.size() + 1));
+        for (qsizetype k = 0; hasColumns && k < lines.size(); ++k)
+            lines[k] += gap
+                + (k == 0 ? QString(name.arg(i + 1) + ' ' + brackets) : entries.value(k - 1))
+                      .leftJustified(70);
+        if (!hasColumns)
+            lines << (gap.contains('|') ? QString("| %1 %3 | %2 |") : line)
+                         .arg(name.arg(i + 1), entries.join(gap), brackets);
+    }
+    return lines.join(anyOf({"\n", "\r\n"}));
+}
+
+} // namespace
+
 class NotationTest : public QObject {
     Q_OBJECT
 
@@ -40,7 +108,7 @@ private Q_SLOTS:
                                  "# week 3\n1 1 2 # the leader\n1 1\n-",
                                  "S1: [1][1][2]\nS2: [1][1]\nS3: -",
                                  "S1：1，1，2；S2：1，1；S3：—",
-                                 "S1 (leader): 1 1 2\nS2: 1 1\nS3: -",
+
                                  "S1: 1 1 2, S2: 1 1, S3: -",
                                  "1;1;2\n1;1;\n-;;",
                                  "1 1 2; 1 1; -\n",
@@ -49,37 +117,55 @@ private Q_SLOTS:
                                  "S1: 1 1 2, S2: 1 1,\nS3: -",
                                  "S1\t\t1\t1\t2\nS2\t\t1\t1\nS3"})
             row(text, usual);
-        row("Figure 7: some logs\nS1: 1 1 2\nS2: 1 1\nS3: -", usual, "heading");
-        row("log index 1 2 3\n1 1 2\n1 1\n-", usual, "heading");
-        row("\t10\t11\t12\nS1\t1\t1\t2\nS2\t1\t1\nS3", usual, "heading");
-        row("| index | 1 | 2 | 3 |\n|---|---|---|---|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | 1 | |\n| S3 | | | |",
-            usual, "heading");
-        row("leader for term 8: 1 1 2\n(a) 1 1\nb) -", usual, "S2 = a, S3 = b");
+        for (const char* text :
+             {"log index 1 2 3\n1 1 2\n1 1\n-", "\t1\t2\t3\nS1\t1\t1\t2\nS2\t1\t1\nS3",
+              "| index | 1 | 2 | 3 |\n|---|---|---|---|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | 1 | |\n| S3 | | | |",
+              "| 1 | 1 | 2 |\n|---|---|---|\n| 1 | 1 | |\n| | | |", "- 1 1 2\n- 1 1\n- -",
+              "* **S1**: `1 1 2`\n* **S2**: `1 1`\n* **S3**: (empty)", "S1 - 1 1 2\nS2 - 1 1\nS3 -",
+              "{'S1': [\n1,\n1,\n2\n],\n'S2': [1, 1], 'S3': []}",
+              "| Server | Log |\n|-|-|\n| S1 | 1, 1, 2 |\n| S2 | 1, 1 |\n| S3 | - |",
+              "S1 (follower, up): log = [1, 1, 2]\nS2: log = [1, 1]\nS3: log = []",
+              "S1\tS2\tS3\n1\t1\t\n1\t1\t\n2\t\t"})
+            row(text, usual);
+        row("| 1 | 2 | 3 |\n|---|---|---|\n| 1 | 1 | 2 |\n| 1 | 1 | |\n| - | | |", usual,
+            "also mean “1 2 3 / 1 1 2 / 1 1 / -”");
+        row("\t3\t4\nS1\t1\t2\nS2\t1\nS3\t1", "1 1 1 2 / 1 1 1 / 1 1 1", "before index 3");
+        row("leader for term 8: 1 1 2\n(a) 1 1\nb) -", "1 1 2 term 8 leader / 1 1 / -", "S2 = a, S3 = b");
+        row("S1 (term 5): 1 1 2\nS2 (term 1): 1 1 2\nS3 (failed): 1 1",
+            "1 1 2 term 5 / 1 1 2 term 1 / 1 1 down");
+        row("4 6 6 6 leader, next_index = 4 / 4 5 5 next 2 / ?",
+            "4 6 6 6 leader nextIndex 4 / 4 5 5 nextIndex 2 / ?");
+        row("Leader: [1:1] [1:2] [2:3]\nFollower: [1:1]", "1 1 2 leader / 1", "cluster of two");
+        row("index  1 2 3 4\nterm   1 1 2 3", "1 1 2 3", "cluster of one");
+        row("Node 1   1 1 2\nNode 2   1 1\nNode 3", usual, "S1 = Node 1");
+        row("alice: 1 1 2\nbob: 1 1\ncarol: -", usual, "S2 = bob");
+        row("17 18 / 17 / 17 50", "17 18 / [17] / 17 50");
+        row("17 / 17 / 18", "1 7 / 1 7 / 1 8", "also mean “[17] / [17] / [18]”");
+        row("(1,1) (2,1) (3,2)", "1 1 / 2 1 / 3 2", "also mean “1 1 2”");
         row("1 1 2\n(a) 1 1\n(b) -", usual, "S2 = a, S3 = b");
         row("Server 1: 1 1 2\nServer 2: 1 1\nServer 3: -", usual, "S1 = Server 1");
         row("1. 1 1 2\n2) 1 1\n(3) -", usual, "S1 = 1, S2 = 2, S3 = 3");
-        row("Week 3\n1 1 2; 1 1; -", usual, "heading");
-        row("1 2 3\n1 1 2\n1", "1 2 3 / 1 1 2 / 1", "counts 1, 2, 3");
-        row("1\t1\t2\n2\t1\n3\t1", "1 1 2 / 2 1 / 3 1", "counts 1, 2, 3");
+
+        row("1 2 3\n1 1 2\n1", "1 2 3 / 1 1 2 / 1", "also mean “1 1 2 / 1”");
+        row("1\t1\t2\n2\t1\n3\t1", "1 1 2 / 2 1 / 3 1", "also mean “1 2 / 1 / 1”");
         row("1\t1\t2\r\n\t\t\r\n1\t\t\r\n", "1 1 2 / - / 1");
         row("S1\t1\t1\t2\n\t\t\nS2\t1\t1\nS3\tnone", usual);
         row("Follower: 1\nFollower: 1", "1 / 1", "S2 = Follower");
         row("1 1 2 / / 1.", "1 1 2 / - / 1");
         for (const char* text : {"S1\t1\t\t2\nS2\t1\t\t", "1,,2\n1,,", "| S1 | 1 | | 2 |\n| S2 | 1 | | |"})
-            row(text, "1 _ 2 / 1");
-        row("112 / 11 / -", usual, "“112” was read as “1 1 2”");
-        row("112, 11, -", usual, "“112” was read as “1 1 2”");
-        row("112 / 1 1 / -", usual, "“112” was read as “1 1 2”");
+            row(text, "1 _ 2 / 1", "two nodes");
+        row("112 / 11 / -", usual, "also mean “[112] / ");
+        row("112, 11, -", usual, "also mean “[112] / ");
+        row("112 / 1 1 / -", usual, "also mean “[112] / ");
         row("11 12 / 11 / 10", "11 12 / [11] / [10]");
-        row("[11] / [12]", "[11] / [12]");
+        row("[11] / [12]", "[11] / [12]", "two nodes");
         row("1 1 3 / ? / ?", "1 1 3 / ? / ?");
         row("[[1,1,null,2],null,null]", "1 1 _ 2 / ? / ?");
-        row("1 - 2 / 1 _ 2", "1 _ 2 / 1 _ 2");
+        row("1 - 2 / 1 _ 2", "1 _ 2 / 1 _ 2", "two nodes");
         row("1 2 down / 1 (crashed) / 1", "1 2 down / 1 down / 1");
         row("S1 (down): 1 2\nS2: 1 term=3, votedFor=S3\nS3: [1] (term 3, voted for s3)",
             "1 2 down / 1 term 3 vote S3 / 1 term 3 vote S3");
-        row("(a) 1 term 2 vote b\n(b) 1 currentTerm: 2 votedFor: null", "1 term 2 vote S2 / 1 term 2",
-            "S1 = a");
+        row("(a) 1 term 2 vote b\n(b) 1 currentTerm: 2", "1 term 2 vote S2 / 1 term 2", "S1 = a");
     }
 
     void readsLogsAsPeopleWriteThem()
@@ -101,25 +187,45 @@ private Q_SLOTS:
         QTest::newRow("nothing") << " \n" << "no logs";
         QTest::newRow("nodes") << QStringLiteral("1/").repeated(10) << "there are 10 logs";
         QTest::newRow("entries") << QStringLiteral("1 ").repeated(21) << "S1 has 21 entries";
-        QTest::newRow("term") << "1 / 1 16" << "S2 has term 16";
-        QTest::newRow("node's term") << "1 term 99" << "S1 has term 99";
-        QTest::newRow("overflow") << "1 100000000000000000000000000" << "terms up to 15";
+        QTest::newRow("terms") << "1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 term 99"
+                               << "there are 16 different terms";
+        QTest::newRow("overflow") << "1 100000000000000000000000000" << "S1 has a term above";
         QTest::newRow("long") << QStringLiteral("1 ").repeated(1'000'000) << "the text has more than";
         QTest::newRow("zero") << "0 1" << "terms begin at 1";
-        QTest::newRow("word") << "1 1 / 1 noop" << "“noop” in the log of S2";
-        QTest::newRow("word in the first log") << "1 noop / 1 1" << "“noop” in the log of S1";
-        QTest::newRow("command") << "S1: 1 x 2\nS2: 1" << "“x” in the log of S1";
-        QTest::newRow("command with a value") << "S1: 1 x←3 1 y=1\nS2: 1 x←3" << "“x←3” in the log of S1";
-        QTest::newRow("pairs") << "S1: (1,1) (2,1)\nS2: (1,1)" << "S1 has several brackets";
-        QTest::newRow("pairs without labels") << "(1,1), (2,1)\n(1,1)" << "S1 has several brackets";
-        QTest::newRow("term.index") << "S1: 1.1 1.2\nS2: 1.1" << "“1.1” in the log of S1";
-        QTest::newRow("named terms") << "S1: T1 T1 T2\nS2: T1" << "“T1” in the log of S1";
-        QTest::newRow("nodes as columns") << "S1\tS2\tS3\n1\t1\t1\n2\t\t" << "one log in each line";
-        QTest::newRow("index:term") << "1:1 2:1 / 1:1" << "“2:” in the log of S1";
-        QTest::newRow("index/term") << "S1: 1/1 2/1\nS2: 1/1" << "missing or repeated";
-        QTest::newRow("terms as labels") << "T1 / T1 / T2" << "missing or repeated";
-        QTest::newRow("hyphens") << "1-1-2 / 1" << "“1-1-2” in the log of S1";
-        QTest::newRow("no heading") << "1x 2y / 1 1" << "“1x” in the log of S1";
+        for (const auto& [text, word] : std::initializer_list<std::pair<const char*, const char*>>{
+                 {"S1: 1 x 2\nS2: 1", "x"},
+                 {"S1: 1 x←3 1 y=1\nS2: 1 x←3", "x←3"},
+                 {"1-1-2 / 1", "1-1-2"},
+                 {"1x 2y / 1 1", "1x"},
+                 {"1 1 ... 2 / 1", "..."},
+                 {"1 2' / 1 2'", "2'"},
+                 {"1 2* / 1", "2*"},
+                 {"1 -1 / 1", "-1"},
+                 {"1 -> 2 / 1", ">"},
+                 {"S1: 1 1 2 (3)\nS2: 1", "3"},
+                 {"S1: 1 1 2, 3\nS2: 1", "3"},
+                 {"S1: 1 1 T3\nS2: 1", "T3"},
+                 {"S1 (3): 1 1\nS2: 1", "3:"},
+                 {"Figure 7\nS1: 1\nS2: 1", "Figure"},
+                 {"Q3:\nS1: 1\nS2: 1", "Q3"},
+                 {"Leader: 1 1\nFollower: 1\ncommitIndex: 1", "commitIndex"},
+                 {"S1: 1\nS2: 1\nquorum: 2", "quorum"},
+                 {"S1: 1\nS2: 1\nLeader: S1", "S1"},
+                 {"1 1\n1\nterm 3", "term 3"},
+                 {"S1: term 1 1 2", "term 1"},
+                 {"1 term 2 term 3", "term 3"},
+                 {"1 down 2", "down"},
+                 {"1 up down", "down"},
+                 {"1 term 2 votedFor: null", "votedFor: null"},
+                 {"S1: (1,1) (3,4)\nS2: (1,1)", "(3,4)"},
+                 {"index 0 1\nS1 1 1", "0"},
+                 {"index 7 8\nS1 1 1\nS2 2", "7"},
+                 {"S1 S2 S3\n1 1 1\n2 2", "2"},
+                 {"1 leader / 1 leader", "leader"},
+                 {"1 nextIndex 1 / 1", "nextIndex 1"},
+                 {"1 leader nextIndex 3 / 1", "nextIndex 3"}})
+            QTest::newRow(QByteArray(text).toPercentEncoding(" /:,()").constData())
+                << text << QStringLiteral("“%1”").arg(word);
         QTest::newRow("unknown entry") << "1 ? 2" << "whole log";
         QTest::newRow("stranger") << "1 term 2 vote S7" << "“S7”";
         QTest::newRow("vote alone") << "1 vote S1" << "no term";
@@ -148,16 +254,41 @@ private Q_SLOTS:
                       .toStdString()
                 + "&show=run";
             const auto reading = readPosition(textOfLink(link).value());
-            QVERIFY2(reading && reading->position == position && reading->notes.empty(),
+            QVERIFY2(reading && reading->position == position
+                         && reading->notes.empty() == (position.size() > 2),
                      toText(position).c_str());
+        }
+    }
+
+    void everyFormIsReadAndEveryStrayWordIsNamed()
+    {
+        for (unsigned seed = 0; seed < model::seedsOr(1'500); ++seed) {
+            std::mt19937 random(seed);
+            const Position position = positionToWrite(random);
+            const QString text = inRandomForm(position, random);
+            const auto reading = readPosition(text.toStdString());
+            QVERIFY2(reading, qPrintable(text + u'\n' + (reading ? "" : reading.error().message.c_str())));
+            QVERIFY2(reading->position == position,
+                     qPrintable(text + u'\n' + toText(reading->position).c_str()));
+            for (const char* word : {"banana", "committed", "partitioned", "größer"}) {
+                auto at = static_cast<qsizetype>(random() % static_cast<unsigned>(text.size() + 1));
+                while (at > 0 && at < text.size() && !text[at].isSpace() && !text[at - 1].isSpace())
+                    --at;
+                const QString spoiled = QString(text).insert(at, QStringLiteral(" %1 ").arg(word));
+                const auto refused = readPosition(spoiled.toStdString());
+                QVERIFY2(!refused && raft::Text(refused.error().message).contains(word),
+                         qPrintable(spoiled + u'\n' + (refused ? "" : refused.error().message.c_str())));
+            }
         }
     }
 
     void anyTextIsRefusedOrAnswered()
     {
-        const QList<QByteArray> pieces =
-            QByteArray("1@2@3@11@0@ @ @ @/@\n@,@[@]@(@)@:@-@?@S1@S2@a@term@vote@for@down@index@|@#@\xC3@null")
-                .split('@');
+        const QList<QByteArray> pieces = QByteArray("1@2@3@11@0@ @ @ "
+                                                    "@/"
+                                                    "@\n@,@[@]@(@)@:@-@?@S1@S2@a@term@vote@for@down@index@|@#"
+                                                    "@\xC3@null@leader@next@T2@\t@node@---@.@log")
+                                             .split('@');
         unsigned answered = 0;
         for (unsigned seed = 0; seed < model::seedsOr(20'000); ++seed) {
             std::mt19937 random(seed);

@@ -2,10 +2,12 @@
 #include <QtTest>
 
 #include "raftcore/analysis/position/report.h"
+#include "raftcore/cluster/lab/rebuild.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/positionlesson.h"
 #include "raftcore/scenario/practice.h"
 #include "raftcore/scenario/runner.h"
+#include "raftcore/trace/file.h"
 #include "raftcore/trace/history.h"
 #include "tests/raftcore/analysis/position/model.h"
 #include "tests/raftcore/analysis/position/seeds.h"
@@ -46,7 +48,7 @@ private Q_SLOTS:
     void everyRunFromEmptyDisksEndsInItsPosition()
     {
         for (unsigned seed = 0; seed < model::seedsOr(200); ++seed) {
-            Position position = model::randomPosition(seed);
+            Position position = seed % 5 < 2 ? model::positionWithLeader(seed) : model::randomPosition(seed);
             position[seed % position.size()].isDown = seed % 3 == 0;
             if (seed % 7 == 0)
                 position.front().log.reset();
@@ -65,7 +67,7 @@ private Q_SLOTS:
                 for (Index index(1); index <= node.log.lastIndex(); index = index.next())
                     log.push_back(node.log.at(index)->term.value());
                 QVERIFY2(wanted.log.value_or(log) == log && node.up != wanted.isDown
-                             && node.role == Role::Follower,
+                             && node.role == (wanted.isLeader && node.up ? Role::Leader : Role::Follower),
                          lesson->about.c_str());
                 QVERIFY2(!wanted.term || Term(*wanted.term) == node.currentTerm, lesson->about.c_str());
                 QVERIFY2(!wanted.votedFor || position::idOf(*wanted.votedFor) == node.votedFor,
@@ -77,9 +79,11 @@ private Q_SLOTS:
     void everyFutureKeepsOrLosesItsEntry()
     {
         std::vector<Position> positions{model::read("1 2 4 / 1 3 down / 1 2 2 5 / 1 2 2 5 / -"),
-                                        model::read("- / 1 1 / 3 / 3 / 1 2")};
+                                        model::read("- / 1 1 / 3 / 3 / 1 2"),
+                                        model::read("1 term 3 leader / 1 2 term 4 / 1 2 down")};
         for (unsigned seed = 0; seed < model::seedsOr(60); ++seed)
-            positions.push_back(model::randomPosition(seed));
+            positions.push_back(seed % 3 == 0 ? model::positionWithLeader(seed)
+                                              : model::randomPosition(seed));
         unsigned longer = 0;
         for (const Position& position : positions) {
             const position::Report report = position::reportOn(position);
@@ -108,13 +112,64 @@ private Q_SLOTS:
         QVERIFY(longer >= 2);
     }
 
+    void playedRepairAgreesWithItsTableAndReplays()
+    {
+        unsigned played = 0;
+        for (unsigned seed = 0; seed < model::seedsOr(150); ++seed) {
+            Position position = model::positionWithLeader(seed);
+            position.back().isDown = seed % 7 == 0;
+            if (position::leaderOf(position) && seed % 3 == 0)
+                position[1].nextIndex = 1 + seed % position::maxNextIndex(position);
+            const position::Report report = position::reportOn(position, seed % 2 == 0);
+            if (!report.hasRepair())
+                continue;
+            ++played;
+            const auto lesson = scenario::lessonOf(
+                {position, seed % 2 == 0 ? Demonstration::Kind::FastRepair : Demonstration::Kind::Repair});
+            const auto run = scenario::run(*scenario::fromJson(toJson(*lesson)));
+            QVERIFY2(run->report.passed(), lesson->about.c_str());
+            const trace::TraceStore& events = *run->lab->trace();
+            std::map<NodeId, std::vector<std::pair<std::uint64_t, bool>>> replies;
+            events.forEach(1, events.size(), [&](const trace::Event& event) {
+                const auto* sent = std::get_if<trace::PacketSent>(&event.body);
+                if (const auto* yes = sent ? std::get_if<EntriesAccepted>(&sent->msg) : nullptr)
+                    replies[event.node].emplace_back(yes->prevLogIndex.value(), true);
+                if (const auto* no = sent ? std::get_if<EntriesRejected>(&sent->msg) : nullptr)
+                    replies[event.node].emplace_back(no->prevLogIndex.value(), false);
+                return true;
+            });
+            const Position end = positionIn(trace::History(run->lab->trace()).stateAfter(events.size()));
+            for (const position::Repair& repair : report.repairs->followers) {
+                const auto replyOf = [](const position::Exchange& each) {
+                    return std::pair(each.previous.index, each.success);
+                };
+                QVERIFY2(std::ranges::equal(repair.exchanges, replies[position::idOf(repair.follower)], {},
+                                            replyOf)
+                             && end[repair.follower].log == repair.log,
+                         lesson->about.c_str());
+            }
+            QVERIFY(trace::headerFromJson(trace::toJsonLine(events.header()))->leader
+                    == lesson->cluster.leader);
+            QVERIFY2(cluster::rebuildLab(events, events.size()).lab, lesson->about.c_str());
+        }
+        QVERIFY(played > 20);
+    }
+
+    void highTermsArePlayedOrRefused()
+    {
+        trace::ClusterState end;
+        play(scenario::lessonOf({model::read("17 18 / 17 18 / 17 18 50")}), end);
+        play(scenario::lessonOf({model::read("7 90000 leader / 7 8 / 7"), Demonstration::Kind::Repair}), end);
+        QVERIFY(!scenario::lessonOf({model::read("7 90000 / 7 8 / 7")}));
+    }
+
     // As the paper tells it, the nodes with the longest logs of terms 2, 3, 4, 6 and 7 have led those terms.
     void runToFigure7IsNatural()
     {
         const position::Report report =
             position::reportOn(model::read(std::string(position::examples().front().text)));
         const std::vector<position::Round>& rounds = report.occurrence.plan->rounds;
-        QCOMPARE(rounds.size(), 7U);
+        QCOMPARE(rounds.size(), 8U);
         for (const auto& [term, leader] :
              std::map<std::size_t, std::size_t>{{2, 6}, {3, 6}, {4, 5}, {6, 3}, {7, 4}})
             QCOMPARE(rounds[term - 1].candidate, leader);
@@ -168,18 +223,36 @@ private Q_SLOTS:
         for (unsigned seed = 1; seed <= seeds; ++seed) {
             scenario::Scenario lesson = scenario::drawPractice(shipped, seed);
             QCOMPARE(lesson.offeredVariants().size(), 1U);
-            trace::ClusterState start;
-            play(lesson, start);
-            starts.insert(*position::textOfLogs(start));
-            const position::Report report = position::reportOn(positionIn(start));
+            trace::ClusterState last;
+            play(lesson, last);
+            const Position drawn =
+                positionIn(trace::History(scenario::run(lesson)->lab->trace()).stateAt({}));
+            starts.insert(toText(drawn));
+            const position::Report report = position::reportOn(drawn);
             for (std::size_t i = 0; i < rightAnswers.size(); ++i) {
                 const scenario::Question& question = *lesson.steps[i].ask;
                 rightAnswers[i].insert(question.right);
-                for (std::size_t k = 0; k < question.answers.size(); ++k) // Only a proof can refute "Yes".
-                    QCOMPARE(question.keys[k].plays.empty(), k == question.right || (i == 0 && k == 0));
+                for (std::size_t k = 0; i > 0 && k < question.answers.size();
+                     ++k) // No run refutes an answer about the past.
+                    QCOMPARE(question.keys[k].plays.empty(), k == question.right);
             }
             QCOMPARE(lesson.steps[1].ask->answers[lesson.steps[1].ask->right],
                      position::namesOf(report.electable()).toStdString());
+            for (const std::string& answer : lesson.steps[1].ask->answers)
+                QCOMPARE(std::ranges::count(answer, 'S'), std::ssize(report.electable()));
+            const auto run = scenario::run(lesson);
+            int stepQuestions = 0;
+            for (const scenario::Moment& moment : run->report.moments) {
+                trace::Event next;
+                if (moment.highlight.empty())
+                    continue;
+                ++stepQuestions;
+                QCOMPARE(moment.n, lesson.steps[moment.step].until->number.value);
+                QVERIFY(run->lab->trace()->read(moment.n + 1, next) && next.node == moment.highlight.front()
+                        && std::holds_alternative<trace::PacketDelivered>(next.body));
+            }
+            QCOMPARE(stepQuestions, 4);
+            QCOMPARE(last.leader()->commitIndex, last.leader()->log.lastIndex());
             lesson.isPractice = seed % 2 == 0; // The editor writes it out in full.
             for (const scenario::Variant& variant : lesson.variants) {
                 trace::ClusterState end;
@@ -189,7 +262,7 @@ private Q_SLOTS:
             }
         }
         QVERIFY(10 * starts.size() > 9 * std::min<std::size_t>(seeds, 100));
-        QVERIFY(rightAnswers[0].size() == 2 && rightAnswers[1].size() > 2 && rightAnswers[2].size() == 3);
+        QVERIFY(rightAnswers[0].size() > 2 && rightAnswers[1].size() > 2 && rightAnswers[2].size() == 3);
     }
 };
 

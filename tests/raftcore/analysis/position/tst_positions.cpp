@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest>
 
+#include "raftcore/analysis/position/exclusion.h"
 #include "raftcore/analysis/position/report.h"
 #include "tests/raftcore/analysis/position/model.h"
 #include "tests/raftcore/analysis/position/seeds.h"
@@ -132,7 +133,13 @@ private Q_SLOTS:
         row("1 2 term 1 / 1 / 1", "S1 is in term 1 and has an entry from term 2");
         row("1 2 term 2 / 1 term 1 / 1 term 1", "only 1 of 3 nodes can have reached that term");
         row("1 term 2 / 1 term 2 / 2 term 2", "No node can have won term 2");
-        row("1 term 1 vote S1 / - term 1 vote S2 / - term 1 vote S3", "give no node a majority");
+        row("1 term 1 vote S1 / - term 1 vote S2 / - term 1 vote S3", "give it no majority");
+        row("1 1 2 term 3 vote S2 / 1 1 / 1", "its own log is more up-to-date");
+        row("17 18 / 17 18 / 17 18 50", "");
+        row("4 6 6 6 leader / 4 5 5 / ?", "");
+        row("1 term 3 leader / 1 2 / 1 2", "S1 cannot have won term 3");
+        row("1 term 1 leader / 1 1 / 1", "lacks entry 2 from that term");
+        row("1 term 2 vote S2 leader / 1 / 1", "voted for itself");
         row("1 1 term 2 vote S2 / 1 term 2 vote S2 / 1 term 1", "its own log was more up-to-date");
         row("1 3 / 1 2 / 1 2 term 2", "No node can have won term 3");
         row("- term 2 vote S2 / - term 1 / -", "S2 has not reached that term");
@@ -150,11 +157,68 @@ private Q_SLOTS:
         QVERIFY(objection.isEmpty() || occurrence.reason.contains("(§5."));
     }
 
+    void noRunIsExcluded()
+    {
+        for (unsigned seed = 0; seed < model::seedsOr(900); ++seed) {
+            Position position = model::positionWithLeader(seed);
+            QVERIFY2(reportOn(position).occurrence.isPossible != false, toText(position).c_str());
+            for (std::size_t i = 0; i < position.size(); ++i) {
+                if ((seed >> i & 1U) != 0)
+                    position[i] = {position[i].log};
+            }
+            QVERIFY2(exclusionOf(position) == Exclusion::None, toText(position).c_str());
+        }
+    }
+
+    void decidesEverySimplePositionWithOneVote()
+    {
+        const std::vector<Terms> logs{{}, {1}, {1, 1}, {1, 2}, {1, 1, 1}, {1, 1, 2}, {1, 2, 2}};
+        for (std::size_t number = 0; number < logs.size() * logs.size() * logs.size(); ++number) {
+            for (const std::uint64_t term : {2U, 3U, 4U}) {
+                const Position position{
+                    {logs[number % 7], false, term, 1}, {logs[number / 7 % 7]}, {logs[number / 49]}};
+                const std::optional<bool> isPossible = reportOn(position).occurrence.isPossible;
+                QVERIFY2(isPossible && (!*isPossible || exclusionOf(position) == Exclusion::None),
+                         toText(position).c_str());
+            }
+        }
+    }
+
+    void staleLeaderCanStillAppend()
+    {
+        QVERIFY(reportOn(model::read("1 term 3 / 1 2 term 4 / 1 2")).find({2, 2})->judgement.fate
+                == Fate::Safe);
+        QVERIFY(reportOn(model::read("1 term 3 leader / 1 2 term 4 / 1 2")).find({2, 2})->judgement.fate
+                == Fate::Open);
+    }
+
+    void tellsRepairs()
+    {
+        const auto told = [](const char* logs, bool isFast) {
+            const Repairs repairs = *reportOn(model::read(logs), isFast).repairs;
+            raft::TextList rows;
+            for (const raft::TextList& row : std::span(repairs.table).subspan(1))
+                rows.push_back(raft::Text::join(row, "|"));
+            rows.insert(rows.end(), repairs.remarks.begin(), repairs.remarks.end());
+            return QString(raft::Text::join(rows, " "));
+        };
+        QCOMPARE(told("4 6 6 6 leader nextIndex 4 / 4 5 5 / ?", true),
+                 "S2|3|6|4|reject: term 5 begins at 2|–|2|0 |1|4|2–4|accept|2–3|5|4");
+        QCOMPARE(told("1 1 2 2 3 3 3 leader / 1 1 2 2 2 / ?", false),
+                 "S2|7|3|–|reject|–|7|0 |6|3|7|reject|–|6|0 |5|3|6–7|reject|–|5|0 |4|2|5–7|accept|5|8|7");
+        QVERIFY(told("1 1 2 4 4 leader / 1 1 2 2 3 3 / ?", false).endsWith("|3|2|4–5|accept|4–6|6|5"));
+        QVERIFY(told("1 leader / 1 2 2 / 1 down", false)
+                    .startsWith("S2|1|1|–|accept|–|2|1 S2 keeps its entries after index 1"));
+        QVERIFY(told("1 term 1 leader / 1 2 / 1", false).contains("makes the leader step down"));
+        QVERIFY(!reportOn(model::read("2 1 leader / 1 / 1")).hasRepair());
+    }
+
     void failedSearchIsNoProof()
     {
-        const Occurrence occurrence = reportOn(model::read("4 4 5 5 6 / 4 4 5 5 5 / 2 2 3 3 / 2")).occurrence;
+        const Occurrence occurrence =
+            reportOn(model::read("1 2 2 term 4 vote S2 / 1 2 / 1 2 2 / 1 2 2 / 1 2 3")).occurrence;
         QVERIFY(!occurrence.isPossible);
-        QVERIFY(occurrence.reason.contains("elections up to term 10"));
+        QVERIFY(occurrence.reason.contains("elections up to term 8"));
     }
 
     void entryThatItsLeaderLacksDependsOnTheImplementation()
@@ -256,6 +320,8 @@ private Q_SLOTS:
                     node = {node.log, false, random() % 2 == 0 ? node.term : std::nullopt};
             }
             QVERIFY2(!objectionTo(position) && doubtAbout(position).isEmpty(), toText(position).c_str());
+            if (random() % 16 == 0)
+                QVERIFY2(exclusionOf(position) == Exclusion::None, toText(position).c_str());
         }
         std::vector<Terms> logs(1);
         for (std::size_t i = 0; logs[i].size() < static_cast<std::size_t>(length); ++i) {

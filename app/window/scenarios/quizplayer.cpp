@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: MIT
+#include "app/window/scenarios/quizplayer.h"
+
+#include "app/window/common/actionbuilder.h"
+#include "raftcore/analysis/narration/steps.h"
+#include "ui/session/session.h"
+
+#include <QBoxLayout>
+
+namespace app {
+
+using ui::scenarios::StoryPanel;
+
+QuizPlayer::QuizPlayer(const WindowContext& context, QObject* parent)
+    : QObject(parent)
+    , m_context(context)
+    , m_panel(new StoryPanel(context.themes, context.belowPicture.parentWidget()))
+{
+    m_panel->setObjectName(QStringLiteral("quiz"));
+    m_panel->hide();
+    context.belowPicture.addWidget(m_panel);
+    connect(m_panel, &StoryPanel::nextWanted, this, &QuizPlayer::next);
+    connect(m_panel, &StoryPanel::closeWanted, this, [this] { setOn(false); });
+    // The step puts up new buttons, so it waits until the click is over.
+    connect(
+        m_panel, &StoryPanel::answered, this,
+        [this](int chosen) {
+            if (!hasOpenQuestion())
+                return;
+            m_quiz->answer(static_cast<std::size_t>(chosen));
+            takeStep();
+        },
+        Qt::QueuedConnection);
+
+    ui::Session& session = context.session;
+    connect(&session, &ui::Session::stopped, this, &QuizPlayer::pose);
+    connect(&session, &ui::Session::opened, this, [this] {
+        m_history.reset();
+        if (m_quiz)
+            m_quiz->beginRun();
+        dismiss();
+    });
+    connect(&session, &ui::Session::frameChanged, this, [this, &session] {
+        const std::optional<ui::StepSpan> told = isShown() ? session.toldStep() : std::nullopt;
+        if (isShown()
+            && (m_isAnswered ? !told || told->first != m_question->event
+                             : session.state().n + 1 != m_question->event))
+            dismiss();
+    });
+
+    ActionBuilder(context.actions, QStringLiteral("run"), "run.askMe", "help")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Ask me"),
+               QT_TRANSLATE_NOOP("app::actions",
+                                 "Stops before a node decides something, and lets you predict the decision."))
+        .keys({QKeySequence(Qt::Key_Q)})
+        .checkedIf([this] { return m_quiz.has_value(); })
+        .unless([this, &session] {
+            return m_quiz || session.header().knows(raft::trace::Known::Reasons)
+                ? std::nullopt
+                : std::optional(tr("This run does not record why its nodes decided."));
+        })
+        .does([this] { setOn(!m_quiz); });
+}
+
+QuizPlayer::~QuizPlayer()
+{
+    m_context.session.setStops({});
+}
+
+void QuizPlayer::setOn(bool isOn)
+{
+    m_context.say(isOn ? ui::quiz::Quiz::hint() : m_quiz->tally());
+    m_quiz = isOn ? std::make_optional<ui::quiz::Quiz>() : std::nullopt;
+    m_history.reset();
+    m_context.session.setStops(isOn ? std::bind_front(&QuizPlayer::findStop, this) : ui::Session::Stops());
+    dismiss();
+    m_context.actions.refresh();
+}
+
+std::uint64_t QuizPlayer::findStop(std::uint64_t from, std::uint64_t to)
+{
+    if (!m_history)
+        m_history.emplace(m_context.session.siblingHistory());
+    const ui::quiz::StepQuestion* found = m_quiz->ask(from, to, *m_history, m_context.session.index());
+    if (found == nullptr)
+        return 0;
+    m_question = *found;
+    m_isAnswered = false;
+    return found->event;
+}
+
+ui::scenarios::Story QuizPlayer::story() const
+{
+    ui::scenarios::Question question{
+        m_question->text, {}, static_cast<int>(m_question->right), m_question->checks};
+    for (const ui::quiz::Answer& answer : m_question->answers)
+        question.answers << answer.text;
+    ui::scenarios::Story story;
+    story.title = ui::quiz::Quiz::title();
+    story.variant = m_quiz->tally();
+    story.captions.push_back({0, {}, m_question->situation, m_question->facts, question, {}});
+    story.isOneQuestion = true;
+    return story;
+}
+
+void QuizPlayer::pose()
+{
+    m_panel->setStory(story());
+    m_panel->setPosition({.caption = 0});
+    m_panel->setNeighbors(false, tr("Continue"));
+    m_context.session.select(ui::PacketRef{m_question->packet});
+    Q_EMIT changed();
+}
+
+void QuizPlayer::takeStep()
+{
+    m_isAnswered = true;
+    m_panel->retell(story());
+    m_context.session.stepForwardTo(ui::Waypoint::Event);
+    Q_EMIT changed();
+}
+
+void QuizPlayer::next()
+{
+    if (hasOpenQuestion()) {
+        m_panel->revealAnswer();
+        takeStep();
+    } else {
+        dismiss();
+        Q_EMIT continueWanted();
+    }
+}
+
+void QuizPlayer::dismiss()
+{
+    const auto question = std::exchange(m_question, std::nullopt);
+    if (!question)
+        return;
+    if (m_context.session.selected() == ui::Subject(ui::PacketRef{question->packet}))
+        m_context.session.select({});
+    Q_EMIT changed();
+}
+
+} // namespace app
+
+#include "moc_quizplayer.cpp"

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include <QObject> // first: what moc of Qt 6.4 needs to read the standard headers behind it
+
+#include "app/window/common/windowcontext.h"
+#include "raftcore/analysis/narration/quiz.h"
+#include "ui/scenarios/storypanel.h"
+
+namespace app {
+
+// Ask me in the window: stops the run before a step, asks about it in a lesson's bar, and then takes that step.
+class QuizPlayer : public QObject {
+    Q_OBJECT
+
+public:
+    QuizPlayer(const WindowContext& context, QObject* parent);
+    ~QuizPlayer() override;
+
+    [[nodiscard]] bool isShown() const
+    {
+        return m_question.has_value();
+    } // until the playhead leaves its step
+    [[nodiscard]] bool hasOpenQuestion() const { return isShown() && !m_isAnswered; }
+    ui::scenarios::StoryPanel& panel() { return *m_panel; }
+    void next(); // reveals the answer, or goes on
+
+Q_SIGNALS:
+    void changed(); // isShown() or hasOpenQuestion()
+    void continueWanted();
+
+private:
+    void setOn(bool isOn);
+    std::uint64_t findStop(std::uint64_t from, std::uint64_t to);
+    void pose();
+    void takeStep();
+    void dismiss();
+    [[nodiscard]] ui::scenarios::Story story() const;
+
+    const WindowContext& m_context;
+    ui::scenarios::StoryPanel* m_panel;
+    std::optional<ui::quiz::Quiz> m_quiz; // while it is on
+    std::optional<raft::trace::History> m_history;
+    std::optional<ui::quiz::StepQuestion> m_question;
+    bool m_isAnswered = false;
+};
+
+} // namespace app
