@@ -12711,6 +12711,10 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <source>%1 has won, repaired the other logs, and committed a new entry.</source>
         <translation>%1 hat gewonnen, die anderen Logs repariert und einen neuen Eintrag committet.</translation>
     </message>
+    <message>
+        <source>Its first own entry would then have index %1.</source>
+        <translation>Sein erster eigener Eintrag hätte dann Index %1.</translation>
+    </message>
 </context>
 <context>
     <name>raft::storage</name>
@@ -22554,10 +22558,6 @@ ab %2</translation>
         <translation>Nein: Die Stimme ist schon vergeben</translation>
     </message>
     <message>
-        <source>No: its log is more up-to-date</source>
-        <translation>Nein: Das eigene Log ist aktueller</translation>
-    </message>
-    <message>
         <source>AppendEntries from %1 reaches %2.</source>
         <translation>AppendEntries von %1 erreicht %2.</translation>
     </message>
@@ -22573,10 +22573,6 @@ ab %2</translation>
         <source>Yes: %1</source>
         <comment>a log</comment>
         <translation>Ja: %1</translation>
-    </message>
-    <message>
-        <source>What is %1 now?</source>
-        <translation>Welchen Wert hat %1 jetzt?</translation>
     </message>
     <message>
         <source>no hint</source>
@@ -22665,6 +22661,26 @@ ab %2</translation>
     <message>
         <source>%1 checks:</source>
         <translation>%1 prüft:</translation>
+    </message>
+    <message>
+        <source>The new term has cleared votedFor.</source>
+        <translation>Der neue Term hat votedFor geleert.</translation>
+    </message>
+    <message>
+        <source>No: its own log is more up-to-date</source>
+        <translation>Nein: Das eigene Log ist aktueller</translation>
+    </message>
+    <message>
+        <source>What is %1 afterward?</source>
+        <translation>Welchen Wert hat %1 danach?</translation>
+    </message>
+    <message>
+        <source>This leader does not resend its own entries from that term.</source>
+        <translation>Dieser Leader sendet seine eigenen Einträge aus diesem Term nicht erneut.</translation>
+    </message>
+    <message>
+        <source>nextIndex is the index after matchIndex.</source>
+        <translation>nextIndex ist der Index nach matchIndex.</translation>
     </message>
 </context>
 <context>

@@ -12687,6 +12687,10 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <source>%1 has won, repaired the other logs, and committed a new entry.</source>
         <translation>%1 已当选，修复了其他日志，并提交了一个新条目。</translation>
     </message>
+    <message>
+        <source>Its first own entry would then have index %1.</source>
+        <translation>那样的话，它自己的第一个条目应位于索引 %1。</translation>
+    </message>
 </context>
 <context>
     <name>raft::storage</name>
@@ -22501,10 +22505,6 @@ since %2</source>
         <translation>不会：它已经投过票</translation>
     </message>
     <message>
-        <source>No: its log is more up-to-date</source>
-        <translation>不会：它自己的日志更新</translation>
-    </message>
-    <message>
         <source>AppendEntries from %1 reaches %2.</source>
         <translation>%1 的 AppendEntries 到达 %2。</translation>
     </message>
@@ -22520,10 +22520,6 @@ since %2</source>
         <source>Yes: %1</source>
         <comment>a log</comment>
         <translation>会：%1</translation>
-    </message>
-    <message>
-        <source>What is %1 now?</source>
-        <translation>%1 现在是多少？</translation>
     </message>
     <message>
         <source>no hint</source>
@@ -22612,6 +22608,26 @@ since %2</source>
     <message>
         <source>%1 checks:</source>
         <translation>%1 的检查：</translation>
+    </message>
+    <message>
+        <source>The new term has cleared votedFor.</source>
+        <translation>新的任期已清空 votedFor。</translation>
+    </message>
+    <message>
+        <source>No: its own log is more up-to-date</source>
+        <translation>不会：它自己的日志更新</translation>
+    </message>
+    <message>
+        <source>What is %1 afterward?</source>
+        <translation>之后 %1 是多少？</translation>
+    </message>
+    <message>
+        <source>This leader does not resend its own entries from that term.</source>
+        <translation>这个领导者不会重发自己日志中该任期的条目。</translation>
+    </message>
+    <message>
+        <source>nextIndex is the index after matchIndex.</source>
+        <translation>nextIndex 是 matchIndex 之后的索引。</translation>
     </message>
 </context>
 <context>

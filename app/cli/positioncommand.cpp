@@ -258,8 +258,7 @@ app::Usage positionUsage()
             Tr::tr("Write a scenario to this file: the leader's repair, or else the run from empty disks.")},
            {QStringLiteral("json"), {}, Tr::tr("Print one JSON object.")},
            forceOption()}}},
-        {QStringLiteral("raftarium-cli position \"1 1 1 / 1 1 2 2 2 / 1 1 3\""),
-         QStringLiteral("raftarium-cli position \"1 2 4 / 1 2 / 1 2 / 1 / 1 3\" --down S1 --json"),
+        {QStringLiteral("raftarium-cli position \"1 2 4 / 1 2 / 1 2 / 1 / 1 3\" --down S1 --json"),
          QStringLiteral("raftarium-cli position \"4 6 6 6 leader / 4 5 5 / ?\" --fast-backtracking"),
          QStringLiteral("raftarium-cli position \"5 6 7 / 5 8 / 5 8\" --scenario how.json")}};
 }

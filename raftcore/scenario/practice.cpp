@@ -198,8 +198,14 @@ private:
             PositionTr::tr("The entries of term %1 begin at index %2, as %3 shows, and a leader only appends "
                            "to its log (§5.3).")
                 .arg(log.back(), before + 1, position::nameOf(node))};
-        for (std::size_t count = 0; count <= longestPracticeLog; ++count)
+        for (std::size_t count = 0; count <= longestPracticeLog; ++count) {
             question.answers.push_back(std::to_string(count));
+            question.keys.push_back(
+                {count == before
+                     ? Text()
+                     : PositionTr::tr("Its first own entry would then have index %1.").arg(count + 1),
+                 {}});
+        }
         return question;
     }
 
@@ -253,6 +259,8 @@ private:
             step.ask = {{}, question.text, {}, question.right, question.checks};
             for (const ui::quiz::Answer& answer : question.answers)
                 step.ask->answers.push_back(answer.text);
+            step.ask->keys.assign(question.answers.size(), {question.checks + "\n", {}});
+            step.ask->keys[question.right] = {};
         }
         for (auto& [at, step] : steps) {
             step.in = {std::string(standard)};

@@ -34,7 +34,7 @@ _raftarium_cli()
         *) paths=default ;;
         esac ;;
     'position '*)
-        options+=' --down --scenario --json --force'
+        options+=' --down --fast-backtracking --scenario --json --force'
         case $previous in
         --down) ;;
         --scenario) paths=default ;;

@@ -81,6 +81,7 @@ function present(shown) {
   byId("player").hidden = false;
   byId("player").classList.toggle("lesson", Boolean(player && shown.lesson));
   byId("player").classList.toggle("told", Boolean(player && shown.lesson && !shown.exercise));
+  byId("player").classList.remove("asking");
   byId("player").classList.toggle("exercise", Boolean(shown.exercise));
   byId("chapters").hidden = Boolean(player);
   byId("link").hidden = byId("summary").hidden = !player;

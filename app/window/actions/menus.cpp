@@ -40,13 +40,13 @@ constexpr MenuLayout menuLayouts[] = {
      "view.goToIndex * | view.preferences"},
 
     {"view", nullptr,
-     "view.why view.markFates | view/workspace view/docks view.resetLayout | view/zoom view/arrangement "
+     "view.why view.askMe view.markFates | view/workspace view/docks view.resetLayout | view/zoom "
+     "view/arrangement "
      "view/messages | *"},
     {"view/docks", nullptr, "* | view.nextPanel view.previousPanel"},
 
     {"run", nullptr,
-     "run.togglePlay run.step run.stepBack run/forward run/back run/speed run/breakpoints run.askMe | "
-     "time.fork "
+     "run.togglePlay run.step run.stepBack run/forward run/back run/speed run/breakpoints | time.fork "
      "time.whatIf run/branches | * cluster.experiments"},
     {"run/forward", nullptr, "run.toEnd | *"},
     {"run/back", nullptr, "run.toStart run.playBackwards | *"},

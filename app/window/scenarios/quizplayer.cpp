@@ -48,7 +48,7 @@ QuizPlayer::QuizPlayer(const WindowContext& context, QObject* parent)
             dismiss();
     });
 
-    ActionBuilder(context.actions, QStringLiteral("run"), "run.askMe", "help")
+    ActionBuilder(context.actions, QStringLiteral("view"), "view.askMe", "help")
         .words(QT_TRANSLATE_NOOP("app::actions", "Ask me"),
                QT_TRANSLATE_NOOP("app::actions",
                                  "Stops before a node decides something, and lets you predict the decision."))

@@ -39,6 +39,8 @@ public:
                 return std::nullopt;
             checks.push_back(symbolOf(check.mark) + " " + check.words);
         }
+        if (!m_remark.isEmpty() && !checks.empty())
+            checks.push_back(m_remark);
         m_question.checks = tr("%1 checks:").arg(text::of(m_node.id)) + "\n" + Text::join(checks, "\n");
         return checks.empty() ? std::nullopt : std::optional(std::move(m_question));
     }
@@ -159,11 +161,13 @@ private:
                  .arg(text::of(m_node.currentTerm),
                       m_node.votedFor ? text::of(*m_node.votedFor) : tr("none", "no vote"), logAround(last)),
              tr("Does %1 grant it?"), {Rule::OneVoteATerm, Rule::ElectionRestriction});
+        if (m_node.votedFor && m_step.seen<raft::TermChanged>() != nullptr)
+            m_remark = tr("The new term has cleared votedFor.");
         offer(tr("Yes"), Topic::UpToDate, vote->granted);
         offerRefusal(tr("No: the term is old"), Topic::OldTerm, !vote->granted, isOld);
         offerRefusal(tr("No: it has already voted"), Topic::OneVote, !vote->granted,
                      isOld && m_node.votedFor);
-        offerRefusal(tr("No: its log is more up-to-date"), Topic::UpToDate, !vote->granted,
+        offerRefusal(tr("No: its own log is more up-to-date"), Topic::UpToDate, !vote->granted,
                      std::pair(m_node.log.lastTerm(), last)
                          > std::pair(request.lastLogTerm, request.lastLogIndex));
     }
@@ -248,7 +252,7 @@ private:
         const Index after = m_step.seen<raft::ProgressChanged>()->next;
         const Text variable = Text("nextIndex[%1]").arg(text::of(m_packet.from));
         pose(situation, reply, Text("%1 %2, %3").arg(variable, text::of(before), logAround(shown)), {}, {});
-        m_question.text = tr("What is %1 now?").arg(variable);
+        m_question.text = tr("What is %1 afterward?").arg(variable);
         guesses.insert({before, after});
         guesses.erase(Index());
         for (const Index guess : guesses)
@@ -275,6 +279,8 @@ private:
                             : tr("A rejection from %1 reaches the leader %2."),
                      tr("rejects prevLogIndex %1; %2").arg(text::of(reply.prevLogIndex), hint), shown,
                      {reply.prevLogIndex, shown.previous(), reply.conflictIndex});
+        if (isFast && !isShort) // §5.3 leaves this open.
+            m_question.facts += "\n" + tr("This leader does not resend its own entries from that term.");
     }
 
     void ask(const raft::EntriesAccepted& reply)
@@ -288,9 +294,11 @@ private:
             askCommit(situation, words, reply.matchIndex);
         if (m_question.answers.empty() && reply.matchIndex >= before->next && canShow(reply.matchIndex)
             && !m_step.rules.isOn(Rule::Pipelining)
-            && begin({Decision::NextIndex, Topic::NextIndex, {true, false}}, reply.matchIndex))
+            && begin({Decision::NextIndex, Topic::NextIndex, {true, false}}, reply.matchIndex)) {
             askNextIndex(situation, words, reply.matchIndex,
                          {reply.matchIndex, before->next.next(), reply.matchIndex + 2});
+            m_remark = tr("nextIndex is the index after matchIndex.");
+        }
     }
 
     void askCommit(const Text& situation, const Text& reply, Index confirmed)
@@ -341,6 +349,7 @@ private:
     const raft::trace::PacketDelivered& m_packet;
     const std::function<bool(const StepQuestion&)>& m_isWanted;
     StepQuestion m_question;
+    Text m_remark; // what the checks leave unsaid
 };
 
 } // namespace

@@ -62,7 +62,8 @@ private:
             if (token.is(Rule))
                 m_hasRuledHeader = m_lines.size() == 2
                     || (m_hasRuledHeader && m_lines.size() != 3); // A grid has a rule under each row.
-            else if (token.is(Break) && !m_lines.back().empty())
+            else if (token.is(Break) && !m_lines.back().empty()
+                     && (beginsLine || !m_lines.back().back().is(Name)))
                 m_lines.emplace_back();
             else if (!token.is(Break)
                      && !(mayBePunctuation
@@ -222,13 +223,18 @@ private:
             const Tokens& log = logs.back();
             const bool hasEntries = std::ranges::any_of(log, &Token::isEntry);
             const bool hasColon = i + 1 < line.size() && line[i + 1].is(Colon);
-            const bool isNextName = token.is(Name) && has(log, Name) && (hasColon || token.text.size() > 1);
+            // Neither "S1, S2: 1" nor "S1: 1, t=3" has two logs.
+            const auto name = std::ranges::find(log, Name, &Token::kind);
+            const bool isNextLabel = token.is(Name) && name != log.end()
+                ? name->stem() == token.stem() && (hasEntries || has(log, Colon))
+                    && (hasColon || token.text.size() > 1)
+                : hasEntries && isLabel(token) && hasColon;
             const bool isNextItem = hasEntries && splitsAtCommas && line[i - 1].is(Comma) && token.isEntry()
                 && (hasBrackets ? token.group == 0 || token.group != log.back().group
                                 : token.followsSpace || token.text.size() > 1);
             const bool isNextList =
                 hasEntries && isList && token.is(Open) && (log.front().is(Open) || line[i - 1].is(Comma));
-            if (isNextName || isNextItem || isNextList || (hasEntries && isLabel(token) && hasColon))
+            if (isNextLabel || isNextItem || isNextList)
                 logs.emplace_back();
             if (!token.is(Comma))
                 logs.back().push_back(token);

@@ -4,6 +4,7 @@
 
 #include "app/window/scenarios/lessoncontroller.h"
 #include "app/window/scenarios/lessondraft.h"
+#include "app/window/scenarios/storyteller.h"
 #include "raftcore/scenario/keptrun.h"
 #include "raftcore/scenario/library.h"
 #include "tests/app/window/saving/savingwindow.h"
@@ -120,6 +121,21 @@ private Q_SLOTS:
         app->open({app.path("other.raftrun")});
         QVERIFY(app->lessons().isOn() && app->canUndo());
         QVERIFY(app->reopen(app.path("other.raftrun")) && answers.areGiven() && !app->lessons().isOn());
+    }
+
+    void aPracticeThatWasSavedWithoutAnElectionEndsBeforeIt()
+    {
+        const Fixture app;
+        const auto goesOn = [](double) { return true; };
+        QVERIFY(app->openLesson("31-practice") && app->saveAs(app.path("new.raftrun")));
+        const auto& teller = *app->findChild<app::StoryTeller*>();
+        auto saved = raft::scenario::readSavedRun(app.path("new.raftrun"), goesOn);
+        saved->branches.front().setup->schedule.clear();
+        QVERIFY(writeSavedRun(app.path("old.raftrun"), *saved, raft::scenario::Events::All, goesOn));
+        QVERIFY(app->reopen(app.path("old.raftrun")));
+        QCOMPARE(teller.story().words, 3);
+        QVERIFY(app->reopen(app.path("new.raftrun")));
+        QCOMPARE(teller.story().words, 8);
     }
 
     void aLessonLeavesTheSavedRunThatItWasMadeFrom()

@@ -131,7 +131,7 @@ private Q_SLOTS:
         }});
         room.lessons.askAboutLogs(QStringLiteral("4 6 6 6 / 4 5 5"));
         QVERIFY(eventually([&] { return room.shows(QStringLiteral("S1 leads term 6, and")); }));
-        room.window.actions().spec(QStringLiteral("run.askMe"))->run({});
+        room.window.actions().spec(QStringLiteral("view.askMe"))->run({});
         for (const char* answer : {"No: the logs do not", "3", "Yes, up to index 4", "Yes: [4, 6, 6, 6]"}) {
             QVERIFY(eventually([&] {
                 if (!room.lessons.hasOpenQuestion() && !room.window.session().isRunning())
@@ -162,7 +162,7 @@ private Q_SLOTS:
         ui::Session& session = room.window.session();
         raft::cluster::LabOptions options;
         options.rules = raft::rulesOf(raft::RuleSet::Basic);
-        room.window.actions().spec(QStringLiteral("run.askMe"))->run({});
+        room.window.actions().spec(QStringLiteral("view.askMe"))->run({});
         const std::shared_ptr lab = raft::cluster::LabCluster::adopt(
             std::make_unique<raft::cluster::Lab>(options), {.rate = 10, .paused = true});
         session.open(lab, lab->trace());

@@ -65,7 +65,7 @@ private:
             return "No: it has already voted";
         const int last = m_first + static_cast<int>(m_log.size()) - 1;
         return std::pair(termAt(last), last) > std::pair(number("lastLogTerm"), number("lastLogIndex"))
-            ? "No: its log is more up-to-date"
+            ? "No: its own log is more up-to-date"
             : "Yes";
     }
 
