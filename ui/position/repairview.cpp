@@ -75,4 +75,4 @@ void RepairView::setRepairs(const raft::position::Repairs& repairs)
 
 } // namespace ui
 
-#include "moc_repairview.cpp"
+#include "moc_repairview.cpp" // NOLINT(bugprone-suspicious-include)

@@ -143,4 +143,4 @@ void QuizPlayer::dismiss()
 
 } // namespace app
 
-#include "moc_quizplayer.cpp"
+#include "moc_quizplayer.cpp" // NOLINT(bugprone-suspicious-include)

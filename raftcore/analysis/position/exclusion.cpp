@@ -43,8 +43,9 @@ public:
             goal[i] = logsWhere(
                 [&log = m_position[i].log](const Log& each) { return !log || each.end == lastOf(*log); });
         m_states = {goal};
-        for (auto period = m_periods.rbegin(); period != m_periods.rend(); ++period)
-            undo(*period);
+        std::ranges::reverse(m_periods);
+        for (const Period& period : m_periods)
+            undo(period);
         return m_states.empty() && m_work < maxWork;
     }
 

@@ -146,7 +146,7 @@ Prospects prospectsOf(const Position& position)
         return prospects;
     // A leader can append and replicate without winning another election.
     const std::uint64_t term = *position[*leader].term;
-    EntryId& log = prospects.starts.emplace_back(Logs(prospects.starts.front()))[*leader];
+    EntryId& log = prospects.starts.emplace_back(prospects.starts.front())[*leader];
     if (log.term != term)
         prospects.tree.addTerm(term, log);
     log = {term, log.index + 1};
