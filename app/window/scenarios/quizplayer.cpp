@@ -3,6 +3,7 @@
 
 #include "app/window/common/actionbuilder.h"
 #include "raftcore/analysis/narration/steps.h"
+#include "ui/actions/actionregistry.h"
 #include "ui/session/session.h"
 
 #include <QBoxLayout>
