@@ -12680,7 +12680,7 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>Um jeden Schritt selbst vorherzusagen, schalten Sie „Frag mich“ ein.</translation>
     </message>
     <message>
-        <source>The leader&apos;s log stands in for the unknown log of %1.</source>
+        <source>The leader&apos;s log is used for the unknown log of %1.</source>
         <translation>Das Log des Leaders steht für das unbekannte Log von %1.</translation>
     </message>
     <message>

@@ -12656,7 +12656,7 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>想自己预测每一步，请打开“考考我”。</translation>
     </message>
     <message>
-        <source>The leader&apos;s log stands in for the unknown log of %1.</source>
+        <source>The leader&apos;s log is used for the unknown log of %1.</source>
         <translation>%1 的日志未知，这里用领导者的日志代替。</translation>
     </message>
     <message>

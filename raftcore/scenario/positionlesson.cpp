@@ -152,7 +152,7 @@ Result<Scenario> lessonOfRepair(Position position, bool backtracksFast)
     writer.say(PositionTr::tr("%1 leads term %2, and has sent AppendEntries to its followers.")
                    .arg(position::nameOf(*leader), *position[*leader].term),
                unknown.empty() ? PositionTr::tr("To predict each step yourself, turn on Ask me.")
-                               : PositionTr::tr("The leader's log stands in for the unknown log of %1.")
+                               : PositionTr::tr("The leader's log is used for the unknown log of %1.")
                                      .arg(position::namesOf(unknown)));
     std::size_t allTrips = 0;
     for (const position::Repair& repair : repairs.followers)

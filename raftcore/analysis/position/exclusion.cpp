@@ -6,6 +6,8 @@
 // is more up-to-date, both answers are allowed. So if no state remains at the start, no run exists.
 #include "raftcore/analysis/position/exclusion.h"
 
+#include "raftcore/analysis/position/history.h"
+
 #include <algorithm>
 #include <array>
 #include <bit>
@@ -22,8 +24,7 @@ public:
         , m_votes(votesByTerm(position))
         , m_leadersLoseEntries(leadersLoseEntries)
     {
-        for (const Node& node : position)
-            m_tree.add(node.log.value_or(Terms()));
+
         std::uint64_t next = 1;
         for (const std::uint64_t term : differentTermsOf(position)) {
             if (next < term)
@@ -65,10 +66,6 @@ private:
         EntryId base; // the part that the position still has
         LogBits prefixes = 0, lacking = 0, voters = 0;
     };
-    struct Leader {
-        std::size_t node = maxNodes; // none
-        LogBits sends = 0;
-    };
 
     template <class Test>
     [[nodiscard]] LogBits logsWhere(const Test& test) const
@@ -89,12 +86,7 @@ private:
     // False if there are too many.
     bool listLogs()
     {
-        std::set<EntryId> shown{{}};
-        for (const Node& node : m_position) {
-            const EntryId last = lastOf(node.log.value_or(Terms()));
-            for (std::uint64_t length = 1; length <= last.index; ++length)
-                shown.insert(m_tree.prefix(last, length));
-        }
+        const std::set<EntryId> shown = addLogs(m_position, m_tree);
         for (const EntryId base : shown) {
             m_logs.push_back({base, base});
             for (const Period& period : m_periods) {
@@ -180,14 +172,14 @@ private:
             });
         if ((own & after[node]) == 0)
             return;
-        Leader leader{node, elected.prefixes};
+        LogBits sendable = elected.prefixes;
         forEachLog(m_leadersLoseEntries ? own : own & after[node],
-                   [&](const Log& log, LogBits) { leader.sends |= log.prefixes & own; });
+                   [&](const Log& log, LogBits) { sendable |= log.prefixes & own; });
         State before = after;
         unsigned mayVote = 0;
         for (std::size_t i = 0; i < m_position.size(); ++i) {
             if (takesPart(i))
-                before[i] |= logsBefore(after[i] & leader.sends);
+                before[i] |= logsBefore(after[i] & sendable);
             if (i != node && mayVoteFor(i, node) && (before[i] & elected.voters) != 0)
                 mayVote |= 1U << i;
         }
@@ -198,7 +190,7 @@ private:
                 State narrowed = before;
                 for (std::size_t i = 0; i < m_position.size(); ++i)
                     narrowed[i] &= (voters >> i & 1U) != 0 ? elected.voters : m_existing;
-                undoGivenVotes(m_votes[m_term].begin(), leader, narrowed, after);
+                undoGivenVotes(m_votes[m_term].begin(), sendable, narrowed, after);
             }
             if (voters == 0)
                 break;
@@ -206,7 +198,7 @@ private:
     }
 
     // A vote that the leader did not need may also have been cast after the leader had overwritten the voter's log.
-    void undoGivenVotes(Votes::const_iterator given, const Leader& leader, const State& before,
+    void undoGivenVotes(Votes::const_iterator given, LogBits sendable, const State& before,
                         const State& after)
     {
         if (given == m_votes[m_term].end())
@@ -214,10 +206,10 @@ private:
         forEachLog(before[given->first] & m_existing, [&](const Log& log, LogBits bit) {
             State narrowed = before;
             for (const std::size_t voter : given->second)
-                narrowed[voter] &= log.voters
-                    | ((after[voter] & leader.sends) != 0 ? logsBefore(leader.sends & log.voters) : 0);
+                narrowed[voter] &=
+                    log.voters | ((after[voter] & sendable) != 0 ? logsBefore(sendable & log.voters) : 0);
             narrowed[given->first] = bit;
-            undoGivenVotes(std::next(given), leader, narrowed, after);
+            undoGivenVotes(std::next(given), sendable, narrowed, after);
         });
     }
 

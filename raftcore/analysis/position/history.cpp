@@ -105,13 +105,7 @@ private:
 
     void numberLogs()
     {
-        std::set<EntryId> ids{{}};
-        for (const Node& node : m_position) {
-            const EntryId last = m_tree.add(node.log.value_or(Terms()));
-            for (std::uint64_t length = 1; length <= last.index; ++length)
-                ids.insert(m_tree.prefix(last, length));
-        }
-        for (const EntryId id : ids) {
+        for (const EntryId id : addLogs(m_position, m_tree)) {
             m_upTo.push_back(m_upTo.empty() ? LogSet() : m_upTo.back());
             m_upTo.back().add(m_logs.size());
             m_logs.push_back({id, id.index == 0 ? 0 : numberOf(m_tree.prefix(id, id.index - 1)), {}});
@@ -392,6 +386,17 @@ private:
 };
 
 } // namespace
+
+std::set<EntryId> addLogs(const Position& position, LogTree& tree)
+{
+    std::set<EntryId> prefixes{{}};
+    for (const Node& node : position) {
+        const EntryId last = tree.add(node.log.value_or(Terms()));
+        for (std::uint64_t length = 1; length <= last.index; ++length)
+            prefixes.insert(tree.prefix(last, length));
+    }
+    return prefixes;
+}
 
 Position withLeadersTerm(const Position& position)
 {

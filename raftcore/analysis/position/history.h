@@ -11,6 +11,9 @@ struct History {
     std::uint64_t triedSteps = 0;
 };
 
+// Adds the logs to the tree, and returns all their prefixes, with the empty log.
+std::set<EntryId> addLogs(const Position& position, LogTree& tree);
+
 // Looks for a short run that leads to the position. It must be within the limits, and have no objection.
 History findHistory(const Position& position);
 

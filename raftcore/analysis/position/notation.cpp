@@ -17,7 +17,7 @@ constexpr std::size_t maxTextBytes = 10'000; // many times the largest position,
 
 // Where a text can be read in two ways, each of these asks for the less usual one.
 struct ReadingChoices {
-    bool readsPairs = false, flipsHeader = false, flipsDigits = false, numbersRows = false;
+    bool flipsHeader = false, flipsDigits = false, numbersRows = false;
 };
 
 // The first number of each line names its node, if they count 1, 2, 3.
@@ -37,9 +37,9 @@ void takeRowNumbers(Table& table)
     }
 }
 
-Result<Reading> readWith(const Tokens& tokens, ReadingChoices choices)
+Result<Reading> readWith(const Result<Tokens>& meanings, ReadingChoices choices)
 {
-    const Result<Tokens> meanings = withMeanings(tokens, choices.readsPairs);
+
     Result<Table> table = meanings ? tableOf(*meanings, choices.flipsHeader) : meanings.error();
     if (table && choices.numbersRows)
         takeRowNumbers(*table);
@@ -93,12 +93,13 @@ Result<Reading> readPosition(std::string_view text)
         return tooLarge(PositionTr::tr("the text has more than %1 bytes").arg(Text::grouped(maxTextBytes)));
     const Tokens tokens = tokensOf(text);
     const Result<Tokens> paired = withMeanings(tokens, true);
-    Result<Reading> reading = readWith(tokens, {});
+    const Result<Tokens> plain = withMeanings(tokens, false);
+    Result<Reading> reading = readWith(plain, {});
     if (!paired && !reading)
         return paired.error();
     Result<Reading> other = Error{};
     if (paired && std::ranges::count(*paired, TokenKind::Pair, &Token::kind) > 0) {
-        other = readWith(tokens, {.readsPairs = true});
+        other = readWith(paired, {});
         const bool hasOnlyPairs = std::ranges::count(*paired, TokenKind::Number, &Token::kind) == 0;
         const auto hasSeveralEntries = [](const Node& node) { return node.log && node.log->size() > 1; };
         const bool hasRowsOfPairs =
@@ -113,7 +114,7 @@ Result<Reading> readPosition(std::string_view text)
     for (const ReadingChoices choices :
          {ReadingChoices{.flipsHeader = true}, {.flipsDigits = true}, {.numbersRows = true}}) {
         if (reading->offers.empty())
-            offerReading(*reading, readWith(tokens, choices));
+            offerReading(*reading, readWith(plain, choices));
     }
     offerUnknownNodes(*reading);
     return reading;

@@ -49,7 +49,7 @@ private:
         return hasRole ? row.facts.front().text : "";
     }
 
-    // Any word can be a name, so a title or a remark is told from a name by the other rows.
+    // Any word can be a name, so only the other rows show whether it is a title or a remark.
     [[nodiscard]] bool fitsAmongNames(const Row& row, const Row& other) const
     {
         const Token& name = *row.find(Name);
@@ -212,8 +212,9 @@ private:
             while (!row.entries.empty() && row.entries.back().is(Empty))
                 row.entries.pop_back();
         }
+        const bool isByDigit = readsDigits();
         for (const Row& row : m_rows) {
-            const Result<Terms> terms = termsOf(row, nameOf(m_reading.position.size()), readsDigits());
+            const Result<Terms> terms = termsOf(row, nameOf(m_reading.position.size()), isByDigit);
             const bool isUnknown = row.entries.size() == 1 && row.entries.front().is(Unknown);
             if (!terms && !isUnknown)
                 return terms.error();

@@ -210,7 +210,7 @@ private:
             || std::ranges::adjacent_find(line, areTerms) != line.end();
     }
 
-    // A label begins the next log. So does a bracket or a comma, if all logs stand in one line without labels.
+    // A label begins the next log. So does a bracket or a comma, if all logs are on one line without labels.
     [[nodiscard]] std::vector<Tokens> logsOfLine(const Tokens& line) const
     {
         const bool isList =

@@ -11,7 +11,7 @@
 #include <vector>
 
 // Pasted logs are read in four stages: characters become tokens (here), words get their meanings (meanings.h), the
-// tokens are divided among the nodes (rows.h), and each row becomes a node (notation.h). No stage drops a word or a number.
+// tokens are divided among the nodes (rows.h), and each row becomes a node (rowreader.h). No stage drops a word or a number.
 namespace raft::position {
 
 struct Token {
