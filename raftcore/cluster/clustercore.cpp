@@ -407,11 +407,8 @@ void ClusterCore::installInitialLeader()
     const InitialLeader given = std::exchange(m_options.leader, {});
     if (node(given.node) == nullptr || !at(given.node).replica)
         return;
-    std::map<NodeId, Index> nextIndex;
-    for (std::size_t i = 0; i < std::min(given.nextIndex.size(), nodeIds().size()); ++i)
-        nextIndex[nodeIds()[i]] = given.nextIndex[i];
     ServerNode& leader = at(given.node);
-    leader.replica->assumeLeadership(leader.localNow(), nextIndex, leader);
+    leader.replica->assumeLeadership(leader.localNow(), given.nextIndexByNode(nodeIds()), leader);
 }
 
 void ClusterCore::stop(ServerNode& node, Why why)

@@ -441,7 +441,7 @@ private:
                 .arg(ofSender("matchIndex"), text::of(reply.matchIndex)),
             Line::MoveUp);
         if (!committed() && hasGrown && reply.matchIndex > m_node.commitIndex)
-            notCommitted(reply.matchIndex);
+            notCommitted(reply);
     }
 
     [[nodiscard]] Text termOfEntry(Index index) const
@@ -470,25 +470,22 @@ private:
     }
 
     // The core records no reason for not committing. Its quorum function tells which of the two checks failed.
-    void notCommitted(Index confirmed)
+    void notCommitted(const raft::EntriesAccepted& reply)
     {
         if (!m_step.rules.isOn(Rule::StrictMajority))
             return;
-        const auto storedOn = [&](const NodeId& voter) {
-            return voter == m_from ? confirmed : raft::index::confirmedIndexOf(voter, m_node, m_step.rules);
-        };
         const auto holders = [&](Index index) {
             std::vector<NodeId> nodes = m_node.configuration.members();
-            std::erase_if(nodes, [&](const NodeId& id) { return storedOn(id) < index; });
+            std::erase_if(nodes, [&](const NodeId& id) { return m_step.confirmedOn(id, reply) < index; });
             return text::nodesInShort(nodes);
         };
-        const Index reached = raft::quorumIndex(m_node.configuration, storedOn);
+        const Index reached = m_step.confirmedByMajority(reply);
         if (reached <= m_node.commitIndex) {
             const Index next = m_node.commitIndex.next();
-            add(Mark::Refused,
-                tr("entry %1 is known to be on %2, which is no majority of the voters")
-                    .arg(text::of(next), holders(next)),
-                tr("wait"), Line::CommitOwn);
+            const Text facts = next == reply.matchIndex
+                ? tr("entry %1 is known to be on %2, which is no majority of the voters")
+                : tr("even the first uncommitted entry, %1, is known to be only on %2, which is no majority");
+            add(Mark::Refused, facts.arg(text::of(next), holders(next)), tr("wait"), Line::CommitOwn);
         } else if (m_node.log.termAt(reached) != m_node.currentTerm
                    && m_step.rules.isOn(Rule::CommitOwnTermOnly)) {
             add(Mark::Passed,
@@ -573,6 +570,19 @@ private:
 };
 
 } // namespace
+
+raft::Index Step::confirmedOn(const raft::NodeId& voter, const raft::EntriesAccepted& reply) const
+{
+    return voter == std::get<raft::trace::PacketDelivered>(input.body).from
+        ? reply.matchIndex
+        : raft::index::confirmedIndexOf(voter, node, rules);
+}
+
+raft::Index Step::confirmedByMajority(const raft::EntriesAccepted& reply) const
+{
+    return raft::quorumIndex(node.configuration,
+                             [&](const raft::NodeId& voter) { return confirmedOn(voter, reply); });
+}
 
 std::vector<Check> checksOf(const Step& step)
 {

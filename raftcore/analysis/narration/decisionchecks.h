@@ -35,6 +35,11 @@ struct Step {
         }
         return nullptr;
     }
+
+    // How far the leader knows this voter's log to match, once it has counted the reply that the input delivers.
+    [[nodiscard]] raft::Index confirmedOn(const raft::NodeId& voter,
+                                          const raft::EntriesAccepted& reply) const;
+    [[nodiscard]] raft::Index confirmedByMajority(const raft::EntriesAccepted& reply) const;
 };
 
 // Nothing if a crash point cut the step short, because a missing effect then proves nothing.

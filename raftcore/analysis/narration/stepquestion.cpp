@@ -51,7 +51,9 @@ private:
 
     bool begin(Kind kind, Index index)
     {
-        m_question = {kind, raft::termOf(*m_step.message), index, m_step.input.n, m_node.id, m_packet.id};
+        m_question = {
+            kind,       raft::termOf(*m_step.message), index, m_step.input.n, m_node.id, m_packet.from,
+            m_packet.id};
         return m_isWanted(m_question);
     }
 
@@ -271,7 +273,7 @@ private:
             || !begin({Decision::NextIndex, Topic::NextIndex, {false, isFast && isShort}},
                       reply.prevLogIndex))
             return;
-        const Text hint = !isFast ? tr("no hint")
+        const Text hint = !isFast ? tr("this leader uses no hint")
             : isShort ? tr("hint: the log ends at index %1").arg(text::of(reply.conflictIndex.previous()))
                       : tr("hint: it has term %1 there, which begins at index %2")
                             .arg(text::of(reply.conflictTerm), text::of(reply.conflictIndex));
@@ -291,7 +293,7 @@ private:
         const Text situation = tr("An OK from %1 reaches the leader %2.");
         const Text words = tr("confirms the log up to index %1").arg(text::of(reply.matchIndex));
         if (reply.matchIndex > m_node.commitIndex)
-            askCommit(situation, words, reply.matchIndex);
+            askCommit(situation, words, reply);
         if (m_question.answers.empty() && reply.matchIndex >= before->next && canShow(reply.matchIndex)
             && !m_step.rules.isOn(Rule::Pipelining)
             && begin({Decision::NextIndex, Topic::NextIndex, {true, false}}, reply.matchIndex)) {
@@ -301,18 +303,14 @@ private:
         }
     }
 
-    void askCommit(const Text& situation, const Text& reply, Index confirmed)
+    void askCommit(const Text& situation, const Text& words, const raft::EntriesAccepted& reply)
     {
         const raft::Configuration& members = m_node.configuration;
         if (members.isJoint() || members.voters.size() > maxShownVoters || !members.isVoter(m_packet.from)
             || !m_step.rules.isOn(Rule::StrictMajority) || !canShow(m_node.commitIndex.next()))
             return;
-        const auto knownOn = [&](const raft::NodeId& voter) {
-            return raft::index::confirmedIndexOf(voter, m_node, m_step.rules);
-        };
-        const Index reached = raft::quorumIndex(members, [&](const raft::NodeId& voter) {
-            return voter == m_packet.from ? confirmed : knownOn(voter);
-        });
+        const Index confirmed = reply.matchIndex;
+        const Index reached = m_step.confirmedByMajority(reply);
         const auto* commit = m_step.seen<raft::CommitAdvanced>();
         const bool hasMajority = reached > m_node.commitIndex;
         const auto isOld = [&](Index index) { return m_node.log.termAt(index) != m_node.currentTerm; };
@@ -328,8 +326,9 @@ private:
             return;
         TextList copies;
         for (const raft::NodeId& voter : members.voters)
-            copies.push_back(Text("%1=%2").arg(text::of(voter), text::of(knownOn(voter))));
-        pose(situation, reply,
+            copies.push_back(Text("%1=%2").arg(
+                text::of(voter), text::of(raft::index::confirmedIndexOf(voter, m_node, m_step.rules))));
+        pose(situation, words,
              Text("currentTerm %1, commitIndex %2, %3\n%4")
                  .arg(text::of(m_node.currentTerm), text::of(m_node.commitIndex),
                       logAround(m_node.commitIndex.next()),

@@ -41,7 +41,7 @@ struct StepQuestion {
     raft::Term term{};       // of the message
     raft::Index index{};     // that the step is about
     std::uint64_t event = 0; // that begins the step
-    raft::NodeId node{};
+    raft::NodeId node{}, sender{};
     raft::PacketId packet{};
     Text situation{}; // "RequestVote from S1 reaches S3."
     Text facts{};     // all values that the decision needs, in two or three lines

@@ -30,12 +30,8 @@ public:
 
     std::vector<Repair> play()
     {
-        std::map<NodeId, Index> nextIndex;
-        const InitialLeader given = initialLeaderOf(m_position);
-        for (std::size_t i = 0; i < given.nextIndex.size(); ++i)
-            nextIndex[idOf(i)] = given.nextIndex[i];
         Effects effects;
-        m_nodes[m_leader].assumeLeadership({}, nextIndex, effects);
+        m_nodes[m_leader].assumeLeadership({}, initialLeaderOf(m_position).nextIndexByNode(m_ids), effects);
         carryOut(m_leader, effects);
         for (; !m_inputs.empty(); m_inputs.pop_front()) {
             const auto& [node, input] = m_inputs.front();

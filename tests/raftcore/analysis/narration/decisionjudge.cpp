@@ -257,6 +257,8 @@ const std::vector<Pattern>& facts()
          [](C c) { return isStoredOn(c) && c.isMajority(c.nodes(2)); }, 'Q'},
         {R"(entry (\d+) is known to be on (.*), which is no majority of the voters)",
          [](C c) { return isStoredOn(c) && !c.isMajority(c.nodes(2)) && c.index() > c->before.commitIndex; }, 'Q'},
+        {R"(even the first uncommitted entry, (\d+), is known to be only on (.*), which is no majority)",
+         [](C c) { return isStoredOn(c) && !c.isMajority(c.nodes(2)) && c.index() == c->before.commitIndex.next(); }, 'Q'},
         {R"(log\[(\d+)\].term is (\d+), currentTerm is (\d+))",
          [](C c) { return c.log().termAt(c.index()) == c.term(2) && c.term(3) == c->before.currentTerm; }, 'O',
          [](C c) { return c.term(2) == c.term(3); }},
