@@ -95,8 +95,10 @@ Result<Ok> ClusterCore::handlePacket(const command::HandlePacket& command)
     using What = command::HandlePacket::What;
     const PacketId id{command.packet, command.copies};
     const auto flight = m_network.inFlight().find(id);
-    if (flight == m_network.inFlight().end() || flight->second.handedOver)
+    if (flight == m_network.inFlight().end())
         return text::packetHasEnded();
+    if (flight->second.handedOver && command.what != What::Drop)
+        return text::packetHasArrived();
     Fates fates;
     switch (command.what) {
     case What::Drop:

@@ -86,14 +86,16 @@ void BranchController::forkHere(const std::vector<cluster::Command>& commands)
     const raft::Time playhead = m_session.playhead();
     // What is done to a run that was running goes on running, but not before the commands have arrived.
     // The fork stays paused if the user is stepping, or the command is for one packet.
-    const bool isPaused = commands.empty() || m_session.isStepping()
-        || std::holds_alternative<cluster::command::HandlePacket>(commands.front())
+    const bool isForPacket =
+        !commands.empty() && std::holds_alternative<cluster::command::HandlePacket>(commands.front());
+    const bool isPaused = commands.empty() || m_session.isStepping() || isForPacket
         || (m_session.isClusterPaused() && !m_session.isWaiting());
     const QString at = ui::text::clock(playhead);
     const BranchId from = m_keeper.branches().current();
     const QString recordedTo = m_keeper.recordingPath();
-    const cluster::LabCluster::Pace pace{m_session.rate(), true,
-                                         playhead > state.t ? playhead : raft::Time{}};
+    // What was in a live cluster's sockets arrives as soon as the fork's clock moves, and that may be this packet.
+    const bool movesClock = playhead > state.t && (m_keeper.lab() || !isForPacket);
+    const cluster::LabCluster::Pace pace{m_session.rate(), true, movesClock ? playhead : raft::Time{}};
     const ForkPlan plan{m_keeper.lab(), m_session.trace(), state.n, state.t, m_lessons->dropsPlanOnFork()};
     pauseForFork();
     make(Forker::madeBy(plan), Deed::Fork,

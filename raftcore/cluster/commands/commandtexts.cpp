@@ -108,6 +108,10 @@ Error packetHasEnded()
 {
     return error(translate("Cluster", "That packet is no longer in flight."));
 }
+Error packetHasArrived()
+{
+    return error(translate("Cluster", "That packet has already left its link, so it can only be dropped."));
+}
 Error packetIsNotHeld()
 {
     return error(translate("Cluster", "That packet is not held."));

@@ -31,6 +31,7 @@ Error notAWorldFault();
 Error badProbability();
 Error sameNode(const NodeId& node);
 Error packetHasEnded();
+Error packetHasArrived();
 Error packetIsNotHeld();
 Error packetIsForgotten();
 Error badReordering(std::uint64_t most);

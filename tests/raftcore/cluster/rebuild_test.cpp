@@ -199,6 +199,24 @@ class RebuildTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void aPacketCanBeDroppedUntilItsReceiverHasHandledIt()
+    {
+        LabOptions options;
+        options.jitter = {};
+        Lab lab(options);
+        const auto& flying = lab.core().network().inFlight();
+        const auto hasArrived = [](const auto& flight) { return flight.second.handedOver; };
+        lab.runUntil(Time(1'000'000), [&] { return std::ranges::any_of(flying, hasArrived); });
+        QVERIFY(std::ranges::any_of(flying, hasArrived));
+        const PacketId id = std::ranges::find_if(flying, hasArrived)->first;
+        using What = command::HandlePacket::What;
+        QVERIFY(!lab.give(command::HandlePacket{id.number, id.copies, What::Hold}));
+        QVERIFY(lab.give(command::HandlePacket{id.number, id.copies, What::Drop}) && !flying.contains(id));
+        lab.runUntil(Time(1'000'000));
+        const Rebuilt again = rebuildLab(*lab.trace(), lab.trace()->size());
+        QVERIFY(again.lab && again.lab->trace()->hash() == lab.trace()->hash());
+    }
+
     void aLabsTraceIsReplayedWithoutADifference();
     void aFileIsReplayedToo();
     void aRebuiltLabGoesOnLikeTheOriginal();
