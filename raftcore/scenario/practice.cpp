@@ -35,7 +35,13 @@ constexpr std::size_t longestPracticeLog = 5;
 struct Puzzle {
     position::Report report;
     EntryId entry;
+    // The former first question is about these logs, in which one node has another last entry.
+    Position changed{};
+    std::size_t changedNode = 0;
 };
+
+constexpr std::string_view formerVariantPrefix = "run-";
+constexpr std::size_t offeredWinners = 4;
 
 class PuzzleDrawer {
 public:
@@ -48,7 +54,7 @@ public:
         const bool isChangePossible = below(2) == 0;
         for (;;) {
             Puzzle puzzle{position::reportOn(randomPosition()), {}};
-            const std::size_t changedNode = below(practiceNodes);
+            puzzle.changedNode = below(practiceNodes);
             const auto entry =
                 std::ranges::find_if(puzzle.report.entries, [&](const position::EntryFate& each) {
                     return each.judgement.fate == fate && misleads(puzzle.report, each);
@@ -57,7 +63,7 @@ public:
                 || puzzle.report.electable().size() == practiceNodes)
                 continue;
             puzzle.entry = entry->entry;
-            if (hasNeighbor(puzzle.report.position, changedNode, isChangePossible))
+            if (changeLog(puzzle, isChangePossible))
                 return puzzle;
         }
     }
@@ -68,12 +74,13 @@ public:
     }
 
 private:
-    // Whether one changed entry gives logs that can occur, or cannot. Links and saved runs name their logs by the seed
+    // Returns whether the changed logs can occur, or cannot, as wanted. Links and saved runs name their logs by the seed
     // alone, so no draw may be left out.
-    bool hasNeighbor(const Position& position, std::size_t node, bool isPossible)
+    bool changeLog(Puzzle& puzzle, bool isPossible)
     {
-        Position changed = position;
-        Terms& log = *changed[node].log;
+        const Position& position = puzzle.report.position;
+        Position& changed = puzzle.changed = position;
+        Terms& log = *changed[puzzle.changedNode].log;
         log.resize(log.size() - below(std::min<std::size_t>(log.size(), 2)));
         log.push_back(log.back() + below(practiceTerms + 2 - log.back()));
         return std::ranges::count(position, log, &position::Node::log) == 0
@@ -120,19 +127,41 @@ private:
 // The right set of winners, and others of the same size: the longest logs, and random nodes.
 std::set<Nodes> guessesOfWinners(const position::Report& report, PuzzleDrawer& drawer)
 {
-    constexpr std::size_t offered = 4;
     const Nodes winners = report.electable();
     std::set<Nodes> guesses{winners};
     Nodes nodes(practiceNodes);
     std::iota(nodes.begin(), nodes.end(), 0);
     std::ranges::stable_sort(nodes, std::greater(),
                              [&](std::size_t node) { return report.position[node].log->size(); });
-    while (guesses.size() < offered) {
+    while (guesses.size() < offeredWinners) {
         Nodes guess(nodes.begin(), nodes.begin() + std::ssize(winners));
         std::ranges::sort(guess);
         guesses.insert(guess);
         for (std::size_t i = 1; i < nodes.size(); ++i)
             std::swap(nodes[i], nodes[drawer.below(i + 1)]);
+    }
+    return guesses;
+}
+
+// The right set of winners, and those that common mistakes give.
+std::set<Nodes> formerGuessesOfWinners(const position::Report& report)
+{
+    const auto winnersBy = [&](const auto& rank, std::size_t needed) {
+        return position::nodesWhere(report.position, [&](const position::Node& candidate) {
+            const auto grants = [&](const position::Node& voter) {
+                return rank(*voter.log) <= rank(*candidate.log);
+            };
+            return std::cmp_greater_equal(std::ranges::count_if(report.position, grants), needed);
+        });
+    };
+    const std::size_t majority = majorityOf(practiceNodes);
+    std::set<Nodes> guesses{report.electable()};
+    for (const Nodes& guess : {winnersBy([](const Terms& log) { return log.size(); }, majority),
+                               winnersBy(position::lastOf, practiceNodes),
+                               winnersBy([](const Terms& log) { return log.back(); }, majority),
+                               winnersBy(position::lastOf, majority - 1), winnersBy(position::lastOf, 1)}) {
+        if (guesses.size() < offeredWinners)
+            guesses.insert(guess);
     }
     return guesses;
 }
@@ -154,21 +183,25 @@ public:
         m_lesson.steps.clear();
         Step step = start.steps.back();
         step.in = {std::string(standard)};
-        for (const Question& question : {askElection(), askWinners(), askFate()}) {
+        for (const Question& question :
+             {isFormer() ? askFormerOccurrence() : askElection(), askWinners(), askFate()}) {
             step.ask = question;
             m_lesson.steps.push_back(step);
             step.until = *conditionFromText(R"({"after":"1ms"})");
         }
-        addRepair();
+        if (!isFormer())
+            addRepair();
         m_lesson.steps.insert(m_lesson.steps.end(), m_refutations.begin(), m_refutations.end());
     }
 
 private:
     [[nodiscard]] const Position& logs() const { return m_puzzle.report.position; }
+    [[nodiscard]] bool isFormer() const { return m_lesson.hasFormerQuestions; }
 
     AnswerKey refutedBy(Scenario run, const Text& why)
     {
-        const std::string name = "refutation-" + std::to_string(m_lesson.variants.size() + 1);
+        const std::string name = std::string(isFormer() ? formerVariantPrefix : "refutation-")
+            + std::to_string(m_lesson.variants.size() + 1);
         for (std::size_t i = 0; i < practiceNodes; ++i)
             run.cluster.disks.try_emplace(
                 position::idOf(i)); // A variant keeps the disks that it does not name.
@@ -181,6 +214,28 @@ private:
             m_refutations.push_back(std::move(step));
         }
         return {why, std::nullopt, name};
+    }
+
+    Question askFormerOccurrence()
+    {
+        const position::Occurrence occurrence = position::reportOn(m_puzzle.changed).occurrence;
+        const Text name = position::nameOf(m_puzzle.changedNode);
+        TextList terms;
+        for (const std::uint64_t term : *m_puzzle.changed[m_puzzle.changedNode].log)
+            terms.emplace_back(std::to_string(term));
+        const Text log = Text::join(terms, ",\xC2\xA0"); // A line does not break there.
+        Question question{{},
+                          PositionTr::tr("Suppose that the entries of %1 had the terms %2 instead. Can these "
+                                         "logs occur, with any current terms?")
+                              .arg(name, log),
+                          {PositionTr::tr("Yes"), PositionTr::tr("No")},
+                          occurrence.plan ? 0U : 1U,
+                          occurrence.reason,
+                          {{}, {}}};
+        if (occurrence.plan)
+            question.keys[1] = refutedBy(*lessonOf({m_puzzle.changed}),
+                                         PositionTr::tr("This run gives %1 the terms %2.").arg(name, log));
+        return question;
     }
 
     // Every argument about whether logs can occur begins with this.
@@ -278,7 +333,8 @@ private:
     {
         const Nodes winners = m_puzzle.report.electable();
         Question question{{}, position::questionOfElection(), {}, 0, m_puzzle.report.order};
-        for (const Nodes& guess : guessesOfWinners(m_puzzle.report, m_drawer)) {
+        for (const Nodes& guess : isFormer() ? formerGuessesOfWinners(m_puzzle.report)
+                                             : guessesOfWinners(m_puzzle.report, m_drawer)) {
             Nodes misjudged;
             std::ranges::set_symmetric_difference(guess, winners, std::back_inserter(misjudged));
             if (misjudged.empty())
@@ -334,14 +390,30 @@ private:
     std::vector<Step> m_refutations;
 };
 
+Scenario drawn(Scenario lesson, std::uint64_t seed, bool hasFormerQuestions)
+{
+    lesson.isPractice = true;
+    lesson.hasFormerQuestions = hasFormerQuestions;
+    lesson.cluster.seed = seed;
+    PracticeWriter(lesson, seed).write();
+    return lesson;
+}
+
 } // namespace
 
 Scenario drawPractice(Scenario lesson, std::uint64_t seed)
 {
-    lesson.isPractice = true;
-    lesson.cluster.seed = seed;
-    PracticeWriter(lesson, seed).write();
-    return lesson;
+    return drawn(std::move(lesson), seed, false);
+}
+
+Scenario drawFormerPractice(Scenario lesson, std::uint64_t seed)
+{
+    return drawn(std::move(lesson), seed, true);
+}
+
+bool isVariantOfFormerPractice(std::string_view variant)
+{
+    return variant.starts_with(formerVariantPrefix);
 }
 
 } // namespace raft::scenario

@@ -10,4 +10,8 @@ namespace raft::scenario {
 // the lesson asks about four of the steps that follow.
 Scenario drawPractice(Scenario lesson, std::uint64_t seed);
 
+// The same logs with the questions and variants of releases up to 0.6.0, for the runs and links that those saved.
+Scenario drawFormerPractice(Scenario lesson, std::uint64_t seed);
+bool isVariantOfFormerPractice(std::string_view variant);
+
 } // namespace raft::scenario

@@ -118,6 +118,7 @@ struct Scenario {
     std::optional<std::vector<std::string>> panels{}; // of panelNames; none = the logs
     std::optional<Exercise> exercise{};
     bool isPractice = false; // Its cluster, steps and variants are drawn from its seed (practice.h), and are not written.
+    bool hasFormerQuestions = false; // It is a practice as releases up to 0.6.0 drew it. This is not written either.
 
     std::vector<std::string> variantNames() const; // the standard one first
     std::optional<std::size_t> stepThatPlays(std::string_view variant) const; // for a wrong answer to its question

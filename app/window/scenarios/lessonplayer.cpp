@@ -9,6 +9,7 @@
 #include "raftcore/analysis/narration/scene.h"
 #include "raftcore/analysis/narration/stepstory.h"
 #include "raftcore/scenario/moves.h"
+#include "raftcore/scenario/practice.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 
@@ -97,6 +98,7 @@ QJsonObject LessonPlayer::state() const
             {QStringLiteral("file"), referenceTo(player.scenario().path)},
             {QStringLiteral("scenario"), QString::fromStdString(toJson(player.scenario()))},
             {QStringLiteral("variant"), QString::fromStdString(player.variant())},
+            {QStringLiteral("formerQuestions"), player.scenario().hasFormerQuestions},
             {QStringLiteral("caption"), m_teller.position().caption}};
 }
 
@@ -109,15 +111,9 @@ raft::Result<BackgroundWork::Finish> LessonPlayer::prepareToResume(const QJsonOb
         return fits.error();
     if (const auto file = fileReferredToBy(state[u"file"])) // The translations lie beside it.
         lesson->path = file->path;
-    // A practice that release 0.6.0 saved has no election in its plan, so it ends after the questions about its logs.
-    if (lesson->isPractice && run.saved.branches.front().setup->schedule.empty()) {
-        const auto hasCommands = [](const raft::scenario::Step& step) { return !step.commands.empty(); };
-        const auto isStandard = [](const raft::scenario::Step& step) {
-            return raft::scenario::isIn(step.in, raft::scenario::standard);
-        };
-        lesson->steps.erase(std::ranges::find_if(lesson->steps, hasCommands),
-                            std::ranges::find_if_not(lesson->steps, isStandard));
-    }
+    if (lesson->isPractice
+        && state[u"formerQuestions"].toBool(true)) // Release 0.6.0 did not write this member.
+        *lesson = raft::scenario::drawFormerPractice(*lesson, lesson->cluster.seed);
     auto made = raft::scenario::ScenarioPlayer::prepare(*lesson, state[u"variant"].toString().toStdString(),
                                                         progress);
     if (!made)

@@ -123,19 +123,20 @@ private Q_SLOTS:
         QVERIFY(app->reopen(app.path("other.raftrun")) && answers.areGiven() && !app->lessons().isOn());
     }
 
-    void aPracticeThatWasSavedWithoutAnElectionEndsBeforeIt()
+    void aSavedPracticeKeepsItsQuestions()
     {
         const Fixture app;
-        const auto goesOn = [](double) { return true; };
-        QVERIFY(app->openLesson("31-practice") && app->saveAs(app.path("new.raftrun")));
         const auto& teller = *app->findChild<app::StoryTeller*>();
-        auto saved = raft::scenario::readSavedRun(app.path("new.raftrun"), goesOn);
-        saved->branches.front().setup->schedule.clear();
-        QVERIFY(writeSavedRun(app.path("old.raftrun"), *saved, raft::scenario::Events::All, goesOn));
+        QVERIFY(app->openLesson("31-practice") && app->saveAs(app.path("new.raftrun")));
+        QVERIFY(app->reopen(testclass::sourcePath("tests/app/window/saving/refutation-0.6.0.raftrun")));
+        QVERIFY(teller.isOn() && teller.story().captions.front().why.startsWith("Your answer was not right"));
+        QCOMPARE(teller.story().captions.back().n, app->session().trace()->size());
+        QVERIFY(app->reopen(testclass::sourcePath("tests/app/window/saving/practice-0.6.0.raftrun")));
+        QVERIFY(app->saveAs(app.path("old.raftrun")) && app->reopen(app.path("new.raftrun")));
+        QCOMPARE(teller.story().words, 8);
         QVERIFY(app->reopen(app.path("old.raftrun")));
         QCOMPARE(teller.story().words, 3);
-        QVERIFY(app->reopen(app.path("new.raftrun")));
-        QCOMPARE(teller.story().words, 8);
+        QVERIFY(teller.story().captions.front().question->text.startsWith("Suppose that the entries"));
     }
 
     void aLessonLeavesTheSavedRunThatItWasMadeFrom()

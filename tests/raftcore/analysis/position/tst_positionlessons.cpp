@@ -214,6 +214,17 @@ private Q_SLOTS:
                  "S1 has committed index 2, but S2 can become leader without that entry.");
     }
 
+    void formerPracticePlaysTheRunsOfItsRelease()
+    {
+        const scenario::Scenario lesson = scenario::drawFormerPractice(*scenario::find("practice"), 1);
+        std::vector<std::uint64_t> hashes;
+        for (const std::string& variant : lesson.variantNames())
+            hashes.push_back(scenario::run(lesson, variant)->report.hash);
+        const std::vector<std::uint64_t> released{0x8d46e3e2a63a9962, 0x6f89c0d423b5d66e, 0x4576b5cc7015356d,
+                                                  0x6d9d62ed4e5c2c34, 0xd5bc9f1af2ef9f20, 0x4576b5cc7015356d};
+        QCOMPARE(hashes, released);
+    }
+
     void practiceRefutesEachWrongAnswer()
     {
         const scenario::Scenario shipped = *scenario::find("practice");
