@@ -129,7 +129,10 @@ QString gridOf(const position::Report& report)
                      isMarked(k + 1));
         position::Node facts = node;
         facts.log.reset();
-        if (const QString words = QString::fromStdString(position::toText({facts})).mid(2); !words.isEmpty())
+        QString words = QString::fromStdString(position::toText({facts})).mid(2);
+        if (const auto assumed = report.completed[i].term; assumed && !node.term)
+            words = (words + u' ' + Tr::tr("(term %1 assumed)").arg(*assumed)).trimmed();
+        if (!words.isEmpty())
             line = line.leftJustified(lines.first().size() + 1) + cell(words, isMarked(0));
         lines << line;
     }

@@ -266,13 +266,14 @@ void PositionDialog::showOffers(const std::vector<raft::position::Reading::Offer
         item->widget()->hide();
         item->widget()->deleteLater(); // Its click may be what led here.
     }
+    QWidget* previous = m_text;
     for (const raft::position::Reading::Offer& offer : offers) {
         auto* button = new QPushButton(QString(offer.title), this);
         button->setAutoDefault(false);
         connect(button, &QPushButton::clicked, this,
                 [this, position = offer.position] { writeText(position); });
         m_offers->addWidget(button);
-        setTabOrder(m_grid->previousInFocusChain(), button);
+        setTabOrder(std::exchange(previous, button), button);
     }
 }
 

@@ -44,12 +44,19 @@ private:
     {
         m_read.push_back(merged(kind, m_rest.first(count)));
         m_read.back().group = m_open.empty() ? 0 : m_open.back().group;
+        m_read.back().isInList = !m_open.empty() && m_open.back().text == "[";
         skip(count);
         return {};
     }
 
     Result<Ok> takeNext()
     {
+        // Go prints a list of entries as "[{1 100} {2 101}]", and each lab orders their fields in its own way.
+        if (at(0).text == "{" && !m_open.empty() && at(1).is(Number) && at(2).is(Number))
+            return Error{
+                PositionTr::tr("“%1” does not say which number is the term; write only the terms, "
+                               "as in “1 1 2”")
+                    .arg(ui::text::plain(merged(Word, m_rest.first(at(3).is(Close) ? 4 : 3)).text, 30))};
         if (m_readsPairs && (takeBracketedPair() || takeJoinedPair()))
             return Ok{};
         if (at(0).is(Open, Close))
@@ -165,11 +172,24 @@ private:
                                    [&](const char* part) { return lower.find(part) != std::string::npos; });
     }
 
+    // "S1-S3", "a-c" or "followers" must not pass for one node.
+    static bool namesSeveralNodes(const Token& word)
+    {
+        constexpr std::string_view digits = "0123456789";
+        const std::string& text = word.text;
+        const std::size_t afterNumber = text.find_first_not_of(digits, text.find_first_of(digits));
+        const bool isRangeOfLetters =
+            text.size() == 3 && text[1] == '-' && text.find_first_of(digits) == std::string::npos;
+        return (text.find_first_of(digits) > 0
+                && text.find_first_of(digits, afterNumber) != std::string::npos)
+            || isRangeOfLetters || word.isAnyOf({"followers", "others", "rest", "all", "both"});
+    }
+
     // How many tokens make a name such as "S1", "a" or "Node 2"; 0 if there is none.
     [[nodiscard]] std::size_t nameLength(std::size_t ahead) const
     {
         const auto isShortName = [](const Token& word) {
-            return word.is(Word) && word.stem() && !isVariable(word);
+            return word.is(Word) && word.stem() && !isVariable(word) && !word.isAnyOf({"l"});
         };
         const Token& next = at(ahead + 1);
         const bool takesNumber = at(ahead).isAnyOf({"node", "server", "peer", "replica"})
@@ -191,9 +211,16 @@ private:
 
     Result<Ok> takeNumber(TokenKind kind, std::size_t length)
     {
+        if (kind == NextIndex && at(length).is(Open))
+            return Error{
+                PositionTr::tr(
+                    "“%1” takes one number; write each follower's after its log, as in “1 1 nextIndex 3”")
+                    .arg(merged(Word, m_rest.first(length)).text)};
         if (!at(length).is(Number))
             return refusalOf(merged(Word, m_rest.first(at(length).is(Word) ? length + 1 : length)));
-        if (at(length + 1).is(Number) && at(length + 1).cell == at(length).cell)
+        // "term 1 1 2" can be a row of terms, and "nextIndex 4 4" a list. "for term 8 1 1 4" is neither.
+        if ((kind == NextIndex || at(0).isAnyOf({"term"})) && at(length + 1).is(Number)
+            && at(length + 1).cell == at(length).cell)
             return Error{
                 PositionTr::tr(
                     "“%1” is followed by another number; write it after the log, as in “1 1 2 term 3”")
@@ -223,6 +250,9 @@ private:
 
     Result<Ok> takeWord()
     {
+        if (last().is(Break, Comma, Open) && namesSeveralNodes(at(0)))
+            return Error{PositionTr::tr("“%1” is not the name of one node; give each node a line of its own")
+                             .arg(ui::text::plain(at(0).text, 30))};
         if (const std::size_t length = nameLength(0))
             return take(Name, length);
         if (const std::size_t length = keywordLength({"index", "indexes", "indices", "idx", "logindex"})) {
@@ -237,15 +267,16 @@ private:
             return takeNumber(NextIndex, length);
         if (const std::size_t length = keywordLength({"vote", "voted", "votefor", "votedfor"}))
             return takeVote(length);
-        if (at(0).isAnyOf({"leader", "follower"}))
-            return take(at(0).isAnyOf({"leader"}) ? Leader : Follower);
+        if (at(0).isAnyOf({"leader", "l", "follower"}))
+            return take(at(0).isAnyOf({"follower"}) ? Follower : Leader);
         if (at(0).isAnyOf({"down", "crashed", "dead", "failed", "offline", "stopped"}))
             return take(Down);
         if (at(0).isAnyOf({"up", "alive", "running", "online"}))
             return take(Up);
         if (at(0).isAnyOf({"node", "nodes", "server", "servers", "log", "logs", "terms", "entries"}))
             return take(Heading);
-        const bool hasFacts = at(1).is(Open) && at(2).is(Word) && nameLength(2) == 0;
+        const bool hasFacts = at(1).is(Open) && at(2).is(Word) && nameLength(2) == 0
+            && at(2).text.find_first_of("0123456789") != 0; // "[1.1 1.2]" is a log.
         if (last().is(Break, Comma, Open) && (at(1).is(Colon) || hasFacts) && !isVariable(at(0)))
             return take(Name);
         return refusalOf(merged(

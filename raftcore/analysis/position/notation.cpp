@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/position/notation.h"
 
+#include "raftcore/analysis/narration/text.h"
 #include "raftcore/analysis/position/meanings.h"
 #include "raftcore/analysis/position/rowreader.h"
 #include "raftcore/text/ascii.h"
@@ -15,35 +16,10 @@ namespace {
 
 constexpr std::size_t maxTextBytes = 10'000; // many times the largest position, with labels and comments
 
-// Where a text can be read in two ways, each of these asks for the less usual one.
-struct ReadingChoices {
-    bool flipsHeader = false, flipsDigits = false, numbersRows = false;
-};
-
-// The first number of each line names its node, if they count 1, 2, 3.
-void takeRowNumbers(Table& table)
+Result<Reading> readWith(const Result<Tokens>& meanings, Flip flip)
 {
-    constexpr std::size_t fewestNumberedRows = 3;
-    std::uint64_t next = 1;
-    const auto isNumbered = [&](const Row& row) {
-        return row.find(TokenKind::Name) == nullptr && row.entries.front().text == std::to_string(next++)
-            && row.entries.front().column == table.rows.front().entries.front().column;
-    };
-    if (table.rows.size() < fewestNumberedRows || !std::ranges::all_of(table.rows, isNumbered))
-        return;
-    for (Row& row : table.rows) {
-        row.facts.push_back(merged(TokenKind::Name, std::span(row.entries).first(1)));
-        row.entries.erase(row.entries.begin());
-    }
-}
-
-Result<Reading> readWith(const Result<Tokens>& meanings, ReadingChoices choices)
-{
-
-    Result<Table> table = meanings ? tableOf(*meanings, choices.flipsHeader) : meanings.error();
-    if (table && choices.numbersRows)
-        takeRowNumbers(*table);
-    return table ? readRows(std::move(*table), choices.flipsDigits) : table.error();
+    Result<Table> table = meanings ? tableOf(*meanings, flip) : meanings.error();
+    return table ? readRows(std::move(*table), flip) : table.error();
 }
 
 void offerReading(Reading& reading, const Result<Reading>& other)
@@ -53,6 +29,37 @@ void offerReading(Reading& reading, const Result<Reading>& other)
     reading.notes.push_back(PositionTr::tr("This was read as “%1”. It can also mean “%2”.")
                                 .arg(toText(reading.position), toText(other->position)));
     reading.offers.push_back({PositionTr::tr("Use the other reading"), other->position});
+}
+
+// "(1,2)" is a log of two entries, or one entry with its index. If both readings work, the pairs come first where they
+// are in a list, or make several logs. If neither works, the refusal is about pairs unless other numbers are among them.
+Result<Reading> readWithOrWithoutPairs(const Result<Tokens>& plain, const Result<Tokens>& paired,
+                                       bool hasListOfPairs)
+{
+    Result<Reading> asLogs = readWith(plain, Flip::None);
+    if (!paired)
+        return asLogs ? asLogs : paired.error();
+    const auto firstPair = std::ranges::find(*paired, TokenKind::Pair, &Token::kind);
+    if (firstPair == paired->end())
+        return asLogs;
+    Result<Reading> asPairs = readWith(paired, Flip::None);
+    const bool hasOnlyPairs = std::ranges::count(*paired, TokenKind::Number, &Token::kind) == 0;
+    if (!asLogs)
+        return asPairs || hasOnlyPairs ? asPairs : asLogs;
+    if (!asPairs) {
+        if (hasOnlyPairs && !firstPair->text.starts_with('['))
+            asLogs->notes.push_back(
+                PositionTr::tr(
+                    "“%1” was read as two entries. If it is a last index and its term, write the whole log.")
+                    .arg(ui::text::plain(firstPair->text, 30)));
+        return asLogs;
+    }
+    const auto hasSeveralEntries = [](const Node& node) { return node.log && node.log->size() > 1; };
+    const bool prefersPairs = hasListOfPairs
+        || (asPairs->position.size() > 1 && std::ranges::any_of(asPairs->position, hasSeveralEntries));
+    Result<Reading>& preferred = prefersPairs ? asPairs : asLogs;
+    offerReading(*preferred, prefersPairs ? asLogs : asPairs);
+    return preferred;
 }
 
 // A question often shows only a leader and one follower, but the answers depend on the size of the cluster.
@@ -92,29 +99,14 @@ Result<Reading> readPosition(std::string_view text)
     if (text.size() > maxTextBytes)
         return tooLarge(PositionTr::tr("the text has more than %1 bytes").arg(Text::grouped(maxTextBytes)));
     const Tokens tokens = tokensOf(text);
-    const Result<Tokens> paired = withMeanings(tokens, true);
     const Result<Tokens> plain = withMeanings(tokens, false);
-    Result<Reading> reading = readWith(plain, {});
-    if (!paired && !reading)
-        return paired.error();
-    Result<Reading> other = Error{};
-    if (paired && std::ranges::count(*paired, TokenKind::Pair, &Token::kind) > 0) {
-        other = readWith(paired, {});
-        const bool hasOnlyPairs = std::ranges::count(*paired, TokenKind::Number, &Token::kind) == 0;
-        const auto hasSeveralEntries = [](const Node& node) { return node.log && node.log->size() > 1; };
-        const bool hasRowsOfPairs =
-            other && other->position.size() > 1 && std::ranges::any_of(other->position, hasSeveralEntries);
-        if (reading ? hasRowsOfPairs || (other && text.find("[(") != std::string_view::npos)
-                    : other || hasOnlyPairs)
-            std::swap(reading, other);
-    }
+    Result<Reading> reading =
+        readWithOrWithoutPairs(plain, withMeanings(tokens, true), text.find("[(") != std::string_view::npos);
     if (!reading)
         return reading;
-    offerReading(*reading, other);
-    for (const ReadingChoices choices :
-         {ReadingChoices{.flipsHeader = true}, {.flipsDigits = true}, {.numbersRows = true}}) {
+    for (const Flip flip : {Flip::Gaps, Flip::MissingLog, Flip::Header, Flip::Digits, Flip::RowNumbers}) {
         if (reading->offers.empty())
-            offerReading(*reading, readWith(plain, choices));
+            offerReading(*reading, readWith(plain, flip));
     }
     offerUnknownNodes(*reading);
     return reading;

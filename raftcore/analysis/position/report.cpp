@@ -85,6 +85,22 @@ Occurrence occurrenceOf(const Position& position)
     return {true, PositionTr::tr("Yes"), reason, {}, std::move(history.plan)};
 }
 
+// A "No" may rest on nothing but the term that withLeadersTerm() has chosen.
+void addAssumedTerm(Report& report)
+{
+    const std::optional<std::size_t> leader = leaderOf(report.position);
+    if (!leader || report.position[*leader].term || report.occurrence.isPossible == true)
+        return;
+    Position leaderless = report.position;
+    leaderless[*leader].isLeader = false;
+    if (!objectionTo(leaderless))
+        report.occurrence.reason =
+            PositionTr::tr(
+                "%1 This assumes that %2 is the newest leader, in term %3. If it is a stale leader, "
+                "write its term.")
+                .arg(report.occurrence.reason, nameOf(*leader), *report.completed[*leader].term);
+}
+
 // Given terms and votes can cost a candidate its next election, but not a later one.
 Text firstTryWords(const Position& position, const Candidacy& candidacy)
 {
@@ -267,6 +283,7 @@ Report reportOn(const Position& position, bool backtracksFast)
     report.position = position;
     report.completed = withLeadersTerm(position);
     report.occurrence = occurrenceOf(report.completed);
+    addAssumedTerm(report);
     addElections(report);
     addFates(report);
     if (leaderOf(position))

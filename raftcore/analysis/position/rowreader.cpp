@@ -49,6 +49,13 @@ private:
         return hasRole ? row.facts.front().text : "";
     }
 
+    // A refusal comes without the note that tells how the nodes were renamed.
+    [[nodiscard]] Text nameAsWritten(std::size_t node) const
+    {
+        const std::string& label = m_reading.labels[node];
+        return label.empty() ? nameOf(node) : ui::text::plain(label, 20);
+    }
+
     // Any word can be a name, so only the other rows show whether it is a title or a remark.
     [[nodiscard]] bool fitsAmongNames(const Row& row, const Row& other) const
     {
@@ -73,7 +80,7 @@ private:
             if (name == nullptr)
                 continue;
             if (!names.insert(toAsciiLower(name->text)).second)
-                return problem(PositionTr::tr("“%1” stands twice; write all about one node in one line"),
+                return problem(PositionTr::tr("“%1” appears twice; write all about one node in one line"),
                                *name);
             const auto misfits =
                 std::ranges::count_if(m_rows, [&](const Row& other) { return !fitsAmongNames(row, other); });
@@ -84,9 +91,15 @@ private:
         }
         if (oddest == nullptr)
             return Ok{};
-        return problem(PositionTr::tr("“%1” looks like a name, but not every log has such a name; name all "
-                                      "logs or none, and put # before a title or a remark"),
-                       *oddest);
+        const auto isUnnamed = [](const Row& row) { return labelOf(row).empty(); };
+        if (names.size() > 1 && std::ranges::count_if(m_rows, isUnnamed) == 1)
+            return problem(PositionTr::tr("“%1” has no name, but the other logs have one; write each log in "
+                                          "one line, after its name"),
+                           merged(Word, std::ranges::find_if(m_rows, isUnnamed)->entries));
+        return problem(
+            PositionTr::tr("“%1” looks like a name, but the other logs are not named like that; name all "
+                           "logs alike or none, and put # before a title or a remark"),
+            *oddest);
     }
 
     Result<Ok> nameNodes()
@@ -127,6 +140,11 @@ private:
         }
         if (std::ranges::none_of(entries, [](const auto& entry) { return entry.first->is(TokenKind::Pair); }))
             return Ok{};
+        if (const Token& first = *entries.front().first;
+            first.is(Pair) && (first.ways[0].first == 0 || first.ways[0].second == 0))
+            return problem(PositionTr::tr("“%1” has a 0, but indexes and terms begin at 1; leave out a "
+                                          "placeholder entry, or count the indexes from 1"),
+                           first);
         const auto firstMisfit = [&](std::size_t way) {
             return std::ranges::find_if(entries, [way](const auto& entry) {
                 return !entry.first->is(TokenKind::Pair) || entry.first->ways[way].second != entry.second;
@@ -157,7 +175,7 @@ private:
         };
         for (std::size_t i = 1; i < numbers.size(); ++i) {
             if (formOf(i) != formOf(0) || jointBefore(i) != jointBefore(1))
-                return numbers[i];
+                return i == 1 && numbers.size() > 2 && formOf(2) == formOf(1) ? numbers[0] : numbers[i];
         }
         return nullptr;
     }
@@ -191,10 +209,9 @@ private:
                 return Error{
                     PositionTr::tr("%1 has an unknown entry, but only a whole log can be unknown").arg(name)};
             if (entry.is(Number, Pair) && entry.value == 0)
-                return Error{
-                    PositionTr::tr(
-                        "%1 has an entry from term 0, but terms begin at 1; write “-” for an empty log")
-                        .arg(name)};
+                return Error{PositionTr::tr("%1 has an entry from term 0, but terms begin at 1; leave out a "
+                                            "placeholder entry, and write “-” for an empty log")
+                                 .arg(name)};
             if (readsDigits && entry.value > 9)
                 std::ranges::transform(entry.text, std::back_inserter(terms),
                                        [](char digit) { return static_cast<std::uint64_t>(digit - '0'); });
@@ -214,7 +231,7 @@ private:
         }
         const bool isByDigit = readsDigits();
         for (const Row& row : m_rows) {
-            const Result<Terms> terms = termsOf(row, nameOf(m_reading.position.size()), isByDigit);
+            const Result<Terms> terms = termsOf(row, nameAsWritten(m_reading.position.size()), isByDigit);
             const bool isUnknown = row.entries.size() == 1 && row.entries.front().is(Unknown);
             if (!terms && !isUnknown)
                 return terms.error();
@@ -256,7 +273,7 @@ private:
             const Row& row = m_rows[i];
             Node& node = m_reading.position[i];
             if (row.find(Leader) != nullptr && leaderOf(m_reading.position))
-                return problem(PositionTr::tr("“%1” stands twice, but a position can have only one leader"),
+                return problem(PositionTr::tr("“%1” appears twice, but a position can have only one leader"),
                                *row.find(Leader));
             node.isLeader = row.find(Leader) != nullptr;
             node.isDown = row.find(Down) != nullptr;
@@ -271,11 +288,11 @@ private:
                 ? i
                 : m_reading.find(vote->candidate);
             if (!node.votedFor)
-                return Error{PositionTr::tr("%1 has voted for “%2”, which is not one of the nodes")
-                                 .arg(nameOf(i), ui::text::plain(vote->candidate, 20))};
+                return Error{PositionTr::tr("%1 has voted for “%2”, which is not the name of a node")
+                                 .arg(nameAsWritten(i), ui::text::plain(vote->candidate, 20))};
             if (!node.term)
                 return Error{PositionTr::tr("%1 has a vote but no term; write both, as in “term 3 vote S2”")
-                                 .arg(nameOf(i))};
+                                 .arg(nameAsWritten(i))};
         }
         return Ok{};
     }
@@ -286,9 +303,10 @@ private:
         for (std::size_t i = 0; i < position.size(); ++i) {
             const Node& node = position[i];
             if (node.log && node.log->size() > maxEntries)
-                return tooLarge(PositionTr::tr("%1 has %2 entries").arg(nameOf(i), node.log->size()));
+                return tooLarge(PositionTr::tr("%1 has %2 entries").arg(nameAsWritten(i), node.log->size()));
             if (highestTermOf({node}) > maxTerm)
-                return Error{PositionTr::tr("%1 has a term above %2").arg(nameOf(i), Text::grouped(maxTerm))};
+                return Error{
+                    PositionTr::tr("%1 has a term above %2").arg(nameAsWritten(i), Text::grouped(maxTerm))};
             if (node.nextIndex && maxNextIndex(position) == 0)
                 return problem(
                     PositionTr::tr("“%1” needs a leader whose log is known; write “leader” after that log"),
@@ -312,9 +330,9 @@ private:
 
 } // namespace
 
-Result<Reading> readRows(Table table, bool flipsDigits)
+Result<Reading> readRows(Table table, Flip flip)
 {
-    return RowReader(std::move(table)).read(flipsDigits);
+    return RowReader(std::move(table)).read(flip == Flip::Digits);
 }
 
 Error tooLarge(const Text& what)

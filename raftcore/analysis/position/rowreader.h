@@ -6,9 +6,7 @@
 
 namespace raft::position {
 
-// If no log has separate terms, "112" is taken for three entries, and otherwise for one. `flipsDigits` asks for the
-// other reading.
-Result<Reading> readRows(Table table, bool flipsDigits);
+Result<Reading> readRows(Table table, Flip flip);
 
 Error tooLarge(const Text& what); // adds the limits
 

@@ -15,12 +15,18 @@ class TableReader {
     using enum Token::Kind;
 
 public:
-    Result<Table> read(const Tokens& tokens, bool flipsHeader)
+    Result<Table> read(const Tokens& tokens, Flip flip)
     {
         splitLines(tokens);
+        joinLabelsAboveLogs();
+        if (hasNumbersOnTwoSides())
+            return Error{
+                PositionTr::tr(
+                    "the numbers under “%1” can be nodes or indexes; name the nodes S1, S2 and so on")
+                    .arg(ui::text::plain(m_lines[0][0].text, 30))};
         if (const Result<Ok> turned = hasNodesInColumns() ? turnColumns() : Ok{}; !turned)
             return turned.error();
-        if (const Result<Ok> taken = takeHeaders(flipsHeader); !taken)
+        if (const Result<Ok> taken = takeHeaders(flip == Flip::Header); !taken)
             return taken.error();
         Table table{{}, m_firstIndex.value_or(1)};
         for (const Tokens& line : m_lines) {
@@ -30,6 +36,15 @@ public:
                     return row.error();
                 table.rows.push_back(std::move(*row));
             }
+        }
+        fillGaps(table.rows, flip == Flip::Gaps);
+        takeFollowerNumbers(table.rows, flip == Flip::RowNumbers);
+        if (flip == Flip::RowNumbers)
+            takeRowNumbers(table.rows);
+        const auto isState = [](const Token& fact) { return !fact.is(Name, Heading); };
+        for (Row& row : table.rows) {
+            if (row.entries.empty() && std::ranges::any_of(row.facts, isState) && flip != Flip::MissingLog)
+                row.entries.push_back({Unknown, "?"});
         }
         return table;
     }
@@ -76,7 +91,36 @@ private:
         });
     }
 
+    // One label above a log may be a title, or head a table, so it takes two.
+    void joinLabelsAboveLogs()
+    {
+        std::vector<Tokens> joined;
+        for (const Tokens& line : m_lines) {
+            const bool isUnderLabel = !joined.empty() && joined.back().back().line < line.front().line
+                && std::ranges::any_of(joined.back(), isLabel)
+                && std::ranges::none_of(joined.back(), &Token::isEntry) && std::ranges::none_of(line, isLabel)
+                && std::ranges::any_of(line, &Token::isEntry);
+            if (!isUnderLabel)
+                joined.emplace_back();
+            joined.back().insert(joined.back().end(), line.begin(), line.end());
+        }
+        if (joined.size() + 2 <= m_lines.size())
+            m_lines = std::move(joined);
+    }
+
     // ------------------------------------------------------------ nodes in columns
+
+    // The first row and the first column both count 1, 2, 3 from a heading in the corner.
+    [[nodiscard]] bool hasNumbersOnTwoSides() const
+    {
+        if (m_lines.size() < 3 || !m_lines[0][0].is(Index, Heading) || firstNonIndex(m_lines[0]) != nullptr
+            || !has(m_lines[0], Number))
+            return false;
+        std::uint64_t next = 1;
+        return std::ranges::all_of(std::span(m_lines).subspan(1), [&](const Tokens& line) {
+            return line[0].text == std::to_string(next++) && standsUnder(line[0], m_lines[0][0], false);
+        });
+    }
 
     [[nodiscard]] bool hasNodesInColumns() const
     {
@@ -131,8 +175,9 @@ private:
                 column.push_back(hasEntry ? std::exchange(line, line.subspan(1)).front() : Token{Empty, {}});
             }
             if (!line.empty())
-                return Error{PositionTr::tr("“%1” stands under no node; write “-” where a node has no entry")
-                                 .arg(ui::text::plain(line.front().text, 30))};
+                return Error{
+                    PositionTr::tr("“%1” is in no node's column; write “-” where a node has no entry")
+                        .arg(ui::text::plain(line.front().text, 30))};
         }
         m_lines = std::move(columns);
         m_hasRuledHeader = false;
@@ -193,8 +238,40 @@ private:
                 m_lines.push_back(std::move(line));
             else if (const Result<Ok> taken = takeIndexes(line); !taken)
                 return taken.error();
+            else if (m_indexRow.empty())
+                std::ranges::copy_if(line, std::back_inserter(m_indexRow),
+                                     [](const Token& token) { return token.is(Number); });
         }
         return Ok{};
+    }
+
+    // The entries with a blank for each index that they skip. None unless each is under an index of its own.
+    [[nodiscard]] std::optional<Tokens> alignedWithIndexes(const Tokens& entries) const
+    {
+        Tokens aligned;
+        for (const Token& entry : entries) {
+            const auto isAbove = [&](const Token& index) {
+                return entry.cell == 0 && index.cell == 0 && standsUnder(entry, index, false);
+            };
+            const auto place = std::ranges::find_if(m_indexRow, isAbove) - m_indexRow.begin();
+            if (place == std::ssize(m_indexRow) || place < std::ssize(aligned))
+                return std::nullopt;
+            aligned.resize(static_cast<std::size_t>(place), {Empty, {}});
+            aligned.push_back(entry);
+        }
+        return aligned;
+    }
+
+    void fillGaps(std::vector<Row>& rows, bool flips) const
+    {
+        const auto isAligned = [this](const Row& row) { return alignedWithIndexes(row.entries).has_value(); };
+        const auto beginsAtFirstIndex = [this](const Row& row) {
+            return !row.entries.empty() && !isBlank(alignedWithIndexes(row.entries)->front());
+        };
+        if ((std::ranges::all_of(rows, isAligned) && std::ranges::any_of(rows, beginsAtFirstIndex)) == flips)
+            return;
+        for (Row& row : rows)
+            row.entries = alignedWithIndexes(row.entries).value_or(row.entries);
     }
 
     // ------------------------------------------------------------ rows
@@ -256,12 +333,16 @@ private:
         const Token* after = nullptr; // the first fact after the entries
         for (const Token& token : tokens) {
             const auto isContradicted = [&](const Token& fact) { return contradicts(fact, token); };
+            if (token.is(Term) && row.entries.empty() && row.find(Term) != nullptr)
+                return refusalOfTerm(*row.find(Term));
             if (token.is(Open) || (after != nullptr && isBlank(token)))
                 continue;
             if (token.isEntry() && after != nullptr)
                 return Error{
-                    PositionTr::tr("“%1” stands between two entries; write it before or after the log")
-                        .arg(ui::text::plain(after->text, 30))};
+                    PositionTr::tr(
+                        "“%1” is between the entries “%2” and “%3”; write it before or after the log")
+                        .arg(ui::text::plain(after->text, 30), ui::text::plain(row.entries.back().text, 30),
+                             ui::text::plain(token.text, 30))};
             if (token.isEntry())
                 row.entries.push_back(token);
             else if (token.is(Colon) && !row.entries.empty())
@@ -277,12 +358,73 @@ private:
             if (!token.isEntry() && !row.entries.empty() && after == nullptr)
                 after = &token;
         }
+        if (const Token* term = row.find(Term);
+            term && term->isInList && row.entries.empty() && !tokens.back().is(Colon))
+            return refusalOfTerm(*term);
+        if (row.entries.empty() && row.find(Name) == nullptr && tokens.front().is(Leader, Follower, Down))
+            return Error{PositionTr::tr("“%1” has no log; write it in the same line, with “-” for an empty "
+                                        "log and “?” for an unknown one")
+                             .arg(tokens.front().text)};
         if (row.entries.empty() && row.find(Name) == nullptr)
             return refusalOf(tokens.front());
         return row;
     }
 
+    static Error refusalOfTerm(const Token& term)
+    {
+        return {
+            PositionTr::tr("“%1” can be an entry or the node's term; write the entries as numbers, and the "
+                           "node's term after them, as in “1 1 2 term 3”")
+                .arg(ui::text::plain(term.text, 30))};
+    }
+
+    // ------------------------------------------------------------ numbers in names
+
+    static void takeFirstEntryAsName(Row& row, Tokens name)
+    {
+        name.push_back(row.entries.front());
+        row.facts.push_back(merged(Name, name));
+        row.entries.erase(row.entries.begin());
+    }
+
+    // Whether the first entries of these rows count 1, 2, 3.
+    static bool areNumbered(const std::vector<Row*>& rows)
+    {
+        std::uint64_t next = 1;
+        return std::ranges::all_of(rows, [&](const Row* row) {
+            return row->find(Name) == nullptr && row->entries.front().text == std::to_string(next++)
+                && row->entries.front().column == rows.front()->entries.front().column;
+        });
+    }
+
+    static void takeFollowerNumbers(std::vector<Row>& rows, bool flips)
+    {
+        std::vector<Row*> followers;
+        for (Row& row : rows) {
+            if (row.find(Follower) != nullptr && row.find(Name) == nullptr && !row.hasColon
+                && row.find(Follower)->line == row.entries.front().line
+                && row.find(Follower)->column < row.entries.front().column)
+                followers.push_back(&row);
+        }
+        if (!areNumbered(followers) || (followers.size() > 1) == flips)
+            return;
+        for (Row* row : followers)
+            takeFirstEntryAsName(*row, {*row->find(Follower)});
+    }
+
+    static void takeRowNumbers(std::vector<Row>& rows)
+    {
+        constexpr std::size_t fewestNumberedRows = 3;
+        std::vector<Row*> all;
+        std::ranges::transform(rows, std::back_inserter(all), [](Row& row) { return &row; });
+        if (rows.size() < fewestNumberedRows || !areNumbered(all))
+            return;
+        for (Row& row : rows)
+            takeFirstEntryAsName(row, {});
+    }
+
     std::vector<Tokens> m_lines;
+    Tokens m_indexRow; // its numbers
     bool m_hasNames = false, m_hasRuledHeader = false;
     std::optional<std::uint64_t> m_firstIndex;
 };
@@ -295,9 +437,9 @@ const Token* Row::find(TokenKind kind) const
     return found != facts.end() ? &*found : nullptr;
 }
 
-Result<Table> tableOf(const Tokens& meanings, bool flipsHeader)
+Result<Table> tableOf(const Tokens& meanings, Flip flip)
 {
-    return TableReader().read(meanings, flipsHeader);
+    return TableReader().read(meanings, flip);
 }
 
 } // namespace raft::position

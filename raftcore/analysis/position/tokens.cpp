@@ -15,6 +15,7 @@ namespace raft::position {
 namespace {
 
 constexpr std::string_view termDigits = "0123456789";
+constexpr std::string_view letters = "abcdefghijklmnopqrstuvwxyz";
 
 bool isOneOf(char32_t character, std::u32string_view characters)
 {
@@ -107,7 +108,10 @@ public:
     Tokens read()
     {
         while (!m_text.empty()) {
-            if (m_text.front() == '#')
+            if (std::size_t length = punctuationLength(); length > 0)
+                for (m_text.remove_prefix(length); length > 0; --length)
+                    add(' ');
+            else if (m_text.front() == '#')
                 m_text.remove_prefix(restOfLine().size());
             else if (m_text.starts_with("**")) // Markdown's bold type
                 m_text.remove_prefix(2);
@@ -127,6 +131,26 @@ private:
         return m_text.substr(0, m_text.find_first_of("\n\r"));
     }
     [[nodiscard]] bool beginsRow() const { return m_tokens.empty() || m_tokens.back().is(TokenKind::Break); }
+
+    // The sign in "Server #1", and what points to a word, as in "<- leader" and "// leader".
+    [[nodiscard]] std::size_t punctuationLength() const
+    {
+        const auto isPlainWord = [](std::string_view word) {
+            return !word.empty() && toAsciiLower(word).find_first_not_of(letters) == std::string::npos;
+        };
+        if (beginsRow())
+            return 0;
+        if (m_text.front() == '#')
+            return beginsWithDigit(m_text.substr(1)) && isPlainWord(m_tokens.back().text) ? 1 : 0;
+        for (const std::string_view pointer : {"<--", "<-", "\u2190", "//"}) {
+            if (!m_text.starts_with(pointer))
+                continue;
+            std::string_view word = restOfLine().substr(pointer.size());
+            word.remove_prefix(std::min(word.find_first_not_of(' '), word.size()));
+            return isPlainWord(word.substr(0, word.find_first_of(" ,"))) ? pointer.size() : 0;
+        }
+        return 0;
+    }
 
     // A table's rule, or the bullet or number of a list. A dash is no bullet yet, because it may be an empty log.
     bool takeLineMark()
@@ -202,7 +226,7 @@ private:
         if (endsCell && character != '\t')
             m_next.separator = character;
         if (isOneOf(character, U"\n\r"))
-            m_next = {};
+            m_next.line = std::exchange(m_next, {}).line + 1;
         m_isInWord = kind == TokenKind::Word;
         m_previous = character == ' ' ? m_previous : character;
     }
@@ -233,7 +257,7 @@ std::optional<std::string> Token::stem() const
 {
     const std::string name = toAsciiLower(text);
     const std::string first = name.substr(0, name.find_first_of(" -_0123456789"));
-    if (first.empty() || first.find_first_not_of("abcdefghijklmnopqrstuvwxyz") != std::string::npos)
+    if (first.empty() || first.find_first_not_of(letters) != std::string::npos)
         return kind == Kind::Name && beginsWithDigit(name) ? std::optional<std::string>("1") : std::nullopt;
     if (name.size() == 1)
         return "";

@@ -49,8 +49,10 @@ struct Token {
 
     bool followsSpace = false;
     char32_t separator = 0;           // the comma, bar or semicolon before it
+    std::size_t line = 0;             // counts the line breaks before it
     std::size_t cell = 0, column = 0; // in its line
     std::size_t group = 0;            // numbers the innermost brackets around it
+    bool isInList = false;            // Those brackets are square.
 
     template <class... Kinds>
     [[nodiscard]] bool is(Kinds... kinds) const

@@ -35,6 +35,11 @@ class PositionTest(unittest.TestCase):
         self.assertIs(self.ask("1 3 2 / ? / ?")["possible"], False)
         self.assertIsNone(self.ask("1 2 2 term 4 vote S2 / 1 2 / 1 2 2 / 1 2 2 / 1 2 3")["possible"])
 
+    def test_the_grid_shows_the_terms_that_it_assumes(self):
+        grid = self.call("position", "1 2 leader / 1 term 4 / 1").stdout.splitlines()[1:4]
+        self.assertEqual([" ".join(line.split()) for line in grid],
+                         ["S1 1 2 leader (term 4 assumed)", "S2 1 term 4", "S3 1 (term 4 assumed)"])
+
     def test_json_has_the_repairs_and_the_scenario_plays_them(self):
         self.assertEqual(self.ask("1 / 1 / 1")["repairs"], [])
         logs = "4 6 6 6 leader nextIndex 4 / 4 5 5 / ?"

@@ -41,10 +41,11 @@ QString inRandomForm(const Position& position, std::mt19937& random)
         ? anyOf({"$", "$", "T$"})
         : anyOf({"[$]", "(#,$)", "($, #)", "[$:#]", "#:$", "$,#", "#/$", "$.#", "$@#", "<#, T$>",
                  "{term: $, index: #}"});
-    const QString name = anyOf({"S%1", "s%1", "Node %1", "server-%1"});
+    const QString name = anyOf({"S%1", "s%1", "Node %1", "server-%1", "Server #%1"});
     const QString gap =
         anyOf(hasColumns ? QStringList{" | ", "\t", " ", ";"} : QStringList{" ", ", ", "\t", " | "});
-    const QString line = anyOf({"%1 %3: %2", "%1: [%2] %3", "- %1: %2 %3", "%1 %3 = [%2]", "%1  %2 %3"});
+    const QString line =
+        anyOf({"%1 %3: %2", "%1: [%2] %3", "- %1: %2 %3", "%1 %3 = [%2]", "%1  %2 %3", "%1 %3:\n  [%2]"});
     QStringList lines;
     std::size_t longest = 0;
     for (const Node& node : position)
@@ -65,6 +66,8 @@ QString inRandomForm(const Position& position, std::mt19937& random)
             entries << QString(entry)
                            .replace('$', QString::number(term))
                            .replace('#', QString::number(entries.size() + 1));
+        if (entries.isEmpty() && !facts.isEmpty() && !hasColumns) // Otherwise, the log is not given.
+            entries << "empty";
         for (qsizetype k = 0; hasColumns && k < lines.size(); ++k)
             lines[k] += gap
                 + (k == 0 ? QString(name.arg(i + 1) + ' ' + brackets) : entries.value(k - 1))
@@ -108,7 +111,8 @@ private Q_SLOTS:
                                  "# week 3\n1 1 2 # the leader\n1 1\n-",
                                  "S1: [1][1][2]\nS2: [1][1]\nS3: -",
                                  "S1：1，1，2；S2：1，1；S3：—",
-
+                                 "S1:\n1 1 2\nS2:\n1 1\nS3:\n",
+                                 "S1\r\n  [1, 1, 2]\r\n\r\nS2\r\n  [1, 1]\r\n\r\nS3\r\n  []",
                                  "S1: 1 1 2, S2: 1 1, S3: -",
                                  "1;1;2\n1;1;\n-;;",
                                  "1 1 2; 1 1; -\n",
@@ -145,7 +149,22 @@ private Q_SLOTS:
         row("1 1 2\n(a) 1 1\n(b) -", usual, "S2 = a, S3 = b");
         row("Server 1: 1 1 2\nServer 2: 1 1\nServer 3: -", usual, "S1 = Server 1");
         row("1. 1 1 2\n2) 1 1\n(3) -", usual, "S1 = 1, S2 = 2, S3 = 3");
-
+        row("Server #1: 1 1 2 #3 is behind\nServer #2: 1 1\nServer #3: -", usual, "S1 = Server 1");
+        const char* led = "1 1 2 leader / 1 1 / -";
+        for (const char* text :
+             {"1 1 2 <- leader\n1 1\n-", "1 1 2 // Leader\n1 1\n-", "1 1 2 ← leader / 1 1 / -",
+              "S1 (L): 1 1 2\nS2: 1 1\nS3: -", "S1 leader\n1 1 2\nS2\n1 1\nS3\n-"})
+            row(text, led);
+        row("L: 1 1 2\nF1: 1 1\nF2: -", led, "S1 = L");
+        row("leader for term 8 1 1 2\n(a) 1 1\n(b) -", "1 1 2 term 8 leader / 1 1 / -", "S2 = a");
+        row("Leader 1 1 2\nFollower 1 1 1\nFollower 2 1", "1 1 2 leader / 1 1 / 1",
+            "also mean “1 1 2 leader / 1 1 1 / 2 1”");
+        row("Leader 1 1 2\nFollower 1 1 1", "1 1 2 leader / 1 1 1", "also mean “1 1 2 leader / 1 1”");
+        row("S1: 1 1 2\nS2: down\nS3 (leader)", "1 1 2 / ? down / ? leader",
+            "also mean “1 1 2 / - down / - leader”");
+        row("S1: (5,3)\nS2: (4,3)\nS3: (6,4)", "5 3 / 4 3 / 6 4", "“(5,3)” was read as two entries");
+        row("index 1 2 3\nS1    1   2\nS2      1\nS3    1", "1 _ 2 / _ 1 / 1", "also mean “1 2 / 1 / 1”");
+        row("index 1 2 3 4\nLeader: 1 1 2\nS2: 1 1\nS3: -", led, "also mean “_ 1 1 2 leader");
         row("1 2 3\n1 1 2\n1", "1 2 3 / 1 1 2 / 1", "also mean “1 1 2 / 1”");
         row("1\t1\t2\n2\t1\n3\t1", "1 1 2 / 2 1 / 3 1", "also mean “1 2 / 1 / 1”");
         row("1\t1\t2\r\n\t\t\r\n1\t\t\r\n", "1 1 2 / - / 1");
@@ -218,6 +237,21 @@ private Q_SLOTS:
                  {"1 up down", "down"},
                  {"S1, S2: 1 1 / S3: 1", "S2"},
                  {"S1/S2: 1 1\nS3: 1", "S2"},
+                 {"S1-S3: 1 1\nS4-S5: 1", "S1-S3"},
+                 {"S1-3: 1 1\nS4: 1", "S1-3"},
+                 {"a-c: 1 1\nd-e: 1", "a-c"},
+                 {"Leader: 1 1\nFollowers: 1", "Followers"},
+                 {"[{1 100} {2 101}]", "{1 100}"},
+                 {"S1: [{1 100} {2 101}]\nS2: [{1 100}]", "{1 100}"},
+                 {"S1: [term 1]\nS2: [term 1]", "term 1"},
+                 {"S1: term 1, term 2\nS2: term 1", "term 1"},
+                 {"Node\t1\t2\t3\n1\t1\t1\t2\n2\t1\t1\n3\t1", "Node"},
+                 {"Index 1 2 3\n1 1 1 1\n2 1 1 1\n3 2 2", "Index"},
+                 {"S1: 1 1 2\n3 3\nS2: 1 1", "3 3"},
+                 {"S1: T3 1 1 2\nS2: 1", "T3"},
+                 {"S1 T3 Leader [1 1 3]", "T3"},
+                 {"1 1 leader nextIndex=[3,2] / 1", "nextIndex="},
+                 {"1 1 // behind\n1", "behind"},
                  {"S1: 1 1 (leader, t=3)\nS2: 1", "t"},
                  {"1 term 2 votedFor: null", "votedFor: null"},
                  {"S1: (1,1) (3,4)\nS2: (1,1)", "(3,4)"},
@@ -229,6 +263,9 @@ private Q_SLOTS:
                  {"1 leader nextIndex 3 / 1", "nextIndex 3"}})
             QTest::newRow(QByteArray(text).toPercentEncoding(" /:,()").constData())
                 << text << QStringLiteral("“%1”").arg(word);
+        QTest::newRow("role alone") << "Leader: 1 1\nFollower:" << "“Follower” has no log";
+        QTest::newRow("renamed") << "S0: 0 1\nS1: 0 1" << "S0 has an entry from term 0";
+        QTest::newRow("index 0") << "S1: (0,1) (1,1) (2,2)\nS2: (0,1)" << "“(0,1)” has a 0";
         QTest::newRow("unknown entry") << "1 ? 2" << "whole log";
         QTest::newRow("stranger") << "1 term 2 vote S7" << "“S7”";
         QTest::newRow("vote alone") << "1 vote S1" << "no term";
@@ -285,13 +322,42 @@ private Q_SLOTS:
         }
     }
 
+    void anEntryHasTheIndexAboveIt()
+    {
+        for (unsigned seed = 0; seed < model::seedsOr(300); ++seed) {
+            std::mt19937 random(seed);
+            const qsizetype width = 3 + seed % 4;
+            const auto cell = [&](std::uint64_t number) {
+                const QString text = number == hole ? QString() : QString::number(number);
+                return seed % 3 == 0 ? text.leftJustified(width) : text.rightJustified(width);
+            };
+            Position position = positionToWrite(random);
+            QString text = "index ";
+            for (std::uint64_t index = 1; index <= maxEntries; ++index)
+                text += cell(index);
+            for (std::size_t i = 0; i < position.size(); ++i) {
+                position[i] = {position[i].log};
+                Terms& log = *position[i].log;
+                text += QString("\nS%1    ").arg(i + 1);
+                for (std::size_t k = 0; k < log.size(); ++k) {
+                    if (i + k > 0 && k + 1 < log.size() && random() % 4 == 0)
+                        log[k] = hole;
+                    text += cell(log[k]);
+                }
+            }
+            const auto reading = readPosition(text.toStdString());
+            QVERIFY2(reading && reading->position == position, qPrintable(text));
+        }
+    }
+
     void anyTextIsRefusedOrAnswered()
     {
-        const QList<QByteArray> pieces = QByteArray("1@2@3@11@0@ @ @ "
-                                                    "@/"
-                                                    "@\n@,@[@]@(@)@:@-@?@S1@S2@a@term@vote@for@down@index@|@#"
-                                                    "@\xC3@null@leader@next@T2@\t@node@---@.@log")
-                                             .split('@');
+        const QList<QByteArray> pieces =
+            QByteArray("1@2@3@11@0@ @ @ "
+                       "@/"
+                       "@\n@,@[@]@(@)@:@-@?@S1@S2@a@term@vote@for@down@index@|@#"
+                       "@\xC3@null@leader@next@T2@\t@node@---@.@log@follower@L@<-@{@}")
+                .split('@');
         unsigned answered = 0;
         for (unsigned seed = 0; seed < model::seedsOr(20'000); ++seed) {
             std::mt19937 random(seed);

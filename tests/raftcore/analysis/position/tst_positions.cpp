@@ -138,6 +138,7 @@ private Q_SLOTS:
         row("17 18 / 17 18 / 17 18 50", "");
         row("4 6 6 6 leader / 4 5 5 / ?", "");
         row("1 term 3 leader / 1 2 / 1 2", "S1 cannot have won term 3");
+        row("1 leader / 1 2 / 1 2", "This assumes that S1 is the newest leader, in term 3.");
         row("1 term 1 leader / 1 1 / 1", "lacks entry 2 from that term");
         row("1 term 2 vote S2 leader / 1 / 1", "voted for itself");
         row("1 1 term 2 vote S2 / 1 term 2 vote S2 / 1 term 1", "its own log was more up-to-date");
