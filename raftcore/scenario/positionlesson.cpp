@@ -151,7 +151,7 @@ Result<Scenario> lessonOfRepair(Position position, bool backtracksFast)
     writer.awaitTime(writer.cluster().delay / 2);
     writer.say(PositionTr::tr("%1 leads term %2, and has sent AppendEntries to its followers.")
                    .arg(position::nameOf(*leader), *position[*leader].term),
-               unknown.empty() ? PositionTr::tr("To predict each step yourself, turn on Ask me.")
+               unknown.empty() ? PositionTr::tr("With Ask me, you predict each step yourself.")
                                : PositionTr::tr("The leader's log is used for the unknown log of %1.")
                                      .arg(position::namesOf(unknown)));
     std::size_t allTrips = 0;

@@ -14,11 +14,14 @@ class Opening extends Player {
   constructor(piece) {
     super(piece, "");
     this.captions.length = 0; // It stops nowhere.
-    this.quiz.stopsOnWayTo = () => false;
     this.isWanted = !matchMedia("(prefers-reduced-motion: reduce)").matches;
     if (!this.isWanted) this.seek(Infinity);
     this.drawnAt = 0;
     this.watcher = new IntersectionObserver(seen => this.run(this.isWanted && seen[seen.length - 1].isIntersecting));
+  }
+
+  isChangeable() {
+    return false;
   }
 
   begin() {

@@ -182,7 +182,7 @@ function drawLogs(view) {
   const {film, frame} = view;
   const panel = byId("logs");
   if (!film.hasLogs) return panel.replaceChildren(html("p", "why", labels.noLogs));
-  const nodes = film.nodes.filter(node => node.log[0][0] <= frame);
+  const nodes = film.nodes.filter(node => node.log[0][0] <= frame && (view.onlyLogs || [node.name]).includes(node.name));
   const indexes = new Set([1, 2, 3, 4]);
   const tail = Math.max(8, Math.floor(500 / nodes.length)); // long logs show only their ends
   for (const node of nodes) {

@@ -102,7 +102,9 @@ class Player {
     if (isStepping) this.told = this.stepAt(this.frame);
     if (reply.isNew) this.narration = undefined;
     this.drawn.step = -2;
+    const wasAsking = this.quiz.drop(); // The command may have changed the answer.
     if (this.animation && !this.isTurning) this.draw();
+    else if (wasAsking && !isStepping && !this.exercise) this.togglePlay();
     else this.pause();
     if (this.exercise) this.exercise.keep(true);
   }
@@ -548,11 +550,11 @@ class Player {
     const actor = told && film.nodes[told[3]];
     /** @type {View} */
     const view = {film, frame, time, selected: this.selected, step: told,
-      highlight: this.quiz.question ? [this.quiz.question.node]
-        : actor ? [actor.name] : caption && !this.told ? caption.highlight : [],
+      highlight: actor ? [actor.name] : caption && !this.told ? caption.highlight : [],
       speed: this.isTurning ? film.style.fastestSlowMotion : this.animation ? Number(speedBox.value) : 0,
       isAsking: this.quiz.isOpen() || (!this.exercise && Boolean(this.hidesAnswer())),
       shows: part => show ? show.includes(part) : part !== "values" || this.isLive || Boolean(this.story.showsValues)};
+    this.quiz.focus(view);
     const sentences = countWhile(film.sentences, row => row[0] <= frame);
     const hasChanged = isForced || step !== drawn.step || frame !== drawn.frame;
     if (hasChanged && this.exercise && this.exercise.update() && this.animation) return this.pause();

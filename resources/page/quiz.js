@@ -5,7 +5,8 @@
 "use strict";
 
 /**
- * @typedef {Question & {event: number, node: string, situation: string, facts: string, tally: string}} StepQuestion
+ * @typedef {Question & {event: number, node: string, sender: string, packet: number, situation: string, facts: string,
+ *                       tally: string}} StepQuestion
  */
 
 let asksMe = false;
@@ -44,7 +45,10 @@ class Quiz {
    */
   stopsOnWayTo(frame) {
     const {player} = this, {events, times} = player.film;
-    const question = asksMe && frame > player.frame && player.ask("question", {until: events[frame]});
+    if (!asksMe || !player.isChangeable() || frame <= player.frame) return false;
+    const caption = player.captions[player.step], now = events[player.frame];
+    const hasLessonAsked = caption && caption.question && caption.event === now; // about the next step
+    const question = player.ask("question", {event: hasLessonAsked ? now + 1 : now, until: events[frame]});
     if (!question) return false;
     player.seekFrame(player.frameOf(question.event) - 1);
     player.time = Math.max(player.time, times[player.frame + 1] - 1);
@@ -61,11 +65,28 @@ class Quiz {
     byId("caption").scrollIntoView({block: "end"});
   }
 
+  /**
+   * Marks the message and its receiver. A phone has room for only two logs above the question.
+   * @param {View} view
+   */
+  focus(view) {
+    if (!this.question) return;
+    const {node, sender, packet} = this.question;
+    view.highlight = [node];
+    if (Object.values(view.selected).every(each => !each)) view.selected = {packet};
+    if (matchMedia("(max-width: 720px), (max-height: 440px)").matches) view.onlyLogs = [node, sender];
+  }
+
   /** Returns true if the playhead has left the question. */
   followPlayhead() {
-    if (!this.question || (this.frame === this.player.frame && !this.player.animation)) return false;
+    return (this.frame !== this.player.frame || Boolean(this.player.animation)) && this.drop();
+  }
+
+  /** Returns true if there was a question. */
+  drop() {
+    const hadQuestion = Boolean(this.question);
     this.question = undefined;
-    return true;
+    return hadQuestion;
   }
 
   /** @param {number} answer */

@@ -86,7 +86,7 @@ std::optional<decision::Decision> PageView::decisionToShow()
     if (!m_session.isOpen())
         return std::nullopt;
     if (m_isWithheld)
-        return decision::Decision{tr("Answer the lesson's question first, so that the checks do not give it away.").toStdString(), {}, {}};
+        return decision::Decision{tr("Answer the question first, so that the checks do not give it away.").toStdString(), {}, {}};
     if (!m_history)
         m_history.emplace(m_session.siblingHistory());
     const raft::index::RunIndex& run = m_session.index();

@@ -437,6 +437,11 @@ void StoryPanel::showQuestion(const Caption* caption)
     for (int i = 0; i < choices.size(); ++i) {
         choices[i]->setChecked(i == m_chosen);
         setKind(choices[i], hasOpenQuestion() && i != m_chosen ? "answer" : "pill");
+        choices[i]->setVisible(!m_story.isOneQuestion || hasOpenQuestion() || i == m_chosen || i == question.right); // The checks need the room.
+        if (i == question.right && isSolutionShown(question, m_chosen))
+            choices[i]->setIcon(themedIcon(QStringLiteral("check"), m_themes, ColorRole::Good));
+        else
+            choices[i]->setIcon(i == m_chosen ? themedIcon(QStringLiteral("x"), m_themes, ColorRole::Fault) : QIcon());
     }
     if (m_chosen < 0)
         return;
@@ -560,6 +565,8 @@ int StoryPanel::heightOf(const Caption& caption, int wide) const
     }
     const int question = heightIn(m_question, caption.question->text);
     const int explanation = heightIn(m_verdict, revealedWords(*caption.question));
+    if (m_story.isOneQuestion) // Its caption holds the values that the explanation is about.
+        return words + question + std::max(answers, m_next->sizeHint().height() + answerGap + explanation);
     return question + (m_isPresenting ? words + std::max(answers, explanation + takeaway) : answers + std::max(words, explanation));
 }
 

@@ -274,7 +274,7 @@ void Session::readClock()
         m_clock.rate = before.rate; // the picture's own
     if (m_usualRate && m_clock.rate == cluster::PacedClock::slowest)
         m_clock.rate = *m_usualRate;
-    if (before.paused && !m_clock.paused && !(m_holds && m_isAtStop)) {
+    if (before.paused && !m_clock.paused && !isHeldAtStop()) {
         m_holds = false;
         if (m_following && !(m_stepper && m_stepper->isBusy()))
             endStepping();

@@ -84,6 +84,8 @@ public:
     using Stops = std::function<std::uint64_t(std::uint64_t from, std::uint64_t to)>;
     void setStops(Stops stops) { m_stops = std::move(stops); }
     bool stopsOnWayTo(std::uint64_t n); // If there is a stop up to that event, the playhead goes there.
+    // The cluster is then a little ahead of the playhead. Only a command of the clock moves the playhead on.
+    bool isHeldAtStop() const { return m_holds && m_isAtStop; }
     void asOneAction(const std::function<void()>& act); // All that `act` submits makes one call of submitAll().
     QString unsupported(const raft::cluster::Command& command) const; // why the cluster or the policy refuses it, or empty
 
@@ -223,7 +225,7 @@ private:
     Judgement m_judgement;
     CommandPolicy m_policy;
     Stops m_stops;
-    bool m_isAtStop = false; // until the next command, although the cluster may still report that it runs
+    bool m_isAtStop = false; // until the run goes on, although the cluster may still report that it runs
     MakeObservers m_makeObservers;
     std::vector<raft::cluster::Command>* m_gathered = nullptr; // during asOneAction()
     Bookmarks m_bookmarks;

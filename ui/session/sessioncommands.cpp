@@ -58,7 +58,10 @@ void Session::submitAll(const std::vector<cluster::Command>& commands)
     // A copy, because it may replace the policy.
     if (const auto intercepts = m_policy.intercepts; !aboutTime && intercepts && intercepts(commands))
         return;
-    if ((!m_following || m_isPlanned) && !aboutTime) {
+    // At a stop, the cluster has already delivered the packet that the picture still shows.
+    const bool isAboutPast =
+        isHeldAtStop() && std::holds_alternative<cluster::command::HandlePacket>(commands.front());
+    if ((!m_following || m_isPlanned || isAboutPast) && !aboutTime) {
         Q_EMIT commandsWhileRewound(commands);
         return;
     }
@@ -80,7 +83,8 @@ void Session::deliver(const std::vector<cluster::Command>& commands)
         if (const auto* speed = std::get_if<cluster::command::SetRate>(&command); speed && m_usualRate)
             m_usualRate = speed->rate;
         if (m_holds && !std::holds_alternative<cluster::command::Pause>(command)
-            && !std::holds_alternative<cluster::command::SetRate>(command)) {
+            && !std::holds_alternative<cluster::command::SetRate>(command)
+            && (!m_isAtStop || cluster::isOfTheClock(command))) {
             m_holds = m_isAtStop = false;
             wake();
         }

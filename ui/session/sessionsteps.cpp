@@ -98,16 +98,14 @@ struct Session::Way {
 
 void Session::makeStepper()
 {
+    const auto showStepAfter = [this](std::uint64_t n) {
+        return !m_following || isHeldAtStop() || showNext(Waypoint::Event, n);
+    };
     m_stepper = std::make_shared<Stepper>(*this,
                                           Stepper::Hooks{.deliver = std::bind_front(&Session::deliver, this),
                                                          .makeObservers = m_makeObservers,
                                                          .showPresent = [this] { showPresent(); },
-                                                         .showStepAfter =
-                                                             [this](std::uint64_t n) {
-                                                                 return !m_following
-                                                                     || (m_holds && m_isAtStop)
-                                                                     || showNext(Waypoint::Event, n);
-                                                             }});
+                                                         .showStepAfter = showStepAfter});
 }
 
 void Session::setStepBy(Waypoint kind)
@@ -140,7 +138,7 @@ void Session::showPresent()
     m_lastClock = m_clock.now;
     if (!m_holds && !stopsOnWayTo(eventAt(m_lastClock)))
         moveNearer(m_lastClock);
-    if (!m_holds || !m_isAtStop)
+    if (!isHeldAtStop())
         beginStepping();
 }
 

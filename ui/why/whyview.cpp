@@ -129,7 +129,7 @@ void WhyView::lay()
     m_links.clear();
     m_stepLines.clear();
     if (m_isWithheld)
-        return setLines({{tr("Answer the lesson's question first, so that Why does not give it away."), FontRole::Body, ColorRole::TextMuted}});
+        return setLines({{tr("Answer the question first, so that Why does not give it away."), FontRole::Body, ColorRole::TextMuted}});
     if (m_answer.question.words.isEmpty())
         return setLines({{tr("Start a cluster or open a recording to ask why something happened."), FontRole::Caption, ColorRole::TextFaint}});
     std::vector<Line> lines;

@@ -35,7 +35,7 @@ LessonController::LessonController(const WindowContext& context)
     , m_lesson(new LessonPlayer(context, this))
     , m_exercise(new ExercisePlayer(context, this))
     , m_editor(new LessonEditor(context, this))
-    , m_quiz(new QuizPlayer(context, this))
+    , m_quiz(new QuizPlayer(context, m_lesson->teller(), this))
     , m_exporting(&context.window)
     , m_preparing(&context.window)
 {

@@ -2,6 +2,7 @@
 #include "app/window/scenarios/quizplayer.h"
 
 #include "app/window/common/actionbuilder.h"
+#include "app/window/scenarios/storyteller.h"
 #include "raftcore/analysis/narration/steps.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/session/session.h"
@@ -12,9 +13,10 @@ namespace app {
 
 using ui::scenarios::StoryPanel;
 
-QuizPlayer::QuizPlayer(const WindowContext& context, QObject* parent)
+QuizPlayer::QuizPlayer(const WindowContext& context, const StoryTeller& lesson, QObject* parent)
     : QObject(parent)
     , m_context(context)
+    , m_lesson(lesson)
     , m_panel(new StoryPanel(context.themes, context.belowPicture.parentWidget()))
 {
     m_panel->setObjectName(QStringLiteral("quiz"));
@@ -35,6 +37,12 @@ QuizPlayer::QuizPlayer(const WindowContext& context, QObject* parent)
 
     ui::Session& session = context.session;
     connect(&session, &ui::Session::stopped, this, &QuizPlayer::pose);
+    connect(&session, &ui::Session::submitted, this,
+            [this, &session](const std::vector<raft::cluster::Command>& commands) {
+                if (session.isHeldAtStop() && !std::ranges::all_of(commands, raft::cluster::isOfTheClock))
+                    m_context.say(tr("The cluster is a little ahead of this question. Your command takes "
+                                     "effect when you continue."));
+            });
     connect(&session, &ui::Session::opened, this, [this] {
         m_history.reset();
         if (m_quiz)
@@ -82,6 +90,12 @@ std::uint64_t QuizPlayer::findStop(std::uint64_t from, std::uint64_t to)
 {
     if (!m_history)
         m_history.emplace(m_context.session.siblingHistory());
+    const auto asksAboutNextStep = [from](const ui::scenarios::Caption& caption) {
+        return caption.question && caption.n == from;
+    };
+    if (m_lesson.position().place == StoryPanel::Place::Story
+        && std::ranges::any_of(m_lesson.story().captions, asksAboutNextStep))
+        ++from;
     const ui::quiz::StepQuestion* found = m_quiz->ask(from, to, *m_history, m_context.session.index());
     if (found == nullptr)
         return 0;

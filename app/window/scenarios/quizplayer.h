@@ -9,18 +9,18 @@
 
 namespace app {
 
+class StoryTeller;
+
 // Ask me in the window: stops the run before a step, asks about it in a lesson's bar, and then takes that step.
 class QuizPlayer : public QObject {
     Q_OBJECT
 
 public:
-    QuizPlayer(const WindowContext& context, QObject* parent);
+    QuizPlayer(const WindowContext& context, const StoryTeller& lesson, QObject* parent);
     ~QuizPlayer() override;
 
-    [[nodiscard]] bool isShown() const
-    {
-        return m_question.has_value();
-    } // until the playhead leaves its step
+    // A question is shown until the playhead leaves its step.
+    [[nodiscard]] bool isShown() const { return m_question.has_value(); }
     [[nodiscard]] bool hasOpenQuestion() const { return isShown() && !m_isAnswered; }
     ui::scenarios::StoryPanel& panel() { return *m_panel; }
     void next(); // reveals the answer, or goes on
@@ -38,6 +38,7 @@ private:
     [[nodiscard]] ui::scenarios::Story story() const;
 
     const WindowContext& m_context;
+    const StoryTeller& m_lesson;
     ui::scenarios::StoryPanel* m_panel;
     std::optional<ui::quiz::Quiz> m_quiz; // while it is on
     std::optional<raft::trace::History> m_history;

@@ -628,7 +628,7 @@ private:
                 whole(termOf(*packet.msg).value()),
                 fate == Fate::Lost ? 1 : 0,
                 packet.sentAt.count() - first,
-                whole(packet.id.number * 256 + packet.id.copies),
+                whole(numberOfPacket(packet.id)),
                 textOf(ui::scene::nameOf(*packet.msg)),
                 textOf(ui::scene::meaningOf(kind))};
         const std::int64_t description = row[4];

@@ -16,6 +16,17 @@ namespace raft::page {
 
 constexpr std::uint64_t mostPageEvents = 200'000;
 
+// The page knows a packet by one number.
+constexpr std::uint64_t packetCopies = 256;
+constexpr std::uint64_t numberOfPacket(PacketId id)
+{
+    return id.number * packetCopies + id.copies;
+}
+constexpr PacketId packetOfNumber(std::uint64_t number)
+{
+    return {number / packetCopies, static_cast<std::uint8_t>(number % packetCopies)};
+}
+
 // Turns a run into everything that the page draws of it, as resources/page/film.js describes it. There is a frame for
 // each instant and each step, and one after each event in `stops`. The run must outlive the camera, and may grow.
 class Camera {

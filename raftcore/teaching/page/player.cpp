@@ -61,7 +61,7 @@ struct Request {
     {
         const NodeId node(text("node").substr(0, 15));
         if (const std::uint64_t id = number("packet"); id != 0)
-            return ui::PacketRef{{id / 256, static_cast<std::uint8_t>(id % 256)}};
+            return ui::PacketRef{packetOfNumber(id)};
         if (number("index") != 0)
             return ui::EntryRef{node, Index(number("index"))};
         if (!text("to").empty())
@@ -217,8 +217,10 @@ private:
         const Result<scenario::Scenario> read = scenario::fromJson(request.text("file"));
         if (!read)
             return read.error();
-        const scenario::Scenario lesson =
-            read->isPractice ? scenario::drawPractice(*read, request.number("seed")) : *read;
+        const auto draw = scenario::isVariantOfFormerPractice(request.text("variant"))
+            ? scenario::drawFormerPractice
+            : scenario::drawPractice;
+        const scenario::Scenario lesson = read->isPractice ? draw(*read, request.number("seed")) : *read;
         const Result<scenario::Texts> texts = scenario::textsFromJson(request.text("texts"), lesson);
         const std::string variant = lesson.clusterOf(request.text("variant")) != nullptr
             ? request.text("variant")
@@ -433,6 +435,8 @@ private:
             answers.push_back(Value::object({{"text", answer.text}, {"why", ""}}));
         return Value::object({{"event", found->event},
                               {"node", found->node.view()},
+                              {"sender", found->sender.view()},
+                              {"packet", numberOfPacket(found->packet)},
                               {"situation", found->situation},
                               {"facts", found->facts},
                               {"tally", m_quiz.tally()},

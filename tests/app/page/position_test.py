@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 """Sets up positions in an exported page, and practices there. usage: position_test.py RAFTARIUM_CLI"""
 import json
+import re
 import unittest
 from urllib.parse import quote_plus
 
@@ -87,6 +88,45 @@ class Positions(CourseTest):
             self.choose("Continue", "#turn")
         self.press("q")
         self.assertIn("Mistakes: the consistency check", self.find("#notice").text)
+
+    def test_on_a_phone_a_question_shows_the_two_logs_and_gives_no_verdict_yet(self):
+        self.resize(390, 664)
+        figure_7 = "1 1 1 4 4 5 5 6 6 6 leader / 1 1 1 4 4 5 5 6 6 / 1 1 1 4 / 1 1 1 4 4 4 4 / 1 1 1 2 2 / 1 / 1 1"
+        self.open(self.course, f"logs={quote_plus(figure_7)}&show=repair&step=1")
+        self.wait_for("#caption", "S1 leads term 6")
+        self.press("q")
+        for _ in range(10):
+            while self.find("#next").is_displayed():
+                self.find("#next").click()
+            situation = self.find("#caption .text").text
+            names = self.browser.find_elements("css selector", "#logs th[scope=row]")
+            self.assertEqual([each.text for each in names], sorted(re.findall(r"S\d", situation)))
+            self.assertGreaterEqual(names[0].rect["y"], self.browser.execute_script("return scrollY"))
+            if situation.startswith("AppendEntries"):
+                self.assertEqual(self.find("#logs .verdict").text, "?")
+            self.find("#answer-0").click()
+            self.choose("Continue", "#turn")
+
+    def test_a_command_ends_the_question_that_it_outdates(self):
+        self.open(self.course, "logs=1+1+leader/1+1/1+1&show=repair&step=1")
+        self.press("q")
+        for _ in range(2):  # The second time, the run is the reader's own, and the question is at its end.
+            self.wait(lambda: self.find("#quiz-next").is_displayed() or self.press("."))
+            self.find("#append").click()
+            self.wait(lambda: self.find("#quiz-next").is_displayed())
+        self.press("l")
+        self.assertNotIn("reaches the leader", self.find("#caption").text)
+
+    def test_ask_me_does_not_repeat_a_question_of_the_practice(self):
+        self.open(self.course, "lesson=31-practice&seed=7&step=4")
+        events = self.find("#events").text
+        self.press("q")
+        self.press(".")
+        self.assertNotEqual(self.find("#events").text, events)
+
+    def test_a_link_of_release_0_6_0_plays_the_same_refutation(self):
+        self.open(self.course, "lesson=31-practice&seed=7&variant=run-1&step=1")
+        self.wait_for("#caption", "Your answer was not right")
 
     def test_a_free_run_stops_before_a_vote_and_takes_it_after_the_answer(self):
         self.open(self.course, "nodes=3&seed=1&rules=basic")

@@ -94,7 +94,7 @@ private Q_SLOTS:
                 std::ranges::find_if(captions, [](const auto& each) { return each.question.has_value(); });
             QVERIFY(room.goTo(static_cast<std::size_t>(asks - captions.begin())));
             QVERIFY(eventually([&] { return why->isSettled(); }));
-            QVERIFY2(why->toPlainText().startsWith("Answer the lesson's question first"), qPrintable(name));
+            QVERIFY2(why->toPlainText().startsWith("Answer the question first"), qPrintable(name));
             QVERIFY(why->answer().verdict.isEmpty() && room.window.findChild<ui::WhyLink*>()->isHidden());
             QVERIFY(!tellsWhoCanCommit());
             room.picture.grab();
@@ -104,7 +104,7 @@ private Q_SLOTS:
             QVERIFY(std::ranges::all_of(shown.sides, [](const auto& side) { return side.label.isEmpty(); }));
 
             QVERIFY(room.story.revealAnswer());
-            QVERIFY(!why->toPlainText().startsWith("Answer the lesson's question first"));
+            QVERIFY(!why->toPlainText().startsWith("Answer the question first"));
             QVERIFY(tellsWhoCanCommit() || name != "06-quorum-lost");
             room.picture.grab();
             QVERIFY(std::ranges::none_of(shown.sides, [](const auto& side) { return side.label.isEmpty(); }));
@@ -116,7 +116,7 @@ private Q_SLOTS:
         Room room;
         const auto* page = room.window.findChild<ui::PageView*>();
         QVERIFY(room.open("09-figure-8") && room.window.actions().trigger("view.dock.page") && room.goTo(3));
-        QVERIFY(page->itemName(0).startsWith("Answer the lesson's question first"));
+        QVERIFY(page->itemName(0).startsWith("Answer the question first"));
         QVERIFY(room.story.revealAnswer());
         QVERIFY2(page->itemName(1).contains("currentTerm is"), qPrintable(page->itemName(1)));
     }

@@ -144,6 +144,7 @@ private Q_SLOTS:
             QVERIFY(eventually([&] { return !room.lessons.hasOpenQuestion(); }));
         }
         QCOMPARE(logsOn(room), "4 6 6 6 / 4 6 6 6 / 4 6 6 6");
+        QVERIFY(!room.button("Yes: [4, 6, 6, 6]")->icon().isNull() && !room.button("No: the term"));
         QVERIFY(room.shows(QStringLiteral("3 of 4 right. Mistakes: nextIndex (1)")));
         QVERIFY(room.shows(QStringLiteral("delete the entries from index 2 on")));
     }
@@ -177,11 +178,48 @@ private Q_SLOTS:
         };
         QVERIFY(eventually([&] { return !session.isRunning(); }));
         QCOMPARE(votes(), 1);
+        const std::uint64_t events = lab->trace()->size();
+        session.submit(
+            raft::cluster::command::AppendCommand{session.state().nodes[0].id, "you", {"set x 1"}, {}, {}});
+        QVERIFY(eventually([&] { return lab->trace()->size() > events; }));
+        QVERIFY(session.isHeldAtStop() && room.lessons.hasOpenQuestion());
         room.button(QStringLiteral("Yes"))->click();
         QVERIFY(eventually([&] { return room.shows(QStringLiteral("1 of 1 right")); }));
         QCOMPARE(votes(), 2);
         room.button(QStringLiteral("Continue"))->click();
         QVERIFY(eventually([&] { return session.state().leader() != nullptr; }));
+    }
+
+    void theMessageInQuestionCanBeDropped()
+    {
+        Room room;
+        ui::Session& session = room.window.session();
+        raft::cluster::LabOptions options;
+        options.rules = raft::rulesOf(raft::RuleSet::Basic);
+        options.jitter = {}; // All requests for votes then arrive at one instant.
+        room.window.actions().spec(QStringLiteral("view.askMe"))->run({});
+        QVERIFY(room.window.startLab(options, {.rate = 10}));
+        QVERIFY(eventually([&] { return room.lessons.hasOpenQuestion(); }));
+        const raft::PacketId packet = std::get<ui::PacketRef>(session.selected()).packet;
+        session.submit(raft::cluster::command::HandlePacket{
+            packet.number, packet.copies, raft::cluster::command::HandlePacket::What::Drop});
+        QVERIFY(eventually([&] { return !session.state().ended.empty(); }));
+        QVERIFY(session.state().ended.back().packet.id == packet && session.state().ended.back().lost);
+    }
+
+    void askMeDoesNotRepeatAQuestionOfTheLesson()
+    {
+        Room room;
+        QVERIFY(room.open(QStringLiteral("31-practice")));
+        constexpr std::size_t firstAboutStep = 3;
+        QVERIFY(room.goTo(firstAboutStep));
+        ui::Session& session = room.window.session();
+        const std::uint64_t before = session.state().n;
+        room.window.actions().spec(QStringLiteral("view.askMe"))->run({});
+        const QSignalSpy stops(&session, &ui::Session::stopped);
+        session.stepForward();
+        QVERIFY(eventually([&] { return session.state().n > before || !stops.isEmpty(); }));
+        QVERIFY(session.state().n > before);
     }
 
     void futureLeadsBackToTheLessonThatItInterrupts()
