@@ -303,6 +303,10 @@
         <source>This cluster needs %1 open files, but the limit is %2. Raise it with ulimit -n, start fewer nodes, or use the Lab.</source>
         <translation>Dieser Cluster braucht %1 offene Dateien, das Limit ist aber %2. Erhöhen Sie es mit ulimit -n, starten Sie weniger Knoten oder nutzen Sie das Labor.</translation>
     </message>
+    <message>
+        <source>That packet has already left its link, so it can only be dropped.</source>
+        <translation>Dieses Paket hat seine Verbindung schon verlassen und kann nur noch verworfen werden.</translation>
+    </message>
 </context>
 <context>
     <name>RaftNode</name>
@@ -3349,6 +3353,10 @@ Esc  Beenden</translation>
     <message>
         <source>Continue</source>
         <translation>Fortsetzen</translation>
+    </message>
+    <message>
+        <source>The cluster is a little ahead of this question. Your command takes effect when you continue.</source>
+        <translation>Der Cluster ist dieser Frage etwas voraus. Ihr Befehl wirkt, wenn Sie fortfahren.</translation>
     </message>
 </context>
 <context>
@@ -6446,10 +6454,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Auch sehenswert:</translation>
     </message>
     <message>
-        <source>Answer the lesson&apos;s question first, so that Why does not give it away.</source>
-        <translation>Beantworten Sie zuerst die Frage der Lektion, damit „Warum“ die Lösung nicht verrät.</translation>
-    </message>
-    <message>
         <source>This command applies to no node right now.</source>
         <translation>Dieser Befehl passt gerade zu keinem Knoten.</translation>
     </message>
@@ -6543,10 +6547,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Zur Ankunft springen ›</translation>
     </message>
     <message>
-        <source>Answer the lesson&apos;s question first, so that the checks do not give it away.</source>
-        <translation>Beantworten Sie zuerst die Frage der Lektion, damit die Prüfungen die Lösung nicht verraten.</translation>
-    </message>
-    <message>
         <source>Candidate</source>
         <translation>Kandidat</translation>
     </message>
@@ -6602,6 +6602,14 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>A appends, L kills the leader, H heals, Z undoes, W asks why, Q switches Ask me, and 1 to 9 select a node.</source>
         <translation>A hängt an, L lässt den Leader abstürzen, H behebt, Z macht rückgängig, W fragt nach dem Warum, Q schaltet „Frag mich“ um, und 1 bis 9 wählen einen Knoten.</translation>
+    </message>
+    <message>
+        <source>Answer the question first, so that Why does not give it away.</source>
+        <translation>Beantworten Sie zuerst die Frage, damit „Warum“ die Lösung nicht verrät.</translation>
+    </message>
+    <message>
+        <source>Answer the question first, so that the checks do not give it away.</source>
+        <translation>Beantworten Sie zuerst die Frage, damit die Prüfungen die Lösung nicht verraten.</translation>
     </message>
 </context>
 <context>
@@ -9232,6 +9240,10 @@ Exit-Code: 0 = beantwortet, 1 = --scenario hat keinen Lauf zu schreiben, 2 = ung
     <message>
         <source>Write a scenario to this file: the leader&apos;s repair, or else the run from empty disks.</source>
         <translation>Ein Szenario in diese Datei schreiben: die Reparatur durch den Leader, sonst den Lauf von Anfang an.</translation>
+    </message>
+    <message>
+        <source>(term %1 assumed)</source>
+        <translation>(Term %1 angenommen)</translation>
     </message>
 </context>
 <context>
@@ -12066,20 +12078,12 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>Die Knoten sind der Reihe nach benannt: %1.</translation>
     </message>
     <message>
-        <source>%1 has voted for “%2”, which is not one of the nodes</source>
-        <translation>%1 hat für „%2“ gestimmt, aber das ist keiner der Knoten</translation>
-    </message>
-    <message>
         <source>%1 has a vote but no term; write both, as in “term 3 vote S2”</source>
         <translation>%1 hat eine Stimme, aber keinen Term; schreiben Sie beides, etwa „term 3 vote S2“</translation>
     </message>
     <message>
         <source>%1 has an unknown entry, but only a whole log can be unknown</source>
         <translation>%1 hat einen unbekannten Eintrag, aber nur ein ganzes Log kann unbekannt sein</translation>
-    </message>
-    <message>
-        <source>%1 has an entry from term 0, but terms begin at 1; write “-” for an empty log</source>
-        <translation>%1 hat einen Eintrag aus Term 0, aber Terms beginnen bei 1; schreiben Sie „-“ für ein leeres Log</translation>
     </message>
     <message>
         <source>%1 has %2 entries</source>
@@ -12584,14 +12588,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>Angenommen, der Leader hängt zuerst einen Eintrag an. %1</translation>
     </message>
     <message>
-        <source>“%1” stands twice; write all about one node in one line</source>
-        <translation>„%1“ kommt zweimal vor; schreiben Sie alles über einen Knoten in eine Zeile</translation>
-    </message>
-    <message>
-        <source>“%1” looks like a name, but not every log has such a name; name all logs or none, and put # before a title or a remark</source>
-        <translation>„%1“ sieht wie ein Name aus, aber nicht jedes Log hat einen solchen; benennen Sie alle Logs oder keines und setzen Sie # vor einen Titel oder eine Anmerkung</translation>
-    </message>
-    <message>
         <source>“%1” should be a pair of a term and the index %2</source>
         <translation>„%1“ sollte ein Paar aus einem Term und dem Index %2 sein</translation>
     </message>
@@ -12606,10 +12602,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>The entries before index %1 are assumed to be from term %2.</source>
         <translation>Für die Einträge vor Index %1 wird Term %2 angenommen.</translation>
-    </message>
-    <message>
-        <source>“%1” stands twice, but a position can have only one leader</source>
-        <translation>„%1“ kommt zweimal vor, aber eine Stellung kann nur einen Leader haben</translation>
     </message>
     <message>
         <source>%1 has a term above %2</source>
@@ -12632,16 +12624,8 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>%1, aber eine Stellung kann höchstens %2 Knoten, %3 Einträge je Log und %4 verschiedene Terms haben</translation>
     </message>
     <message>
-        <source>“%1” stands under no node; write “-” where a node has no entry</source>
-        <translation>„%1“ steht unter keinem Knoten; schreiben Sie „-“, wo ein Knoten keinen Eintrag hat</translation>
-    </message>
-    <message>
         <source>“%1” does not fit among the indexes, which count 1, 2, 3 and so on</source>
         <translation>„%1“ passt nicht zu den Indizes, die 1, 2, 3 und so weiter zählen</translation>
-    </message>
-    <message>
-        <source>“%1” stands between two entries; write it before or after the log</source>
-        <translation>„%1“ steht zwischen zwei Einträgen; schreiben Sie es vor oder hinter das Log</translation>
     </message>
     <message>
         <source>“%1” is not a term, and has no other meaning here; write a node as in “S1: 1 1 2 term 3 leader”, and put # before a title or a remark</source>
@@ -12674,10 +12658,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>%1 leads term %2, and has sent AppendEntries to its followers.</source>
         <translation>%1 ist Leader in Term %2 und hat seinen Followern AppendEntries gesendet.</translation>
-    </message>
-    <message>
-        <source>To predict each step yourself, turn on Ask me.</source>
-        <translation>Um jeden Schritt selbst vorherzusagen, schalten Sie „Frag mich“ ein.</translation>
     </message>
     <message>
         <source>The leader&apos;s log is used for the unknown log of %1.</source>
@@ -12714,6 +12694,86 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>Its first own entry would then have index %1.</source>
         <translation>Sein erster eigener Eintrag hätte dann Index %1.</translation>
+    </message>
+    <message>
+        <source>“%1” does not say which number is the term; write only the terms, as in “1 1 2”</source>
+        <translation>„%1“ sagt nicht, welche Zahl der Term ist; schreiben Sie nur die Terms, etwa „1 1 2“</translation>
+    </message>
+    <message>
+        <source>“%1” is not the name of one node; give each node a line of its own</source>
+        <translation>„%1“ ist nicht der Name eines einzelnen Knotens; schreiben Sie jeden Knoten in eine eigene Zeile</translation>
+    </message>
+    <message>
+        <source>%1 This assumes that %2 is the newest leader, in term %3. If it is a stale leader, write its term.</source>
+        <translation>%1 Dabei wird angenommen, dass %2 der neueste Leader ist, in Term %3. Ist es ein veralteter Leader, geben Sie seinen Term an.</translation>
+    </message>
+    <message>
+        <source>“%1” appears twice; write all about one node in one line</source>
+        <translation>„%1“ kommt zweimal vor; schreiben Sie alles über einen Knoten in eine Zeile</translation>
+    </message>
+    <message>
+        <source>“%1” has a 0, but indexes and terms begin at 1; leave out a placeholder entry, or count the indexes from 1</source>
+        <translation>„%1“ enthält eine 0, aber Indizes und Terms beginnen bei 1; lassen Sie einen Platzhalter-Eintrag weg, oder zählen Sie die Indizes ab 1</translation>
+    </message>
+    <message>
+        <source>“%1” appears twice, but a position can have only one leader</source>
+        <translation>„%1“ kommt zweimal vor, aber eine Stellung kann nur einen Leader haben</translation>
+    </message>
+    <message>
+        <source>“%1” is in no node&apos;s column; write “-” where a node has no entry</source>
+        <translation>„%1“ steht unter keinem Knoten; schreiben Sie „-“, wo ein Knoten keinen Eintrag hat</translation>
+    </message>
+    <message>
+        <source>“%1” can be an entry or the node&apos;s term; write the entries as numbers, and the node&apos;s term after them, as in “1 1 2 term 3”</source>
+        <translation>„%1“ kann ein Eintrag oder der Term des Knotens sein; schreiben Sie die Einträge als Zahlen und den Term des Knotens dahinter, etwa „1 1 2 term 3“</translation>
+    </message>
+    <message>
+        <source>Suppose that the entries of %1 had the terms %2 instead. Can these logs occur, with any current terms?</source>
+        <translation>Angenommen, die Einträge von %1 hätten stattdessen die Terms %2. Können diese Logs vorkommen, bei beliebigen aktuellen Terms?</translation>
+    </message>
+    <message>
+        <source>This run gives %1 the terms %2.</source>
+        <translation>Dieser Lauf gibt %1 die Terms %2.</translation>
+    </message>
+    <message>
+        <source>“%1” takes one number; write each follower&apos;s after its log, as in “1 1 nextIndex 3”</source>
+        <translation>„%1“ erwartet eine einzelne Zahl; schreiben Sie sie hinter das Log des jeweiligen Followers, etwa „1 1 nextIndex 3“</translation>
+    </message>
+    <message>
+        <source>“%1” was read as two entries. If it is a last index and its term, write the whole log.</source>
+        <translation>„%1“ wurde als zwei Einträge gelesen. Wenn der letzte Index und sein Term gemeint sind, schreiben Sie das ganze Log.</translation>
+    </message>
+    <message>
+        <source>“%1” has no name, but the other logs have one; write each log in one line, after its name</source>
+        <translation>„%1“ hat keinen Namen, die anderen Logs aber schon; schreiben Sie jedes Log in eine Zeile, hinter seinen Namen</translation>
+    </message>
+    <message>
+        <source>“%1” looks like a name, but the other logs are not named like that; name all logs alike or none, and put # before a title or a remark</source>
+        <translation>„%1“ sieht wie ein Name aus, aber die anderen Logs sind nicht so benannt; benennen Sie alle Logs auf dieselbe Art oder keines und setzen Sie # vor einen Titel oder eine Anmerkung</translation>
+    </message>
+    <message>
+        <source>%1 has an entry from term 0, but terms begin at 1; leave out a placeholder entry, and write “-” for an empty log</source>
+        <translation>%1 hat einen Eintrag aus Term 0, aber Terms beginnen bei 1; lassen Sie einen Platzhalter-Eintrag weg und schreiben Sie „-“ für ein leeres Log</translation>
+    </message>
+    <message>
+        <source>%1 has voted for “%2”, which is not the name of a node</source>
+        <translation>%1 hat für „%2“ gestimmt, aber so heißt kein Knoten</translation>
+    </message>
+    <message>
+        <source>the numbers under “%1” can be nodes or indexes; name the nodes S1, S2 and so on</source>
+        <translation>die Zahlen unter „%1“ können Knoten oder Indizes sein; nennen Sie die Knoten S1, S2 und so weiter</translation>
+    </message>
+    <message>
+        <source>“%1” is between the entries “%2” and “%3”; write it before or after the log</source>
+        <translation>„%1“ steht zwischen den Einträgen „%2“ und „%3“; schreiben Sie es vor oder hinter das Log</translation>
+    </message>
+    <message>
+        <source>“%1” has no log; write it in the same line, with “-” for an empty log and “?” for an unknown one</source>
+        <translation>„%1“ hat kein Log; schreiben Sie es in dieselbe Zeile, mit „-“ für ein leeres und „?“ für ein unbekanntes Log</translation>
+    </message>
+    <message>
+        <source>With Ask me, you predict each step yourself.</source>
+        <translation>Mit „Frag mich“ sagen Sie jeden Schritt selbst voraus.</translation>
     </message>
 </context>
 <context>
@@ -18543,8 +18603,8 @@ hat Index %1 und Term %2</translation>
         <translation>Zur Ankunft springen ›</translation>
     </message>
     <message>
-        <source>Answer the lesson&apos;s question first, so that the checks do not give it away.</source>
-        <translation>Beantworten Sie zuerst die Frage der Lektion, damit die Prüfungen die Lösung nicht verraten.</translation>
+        <source>Answer the question first, so that the checks do not give it away.</source>
+        <translation>Beantworten Sie zuerst die Frage, damit die Prüfungen die Lösung nicht verraten.</translation>
     </message>
 </context>
 <context>
@@ -20513,12 +20573,12 @@ ab %2</translation>
         <translation>Lektion abspielen</translation>
     </message>
     <message>
-        <source>Answer the lesson&apos;s question first, so that Why does not give it away.</source>
-        <translation>Beantworten Sie zuerst die Frage der Lektion, damit „Warum“ die Lösung nicht verrät.</translation>
-    </message>
-    <message>
         <source>Do it</source>
         <translation>Ausführen</translation>
+    </message>
+    <message>
+        <source>Answer the question first, so that Why does not give it away.</source>
+        <translation>Beantworten Sie zuerst die Frage, damit „Warum“ die Lösung nicht verrät.</translation>
     </message>
 </context>
 <context>
@@ -21104,6 +21164,10 @@ ab %2</translation>
     <message>
         <source>entry %1 is known to be on %2, which is no majority of the voters</source>
         <translation>Eintrag %1 ist bisher von %2 bestätigt, das ist keine Mehrheit der Voter</translation>
+    </message>
+    <message>
+        <source>even the first uncommitted entry, %1, is known to be only on %2, which is no majority</source>
+        <translation>selbst der erste offene Eintrag, %1, ist bisher nur von %2 bestätigt, das ist keine Mehrheit</translation>
     </message>
 </context>
 <context>
@@ -22575,10 +22639,6 @@ ab %2</translation>
         <translation>Ja: %1</translation>
     </message>
     <message>
-        <source>no hint</source>
-        <translation>kein Hinweis</translation>
-    </message>
-    <message>
         <source>hint: the log ends at index %1</source>
         <translation>Hinweis: Das Log endet bei Index %1</translation>
     </message>
@@ -22681,6 +22741,10 @@ ab %2</translation>
     <message>
         <source>nextIndex is the index after matchIndex.</source>
         <translation>nextIndex ist der Index nach matchIndex.</translation>
+    </message>
+    <message>
+        <source>this leader uses no hint</source>
+        <translation>dieser Leader nutzt keinen Hinweis</translation>
     </message>
 </context>
 <context>

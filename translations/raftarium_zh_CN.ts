@@ -303,6 +303,10 @@
         <source>This cluster needs %1 open files, but the limit is %2. Raise it with ulimit -n, start fewer nodes, or use the Lab.</source>
         <translation>此集群需要打开 %1 个文件，但上限是 %2。请用 ulimit -n 提高上限、减少节点数，或使用实验室。</translation>
     </message>
+    <message>
+        <source>That packet has already left its link, so it can only be dropped.</source>
+        <translation>该数据包已离开链路，只能将其丢弃。</translation>
+    </message>
 </context>
 <context>
     <name>RaftNode</name>
@@ -3342,6 +3346,10 @@ Esc  退出</translation>
     <message>
         <source>Continue</source>
         <translation>继续</translation>
+    </message>
+    <message>
+        <source>The cluster is a little ahead of this question. Your command takes effect when you continue.</source>
+        <translation>集群的进度略超前于这个问题。继续之后，命令才会生效。</translation>
     </message>
 </context>
 <context>
@@ -6438,10 +6446,6 @@ The file may have been moved or changed since the import.</source>
         <translation>还可以试试：</translation>
     </message>
     <message>
-        <source>Answer the lesson&apos;s question first, so that Why does not give it away.</source>
-        <translation>请先回答课程中的问题，以免“为什么”透露答案。</translation>
-    </message>
-    <message>
         <source>This command applies to no node right now.</source>
         <translation>此命令目前不适用于任何节点。</translation>
     </message>
@@ -6535,10 +6539,6 @@ The file may have been moved or changed since the import.</source>
         <translation>跳到消息到达时 ›</translation>
     </message>
     <message>
-        <source>Answer the lesson&apos;s question first, so that the checks do not give it away.</source>
-        <translation>请先回答课程中的问题，以免检查过程透露答案。</translation>
-    </message>
-    <message>
         <source>Candidate</source>
         <translation>候选者</translation>
     </message>
@@ -6594,6 +6594,14 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>A appends, L kills the leader, H heals, Z undoes, W asks why, Q switches Ask me, and 1 to 9 select a node.</source>
         <translation>A 追加，L 杀死领导者，H 修复，Z 撤销，W 询问原因，Q 开关“考考我”，1 到 9 选择节点。</translation>
+    </message>
+    <message>
+        <source>Answer the question first, so that Why does not give it away.</source>
+        <translation>请先回答问题，以免“为什么”透露答案。</translation>
+    </message>
+    <message>
+        <source>Answer the question first, so that the checks do not give it away.</source>
+        <translation>请先回答问题，以免检查过程透露答案。</translation>
     </message>
 </context>
 <context>
@@ -9218,6 +9226,10 @@ Exit code: 0 = answered, 1 = --scenario has no run to write, 2 = invalid argumen
     <message>
         <source>Write a scenario to this file: the leader&apos;s repair, or else the run from empty disks.</source>
         <translation>将场景写入此文件：领导者的修复过程；若没有，则为从空磁盘开始的运行。</translation>
+    </message>
+    <message>
+        <source>(term %1 assumed)</source>
+        <translation>（假定任期为 %1）</translation>
     </message>
 </context>
 <context>
@@ -12042,20 +12054,12 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>节点按顺序命名：%1。</translation>
     </message>
     <message>
-        <source>%1 has voted for “%2”, which is not one of the nodes</source>
-        <translation>%1 投票给了“%2”，但没有这个节点</translation>
-    </message>
-    <message>
         <source>%1 has a vote but no term; write both, as in “term 3 vote S2”</source>
         <translation>%1 有投票但没有任期；请两者都写，例如“term 3 vote S2”</translation>
     </message>
     <message>
         <source>%1 has an unknown entry, but only a whole log can be unknown</source>
         <translation>%1 有一个未知条目，但只有整份日志才能是未知的</translation>
-    </message>
-    <message>
-        <source>%1 has an entry from term 0, but terms begin at 1; write “-” for an empty log</source>
-        <translation>%1 有任期 0 的条目，但任期从 1 开始；空日志请写“-”</translation>
     </message>
     <message>
         <source>%1 has %2 entries</source>
@@ -12560,14 +12564,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>假设领导者先追加一个条目。%1</translation>
     </message>
     <message>
-        <source>“%1” stands twice; write all about one node in one line</source>
-        <translation>“%1”出现了两次；请把一个节点的所有信息写在同一行</translation>
-    </message>
-    <message>
-        <source>“%1” looks like a name, but not every log has such a name; name all logs or none, and put # before a title or a remark</source>
-        <translation>“%1”像是一个名称，但并非每份日志都有这样的名称；请为所有日志命名或都不命名，并在标题或备注前加上 #</translation>
-    </message>
-    <message>
         <source>“%1” should be a pair of a term and the index %2</source>
         <translation>“%1”应为由任期和索引 %2 组成的数对</translation>
     </message>
@@ -12582,10 +12578,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>The entries before index %1 are assumed to be from term %2.</source>
         <translation>已假定索引 %1 之前的条目都来自任期 %2。</translation>
-    </message>
-    <message>
-        <source>“%1” stands twice, but a position can have only one leader</source>
-        <translation>“%1”出现了两次，但一个局面只能有一个领导者</translation>
     </message>
     <message>
         <source>%1 has a term above %2</source>
@@ -12608,16 +12600,8 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>%1，但一个局面最多有 %2 个节点、%4 个不同的任期，每份日志最多 %3 个条目</translation>
     </message>
     <message>
-        <source>“%1” stands under no node; write “-” where a node has no entry</source>
-        <translation>“%1”不在任何节点的下方；请在节点没有条目的位置写上“-”</translation>
-    </message>
-    <message>
         <source>“%1” does not fit among the indexes, which count 1, 2, 3 and so on</source>
         <translation>“%1”不符合索引的顺序，索引应为 1、2、3，依此类推</translation>
-    </message>
-    <message>
-        <source>“%1” stands between two entries; write it before or after the log</source>
-        <translation>“%1”位于两个条目之间；请把它写在日志之前或之后</translation>
     </message>
     <message>
         <source>“%1” is not a term, and has no other meaning here; write a node as in “S1: 1 1 2 term 3 leader”, and put # before a title or a remark</source>
@@ -12650,10 +12634,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>%1 leads term %2, and has sent AppendEntries to its followers.</source>
         <translation>%1 是任期 %2 的领导者，已向跟随者发送 AppendEntries。</translation>
-    </message>
-    <message>
-        <source>To predict each step yourself, turn on Ask me.</source>
-        <translation>想自己预测每一步，请打开“考考我”。</translation>
     </message>
     <message>
         <source>The leader&apos;s log is used for the unknown log of %1.</source>
@@ -12690,6 +12670,86 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>Its first own entry would then have index %1.</source>
         <translation>那样的话，它自己的第一个条目应位于索引 %1。</translation>
+    </message>
+    <message>
+        <source>“%1” does not say which number is the term; write only the terms, as in “1 1 2”</source>
+        <translation>“%1”没有说明哪个数字是任期；请只写任期，例如“1 1 2”</translation>
+    </message>
+    <message>
+        <source>“%1” is not the name of one node; give each node a line of its own</source>
+        <translation>“%1”不是单个节点的名称；请把每个节点单独写成一行</translation>
+    </message>
+    <message>
+        <source>%1 This assumes that %2 is the newest leader, in term %3. If it is a stale leader, write its term.</source>
+        <translation>%1这里假定 %2 是最新的领导者，任期为 %3。如果它是过时的领导者，请写出它的任期。</translation>
+    </message>
+    <message>
+        <source>“%1” appears twice; write all about one node in one line</source>
+        <translation>“%1”出现了两次；请把一个节点的所有信息写在同一行</translation>
+    </message>
+    <message>
+        <source>“%1” has a 0, but indexes and terms begin at 1; leave out a placeholder entry, or count the indexes from 1</source>
+        <translation>“%1”中有 0，但索引和任期都从 1 开始；请去掉占位条目，或从 1 开始编索引</translation>
+    </message>
+    <message>
+        <source>“%1” appears twice, but a position can have only one leader</source>
+        <translation>“%1”出现了两次，但一个局面只能有一个领导者</translation>
+    </message>
+    <message>
+        <source>“%1” is in no node&apos;s column; write “-” where a node has no entry</source>
+        <translation>“%1”不在任何节点的下方；请在节点没有条目的位置写上“-”</translation>
+    </message>
+    <message>
+        <source>“%1” can be an entry or the node&apos;s term; write the entries as numbers, and the node&apos;s term after them, as in “1 1 2 term 3”</source>
+        <translation>“%1”既可能是条目，也可能是节点的任期；请把条目写成数字，再在后面写节点的任期，例如“1 1 2 term 3”</translation>
+    </message>
+    <message>
+        <source>Suppose that the entries of %1 had the terms %2 instead. Can these logs occur, with any current terms?</source>
+        <translation>假设 %1 的条目的任期改为 %2。如果各节点的当前任期不限，这些日志能出现吗？</translation>
+    </message>
+    <message>
+        <source>This run gives %1 the terms %2.</source>
+        <translation>这段运行让 %1 得到任期 %2。</translation>
+    </message>
+    <message>
+        <source>“%1” takes one number; write each follower&apos;s after its log, as in “1 1 nextIndex 3”</source>
+        <translation>“%1”只接受一个数字；请把每个跟随者的值写在它的日志之后，例如“1 1 nextIndex 3”</translation>
+    </message>
+    <message>
+        <source>“%1” was read as two entries. If it is a last index and its term, write the whole log.</source>
+        <translation>“%1”被读作两个条目。如果它表示最后的索引及其任期，请写出完整的日志。</translation>
+    </message>
+    <message>
+        <source>“%1” has no name, but the other logs have one; write each log in one line, after its name</source>
+        <translation>“%1”没有名称，而其他日志都有；请把每份日志写在同一行，放在名称之后</translation>
+    </message>
+    <message>
+        <source>“%1” looks like a name, but the other logs are not named like that; name all logs alike or none, and put # before a title or a remark</source>
+        <translation>“%1”像是一个名称，但其他日志不是这样命名的；请用同一种方式为所有日志命名或都不命名，并在标题或备注前加上 #</translation>
+    </message>
+    <message>
+        <source>%1 has an entry from term 0, but terms begin at 1; leave out a placeholder entry, and write “-” for an empty log</source>
+        <translation>%1 有任期 0 的条目，但任期从 1 开始；请去掉占位条目，空日志请写“-”</translation>
+    </message>
+    <message>
+        <source>%1 has voted for “%2”, which is not the name of a node</source>
+        <translation>%1 投票给了“%2”，但没有节点叫这个名称</translation>
+    </message>
+    <message>
+        <source>the numbers under “%1” can be nodes or indexes; name the nodes S1, S2 and so on</source>
+        <translation>“%1”下方的数字既可能是节点，也可能是索引；请把节点命名为 S1、S2 等</translation>
+    </message>
+    <message>
+        <source>“%1” is between the entries “%2” and “%3”; write it before or after the log</source>
+        <translation>“%1”位于条目“%2”和“%3”之间；请把它写在日志之前或之后</translation>
+    </message>
+    <message>
+        <source>“%1” has no log; write it in the same line, with “-” for an empty log and “?” for an unknown one</source>
+        <translation>“%1”没有日志；请把日志写在同一行，空日志写作“-”，未知日志写作“?”</translation>
+    </message>
+    <message>
+        <source>With Ask me, you predict each step yourself.</source>
+        <translation>使用“考考我”，可以自己预测每一步。</translation>
     </message>
 </context>
 <context>
@@ -18505,8 +18565,8 @@ index %1 and term %2</source>
         <translation>跳到消息到达时 ›</translation>
     </message>
     <message>
-        <source>Answer the lesson&apos;s question first, so that the checks do not give it away.</source>
-        <translation>请先回答课程中的问题，以免检查过程透露答案。</translation>
+        <source>Answer the question first, so that the checks do not give it away.</source>
+        <translation>请先回答问题，以免检查过程透露答案。</translation>
     </message>
 </context>
 <context>
@@ -20464,12 +20524,12 @@ since %2</source>
         <translation>播放课程</translation>
     </message>
     <message>
-        <source>Answer the lesson&apos;s question first, so that Why does not give it away.</source>
-        <translation>请先回答课程中的问题，以免“为什么”透露答案。</translation>
-    </message>
-    <message>
         <source>Do it</source>
         <translation>执行</translation>
+    </message>
+    <message>
+        <source>Answer the question first, so that Why does not give it away.</source>
+        <translation>请先回答问题，以免“为什么”透露答案。</translation>
     </message>
 </context>
 <context>
@@ -21055,6 +21115,10 @@ since %2</source>
     <message>
         <source>entry %1 is known to be on %2, which is no majority of the voters</source>
         <translation>已知条目 %1 存储在 %2 上，未达到多数派</translation>
+    </message>
+    <message>
+        <source>even the first uncommitted entry, %1, is known to be only on %2, which is no majority</source>
+        <translation>即使是第一个未提交的条目 %1，已知也只存储在 %2 上，未达到多数派</translation>
     </message>
 </context>
 <context>
@@ -22522,10 +22586,6 @@ since %2</source>
         <translation>会：%1</translation>
     </message>
     <message>
-        <source>no hint</source>
-        <translation>没有提示</translation>
-    </message>
-    <message>
         <source>hint: the log ends at index %1</source>
         <translation>提示：日志止于索引 %1</translation>
     </message>
@@ -22628,6 +22688,10 @@ since %2</source>
     <message>
         <source>nextIndex is the index after matchIndex.</source>
         <translation>nextIndex 是 matchIndex 之后的索引。</translation>
+    </message>
+    <message>
+        <source>this leader uses no hint</source>
+        <translation>这个领导者不使用提示</translation>
     </message>
 </context>
 <context>
