@@ -74,8 +74,8 @@
  *
  * @typedef {{node?: string, to?: string, index?: number, packet?: number}} Subject
  * @typedef {{film: Film, frame: number, time: number, highlight: string[], selected: Subject,
- *            shows: (part: string) => boolean, speed?: number, isAsking?: boolean, step?: number[], onlyLogs?: string[],
- *            fates?: Record<string, [number, string, string][]>}} View A still has no speed.
+ *            shows: (part: string) => boolean, speed?: number, isAsking?: boolean, step?: number[],
+ *            onlyLogs?: string[], fates?: Record<string, [number, string, string][]>}} View A still has no speed.
  *     While the lesson asks a question, nothing says who has a majority or can commit.
  */
 

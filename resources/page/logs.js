@@ -179,10 +179,10 @@ function drawMarksOn(table, columns, rows) {
 
 /** @param {View} view */
 function drawLogs(view) {
-  const {film, frame} = view;
+  const {film, frame, onlyLogs} = view;
   const panel = byId("logs");
   if (!film.hasLogs) return panel.replaceChildren(html("p", "why", labels.noLogs));
-  const nodes = film.nodes.filter(node => node.log[0][0] <= frame && (view.onlyLogs || [node.name]).includes(node.name));
+  const nodes = film.nodes.filter(({log, name}) => log[0][0] <= frame && (!onlyLogs || onlyLogs.includes(name)));
   const indexes = new Set([1, 2, 3, 4]);
   const tail = Math.max(8, Math.floor(500 / nodes.length)); // long logs show only their ends
   for (const node of nodes) {
