@@ -307,6 +307,30 @@
         <source>That packet has already left its link, so it can only be dropped.</source>
         <translation>Dieses Paket hat seine Verbindung schon verlassen und kann nur noch verworfen werden.</translation>
     </message>
+    <message>
+        <source>%1 is not a leader.</source>
+        <translation>%1 ist kein Leader.</translation>
+    </message>
+    <message>
+        <source>%1 is a leader, so it does not stand for election.</source>
+        <translation>%1 ist Leader und kandidiert deshalb nicht.</translation>
+    </message>
+    <message>
+        <source>The disk of %1 is already stalled.</source>
+        <translation>Die Festplatte von %1 ist bereits blockiert.</translation>
+    </message>
+    <message>
+        <source>Packet %1 is not a recent message to %2.</source>
+        <translation>Paket %1 ist keine der letzten Nachrichten an %2.</translation>
+    </message>
+    <message>
+        <source>A move must wait until all nodes are up and no packet is in flight.</source>
+        <translation>Ein Zug muss warten, bis alle Knoten laufen und kein Paket unterwegs ist.</translation>
+    </message>
+    <message>
+        <source>Only Raftarium&apos;s own nodes can make a move.</source>
+        <translation>Nur Raftariums eigene Knoten können einen Zug machen.</translation>
+    </message>
 </context>
 <context>
     <name>RaftNode</name>
@@ -1452,6 +1476,10 @@
         <source>Stops all election timers, so that you choose which node starts an election, and when.</source>
         <translation>Hält alle Wahl-Timer an. Sie bestimmen dann, welcher Knoten wann eine Wahl beginnt.</translation>
     </message>
+    <message>
+        <source>Make a move</source>
+        <translation>Einen Zug machen</translation>
+    </message>
 </context>
 <context>
     <name>app::BackgroundWork</name>
@@ -1645,6 +1673,21 @@
     <message>
         <source>Reading %1…</source>
         <translation>%1 wird gelesen…</translation>
+    </message>
+</context>
+<context>
+    <name>app::ChallengePlayer</name>
+    <message>
+        <source>Now break it</source>
+        <translation>Jetzt kaputt machen</translation>
+    </message>
+    <message>
+        <source>Hint</source>
+        <translation>Tipp</translation>
+    </message>
+    <message>
+        <source>Looking for a way…</source>
+        <translation>Ein Weg wird gesucht …</translation>
     </message>
 </context>
 <context>
@@ -1937,10 +1980,6 @@
         <translation>%1 · %2</translation>
     </message>
     <message>
-        <source>Moves: %1</source>
-        <translation>Züge: %1</translation>
-    </message>
-    <message>
         <source>Moves left: %1 of %2</source>
         <translation>Züge übrig: %1 von %2</translation>
     </message>
@@ -2003,6 +2042,11 @@
     <message>
         <source>Space runs and pauses the cluster. The toolbar has the commands that you may use.</source>
         <translation>Die Leertaste startet den Cluster und hält ihn an. Die erlaubten Befehle stehen in der Werkzeugleiste.</translation>
+    </message>
+    <message>
+        <source>Solved. %1</source>
+        <comment>what harm was done</comment>
+        <translation>Gelöst. %1</translation>
     </message>
 </context>
 <context>
@@ -2209,10 +2253,6 @@
         <translation>Abbrechen</translation>
     </message>
     <message>
-        <source>Rules off: %1</source>
-        <translation>Regeln aus: %1</translation>
-    </message>
-    <message>
         <source>Wait until it is done, or cancel it.</source>
         <translation>Warten Sie, bis er fertig ist, oder brechen Sie ihn ab.</translation>
     </message>
@@ -2345,6 +2385,29 @@
     <message>
         <source>Replaying the run up to the playhead…</source>
         <translation>Lauf wird bis zur Abspielposition nachgespielt…</translation>
+    </message>
+</context>
+<context>
+    <name>app::HarmCheck</name>
+    <message>
+        <source>There is no run yet.</source>
+        <translation>Es gibt noch keinen Lauf.</translation>
+    </message>
+    <message>
+        <source>Another program&apos;s rules are unknown.</source>
+        <translation>Die Regeln eines anderen Programms sind unbekannt.</translation>
+    </message>
+    <message>
+        <source>Not searched</source>
+        <translation>Nicht gesucht</translation>
+    </message>
+    <message>
+        <source>Show me</source>
+        <translation>Zeigen</translation>
+    </message>
+    <message>
+        <source>Open the lesson</source>
+        <translation>Lektion öffnen</translation>
     </message>
 </context>
 <context>
@@ -3112,6 +3175,11 @@
     <message>
         <source>election %1 to %2 · heartbeat %3</source>
         <translation>Wahl %1 bis %2 · Heartbeat %3</translation>
+    </message>
+    <message>
+        <source>Changed Raft · %1</source>
+        <comment>kind of cluster</comment>
+        <translation>Geändertes Raft · %1</translation>
     </message>
 </context>
 <context>
@@ -5561,6 +5629,14 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>Stops before a node decides something, and lets you predict the decision.</source>
         <translation>Hält an, bevor ein Knoten etwas entscheidet, und lässt Sie die Entscheidung vorhersagen.</translation>
     </message>
+    <message>
+        <source>Can this go wrong?</source>
+        <translation>Kann das schiefgehen?</translation>
+    </message>
+    <message>
+        <source>Searches for the shortest run in which the rules that are off, or the changed lines, do harm.</source>
+        <translation>Sucht den kürzesten Lauf, in dem die ausgeschalteten Regeln oder die geänderten Zeilen Schaden anrichten.</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -6611,6 +6687,90 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>Answer the question first, so that the checks do not give it away.</source>
         <translation>Beantworten Sie zuerst die Frage, damit die Prüfungen die Lösung nicht verraten.</translation>
     </message>
+    <message>
+        <source>Whose log gets a vote</source>
+        <translation>Wessen Log eine Stimme bekommt</translation>
+    </message>
+    <message>
+        <source>Votes to win</source>
+        <translation>Stimmen zum Sieg</translation>
+    </message>
+    <message>
+        <source>Copies to commit</source>
+        <translation>Kopien zum Commit</translation>
+    </message>
+    <message>
+        <source>Which entries are committed by counting</source>
+        <translation>Welche Einträge durch Zählen committet werden</translation>
+    </message>
+    <message>
+        <source>When votedFor is cleared</source>
+        <translation>Wann votedFor gelöscht wird</translation>
+    </message>
+    <message>
+        <source>matchIndex after a success</source>
+        <translation>matchIndex nach einem Erfolg</translation>
+    </message>
+    <message>
+        <source>Can this go wrong?</source>
+        <translation>Kann das schiefgehen?</translation>
+    </message>
+    <message>
+        <source>Change a line</source>
+        <translation>Eine Zeile ändern</translation>
+    </message>
+    <message>
+        <source>As written</source>
+        <translation>Wie im Original</translation>
+    </message>
+    <message>
+        <source>Searching</source>
+        <translation>Suche läuft</translation>
+    </message>
+    <message>
+        <source>The search uses the rule set Basic, with these changes.</source>
+        <translation>Die Suche verwendet den Regelsatz „Basis“ mit diesen Änderungen.</translation>
+    </message>
+    <message>
+        <source>No line is changed. To change one, choose More › Change a line.</source>
+        <translation>Keine Zeile ist geändert. Wählen Sie dazu Mehr › Eine Zeile ändern.</translation>
+    </message>
+    <message>
+        <source>Open the lesson</source>
+        <translation>Lektion öffnen</translation>
+    </message>
+    <message>
+        <source>Prediction</source>
+        <translation>Vorhersage</translation>
+    </message>
+    <message>
+        <source>Now break it</source>
+        <translation>Jetzt kaputt machen</translation>
+    </message>
+    <message>
+        <source>Hint</source>
+        <translation>Tipp</translation>
+    </message>
+    <message>
+        <source>Play the move</source>
+        <translation>Zug spielen</translation>
+    </message>
+    <message>
+        <source>Looking for a way…</source>
+        <translation>Ein Weg wird gesucht …</translation>
+    </message>
+    <message>
+        <source>What happens</source>
+        <translation>Was passiert</translation>
+    </message>
+    <message>
+        <source>Who hears of it</source>
+        <translation>Wer davon hört</translation>
+    </message>
+    <message>
+        <source>Late message</source>
+        <translation>Späte Nachricht</translation>
+    </message>
 </context>
 <context>
     <name>app::scenarios</name>
@@ -7520,6 +7680,10 @@ Ein Ordner steht für die Logs darin, - für die Standardeingabe. Werden zu weni
     <message>
         <source>Rule set: Optimized (without %1)</source>
         <translation>Regelsatz: Optimiert (ohne %1)</translation>
+    </message>
+    <message>
+        <source>    %1 (a changed line): %2</source>
+        <translation>    %1 (eine geänderte Zeile): %2</translation>
     </message>
 </context>
 <context>
@@ -9245,6 +9409,49 @@ Exit-Code: 0 = beantwortet, 1 = --scenario hat keinen Lauf zu schreiben, 2 = ung
         <source>(term %1 assumed)</source>
         <translation>(Term %1 angenommen)</translation>
     </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a verdict, its summary</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>no scenario was written, because there is no run to show</source>
+        <translation>es wurde kein Szenario geschrieben, weil es keinen Lauf zu zeigen gibt</translation>
+    </message>
+    <message>
+        <source>A changed line, for --change. %1</source>
+        <translation>Eine geänderte Zeile, für --change. %1</translation>
+    </message>
+    <message>
+        <source>the cluster in %1 was saved with the changed line %2, and keeps it; use --rule %2=off@0s to take it back</source>
+        <translation>der Cluster in %1 wurde mit der geänderten Zeile %2 gespeichert und behält sie; --rule %2=off@0s nimmt sie zurück</translation>
+    </message>
+    <message>
+        <source>“%1” is a changed line, not a rule; use --change</source>
+        <translation>„%1“ ist eine geänderte Zeile, keine Regel; verwenden Sie --change</translation>
+    </message>
+    <message>
+        <source>Change a line of Raft, and find the shortest run to harm.</source>
+        <translation>Eine Zeile von Raft ändern und den kürzesten Lauf zum Schaden finden.</translation>
+    </message>
+    <message>
+        <source>Starts from the rule set Basic, and searches for two leaders in a term, a lost committed entry, or two commands at one index. If there is none, it looks for a healthy majority that commits nothing.
+Exit code: 0 = answered, 1 = --scenario has no run to write, 2 = invalid arguments, 3 = the file cannot be written.</source>
+        <translation>Geht vom Regelsatz „Basis“ aus und sucht zwei Leader in einem Term, einen verlorenen committeten Eintrag oder zwei Befehle an einem Index. Gibt es nichts davon, sucht es eine gesunde Mehrheit, die nichts committet.
+Exit-Code: 0 = beantwortet, 1 = --scenario hat keinen Lauf zu schreiben, 2 = ungültige Argumente, 3 = die Datei kann nicht geschrieben werden.</translation>
+    </message>
+    <message>
+        <source>The number of nodes, 1 to 7. By default, the search tries 3 to 5.</source>
+        <translation>Die Zahl der Knoten, 1 bis 7. Ohne Angabe probiert die Suche 3 bis 5.</translation>
+    </message>
+    <message>
+        <source>Write the run to this file, as a lesson.</source>
+        <translation>Den Lauf als Lektion in diese Datei schreiben.</translation>
+    </message>
+    <message>
+        <source>Change a line of Raft, as in voteByIndex or votes=2; see “help rules”. Can be repeated.</source>
+        <translation>Eine Zeile von Raft ändern, etwa voteByIndex oder votes=2; siehe „help rules“. Mehrfach möglich.</translation>
+    </message>
 </context>
 <context>
     <name>cli::scenario</name>
@@ -9918,6 +10125,22 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>there is no rule “%1”. Did you mean “%2”? raftarium-cli help rules lists them.</source>
         <translation>es gibt keine Regel „%1“. Meinten Sie „%2“? raftarium-cli help rules listet alle auf.</translation>
+    </message>
+    <message>
+        <source>“%1” needs a number from 1 to %2, as in %1=2</source>
+        <translation>„%1“ braucht eine Zahl von 1 bis %2, etwa %1=2</translation>
+    </message>
+    <message>
+        <source>there is no change “%1”; the changes are %2</source>
+        <translation>es gibt keine Änderung „%1“; die Änderungen sind %2</translation>
+    </message>
+    <message>
+        <source>“%1” is a rule, not a changed line; use --off</source>
+        <translation>„%1“ ist eine Regel, keine geänderte Zeile; verwenden Sie --off</translation>
+    </message>
+    <message>
+        <source>“%1” and “%2” change the same line; choose one</source>
+        <translation>„%1“ und „%2“ ändern dieselbe Zeile; wählen Sie eines davon</translation>
     </message>
 </context>
 <context>
@@ -11682,6 +11905,358 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>should have a number up to %1 for each node</source>
         <translation>sollte für jeden Knoten eine Zahl bis %1 enthalten</translation>
+    </message>
+</context>
+<context>
+    <name>raft::harm</name>
+    <message>
+        <source>a challenge has at most %1 nodes, and a budget of 1 to %2 moves</source>
+        <translation>eine Herausforderung hat höchstens %1 Knoten und ein Budget von 1 bis %2 Zügen</translation>
+    </message>
+    <message>
+        <source>a challenge cannot have PreVote, CheckQuorum or leader stickiness</source>
+        <translation>eine Herausforderung kann weder PreVote noch CheckQuorum oder Leader-Stickiness haben</translation>
+    </message>
+    <message>
+        <source>a challenge begins with empty disks, and only moves may prepare it</source>
+        <translation>eine Herausforderung beginnt mit leeren Festplatten, und nur Züge dürfen sie vorbereiten</translation>
+    </message>
+    <message>
+        <source>a challenge has no “hints”, because the search gives them</source>
+        <translation>eine Herausforderung hat keine „hints“, weil die Suche sie liefert</translation>
+    </message>
+    <message>
+        <source>a challenge needs the timers and delays that docs/break-it.md lists</source>
+        <translation>eine Herausforderung braucht die Timer und Verzögerungen, die docs/break-it.md nennt</translation>
+    </message>
+    <message>
+        <source>You are the network. Choose a node, what happens to it, and who hears of it.</source>
+        <translation>Sie sind das Netzwerk. Wählen Sie einen Knoten, was ihm passiert und wer davon hört.</translation>
+    </message>
+    <message>
+        <source>Move %1: %2</source>
+        <translation>Zug %1: %2</translation>
+    </message>
+    <message>
+        <source>A rule is violated, but no harm is done yet.</source>
+        <translation>Eine Regel ist verletzt, aber noch ist kein Schaden entstanden.</translation>
+    </message>
+    <message>
+        <source>Moves: %1</source>
+        <translation>Züge: %1</translation>
+    </message>
+    <message>
+        <source>Moves: %1 · Par: %2</source>
+        <translation>Züge: %1 · Par: %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>Harm is %n moves away. Try this: %1</source>
+        <translation>
+            <numerusform>Bis zum Schaden fehlt %n Zug. Versuchen Sie das: %1</numerusform>
+            <numerusform>Bis zum Schaden fehlen %n Züge. Versuchen Sie das: %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the search takes at most %1 nodes</source>
+        <translation>die Suche nimmt höchstens %1 Knoten</translation>
+    </message>
+    <message>
+        <source>a quorum of %1 needs at least as many nodes</source>
+        <translation>ein Quorum von %1 braucht mindestens ebenso viele Knoten</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have both won term %3.</source>
+        <translation>%1 und %2 haben beide Term %3 gewonnen.</translation>
+    </message>
+    <message>
+        <source>%1 leads term %2 without the entry that was committed at index %3.</source>
+        <translation>%1 führt Term %2 ohne den Eintrag, der an Index %3 committet wurde.</translation>
+    </message>
+    <message>
+        <source>%1 has deleted the entry that was committed at index %2.</source>
+        <translation>%1 hat den Eintrag gelöscht, der an Index %2 committet wurde.</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>two sentences</comment>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>A leader does not stand for election.</source>
+        <translation>Ein Leader kandidiert nicht.</translation>
+    </message>
+    <message>
+        <source>Its disk is already stalled.</source>
+        <translation>Seine Festplatte ist bereits blockiert.</translation>
+    </message>
+    <message>
+        <source>Only a leader does this.</source>
+        <translation>Das tut nur ein Leader.</translation>
+    </message>
+    <message>
+        <source>Election</source>
+        <comment>a move</comment>
+        <translation>Wahl</translation>
+    </message>
+    <message>
+        <source>Write</source>
+        <comment>a move</comment>
+        <translation>Schreiben</translation>
+    </message>
+    <message>
+        <source>Heartbeat</source>
+        <comment>a move</comment>
+        <translation>Heartbeat</translation>
+    </message>
+    <message>
+        <source>Disk stalls</source>
+        <comment>a move</comment>
+        <translation>Platte blockiert</translation>
+    </message>
+    <message>
+        <source>Crash</source>
+        <comment>a move</comment>
+        <translation>Absturz</translation>
+    </message>
+    <message>
+        <source>%1 stands for election and reaches no other node.</source>
+        <translation>%1 kandidiert und erreicht keinen anderen Knoten.</translation>
+    </message>
+    <message>
+        <source>%1 stands for election and reaches %2.</source>
+        <translation>%1 kandidiert und erreicht %2.</translation>
+    </message>
+    <message>
+        <source>%1 takes a write and reaches no other node.</source>
+        <translation>%1 nimmt einen Schreibzugriff an und erreicht keinen anderen Knoten.</translation>
+    </message>
+    <message>
+        <source>%1 takes a write and reaches %2.</source>
+        <translation>%1 nimmt einen Schreibzugriff an und erreicht %2.</translation>
+    </message>
+    <message>
+        <source>%1 sends a heartbeat and reaches no other node.</source>
+        <translation>%1 sendet einen Heartbeat und erreicht keinen anderen Knoten.</translation>
+    </message>
+    <message>
+        <source>%1 sends a heartbeat and reaches %2.</source>
+        <translation>%1 sendet einen Heartbeat und erreicht %2.</translation>
+    </message>
+    <message>
+        <source>%1 crashes and restarts.</source>
+        <translation>%1 stürzt ab und startet neu.</translation>
+    </message>
+    <message>
+        <source>The disk of %1 stalls.</source>
+        <translation>Die Festplatte von %1 blockiert.</translation>
+    </message>
+    <message>
+        <source>%1 gets a late copy of %2.</source>
+        <comment>a node, a message</comment>
+        <translation>%1 bekommt eine späte Kopie: %2.</translation>
+    </message>
+    <message>
+        <source>What %1 writes from now on is lost if it crashes.</source>
+        <translation>Was %1 ab jetzt schreibt, geht bei einem Absturz verloren.</translation>
+    </message>
+    <message>
+        <source>%1 is back in term %2, with what was on its disk.</source>
+        <translation>%1 ist in Term %2 zurück, mit dem Stand seiner Festplatte.</translation>
+    </message>
+    <message>
+        <source>%1 has won term %2 and committed entry %3.</source>
+        <translation>%1 hat Term %2 gewonnen und Eintrag %3 committet.</translation>
+    </message>
+    <message>
+        <source>%1 has won term %2.</source>
+        <translation>%1 hat Term %2 gewonnen.</translation>
+    </message>
+    <message>
+        <source>%1 has committed entry %2.</source>
+        <translation>%1 hat Eintrag %2 committet.</translation>
+    </message>
+    <message>
+        <source>%1 has become a follower in term %2.</source>
+        <translation>%1 ist in Term %2 Follower geworden.</translation>
+    </message>
+    <message>
+        <source>%1 has too few votes to win term %2.</source>
+        <translation>%1 hat zu wenige Stimmen, um Term %2 zu gewinnen.</translation>
+    </message>
+    <message>
+        <source>%1 has not committed entry %2.</source>
+        <translation>%1 hat Eintrag %2 nicht committet.</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would have denied %2 its vote in move %3.</source>
+        <translation>Mit der echten Regel hätte %1 in Zug %3 nicht für %2 gestimmt.</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would not lead after move %2.</source>
+        <translation>Mit der echten Regel wäre %1 nach Zug %2 nicht Leader.</translation>
+    </message>
+    <message>
+        <source>With the true rule, the log of %1 would be empty after move %2.</source>
+        <translation>Mit der echten Regel wäre das Log von %1 nach Zug %2 leer.</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would have won in move %2.</source>
+        <translation>Mit der echten Regel hätte %1 in Zug %2 gewonnen.</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would not have committed entry %2 in move %3.</source>
+        <translation>Mit der echten Regel hätte %1 Eintrag %2 in Zug %3 nicht committet.</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would have committed entry %2 in move %3.</source>
+        <translation>Mit der echten Regel hätte %1 Eintrag %2 in Zug %3 committet.</translation>
+    </message>
+    <message>
+        <source>Unsafe</source>
+        <translation>Unsicher</translation>
+    </message>
+    <message>
+        <source>Stalls</source>
+        <translation>Stockt</translation>
+    </message>
+    <message>
+        <source>%1 are a healthy majority, but commit nothing.</source>
+        <translation>%1 sind eine gesunde Mehrheit, committen aber nichts.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The run has %n nodes, and needs pipelining.</source>
+        <translation>
+            <numerusform>Der Lauf hat %n Knoten und braucht Pipelining.</numerusform>
+            <numerusform>Der Lauf hat %n Knoten und braucht Pipelining.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The run has %n nodes.</source>
+        <translation>
+            <numerusform>Der Lauf hat %n Knoten.</numerusform>
+            <numerusform>Der Lauf hat %n Knoten.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Degraded</source>
+        <translation>Beeinträchtigt</translation>
+    </message>
+    <message>
+        <source>The moves of the search cannot show this, but the lesson about “%1” does.</source>
+        <translation>Die Züge der Suche können das nicht zeigen, wohl aber die Lektion zu „%1“.</translation>
+    </message>
+    <message>
+        <source>No line of Figure 2 is changed, so the paper&apos;s argument holds (§5.4.3).</source>
+        <translation>Keine Zeile von Abbildung 2 ist geändert, also gilt das Argument des Papers (§5.4.3).</translation>
+    </message>
+    <message>
+        <source>An entry that every node stores is in the log of every later leader (§5.4.2).</source>
+        <translation>Ein Eintrag, den jeder Knoten speichert, steht im Log jedes späteren Leaders (§5.4.2).</translation>
+    </message>
+    <message>
+        <source>A vote that is denied does no more harm than a vote that is lost.</source>
+        <translation>Eine verweigerte Stimme schadet nicht mehr als eine verlorene.</translation>
+    </message>
+    <message>
+        <source>With the true rule, the message of move %1 would not have been sent.</source>
+        <translation>Mit der echten Regel wäre die Nachricht von Zug %1 nie gesendet worden.</translation>
+    </message>
+    <message>
+        <source>With the true rule, their next attempts would succeed.</source>
+        <translation>Mit der echten Regel hätten ihre nächsten Versuche Erfolg.</translation>
+    </message>
+    <message>
+        <source>No harm found</source>
+        <translation>Kein Schaden gefunden</translation>
+    </message>
+    <message>
+        <source>The search found neither harm nor a stall. That alone is no proof.</source>
+        <translation>Die Suche hat weder Schaden noch ein Stocken gefunden. Das allein ist kein Beweis.</translation>
+    </message>
+    <message>
+        <source>The search found no harm.</source>
+        <translation>Die Suche hat keinen Schaden gefunden.</translation>
+    </message>
+    <message>
+        <source>The lesson about “%1” shows a cluster in which this does go wrong.</source>
+        <translation>Die Lektion zu „%1“ zeigt einen Cluster, in dem das doch schiefgeht.</translation>
+    </message>
+    <message>
+        <source>%1&apos;s heartbeat of term %2, after index %3</source>
+        <translation>Heartbeat von %1 aus Term %2, nach Index %3</translation>
+    </message>
+    <message>
+        <source>%1&apos;s AppendEntries of term %2, up to index %3</source>
+        <translation>AppendEntries von %1 aus Term %2, bis Index %3</translation>
+    </message>
+    <message>
+        <source>%1&apos;s acknowledgment of term %2, up to index %3</source>
+        <translation>Bestätigung von %1 aus Term %2, bis Index %3</translation>
+    </message>
+    <message>
+        <source>%1&apos;s rejection of term %2, at index %3</source>
+        <translation>Ablehnung von %1 aus Term %2, an Index %3</translation>
+    </message>
+    <message>
+        <source>%1&apos;s RequestVote of term %2</source>
+        <translation>RequestVote von %1 aus Term %2</translation>
+    </message>
+    <message>
+        <source>%1&apos;s vote of term %2</source>
+        <translation>Stimme von %1 aus Term %2</translation>
+    </message>
+    <message>
+        <source>%1&apos;s denial of term %2</source>
+        <translation>verweigerte Stimme von %1 aus Term %2</translation>
+    </message>
+    <message>
+        <source>Can this go wrong? %1</source>
+        <comment>a verdict</comment>
+        <translation>Kann das schiefgehen? %1</translation>
+    </message>
+    <message>
+        <source>%1 has compared their logs, and denied its vote.</source>
+        <translation>%1 hat die Logs verglichen und die Stimme verweigert.</translation>
+    </message>
+    <message>
+        <source>a challenge needs a solution that is within its par</source>
+        <translation>eine Herausforderung braucht eine Lösung, die ihr Par einhält</translation>
+    </message>
+    <message>
+        <source>The search for a hint does not reach far enough. Ask again after some moves.</source>
+        <translation>Die Suche nach einem Hinweis reicht nicht weit genug. Fragen Sie nach einigen Zügen wieder.</translation>
+    </message>
+    <message>
+        <source>The search finds no short way to harm from here. Undo a move, or start over.</source>
+        <translation>Die Suche findet von hier keinen kurzen Weg zum Schaden. Nehmen Sie einen Zug zurück, oder beginnen Sie neu.</translation>
+    </message>
+    <message>
+        <source>%1 has committed a different command at index %2.</source>
+        <translation>%1 hat an Index %2 einen anderen Befehl committet.</translation>
+    </message>
+    <message>
+        <source>%1 has already voted in that term, but not in the next.</source>
+        <translation>%1 hat in diesem Term schon abgestimmt, im nächsten aber noch nicht.</translation>
+    </message>
+    <message>
+        <source>With the true rule, the terms in the log of %1 would be “%3” after move %2.</source>
+        <translation>Mit der echten Regel wären die Terms im Log von %1 nach Zug %2 „%3“.</translation>
+    </message>
+    <message>
+        <source>It follows the shortest run of three nodes, so there may be a shorter one.</source>
+        <translation>Er folgt dem kürzesten Lauf mit drei Knoten, es kann also einen kürzeren geben.</translation>
+    </message>
+    <message>
+        <source>Nodes: %1. It tried the runs of up to %2 moves, or %3 with crashes, or %4 with late messages.</source>
+        <translation>Knoten: %1. Probiert wurden die Läufe mit bis zu %2 Zügen, mit Abstürzen bis %3 und mit späten Nachrichten bis %4.</translation>
+    </message>
+    <message>
+        <source>The quorums overlap: with %2 of %1 to win and %3 of %1 to commit, each election shares a node with every other election and with every commit. The paper&apos;s argument needs no more (§5.4.3).</source>
+        <translation>Die Quoren überlappen sich: Mit %2 von %1 zum Gewinnen und %3 von %1 zum Committen hat jede Wahl mit jeder anderen Wahl und mit jedem Commit einen Knoten gemeinsam. Mehr braucht das Argument des Papers nicht (§5.4.3).</translation>
+    </message>
+    <message>
+        <source>With three nodes, this is unsafe.</source>
+        <translation>Mit drei Knoten ist das unsicher.</translation>
     </message>
 </context>
 <context>
@@ -13726,10 +14301,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <translation>verloren: abgewiesen</translation>
     </message>
     <message>
-        <source>Rules off: %1</source>
-        <translation>Regeln aus: %1</translation>
-    </message>
-    <message>
         <source>session</source>
         <translation>Sitzung</translation>
     </message>
@@ -14028,10 +14599,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <translation>Wahlen werden von Hand gestartet. Klicken Sie auf den Ring dieses Knotens, damit er eine Wahl beginnt.</translation>
     </message>
     <message>
-        <source>Rules off: %1, and %2 more</source>
-        <translation>Regeln aus: %1 und %2 weitere</translation>
-    </message>
-    <message>
         <source>snapshot</source>
         <translation>Snapshot</translation>
     </message>
@@ -14162,6 +14729,10 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>(there is a leader)</source>
         <translation>(es gibt einen Leader)</translation>
+    </message>
+    <message>
+        <source>cannot commit</source>
+        <translation>kann nicht committen</translation>
     </message>
 </context>
 <context>
@@ -15018,6 +15589,44 @@ hat Index %1 und Term %2</translation>
     </message>
 </context>
 <context>
+    <name>ui::HarmDialog</name>
+    <message>
+        <source>Can this go wrong?</source>
+        <translation>Kann das schiefgehen?</translation>
+    </message>
+    <message>
+        <source>Searching</source>
+        <translation>Suche läuft</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>3 to 5 nodes</source>
+        <translation>3 bis 5 Knoten</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes</source>
+        <translation>
+            <numerusform>%n Knoten</numerusform>
+            <numerusform>%n Knoten</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No line is changed. To change one, click it in Raft on a page.</source>
+        <translation>Keine Zeile ist geändert. Klicken Sie dazu in „Raft auf einer Seite“ auf eine Zeile.</translation>
+    </message>
+    <message>
+        <source>The search uses the rule set Basic, with these changes.</source>
+        <translation>Die Suche verwendet den Regelsatz „Basis“ mit diesen Änderungen.</translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>Suche läuft …</translation>
+    </message>
+</context>
+<context>
     <name>ui::Headline</name>
     <message>
         <source>No cluster yet.</source>
@@ -15787,6 +16396,10 @@ hat Index %1 und Term %2</translation>
         <source>prevLogTerm at %1</source>
         <comment>an index</comment>
         <translation>prevLogTerm bei %1</translation>
+    </message>
+    <message>
+        <source>old term: needs all nodes</source>
+        <translation>alter Term: braucht alle Knoten</translation>
     </message>
 </context>
 <context>
@@ -17238,10 +17851,6 @@ hat Index %1 und Term %2</translation>
         <translation>Eintrag %4 stammt aus dem aktuellen Term und liegt auf %1 (Replikate: %2, nötig: %3)</translation>
     </message>
     <message>
-        <source>entry %4 is stored on %1 (replicas: %2, needed: %3). It is from term %5, not the current term %6, but the rule “%7” is off</source>
-        <translation>Eintrag %4 liegt auf %1 (Replikate: %2, nötig: %3). Er stammt aus Term %5 statt aus dem aktuellen Term %6, aber die Regel „%7“ ist aus</translation>
-    </message>
-    <message>
         <source>you</source>
         <comment>a client in quotes: “replies to …”, “receives a request from …”</comment>
         <translation>Ihnen</translation>
@@ -17880,11 +18489,6 @@ hat Index %1 und Term %2</translation>
         <translation>erhält einen ersten Wahl-Timeout von nur %1, damit der Lauf gleich beginnt</translation>
     </message>
     <message>
-        <source>entry %1 is stored on %2. It is from term %3, not the current term %4, but the rule “%5” is off</source>
-        <comment>a majority of both</comment>
-        <translation>Eintrag %1 liegt auf %2. Er stammt aus Term %3 statt aus dem aktuellen Term %4, aber die Regel „%5“ ist aus</translation>
-    </message>
-    <message>
         <source>entry %1 is stored on %2</source>
         <comment>a majority of both</comment>
         <translation>Eintrag %1 liegt auf %2</translation>
@@ -18018,6 +18622,35 @@ hat Index %1 und Term %2</translation>
             <numerusform>%1 · Term %2 · %n Eintrag nach Index %3 (Term %4) · Commit-Index des Leaders %5</numerusform>
             <numerusform>%1 · Term %2 · %n Einträge nach Index %3 (Term %4) · Commit-Index des Leaders %5</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>crash and restart %1</source>
+        <comment>you …</comment>
+        <translation>lassen %1 abstürzen und neu starten</translation>
+    </message>
+    <message>
+        <source>let %1 stand for election and reach %2</source>
+        <comment>you …</comment>
+        <translation>lassen %1 kandidieren und %2 erreichen</translation>
+    </message>
+    <message>
+        <source>let %1 take a write and reach %2</source>
+        <comment>you …</comment>
+        <translation>lassen %1 einen Schreibzugriff annehmen und %2 erreichen</translation>
+    </message>
+    <message>
+        <source>let %1 send a heartbeat and reach %2</source>
+        <comment>you …</comment>
+        <translation>lassen %1 einen Heartbeat senden und %2 erreichen</translation>
+    </message>
+    <message>
+        <source>entry %1 is stored on %2. It is from term %3, not the current term %4, but the rule “%5” is off or changed</source>
+        <comment>a majority of both</comment>
+        <translation>Eintrag %1 liegt auf %2. Er stammt aus Term %3 statt aus dem aktuellen Term %4, aber die Regel „%5“ ist aus oder geändert</translation>
+    </message>
+    <message>
+        <source>entry %4 is stored on %1 (replicas: %2, needed: %3). It is from term %5, not the current term %6, but the rule “%7” is off or changed</source>
+        <translation>Eintrag %4 liegt auf %1 (Replikate: %2, nötig: %3). Er stammt aus Term %5 statt aus dem aktuellen Term %6, aber die Regel „%7“ ist aus oder geändert</translation>
     </message>
 </context>
 <context>
@@ -18572,10 +19205,6 @@ hat Index %1 und Term %2</translation>
         <translation>Starten Sie einen Cluster oder öffnen Sie eine Aufzeichnung. Jede Regel leuchtet auf, wenn ein Knoten sie anwendet.</translation>
     </message>
     <message>
-        <source>The rules of the paper&apos;s Figure 2, plus extensions. A rule lights up in the term&apos;s color when a node uses it. Click a rule to see its latest uses.</source>
-        <translation>Die Regeln aus Abbildung 2 des Papers samt Erweiterungen. Wendet ein Knoten eine an, leuchtet sie in der Farbe des Terms. Ein Klick zeigt ihre letzten Anwendungen.</translation>
-    </message>
-    <message>
         <source>Turned off: %1</source>
         <comment>a rule of the rule book</comment>
         <translation>Ausgeschaltet: %1</translation>
@@ -18605,6 +19234,33 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>Answer the question first, so that the checks do not give it away.</source>
         <translation>Beantworten Sie zuerst die Frage, damit die Prüfungen die Lösung nicht verraten.</translation>
+    </message>
+    <message>
+        <source>As written</source>
+        <translation>Wie im Original</translation>
+    </message>
+    <message>
+        <source>Can this go wrong?</source>
+        <translation>Kann das schiefgehen?</translation>
+    </message>
+    <message>
+        <source>The rules of the paper&apos;s Figure 2, plus extensions. A rule lights up in the term&apos;s color when a node uses it. Click a rule to change it or to see its latest uses.</source>
+        <translation>Die Regeln aus Abbildung 2 des Papers samt Erweiterungen. Wendet ein Knoten eine an, leuchtet sie in der Farbe des Terms. Mit einem Klick ändern Sie sie oder sehen ihre letzten Anwendungen.</translation>
+    </message>
+    <message>
+        <source>Changed: %1</source>
+        <comment>a sentence</comment>
+        <translation>Geändert: %1</translation>
+    </message>
+    <message>
+        <source>%1 (chosen)</source>
+        <comment>an alternative to a line</comment>
+        <translation>%1 (gewählt)</translation>
+    </message>
+    <message>
+        <source>%1 · can be changed</source>
+        <comment>section of the paper</comment>
+        <translation>%1 · änderbar</translation>
     </message>
 </context>
 <context>
@@ -21169,6 +21825,23 @@ ab %2</translation>
         <source>even the first uncommitted entry, %1, is known to be only on %2, which is no majority</source>
         <translation>selbst der erste offene Eintrag, %1, ist bisher nur von %2 bestätigt, das ist keine Mehrheit</translation>
     </message>
+    <message>
+        <source>%1 (changed line: %2)</source>
+        <comment>a check, a sentence</comment>
+        <translation>%1 (geänderte Zeile: %2)</translation>
+    </message>
+    <message>
+        <source>clear votedFor</source>
+        <translation>votedFor löschen</translation>
+    </message>
+    <message>
+        <source>entry %1 is known to be on %2, which is not enough</source>
+        <translation>Eintrag %1 ist von %2 bestätigt, das genügt nicht</translation>
+    </message>
+    <message>
+        <source>entry %1 is stored on %2, which is enough</source>
+        <translation>Eintrag %1 liegt auf %2, das genügt</translation>
+    </message>
 </context>
 <context>
     <name>ui::exports</name>
@@ -21505,6 +22178,10 @@ ab %2</translation>
     <message>
         <source>The transcript cannot be written: %1</source>
         <translation>Das Transkript lässt sich nicht schreiben: %1</translation>
+    </message>
+    <message>
+        <source>changed lines: %1</source>
+        <translation>geänderte Zeilen: %1</translation>
     </message>
 </context>
 <context>
@@ -22794,10 +23471,6 @@ ab %2</translation>
         <translation>ein Kandidat stimmt für sich selbst</translation>
     </message>
     <message>
-        <source>the candidate&apos;s log (last term %1, index %2) is less up-to-date than its own (last term %3, index %4), but the election restriction is off</source>
-        <translation>das Log des Kandidaten (letzter Term %1, Index %2) ist weniger aktuell als das eigene (letzter Term %3, Index %4), aber die Wahlbeschränkung ist aus</translation>
-    </message>
-    <message>
         <source>the candidate&apos;s log (last term %1, index %2) is at least as up-to-date as its own (last term %3, index %4)</source>
         <translation>das Log des Kandidaten (letzter Term %1, Index %2) ist mindestens so aktuell wie das eigene (letzter Term %3, Index %4)</translation>
     </message>
@@ -23152,6 +23825,14 @@ ab %2</translation>
     <message>
         <source>it won this term before the run began</source>
         <translation>er hat diesen Term vor Beginn des Laufs gewonnen</translation>
+    </message>
+    <message>
+        <source>the candidate&apos;s log (last term %1, index %2) is less up-to-date than its own (last term %3, index %4), but the election restriction is off or changed</source>
+        <translation>das Log des Kandidaten (letzter Term %1, Index %2) ist weniger aktuell als das eigene (letzter Term %3, Index %4), aber die Wahlbeschränkung ist aus oder geändert</translation>
+    </message>
+    <message>
+        <source>the candidate&apos;s log (last term %1, index %2) is at least as up-to-date as its own (last term %3, index %4), but a changed line asks for something else</source>
+        <translation>das Log des Kandidaten (letzter Term %1, Index %2) ist mindestens so aktuell wie das eigene (letzter Term %3, Index %4), aber eine geänderte Zeile verlangt etwas anderes</translation>
     </message>
 </context>
 <context>
@@ -23600,6 +24281,189 @@ ab %2</translation>
         <source>Half of the voters, rounded down, are enough. Both sides of a partition can then elect a leader and commit.</source>
         <translation>Die abgerundete Hälfte der Voter genügt. Beide Seiten einer Partition können dann einen Leader wählen und committen.</translation>
     </message>
+    <message>
+        <source>Vote by length</source>
+        <translation>Stimme nach Länge</translation>
+    </message>
+    <message>
+        <source>A node votes for a log that is at least as long as its own. Terms do not count.</source>
+        <translation>Ein Knoten stimmt für ein Log, das mindestens so lang ist wie sein eigenes. Terms zählen nicht.</translation>
+    </message>
+    <message>
+        <source>Vote by last term</source>
+        <translation>Stimme nach letztem Term</translation>
+    </message>
+    <message>
+        <source>Vote by length or last term</source>
+        <translation>Stimme nach Länge oder letztem Term</translation>
+    </message>
+    <message>
+        <source>A node votes for a log that is at least as long, or whose last term is at least as high.</source>
+        <translation>Ein Knoten stimmt für ein Log, das mindestens so lang ist oder dessen letzter Term mindestens so hoch ist.</translation>
+    </message>
+    <message>
+        <source>Vote only for a better log</source>
+        <translation>Stimme nur für ein besseres Log</translation>
+    </message>
+    <message>
+        <source>A node votes only for a log that is more up-to-date than its own.</source>
+        <translation>Ein Knoten stimmt nur für ein Log, das aktueller ist als sein eigenes.</translation>
+    </message>
+    <message>
+        <source>Commit old entries on all nodes</source>
+        <translation>Alte Einträge auf allen Knoten committen</translation>
+    </message>
+    <message>
+        <source>A leader also commits an entry from an earlier term once all nodes store it.</source>
+        <translation>Ein Leader committet auch einen Eintrag aus einem früheren Term, sobald alle Knoten ihn speichern.</translation>
+    </message>
+    <message>
+        <source>AppendEntries clears the vote</source>
+        <translation>AppendEntries löscht die Stimme</translation>
+    </message>
+    <message>
+        <source>A node clears votedFor when it gets an AppendEntries from the current leader.</source>
+        <translation>Ein Knoten löscht votedFor, wenn er ein AppendEntries vom aktuellen Leader bekommt.</translation>
+    </message>
+    <message>
+        <source>matchIndex is the leader&apos;s last index</source>
+        <translation>matchIndex ist der letzte Index des Leaders</translation>
+    </message>
+    <message>
+        <source>After a success, the leader sets matchIndex to the end of its own log.</source>
+        <translation>Nach einem Erfolg setzt der Leader matchIndex auf das Ende seines eigenen Logs.</translation>
+    </message>
+    <message>
+        <source>A node may vote for several candidates in one term.</source>
+        <translation>Ein Knoten darf in einem Term für mehrere Kandidaten stimmen.</translation>
+    </message>
+    <message>
+        <source>A node votes without looking at the candidate&apos;s log.</source>
+        <translation>Ein Knoten stimmt ab, ohne das Log des Kandidaten anzusehen.</translation>
+    </message>
+    <message>
+        <source>Half of the voters, rounded down, are enough to win and to commit.</source>
+        <translation>Die Hälfte der Wähler, abgerundet, genügt zum Sieg und zum Commit.</translation>
+    </message>
+    <message>
+        <source>A candidate counts every vote that arrives, even a second copy.</source>
+        <translation>Ein Kandidat zählt jede Stimme, die ankommt, auch eine zweite Kopie.</translation>
+    </message>
+    <message>
+        <source>A node replies before its term and vote are on its disk.</source>
+        <translation>Ein Knoten antwortet, bevor Term und Stimme auf seiner Festplatte sind.</translation>
+    </message>
+    <message>
+        <source>A follower acknowledges entries before they are on its disk.</source>
+        <translation>Ein Follower bestätigt Einträge, bevor sie auf seiner Festplatte sind.</translation>
+    </message>
+    <message>
+        <source>A leader counts its own copy before that is on its disk.</source>
+        <translation>Ein Leader zählt seine eigene Kopie, bevor sie auf seiner Festplatte ist.</translation>
+    </message>
+    <message>
+        <source>A follower accepts entries without checking the term of the entry before them.</source>
+        <translation>Ein Follower nimmt Einträge an, ohne den Term des Eintrags davor zu prüfen.</translation>
+    </message>
+    <message>
+        <source>A follower deletes all entries after prevLogIndex, even those that do not conflict.</source>
+        <translation>Ein Follower löscht alle Einträge nach prevLogIndex, auch solche ohne Konflikt.</translation>
+    </message>
+    <message>
+        <source>A follower commits up to leaderCommit, even past the entries that the request covers.</source>
+        <translation>Ein Follower committet bis leaderCommit, auch über die Einträge der Anfrage hinaus.</translation>
+    </message>
+    <message>
+        <source>A follower acknowledges its whole log, not only the entries of the request.</source>
+        <translation>Ein Follower bestätigt sein ganzes Log, nicht nur die Einträge der Anfrage.</translation>
+    </message>
+    <message>
+        <source>A leader commits any entry that a majority stores, even one from an earlier term.</source>
+        <translation>Ein Leader committet jeden Eintrag, den eine Mehrheit speichert, auch einen aus einem früheren Term.</translation>
+    </message>
+    <message>
+        <source>A node takes a reply from an earlier term as if it were from the current one.</source>
+        <translation>Ein Knoten behandelt eine Antwort aus einem früheren Term wie eine aus dem aktuellen.</translation>
+    </message>
+    <message>
+        <source>Votes to win: %1</source>
+        <translation>Stimmen zum Sieg: %1</translation>
+    </message>
+    <message>
+        <source>Copies to commit: %1</source>
+        <translation>Kopien zum Commit: %1</translation>
+    </message>
+    <message>
+        <source>A candidate wins with the votes of a majority.</source>
+        <translation>Ein Kandidat gewinnt mit den Stimmen einer Mehrheit.</translation>
+    </message>
+    <message>
+        <source>A leader commits an entry of its term once a majority stores it.</source>
+        <translation>Ein Leader committet einen Eintrag seines Terms, sobald eine Mehrheit ihn speichert.</translation>
+    </message>
+    <message>
+        <source>A node keeps its vote until its term changes.</source>
+        <translation>Ein Knoten behält seine Stimme, bis sich sein Term ändert.</translation>
+    </message>
+    <message>
+        <source>After a success, the leader sets matchIndex to the last entry of that request.</source>
+        <translation>Nach einem Erfolg setzt der Leader matchIndex auf den letzten Eintrag dieser Anfrage.</translation>
+    </message>
+    <message numerus="yes">
+        <source>A candidate wins with %n votes, including its own.</source>
+        <translation>
+            <numerusform>Ein Kandidat gewinnt mit %n Stimme, seiner eigenen.</numerusform>
+            <numerusform>Ein Kandidat gewinnt mit %n Stimmen, die eigene eingerechnet.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>A leader commits an entry of its term once it has %n copies, including its own.</source>
+        <translation>
+            <numerusform>Ein Leader committet einen Eintrag seines Terms, sobald es %n Kopie gibt. Die eigene zählt.</numerusform>
+            <numerusform>Ein Leader committet einen Eintrag seines Terms, sobald es %n Kopien gibt, die eigene eingerechnet.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The rule “%1” is off.</source>
+        <translation>Die Regel „%1“ ist aus.</translation>
+    </message>
+    <message>
+        <source>change a line to “%1”</source>
+        <comment>you …</comment>
+        <translation>ändern eine Zeile in „%1“</translation>
+    </message>
+    <message>
+        <source>take back the change “%1”</source>
+        <comment>you …</comment>
+        <translation>nehmen die Änderung „%1“ zurück</translation>
+    </message>
+    <message>
+        <source>change a line to “%1” for %2</source>
+        <comment>you …</comment>
+        <translation>ändern für %2 eine Zeile in „%1“</translation>
+    </message>
+    <message>
+        <source>take back the change “%1” for %2</source>
+        <comment>you …</comment>
+        <translation>nehmen für %2 die Änderung „%1“ zurück</translation>
+    </message>
+    <message>
+        <source>Rules off: %1, and %2 more</source>
+        <translation>Regeln aus: %1 und %2 weitere</translation>
+    </message>
+    <message>
+        <source>Rules off: %1</source>
+        <translation>Regeln aus: %1</translation>
+    </message>
+    <message>
+        <source>Changed: %1</source>
+        <comment>lines of Raft</comment>
+        <translation>Geändert: %1</translation>
+    </message>
+    <message>
+        <source>A node votes for a log whose last term is at least that of its own log. Length does not count.</source>
+        <translation>Ein Knoten stimmt für ein Log, dessen letzter Term mindestens so hoch ist wie der seines eigenen Logs. Die Länge zählt nicht.</translation>
+    </message>
 </context>
 <context>
     <name>ui::rulesets</name>
@@ -23735,6 +24599,33 @@ ab %2</translation>
     <message>
         <source>Close and keep the cluster</source>
         <translation>Schließen und Cluster behalten</translation>
+    </message>
+</context>
+<context>
+    <name>ui::scenarios::MovePad</name>
+    <message>
+        <source>1. Node</source>
+        <translation>1. Knoten</translation>
+    </message>
+    <message>
+        <source>2. What happens</source>
+        <translation>2. Was passiert</translation>
+    </message>
+    <message>
+        <source>3. Who hears of it</source>
+        <translation>3. Wer davon hört</translation>
+    </message>
+    <message>
+        <source>%1 hears of it</source>
+        <translation>%1 hört davon</translation>
+    </message>
+    <message>
+        <source>Play the move</source>
+        <translation>Zug spielen</translation>
+    </message>
+    <message>
+        <source>Late message</source>
+        <translation>Späte Nachricht</translation>
     </message>
 </context>
 <context>
@@ -27226,6 +28117,14 @@ ab %2</translation>
     <message>
         <source>The latest commits took a median of %1, against %2 before %3.</source>
         <translation>Die letzten Commits dauerten im Median %1, gegenüber %2 vor %3.</translation>
+    </message>
+    <message>
+        <source>A line of Raft is changed, so Why tells only what has happened. “Can this go wrong?” looks ahead.</source>
+        <translation>Eine Zeile von Raft ist geändert, deshalb sagt „Warum“ nur, was geschehen ist. „Kann das schiefgehen?“ schaut voraus.</translation>
+    </message>
+    <message>
+        <source>Entries are not judged, because a line of Raft is or was changed.</source>
+        <translation>Einträge werden nicht beurteilt, weil eine Zeile von Raft geändert ist oder war.</translation>
     </message>
 </context>
 </TS>

@@ -202,6 +202,30 @@
     </message>
 </context>
 <context>
+    <name>raft::harm</name>
+    <message numerus="yes">
+        <source>Harm is %n moves away. Try this: %1</source>
+        <translation>
+            <numerusform>Harm is %n move away. Try this: %1</numerusform>
+            <numerusform>Harm is %n moves away. Try this: %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The run has %n nodes, and needs pipelining.</source>
+        <translation>
+            <numerusform>The run has %n node, and needs pipelining.</numerusform>
+            <numerusform>The run has %n nodes, and needs pipelining.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The run has %n nodes.</source>
+        <translation>
+            <numerusform>The run has %n node.</numerusform>
+            <numerusform>The run has %n nodes.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::ChartsView</name>
     <message numerus="yes">
         <source>the last %n second(s)</source>
@@ -225,6 +249,16 @@
         <translation>
             <numerusform>%n vote, needs %1</numerusform>
             <numerusform>%n votes, needs %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::HarmDialog</name>
+    <message numerus="yes">
+        <source>%n nodes</source>
+        <translation>
+            <numerusform>%n node</numerusform>
+            <numerusform>%n nodes</numerusform>
         </translation>
     </message>
 </context>
@@ -447,6 +481,23 @@
         <translation>
             <numerusform>%n node</numerusform>
             <numerusform>%n nodes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::rules</name>
+    <message numerus="yes">
+        <source>A candidate wins with %n votes, including its own.</source>
+        <translation>
+            <numerusform>A candidate wins with %n vote, its own.</numerusform>
+            <numerusform>A candidate wins with %n votes, including its own.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>A leader commits an entry of its term once it has %n copies, including its own.</source>
+        <translation>
+            <numerusform>A leader commits an entry of its term once it has %n copy. Its own counts.</numerusform>
+            <numerusform>A leader commits an entry of its term once it has %n copies, including its own.</numerusform>
         </translation>
     </message>
 </context>

@@ -307,6 +307,30 @@
         <source>That packet has already left its link, so it can only be dropped.</source>
         <translation>该数据包已离开链路，只能将其丢弃。</translation>
     </message>
+    <message>
+        <source>%1 is not a leader.</source>
+        <translation>%1 不是领导者。</translation>
+    </message>
+    <message>
+        <source>%1 is a leader, so it does not stand for election.</source>
+        <translation>%1 是领导者，所以不会参选。</translation>
+    </message>
+    <message>
+        <source>The disk of %1 is already stalled.</source>
+        <translation>%1 的磁盘已经卡住。</translation>
+    </message>
+    <message>
+        <source>Packet %1 is not a recent message to %2.</source>
+        <translation>数据包 %1 不是最近发给 %2 的消息。</translation>
+    </message>
+    <message>
+        <source>A move must wait until all nodes are up and no packet is in flight.</source>
+        <translation>要等所有节点都在运行、没有数据包在途时，才能走下一步。</translation>
+    </message>
+    <message>
+        <source>Only Raftarium&apos;s own nodes can make a move.</source>
+        <translation>只有 Raftarium 自己的节点才能走步。</translation>
+    </message>
 </context>
 <context>
     <name>RaftNode</name>
@@ -1449,6 +1473,10 @@
         <source>Stops all election timers, so that you choose which node starts an election, and when.</source>
         <translation>停止所有选举定时器，由你决定哪个节点在何时发起选举。</translation>
     </message>
+    <message>
+        <source>Make a move</source>
+        <translation>走一步</translation>
+    </message>
 </context>
 <context>
     <name>app::BackgroundWork</name>
@@ -1642,6 +1670,21 @@
     <message>
         <source>Reading %1…</source>
         <translation>正在读取 %1…</translation>
+    </message>
+</context>
+<context>
+    <name>app::ChallengePlayer</name>
+    <message>
+        <source>Now break it</source>
+        <translation>开始破坏</translation>
+    </message>
+    <message>
+        <source>Hint</source>
+        <translation>提示</translation>
+    </message>
+    <message>
+        <source>Looking for a way…</source>
+        <translation>正在寻找办法…</translation>
     </message>
 </context>
 <context>
@@ -1934,10 +1977,6 @@
         <translation>%1 · %2</translation>
     </message>
     <message>
-        <source>Moves: %1</source>
-        <translation>步数：%1</translation>
-    </message>
-    <message>
         <source>Moves left: %1 of %2</source>
         <translation>剩余步数：%1 / %2</translation>
     </message>
@@ -2000,6 +2039,11 @@
     <message>
         <source>Space runs and pauses the cluster. The toolbar has the commands that you may use.</source>
         <translation>按空格键运行或暂停集群。可用的命令在工具栏中。</translation>
+    </message>
+    <message>
+        <source>Solved. %1</source>
+        <comment>what harm was done</comment>
+        <translation>已解决。%1</translation>
     </message>
 </context>
 <context>
@@ -2205,10 +2249,6 @@
         <translation>取消</translation>
     </message>
     <message>
-        <source>Rules off: %1</source>
-        <translation>已关闭规则：%1</translation>
-    </message>
-    <message>
         <source>Wait until it is done, or cancel it.</source>
         <translation>请等待其完成，或取消它。</translation>
     </message>
@@ -2341,6 +2381,29 @@
     <message>
         <source>Replaying the run up to the playhead…</source>
         <translation>正在重放至播放位置…</translation>
+    </message>
+</context>
+<context>
+    <name>app::HarmCheck</name>
+    <message>
+        <source>There is no run yet.</source>
+        <translation>还没有运行。</translation>
+    </message>
+    <message>
+        <source>Another program&apos;s rules are unknown.</source>
+        <translation>其他程序的规则是未知的。</translation>
+    </message>
+    <message>
+        <source>Not searched</source>
+        <translation>未搜索</translation>
+    </message>
+    <message>
+        <source>Show me</source>
+        <translation>演示给我看</translation>
+    </message>
+    <message>
+        <source>Open the lesson</source>
+        <translation>打开课程</translation>
     </message>
 </context>
 <context>
@@ -3105,6 +3168,11 @@
     <message>
         <source>election %1 to %2 · heartbeat %3</source>
         <translation>选举 %1 至 %2 · 心跳 %3</translation>
+    </message>
+    <message>
+        <source>Changed Raft · %1</source>
+        <comment>kind of cluster</comment>
+        <translation>修改过的 Raft · %1</translation>
     </message>
 </context>
 <context>
@@ -5553,6 +5621,14 @@ The file may have been moved or changed since the import.</source>
         <source>Stops before a node decides something, and lets you predict the decision.</source>
         <translation>在节点做出决定之前暂停，让你预测它的决定。</translation>
     </message>
+    <message>
+        <source>Can this go wrong?</source>
+        <translation>这会出错吗？</translation>
+    </message>
+    <message>
+        <source>Searches for the shortest run in which the rules that are off, or the changed lines, do harm.</source>
+        <translation>搜索已关闭的规则或已改动的行造成损害的最短运行。</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -6603,6 +6679,90 @@ The file may have been moved or changed since the import.</source>
         <source>Answer the question first, so that the checks do not give it away.</source>
         <translation>请先回答问题，以免检查过程透露答案。</translation>
     </message>
+    <message>
+        <source>Whose log gets a vote</source>
+        <translation>什么样的日志能得到选票</translation>
+    </message>
+    <message>
+        <source>Votes to win</source>
+        <translation>获胜所需票数</translation>
+    </message>
+    <message>
+        <source>Copies to commit</source>
+        <translation>提交所需副本数</translation>
+    </message>
+    <message>
+        <source>Which entries are committed by counting</source>
+        <translation>哪些条目靠计数提交</translation>
+    </message>
+    <message>
+        <source>When votedFor is cleared</source>
+        <translation>何时清除 votedFor</translation>
+    </message>
+    <message>
+        <source>matchIndex after a success</source>
+        <translation>成功之后的 matchIndex</translation>
+    </message>
+    <message>
+        <source>Can this go wrong?</source>
+        <translation>这会出错吗？</translation>
+    </message>
+    <message>
+        <source>Change a line</source>
+        <translation>改动一行</translation>
+    </message>
+    <message>
+        <source>As written</source>
+        <translation>保持原样</translation>
+    </message>
+    <message>
+        <source>Searching</source>
+        <translation>正在搜索</translation>
+    </message>
+    <message>
+        <source>The search uses the rule set Basic, with these changes.</source>
+        <translation>搜索使用“基础”规则集，并加上这些改动。</translation>
+    </message>
+    <message>
+        <source>No line is changed. To change one, choose More › Change a line.</source>
+        <translation>还没有改动任何一行。要改动，请选择“更多 › 改动一行”。</translation>
+    </message>
+    <message>
+        <source>Open the lesson</source>
+        <translation>打开课程</translation>
+    </message>
+    <message>
+        <source>Prediction</source>
+        <translation>预测</translation>
+    </message>
+    <message>
+        <source>Now break it</source>
+        <translation>开始破坏</translation>
+    </message>
+    <message>
+        <source>Hint</source>
+        <translation>提示</translation>
+    </message>
+    <message>
+        <source>Play the move</source>
+        <translation>走这一步</translation>
+    </message>
+    <message>
+        <source>Looking for a way…</source>
+        <translation>正在寻找办法…</translation>
+    </message>
+    <message>
+        <source>What happens</source>
+        <translation>发生什么</translation>
+    </message>
+    <message>
+        <source>Who hears of it</source>
+        <translation>谁能收到</translation>
+    </message>
+    <message>
+        <source>Late message</source>
+        <translation>迟到的消息</translation>
+    </message>
 </context>
 <context>
     <name>app::scenarios</name>
@@ -7512,6 +7672,10 @@ A folder stands for the logs in it, and - is standard input. The exit code is 3 
     <message>
         <source>Rule set: Optimized (without %1)</source>
         <translation>规则集：优化（不含 %1）</translation>
+    </message>
+    <message>
+        <source>    %1 (a changed line): %2</source>
+        <translation>    %1（已改动的行）：%2</translation>
     </message>
 </context>
 <context>
@@ -9231,6 +9395,49 @@ Exit code: 0 = answered, 1 = --scenario has no run to write, 2 = invalid argumen
         <source>(term %1 assumed)</source>
         <translation>（假定任期为 %1）</translation>
     </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a verdict, its summary</comment>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>no scenario was written, because there is no run to show</source>
+        <translation>没有可演示的运行，因此未写入场景</translation>
+    </message>
+    <message>
+        <source>A changed line, for --change. %1</source>
+        <translation>一处改动，用于 --change。%1</translation>
+    </message>
+    <message>
+        <source>the cluster in %1 was saved with the changed line %2, and keeps it; use --rule %2=off@0s to take it back</source>
+        <translation>%1 中的集群保存时带有改动 %2，并会保留它；可用 --rule %2=off@0s 撤销</translation>
+    </message>
+    <message>
+        <source>“%1” is a changed line, not a rule; use --change</source>
+        <translation>“%1”是一处改动，不是规则；请使用 --change</translation>
+    </message>
+    <message>
+        <source>Change a line of Raft, and find the shortest run to harm.</source>
+        <translation>改动 Raft 的一行，并找出造成损害的最短运行。</translation>
+    </message>
+    <message>
+        <source>Starts from the rule set Basic, and searches for two leaders in a term, a lost committed entry, or two commands at one index. If there is none, it looks for a healthy majority that commits nothing.
+Exit code: 0 = answered, 1 = --scenario has no run to write, 2 = invalid arguments, 3 = the file cannot be written.</source>
+        <translation>从“基础”规则集出发，搜索同一任期的两个领导者、丢失的已提交条目或同一索引上的两条命令。如果都没有，再寻找无法提交任何条目的健康多数派。
+退出码：0 = 已回答，1 = --scenario 没有可写入的运行，2 = 参数无效，3 = 无法写入文件。</translation>
+    </message>
+    <message>
+        <source>The number of nodes, 1 to 7. By default, the search tries 3 to 5.</source>
+        <translation>节点数，1 到 7。默认尝试 3 到 5 个。</translation>
+    </message>
+    <message>
+        <source>Write the run to this file, as a lesson.</source>
+        <translation>把运行作为课程写入此文件。</translation>
+    </message>
+    <message>
+        <source>Change a line of Raft, as in voteByIndex or votes=2; see “help rules”. Can be repeated.</source>
+        <translation>改动 Raft 的一行，例如 voteByIndex 或 votes=2；参见“help rules”。可重复使用。</translation>
+    </message>
 </context>
 <context>
     <name>cli::scenario</name>
@@ -9894,6 +10101,22 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>there is no rule “%1”. Did you mean “%2”? raftarium-cli help rules lists them.</source>
         <translation>没有名为“%1”的规则。是指“%2”吗？raftarium-cli help rules 可列出所有规则。</translation>
+    </message>
+    <message>
+        <source>“%1” needs a number from 1 to %2, as in %1=2</source>
+        <translation>“%1”需要一个 1 到 %2 的数字，例如 %1=2</translation>
+    </message>
+    <message>
+        <source>there is no change “%1”; the changes are %2</source>
+        <translation>没有名为“%1”的改动；可用的改动有 %2</translation>
+    </message>
+    <message>
+        <source>“%1” is a rule, not a changed line; use --off</source>
+        <translation>“%1”是规则，不是改动；请使用 --off</translation>
+    </message>
+    <message>
+        <source>“%1” and “%2” change the same line; choose one</source>
+        <translation>“%1”和“%2”改动的是同一行；请只选一个</translation>
     </message>
 </context>
 <context>
@@ -11658,6 +11881,355 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>should have a number up to %1 for each node</source>
         <translation>应为每个节点给出一个不超过 %1 的数</translation>
+    </message>
+</context>
+<context>
+    <name>raft::harm</name>
+    <message>
+        <source>a challenge has at most %1 nodes, and a budget of 1 to %2 moves</source>
+        <translation>挑战最多有 %1 个节点，步数上限为 1 到 %2</translation>
+    </message>
+    <message>
+        <source>a challenge cannot have PreVote, CheckQuorum or leader stickiness</source>
+        <translation>挑战不能启用 PreVote、CheckQuorum 或领导者粘性</translation>
+    </message>
+    <message>
+        <source>a challenge begins with empty disks, and only moves may prepare it</source>
+        <translation>挑战从空磁盘开始，且只能用走步来准备</translation>
+    </message>
+    <message>
+        <source>a challenge has no “hints”, because the search gives them</source>
+        <translation>挑战没有“hints”，因为提示由搜索给出</translation>
+    </message>
+    <message>
+        <source>a challenge needs the timers and delays that docs/break-it.md lists</source>
+        <translation>挑战需要使用 docs/break-it.md 列出的定时器和延迟</translation>
+    </message>
+    <message>
+        <source>You are the network. Choose a node, what happens to it, and who hears of it.</source>
+        <translation>你就是网络。选一个节点，决定它发生什么、谁能收到消息。</translation>
+    </message>
+    <message>
+        <source>Move %1: %2</source>
+        <translation>第 %1 步：%2</translation>
+    </message>
+    <message>
+        <source>A rule is violated, but no harm is done yet.</source>
+        <translation>有规则被违反了，但还没有造成损害。</translation>
+    </message>
+    <message>
+        <source>Moves: %1</source>
+        <translation>步数：%1</translation>
+    </message>
+    <message>
+        <source>Moves: %1 · Par: %2</source>
+        <translation>步数：%1 · 标准：%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>Harm is %n moves away. Try this: %1</source>
+        <translation>
+            <numerusform>距离造成损害还有 %n 步。试试这样：%1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the search takes at most %1 nodes</source>
+        <translation>搜索最多支持 %1 个节点</translation>
+    </message>
+    <message>
+        <source>a quorum of %1 needs at least as many nodes</source>
+        <translation>法定人数为 %1 时，至少需要同样多的节点</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have both won term %3.</source>
+        <translation>%1 和 %2 都赢得了任期 %3。</translation>
+    </message>
+    <message>
+        <source>%1 leads term %2 without the entry that was committed at index %3.</source>
+        <translation>%1 成了任期 %2 的领导者，却没有索引 %3 上已提交的条目。</translation>
+    </message>
+    <message>
+        <source>%1 has deleted the entry that was committed at index %2.</source>
+        <translation>%1 删除了索引 %2 上已提交的条目。</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>two sentences</comment>
+        <translation>%1%2</translation>
+    </message>
+    <message>
+        <source>A leader does not stand for election.</source>
+        <translation>领导者不会参选。</translation>
+    </message>
+    <message>
+        <source>Its disk is already stalled.</source>
+        <translation>它的磁盘已经卡住。</translation>
+    </message>
+    <message>
+        <source>Only a leader does this.</source>
+        <translation>只有领导者才会这样做。</translation>
+    </message>
+    <message>
+        <source>Election</source>
+        <comment>a move</comment>
+        <translation>选举</translation>
+    </message>
+    <message>
+        <source>Write</source>
+        <comment>a move</comment>
+        <translation>写入</translation>
+    </message>
+    <message>
+        <source>Heartbeat</source>
+        <comment>a move</comment>
+        <translation>心跳</translation>
+    </message>
+    <message>
+        <source>Disk stalls</source>
+        <comment>a move</comment>
+        <translation>磁盘卡住</translation>
+    </message>
+    <message>
+        <source>Crash</source>
+        <comment>a move</comment>
+        <translation>崩溃</translation>
+    </message>
+    <message>
+        <source>%1 stands for election and reaches no other node.</source>
+        <translation>%1 发起选举，但联系不到其他节点。</translation>
+    </message>
+    <message>
+        <source>%1 stands for election and reaches %2.</source>
+        <translation>%1 发起选举，并联系到 %2。</translation>
+    </message>
+    <message>
+        <source>%1 takes a write and reaches no other node.</source>
+        <translation>%1 接受一次写入，但联系不到其他节点。</translation>
+    </message>
+    <message>
+        <source>%1 takes a write and reaches %2.</source>
+        <translation>%1 接受一次写入，并联系到 %2。</translation>
+    </message>
+    <message>
+        <source>%1 sends a heartbeat and reaches no other node.</source>
+        <translation>%1 发送心跳，但联系不到其他节点。</translation>
+    </message>
+    <message>
+        <source>%1 sends a heartbeat and reaches %2.</source>
+        <translation>%1 发送心跳，并联系到 %2。</translation>
+    </message>
+    <message>
+        <source>%1 crashes and restarts.</source>
+        <translation>%1 崩溃并重启。</translation>
+    </message>
+    <message>
+        <source>The disk of %1 stalls.</source>
+        <translation>%1 的磁盘卡住。</translation>
+    </message>
+    <message>
+        <source>%1 gets a late copy of %2.</source>
+        <comment>a node, a message</comment>
+        <translation>%1 收到一份迟到的副本：%2。</translation>
+    </message>
+    <message>
+        <source>What %1 writes from now on is lost if it crashes.</source>
+        <translation>%1 从现在起写入的内容会在崩溃时丢失。</translation>
+    </message>
+    <message>
+        <source>%1 is back in term %2, with what was on its disk.</source>
+        <translation>%1 带着磁盘上的内容回到了任期 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has won term %2 and committed entry %3.</source>
+        <translation>%1 赢得了任期 %2，并提交了条目 %3。</translation>
+    </message>
+    <message>
+        <source>%1 has won term %2.</source>
+        <translation>%1 赢得了任期 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has committed entry %2.</source>
+        <translation>%1 提交了条目 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has become a follower in term %2.</source>
+        <translation>%1 成了任期 %2 的跟随者。</translation>
+    </message>
+    <message>
+        <source>%1 has too few votes to win term %2.</source>
+        <translation>%1 的票数不足以赢得任期 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has not committed entry %2.</source>
+        <translation>%1 没有提交条目 %2。</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would have denied %2 its vote in move %3.</source>
+        <translation>按真正的规则，%1 在第 %3 步会拒绝给 %2 投票。</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would not lead after move %2.</source>
+        <translation>按真正的规则，%1 在第 %2 步之后不会是领导者。</translation>
+    </message>
+    <message>
+        <source>With the true rule, the log of %1 would be empty after move %2.</source>
+        <translation>按真正的规则，第 %2 步之后 %1 的日志会是空的。</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would have won in move %2.</source>
+        <translation>按真正的规则，%1 会在第 %2 步获胜。</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would not have committed entry %2 in move %3.</source>
+        <translation>按真正的规则，%1 不会在第 %3 步提交条目 %2。</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would have committed entry %2 in move %3.</source>
+        <translation>按真正的规则，%1 会在第 %3 步提交条目 %2。</translation>
+    </message>
+    <message>
+        <source>Unsafe</source>
+        <translation>不安全</translation>
+    </message>
+    <message>
+        <source>Stalls</source>
+        <translation>停滞</translation>
+    </message>
+    <message>
+        <source>%1 are a healthy majority, but commit nothing.</source>
+        <translation>%1 构成健康的多数派，却提交不了任何条目。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The run has %n nodes, and needs pipelining.</source>
+        <translation>
+            <numerusform>这段运行有 %n 个节点，并且需要流水线。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The run has %n nodes.</source>
+        <translation>
+            <numerusform>这段运行有 %n 个节点。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Degraded</source>
+        <translation>性能受损</translation>
+    </message>
+    <message>
+        <source>The moves of the search cannot show this, but the lesson about “%1” does.</source>
+        <translation>搜索所用的走步无法演示这一点，但关于“%1”的课程可以。</translation>
+    </message>
+    <message>
+        <source>No line of Figure 2 is changed, so the paper&apos;s argument holds (§5.4.3).</source>
+        <translation>图 2 没有任何一行被改动，所以论文的论证成立（§5.4.3）。</translation>
+    </message>
+    <message>
+        <source>An entry that every node stores is in the log of every later leader (§5.4.2).</source>
+        <translation>所有节点都存储的条目，必定在之后每个领导者的日志中（§5.4.2）。</translation>
+    </message>
+    <message>
+        <source>A vote that is denied does no more harm than a vote that is lost.</source>
+        <translation>被拒绝的选票不会比丢失的选票造成更多损害。</translation>
+    </message>
+    <message>
+        <source>With the true rule, the message of move %1 would not have been sent.</source>
+        <translation>按真正的规则，第 %1 步的那条消息根本不会发出。</translation>
+    </message>
+    <message>
+        <source>With the true rule, their next attempts would succeed.</source>
+        <translation>按真正的规则，它们接下来的尝试会成功。</translation>
+    </message>
+    <message>
+        <source>No harm found</source>
+        <translation>未发现损害</translation>
+    </message>
+    <message>
+        <source>The search found neither harm nor a stall. That alone is no proof.</source>
+        <translation>搜索既没有发现损害，也没有发现停滞。但这本身并不是证明。</translation>
+    </message>
+    <message>
+        <source>The search found no harm.</source>
+        <translation>搜索没有发现损害。</translation>
+    </message>
+    <message>
+        <source>The lesson about “%1” shows a cluster in which this does go wrong.</source>
+        <translation>关于“%1”的课程演示了一个确实会出错的集群。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s heartbeat of term %2, after index %3</source>
+        <translation>%1 在任期 %2 的心跳（索引 %3 之后）</translation>
+    </message>
+    <message>
+        <source>%1&apos;s AppendEntries of term %2, up to index %3</source>
+        <translation>%1 在任期 %2 的 AppendEntries（到索引 %3）</translation>
+    </message>
+    <message>
+        <source>%1&apos;s acknowledgment of term %2, up to index %3</source>
+        <translation>%1 在任期 %2 的确认（到索引 %3）</translation>
+    </message>
+    <message>
+        <source>%1&apos;s rejection of term %2, at index %3</source>
+        <translation>%1 在任期 %2 的拒绝（索引 %3）</translation>
+    </message>
+    <message>
+        <source>%1&apos;s RequestVote of term %2</source>
+        <translation>%1 在任期 %2 的 RequestVote</translation>
+    </message>
+    <message>
+        <source>%1&apos;s vote of term %2</source>
+        <translation>%1 在任期 %2 的选票</translation>
+    </message>
+    <message>
+        <source>%1&apos;s denial of term %2</source>
+        <translation>%1 在任期 %2 的反对票</translation>
+    </message>
+    <message>
+        <source>Can this go wrong? %1</source>
+        <comment>a verdict</comment>
+        <translation>这会出错吗？%1</translation>
+    </message>
+    <message>
+        <source>%1 has compared their logs, and denied its vote.</source>
+        <translation>%1 比较了双方的日志，拒绝投票。</translation>
+    </message>
+    <message>
+        <source>a challenge needs a solution that is within its par</source>
+        <translation>挑战的解法不能超过标准步数</translation>
+    </message>
+    <message>
+        <source>The search for a hint does not reach far enough. Ask again after some moves.</source>
+        <translation>提示的搜索深度不够。请走几步后再问。</translation>
+    </message>
+    <message>
+        <source>The search finds no short way to harm from here. Undo a move, or start over.</source>
+        <translation>搜索没有找到从这里造成损害的捷径。请撤销一步或重新开始。</translation>
+    </message>
+    <message>
+        <source>%1 has committed a different command at index %2.</source>
+        <translation>%1 在索引 %2 上提交了另一条命令。</translation>
+    </message>
+    <message>
+        <source>%1 has already voted in that term, but not in the next.</source>
+        <translation>%1 在该任期已经投过票，但下一个任期还没有。</translation>
+    </message>
+    <message>
+        <source>With the true rule, the terms in the log of %1 would be “%3” after move %2.</source>
+        <translation>按真正的规则，第 %2 步之后 %1 日志中的任期会是“%3”。</translation>
+    </message>
+    <message>
+        <source>It follows the shortest run of three nodes, so there may be a shorter one.</source>
+        <translation>它仿照三个节点时最短的运行，因此可能还有更短的。</translation>
+    </message>
+    <message>
+        <source>Nodes: %1. It tried the runs of up to %2 moves, or %3 with crashes, or %4 with late messages.</source>
+        <translation>节点数：%1。尝试了最多 %2 步的运行；含崩溃的最多 %3 步，含迟到消息的最多 %4 步。</translation>
+    </message>
+    <message>
+        <source>The quorums overlap: with %2 of %1 to win and %3 of %1 to commit, each election shares a node with every other election and with every commit. The paper&apos;s argument needs no more (§5.4.3).</source>
+        <translation>法定人数相互重叠：%1 个节点中 %2 个即可当选、%3 个即可提交，因此每次选举都与其他任何选举、任何提交有共同的节点。论文的论证只需要这一点（§5.4.3）。</translation>
+    </message>
+    <message>
+        <source>With three nodes, this is unsafe.</source>
+        <translation>在三个节点上，这是不安全的。</translation>
     </message>
 </context>
 <context>
@@ -13701,10 +14273,6 @@ forked from %2 at %3, ends at %4</source>
         <translation>丢失：被拒收</translation>
     </message>
     <message>
-        <source>Rules off: %1</source>
-        <translation>已关闭规则：%1</translation>
-    </message>
-    <message>
         <source>session</source>
         <translation>会话</translation>
     </message>
@@ -14001,10 +14569,6 @@ forked from %2 at %3, ends at %4</source>
         <translation>当前为手动选举。点击这个节点的环，让它发起选举。</translation>
     </message>
     <message>
-        <source>Rules off: %1, and %2 more</source>
-        <translation>已关闭规则：%1，另有 %2 条</translation>
-    </message>
-    <message>
         <source>snapshot</source>
         <translation>快照</translation>
     </message>
@@ -14135,6 +14699,10 @@ index %1 and term %2</source>
     <message>
         <source>(there is a leader)</source>
         <translation>（已有领导者）</translation>
+    </message>
+    <message>
+        <source>cannot commit</source>
+        <translation>无法提交</translation>
     </message>
 </context>
 <context>
@@ -14991,6 +15559,43 @@ index %1 and term %2</source>
     </message>
 </context>
 <context>
+    <name>ui::HarmDialog</name>
+    <message>
+        <source>Can this go wrong?</source>
+        <translation>这会出错吗？</translation>
+    </message>
+    <message>
+        <source>Searching</source>
+        <translation>正在搜索</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>3 to 5 nodes</source>
+        <translation>3 到 5 个节点</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes</source>
+        <translation>
+            <numerusform>%n 个节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No line is changed. To change one, click it in Raft on a page.</source>
+        <translation>还没有改动任何一行。要改动，请在“一页看懂 Raft”中点击那一行。</translation>
+    </message>
+    <message>
+        <source>The search uses the rule set Basic, with these changes.</source>
+        <translation>搜索使用“基础”规则集，并加上这些改动。</translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>正在搜索…</translation>
+    </message>
+</context>
+<context>
     <name>ui::Headline</name>
     <message>
         <source>No cluster yet.</source>
@@ -15759,6 +16364,10 @@ index %1 and term %2</source>
         <source>prevLogTerm at %1</source>
         <comment>an index</comment>
         <translation>%1 处的 prevLogTerm</translation>
+    </message>
+    <message>
+        <source>old term: needs all nodes</source>
+        <translation>旧任期：需要所有节点</translation>
     </message>
 </context>
 <context>
@@ -17192,10 +17801,6 @@ index %1 and term %2</source>
         <translation>条目 %4 属于当前任期，且已存储在 %1 上（副本 %2 个，需要 %3 个）</translation>
     </message>
     <message>
-        <source>entry %4 is stored on %1 (replicas: %2, needed: %3). It is from term %5, not the current term %6, but the rule “%7” is off</source>
-        <translation>条目 %4 已存储在 %1 上（副本 %2 个，需要 %3 个）。它属于任期 %5 而非当前任期 %6，但规则“%7”已关闭</translation>
-    </message>
-    <message>
         <source>you</source>
         <comment>a client in quotes: “replies to …”, “receives a request from …”</comment>
         <translation>你</translation>
@@ -17846,11 +18451,6 @@ index %1 and term %2</source>
         <translation>首次选举超时仅为 %1，以便运行尽快开始</translation>
     </message>
     <message>
-        <source>entry %1 is stored on %2. It is from term %3, not the current term %4, but the rule “%5” is off</source>
-        <comment>a majority of both</comment>
-        <translation>条目 %1 已存储在%2上。它属于任期 %3 而非当前任期 %4，但规则“%5”已关闭</translation>
-    </message>
-    <message>
         <source>entry %1 is stored on %2</source>
         <comment>a majority of both</comment>
         <translation>条目 %1 已存储在%2上</translation>
@@ -17982,6 +18582,35 @@ index %1 and term %2</source>
         <translation>
             <numerusform>%1 · 任期 %2 · 索引 %3（任期 %4）之后的 %n 个条目 · 领导者的提交索引 %5</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>crash and restart %1</source>
+        <comment>you …</comment>
+        <translation>让 %1 崩溃并重启</translation>
+    </message>
+    <message>
+        <source>let %1 stand for election and reach %2</source>
+        <comment>you …</comment>
+        <translation>让 %1 发起选举并联系到 %2</translation>
+    </message>
+    <message>
+        <source>let %1 take a write and reach %2</source>
+        <comment>you …</comment>
+        <translation>让 %1 接受一次写入并联系到 %2</translation>
+    </message>
+    <message>
+        <source>let %1 send a heartbeat and reach %2</source>
+        <comment>you …</comment>
+        <translation>让 %1 发送心跳并联系到 %2</translation>
+    </message>
+    <message>
+        <source>entry %1 is stored on %2. It is from term %3, not the current term %4, but the rule “%5” is off or changed</source>
+        <comment>a majority of both</comment>
+        <translation>条目 %1 已存储在%2上。它属于任期 %3 而非当前任期 %4，但规则“%5”已关闭或已改动</translation>
+    </message>
+    <message>
+        <source>entry %4 is stored on %1 (replicas: %2, needed: %3). It is from term %5, not the current term %6, but the rule “%7” is off or changed</source>
+        <translation>条目 %4 已存储在 %1 上（副本 %2 个，需要 %3 个）。它属于任期 %5 而非当前任期 %6，但规则“%7”已关闭或已改动</translation>
     </message>
 </context>
 <context>
@@ -18534,10 +19163,6 @@ index %1 and term %2</source>
         <translation>请启动集群或打开运行记录。节点用到某条规则时，它会在此亮起。</translation>
     </message>
     <message>
-        <source>The rules of the paper&apos;s Figure 2, plus extensions. A rule lights up in the term&apos;s color when a node uses it. Click a rule to see its latest uses.</source>
-        <translation>论文图 2 中的规则及其扩展。节点用到某条规则时，它会以任期的颜色亮起。点击规则可查看最近的使用情况。</translation>
-    </message>
-    <message>
         <source>Turned off: %1</source>
         <comment>a rule of the rule book</comment>
         <translation>已关闭：%1</translation>
@@ -18567,6 +19192,33 @@ index %1 and term %2</source>
     <message>
         <source>Answer the question first, so that the checks do not give it away.</source>
         <translation>请先回答问题，以免检查过程透露答案。</translation>
+    </message>
+    <message>
+        <source>As written</source>
+        <translation>保持原样</translation>
+    </message>
+    <message>
+        <source>Can this go wrong?</source>
+        <translation>这会出错吗？</translation>
+    </message>
+    <message>
+        <source>The rules of the paper&apos;s Figure 2, plus extensions. A rule lights up in the term&apos;s color when a node uses it. Click a rule to change it or to see its latest uses.</source>
+        <translation>论文图 2 中的规则及其扩展。节点用到某条规则时，它会以任期的颜色亮起。点击规则可改动它，或查看最近的使用情况。</translation>
+    </message>
+    <message>
+        <source>Changed: %1</source>
+        <comment>a sentence</comment>
+        <translation>已改动：%1</translation>
+    </message>
+    <message>
+        <source>%1 (chosen)</source>
+        <comment>an alternative to a line</comment>
+        <translation>%1（已选）</translation>
+    </message>
+    <message>
+        <source>%1 · can be changed</source>
+        <comment>section of the paper</comment>
+        <translation>%1 · 可修改</translation>
     </message>
 </context>
 <context>
@@ -21120,6 +21772,23 @@ since %2</source>
         <source>even the first uncommitted entry, %1, is known to be only on %2, which is no majority</source>
         <translation>即使是第一个未提交的条目 %1，已知也只存储在 %2 上，未达到多数派</translation>
     </message>
+    <message>
+        <source>%1 (changed line: %2)</source>
+        <comment>a check, a sentence</comment>
+        <translation>%1（已改动的行：%2）</translation>
+    </message>
+    <message>
+        <source>clear votedFor</source>
+        <translation>清除 votedFor</translation>
+    </message>
+    <message>
+        <source>entry %1 is known to be on %2, which is not enough</source>
+        <translation>已知条目 %1 存储在 %2 上，这还不够</translation>
+    </message>
+    <message>
+        <source>entry %1 is stored on %2, which is enough</source>
+        <translation>条目 %1 已存储在 %2 上，这已足够</translation>
+    </message>
 </context>
 <context>
     <name>ui::exports</name>
@@ -21455,6 +22124,10 @@ since %2</source>
     <message>
         <source>The transcript cannot be written: %1</source>
         <translation>无法写入文字记录：%1</translation>
+    </message>
+    <message>
+        <source>changed lines: %1</source>
+        <translation>已改动的行：%1</translation>
     </message>
 </context>
 <context>
@@ -22741,10 +23414,6 @@ since %2</source>
         <translation>候选者投票给自己</translation>
     </message>
     <message>
-        <source>the candidate&apos;s log (last term %1, index %2) is less up-to-date than its own (last term %3, index %4), but the election restriction is off</source>
-        <translation>候选者的日志（最后任期 %1，索引 %2）不如自己的（最后任期 %3，索引 %4）新，但选举限制已关闭</translation>
-    </message>
-    <message>
         <source>the candidate&apos;s log (last term %1, index %2) is at least as up-to-date as its own (last term %3, index %4)</source>
         <translation>候选者的日志（最后任期 %1，索引 %2）至少和自己的（最后任期 %3，索引 %4）一样新</translation>
     </message>
@@ -23099,6 +23768,14 @@ since %2</source>
     <message>
         <source>it won this term before the run began</source>
         <translation>它在运行开始之前就赢得了这个任期</translation>
+    </message>
+    <message>
+        <source>the candidate&apos;s log (last term %1, index %2) is less up-to-date than its own (last term %3, index %4), but the election restriction is off or changed</source>
+        <translation>候选者的日志（最后任期 %1，索引 %2）不如自己的（最后任期 %3，索引 %4）新，但选举限制已关闭或已改动</translation>
+    </message>
+    <message>
+        <source>the candidate&apos;s log (last term %1, index %2) is at least as up-to-date as its own (last term %3, index %4), but a changed line asks for something else</source>
+        <translation>候选者的日志（最后任期 %1，索引 %2）至少和自己的（最后任期 %3，索引 %4）一样新，但已改动的行另有要求</translation>
     </message>
 </context>
 <context>
@@ -23547,6 +24224,187 @@ since %2</source>
         <source>Half of the voters, rounded down, are enough. Both sides of a partition can then elect a leader and commit.</source>
         <translation>半数投票成员（向下取整）即已足够，分区的两侧因此可能各自选出领导者并提交。</translation>
     </message>
+    <message>
+        <source>Vote by length</source>
+        <translation>按长度投票</translation>
+    </message>
+    <message>
+        <source>A node votes for a log that is at least as long as its own. Terms do not count.</source>
+        <translation>只要日志不比自己的短，节点就投票。不看任期。</translation>
+    </message>
+    <message>
+        <source>Vote by last term</source>
+        <translation>按最后任期投票</translation>
+    </message>
+    <message>
+        <source>Vote by length or last term</source>
+        <translation>按长度或最后任期投票</translation>
+    </message>
+    <message>
+        <source>A node votes for a log that is at least as long, or whose last term is at least as high.</source>
+        <translation>只要日志不更短，或最后任期不更低，节点就投票。</translation>
+    </message>
+    <message>
+        <source>Vote only for a better log</source>
+        <translation>只投给更新的日志</translation>
+    </message>
+    <message>
+        <source>A node votes only for a log that is more up-to-date than its own.</source>
+        <translation>节点只投票给比自己更新的日志。</translation>
+    </message>
+    <message>
+        <source>Commit old entries on all nodes</source>
+        <translation>提交存于所有节点的旧条目</translation>
+    </message>
+    <message>
+        <source>A leader also commits an entry from an earlier term once all nodes store it.</source>
+        <translation>较早任期的条目一旦存于所有节点，领导者也会提交它。</translation>
+    </message>
+    <message>
+        <source>AppendEntries clears the vote</source>
+        <translation>AppendEntries 清除选票</translation>
+    </message>
+    <message>
+        <source>A node clears votedFor when it gets an AppendEntries from the current leader.</source>
+        <translation>节点收到当前领导者的 AppendEntries 时就清除 votedFor。</translation>
+    </message>
+    <message>
+        <source>matchIndex is the leader&apos;s last index</source>
+        <translation>matchIndex 取领导者的最后索引</translation>
+    </message>
+    <message>
+        <source>After a success, the leader sets matchIndex to the end of its own log.</source>
+        <translation>收到成功回复后，领导者把 matchIndex 设为自己日志的末尾。</translation>
+    </message>
+    <message>
+        <source>A node may vote for several candidates in one term.</source>
+        <translation>节点可以在一个任期内给多个候选者投票。</translation>
+    </message>
+    <message>
+        <source>A node votes without looking at the candidate&apos;s log.</source>
+        <translation>节点投票时不查看候选者的日志。</translation>
+    </message>
+    <message>
+        <source>Half of the voters, rounded down, are enough to win and to commit.</source>
+        <translation>半数投票者（向下取整）就足以获胜和提交。</translation>
+    </message>
+    <message>
+        <source>A candidate counts every vote that arrives, even a second copy.</source>
+        <translation>候选者统计每一张到达的选票，即使是重复的。</translation>
+    </message>
+    <message>
+        <source>A node replies before its term and vote are on its disk.</source>
+        <translation>节点在任期和选票落盘之前就回复。</translation>
+    </message>
+    <message>
+        <source>A follower acknowledges entries before they are on its disk.</source>
+        <translation>跟随者在条目落盘之前就确认它们。</translation>
+    </message>
+    <message>
+        <source>A leader counts its own copy before that is on its disk.</source>
+        <translation>领导者在自己的副本落盘之前就把它计入。</translation>
+    </message>
+    <message>
+        <source>A follower accepts entries without checking the term of the entry before them.</source>
+        <translation>跟随者接受条目时不检查前一个条目的任期。</translation>
+    </message>
+    <message>
+        <source>A follower deletes all entries after prevLogIndex, even those that do not conflict.</source>
+        <translation>跟随者删除 prevLogIndex 之后的所有条目，即使它们没有冲突。</translation>
+    </message>
+    <message>
+        <source>A follower commits up to leaderCommit, even past the entries that the request covers.</source>
+        <translation>跟随者一直提交到 leaderCommit，即使超出了请求涵盖的条目。</translation>
+    </message>
+    <message>
+        <source>A follower acknowledges its whole log, not only the entries of the request.</source>
+        <translation>跟随者确认自己的整份日志，而不只是请求中的条目。</translation>
+    </message>
+    <message>
+        <source>A leader commits any entry that a majority stores, even one from an earlier term.</source>
+        <translation>领导者提交任何存于多数派的条目，即使它属于较早的任期。</translation>
+    </message>
+    <message>
+        <source>A node takes a reply from an earlier term as if it were from the current one.</source>
+        <translation>节点把较早任期的回复当作当前任期的回复。</translation>
+    </message>
+    <message>
+        <source>Votes to win: %1</source>
+        <translation>获胜所需票数：%1</translation>
+    </message>
+    <message>
+        <source>Copies to commit: %1</source>
+        <translation>提交所需副本数：%1</translation>
+    </message>
+    <message>
+        <source>A candidate wins with the votes of a majority.</source>
+        <translation>候选者得到多数派的选票即获胜。</translation>
+    </message>
+    <message>
+        <source>A leader commits an entry of its term once a majority stores it.</source>
+        <translation>本任期的条目一旦存于多数派，领导者就提交它。</translation>
+    </message>
+    <message>
+        <source>A node keeps its vote until its term changes.</source>
+        <translation>节点保留自己的选票，直到任期改变。</translation>
+    </message>
+    <message>
+        <source>After a success, the leader sets matchIndex to the last entry of that request.</source>
+        <translation>收到成功回复后，领导者把 matchIndex 设为该请求的最后一个条目。</translation>
+    </message>
+    <message numerus="yes">
+        <source>A candidate wins with %n votes, including its own.</source>
+        <translation>
+            <numerusform>候选者得到 %n 票（含自己的一票）即获胜。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>A leader commits an entry of its term once it has %n copies, including its own.</source>
+        <translation>
+            <numerusform>本任期的条目一旦有 %n 份副本（含自己的），领导者就提交它。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The rule “%1” is off.</source>
+        <translation>规则“%1”已关闭。</translation>
+    </message>
+    <message>
+        <source>change a line to “%1”</source>
+        <comment>you …</comment>
+        <translation>把一行改为“%1”</translation>
+    </message>
+    <message>
+        <source>take back the change “%1”</source>
+        <comment>you …</comment>
+        <translation>撤销改动“%1”</translation>
+    </message>
+    <message>
+        <source>change a line to “%1” for %2</source>
+        <comment>you …</comment>
+        <translation>为 %2 把一行改为“%1”</translation>
+    </message>
+    <message>
+        <source>take back the change “%1” for %2</source>
+        <comment>you …</comment>
+        <translation>为 %2 撤销改动“%1”</translation>
+    </message>
+    <message>
+        <source>Rules off: %1, and %2 more</source>
+        <translation>已关闭规则：%1，另有 %2 条</translation>
+    </message>
+    <message>
+        <source>Rules off: %1</source>
+        <translation>已关闭规则：%1</translation>
+    </message>
+    <message>
+        <source>Changed: %1</source>
+        <comment>lines of Raft</comment>
+        <translation>已改动：%1</translation>
+    </message>
+    <message>
+        <source>A node votes for a log whose last term is at least that of its own log. Length does not count.</source>
+        <translation>只要日志的最后任期不低于自己日志的最后任期，节点就投票。长度不算。</translation>
+    </message>
 </context>
 <context>
     <name>ui::rulesets</name>
@@ -23682,6 +24540,33 @@ since %2</source>
     <message>
         <source>Close and keep the cluster</source>
         <translation>关闭并保留集群</translation>
+    </message>
+</context>
+<context>
+    <name>ui::scenarios::MovePad</name>
+    <message>
+        <source>1. Node</source>
+        <translation>1. 节点</translation>
+    </message>
+    <message>
+        <source>2. What happens</source>
+        <translation>2. 发生什么</translation>
+    </message>
+    <message>
+        <source>3. Who hears of it</source>
+        <translation>3. 谁能收到</translation>
+    </message>
+    <message>
+        <source>%1 hears of it</source>
+        <translation>%1 能收到</translation>
+    </message>
+    <message>
+        <source>Play the move</source>
+        <translation>走这一步</translation>
+    </message>
+    <message>
+        <source>Late message</source>
+        <translation>迟到的消息</translation>
     </message>
 </context>
 <context>
@@ -27161,6 +28046,14 @@ since %2</source>
     <message>
         <source>The latest commits took a median of %1, against %2 before %3.</source>
         <translation>最近的提交耗时中位数为 %1，而 %3 之前为 %2。</translation>
+    </message>
+    <message>
+        <source>A line of Raft is changed, so Why tells only what has happened. “Can this go wrong?” looks ahead.</source>
+        <translation>Raft 的一行已被改动，所以“为什么”只说明已经发生的事。要预判后果，请用“这会出错吗？”。</translation>
+    </message>
+    <message>
+        <source>Entries are not judged, because a line of Raft is or was changed.</source>
+        <translation>不对条目作判断，因为 Raft 的某一行现在或曾经被改动。</translation>
     </message>
 </context>
 </TS>

@@ -4,6 +4,8 @@ raftarium_library(app_cli COLD
   SOURCES
     banner.cpp
     banner.h
+    breakcommand.cpp
+    breakcommand.h
     commandfiles.cpp commandfiles.h
     filekind.cpp filekind.h
     exportcommand.cpp
@@ -47,7 +49,7 @@ raftarium_library(app_cli COLD
     whycommand.cpp whycommand.h
     whytext.cpp whytext.h
     tr.h
-  LINK app_support raftcore_narration raftcore_diagnosis raftcore_soak raftcore_scenario raftcore_cluster raftcore_check raftcore_export raftcore_trace Qt6::Core)
+  LINK app_support raftcore_narration raftcore_diagnosis raftcore_harm raftcore_soak raftcore_scenario raftcore_cluster raftcore_check raftcore_export raftcore_trace Qt6::Core)
 raftarium_program(raftarium-cli
   SOURCES
     main.cpp

@@ -34,7 +34,9 @@ QStringList bannerOf(const QString& title, const std::vector<std::string>& rules
     lines << title;
     for (const std::string& name : rulesOff) {
         const QString shown = app::console::oneLine(QString::fromStdString(name));
-        if (const auto rule = raft::ruleFromString(name))
+        if (const auto rule = raft::ruleFromString(name); rule && isChange(*rule))
+            lines << BannerTr::tr("    %1 (a changed line): %2").arg(shown, ui::rules::instead(*rule));
+        else if (rule)
             lines << BannerTr::tr("    %1 (%2): %3").arg(shown, ui::rules::section(*rule), ui::rules::without(*rule));
         else
             lines << BannerTr::tr("    %1").arg(shown);
@@ -60,8 +62,10 @@ void showBanner(Terminal& terminal, const raft::trace::Header& header)
         terminal.line(line);
     if (!terminal.isJson())
         return;
-    for (const std::string& name : header.rulesOff)
-        terminal.tell(raft::trace::Event{0, {}, {}, raft::trace::RuleSwitched{name, false}});
+    for (const std::string& name : header.rulesOff) {
+        const bool isOn = isChange(raft::ruleFromString(name).value_or(raft::Rule()));
+        terminal.tell(raft::trace::Event{0, {}, {}, raft::trace::RuleSwitched{name, isOn}});
+    }
 }
 
 } // namespace cli

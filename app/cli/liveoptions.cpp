@@ -123,6 +123,11 @@ QStringList askedInVain(const LiveArguments& arguments, const raft::cluster::Liv
     if (!off.isEmpty())
         lines << Tr::tr("the cluster in %1 was saved with these rules off, and keeps them off: %2; use --rule %3=on@0s to turn one on")
                      .arg(directory, off.join(QStringLiteral(", ")), off.constFirst());
+    for (const raft::Rule change : taken.rules.changes()) {
+        if (!arguments.cluster.rules.isOn(change))
+            lines << Tr::tr("the cluster in %1 was saved with the changed line %2, and keeps it; use --rule %2=off@0s to take it back")
+                         .arg(directory, QString::fromUtf8(toString(change)));
+    }
     if (!options.isEmpty())
         lines << Tr::tr("%1: ignored, because the cluster in %2 keeps its own timers and limits; use --tune to change them")
                      .arg(options.join(QLatin1Char(' ')), directory);

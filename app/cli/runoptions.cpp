@@ -44,10 +44,18 @@ raft::Result<raft::RuleBook> withoutRule(raft::RuleBook rules, const QString& na
     const auto rule = parseRule(name);
     if (!rule)
         return rule.error();
+    if (isChange(*rule))
+        return error(Tr::tr("“%1” is a changed line, not a rule; use --change").arg(name));
     if (!raft::RuleBook().isOn(*rule))
         return error(Tr::tr("the rule “%1” is off already: it is optional, and off by default").arg(name));
     rules.set(*rule, false);
     return rules;
+}
+
+void readDeviations(OptionReader& reader, raft::RuleBook& rules)
+{
+    reader.read(QStringLiteral("rule-off"), rules, [&rules](const QString& name) { return withoutRule(rules, name); });
+    reader.read(QStringLiteral("change"), rules, [&rules](const QString& name) { return withChange(rules, name); });
 }
 
 void readRules(OptionReader& reader, raft::RuleBook& rules)
@@ -59,14 +67,26 @@ void readRules(OptionReader& reader, raft::RuleBook& rules)
                                              {QStringLiteral("basic"), QStringLiteral("figure-2"), QStringLiteral("production")}));
         return raft::rulesOf(*set);
     });
-    reader.read(QStringLiteral("rule-off"), rules, [&rules](const QString& name) { return withoutRule(rules, name); });
+    readDeviations(reader, rules);
+}
+
+app::Option ruleOffOption()
+{
+    return {QStringLiteral("rule-off|off"), QStringLiteral("RULE"),
+            Tr::tr("Turn off a rule of Raft; see “help rules”. Can be repeated."), {}, ruleNames()};
+}
+
+app::Option changeOption()
+{
+    return {QStringLiteral("change"), QStringLiteral("NAME[=N]"),
+            Tr::tr("Change a line of Raft, as in voteByIndex or votes=2; see “help rules”. Can be repeated."), {}, changeNames()};
 }
 
 OptionGroup clusterGroup(std::vector<app::Option> common, std::vector<app::Option> more)
 {
     common.insert(common.begin(), {QStringLiteral("nodes"), QStringLiteral("N"), Tr::tr("The number of nodes, 1 to 50."), QStringLiteral("5")});
-    common.push_back({QStringLiteral("rule-off|off"), QStringLiteral("RULE"),
-                      Tr::tr("Turn off a rule of Raft; see “help rules”. Can be repeated."), {}, ruleNames()});
+    common.push_back(ruleOffOption());
+    more.push_back(changeOption());
     more.push_back({QStringLiteral("rules"), QStringLiteral("SET"),
                     Tr::tr("The rule set: basic (exactly Figure 2 of the Raft paper), figure-2 (adds a no-op entry and optimizations) "
                            "or production (also PreVote, CheckQuorum and leader stickiness)."),

@@ -58,7 +58,10 @@ app::OptionGroup outputGroup(); // what readShow() reads
 std::vector<app::OptionGroup> scheduleGroups(const QStringList& common, const QStringList& only = {});
 std::vector<app::OptionGroup> singleRunGroups(const app::OptionGroup& cluster); // all of the above
 app::Option jobsOption();
+app::Option ruleOffOption();
+app::Option changeOption();
 
+void readDeviations(OptionReader& reader, raft::RuleBook& rules); // those two options
 void readRules(OptionReader& reader, raft::RuleBook& rules);
 void readShow(const QCommandLineParser& parser, Show& show);
 void readSeed(OptionReader& reader, std::uint64_t& seed);

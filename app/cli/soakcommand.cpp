@@ -19,6 +19,7 @@
 #include "raftcore/trace/jsontext.h"
 #include "raftcore/analysis/why/ending.h"
 #include "raftcore/analysis/why/questions.h"
+#include "raftcore/consensus/changedlines.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
@@ -352,7 +353,7 @@ int runSeeds(const QStringList& arguments, bool isSearch)
     watchForInterrupt();
     Terminal terminal(Style::Plain, false);
     std::vector<std::string> off;
-    for (const raft::Rule rule : parsed->lab.rules.off())
+    for (const raft::Rule rule : raft::deviationsOf(parsed->lab.rules))
         off.emplace_back(toString(rule));
     for (const QString& line : rulesOffBanner(off))
         terminal.line(line);

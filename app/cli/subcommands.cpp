@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "app/cli/subcommands.h"
 
+#include "app/cli/breakcommand.h"
 #include "app/cli/course/coursecommands.h"
 #include "app/cli/experimentcommand.h"
 #include "app/cli/exportcommand.h"
@@ -35,6 +36,7 @@ constexpr Subcommand subcommands[] = {
     {u"lab", labUsage, runLab},
     {u"why", whyUsage, runWhy},
     {u"position", positionUsage, runPosition},
+    {u"break", breakUsage, runBreak},
     {u"soak", soakUsage, runSoak},
     {u"search", searchUsage, runSearch},
     {u"experiment", experimentUsage, runExperiment},

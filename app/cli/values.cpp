@@ -3,6 +3,7 @@
 
 #include "raftcore/cluster/commands/nearestname.h"
 #include "raftcore/analysis/narration/rules.h"
+#include "raftcore/consensus/changedlines.h"
 
 #include <QCoreApplication>
 
@@ -82,6 +83,34 @@ Result<raft::Rule> parseRule(const QString& name)
         return error(ValueTr::tr("there is no rule “%1”; the rules are %2").arg(name, ruleNames().join(QStringLiteral(", "))));
     return error(ValueTr::tr("there is no rule “%1”. Did you mean “%2”? raftarium-cli help rules lists them.")
                      .arg(name, ruleNames().at((nearest - spellings.begin()) / 2)));
+}
+
+QStringList changeNames()
+{
+    QStringList names;
+    for (const raft::RuleInfo& info : raft::allChanges()) {
+        if (info.rule < raft::Rule::Votes1 || info.name.ends_with("=2"))
+            names << QString::fromUtf8(info.name);
+    }
+    return names;
+}
+
+Result<raft::RuleBook> withChange(raft::RuleBook rules, const QString& name)
+{
+    const auto change = raft::ruleFromString(name.trimmed().toStdString());
+    const QString stem = name.section(u'=', 0, 0).trimmed().toLower();
+    if (!change && (stem == u"votes" || stem == u"copies"))
+        return error(ValueTr::tr("“%1” needs a number from 1 to %2, as in %1=2").arg(stem).arg(raft::maxQuorumChange));
+    if (!change)
+        return error(ValueTr::tr("there is no change “%1”; the changes are %2").arg(name, changeNames().join(QStringLiteral(", "))));
+    if (!isChange(*change))
+        return error(ValueTr::tr("“%1” is a rule, not a changed line; use --off").arg(name));
+    for (const raft::Rule other : rules.changes()) {
+        if (other != *change && raft::areOfOneLine(other, *change))
+            return error(ValueTr::tr("“%1” and “%2” change the same line; choose one").arg(QString::fromUtf8(toString(other)), name));
+    }
+    rules.set(*change, true);
+    return rules;
 }
 
 } // namespace cli

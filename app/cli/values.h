@@ -21,5 +21,7 @@ raft::Result<raft::NodeId> parseNode(const QString& text);
 raft::Result<std::vector<raft::NodeId>> parseNodes(const QString& text);
 QStringList ruleNames();
 raft::Result<raft::Rule> parseRule(const QString& name);
+QStringList changeNames(); // of quorums only one example each
+raft::Result<raft::RuleBook> withChange(raft::RuleBook rules, const QString& name);
 
 } // namespace cli

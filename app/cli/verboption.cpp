@@ -167,7 +167,8 @@ private:
             require(end >= 0 || sign.isEmpty() || next->isOptional, malformed);
             if (parameter->kind == Kind::Text)
                 require(!value.isEmpty(), malformed);
-            else if (end >= 0 && value.contains(sign))
+            else if (end >= 0 && value.contains(sign)
+                     && !raft::ruleFromString(value.toStdString())) // as in votes=2=on
                 require(false,
                         sign == u"->" ? malformed
                                       : cli::Tr::tr("“%1” has more than one “%2”: expected something like %3")

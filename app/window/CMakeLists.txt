@@ -51,8 +51,10 @@ raftarium_library(app_window COLD
     tour/tourbar.cpp tour/tourbar.h
     tour/tourcontroller.cpp tour/tourcontroller.h
 
+    scenarios/challengeplayer.cpp scenarios/challengeplayer.h
     scenarios/exercisecommands.cpp scenarios/exercisecommands.h
     scenarios/exerciseplayer.cpp scenarios/exerciseplayer.h
+    scenarios/harmcheck.cpp scenarios/harmcheck.h
     scenarios/keptattempts.cpp scenarios/keptattempts.h
     scenarios/lessonactivity.cpp scenarios/lessonactivity.h
     scenarios/lessonauthoring.cpp
@@ -115,6 +117,6 @@ raftarium_library(app_window COLD
     ui_logs ui_machines ui_manual ui_members ui_packets ui_position ui_rules ui_scenarios ui_session ui_spacetime ui_theme
     ui_timeline ui_tuning ui_why
     raftcore_course raftcore_export raftcore_import raftcore_index raftcore_jobs raftcore_narration raftcore_outside
-    raftcore_page raftcore_saved raftcore_scenario raftcore_soak raftcore_cluster Qt6::Widgets)
+    raftcore_harm raftcore_page raftcore_saved raftcore_scenario raftcore_soak raftcore_cluster Qt6::Widgets)
 # The languages are objects that no call pulls in: in a library between they would be left out.
 raftarium_program(raftarium SOURCES main.cpp LINK app_window raftarium_translations)

@@ -282,7 +282,9 @@ void MainWindow::showRulesOff()
 {
     const std::vector<std::string> off = ui::rulesets::neededRulesOff(m_session.state());
     const QString kind = kindOfRun();
-    if (!off.empty())
+    if (m_session.state().rules().hasChanges())
+        m_document.showTitle(tr("Changed Raft · %1", "kind of cluster").arg(kind));
+    else if (!off.empty())
         m_document.showTitle(tr("%n rules off · %1", "kind of cluster", static_cast<int>(off.size())).arg(kind));
     else
         m_document.showTitle(kind);

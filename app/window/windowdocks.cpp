@@ -201,6 +201,7 @@ void MainWindow::connectPanels()
     connect(why, &ui::WhyView::futureWanted, this, [this](const auto& future) { m_lessons->showFuture(future); });
     connect(why, &ui::WhyView::experimentWanted, m_branches.get(), &BranchController::showExperiment);
     connect(findChild<ui::PageView*>(), &ui::PageView::ruleWanted, this, showRule);
+    connect(findChild<ui::PageView*>(), &ui::PageView::harmWanted, this, [this] { m_actions.trigger(QStringLiteral("cluster.findHarm")); });
     connect(rules, &ui::RulesPanel::lessonAsked, this, [this](raft::Rule rule, bool without) { m_lessons->openLesson(rule, without); });
     connect(picture, &ui::ClusterView::opened, this, [this](const ui::Subject& subject) {
         m_session.select(subject);

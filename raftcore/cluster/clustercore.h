@@ -189,6 +189,9 @@ private:
     void tuneNode(ServerNode& node, const RaftTuning& wanted);
     Result<Ok> setRule(const command::SetRule& command);
     Result<Ok> setElectionsByHand(bool on);
+    Result<Ok> checkMove(const command::Move& move);
+    Result<Ok> makeMove(const command::Move& move);
+    void partitionFor(const std::optional<trace::Fault>& wanted);
 
     Result<ServerNode*> find(const NodeId& id);
     ServerNode& at(const NodeId& id);

@@ -2,6 +2,7 @@
 #include "raftcore/cluster/coresetup.h"
 
 #include "raftcore/cluster/commands/commandtexts.h"
+#include "raftcore/consensus/changedlines.h"
 #include "raftcore/network/coin.h"
 #include "raftcore/trace/jsontext.h"
 #include "raftcore/wire/budget.h"
@@ -68,7 +69,7 @@ trace::Header headerOf(trace::Mode mode, const ClusterOptions& options, std::vec
     header.latePackets = options.latePackets;
     header.electionsByHand = options.electionsByHand;
     header.noAbstentions = options.noAbstentions;
-    for (const Rule rule : options.rules.off())
+    for (const Rule rule : deviationsOf(options.rules))
         header.rulesOff.emplace_back(toString(rule));
     return header;
 }

@@ -2,6 +2,7 @@
 // Rules, timers and limits, for all nodes or for one. A node that is down or paused gets them when it runs again.
 #include "raftcore/cluster/clustercore.h"
 #include "raftcore/cluster/commands/commandtexts.h"
+#include "raftcore/consensus/changedlines.h"
 
 #include <algorithm>
 
@@ -34,6 +35,7 @@ trace::AdminGiven ownTuningOf(const ServerNode& node)
 Result<Ok> ClusterCore::setRule(const command::SetRule& command)
 {
     const bool isForAll = command.node.isEmpty();
+    const RuleBook before = m_rules;
     if (isForAll)
         m_rules.set(command.rule, command.on);
     else if (!m_nodes.contains(command.node))
@@ -42,9 +44,9 @@ Result<Ok> ClusterCore::setRule(const command::SetRule& command)
     for (const auto& [id, node] : m_nodes) {
         if (!isForAll && id != command.node)
             continue;
-        node->ownRules.erase(command.rule);
-        if (m_rules.isOn(command.rule) != command.on)
-            node->ownRules.emplace(command.rule, command.on);
+        RuleBook own = withOwnRules(before, node->ownRules);
+        own.set(command.rule, command.on);
+        node->ownRules = ownRulesOf(own, m_rules);
         node->settingsChanged();
         if (node->isRunning())
             node->replica->setRule(node->localNow(), command.rule, command.on, *node);
@@ -113,7 +115,7 @@ void ClusterCore::tellWhatChanged(ServerNode& node)
                node.ownTuning ? ownTuningOf(node) : trace::AdminGiven{"timeouts", {}, {}, false, timers});
         node.replica->tune(node.localNow(), timers, node);
     }
-    for (const RuleInfo& info : allRules()) {
+    for (const RuleInfo& info : allRulesAndChanges()) {
         const bool isOn = wanted.rules.isOn(info.rule);
         if (node.replica->raft().rules().isOn(info.rule) != isOn)
             node.replica->setRule(node.localNow(), info.rule, isOn, node);

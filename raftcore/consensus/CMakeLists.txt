@@ -3,6 +3,7 @@ raftarium_library(raftcore_consensus
   SOURCES
     append.cpp
     assertions.cpp
+    changedlines.cpp
     commitment.cpp
     configuration.cpp
     durability.cpp

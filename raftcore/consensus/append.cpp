@@ -38,6 +38,10 @@ void Raft::appendEntries(Step& step, const NodeId& from, const AppendEntries& re
     if (!areEntriesSound(step, from, request))
         return;
     hearLeader(step, from, request.term);
+    if (m_options.rules.isOn(Rule::AppendClearsVote) && m_votedFor) {
+        m_votedFor.reset();
+        m_termOrVoteChanged = true;
+    }
 
     const std::optional<Term> ownTerm = m_log.termAt(request.prevLogIndex);
     if (isBehindCommit(request)) {

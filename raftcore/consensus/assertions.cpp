@@ -35,7 +35,8 @@ void Raft::checkHistory(const Before& before)
 {
     RAFT_ASSERT(m_currentTerm >= before.term);
     if (m_currentTerm == before.term && before.vote)
-        RAFT_ASSERT(m_votedFor == before.vote || !m_options.rules.isOn(Rule::OneVoteATerm));
+        RAFT_ASSERT(m_votedFor == before.vote || !m_options.rules.isOn(Rule::OneVoteATerm)
+                    || m_options.rules.isOn(Rule::AppendClearsVote));
     RAFT_ASSERT(m_commitIndex >= before.commit);
     if (before.commit >= m_log.baseIndex())
         RAFT_ASSERT(m_log.termAt(before.commit) == before.commitTerm);

@@ -11,13 +11,24 @@ namespace raft {
 // Figure 2, leaders: an index that a majority has reached, and whose entry is of the own term, is committed.
 void Raft::advanceCommitByQuorum(Step& step)
 {
-    const Index index = quorumIndex(configuration(), [this](const NodeId& voter) { return durableOn(voter); }, needed());
+    const auto reachedBy = [this](Needed quorum) {
+        return quorumIndex(configuration(), [this](const NodeId& voter) { return durableOn(voter); }, quorum);
+    };
+    const Index index = reachedBy(needed());
     if (index <= m_commitIndex)
         return;
     // §5.4.2: only entries of the current term are committed by counting; earlier ones follow along.
-    if (m_log.termAt(index) != m_currentTerm && m_options.rules.isOn(Rule::CommitOwnTermOnly))
+    if (m_log.termAt(index) == m_currentTerm || !m_options.rules.isOn(Rule::CommitOwnTermOnly))
+        return commitByCounting(step, index, needed()(configuration().voters.size()));
+    if (!m_options.rules.isOn(Rule::CommitOldIfOnAll))
         return;
-    why::QuorumReached why{index, 0, needed()(configuration().voters.size()), {}};
+    if (const Index onAll = reachedBy([](std::size_t voters) { return voters; }); onAll > m_commitIndex)
+        commitByCounting(step, onAll, configuration().voters.size());
+}
+
+void Raft::commitByCounting(Step& step, Index index, std::size_t needed)
+{
+    why::QuorumReached why{index, 0, needed, {}};
     why.nodes.reserve(configuration().voters.size());
     for (const NodeId& voter : configuration().voters) {
         if (durableOn(voter) >= index)
@@ -26,7 +37,8 @@ void Raft::advanceCommitByQuorum(Step& step)
     why.have = why.nodes.size();
 
     RAFT_ASSERT(why.have >= why.needed);
-    RAFT_ASSERT(m_log.termAt(index) == m_currentTerm || !m_options.rules.isOn(Rule::CommitOwnTermOnly));
+    RAFT_ASSERT(m_log.termAt(index) == m_currentTerm || !m_options.rules.isOn(Rule::CommitOwnTermOnly)
+                || m_options.rules.isOn(Rule::CommitOldIfOnAll));
     auto& leader = std::get<Leader>(m_role);
     for (Index each = m_commitIndex.next(); each <= index; each = each.next()) {
         if (const Entry& entry = *m_log.at(each); entry.term == m_currentTerm)

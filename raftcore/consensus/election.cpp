@@ -21,10 +21,15 @@ bool Raft::mayCampaign() const
         && m_configurations[count - 2].configuration.isVoter(m_options.id);
 }
 
-// How many of n voters make a quorum: for votes, commitment, check-quorum and reads alike.
+// How many of n voters make a quorum: for commitment, check-quorum and reads alike.
 Needed Raft::needed() const
 {
-    return neededUnder(m_options.rules);
+    return neededToCommit(m_options.rules);
+}
+
+Needed Raft::votesNeeded() const
+{
+    return neededToWin(m_options.rules);
 }
 
 // §5.2: increment currentTerm, vote for self, reset the election timer, ask all others.
@@ -128,9 +133,7 @@ Why Raft::reasonByLog(const RequestVote& request, bool& granted) const
 {
     const Term ownTerm = m_log.lastTerm();
     const Index ownIndex = m_log.lastIndex();
-    granted = request.lastLogTerm > ownTerm
-        || (request.lastLogTerm == ownTerm && request.lastLogIndex >= ownIndex)
-        || !m_options.rules.isOn(Rule::ElectionRestriction);
+    granted = getsVote({request.lastLogTerm, request.lastLogIndex}, {ownTerm, ownIndex}, m_options.rules);
     if (granted)
         return why::LogUpToDate{request.lastLogTerm, request.lastLogIndex, ownTerm, ownIndex};
     return why::LogBehind{request.lastLogTerm, request.lastLogIndex, ownTerm, ownIndex};
@@ -186,7 +189,7 @@ std::vector<NodeId> Raft::stillToAsk(const Ballot& ballot) const
 why::ElectionLost Raft::reasonOfLoss(const Ballot& ballot) const
 {
     const auto answerOf = [&](const NodeId& voter) { return ballot.answerOf(voter); };
-    const std::vector<NodeId> voters = decidingVoters(configuration(), answerOf, needed());
+    const std::vector<NodeId> voters = decidingVoters(configuration(), answerOf, votesNeeded());
     const auto refused = std::count_if(voters.begin(), voters.end(), [&](const NodeId& voter) { return !answerOf(voter).value_or(true); });
     return {static_cast<std::size_t>(refused), voters.size()};
 }
@@ -213,7 +216,7 @@ void Raft::becomeLeader(Step& step)
 {
     RAFT_ASSERT(m_votedFor == m_options.id);
     RAFT_ASSERT(m_durability.isDurable(promisedTermAndVote()));
-    const why::ElectionWon why{votesGranted(), needed()(configuration().voters.size())};
+    const why::ElectionWon why{votesGranted(), votesNeeded()(configuration().voters.size())};
     lead(step, why, m_isForced || !std::get<Candidate>(m_role).abstentions.empty(), {});
 }
 

@@ -80,7 +80,7 @@ void Raft::tallyPreVotes(Step& step)
     case QuorumState::Pending:
         return;
     case QuorumState::Won:
-        campaign(step, why::PreVoteWon{votesGranted(), needed()(configuration().voters.size())}, false);
+        campaign(step, why::PreVoteWon{votesGranted(), votesNeeded()(configuration().voters.size())}, false);
         return;
     case QuorumState::Lost:
         becomeFollower(step, std::nullopt, reasonOfLoss(candidate));

@@ -266,6 +266,7 @@ public:
 
 private:
     friend struct StateDigest; // the tests' exhaustive search recognizes states that it has seen
+    friend struct RaftDigest;  // and so does the search for harm
 
     struct Before { // what the assertions at the end of a step compare with
         Term term;
@@ -333,7 +334,8 @@ private:
 
     // election.cpp: §5.2, §5.4.1
     bool mayCampaign() const;
-    Needed needed() const;
+    Needed needed() const;      // of copies, and of answers to a leader
+    Needed votesNeeded() const;
     void campaign(Step& step, const Why& why, bool transfer);
     void stopAsking(Step& step);
     void beginAsking(Step& step);
@@ -482,6 +484,7 @@ private:
 
     // commitment.cpp: §5.3, §5.4.2
     void advanceCommitByQuorum(Step& step);
+    void commitByCounting(Step& step, Index index, std::size_t needed);
     Index durableOn(const NodeId& voter) const;
     void advanceCommit(Step& step, Index to, Why why);
 

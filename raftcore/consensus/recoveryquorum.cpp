@@ -74,7 +74,7 @@ bool Raft::isAsked(const Ballot& ballot, const NodeId& peer) const
 QuorumState Raft::stateOf(const Ballot& ballot) const
 {
     const auto answerOf = [&](const NodeId& voter) { return ballot.answerOf(voter); };
-    const QuorumState state = quorumState(configuration(), answerOf, needed());
+    const QuorumState state = quorumState(configuration(), answerOf, votesNeeded());
     if (state == QuorumState::Won || ballot.abstentions.empty())
         return state;
     const QuorumState withAbstentions = recoveryQuorum(answerOf, [&](const NodeId& voter) {

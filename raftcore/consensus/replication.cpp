@@ -207,7 +207,7 @@ void Raft::entriesAccepted(Step& step, const NodeId& from, const EntriesAccepted
     const Index oldMatch = progress->match;
     const Index oldNext = progress->next;
     const ProgressState oldState = progress->state;
-    progress->match = reply.matchIndex;
+    progress->match = m_options.rules.isOn(Rule::MatchIsLastIndex) ? m_log.lastIndex() : reply.matchIndex;
     progress->next = std::max(progress->next, progress->match.next());
     dropAcknowledged(*progress);
     // Its log has moved on: a word to take over that is still on its way counts no more (see timeoutNow).

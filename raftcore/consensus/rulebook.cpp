@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/consensus/rulebook.h"
 
+#include "raftcore/consensus/changedlines.h"
 #include "raftcore/consensus/ruleset.h"
 
+#include <bit>
 #include <string>
 
 namespace raft {
@@ -18,6 +20,13 @@ std::string foldedName(std::string_view name)
             folded += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
     }
     return folded;
+}
+
+// The number in the name of the change that is on, among those from `first`; 0 if none is.
+std::size_t quorumIn(std::uint64_t bits, Rule first)
+{
+    const std::uint64_t line = (bits >> static_cast<unsigned>(first)) & ((1U << maxQuorumChange) - 1);
+    return line == 0 ? 0 : static_cast<std::size_t>(std::countr_zero(line)) + 1;
 }
 
 } // namespace
@@ -66,7 +75,7 @@ const std::vector<RuleInfo>& allRules()
 
 std::string_view toString(Rule rule)
 {
-    for (const RuleInfo& info : allRules()) {
+    for (const RuleInfo& info : allRulesAndChanges()) {
         if (info.rule == rule)
             return info.name;
     }
@@ -75,12 +84,12 @@ std::string_view toString(Rule rule)
 
 std::optional<Rule> ruleFromString(std::string_view name)
 {
-    for (const RuleInfo& info : allRules()) { // the window looks up exact names for every frame
+    for (const RuleInfo& info : allRulesAndChanges()) { // the window looks up exact names for every frame
         if (info.name == name)
             return info.rule;
     }
     const std::string folded = foldedName(name);
-    for (const RuleInfo& info : allRules()) {
+    for (const RuleInfo& info : allRulesAndChanges()) {
         if (foldedName(info.name) == folded)
             return info.rule;
     }
@@ -136,6 +145,10 @@ RuleBook RuleBook::paper()
 
 void RuleBook::set(Rule rule, bool on)
 {
+    for (const Rule other : on && isChange(rule) ? changes() : std::vector<Rule>()) {
+        if (areOfOneLine(rule, other))
+            set(other, false);
+    }
     const std::uint64_t bit = std::uint64_t{1} << static_cast<unsigned>(rule);
     m_bits = on ? m_bits | bit : m_bits & ~bit;
 }
@@ -148,6 +161,26 @@ std::vector<Rule> RuleBook::off() const
             rules.push_back(info.rule);
     }
     return rules;
+}
+
+std::vector<Rule> RuleBook::changes() const
+{
+    std::vector<Rule> rules;
+    for (const RuleInfo& info : allChanges()) {
+        if (isOn(info.rule))
+            rules.push_back(info.rule);
+    }
+    return rules;
+}
+
+std::size_t RuleBook::votesToWin() const
+{
+    return quorumIn(m_bits, Rule::Votes1);
+}
+
+std::size_t RuleBook::copiesToCommit() const
+{
+    return quorumIn(m_bits, Rule::Copies1);
 }
 
 } // namespace raft

@@ -45,7 +45,19 @@ enum class Rule : std::uint8_t {
     SnapshotNeedsDisk,      // §7: the log is cut only behind a snapshot that is on the disk
     Pipelining,             // dissertation §10.2.2: a leader advances nextIndex when it sends, without waiting for the reply
     Shortcuts,              // etcd: four small deviations from Figure 2, which docs/rules.md lists
+    // Changed lines (changedlines.h). They are not among allRules(), and none is on by default.
+    VoteByIndex,            // a vote goes to a log that is at least as long
+    VoteByTerm,             // a vote goes to a log whose last term is at least as high
+    VoteByEither,           // a vote goes to a log that is at least as long, or whose last term is at least as high
+    VoteOnlyIfBetter,       // a vote goes only to a log that is more up-to-date
+    CommitOldIfOnAll,       // a leader also commits an entry of an earlier term once every voter stores it
+    AppendClearsVote,       // an AppendEntries of the current term clears votedFor
+    MatchIsLastIndex,       // after a success, matchIndex is the end of the leader's log
+    Votes1, Votes2, Votes3, Votes4, Votes5, Votes6, Votes7, Votes8, Votes9,          // so many votes win
+    Copies1, Copies2, Copies3, Copies4, Copies5, Copies6, Copies7, Copies8, Copies9, // so many copies commit
 };
+
+constexpr bool isChange(Rule rule) { return rule >= Rule::VoteByIndex; }
 
 // What goes wrong without a rule: something false is committed or answered, nothing gets done any more, or it
 // gets done with more trouble than it needs.
@@ -71,6 +83,10 @@ public:
     bool isOn(Rule rule) const { return (m_bits >> static_cast<unsigned>(rule)) & 1U; }
     void set(Rule rule, bool on);
     std::vector<Rule> off() const; // rules that are on by default, and off here
+    std::vector<Rule> changes() const; // those that are on
+    bool hasChanges() const { return (m_bits >> static_cast<unsigned>(Rule::VoteByIndex)) != 0; }
+    std::size_t votesToWin() const;     // 0 = that line is not changed
+    std::size_t copiesToCommit() const; // likewise
     friend bool operator==(const RuleBook&, const RuleBook&) = default;
 
 private:

@@ -7,6 +7,7 @@ raftarium_library(raftcore_scenario COLD
   SOURCES
     library.cpp player.cpp scenariofiles.cpp
   LINK raftcore_cluster raftcore_check raftcore_index raftcore_position raftcore_trace Qt6::Core)
+add_subdirectory(harm)
 if(NOT Qt6_FOUND)
   return()
 endif()

@@ -3,6 +3,7 @@
 
 #include "raftcore/cluster/commands/commandfields.h"
 #include "raftcore/cluster/packets/selectors.h"
+#include "raftcore/consensus/changedlines.h"
 #include "raftcore/consensus/ruleset.h"
 #include "raftcore/files/errortext.h"
 #include "raftcore/files/limits.h"
@@ -357,7 +358,7 @@ std::string toJson(const LabOptions& given)
     if (options.strictPreVotesFrom != 1)
         out.member("strictPreVotesFrom", options.strictPreVotesFrom);
     std::vector<Rule> on;
-    for (const RuleInfo& info : allRules()) {
+    for (const RuleInfo& info : allRulesAndChanges()) {
         if (options.rules.isOn(info.rule) && !info.onByDefault)
             on.push_back(info.rule);
     }

@@ -2,6 +2,7 @@
 // Whether a condition holds, and what is there instead.
 #include "raftcore/scenario/condition.h"
 
+#include "raftcore/analysis/check/realharm.h"
 #include "raftcore/files/errortext.h"
 
 #include <algorithm>
@@ -95,7 +96,9 @@ std::uint64_t violations(const Condition& wanted, const trace::ClusterState& sta
 {
     if (wanted.property.empty())
         return state.violationCount;
-    const auto is = [&](const trace::Violated& each) { return trace::toString(each.property) == wanted.property; };
+    const auto is = [&](const trace::Violated& each) {
+        return wanted.property == "harm" ? check::realHarmOf(each).has_value() : trace::toString(each.property) == wanted.property;
+    };
     return static_cast<std::uint64_t>(std::count_if(state.violations.begin(), state.violations.end(), is));
 }
 

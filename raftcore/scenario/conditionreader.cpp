@@ -215,7 +215,7 @@ private:
         m_out.property = trace::viewOf(property);
         if (m_out.property == "any")
             m_out.property.clear();
-        else if (!trace::propertyFromString(m_out.property))
+        else if (m_out.property != "harm" && !trace::propertyFromString(m_out.property))
             return fail("violation", ErrorText::tr("is not a known property; see docs/correctness.md"));
         m_out.number = {1, Number::Is::AtLeast};
         if (trace::find(m_object, "times"))

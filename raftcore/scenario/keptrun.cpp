@@ -3,6 +3,7 @@
 
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/cluster/packets/selectors.h"
+#include "raftcore/consensus/changedlines.h"
 #include "raftcore/scenario/director.h"
 #include "raftcore/text/text.h"
 
@@ -79,10 +80,7 @@ Result<cluster::LabOptions> optionsOf(const trace::Header& header)
     options.latePackets = header.latePackets;
     options.electionsByHand = header.electionsByHand;
     options.seed = header.seed;
-    for (const std::string& name : header.rulesOff) {
-        if (const auto rule = ruleFromString(name))
-            options.rules.set(*rule, false);
-    }
+    deviate(options.rules, header.rulesOff);
     if (header.nodes != cluster::numberedNodes(options.nodes))
         return Error{Tr::tr("a scenario needs nodes named S1, S2 and so on, but this cluster uses other names").toStdString()};
     if (const auto sound = cluster::checkLab(options); !sound)

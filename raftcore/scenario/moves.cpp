@@ -45,6 +45,11 @@ std::string entryThatMeets(const Condition& condition)
 
 } // namespace
 
+bool Exercise::isChallenge() const
+{
+    return allow == std::vector<std::string>{"move"};
+}
+
 SuggestedEntry suggestedEntry(const Scenario& exercise)
 {
     std::set<std::string> written;

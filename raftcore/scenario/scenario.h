@@ -97,6 +97,9 @@ struct Exercise {
     // The solution, as steps or as commands at fixed places. Both may be empty.
     std::vector<Step> solution{};
     std::vector<cluster::Planned> solutionSchedule{};
+    std::uint64_t par = 0; // the number of moves of the shortest known solution; 0 = not stated
+
+    bool isChallenge() const; // of Break it: the only command that it allows is command::Move
 };
 
 struct Variant {

@@ -160,7 +160,7 @@ private:
 
     void readExercise(const Json& root, const Json& json)
     {
-        only(json, {"goal", "allow", "moves", "within", "hints", "questions", "seedByStudent", "forStudents", "solution", "solutionSchedule"});
+        only(json, {"goal", "allow", "moves", "par", "within", "hints", "questions", "seedByStudent", "forStudents", "solution", "solutionSchedule"});
         if (!m_out.variants.empty())
             fail(root, "variants", ErrorText::tr("cannot be used in an exercise"));
         if (m_error)
@@ -184,6 +184,7 @@ private:
         if (out.goal.empty())
             fail(json, "goal", ErrorText::tr("should be a list of 1 to %1 conditions").arg(mostItems));
         number(json, "moves", out.moves, mostMoves);
+        number(json, "par", out.par, mostMoves);
         readWithin(json, out.within);
         flag(json, "seedByStudent", out.seedByStudent);
         list(json, "hints", mostItems, [&](const Json& item) { textItem(json, "hints", item, out.hints.emplace_back()); });

@@ -191,6 +191,8 @@ std::string written(const Exercise& exercise)
     json.raw("allow", quotedList(exercise.allow));
     if (exercise.moves != 0)
         json.raw("moves", std::to_string(exercise.moves));
+    if (exercise.par != 0)
+        json.raw("par", std::to_string(exercise.par));
     if (exercise.within != Exercise().within)
         json.text("within", trace::toText(exercise.within));
     if (!exercise.hints.empty())

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/clusterstate.h"
 
+#include "raftcore/consensus/changedlines.h"
 #include "raftcore/trace/fold.h"
 #include "raftcore/trace/json.h"
 #include "raftcore/trace/jsonlines.h"
@@ -162,23 +163,18 @@ const ClientView* ClusterState::client(std::string_view id) const
 RuleBook ClusterState::rules() const
 {
     RuleBook book;
-    for (const auto* names : {&rulesOff, &rulesOn}) {
-        for (const std::string& name : *names) {
-            if (const std::optional<Rule> rule = ruleFromString(name))
-                book.set(*rule, names == &rulesOn);
-        }
+    deviate(book, rulesOff);
+    for (const std::string& name : rulesOn) {
+        if (const std::optional<Rule> rule = ruleFromString(name))
+            book.set(*rule, true);
     }
     return book;
 }
 
 RuleBook ClusterState::rulesOf(const NodeId& id) const
 {
-    RuleBook book = rules();
-    if (const NodeState* of = node(id)) {
-        for (const auto& [rule, on] : of->ownRules)
-            book.set(rule, on);
-    }
-    return book;
+    const NodeState* of = node(id);
+    return of != nullptr ? withOwnRules(rules(), of->ownRules) : rules();
 }
 
 const RaftTuning& ClusterState::tuningOf(const NodeId& id) const
@@ -286,16 +282,27 @@ void Fold::on(const RuleSwitched& event)
         noteRule(event, m_state.rulesEverOff);
     const std::optional<Rule> rule = ruleFromString(event.name);
     const bool isForAll = m_event.node.isEmpty();
+    const RuleBook before = m_state.rules();
+    RuleBook common = before;
+    if (rule && isForAll)
+        common.set(*rule, event.on);
     for (NodeState& each : m_state.nodes) {
         if (!rule || (!isForAll && each.id != m_event.node))
             continue;
-        each.ownRules.erase(*rule);
-        if (!isForAll && m_state.rules().isOn(*rule) != event.on)
-            each.ownRules.emplace(*rule, event.on);
+        RuleBook own = withOwnRules(before, each.ownRules);
+        own.set(*rule, event.on);
+        each.ownRules = ownRulesOf(own, common);
     }
     if (!isForAll)
         return;
     auto& off = m_state.rulesOff;
+    if (rule && isChange(*rule)) {
+        for (const Rule change : before.changes())
+            std::erase(off, toString(change));
+        for (const Rule change : common.changes())
+            off.emplace_back(toString(change));
+        return;
+    }
     std::erase(off, event.name);
     std::erase(m_state.rulesOn, event.name);
     if (rule && !RuleBook().isOn(*rule)) {

@@ -159,6 +159,9 @@ void Fold::on(NodeState& me, const WriteStarted& event)
 {
     DiskView& disk = me.disk;
     ++disk.writes;
+    // Only a changed line clears a vote within its term, and no other event tells of that.
+    if (me.votedFor && !event.votedFor && event.term == me.currentTerm && m_state.rulesOf(me.id).isOn(Rule::AppendClearsVote))
+        me.votedFor.reset();
     if (disk.pending.size() >= maxPending)
         return;
     const Index last = std::min(event.lastIndex, me.log.lastIndex());

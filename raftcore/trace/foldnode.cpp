@@ -331,6 +331,9 @@ VoteView* Fold::voteAt(NodeState* candidate, const NodeId& voter, Term term, boo
 static Denial denialOf(const Why& why)
 {
     const auto is = [&why]<class... Reason>() { return (std::holds_alternative<Reason>(why) || ...); };
+    const auto* logs = std::get_if<why::LogBehind>(&why);
+    if (logs != nullptr && std::pair(logs->candidateTerm, logs->candidateIndex) >= std::pair(logs->ownTerm, logs->ownIndex))
+        return Denial::Unknown; // A changed line has denied a log that is not behind.
     return is.operator()<why::AlreadyVoted>()                  ? Denial::AlreadyVoted
         : is.operator()<why::LogBehind>()                      ? Denial::LogBehind
         : is.operator()<why::StaleTerm, why::TermNotAhead>()   ? Denial::OldTerm

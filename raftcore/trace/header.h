@@ -35,7 +35,7 @@ struct Header : RaftTuning {
     Configuration configuration; // the bootstrap configuration
     Duration delay{}, jitter{};  // of the network, when nothing is wrong
     Duration diskLatency{};      // modelled, on top of the real one
-    std::vector<std::string> rulesOff;
+    std::vector<std::string> rulesOff; // and the changed lines
     std::string schedule; // JSON: a list of the commands that were planned (docs/scenarios.md); empty = none
     Duration firstElectionAfter{}; // pins the first election timeout of one founder (by the seed); 0 = not
     Duration requestTimeout{};     // 0 = ten election timeouts, and a second at least

@@ -16,7 +16,7 @@ const NodeState* leaderInForce(const ClusterState& state)
     };
     if (quorumState(leader->configuration, mayFollow) == QuorumState::Won)
         return leader;
-    const Needed needed = neededUnder(state.rulesOf(leader->id)); // Fewer than a majority may be enough.
+    const Needed needed = neededToCommit(state.rulesOf(leader->id)); // Fewer than a majority may be enough.
     return quorumState(leader->configuration, mayFollow, needed) == QuorumState::Won ? leader : nullptr;
 }
 

@@ -11,12 +11,13 @@
 namespace raft::trace {
 
 // Follows which rules of Raft were off at any time of a run: `everOff` begins as the header's `rulesOff`. Whatever is made
-// of the run says so, also when they are on again.
+// of the run says so, also when they are on again. A changed line counts from when it is turned on.
 inline void noteRule(const RuleSwitched& rule, std::vector<std::string>& everOff)
 {
     const std::optional<Rule> known = ruleFromString(rule.name);
     const bool isOffAnyway = known && !RuleBook().isOn(*known);
-    if (!rule.on && !isOffAnyway && std::find(everOff.begin(), everOff.end(), rule.name) == everOff.end())
+    const bool deviates = known && isChange(*known) ? rule.on : !rule.on && !isOffAnyway;
+    if (deviates && std::find(everOff.begin(), everOff.end(), rule.name) == everOff.end())
         everOff.push_back(rule.name);
 }
 inline void noteRule(const Event& event, std::vector<std::string>& everOff)

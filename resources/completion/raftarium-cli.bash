@@ -9,22 +9,24 @@ _raftarium_cli()
     case "${COMP_WORDS[*]:1:COMP_CWORD-1} " in
     *'-- '*) options='' paths=default ;;
     'live '*)
-        options+=' --nodes --for --rate --data --rule-off --seed --chaos --memory --listen --key-file --rules --append --write --elections-by-hand --read --client --retry --give-up --add --members --members-single --abort-change-at --transfer --abort-transfer-at --force-recovery --snapshot --forget-leader --tune --rule --note --isolate --partition --loss --kill --kill-leader-at --heal-at --cut --hold --link-delay --offset --burst --duplicate --reorder --corrupt --rate-limit --rule-packet --restart --pause-node --resume-node --crash-at --slow-node --hold-timer --drift --skew --disk-slow --disk-stall --disk-lose --disk-tear --disk-full --disk-broken --disk-rot --disk-lie --roll-back --wipe --time-out --pin-timeout --packet --delay --jitter --disk-latency --election --heartbeat --snapshot-entries --snapshot-bytes --kept-entries --max-inflight --max-inflight-bytes --max-inflight-chunks --max-uncommitted --max-reads --trace --quiet --json --verbose --no-color --force'
+        options+=' --nodes --for --rate --data --rule-off --seed --chaos --memory --listen --key-file --change --rules --append --write --elections-by-hand --read --client --retry --give-up --add --members --members-single --abort-change-at --transfer --abort-transfer-at --force-recovery --snapshot --forget-leader --tune --rule --note --isolate --partition --loss --kill --kill-leader-at --heal-at --cut --hold --link-delay --offset --burst --duplicate --reorder --corrupt --rate-limit --rule-packet --restart --pause-node --resume-node --crash-at --slow-node --hold-timer --drift --skew --disk-slow --disk-stall --disk-lose --disk-tear --disk-full --disk-broken --disk-rot --disk-lie --roll-back --wipe --time-out --pin-timeout --packet --delay --jitter --disk-latency --election --heartbeat --snapshot-entries --snapshot-bytes --kept-entries --max-inflight --max-inflight-bytes --max-inflight-chunks --max-uncommitted --max-reads --trace --quiet --json --verbose --no-color --force'
         case $previous in
         --nodes|--for|--rate|--seed|--chaos|--listen|--append|--write|--elections-by-hand|--read|--client|--retry|--give-up|--add|--members|--members-single|--abort-change-at|--transfer|--abort-transfer-at|--force-recovery|--snapshot|--forget-leader|--tune|--rule|--note|--isolate|--partition|--loss|--kill|--kill-leader-at|--heal-at|--cut|--hold|--link-delay|--offset|--burst|--duplicate|--reorder|--corrupt|--rate-limit|--rule-packet|--restart|--pause-node|--resume-node|--crash-at|--slow-node|--hold-timer|--drift|--skew|--disk-slow|--disk-stall|--disk-lose|--disk-tear|--disk-full|--disk-broken|--disk-rot|--disk-lie|--roll-back|--wipe|--time-out|--pin-timeout|--packet|--delay|--jitter|--disk-latency|--election|--heartbeat|--snapshot-entries|--snapshot-bytes|--kept-entries|--max-inflight|--max-inflight-bytes|--max-inflight-chunks|--max-uncommitted|--max-reads) ;;
         --key-file|--trace) paths=default ;;
         --data) paths=dirnames ;;
         --rules) words=(basic figure-2 production) ;;
         --rule-off|--off) words=(noOpAtTermStart fastBacktracking saveCommitIndex preVote checkQuorum leaderStickiness stepDownOnHigherTerm randomTimeouts oneVoteATerm durableVote electionRestriction countVotersOnce strictMajority timerOnlyForGoodReason logMatchingCheck truncateOnConflictOnly commitWithinMatch answerWhatWasAsked durableEntries ownDiskCounts commitOwnTermOnly ignoreStaleReplies jointConsensus oneChangeAtATime ownTermBeforeChange catchUpFirst removedLeaderStepsDown catchUpBeforeTransfer confirmReads ownTermBeforeReads leaseWithinTimeout sessions snapshotNeedsDisk pipelining etcdShortcuts) ;;
+        --change) words=(voteByIndex voteByTerm voteByEither voteOnlyIfBetter commitOldIfOnAll appendClearsVote matchIsLastIndex 'votes=2' 'copies=2') ;;
         *) current=${current:--} ;;
         esac ;;
     'lab '*)
-        options+=' --nodes --for --seed --chaos --rule-off --beyond-model --late-packets --schedule --save-schedule --rules --append --write --elections-by-hand --read --client --retry --give-up --add --members --members-single --abort-change-at --transfer --abort-transfer-at --force-recovery --snapshot --forget-leader --tune --rule --note --isolate --partition --loss --kill --kill-leader-at --heal-at --cut --hold --link-delay --offset --burst --duplicate --reorder --corrupt --rate-limit --rule-packet --restart --pause-node --resume-node --crash-at --slow-node --hold-timer --drift --skew --disk-slow --disk-stall --disk-lose --disk-tear --disk-full --disk-broken --disk-rot --disk-lie --roll-back --wipe --time-out --pin-timeout --packet --delay --jitter --disk-latency --election --heartbeat --snapshot-entries --snapshot-bytes --kept-entries --max-inflight --max-inflight-bytes --max-inflight-chunks --max-uncommitted --max-reads --trace --quiet --json --verbose --no-color --force'
+        options+=' --nodes --for --seed --chaos --rule-off --beyond-model --late-packets --schedule --save-schedule --change --rules --append --write --elections-by-hand --read --client --retry --give-up --add --members --members-single --abort-change-at --transfer --abort-transfer-at --force-recovery --snapshot --forget-leader --tune --rule --note --isolate --partition --loss --kill --kill-leader-at --heal-at --cut --hold --link-delay --offset --burst --duplicate --reorder --corrupt --rate-limit --rule-packet --restart --pause-node --resume-node --crash-at --slow-node --hold-timer --drift --skew --disk-slow --disk-stall --disk-lose --disk-tear --disk-full --disk-broken --disk-rot --disk-lie --roll-back --wipe --time-out --pin-timeout --packet --delay --jitter --disk-latency --election --heartbeat --snapshot-entries --snapshot-bytes --kept-entries --max-inflight --max-inflight-bytes --max-inflight-chunks --max-uncommitted --max-reads --trace --quiet --json --verbose --no-color --force'
         case $previous in
         --nodes|--for|--seed|--append|--write|--elections-by-hand|--read|--client|--retry|--give-up|--add|--members|--members-single|--abort-change-at|--transfer|--abort-transfer-at|--force-recovery|--snapshot|--forget-leader|--tune|--rule|--note|--isolate|--partition|--loss|--kill|--kill-leader-at|--heal-at|--cut|--hold|--link-delay|--offset|--burst|--duplicate|--reorder|--corrupt|--rate-limit|--rule-packet|--restart|--pause-node|--resume-node|--crash-at|--slow-node|--hold-timer|--drift|--skew|--disk-slow|--disk-stall|--disk-lose|--disk-tear|--disk-full|--disk-broken|--disk-rot|--disk-lie|--roll-back|--wipe|--time-out|--pin-timeout|--packet|--delay|--jitter|--disk-latency|--election|--heartbeat|--snapshot-entries|--snapshot-bytes|--kept-entries|--max-inflight|--max-inflight-bytes|--max-inflight-chunks|--max-uncommitted|--max-reads) ;;
         --schedule|--save-schedule|--trace) paths=default ;;
         --rules) words=(basic figure-2 production) ;;
         --rule-off|--off) words=(noOpAtTermStart fastBacktracking saveCommitIndex preVote checkQuorum leaderStickiness stepDownOnHigherTerm randomTimeouts oneVoteATerm durableVote electionRestriction countVotersOnce strictMajority timerOnlyForGoodReason logMatchingCheck truncateOnConflictOnly commitWithinMatch answerWhatWasAsked durableEntries ownDiskCounts commitOwnTermOnly ignoreStaleReplies jointConsensus oneChangeAtATime ownTermBeforeChange catchUpFirst removedLeaderStepsDown catchUpBeforeTransfer confirmReads ownTermBeforeReads leaseWithinTimeout sessions snapshotNeedsDisk pipelining etcdShortcuts) ;;
+        --change) words=(voteByIndex voteByTerm voteByEither voteOnlyIfBetter commitOldIfOnAll appendClearsVote matchIsLastIndex 'votes=2' 'copies=2') ;;
         *) current=${current:--} ;;
         esac ;;
     'why '*)
@@ -40,22 +42,33 @@ _raftarium_cli()
         --scenario) paths=default ;;
         *) paths=default ;;
         esac ;;
+    'break '*)
+        options+=' --rule-off --change --nodes --scenario --json --force'
+        case $previous in
+        --nodes) ;;
+        --scenario) paths=default ;;
+        --rule-off|--off) words=(noOpAtTermStart fastBacktracking saveCommitIndex preVote checkQuorum leaderStickiness stepDownOnHigherTerm randomTimeouts oneVoteATerm durableVote electionRestriction countVotersOnce strictMajority timerOnlyForGoodReason logMatchingCheck truncateOnConflictOnly commitWithinMatch answerWhatWasAsked durableEntries ownDiskCounts commitOwnTermOnly ignoreStaleReplies jointConsensus oneChangeAtATime ownTermBeforeChange catchUpFirst removedLeaderStepsDown catchUpBeforeTransfer confirmReads ownTermBeforeReads leaseWithinTimeout sessions snapshotNeedsDisk pipelining etcdShortcuts) ;;
+        --change) words=(voteByIndex voteByTerm voteByEither voteOnlyIfBetter commitOldIfOnAll appendClearsVote matchIsLastIndex 'votes=2' 'copies=2') ;;
+        *) current=${current:--} ;;
+        esac ;;
     'soak '*)
-        options+=' --nodes --for --rule-off --rules --seeds --jobs --same-members --beyond-model --lost-disks --late-packets --delay --jitter --disk-latency --election --heartbeat --snapshot-entries --snapshot-bytes --kept-entries --max-inflight --max-inflight-bytes --max-inflight-chunks --max-uncommitted --max-reads --scenario --trace --no-shrink --quiet --force'
+        options+=' --nodes --for --rule-off --change --rules --seeds --jobs --same-members --beyond-model --lost-disks --late-packets --delay --jitter --disk-latency --election --heartbeat --snapshot-entries --snapshot-bytes --kept-entries --max-inflight --max-inflight-bytes --max-inflight-chunks --max-uncommitted --max-reads --scenario --trace --no-shrink --quiet --force'
         case $previous in
         --nodes|--for|--seeds|--jobs|--delay|--jitter|--disk-latency|--election|--heartbeat|--snapshot-entries|--snapshot-bytes|--kept-entries|--max-inflight|--max-inflight-bytes|--max-inflight-chunks|--max-uncommitted|--max-reads) ;;
         --scenario|--trace) paths=default ;;
         --rules) words=(basic figure-2 production) ;;
         --rule-off|--off) words=(noOpAtTermStart fastBacktracking saveCommitIndex preVote checkQuorum leaderStickiness stepDownOnHigherTerm randomTimeouts oneVoteATerm durableVote electionRestriction countVotersOnce strictMajority timerOnlyForGoodReason logMatchingCheck truncateOnConflictOnly commitWithinMatch answerWhatWasAsked durableEntries ownDiskCounts commitOwnTermOnly ignoreStaleReplies jointConsensus oneChangeAtATime ownTermBeforeChange catchUpFirst removedLeaderStepsDown catchUpBeforeTransfer confirmReads ownTermBeforeReads leaseWithinTimeout sessions snapshotNeedsDisk pipelining etcdShortcuts) ;;
+        --change) words=(voteByIndex voteByTerm voteByEither voteOnlyIfBetter commitOldIfOnAll appendClearsVote matchIsLastIndex 'votes=2' 'copies=2') ;;
         *) current=${current:--} ;;
         esac ;;
     'search '*)
-        options+=' --nodes --for --rule-off --rules --seeds --jobs --same-members --beyond-model --lost-disks --late-packets --delay --jitter --disk-latency --election --heartbeat --snapshot-entries --snapshot-bytes --kept-entries --max-inflight --max-inflight-bytes --max-inflight-chunks --max-uncommitted --max-reads --scenario --trace --no-shrink --quiet --force'
+        options+=' --nodes --for --rule-off --change --rules --seeds --jobs --same-members --beyond-model --lost-disks --late-packets --delay --jitter --disk-latency --election --heartbeat --snapshot-entries --snapshot-bytes --kept-entries --max-inflight --max-inflight-bytes --max-inflight-chunks --max-uncommitted --max-reads --scenario --trace --no-shrink --quiet --force'
         case $previous in
         --nodes|--for|--seeds|--jobs|--delay|--jitter|--disk-latency|--election|--heartbeat|--snapshot-entries|--snapshot-bytes|--kept-entries|--max-inflight|--max-inflight-bytes|--max-inflight-chunks|--max-uncommitted|--max-reads) ;;
         --scenario|--trace) paths=default ;;
         --rules) words=(basic figure-2 production) ;;
         --rule-off|--off) words=(noOpAtTermStart fastBacktracking saveCommitIndex preVote checkQuorum leaderStickiness stepDownOnHigherTerm randomTimeouts oneVoteATerm durableVote electionRestriction countVotersOnce strictMajority timerOnlyForGoodReason logMatchingCheck truncateOnConflictOnly commitWithinMatch answerWhatWasAsked durableEntries ownDiskCounts commitOwnTermOnly ignoreStaleReplies jointConsensus oneChangeAtATime ownTermBeforeChange catchUpFirst removedLeaderStepsDown catchUpBeforeTransfer confirmReads ownTermBeforeReads leaseWithinTimeout sessions snapshotNeedsDisk pipelining etcdShortcuts) ;;
+        --change) words=(voteByIndex voteByTerm voteByEither voteOnlyIfBetter commitOldIfOnAll appendClearsVote matchIsLastIndex 'votes=2' 'copies=2') ;;
         *) words=('two leaders at once' 'a violation' 'violates election safety' 'violates liveness' 'a split vote' 'three split votes' 'no leader for 3s' 'term 20' 'an election' '5 elections' 'an overwritten entry' '5 overwritten entries' 'an unknown outcome' '5 unknown outcomes' 'an installed snapshot' '5 installed snapshots' 'a joint configuration' '5 joint configurations' 'a lost quorum' '5 lost quorums' 'a duplicate' '5 duplicates' 'a crash' '5 crashes') ;;
         esac ;;
     'experiment '*)
@@ -181,9 +194,9 @@ _raftarium_cli()
         options+=' --generate'
         case $previous in
         --generate) paths=dirnames ;;
-        *) words=(faults clients tuning rules values exit-status live lab why position soak search experiment exam tap exec etcd scenario grade trace help) ;;
+        *) words=(faults clients tuning rules values exit-status live lab why position break soak search experiment exam tap exec etcd scenario grade trace help) ;;
         esac ;;
-    ' ') options+=' --help --version etcd exam exec experiment grade help lab live position scenario search soak tap trace why' words=(--help --version etcd exam exec experiment grade help lab live position scenario search soak tap trace why) ;;
+    ' ') options+=' --help --version break etcd exam exec experiment grade help lab live position scenario search soak tap trace why' words=(--help --version break etcd exam exec experiment grade help lab live position scenario search soak tap trace why) ;;
     'scenario ') options+=' check export handout list run' words=(check export handout list run) ;;
     'trace ') options+=' check compare export import merge replay stats' words=(check compare export import merge replay stats) ;;
     esac

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // Menus, forms and gestures that give commands. The engine says which ones there are.
-/* global FIRST_LOGS, button, byId, go, html, labels, notify, saveFile */
+/* global FIRST_LOGS, askWhetherHarm, button, byId, go, html, labels, lineChoosers, notify, saveFile */
 /* exported closeDialog, askFor, showMenu, hideMenu, COMMANDS, followPointer, askForCluster, dropClicksOfTaps,
    exerciseButtons */
 "use strict";
@@ -167,7 +167,18 @@ function askForRules(player) {
     const box = Object.assign(html("input", ""), {type: "checkbox", checked: rule.isOn, value: rule.id});
     box.onchange = () => box.checked = player.give({do: "rule", rule: rule.id, on: box.checked}) === box.checked;
     return Object.assign(html("label", "", box, rule.title), {title: rule.help});
-  }))], labels.close);
+  })), harmButton(player)], labels.close);
+}
+
+/** @param {Player} player */
+function askForLines(player) {
+  player.pause();
+  askFor(labels.changeLine, [...lineChoosers(player, player.ask("forms").lines), harmButton(player)], labels.close);
+}
+
+/** @param {Player} player */
+function harmButton(player) {
+  return button(labels.findHarm, () => askWhetherHarm(player));
 }
 
 /** @param {{id: string, title: string}[]} ruleSets */
@@ -223,7 +234,8 @@ const COMMANDS = {
   more: player => showMenu([
     ...player.verbs.size > 0 ? [button(`${labels.command}…`, () => askForCommand(player))] : [],
     ...player.menuItems({}),
-    ...player.allows("rule") ? [button(`${labels.rules}…`, () => askForRules(player))] : [],
+    ...player.allows("rule") ? [button(`${labels.rules}…`, () => askForRules(player)),
+      button(`${labels.changeLine}…`, () => askForLines(player)), harmButton(player)] : [],
     player.quiz.menuItem(),
     player.fatesSwitch(),
     button(labels.open, () => byId("file").click()),
@@ -242,7 +254,7 @@ function followPointer(player, down) {
   if (down.button !== 0 && down.button !== 2) return;
   const [stage, line] = [byId("stage").getBoundingClientRect(), byId("line")];
   // A message that passes over a ring must not take its click.
-  const ring = down.button === 0 && player.isChangeable() &&
+  const ring = down.button === 0 && player.isChangeable() && !player.challenge() &&
     document.elementsFromPoint(down.clientX, down.clientY).find(each => each.closest(".ring"));
   const pressed = ring || down.target;
   const target = pressed instanceof Element ? pressed.closest("[data-node], [data-packet]") : null;

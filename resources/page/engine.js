@@ -21,6 +21,8 @@
  *     undo
  *     menu, forms, why {question}, fates, logs, goal   these ask about it
  *     decision {packet}, link, save, handIn {student, answers}
+ *     findHarm {names, nodes}, findHint, search        these begin a search, and the last takes it one slice further
+ *     verdictLink, challenge                           the link to a run's verdict; the moves at the playhead
  *     question {until}, answer {answer}, endQuiz       Ask me; the last two return the tally
  */
 class Engine {

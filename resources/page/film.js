@@ -58,7 +58,7 @@
  *     WayLeg: event, time, travel, rest, and 1 if its step is told.
  * @typedef {{goal: string[], hints: string[], questions: Question[], moves: number, allowed: string, varies: boolean,
  *            commands: {kind: string, title: string}[], event: number, time: number, entry: string,
- *            keepsEntry: boolean}} Exercise
+ *            keepsEntry: boolean, lines?: Deviation[]}} Exercise Only a challenge has lines.
  * @typedef {{title: string, about?: string, moral?: string, variant?: string, showsValues?: boolean,
  *            returnsTo?: number, opensAt?: number, seed?: number,
  *            variants: {id: string, title: string, about?: string}[], captions: Caption[], exercise?: Exercise}} Story
@@ -68,7 +68,7 @@
  * @typedef {{id: string, title: string, file: string, isExercise: boolean, varies: boolean, studentsCopy?: string,
  *            films: Record<string, string>, link?: URLSearchParams,
  *            words: Record<string, {title: string, about: string, texts: string}>}} Lesson An opened file has the copy,
- *     and a lesson about a position has the link.
+ *     and a lesson about a position or a verdict has the link.
  * @typedef {{title: string, about: string}} Heading
  * @typedef {{chapters: Lesson[][], opening?: Lesson, headings: Record<string, Heading & {chapters: Heading[]}>}} Course
  *

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 // The links that lead to a lesson or a run, and the controls.
-/* global COMMANDS, Engine, ExercisePanel, FREE_PLAY, Notebook, Opening, Player, addressOf, askAboutLogs, askForStudent,
-   byId, closeDialog, copyLink, drawContents, drawLegend, dropClicksOfTaps, engine:writable, exerciseButtons,
-   fileOfLink, followPointer, hideMenu, kept, labels, lessonOfLogs, notify, page, picture, scrubber, setLabel, speedBox,
-   legendOfRoles, switchTheme, unpack */
+/* global COMMANDS, ChallengePanel, Engine, ExercisePanel, FREE_PLAY, Notebook, Opening, Player, addressOf,
+   askAboutLogs, askForStudent, byId, closeDialog, copyLink, drawContents, drawLegend, dropClicksOfTaps,
+   engine:writable, exerciseButtons, fileOfLink, followPointer, hideMenu, kept, labels, lessonOfHarm, lessonOfLogs,
+   notify, page, picture, scrubber, setLabel, speedBox, legendOfRoles, switchTheme, unpack */
 /* exported courseVersionOf, linkToVariant, sequelOf */
 "use strict";
 
@@ -40,7 +40,8 @@ function linkToVariant(lesson, {seed}, members) {
  * @param {Story} story
  */
 function sequelOf(lesson, story) {
-  if (lesson.link) return {label: labels.editLogs, link: new URLSearchParams({logs: lesson.link.get("logs") || ""})};
+  if (lesson.link && lesson.link.has("logs"))
+    return {label: labels.editLogs, link: new URLSearchParams({logs: lesson.link.get("logs") || ""})};
   if (story.returnsTo)
     return {label: labels.toQuestion, link: linkToVariant(lesson, story, {step: String(story.returnsTo)})};
   const lessons = course.chapters.flat();
@@ -83,6 +84,7 @@ function present(shown) {
   byId("player").classList.toggle("told", Boolean(player && shown.lesson && !shown.exercise));
   byId("player").classList.remove("asking");
   byId("player").classList.toggle("exercise", Boolean(shown.exercise));
+  byId("player").classList.toggle("challenge", Boolean(shown.challenge()));
   byId("chapters").hidden = Boolean(player);
   byId("link").hidden = byId("summary").hidden = !player;
   byId("contents").hidden = !player || (course.chapters.flat().length < 2 && !engine);
@@ -108,7 +110,8 @@ function present(shown) {
   variantBox.replaceChildren(...story.variants.map(({id, title}) => new Option(title, id)));
   variantBox.value = story.variant || "";
   const length = film.end - film.times[0];
-  speedBox.value = String(shown.isLive ? 0.04 : SPEEDS.find(speed => speed >= 0.02 && length / speed <= 120e6) || 1);
+  speedBox.value = String(shown.challenge() ? 0.02 : shown.isLive ? 0.04
+    : SPEEDS.find(speed => speed >= 0.02 && length / speed <= 120e6) || 1);
   measureStage();
 }
 
@@ -179,7 +182,8 @@ async function openLesson(lesson, link, attempt) {
   if (reply.error) return reply.error;
   const shown = new Player(reply.piece, "", lesson);
   const {exercise} = shown.story;
-  if (exercise) shown.exercise = new ExercisePanel(shown, lesson, exercise, notebook);
+  const Panel = exercise && exercise.lines && engine ? ChallengePanel : ExercisePanel;
+  if (exercise) shown.exercise = new Panel(shown, lesson, exercise, notebook);
   return shown;
 }
 
@@ -200,6 +204,10 @@ async function playerFor(link, attempt) {
   if (link.has("logs")) {
     const demonstration = !engine ? labels.noEngine : link.has("show") ? lessonOfLogs(link) : undefined;
     return typeof demonstration === "object" ? openLesson(demonstration, link) : demonstration;
+  }
+  if (link.has("break")) {
+    const run = engine ? await lessonOfHarm(link) : labels.noEngine;
+    return typeof run === "object" ? openLesson(run, link) : run;
   }
   const lessons = course.chapters.flat();
   const lesson = [...lessons, dropped].find(each => each && each.id === link.get("lesson")) ||

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // The playhead of one run, and what is shown for it.
-/* global COMMANDS, Narration, Picture, Quiz, button, byId, countWhile, decisionParts, drawAnswer, drawInspector,
-   drawMarks, drawPanels, engine, extend, filled, go, hideMenu, html, kept, labels, linkToVariant, notify,
-   questionParts, remember, rowAt, seconds, sequelOf, showMenu, visit */
+/* global COMMANDS, ChallengePanel, Narration, Picture, Quiz, button, byId, countWhile, decisionParts, drawAnswer,
+   drawInspector, drawMarks, drawPanels, engine, extend, filled, go, hideMenu, html, kept, labels, linkToVariant,
+   notify, questionParts, remember, rowAt, seconds, sequelOf, showMenu, visit */
 /* exported Player */
 "use strict";
 
@@ -72,6 +72,10 @@ class Player {
 
   isChangeable() {
     return Boolean(engine);
+  }
+
+  challenge() {
+    return this.exercise instanceof ChallengePanel ? this.exercise : undefined;
   }
 
   /** @param {string} verb */
@@ -166,6 +170,8 @@ class Player {
     this.selected = subject;
     this.question = Math.min(this.question, 0);
     hideMenu();
+    const challenge = this.challenge();
+    if (challenge && subject.node && !subject.to && !subject.index) return challenge.chooseNode(subject.node);
     if (engine && opener) {
       const {node, to, index} = subject;
       const takesWrites = node && !to && !index && this.allows("append");

@@ -2,6 +2,8 @@
 #include "ui/alight/page.h"
 
 #include "raftcore/analysis/narration/citationtext.h"
+#include "raftcore/consensus/changedlines.h"
+#include "raftcore/consensus/ruleset.h"
 
 #include <QCoreApplication>
 
@@ -144,6 +146,36 @@ QString heading(Group group)
     case Group::Reads: return Tr::tr("CLIENTS AND READS");
     }
     return {};
+}
+
+namespace {
+
+bool isAlternativeTo(Line line, Rule rule)
+{
+    if (rule >= Rule::Votes1)
+        return line == (rule >= Rule::Copies1 ? Line::CommitOwn : Line::Win);
+    static const raft::RuleBook basic = raft::rulesOf(raft::RuleSet::Basic);
+    const Rule ofLine = isChange(rule) ? raft::ruleChangedBy(rule) : rule;
+    return (info(line).rule == ofLine || info(line).second == ofLine) && basic.isOn(ofLine);
+}
+
+} // namespace
+
+std::vector<Rule> alternativesTo(Line line, std::size_t voters)
+{
+    std::vector<Rule> all;
+    for (const raft::RuleInfo& each : raft::allRulesAndChanges()) {
+        if (isAlternativeTo(line, each.rule) && isWorthOffering(each.rule, voters))
+            all.push_back(each.rule);
+    }
+    return all;
+}
+
+std::vector<Rule> deviationsAt(Line line, const raft::RuleBook& rules)
+{
+    std::vector<Rule> all = deviationsOf(rules);
+    std::erase_if(all, [line](Rule rule) { return !isAlternativeTo(line, rule); });
+    return all;
 }
 
 } // namespace ui::alight

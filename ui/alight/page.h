@@ -31,5 +31,9 @@ const LineInfo& info(Line line);
 QString words(Line line);   // one sentence
 QString section(Line line); // "§5.2, dissertation §3.8"
 QString heading(Group group);
+// What a user can put in the place of a line: its rules of Figure 2 turned off, and its changes. A quorum is offered up
+// to the number of voters, but not the one that is their majority.
+std::vector<raft::Rule> alternativesTo(Line line, std::size_t voters);
+std::vector<raft::Rule> deviationsAt(Line line, const raft::RuleBook& rules); // those that are in its place
 
 } // namespace ui::alight

@@ -19,6 +19,7 @@ namespace {
 constexpr int wrapped = Qt::TextWordWrap;
 constexpr double columnWidth = 330; // at scale 1: as many columns as there is room for
 constexpr double lampRoom = 20;
+constexpr double choiceRoom = 24;
 
 } // namespace
 
@@ -27,8 +28,10 @@ QFont PageView::fontOf(Kind kind) const
     const Theme& theme = m_themes.theme();
     switch (kind) {
     case Kind::Heading: return theme.font(FontRole::Section);
+    case Kind::Harm:
     case Kind::Title: return theme.font(FontRole::SmallStrong);
     case Kind::Check:
+    case Kind::Choice:
     case Kind::Line:
     case Kind::Use:
     case Kind::Next:
@@ -43,9 +46,10 @@ double PageView::addRow(Row row, double y, double width, std::vector<Row>& rows)
 {
     const Theme& theme = m_themes.theme();
     const bool isLine = row.kind == Kind::Line;
-    const bool isInside = row.kind == Kind::Use || row.kind == Kind::Next || row.kind == Kind::Switch || row.kind == Kind::Note || row.kind == Kind::Check;
-    const double left = theme.scaled(isLine || isInside ? lampRoom : 0) + theme.scaled(isInside ? 6 : 0);
-    const double padding = theme.scaled(isLine ? 4 : isInside ? 2 : 0);
+    const bool isInside = row.kind == Kind::Use || row.kind == Kind::Next || row.kind == Kind::Switch || row.kind == Kind::Note || row.kind == Kind::Check
+        || row.kind == Kind::Choice || (row.kind == Kind::Harm && row.line);
+    const double left = theme.scaled(isLine || isInside ? lampRoom : 0) + theme.scaled(row.kind == Kind::Choice ? choiceRoom : isInside ? 6 : 0);
+    const double padding = theme.scaled(row.kind == Kind::Harm ? 5 : isLine ? 4 : isInside ? 2 : 0);
     const auto height = [&](Kind kind, const QString& text) {
         const QFontMetricsF metrics(fontOf(kind));
         const double room = width - left - theme.scaled(6);
@@ -63,13 +67,28 @@ double PageView::addRow(Row row, double y, double width, std::vector<Row>& rows)
             needs += height(Kind::Note, off);
     }
     row.rect = QRectF(isLine ? 0 : left, y, isLine ? width : width - left, needs);
+    if (row.kind == Kind::Harm) // It is a button.
+        row.rect.setWidth(std::min(row.rect.width(), QFontMetricsF(fontOf(row.kind)).horizontalAdvance(row.text) + 4 * padding));
     rows.push_back(std::move(row));
     return y + needs;
 }
 
-// The last uses, each to go there; the next one; the switches.
+void PageView::layChoices(Line line, double width, double& y, std::vector<Row>& rows) const
+{
+    const std::vector<raft::Rule> alternatives = alternativesTo(line);
+    if (alternatives.empty())
+        return;
+    const double gap = m_themes.theme().scaled(5);
+    y = addRow({Kind::Choice, {}, tr("As written"), line}, y, width, rows);
+    for (const raft::Rule rule : alternatives)
+        y = addRow({Kind::Choice, {}, rules::instead(rule), line, 0, rule}, y, width, rows);
+    y = addRow({Kind::Harm, {}, tr("Can this go wrong?"), line}, y + gap, width, rows) + gap;
+}
+
+// The alternatives; the last uses, each to go there; the next one; the switches.
 void PageView::layOpen(Line line, double width, double& y, std::vector<Row>& rows) const
 {
+    layChoices(line, width, y, rows);
     raft::trace::Event event;
     for (const std::uint64_t n : m_openUses) {
         if (!m_session.trace()->read(n, event))
@@ -144,8 +163,13 @@ void PageView::lay()
     const std::size_t former = m_items.size();
     m_rows.clear();
     m_items.clear();
-    const double top = addRow({Kind::Intro, {}, introduction()}, layDecision(whole) + theme.scaled(8), whole, m_rows);
+    double top = addRow({Kind::Intro, {}, introduction()}, layDecision(whole) + theme.scaled(8), whole, m_rows);
     m_rows.back().rect.translate(margin, 0);
+    if (m_session.isOpen() && m_session.header().knows(raft::trace::Known::Rules)) {
+        m_items.push_back(m_rows.size());
+        top = addRow({Kind::Harm, {}, tr("Can this go wrong?")}, top + theme.scaled(6), whole, m_rows);
+        m_rows.back().rect.translate(margin, 0);
+    }
     double bottom = top;
     if (m_session.isOpen()) {
         struct Block {
@@ -223,6 +247,13 @@ void PageView::paintRow(QPainter& painter, const Row& row, bool isHovered, bool 
     const Theme& theme = m_themes.theme();
     if (row.kind == Kind::Line) {
         paintLine(painter, row, isHovered);
+    } else if (row.kind == Kind::Harm) {
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(theme.color(isHovered ? ColorRole::AccentHover : ColorRole::Accent));
+        painter.drawRoundedRect(row.rect, theme.size(SizeRole::Radius), theme.size(SizeRole::Radius));
+        painter.setFont(fontOf(row.kind));
+        painter.setPen(theme.color(ColorRole::AccentText));
+        painter.drawText(row.rect, Qt::AlignCenter | wrapped, row.text);
     } else {
         if (isHovered && (row.line || row.event != 0)) {
             painter.setPen(Qt::NoPen);
@@ -231,7 +262,10 @@ void PageView::paintRow(QPainter& painter, const Row& row, bool isHovered, bool 
         }
         const bool isLink = row.kind == Kind::Use || row.kind == Kind::Next || row.kind == Kind::Switch;
         const bool isCheck = row.kind == Kind::Check;
-        const double padding = isLink || isCheck ? theme.scaled(2) : 0;
+        const bool isChoice = row.kind == Kind::Choice;
+        if (isChoice)
+            paintChoice(painter, row);
+        const double padding = isLink || isCheck || isChoice ? theme.scaled(2) : 0;
         painter.setFont(fontOf(row.kind));
         if (isCheck) {
             using enum decision::Mark;
@@ -239,7 +273,7 @@ void PageView::paintRow(QPainter& painter, const Row& row, bool isHovered, bool 
             painter.setPen(theme.color(row.mark == Refused ? ColorRole::Fault : row.mark == Passed ? ColorRole::Good : ColorRole::Text));
             painter.drawText(place, Qt::AlignHCenter, decision::symbolOf(row.mark));
         }
-        const bool isStrong = row.kind == Kind::Title || (isCheck && row.mark != decision::Mark::Passed);
+        const bool isStrong = row.kind == Kind::Title || isChoice || (isCheck && row.mark != decision::Mark::Passed);
         painter.setPen(theme.color(isLink ? ColorRole::Hyperlink : isStrong ? ColorRole::Text : row.kind == Kind::Heading ? ColorRole::TextFaint : ColorRole::TextMuted));
         painter.drawText(row.rect.adjusted(0, padding, 0, padding + 2), wrapped, row.text);
     }
@@ -248,6 +282,20 @@ void PageView::paintRow(QPainter& painter, const Row& row, bool isHovered, bool 
         painter.setPen(QPen(theme.color(ColorRole::Focus), 1.4));
         painter.drawRoundedRect(row.rect.adjusted(-2, 0.5, 0, -0.5), 4, 4);
     }
+}
+
+void PageView::paintChoice(QPainter& painter, const Row& row) const
+{
+    const Theme& theme = m_themes.theme();
+    const double radius = theme.scaled(5.5);
+    const QPointF center(row.rect.left() - theme.scaled(choiceRoom / 2), row.rect.top() + theme.scaled(2) + QFontMetricsF(fontOf(row.kind)).height() / 2);
+    const QColor color = theme.color(isChosen(row) ? ColorRole::Accent : ColorRole::Outline);
+    painter.setPen(QPen(color, 1.4));
+    painter.setBrush(Qt::NoBrush);
+    painter.drawEllipse(center, radius, radius);
+    painter.setBrush(color);
+    if (isChosen(row))
+        painter.drawEllipse(center, radius / 2.2, radius / 2.2);
 }
 
 // Lit, it has a lamp and a border too, and says who: it needs no colour.
@@ -276,7 +324,9 @@ void PageView::paintLine(QPainter& painter, const Row& row, bool isHovered) cons
     const double left = row.rect.left() + theme.scaled(lampRoom), width = row.rect.width() - theme.scaled(lampRoom + 6);
     double y = row.rect.top() + theme.scaled(4);
     paintLamp(painter, QPointF(row.rect.left() + theme.scaled(lampRoom / 2), y + QFontMetricsF(fontOf(Kind::Line)).height() / 2), light, now.term);
-    painter.setFont(fontOf(Kind::Line));
+    QFont ofLine = fontOf(Kind::Line);
+    ofLine.setStrikeOut(!alight::deviationsAt(*row.line, m_rules).empty());
+    painter.setFont(ofLine);
     painter.setPen(text);
     painter.drawText(QRectF(left, y, width, row.textHeight + 2), wrapped, row.text);
     y += row.textHeight + theme.scaled(1);

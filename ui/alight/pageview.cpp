@@ -66,7 +66,7 @@ void PageView::refresh()
         since = m_session.trace()->firstAtOrAfter(std::max(raft::Time(), m_session.playhead() - m_session.clusterTimeFor(shines)));
     for (std::size_t i = 0; i < lineCount; ++i)
         m_standings[i] = alight::standingOf(m_session.index(), static_cast<Line>(i), n, since);
-    m_rulesOff = isOpen ? m_session.state().rulesOff : std::vector<std::string>{};
+    m_rules = isOpen ? m_session.state().rules() : raft::RuleBook();
     m_openUses.clear();
     m_openNext = 0;
     if (m_open) {
@@ -137,12 +137,7 @@ QString PageView::introduction() const
         return tr("Start a cluster or open a recording. Each rule lights up here when a node uses it.");
     if (!m_session.header().knows(raft::trace::Known::Reasons))
         return tr("This run does not record why its nodes acted. A rule lights up only when an event shows it, so a dark rule may still have been used.");
-    return tr("The rules of the paper's Figure 2, plus extensions. A rule lights up in the term's color when a node uses it. Click a rule to see its latest uses.");
-}
-
-bool PageView::isOff(raft::Rule rule) const
-{
-    return std::find(m_rulesOff.begin(), m_rulesOff.end(), raft::toString(rule)) != m_rulesOff.end();
+    return tr("The rules of the paper's Figure 2, plus extensions. A rule lights up in the term's color when a node uses it. Click a rule to change it or to see its latest uses.");
 }
 
 QString PageView::switchedOff(Line line) const
@@ -150,16 +145,33 @@ QString PageView::switchedOff(Line line) const
     const alight::LineInfo& info = alight::info(line);
     QStringList off;
     for (const auto& rule : {info.rule, info.second}) {
-        if (rule && isOff(*rule))
+        if (rule && !m_rules.isOn(*rule))
             off << rules::title(*rule);
     }
-    return off.isEmpty() ? QString() : tr("Turned off: %1", "a rule of the rule book").arg(off.join(QStringLiteral(", ")));
+    QStringList lines;
+    if (!off.isEmpty())
+        lines << tr("Turned off: %1", "a rule of the rule book").arg(off.join(QStringLiteral(", ")));
+    for (const raft::Rule rule : m_rules.hasChanges() ? alight::deviationsAt(line, m_rules) : std::vector<raft::Rule>()) {
+        if (isChange(rule))
+            lines << tr("Changed: %1", "a sentence").arg(rules::instead(rule));
+    }
+    return lines.join(u'\n');
+}
+
+std::vector<raft::Rule> PageView::alternativesTo(Line line) const
+{
+    if (!m_session.isOpen() || !m_session.header().knows(raft::trace::Known::Rules))
+        return {};
+    const raft::Configuration* members = m_session.state().members();
+    return alight::alternativesTo(line, members != nullptr ? members->voters.size() : 0);
 }
 
 QString PageView::smallPrint(Line line) const
 {
     const Standing& now = standing(line);
-    const QString section = alight::section(line);
+    QString section = alight::section(line);
+    if (!alternativesTo(line).empty())
+        section = tr("%1 · can be changed", "section of the paper").arg(section);
     if (now.count == 0 && !m_session.index().knows(raft::trace::Known::Reasons))
         return tr("%1 · use unknown", "section of the paper").arg(section);
     if (now.count == 0)
@@ -175,6 +187,8 @@ QString PageView::itemName(int item) const
     if (item < 0 || item >= itemCount())
         return {};
     const Row& row = rowOf(item);
+    if (row.kind == Kind::Choice && isChosen(row))
+        return tr("%1 (chosen)", "an alternative to a line").arg(row.text);
     if (row.kind != Kind::Line)
         return row.text;
     QStringList parts{row.text, smallPrint(*row.line)};
@@ -245,6 +259,9 @@ void PageView::activate(int item)
     case Kind::Line:
         setOpen(m_open == row.line ? std::nullopt : row.line);
         m_current = itemOf(*row.line); // what was open above it has closed
+        for (int below = m_current + 1; below < itemCount() && rowOf(below).kind >= Kind::Choice; ++below)
+            showItem(below);
+        showItem(m_current);
         return;
     case Kind::Check:
         if (row.line) {
@@ -258,11 +275,32 @@ void PageView::activate(int item)
         m_session.select(EventRef{row.event});
         return;
     case Kind::Switch: Q_EMIT ruleWanted(*row.rule); return;
+    case Kind::Choice: return choose(row);
+    case Kind::Harm: Q_EMIT harmWanted(); return;
     case Kind::Title:
     case Kind::Intro:
     case Kind::Heading:
     case Kind::Note: return;
     }
+}
+
+bool PageView::isChosen(const Row& choice) const
+{
+    const std::vector<raft::Rule> now = alight::deviationsAt(*choice.line, m_rules);
+    return choice.rule ? std::ranges::count(now, *choice.rule) > 0 : now.empty();
+}
+
+// A line has one form at a time, so this takes back the others.
+void PageView::choose(const Row& choice)
+{
+    std::vector<raft::cluster::Command> commands;
+    for (const raft::Rule rule : alight::deviationsAt(*choice.line, m_rules)) {
+        if (rule != choice.rule)
+            commands.emplace_back(raft::cluster::command::SetRule{rule, !isChange(rule)});
+    }
+    if (choice.rule && !isChosen(choice))
+        commands.emplace_back(raft::cluster::command::SetRule{*choice.rule, isChange(*choice.rule)});
+    m_session.submitAll(commands);
 }
 
 // ------------------------------------------------------------ pointer and keys
@@ -289,7 +327,7 @@ void PageView::mousePressEvent(QMouseEvent* event)
 void PageView::mouseMoveEvent(QMouseEvent* event)
 {
     const int item = itemAt(event->position().toPoint());
-    viewport()->setCursor(item >= 0 && (rowOf(item).line || rowOf(item).event != 0) ? Qt::PointingHandCursor : Qt::ArrowCursor);
+    viewport()->setCursor(item >= 0 && (rowOf(item).line || rowOf(item).event != 0 || rowOf(item).kind == Kind::Harm) ? Qt::PointingHandCursor : Qt::ArrowCursor);
     if (item == m_hovered)
         return;
     m_hovered = item;

@@ -16,7 +16,7 @@ class Theme;
 class ThemeManager;
 
 // Raft on a page: every line lights up in the colour of the term when an event at the playhead acted on it, and fades
-// with the cluster's time. A click opens a line: its last uses, to go there, and its switch in the rule book.
+// with the cluster's time. A click opens a line: its alternatives, its last uses, to go there, and its switch in the rule book.
 // Above the lines stand the checks by which a node decided about the selected message, or else in the last step.
 class PageView : public QAbstractScrollArea, public accessible::Items {
     Q_OBJECT
@@ -44,6 +44,7 @@ public:
 
 Q_SIGNALS:
     void ruleWanted(raft::Rule rule);
+    void harmWanted(); // Can this go wrong?
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -58,14 +59,14 @@ protected:
     bool viewportEvent(QEvent* event) override;
 
 private:
-    enum class Kind : std::uint8_t { Title, Check, Intro, Heading, Line, Use, Next, Switch, Note };
+    enum class Kind : std::uint8_t { Title, Check, Intro, Heading, Line, Use, Next, Switch, Note, Choice, Harm };
     struct Row {
         Kind kind = Kind::Intro;
         QRectF rect; // in the contents
         QString text;
         std::optional<alight::Line> line{}; // Line and the rows under it always have one
         std::uint64_t event = 0;            // of Use and Next
-        std::optional<raft::Rule> rule{};   // of Switch
+        std::optional<raft::Rule> rule{};   // of Switch, and of a Choice other than the line as it is written
         double textHeight = 0;              // of Line: what follows is its small print
         decision::Mark mark{};              // of Check
     };
@@ -78,13 +79,17 @@ private:
     double layDecision(double width);
     double layGroup(alight::Group group, double width, std::vector<Row>& rows) const;
     void layOpen(alight::Line line, double width, double& y, std::vector<Row>& rows) const;
+    void layChoices(alight::Line line, double width, double& y, std::vector<Row>& rows) const;
+    std::vector<raft::Rule> alternativesTo(alight::Line line) const;
+    bool isChosen(const Row& choice) const;
+    void choose(const Row& choice);
     double addRow(Row row, double y, double width, std::vector<Row>& rows) const;
     QString introduction() const;
     QString smallPrint(alight::Line line) const;
-    QString switchedOff(alight::Line line) const; // in words; empty when none of its switches is off
-    bool isOff(raft::Rule rule) const;
+    QString switchedOff(alight::Line line) const; // in words; empty when none of its switches is off and it is not changed
     QFont fontOf(Kind kind) const;
     void paintRow(QPainter& painter, const Row& row, bool isHovered, bool isCurrent) const;
+    void paintChoice(QPainter& painter, const Row& row) const;
     void paintLine(QPainter& painter, const Row& row, bool isHovered) const;
     void paintLamp(QPainter& painter, QPointF at, double glow, raft::Term term) const;
     int itemAt(QPoint point) const;
@@ -109,7 +114,7 @@ private:
     std::optional<alight::Line> m_open;
     std::vector<std::uint64_t> m_openUses; // that are listed, newest first …
     std::uint64_t m_openNext = 0;          // … and the first one behind the playhead
-    std::vector<std::string> m_rulesOff;
+    raft::RuleBook m_rules;
     int m_current = -1, m_hovered = -1;
     mutable QHash<QString, double> m_heights; // of words in a column; they are laid out ten times a second
     double m_heightsWidth = 0;

@@ -110,6 +110,12 @@ void ClusterView::mouseMoveEvent(QMouseEvent* event)
     update();
 }
 
+// In a challenge, an election is a move, and a click only chooses its node.
+static bool isPlayedByMoves(const Session& session)
+{
+    return !session.unsupported(command::TimeOutNode{}).isEmpty() && session.unsupported(command::Move{}).isEmpty();
+}
+
 void ClusterView::mouseReleaseEvent(QMouseEvent* event)
 {
     if ((event->button() != Qt::LeftButton && m_gesture != Gesture::Pan) || m_gesture == Gesture::KeyMove)
@@ -119,6 +125,8 @@ void ClusterView::mouseReleaseEvent(QMouseEvent* event)
         unsetCursor();
     if (gesture == Gesture::Link)
         finishLink(event->position());
+    else if (gesture == Gesture::PressedRing && isPlayedByMoves(m_session))
+        m_session.select(NodeRef{m_gestureNode});
     else if (gesture == Gesture::PressedRing)
         m_session.submit(command::TimeOutNode{m_gestureNode});
     else if (gesture == Gesture::Crown)

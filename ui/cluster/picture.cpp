@@ -306,19 +306,6 @@ void addNodes(Picture& picture, const ClusterState& state, const Look& look)
     }
 }
 
-// Those that safety rests on come first. A long list would fill the picture, and the panel Rules has it.
-QString wordsOfRulesOff(std::vector<std::string> names)
-{
-    constexpr std::size_t mostNamed = 2;
-    std::stable_partition(names.begin(), names.end(), [](const std::string& name) {
-        const auto& all = raft::allRules();
-        return std::any_of(all.begin(), all.end(), [&name](const raft::RuleInfo& each) { return each.name == name && each.harm == raft::Harm::Safety; });
-    });
-    if (names.size() <= mostNamed)
-        return QCoreApplication::translate("ui::ClusterPainter", "Rules off: %1").arg(rules::titles(names));
-    return QCoreApplication::translate("ui::ClusterPainter", "Rules off: %1, and %2 more").arg(rules::titles({names.front()}), text::of(names.size() - 1));
-}
-
 void addNotices(Picture& picture, const ClusterState& state, const Look& look)
 {
     const auto add = [&picture](Notice::Kind kind, const QString& words) {
@@ -326,8 +313,8 @@ void addNotices(Picture& picture, const ClusterState& state, const Look& look)
             picture.notices.push_back({kind, words});
     };
     add(Notice::Kind::Violation, scene::violationNotice(state));
-    if (const std::vector<std::string> off = rulesets::neededRulesOff(state); !off.empty())
-        add(Notice::Kind::RulesOff, wordsOfRulesOff(off));
+    constexpr std::size_t mostNamed = 2; // A long list would fill the picture, and the panel Rules has it.
+    add(Notice::Kind::RulesOff, rules::deviations(rulesets::neededRulesOff(state), mostNamed));
     add(Notice::Kind::Members, scene::jointNotice(state, look.progress));
     for (const QString& badge : look.wordedBadges ? *look.wordedBadges : look.badges ? rulesets::badges(state) : QStringList())
         add(Notice::Kind::Neutral, badge);

@@ -8,6 +8,8 @@ raftarium_library(ui_dialogs COLD
     datacentresdialog.cpp
     datacentresdialog.h
     formarea.h
+    harmdialog.cpp
+    harmdialog.h
     limitsdialog.cpp
     limitsdialog.h
     newclusterdialog.cpp

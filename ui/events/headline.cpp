@@ -390,6 +390,8 @@ QString Headline::background(const Event& event) const
         return {};
     const ClusterState& state = m_session.state();
     const RuleBook book = state.rulesOf(event.node);
+    if (book.hasChanges()) // They would explain the true line, while the node has followed another.
+        return {};
     const QString ofReason = reasons::of(event.body).background;
     return visitSealed(
         raft::Overloaded{
@@ -475,7 +477,7 @@ QString Headline::background(const Event& event) const
             },
             [](const RuleSwitched& e) {
                 const auto rule = raft::ruleFromString(e.name);
-                return rule && !e.on ? tr("Without this rule: %1").arg(rules::without(*rule)) : QString();
+                return rule && !e.on && !isChange(*rule) ? tr("Without this rule: %1").arg(rules::without(*rule)) : QString();
             },
             [&](const Violated& e) {
                 if (e.assumption && !rules::isAnyOfSafety(state.rulesEverOff))

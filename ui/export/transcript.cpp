@@ -79,13 +79,15 @@ raft::Result<std::uint64_t> Transcript::write(QIODevice& out, const TraceStore& 
     facts << (header.mode == Mode::Live ? tr("A live cluster") : header.mode == Mode::Lab ? tr("The Lab, seed %1").arg(header.seed) : tr("Imported from another program"));
     facts << tr("nodes: %1").arg(text::nodes(header.nodes));
     facts << tr("link delay: %1 ± %2").arg(text::duration(header.delay), text::duration(header.jitter));
-    QStringList off;
+    QStringList off, changed;
     for (const std::string& name : header.rulesOff) {
         const auto rule = raft::ruleFromString(name);
-        off << (rule ? rules::title(*rule) : text::plain(name));
+        (rule && isChange(*rule) ? changed : off) << (rule ? rules::title(*rule) : text::plain(name));
     }
     if (!off.isEmpty())
         facts << tr("rules off: %1").arg(off.join(QStringLiteral(", ")));
+    if (!changed.isEmpty())
+        facts << tr("changed lines: %1").arg(changed.join(QStringLiteral(", ")));
     facts << tr("from %1 to %2").arg(timeOf(std::min(options.from, end)), timeOf(end));
     QString head = tr("Transcript of a run");
     if (options.markdown) {

@@ -4,6 +4,7 @@
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/narration/scene.h"
 #include "raftcore/analysis/narration/text.h"
+#include "raftcore/consensus/changedlines.h"
 
 #include <QCoreApplication>
 
@@ -84,14 +85,9 @@ bool isNeeded(Rule rule)
 
 std::vector<std::string> neededRulesOff(const raft::trace::ClusterState& state)
 {
-    raft::RuleBook everywhere = state.rules();
-    for (const NodeState& node : state.nodes) {
-        for (const auto& [rule, on] : node.ownRules)
-            everywhere.set(rule, on && everywhere.isOn(rule));
-    }
     std::vector<std::string> names;
-    for (const Rule rule : everywhere.off()) {
-        if (isNeeded(rule))
+    for (const Rule rule : deviationsOf(rules::ofAnyNode(state))) {
+        if (isChange(rule) || isNeeded(rule))
             names.emplace_back(raft::toString(rule));
     }
     return names;

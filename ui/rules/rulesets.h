@@ -23,7 +23,7 @@ QString titleOf(raft::RuleSet set, bool isChanged);
 // False for optimizations and for additions to Figure 2: turning those off deserves no warning.
 bool isNeeded(raft::Rule rule);
 
-// The ids of the needed rules that are off on any node.
+// The ids of the needed rules that are off, and of the lines that are changed, on any node.
 std::vector<std::string> neededRulesOff(const raft::trace::ClusterState& state);
 
 // What a node does differently from the cluster: "PreVote off, own timers". Empty if nothing.

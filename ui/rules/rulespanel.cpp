@@ -2,6 +2,7 @@
 #include "ui/rules/rulespanel.h"
 
 #include "raftcore/analysis/narration/text.h"
+#include "raftcore/consensus/changedlines.h"
 #include "ui/rules/rulesbrowser.h"
 #include "ui/session/session.h"
 
@@ -67,7 +68,7 @@ void RulesPanel::applyRuleSet(raft::RuleSet set, const raft::NodeId& node)
     const raft::RuleBook wanted = raft::rulesOf(set), now = node.isEmpty() ? state.rules() : state.rulesOf(node);
     const RulesModel::Exceptions exceptions = node.isEmpty() ? exceptionsIn(state) : RulesModel::Exceptions();
     std::vector<raft::cluster::Command> commands;
-    for (const raft::RuleInfo& info : raft::allRules()) {
+    for (const raft::RuleInfo& info : raft::allRulesAndChanges()) {
         if (now.isOn(info.rule) != wanted.isOn(info.rule) || exceptions.contains(info.rule))
             commands.emplace_back(raft::cluster::command::SetRule{info.rule, wanted.isOn(info.rule), node, std::string(raft::toString(set))});
     }

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(ui_scenarios COLD
   SOURCES
+    changedlines.cpp
+    changedlines.h
     chapterlist.cpp
     chapterlist.h
     exercisepanel.cpp
@@ -11,6 +13,8 @@ raftarium_library(ui_scenarios COLD
     gallerygeometry.h
     lessonbar.cpp
     lessonbar.h
+    movepad.cpp
+    movepad.h
     scenariolist.cpp
     scenariolist.h
     story.h

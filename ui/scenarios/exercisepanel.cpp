@@ -152,7 +152,22 @@ void ExercisePanel::showQuestions(bool areShown)
     m_ask->setChecked(areShown);
     if (areShown)
         m_scroll->verticalScrollBar()->setValue(0);
+    else if (QWidget* answer = m_questions->focusWidget())
+        answer->clearFocus(); // Qt would hand the focus to some other control, which Space would then press.
     refresh();
+    Q_EMIT questionsToggled();
+}
+
+bool ExercisePanel::areQuestionsShown() const
+{
+    return m_ask->isChecked();
+}
+
+void ExercisePanel::addAround(QWidget* above, QWidget* below)
+{
+    auto* rows = qobject_cast<QBoxLayout*>(m_scroll->parentWidget()->layout());
+    rows->insertWidget(0, above);
+    rows->addWidget(below);
 }
 
 void ExercisePanel::refresh()

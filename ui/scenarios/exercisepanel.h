@@ -33,9 +33,12 @@ public:
     void setStatus(const Status& status);
     const Answers& answers() const { return m_answers; }
     void showQuestions(bool areShown);
+    [[nodiscard]] bool areQuestionsShown() const;
+    void addAround(QWidget* above, QWidget* below); // the task, and its message
 
 Q_SIGNALS:
     void answered(); // The user has changed an answer.
+    void questionsToggled();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

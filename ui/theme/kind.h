@@ -7,7 +7,7 @@ namespace ui {
 
 /// Gives a widget one of the program's looks, which the style sheet knows by the dynamic property "kind":
 ///   buttons  "primary" "danger" (what harms the cluster) "quiet" (no frame) "pill" "chip" (checkable) "link"
-///            "play" (the round one) "answer" (a primary pill)
+///            "play" (the round one) "answer" (a primary pill) "choice" (checkable, and filled when checked)
 ///   labels   "section" (spaced capitals) "title" "heading" "value" "muted" "faint" "caption" "mono"
 ///            "fault" "alarm" "good" "link" "badge" (a pill around a few words) "goodbadge" "faultbadge" "alarmbadge"
 ///   frames   "card" "panel" "popover" "toolbar"; "separator" for a frame that is a line

@@ -91,6 +91,9 @@ QPushButton[kind="chip"]:hover, QToolButton[kind="chip"]:hover { color: @text; b
 QPushButton[kind="chip"]:checked, QToolButton[kind="chip"]:checked { background: @chipOn; color: @text;
     border-color: @chipOn; }
 QPushButton[kind="chip"]:focus, QToolButton[kind="chip"]:focus { border: 2px solid @focus; padding: %1px %8px; }
+QPushButton[kind="choice"] { padding: $5px $10px; min-width: 0; }
+QPushButton[kind="choice"]:focus { padding: %4px %9px; }
+QPushButton[kind="choice"]:checked { background: @text; color: @surface; border-color: @text; }
 QPushButton[kind="fault"] { background: @faultSoft; border-color: @faultSoft; padding: $3px $6px; font-size: $12px;
     text-align: left; }
 QPushButton[kind="fault"]:hover { border-color: @fault; }

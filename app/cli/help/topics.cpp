@@ -3,6 +3,7 @@
 
 #include "app/cli/runoptions.h"
 #include "app/cli/tr.h"
+#include "app/cli/values.h"
 #include "app/cli/verboption.h"
 #include "raftcore/analysis/narration/rules.h"
 
@@ -32,6 +33,11 @@ Topic rulesTopic()
         topic.terms.emplace_back(
             QString::fromUtf8(info.name),
             form.arg(ui::rules::title(info.rule), ui::rules::section(info.rule), ui::rules::what(info.rule)));
+    }
+    for (const QString& name : changeNames()) {
+        const raft::Rule change = raft::ruleFromString(name.toStdString()).value_or(raft::Rule());
+        topic.terms.emplace_back(name,
+                                 Tr::tr("A changed line, for --change. %1").arg(ui::rules::instead(change)));
     }
     return topic;
 }

@@ -15,7 +15,7 @@ function(engine_unit unit)
 endfunction()
 engine_unit(runs text files wire network trace observe node cluster cluster_cold)
 engine_unit(analysis check index narration position why)
-engine_unit(teaching scenario course page)
+engine_unit(teaching scenario harm course page)
 
 raftarium_program(engine.wasm SOURCES exports.cpp LINK webassembly_engine)
 target_link_options(engine.wasm PRIVATE -mexec-model=reactor)

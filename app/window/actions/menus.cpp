@@ -55,7 +55,7 @@ constexpr MenuLayout menuLayouts[] = {
 
     {"cluster", nullptr,
      "cluster.append cluster.appendStream cluster/read | cluster.killLeader faults.partition faults.healAll "
-     "faults | node cluster/members cluster/rules cluster.electionsByHand"},
+     "faults | node cluster/members cluster/rules cluster.findHarm cluster.electionsByHand"},
     {"cluster/members", QT_TRANSLATE_NOOP("app::actions", "Members"),
      "members.addNode members.abortChange members.abortTransfer | cluster.forceRecovery"},
 };

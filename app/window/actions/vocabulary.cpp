@@ -62,6 +62,8 @@ constexpr std::pair<const char*, const char*> phrasesById[] = {
      "cluster, restart|reset simulation, random seed"},
     {"cluster.fromLogs",
      "position, paste|enter|type|edit log, set up position|log, exam question, can occur, who can win"},
+    {"cluster.findHarm",
+     "break it, find harm|counterexample, change line, is it safe|unsafe, go wrong, model check"},
     {"view.markFates", "fate|safe|doomed, mark|show fate|safe|doomed"},
     {"cluster.scenarios", "lesson, gallery, lesson list|gallery|browse, load|play lesson, quiz, teach"},
     {"scenario.end", "quit|stop|leave|close lesson"},

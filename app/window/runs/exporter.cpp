@@ -44,7 +44,7 @@ QString bannerOf(const ui::Session& session)
     if (!session.isOpen())
         return {};
     const std::vector<std::string>& off = session.state().rulesEverOff;
-    return off.empty() ? QString() : Exporter::tr("Rules off: %1").arg(ui::rules::titles(off));
+    return ui::rules::deviations(off, off.size());
 }
 
 // The events so far. A running cluster adds more, but an exporter must see the same ones in each pass.

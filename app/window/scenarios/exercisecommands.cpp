@@ -58,7 +58,7 @@ void ExerciseCommands::setAllowed(const std::vector<std::string>& words)
     for (const std::string& word : words) {
         const std::string kind = raft::scenario::moveKindNamed(word);
         const raft::cluster::Verb* verb = raft::cluster::findVerb(kind == "heal" ? "heal-all" : kind);
-        if (!kinds.insert(kind).second || verb == nullptr || kind == "append")
+        if (!kinds.insert(kind).second || verb == nullptr || kind == "append" || kind == "move")
             continue;
         Offer offer = offerOf(*verb);
         offer.button = addButton(offer);

@@ -4,6 +4,7 @@
 #include "app/window/common/filedialogs.h"
 #include "app/window/document/document.h"
 #include "app/window/document/undo.h"
+#include "app/window/scenarios/challengeplayer.h"
 #include "app/window/scenarios/exercisecommands.h"
 #include "app/window/scenarios/keptattempts.h"
 #include "app/window/scenarios/lessonactivity.h"
@@ -42,6 +43,7 @@ ExercisePlayer::ExercisePlayer(const WindowContext& context, QObject* parent)
     , m_context(context)
     , m_panel(new ExercisePanel(context.themes, context.belowPicture.parentWidget()))
     , m_commands(new ExerciseCommands(context))
+    , m_challenge(new ChallengePlayer(context, *m_panel, this))
 {
     context.document.addKind(QStringLiteral("exercise"), *this);
     context.belowPicture.addWidget(m_panel);
@@ -59,6 +61,8 @@ ExercisePlayer::ExercisePlayer(const WindowContext& context, QObject* parent)
         m_rejection.clear();
     });
     connect(m_panel, &ExercisePanel::answered, &context.document, &Document::noteEdit);
+    connect(m_panel, &ExercisePanel::questionsToggled, this, &ExercisePlayer::evaluate);
+    connect(m_challenge, &ChallengePlayer::messageChanged, this, &ExercisePlayer::evaluate);
     connect(&context.session, &ui::Session::refreshed, this, &ExercisePlayer::evaluate);
     connect(&context.keeper, &ClusterKeeper::leaving, this, &ExercisePlayer::keepAttempt);
     connect(&context.keeper, &ClusterKeeper::branchesChanged, this, &ExercisePlayer::followBranches);
@@ -76,6 +80,7 @@ void ExercisePlayer::begin(raft::course::Assignment assignment, ui::branches::Br
     const std::string& path = m_assignment->scenario.path;
     m_file = path.empty() ? raft::files::Reservation() : raft::files::Reservation::forInput(path);
     m_panel->reset(std::move(answers));
+    m_challenge->begin(m_assignment->scenario);
     followBranches();
     if (purpose == Purpose::Solution)
         m_context.session.seekEvent(m_assignment->startEvent);
@@ -84,7 +89,10 @@ void ExercisePlayer::begin(raft::course::Assignment assignment, ui::branches::Br
 
 WantedLayout ExercisePlayer::wantedLayout() const
 {
-    return layoutOf(m_assignment->scenario, WantedLayout::Timeline::Always);
+    // The picture of a challenge needs the room, and its moves take the place of time.
+    return layoutOf(m_assignment->scenario,
+                    m_challenge->isOn() ? WantedLayout::Timeline::WhenNeeded
+                                        : WantedLayout::Timeline::Always);
 }
 
 // It has the students' copy, so that a saved run gives no solution away. The moves are in the run.
@@ -164,6 +172,7 @@ void ExercisePlayer::end()
         return;
     keepAttempt();
     forgetRun();
+    m_challenge->end();
     m_assignment.reset();
     m_attempts.clear();
     m_file = {};
@@ -228,6 +237,7 @@ void ExercisePlayer::evaluate()
     if (m_status.moves != before.moves || m_status.isOverLimit != before.isOverLimit)
         Q_EMIT session.policyChanged();
     lookAhead();
+    m_challenge->follow(isShown() && !m_status.isSolved && !deadEnd());
     showStatus();
 }
 
@@ -301,6 +311,7 @@ void ExercisePlayer::retranslate()
         sheet.questions.push_back(
             toldQuestion(*question, [this](const std::string& text) { return translated(text); }));
     m_panel->setSheet(std::move(sheet));
+    m_challenge->retranslate();
     m_commands->setAllowed(m_assignment->exercise().allow);
     evaluate();
     Q_EMIT commandsChanged();
@@ -312,7 +323,8 @@ void ExercisePlayer::showStatus()
     const raft::scenario::Exercise& exercise = m_assignment->exercise();
     const bool isSolved = m_status.isSolved && m_grade->verdict == raft::course::Verdict::Solved;
 
-    ExercisePanel::Status status{translated(scenario.about), m_status.parts, {}, "fault"};
+    ExercisePanel::Status status{
+        m_challenge->isOn() ? QString() : translated(scenario.about), m_status.parts, {}, "fault"};
     const auto& moments = m_assignment->moments;
     const auto moment = std::find_if(moments.rbegin(), moments.rend(), [this](const auto& each) {
         return each.n <= m_context.session.state().n && !each.caption.empty();
@@ -324,6 +336,10 @@ void ExercisePlayer::showStatus()
             tr("This run is not part of the exercise. Return to your own branch, or start over.");
     } else if (!m_rejection.isEmpty()) {
         status.message = tr("This submission does not solve the exercise (%1).").arg(m_rejection);
+    } else if (isSolved && m_challenge->isOn()) {
+        status.message = tr("Solved. %1", "what harm was done").arg(m_challenge->message().trimmed()) + u'\n'
+            + translated(scenario.moral);
+        status.kind = "good";
     } else if (isSolved) {
         status.message = tr("Solved at %1. %2", "an instant, the takeaway")
                              .arg(ui::text::clock(m_status.at), translated(scenario.moral));
@@ -333,6 +349,9 @@ void ExercisePlayer::showStatus()
                              .arg(QString::fromStdString(m_grade->reason));
     } else if (const auto end = deadEnd()) {
         status.message = raft::course::wordsOf(*end, m_goalWords, m_status.moves);
+    } else if (m_challenge->isOn() && m_purpose != Purpose::Solution) {
+        status.message = m_challenge->message();
+        status.kind = "link";
     } else {
         status.message = m_purpose == Purpose::Solution
             ? tr("This is the solution. Space plays and pauses it.")
@@ -347,8 +366,9 @@ void ExercisePlayer::showStatus()
             tr("%1 · %2", "an exercise, a student").arg(title, ui::text::plain(m_assignment->student, 60));
     const std::uint64_t left = exercise.moves - std::min(exercise.moves, m_status.moves);
     m_panel->setTitle(title,
-                      exercise.moves == 0 ? tr("Moves: %1").arg(m_status.moves)
-                                          : tr("Moves left: %1 of %2").arg(left).arg(exercise.moves));
+                      exercise.moves == 0 || exercise.par != 0
+                          ? QString(raft::harm::wordsOfScore(m_status.moves, exercise.par))
+                          : tr("Moves left: %1 of %2").arg(left).arg(exercise.moves));
     m_undo->setEnabled(m_status.moves > 0);
     m_edit->setVisible(m_purpose == Purpose::Preview);
     m_handIn->setVisible(m_purpose != Purpose::Preview);

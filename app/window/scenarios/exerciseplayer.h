@@ -19,6 +19,7 @@ class ExercisePanel;
 
 namespace app {
 
+class ChallengePlayer;
 class ExerciseCommands;
 
 // Plays an exercise in the window. It keeps no score of its own: everything follows from the trace of the branch
@@ -83,6 +84,7 @@ private:
     const WindowContext& m_context;
     ui::scenarios::ExercisePanel* m_panel;
     ExerciseCommands* m_commands;
+    ChallengePlayer* m_challenge;
     QPushButton *m_undo, *m_handIn, *m_next, *m_edit;
     std::optional<raft::course::Assignment> m_assignment;
     std::optional<raft::course::GoalTracker> m_tracker; // of the branch that is shown

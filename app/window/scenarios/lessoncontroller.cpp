@@ -6,6 +6,7 @@
 #include "app/window/layout/panels.h"
 #include "app/window/layout/presenter.h"
 #include "app/window/scenarios/exerciseplayer.h"
+#include "app/window/scenarios/harmcheck.h"
 #include "app/window/scenarios/keptattempts.h"
 #include "app/window/scenarios/lessoneditor.h"
 #include "app/window/scenarios/lessonplayer.h"
@@ -92,6 +93,12 @@ LessonController::LessonController(const WindowContext& context)
             && teller.position().caption + 1 < std::ssize(teller.story().captions);
         hasNextCaption ? teller.playToNext() : m_context.session.play();
     });
+    const auto* harm = new HarmCheck(context, this);
+    connect(harm, &HarmCheck::runWanted, this, [this](const Scenario& run) {
+        markPlaceInLesson();
+        play(run, {}, Entry::AtParting);
+    });
+    connect(harm, &HarmCheck::lessonWanted, this, [this](raft::Rule rule) { openLesson(rule, true); });
     makePresenter();
     declarePlayingActions();
     declareAuthoringActions();
@@ -250,7 +257,8 @@ bool LessonController::isTellingAttempt() const
 
 bool LessonController::isOfCourse() const
 {
-    return !m_editor->isOn() && !isTellingAttempt() && !raft::scenario::isLessonOfPosition(*playing());
+    return !m_editor->isOn() && !isTellingAttempt() && !raft::scenario::isLessonOfPosition(*playing())
+        && !raft::harm::isRunOfVerdict(*playing());
 }
 
 bool LessonController::isRefuting() const
@@ -363,7 +371,10 @@ void LessonController::labelNeighbors()
     else if (isTellingAttempt())
         m_lesson->panel().setNeighbors(false, tr("See it on our nodes"));
     else if (m_lesson->teller().isOn() && !isOfCourse())
-        m_lesson->panel().setNeighbors(false, m_bookmark ? tr("Return to the lesson") : tr("Edit the logs"));
+        m_lesson->panel().setNeighbors(false,
+                                       m_bookmark ? tr("Return to the lesson")
+                                           : raft::harm::isRunOfVerdict(*playing()) ? tr("All lessons")
+                                                                                    : tr("Edit the logs"));
     else if (m_lesson->teller().isOn())
         m_lesson->panel().setNeighbors(!m_syllabus->neighbor(-1).isEmpty(),
                                        !neighborVariant(1).isEmpty()           ? tr("Next variant")

@@ -103,6 +103,7 @@ private:
     // Runs `work` in the background. What it returns replaces the document, or becomes the editor's preview.
     void prepare(const std::string& title, bool isPreview, const Document::Prepare& work);
     void play(const Scenario& scenario, const QString& variant, Entry entry);
+    void markPlaceInLesson(); // The end of the next run leads back to it.
     void demonstrate(const raft::position::Demonstration& wanted, Entry entry);
     void playExercise(const Scenario& scenario, const std::string& title, bool isPreview);
     void openSubmission(const QString& path, const QString& exercisePath);

@@ -13,6 +13,7 @@
 #include "app/window/scenarios/syllabus.h"
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/outside/exam/items.h"
+#include "raftcore/scenario/harm/verdict.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/positionlesson.h"
 #include "raftcore/scenario/practice.h"
@@ -281,6 +282,8 @@ void LessonController::goToNeighbor(int step)
     if (!m_editor->isOn() && !isOfCourse()) {
         if (step > 0 && m_bookmark)
             play(*m_bookmark->lesson, m_bookmark->variant, Entry::AtBookmark);
+        else if (step > 0 && raft::harm::isRunOfVerdict(*playing()))
+            showGallery();
         else if (step > 0)
             askAboutLogs(QString::fromStdString(playing()->about));
         return;

@@ -30,7 +30,7 @@ void LessonController::askAboutLogs(const QString& text)
     demonstrate(dialog.wanted(), dialog.skipsToEnd() ? Entry::AtEnd : Entry::AtParting);
 }
 
-void LessonController::showFuture(const raft::position::Demonstration& wanted)
+void LessonController::markPlaceInLesson()
 {
     const StoryTeller& teller = m_lesson->teller();
     if (!teller.isOn())
@@ -38,6 +38,11 @@ void LessonController::showFuture(const raft::position::Demonstration& wanted)
     else if (isOfCourse())
         m_bookmark = {std::make_shared<const Scenario>(*playing()),
                       QString::fromStdString(teller.player()->variant()), teller.position().caption};
+}
+
+void LessonController::showFuture(const raft::position::Demonstration& wanted)
+{
+    markPlaceInLesson();
     demonstrate(wanted, Entry::AtParting);
 }
 

@@ -85,7 +85,8 @@ void CommitCheck::on(NodeMirror& node, const CommitAdvanced& commit)
     const Index to = std::min(commit.to, node.log.last());
 
     const auto entryTerm = node.log.termAt(to, m_world.chosen);
-    if (node.role == Role::Leader && !recovered && entryTerm && *entryTerm != node.term) {
+    const bool isOld = node.role == Role::Leader && !recovered && entryTerm && *entryTerm != node.term;
+    if (isOld && !node.changes.isOn(Rule::CommitOldIfOnAll)) {
         // §5.4.2: only entries of the leader's current term are committed by counting replicas.
         const Slot* slot = node.log.slotAt(to);
         m_world.report({.property = Property::CommitRule, .code = "old-term-counted", .nodes = {node.id},
@@ -167,7 +168,8 @@ void CommitCheck::checkDurable(const NodeMirror& node, Index to)
         have += yes ? 1U : 0U;
         return yes;
     };
-    if (isQuorum(node.voters, holds))
+    const bool needsAll = term != node.term && node.changes.isOn(Rule::CommitOldIfOnAll);
+    if (isQuorum(node.voters, holds, needsAll ? m_world.nodes.size() : node.changes.copiesToCommit()))
         return;
     const Slot* slot = node.log.slotAt(to);
     m_world.report({.property = Property::CommitDurable, .code = "not-on-majority", .nodes = {node.id},

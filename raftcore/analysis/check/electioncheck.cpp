@@ -250,7 +250,7 @@ void ElectionCheck::checkQuorum(const NodeMirror& leader)
         votes += yes ? 1U : 0U;
         return yes;
     };
-    if (isQuorum(leader.voters, voted))
+    if (isQuorum(leader.voters, voted, leader.changes.votesToWin()))
         return;
     const std::uint64_t counted = votes;
     // Recovering nodes may complete the majority if half of the voters gave their votes, or on the user's command.

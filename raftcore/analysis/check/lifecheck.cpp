@@ -230,6 +230,8 @@ void LifeCheck::checkWrite(const NodeMirror& node, const trace::WriteStarted& wr
 
 void LifeCheck::on(NodeMirror& node, const trace::WriteStarted& write)
 {
+    if (!write.votedFor && node.changes.isOn(Rule::AppendClearsVote))
+        node.votedFor.reset();
     checkWrite(node, write);
     node.lastToken = std::max(node.lastToken, write.token);
     PendingWrite pending;

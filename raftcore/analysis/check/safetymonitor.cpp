@@ -142,6 +142,7 @@ private:
     }
     void handleOther(const NodeId&, const trace::Violated& violated) { life.on(violated); }
 
+    void handleOther(const NodeId& id, const trace::RuleSwitched& switched) { world.switchRule(id, switched); }
     void handleOther(const NodeId& id, const RandomDrawn& drawn) { world.assumptions.on(id, drawn); }
     void handleOther(const NodeId& id, const trace::TimerFired& fired)
     {
@@ -159,7 +160,6 @@ private:
     void handleOther(const NodeId&, const trace::WriteReported&) {}
     void handleOther(const NodeId&, const trace::DiskError&) {}
     void handleOther(const NodeId&, const trace::CommandGiven&) {}
-    void handleOther(const NodeId&, const trace::RuleSwitched&) {}
     void handleOther(const NodeId&, const trace::Noted&) {}
     void handleOther(const NodeId&, const trace::Witnessed&) {}
 };

@@ -5,12 +5,25 @@ namespace raft::check {
 
 World::World(const trace::Header& header) : initialLeader(header.leader.node)
 {
+    for (const std::string& name : header.rulesOff)
+        switchRule({}, {name, true}); // Of the names in this list, only the changes matter here.
     for (const NodeId& id : header.nodes)
         place(id);
     m_bootstrap = votersOf(header.configuration);
     assumptions.setElectionTimeout(header.electionTimeoutMin, header.electionTimeoutMax);
     for (NodeMirror& node : nodes)
         node.voters = m_bootstrap;
+}
+
+void World::switchRule(const NodeId& only, const trace::RuleSwitched& switched)
+{
+    const std::optional<Rule> rule = ruleFromString(switched.name);
+    if (rule && only.isEmpty())
+        m_changes.set(*rule, switched.on);
+    for (NodeMirror& each : nodes) {
+        if (rule && (only.isEmpty() || each.id == only))
+            each.changes.set(*rule, switched.on);
+    }
 }
 
 NodeIndex World::place(const NodeId& id)
@@ -22,6 +35,7 @@ NodeIndex World::place(const NodeId& id)
         nodes.emplace_back();
         nodes.back().id = id;
         nodes.back().voters = m_bootstrap;
+        nodes.back().changes = m_changes;
     }
     m_lastNode = id;
     m_lastPlace = at->second;

@@ -7,6 +7,7 @@
 #include "raftcore/analysis/check/seenentries.h"
 #include "raftcore/trace/header.h"
 
+#include <algorithm>
 #include <map>
 #include <set>
 #include <unordered_map>
@@ -69,6 +70,7 @@ struct NodeMirror {
     std::string disk;
     std::uint64_t startedEvent = 0, stoppedEvent = 0, pausedEvent = 0;
 
+    RuleBook changes; // It is asked only for changed lines. To follow one of those is no violation.
     Role role = Role::Follower;
     Term term;
     std::uint64_t termEvent = 0;
@@ -122,6 +124,7 @@ public:
     NodeMirror& node(const NodeId& id) { return nodes[place(id)]; }
     NodeIndex placeOf(const NodeMirror& node) const;
     ClientNumber client(const std::string& name); // 0 for the empty name
+    void switchRule(const NodeId& only, const trace::RuleSwitched& switched);
     Voters votersOf(const Configuration& configuration);
     // A client asks again for what it has asked for before; each time allows one more effect, outside of sessions.
     void askedAgain(ClientNumber client, std::uint64_t serial) { ++m_repeats[{client, serial}]; }
@@ -133,6 +136,7 @@ public:
 
 private:
     Voters m_bootstrap;
+    RuleBook m_changes; // of nodes that appear later
     std::unordered_map<NodeId, NodeIndex> m_places;
     NodeId m_lastNode;
     NodeIndex m_lastPlace = noNode;
@@ -144,14 +148,15 @@ private:
 };
 
 // A majority of both halves answers yes. The monitor's own quorum rule, so that a mistake in the machine's is seen.
+// With a `size` from a changed line, that many take the place of a majority.
 template <class Yes>
-bool isQuorum(const Voters& voters, Yes&& yes)
+bool isQuorum(const Voters& voters, Yes&& yes, std::size_t size = 0)
 {
     const auto majority = [&](const std::vector<NodeIndex>& half) {
         std::size_t count = 0;
         for (const NodeIndex voter : half)
             count += yes(voter) ? 1U : 0U;
-        return count > half.size() / 2;
+        return size == 0 ? count > half.size() / 2 : count >= std::clamp<std::size_t>(half.size(), 1, size);
     };
     return majority(voters.incoming) && (voters.outgoing.empty() || majority(voters.outgoing));
 }

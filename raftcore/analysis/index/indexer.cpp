@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/index/indexer.h"
 
+#include "raftcore/consensus/changedlines.h"
 #include "raftcore/trace/export/flights.h"
 #include "raftcore/trace/rulesoff.h"
 
@@ -18,8 +19,7 @@ public:
     {
         m_index.m_header = std::make_shared<const Header>(header);
         m_counted.rulesOff = header.rulesOff;
-        for (const std::string& name : header.rulesOff)
-            setRule(name, false, noRow);
+        deviate(m_rules, header.rulesOff);
         for (const NodeId& id : header.nodes)
             rowOf(id, Standing::Down);
     }

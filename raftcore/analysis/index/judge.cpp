@@ -72,6 +72,21 @@ bool mayStartElection(const NodeState& node)
         || (node.role == Role::Leader && node.configurationIndex > node.commitIndex);
 }
 
+VoterCount countVoters(const Configuration& configuration, Needed needed, const Judge::Counts& counts)
+{
+    using enum VoterCount::Half;
+    if (configuration.voters.empty()) // Another program's log may not reveal its voters.
+        return {};
+    const auto of = [&](const std::vector<NodeId>& voters, VoterCount::Half half) {
+        return VoterCount{static_cast<std::size_t>(std::ranges::count_if(voters, counts)), voters.size(),
+                          needed(voters.size()), half};
+    };
+    if (!configuration.isJoint())
+        return of(configuration.voters, Only);
+    return std::ranges::min({of(configuration.voters, New), of(configuration.outgoing, Old)}, {},
+                            &VoterCount::surplus);
+}
+
 } // namespace
 
 std::vector<NodeId> Ruling::votersWith(Obstacle obstacle) const
@@ -199,7 +214,7 @@ NodeObstacle Judge::votesFor(const NodeId& voter, const NodeId& candidate) const
     if (!link.counts())
         return link;
     const Node asker = m_nodes(candidate);
-    const bool isAhead = asked.endOfLog > asker.endOfLog && asked.rules.isOn(Rule::ElectionRestriction);
+    const bool isAhead = !getsVote(asker.endOfLog, asked.endOfLog, asked.rules);
     const Duration delay = addedDelay(candidate, voter, MessageKind::RequestVote)
         + addedDelay(voter, candidate, MessageKind::VoteAccepted);
     return worstOf({own, link,
@@ -233,22 +248,13 @@ bool Judge::hasAcknowledged(const NodeId& voter, const NodeState& leader, Index 
 
 VoterCount Judge::count(const NodeId& node, const Configuration& configuration, const Counts& counts) const
 {
-    using enum VoterCount::Half;
-    if (configuration.voters.empty()) // Another program's log may not reveal its voters.
-        return {};
-    const Needed needed = neededUnder(m_nodes(node).rules);
-    const auto of = [&](const std::vector<NodeId>& voters, VoterCount::Half half) {
-        return VoterCount{static_cast<std::size_t>(std::ranges::count_if(voters, counts)), voters.size(),
-                          needed(voters.size()), half};
-    };
-    if (!configuration.isJoint())
-        return of(configuration.voters, Only);
-    return std::ranges::min({of(configuration.voters, New), of(configuration.outgoing, Old)}, {},
-                            &VoterCount::surplus);
+    const Node counter = m_nodes(node);
+    return countVoters(configuration,
+                       (counter.role == Role::Leader ? neededToCommit : neededToWin)(counter.rules), counts);
 }
 
-Ruling Judge::decide(const NodeObstacle& own, const Configuration& configuration,
-                     const std::function<NodeObstacle(const NodeId&)>& obstacleOf) const
+Ruling Judge::decide(const NodeObstacle& own, const Configuration& configuration, Needed needed,
+                     const std::function<NodeObstacle(const NodeId&)>& obstacleOf)
 {
     Ruling ruling{Ruling::No, own};
     for (const NodeId& member : configuration.members()) {
@@ -256,7 +262,7 @@ Ruling Judge::decide(const NodeObstacle& own, const Configuration& configuration
             ruling.voters.push_back(obstacleOf(member));
     }
     const auto countIf = [&](const auto& test) {
-        return count(own.node, configuration, [&](const NodeId& id) {
+        return countVoters(configuration, needed, [&](const NodeId& id) {
             return test(*std::ranges::find(ruling.voters, id, &NodeObstacle::node));
         });
     };
@@ -300,7 +306,7 @@ Configuration Judge::configurationNeeded(const NodeState& leader) const
 Ruling Judge::canCommit(const NodeId& leader, const Configuration& configuration) const
 {
     // The followers can be a majority without the leader's own disk.
-    return decide(ownObstacle(leader, false), configuration,
+    return decide(ownObstacle(leader, false), configuration, neededToCommit(m_nodes(leader).rules),
                   [&](const NodeId& voter) { return acknowledges(voter, leader); });
 }
 
@@ -339,7 +345,8 @@ Ruling Judge::canWin(const NodeState& node) const
 {
     const NodeObstacle own = worstOf(
         {votesFor(node.id, node.id), obstacleIf(!mayStartElection(node), node.id, Obstacle::NotMember)});
-    return decide(own, node.configuration, [&](const NodeId& voter) { return votesFor(voter, node.id); });
+    return decide(own, node.configuration, neededToWin(m_nodes(node.id).rules),
+                  [&](const NodeId& voter) { return votesFor(voter, node.id); });
 }
 
 bool Judge::canWinItsElection(const NodeState& node) const
@@ -353,7 +360,7 @@ bool Judge::canWinItsElection(const NodeState& node) const
             return vote->standing == VoteStanding::Granted || vote->standing == VoteStanding::GrantedInFlight;
         const Node voter = m_nodes(id);
         const bool isFree = node.role == Role::PreCandidate || voter.votedFor.value_or(node.id) == node.id
-            || !voter.rules.isOn(Rule::OneVoteATerm);
+            || !voter.rules.isOn(Rule::OneVoteATerm) || voter.rules.isOn(Rule::AppendClearsVote);
         return votesFor(id, node.id).counts()
             && (voter.term < node.currentTerm || (voter.term == node.currentTerm && isFree));
     };

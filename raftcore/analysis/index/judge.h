@@ -110,7 +110,8 @@ public:
     // A candidate that has lost stays a candidate until its next timeout, so its role alone says nothing.
     [[nodiscard]] bool canWinItsElection(const trace::NodeState& node) const;
 
-    // Counts by the node's own rules. Of a joint configuration, this is the half that does worse.
+    // Counts by the node's own rules: copies for a leader, and votes for any other node. Of a joint configuration, this
+    // is the half that does worse.
     [[nodiscard]] VoterCount count(const NodeId& node, const Configuration& configuration,
                                    const Counts& counts) const;
     [[nodiscard]] bool hasAcknowledged(const NodeId& voter, const trace::NodeState& leader,
@@ -123,8 +124,9 @@ private:
                                         std::optional<MessageKind> reply) const;
     [[nodiscard]] NodeObstacle votesFor(const NodeId& voter, const NodeId& candidate) const;
     [[nodiscard]] Duration addedDelay(const NodeId& from, const NodeId& to, MessageKind kind) const;
-    [[nodiscard]] Ruling decide(const NodeObstacle& own, const Configuration& configuration,
-                                const std::function<NodeObstacle(const NodeId&)>& obstacleOf) const;
+    [[nodiscard]] static Ruling decide(const NodeObstacle& own, const Configuration& configuration,
+                                       Needed needed,
+                                       const std::function<NodeObstacle(const NodeId&)>& obstacleOf);
 
     Nodes m_nodes;
     LinkFaults m_faults;

@@ -135,9 +135,26 @@ Text switching(const Given& x)
     const std::string name = x.value<std::string>("rule");
     const auto rule = ruleFromString(name);
     const Text title = rule ? rules::title(*rule) : text::plain(name);
+    if (rule && isChange(*rule))
+        return rules::wordsOfChanging(*rule, x.isOn(), x.node());
     if (!x.node().isEmpty())
         return (x.isOn() ? Narrator::tr("turn on the rule “%1” for %2", "you …") : Narrator::tr("turn off the rule “%1” for %2", "you …")).arg(title, x.name());
     return x.isOn() ? Narrator::tr("turn on the rule “%1”").arg(title) : Narrator::tr("turn off the rule “%1”").arg(title);
+}
+
+Text moving(const Given& x)
+{
+    const std::string what = x.value<std::string>("what");
+    if (what == "restart")
+        return Narrator::tr("crash and restart %1", "you …").arg(x.name());
+    if (what == "stall-disk")
+        return Narrator::deed(fault::StallDisk{x.node()});
+    if (what == "late-message")
+        return Narrator::tr("send packet %1 again", "you …").arg(x.packet());
+    const Text words = what == "election" ? Narrator::tr("let %1 stand for election and reach %2", "you …")
+        : what == "write"                 ? Narrator::tr("let %1 take a write and reach %2", "you …")
+                                          : Narrator::tr("let %1 send a heartbeat and reach %2", "you …");
+    return words.arg(x.name(), text::nodes(x.value<std::vector<NodeId>>("reaches")));
 }
 
 using Sentence = Text (*)(const Given&);
@@ -185,6 +202,7 @@ const std::map<std::string_view, Sentence> sentences{
     {"elections-by-hand", [](const Given& x) { return x.isOn() ? Narrator::tr("turn on elections by hand", "you …") : Narrator::tr("turn off elections by hand", "you …"); }},
     {"tune", tuning},
     {"rule", switching},
+    {"move", moving},
     {"note", [](const Given& x) { return Narrator::tr("note: %1").arg(text::plain(x.value<std::string>("text"))); }},
 };
 

@@ -9,6 +9,7 @@
 #include "raftcore/analysis/narration/reasons.h"
 #include "raftcore/analysis/narration/replication.h"
 #include "raftcore/analysis/narration/rules.h"
+#include "raftcore/consensus/quorumrule.h"
 
 #include <algorithm>
 
@@ -136,6 +137,16 @@ private:
         m_checks.push_back({mark, words, line});
     }
 
+    // Adds to the latest check what the node follows in place of Figure 2, if that line is changed.
+    void noteChange(Rule ofLine)
+    {
+        for (const Rule change : m_step.rules.changes()) {
+            if (raft::areOfOneLine(change, ofLine))
+                m_checks.back().words = tr("%1 (changed line: %2)", "a check, a sentence")
+                                            .arg(m_checks.back().words, rules::instead(change));
+        }
+    }
+
     // Ends the checks with the core's own reason, if it ignored the message.
     bool isIgnored()
     {
@@ -252,6 +263,7 @@ private:
         const Text grant = request.pre ? tr("grant the pre-vote") : tr("grant the vote");
         add(vote->granted ? Mark::Acted : Mark::Refused, logs, vote->granted ? grant : deny, Line::VoteBehind,
             Rule::ElectionRestriction);
+        noteChange(Rule::VoteByIndex);
     }
 
     void handle(const raft::VoteAccepted& reply) { voteAnswered(reply.pre); }
@@ -280,6 +292,7 @@ private:
         add(Mark::Refused, count.arg(text::nodesInShort(voters)), tr("wait"),
             isPre ? Line::AskFirst : Line::Win,
             isAnyTwice ? std::optional(Rule::CountVotersOnce) : std::nullopt);
+        noteChange(Rule::Votes1);
     }
 
     // The event of the node's latest vote for itself.
@@ -315,6 +328,7 @@ private:
             add(Mark::Acted, Narrator::why(*lost), tr("become a follower"), Line::GiveUp);
         else
             return false;
+        noteChange(Rule::Votes1);
         return true;
     }
 
@@ -355,6 +369,11 @@ private:
         if (!isMismatch && isIgnored())
             return;
         hearLeader();
+        if (m_step.rules.isOn(Rule::AppendClearsVote) && m_node.votedFor
+            && m_step.seen<raft::TermChanged>() == nullptr) {
+            add(Mark::Acted, is("votedFor", *m_node.votedFor), tr("clear votedFor"), Line::VoteTaken);
+            noteChange(Rule::AppendClearsVote);
+        }
         const Text previous =
             compared("prevLogIndex", request.prevLogIndex, "prevLogTerm", request.prevLogTerm);
         if (isMismatch)
@@ -431,16 +450,18 @@ private:
         if (!checkRole() || isIgnored())
             return;
         const raft::trace::ProgressView* before = progressBefore(m_from);
-        const bool hasGrown = before != nullptr && reply.matchIndex != before->match;
+        const Index match = m_step.confirmedOn(m_from, reply);
+        const bool hasGrown = before != nullptr && match != before->match;
         if (before == nullptr || (hasGrown && progressOfSender() == nullptr))
             return; // The core records no progress of a node that is leaving.
         const Text facts = both(tr("the reply confirms index %1").arg(text::of(reply.matchIndex)),
                                 is(ofSender("matchIndex"), before->match));
         add(Mark::Acted, facts,
             (hasGrown ? tr("set %1 to %2") : tr("leave %1 at %2"))
-                .arg(ofSender("matchIndex"), text::of(reply.matchIndex)),
+                .arg(ofSender("matchIndex"), text::of(match)),
             Line::MoveUp);
-        if (!committed() && hasGrown && reply.matchIndex > m_node.commitIndex)
+        noteChange(Rule::MatchIsLastIndex);
+        if (!committed() && hasGrown && match > m_node.commitIndex)
             notCommitted(reply);
     }
 
@@ -462,9 +483,11 @@ private:
             if (quorum == nullptr || !std::holds_alternative<raft::CommitAdvanced>(effect))
                 continue;
             add(Mark::Passed, majority(*quorum, isJoint), goOn(), Line::CommitOwn, Rule::StrictMajority);
+            noteChange(Rule::Copies1);
             add(Mark::Acted, termOfEntry(quorum->index),
                 tr("set %1 to %2").arg("commitIndex", text::of(quorum->index)), Line::CommitOwn,
                 Rule::CommitOwnTermOnly);
+            noteChange(Rule::CommitOldIfOnAll);
         }
         return m_step.seen<raft::CommitAdvanced>() != nullptr;
     }
@@ -480,18 +503,25 @@ private:
             return text::nodesInShort(nodes);
         };
         const Index reached = m_step.confirmedByMajority(reply);
+        const bool hasOwnQuorum = m_step.rules.copiesToCommit() != 0;
         if (reached <= m_node.commitIndex) {
             const Index next = m_node.commitIndex.next();
-            const Text facts = next == reply.matchIndex
+            const Text facts = hasOwnQuorum ? tr("entry %1 is known to be on %2, which is not enough")
+                : next == reply.matchIndex
                 ? tr("entry %1 is known to be on %2, which is no majority of the voters")
                 : tr("even the first uncommitted entry, %1, is known to be only on %2, which is no majority");
             add(Mark::Refused, facts.arg(text::of(next), holders(next)), tr("wait"), Line::CommitOwn);
+            noteChange(Rule::Copies1);
         } else if (m_node.log.termAt(reached) != m_node.currentTerm
                    && m_step.rules.isOn(Rule::CommitOwnTermOnly)) {
             add(Mark::Passed,
-                tr("entry %1 is stored on %2, which is a majority").arg(text::of(reached), holders(reached)),
+                (hasOwnQuorum ? tr("entry %1 is stored on %2, which is enough")
+                              : tr("entry %1 is stored on %2, which is a majority"))
+                    .arg(text::of(reached), holders(reached)),
                 goOn(), Line::CommitOwn);
+            noteChange(Rule::Copies1);
             add(Mark::Refused, termOfEntry(reached), tr("do not commit"), Line::CommitOwn);
+            noteChange(Rule::CommitOldIfOnAll);
         }
     }
 
@@ -573,15 +603,16 @@ private:
 
 raft::Index Step::confirmedOn(const raft::NodeId& voter, const raft::EntriesAccepted& reply) const
 {
-    return voter == std::get<raft::trace::PacketDelivered>(input.body).from
-        ? reply.matchIndex
-        : raft::index::confirmedIndexOf(voter, node, rules);
+    if (voter != std::get<raft::trace::PacketDelivered>(input.body).from)
+        return raft::index::confirmedIndexOf(voter, node, rules);
+    return rules.isOn(Rule::MatchIsLastIndex) ? node.log.lastIndex() : reply.matchIndex;
 }
 
 raft::Index Step::confirmedByMajority(const raft::EntriesAccepted& reply) const
 {
-    return raft::quorumIndex(node.configuration,
-                             [&](const raft::NodeId& voter) { return confirmedOn(voter, reply); });
+    return raft::quorumIndex(
+        node.configuration, [&](const raft::NodeId& voter) { return confirmedOn(voter, reply); },
+        raft::neededToCommit(rules));
 }
 
 std::vector<Check> checksOf(const Step& step)

@@ -122,7 +122,7 @@ public:
         const char* clause = isStale
             ? RAFT_TR_NOOP(
                   "the candidate's log (last term %1, index %2) is less up-to-date than its own (last "
-                  "term %3, index %4), but the election restriction is off")
+                  "term %3, index %4), but the election restriction is off or changed")
             : RAFT_TR_NOOP(
                   "the candidate's log (last term %1, index %2) is at least as up-to-date as its own "
                   "(last term %3, index %4)");
@@ -131,6 +131,13 @@ public:
     }
     Info operator()(const why::LogBehind& w) const
     {
+        if (std::pair(w.candidateTerm, w.candidateIndex) >= std::pair(w.ownTerm, w.ownIndex))
+            return {
+                say(RAFT_TR_NOOP(
+                        "the candidate's log (last term %1, index %2) is at least as up-to-date as its own "
+                        "(last term %3, index %4), but a changed line asks for something else"),
+                    w.candidateTerm, w.candidateIndex, w.ownTerm, w.ownIndex),
+                cite::paper("5.4.1"), Rule::ElectionRestriction, lineIf(!isPreVote(), Line::VoteBehind)};
         return {
             say(RAFT_TR_NOOP("the candidate's log (last term %1, index %2) is less up-to-date than its own "
                              "(last term %3, index %4)"),

@@ -85,6 +85,8 @@ CommitCount countOf(Index index, const NodeState& leader, const ClusterState& st
         : among(members.voters);
     if (leader.log.termAt(index) == leader.currentTerm)
         return {index, suffices ? Text() : ReplicationTr::tr("%1 · ✓ current term").arg(copies)};
+    if (rules.isOn(raft::Rule::CommitOwnTermOnly) && rules.isOn(raft::Rule::CommitOldIfOnAll))
+        return {index, ReplicationTr::tr("old term: needs all nodes"), true};
     if (rules.isOn(raft::Rule::CommitOwnTermOnly))
         return {index, ReplicationTr::tr("%1 · ✗ old term").arg(copies), true};
     return {index, ReplicationTr::tr("%1 · term not checked").arg(copies)};

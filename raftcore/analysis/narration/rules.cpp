@@ -3,6 +3,7 @@
 
 #include "raftcore/analysis/narration/citationtext.h"
 #include "raftcore/analysis/narration/text.h"
+#include "raftcore/consensus/changedlines.h"
 
 #include <algorithm>
 #include <array>
@@ -143,21 +144,10 @@ Text say(Rule rule, const char* Words::*part)
     return {};
 }
 
-const raft::RuleInfo* infoOf(Rule rule)
-{
-    for (const raft::RuleInfo& info : raft::allRules()) {
-        if (info.rule == rule)
-            return &info;
-    }
-    return nullptr;
-}
-
 std::vector<raft::Citation> citations(Rule rule)
 {
     std::vector<raft::Citation> all;
-    const raft::RuleInfo* info = infoOf(rule);
-    if (!info)
-        return all;
+    const raft::RuleInfo* info = &infoOf(rule);
     for (std::size_t start = 0; start < info->section.size();) {
         const std::string_view name = info->section.substr(start, info->section.find(", ", start) - start);
         if (const auto cited = raft::Citation::fromString(name))
@@ -169,9 +159,9 @@ std::vector<raft::Citation> citations(Rule rule)
 
 } // namespace
 
-Text title(Rule rule) { return say(rule, &Words::title); }
-Text what(Rule rule) { return say(rule, &Words::what); }
-Text without(Rule rule) { return say(rule, &Words::without); }
+Text title(Rule rule) { return isChange(rule) ? titleOfChange(rule) : say(rule, &Words::title); }
+Text what(Rule rule) { return isChange(rule) ? instead(rule) : say(rule, &Words::what); }
+Text without(Rule rule) { return isChange(rule) ? instead(rule) : say(rule, &Words::without); }
 
 Text titles(const std::vector<std::string>& names)
 {
@@ -185,7 +175,7 @@ Text titles(const std::vector<std::string>& names)
 
 bool isAnyOfSafety(const std::vector<std::string>& names)
 {
-    return std::ranges::any_of(raft::allRules(), [&](const raft::RuleInfo& info) { return info.harm == Harm::Safety && std::ranges::count(names, info.name) > 0; });
+    return std::ranges::any_of(raft::allRulesAndChanges(), [&](const raft::RuleInfo& info) { return info.harm == Harm::Safety && std::ranges::count(names, info.name) > 0; });
 }
 
 raft::Citation firstCitation(Rule rule)
@@ -197,8 +187,7 @@ raft::Citation firstCitation(Rule rule)
 Text section(Rule rule)
 {
     const std::vector<raft::Citation> cited = citations(rule);
-    const raft::RuleInfo* info = infoOf(rule);
-    return cited.empty() && info ? Text(info->section) : text::citations(cited); // Some rules come from a program.
+    return cited.empty() ? Text(infoOf(rule).section) : text::citations(cited); // Some rules come from a program.
 }
 
 Text harm(Harm harm)

@@ -5,6 +5,7 @@
 #include "raftcore/analysis/narration/logstrip.h"
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/violationtext.h"
+#include "raftcore/consensus/quorumrule.h"
 #include "raftcore/trace/filler.h"
 
 #include <algorithm>
@@ -43,7 +44,8 @@ bool isAmong(const std::vector<raft::NodeId>& nodes, const raft::NodeId& node)
     return std::ranges::find(nodes, node) != nodes.end();
 }
 
-void addTally(NodeLabel& label, const NodeState& node, const raft::Configuration& own)
+void addTally(NodeLabel& label, const NodeState& node, const raft::Configuration& own,
+              const raft::RuleBook& rules)
 {
     const auto hasGranted = [&node](const raft::NodeId& voter) {
         const auto vote = std::ranges::find(node.votes, voter, &VoteView::voter);
@@ -59,7 +61,7 @@ void addTally(NodeLabel& label, const NodeState& node, const raft::Configuration
                    std::ranges::count_if(own.voters, hasGranted), own.voters.size())
         : (node.role == Role::Candidate ? SceneTr::tr("%n votes, needs %1", nullptr, votes)
                                         : SceneTr::tr("%n pre-votes, needs %1", nullptr, votes))
-              .arg(raft::majorityOf(own.voters.size()));
+              .arg(raft::neededToWin(rules)(own.voters.size()));
 }
 
 // The words stand beside the voter, so they name the candidate wherever they are about it.
@@ -150,10 +152,12 @@ NodeLabel labelOf(const NodeState& node, const ClusterState& state, NodeFacts fa
     else if (node.role == Role::Learner && own.isVoter(node.id)) // Only a lost disk takes a voter's vote.
         label.status = SceneTr::tr("recovering");
     else if (facts.lacksMajority)
-        label.status = SceneTr::tr("no majority");
+        label.status = state.rulesOf(node.id).copiesToCommit() != 0 || state.violationCount > 0
+            ? SceneTr::tr("cannot commit")
+            : SceneTr::tr("no majority");
     if (facts.knowsVotes) {
         if (isCampaigning(node))
-            addTally(label, node, own);
+            addTally(label, node, own, state.rulesOf(node.id));
         addAnswers(label, node, state);
     }
     return label;

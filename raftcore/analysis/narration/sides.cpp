@@ -225,6 +225,8 @@ Standing standingOf(const Side& side, const ClusterState& state)
     const Text count = members.isJoint() ? SidesTr::tr("%1 old and %2 new", "shares of voters")
                                                .arg(share(members.outgoing), share(members.voters))
                                          : share(members.voters);
+    if (const raft::RuleBook rules = state.rules(); rules.votesToWin() != 0 || rules.copiesToCommit() != 0)
+        return {count, head.canLead}; // A majority decides nothing here.
     if (quorumState(members, isRunning) != QuorumState::Won) {
         const bool isMinority = !members.isJoint()
             && 2 * std::ranges::count_if(members.voters, isHere) < std::ssize(members.voters);

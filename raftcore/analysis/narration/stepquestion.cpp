@@ -379,7 +379,9 @@ Text titleOf(Topic topic)
 std::optional<StepQuestion> questionAbout(const decision::Step& step,
                                           const std::function<bool(const StepQuestion&)>& isWanted)
 {
-    return step.message != nullptr ? QuestionWriter(step, isWanted).write() : std::nullopt;
+    // The answers and their reasons are those of Figure 2.
+    return step.message != nullptr && !step.rules.hasChanges() ? QuestionWriter(step, isWanted).write()
+                                                               : std::nullopt;
 }
 
 } // namespace ui::quiz

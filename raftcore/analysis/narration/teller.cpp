@@ -305,7 +305,7 @@ Text Teller::counting(const CommitAdvanced& e)
     const std::optional<Counted> counted = m_narrator.counted(m_event);
     const Text both = quorum ? jointMajorities(quorum->needed) : Text();
     if (!both.isEmpty() && counted && counted->isOlder())
-        return tr("entry %1 is stored on %2. It is from term %3, not the current term %4, but the rule “%5” is off", "a majority of both")
+        return tr("entry %1 is stored on %2. It is from term %3, not the current term %4, but the rule “%5” is off or changed", "a majority of both")
             .arg(text::of(counted->index), both, text::of(counted->term), text::of(counted->own), rules::title(Rule::CommitOwnTermOnly));
     if (!both.isEmpty())
         return tr("entry %1 is stored on %2", "a majority of both").arg(text::of(quorum->index), both);
@@ -314,7 +314,7 @@ Text Teller::counting(const CommitAdvanced& e)
     const Text nodes = text::nodesInShort(quorum->nodes), have = text::of(quorum->have), needed = text::of(quorum->needed);
     if (!counted->isOlder())
         return tr("entry %4 is from the current term and is stored on %1 (replicas: %2, needed: %3)").arg(nodes, have, needed, text::of(counted->index));
-    return tr("entry %4 is stored on %1 (replicas: %2, needed: %3). It is from term %5, not the current term %6, but the rule “%7” is off")
+    return tr("entry %4 is stored on %1 (replicas: %2, needed: %3). It is from term %5, not the current term %6, but the rule “%7” is off or changed")
         .arg(nodes, have, needed, text::of(counted->index), text::of(counted->term), text::of(counted->own), rules::title(Rule::CommitOwnTermOnly));
 }
 

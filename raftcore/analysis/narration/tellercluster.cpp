@@ -287,6 +287,8 @@ Text Teller::operator()(const RuleSwitched& e)
         m_story.citation = rules::firstCitation(*rule);
         m_story.section = rules::section(*rule);
     }
+    if (rule && isChange(*rule))
+        return rules::wordsOfChanging(*rule, e.on, m_event.node);
     if (!m_event.node.isEmpty())
         return (e.on ? tr("turn on the rule “%1” for %2") : tr("turn off the rule “%1” for %2")).arg(title, text::of(m_event.node));
     return e.on ? tr("turn on the rule “%1”").arg(title) : tr("turn off the rule “%1”").arg(title);

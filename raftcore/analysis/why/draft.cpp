@@ -2,6 +2,7 @@
 #include "raftcore/analysis/why/draft.h"
 
 #include "raftcore/analysis/why/advice.h"
+#include "raftcore/consensus/changedlines.h"
 
 #include <algorithm>
 
@@ -37,12 +38,34 @@ std::uint64_t electionOf(const Evidence& evidence, const NodeId& leader)
     return leadership != nullptr ? leadership->elected : 0;
 }
 
+// The judge's predictions are tested for Raft as it is written, and a sentence about a rule states that rule's true line.
+bool holdsUnderChangedLines(const Claim& claim, const ClusterState& state)
+{
+    const auto contradicts = [&claim](Rule change) {
+        return claim.kind->sort == ClaimKind::Prediction || claim.kind->rule == ruleChangedBy(change);
+    };
+    return std::ranges::none_of(state.nodes, [&](const NodeState& node) {
+        return std::ranges::any_of(state.rulesOf(node.id).changes(), contradicts);
+    });
+}
+
+Text limitOfChangedLines()
+{
+    return Tr::tr(
+        "A line of Raft is changed, so Why tells only what has happened. “Can this go wrong?” looks ahead.");
+}
+
 } // namespace
 
 Draft::Draft(const Evidence& of) : evidence(of), state(of.state), judge(of.state, usualVoteTime(of)) { }
 
 void Draft::say(Claim claim, Faults restates)
 {
+    if (!holdsUnderChangedLines(claim, state)) {
+        if (std::ranges::count(m_account.limits, limitOfChangedLines()) == 0)
+            limit(limitOfChangedLines());
+        return;
+    }
     claim.restates = std::move(restates);
     const auto* count = claim.first<raft::index::VoterCount>();
     const bool countsOneHalf = count != nullptr && count->half != raft::index::VoterCount::Half::Only;

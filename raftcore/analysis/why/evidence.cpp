@@ -205,7 +205,7 @@ bool isOn(const ClusterState& state, Rule rule, const NodeId& node)
     const std::string_view name = toString(rule);
     const auto holds = [&name](const std::vector<std::string>& list) { return std::find(list.begin(), list.end(), name) != list.end(); };
     if (holds(state.rulesOff))
-        return false;
+        return isChange(rule);
     return holds(state.rulesOn) || defaults.isOn(rule);
 }
 

@@ -5,6 +5,7 @@
 #include "raftcore/analysis/why/entries.h"
 #include "raftcore/analysis/why/recovery.h"
 #include "raftcore/analysis/why/start.h"
+#include "raftcore/consensus/changedlines.h"
 
 #include <algorithm>
 
@@ -24,6 +25,10 @@ Text brokenGuarantee(const Evidence& evidence)
         || !evidence.run.knows(Known::Messages))
         return Tr::tr(
             "Entries are not judged, because this run does not record its nodes' rules, disks and messages.");
+    for (const RuleInfo& info : allChanges()) {
+        if (std::ranges::count(state.rulesEverOff, info.name) > 0)
+            return Tr::tr("Entries are not judged, because a line of Raft is or was changed.");
+    }
     for (const RuleInfo& info : allRules()) {
         if (info.harm == Harm::Safety && std::ranges::count(state.rulesEverOff, info.name) > 0)
             return Tr::tr("Entries are not judged, because the safety rule “%1” is or was off.")

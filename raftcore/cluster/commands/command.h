@@ -134,6 +134,17 @@ struct SetRule {
 struct ElectionsByHand { bool on = true; };
 struct Note { std::string text; };
 
+// A move of Break it (docs/break-it.md): one thing happens at one node, and a partition lets only `reaches` hear of it.
+// It is refused until the packets of the previous move have ended.
+struct Move {
+    enum class Kind : std::uint8_t { Election, Write, Heartbeat, Restart, StallDisk, LateMessage };
+    Kind kind = Kind::Election;
+    NodeId node{};
+    std::vector<NodeId> reaches{};
+    std::uint64_t packet = 0; // of LateMessage: one that was sent to this node, which then reaches only its sender
+    friend bool operator==(const Move&, const Move&) = default;
+};
+
 // Time.
 // Cluster seconds a wall second: 0.001 … 10, and in a Lab up to LabCluster::fastest; 0 is refused (use Pause).
 struct SetRate { double rate = 1.0; };
@@ -158,7 +169,7 @@ struct Command : std::variant<
     command::ChangeMembers, command::AbortChange, command::Transfer, command::AbortTransfer,
     command::TakeSnapshot, command::ForgetLeader, command::Tune, command::SetRule,
     command::Note, command::SetRate, command::Pause, command::Resume, command::Step, command::ForceRecovery,
-    command::ElectionsByHand> {
+    command::ElectionsByHand, command::Move> {
     RAFT_SEALED_VARIANT(Command)
     // Not compared; said aloud, because Qt's metatypes ask whether they could be.
     friend bool operator==(const Command&, const Command&) = delete;

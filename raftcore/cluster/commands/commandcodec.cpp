@@ -21,6 +21,7 @@ namespace {
 
 constexpr std::array<std::string_view, 6> hands{"drop", "deliver-now", "duplicate", "hold", "release", "reorder"};
 constexpr std::array<std::string_view, 7> untils{"input", "delivery", "election", "leader", "commit", "term", "violation"};
+constexpr std::array<std::string_view, 6> moveKinds{"election", "write", "heartbeat", "restart", "stall-disk", "late-message"};
 
 } // namespace
 
@@ -28,6 +29,8 @@ std::string_view toString(HandlePacket::What what) { return trace::nameOf(hands,
 std::string_view toString(Step::Until until) { return trace::nameOf(untils, until); }
 std::optional<HandlePacket::What> packetHandFromString(std::string_view text) { return trace::valueOf<HandlePacket::What>(hands, text); }
 std::optional<Step::Until> stepUntilFromString(std::string_view text) { return trace::valueOf<Step::Until>(untils, text); }
+std::string_view toString(Move::Kind kind) { return trace::nameOf(moveKinds, kind); }
+std::optional<Move::Kind> moveKindFromString(std::string_view text) { return trace::valueOf<Move::Kind>(moveKinds, text); }
 
 } // namespace command
 

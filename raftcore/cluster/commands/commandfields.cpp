@@ -86,6 +86,10 @@ CommandShape describe(command::SetRule& c)
 }
 CommandShape describe(command::ElectionsByHand& c) { return {"elections-by-hand", 0, {{"on", &c.on}}}; }
 CommandShape describe(command::Note& c) { return {"note", 1, {{"text", &c.text}}}; }
+CommandShape describe(command::Move& c)
+{
+    return {"move", 2, {{"what", &c.kind}, {"node", &c.node}, {"reaches", &c.reaches}, {"packet", &c.packet}}};
+}
 CommandShape describe(command::SetRate& c) { return {"rate", 1, {{"rate", &c.rate}}}; }
 CommandShape describe(command::Pause&) { return {"pause"}; }
 CommandShape describe(command::Resume&) { return {"resume"}; }

@@ -13,7 +13,7 @@ struct CommandField {
     std::variant<bool*, std::uint8_t*, std::uint64_t*, double*, Duration*, Index*, std::optional<Index>*, std::optional<Term>*,
                  std::string*, std::vector<std::string>*, NodeId*, std::vector<NodeId>*, std::vector<std::vector<NodeId>>*,
                  ReadMode*, Rule*, command::HandlePacket::What*, command::Step::Until*, trace::CrashPoint*, trace::Party*,
-                 trace::PacketDeed*, std::optional<trace::DelayShape>*, trace::Fault*, RaftTuning*>
+                 trace::PacketDeed*, std::optional<trace::DelayShape>*, trace::Fault*, RaftTuning*, command::Move::Kind*>
         pointer;
 
     template <class T>
@@ -44,8 +44,10 @@ namespace raft::cluster::command {
 // The words of the choices.
 std::string_view toString(HandlePacket::What what);
 std::string_view toString(Step::Until until);
+std::string_view toString(Move::Kind kind);
 std::optional<HandlePacket::What> packetHandFromString(std::string_view text);
 std::optional<Step::Until> stepUntilFromString(std::string_view text);
+std::optional<Move::Kind> moveKindFromString(std::string_view text);
 
 } // namespace raft::cluster::command
 
@@ -59,6 +61,11 @@ struct Wording<cluster::command::HandlePacket::What> {
 template <>
 struct Wording<cluster::command::Step::Until> {
     static auto of(std::string_view text) { return cluster::command::stepUntilFromString(text); }
+    static constexpr Words words = Words::Closed;
+};
+template <>
+struct Wording<cluster::command::Move::Kind> {
+    static auto of(std::string_view text) { return cluster::command::moveKindFromString(text); }
     static constexpr Words words = Words::Closed;
 };
 template <>

@@ -16,6 +16,30 @@ Error unknownNode(const NodeId& node)
 {
     return error(translate("Cluster", "There is no node %1 in this cluster.").arg(name(node)));
 }
+Error nodeDoesNotLead(const NodeId& node)
+{
+    return error(translate("Cluster", "%1 is not a leader.").arg(name(node)));
+}
+Error leaderCannotStand(const NodeId& node)
+{
+    return error(translate("Cluster", "%1 is a leader, so it does not stand for election.").arg(name(node)));
+}
+Error diskIsStalled(const NodeId& node)
+{
+    return error(translate("Cluster", "The disk of %1 is already stalled.").arg(name(node)));
+}
+Error noSuchOldPacket(const NodeId& node, std::uint64_t packet)
+{
+    return error(translate("Cluster", "Packet %1 is not a recent message to %2.").arg(packet, name(node)));
+}
+Error moveIsPlaying()
+{
+    return error(translate("Cluster", "A move must wait until all nodes are up and no packet is in flight."));
+}
+Error moveNeedsOwnNodes()
+{
+    return error(translate("Cluster", "Only Raftarium's own nodes can make a move."));
+}
 Error nodeIsUp(const NodeId& node)
 {
     return error(translate("Cluster", "%1 is already running.").arg(name(node)));

@@ -145,6 +145,7 @@ Verb::Table Verb::commands()
          .manual = "Without node=, all nodes change.", .option = {"rule", "preVote=off@2s", "needs =on or =off"},
          .parameters = {{"rule", Kind::Rule},
                         {.field = "on", .kind = Kind::Switch, .key = "=", .choiceNoun = "the state of a rule"}, eachNode}},
+        {.name = "move", .group = Administration, .texts = {RAFT_TR_NOOP("Make a move")}},
         {.name = "note", .group = Administration, .texts = {RAFT_TR_NOOP("Add a note")},
          .option = {"note", "here it comes@3s"},
          .parameters = {{.field = "text", .kind = Kind::Text, .isOptional = true}}},

@@ -4,6 +4,7 @@
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/cluster/lab/rebuild.h"
 #include "raftcore/cluster/lab/replaytexts.h"
+#include "raftcore/consensus/changedlines.h"
 
 #include <algorithm>
 #include <utility>
@@ -235,7 +236,7 @@ RunChange changeOfRule(const trace::TraceStore& run, Rule rule, bool on, std::ui
     trace::Header header = run.header();
     const std::string name(toString(rule));
     std::erase(header.rulesOff, name);
-    if (!on)
+    if (on == isChange(rule))
         header.rulesOff.push_back(name);
     RunChange change{.fork = last, .last = last};
     (on ? change.with : change.off).push_back(rule);

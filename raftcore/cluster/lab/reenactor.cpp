@@ -4,6 +4,7 @@
 #include "raftcore/cluster/commands/commandtexts.h"
 #include "raftcore/cluster/lab/ledworld.h"
 #include "raftcore/cluster/lab/replaytexts.h"
+#include "raftcore/consensus/changedlines.h"
 #include "raftcore/network/coin.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/wire/budget.h"
@@ -39,10 +40,7 @@ LabOptions labOptionsOf(const trace::Header& header)
     options.legacyBehavior = header.revisedFrom != 1;
     options.latePackets = header.latePackets;
     options.electionsByHand = header.electionsByHand;
-    for (const std::string& name : header.rulesOff) {
-        if (const auto rule = ruleFromString(name))
-            options.rules.set(*rule, false);
-    }
+    deviate(options.rules, header.rulesOff);
     return options;
 }
 

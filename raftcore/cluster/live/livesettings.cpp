@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/cluster/live/livesettings.h"
 
+#include "raftcore/consensus/changedlines.h"
+
 #include <QJsonArray>
 
 namespace raft::cluster {
@@ -30,7 +32,7 @@ void keepSettings(const RaftTuning& tuning, const RuleBook& rules, QJsonObject& 
     };
     std::apply([&put](const auto&... field) { (put(field), ...); }, RaftTuning::fields());
     QJsonObject unusual;
-    for (const RuleInfo& info : allRules()) {
+    for (const RuleInfo& info : allRulesAndChanges()) {
         if (rules.isOn(info.rule) != info.onByDefault)
             unusual[textOf(info.name)] = rules.isOn(info.rule);
     }
@@ -97,7 +99,7 @@ std::vector<Command> nodeSettingCommands(const QJsonObject& settings, const Clus
         takeSettings(kept.value().toObject(), own);
         if (const RaftTuning& tuning = own; tuning != static_cast<const RaftTuning&>(options))
             commands.emplace_back(command::Tune{tuning, *id});
-        for (const RuleInfo& info : allRules()) {
+        for (const RuleInfo& info : allRulesAndChanges()) {
             if (own.rules.isOn(info.rule) != options.rules.isOn(info.rule))
                 commands.emplace_back(command::SetRule{info.rule, own.rules.isOn(info.rule), *id});
         }
@@ -120,7 +122,7 @@ void takeSettings(const QJsonObject& settings, ClusterOptions& options)
     };
     std::apply([&take](const auto&... field) { (take(field), ...); }, RaftTuning::fields());
     const QJsonObject rules = settings.value(rulesKey).toObject(); // older directories have none
-    for (const RuleInfo& info : allRules()) {
+    for (const RuleInfo& info : allRulesAndChanges()) {
         if (const QJsonValue kept = rules.value(textOf(info.name)); kept.isBool())
             found.rules.set(info.rule, kept.toBool());
     }

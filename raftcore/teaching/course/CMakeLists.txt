@@ -4,4 +4,4 @@ raftarium_library(raftcore_course COLD
     authoring.cpp deadend.cpp difference.cpp exercise.cpp grading.cpp review.cpp sha256.cpp submission.cpp
   SOURCES
     course.cpp coursefiles.cpp preparation.cpp solution.cpp studentid.cpp
-  LINK raftcore_scenario raftcore_cluster raftcore_trace Qt6::Core)
+  LINK raftcore_harm raftcore_scenario raftcore_cluster raftcore_trace Qt6::Core)

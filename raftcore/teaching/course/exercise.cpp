@@ -3,6 +3,7 @@
 
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/files/errortext.h"
+#include "raftcore/scenario/harm/challenge.h"
 #include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/scenario/moves.h"
 #include "raftcore/teaching/course/authoring.h"
@@ -82,6 +83,9 @@ Result<Assignment> assign(Scenario exercise, const std::string& student, const s
 {
     if (!exercise.exercise)
         return Error{ErrorText::tr("“%1” is a lesson, not an exercise: it has no goal").arg(exercise.title)};
+    if (const Result<Ok> sound = exercise.exercise->isChallenge() ? harm::checkChallenge(exercise) : Ok{};
+        !sound)
+        return sound.error();
     Assignment assignment;
     assignment.scenario = std::move(exercise);
     assignment.student = student;

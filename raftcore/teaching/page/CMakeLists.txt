@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(raftcore_page COLD
   ENGINE
-    attempts.cpp film.cpp labels.cpp lesson.cpp menus.cpp player.cpp positions.cpp runlink.cpp
-  LINK raftcore_course raftcore_scenario raftcore_why raftcore_narration)
+    attempts.cpp breaking.cpp film.cpp labels.cpp lesson.cpp menus.cpp player.cpp positions.cpp runlink.cpp
+  LINK raftcore_course raftcore_harm raftcore_scenario raftcore_why raftcore_narration)

@@ -6,6 +6,7 @@
 #include "raftcore/cluster/commands/verbs.h"
 #include "raftcore/scenario/moves.h"
 #include "raftcore/scenario/variantopening.h"
+#include "raftcore/teaching/page/breaking.h"
 
 #include <algorithm>
 
@@ -113,17 +114,19 @@ private:
             commands.push_back(Value::object({{"kind", kind}, {"title", title}}));
         }
         const scenario::SuggestedEntry entry = scenario::suggestedEntry(m_lesson);
-        return Value::object({{"goal", goal},
-                              {"entry", entry.text},
-                              {"keepsEntry", entry.isInGoal},
-                              {"hints", hints},
-                              {"questions", questions},
-                              {"moves", exercise.moves},
-                              {"allowed", Text::join(allowed, ", ")},
-                              {"commands", commands},
-                              {"varies", exercise.seedByStudent},
-                              {"event", assignment.startEvent},
-                              {"time", assignment.startTime}});
+        return Value::object(
+            {{"goal", goal},
+             {"entry", entry.text},
+             {"keepsEntry", entry.isInGoal},
+             {"hints", hints},
+             {"questions", questions},
+             {"moves", exercise.moves},
+             {"allowed", Text::join(allowed, ", ")},
+             {"commands", commands},
+             {"lines", exercise.isChallenge() ? deviationsOfRules(m_lesson.cluster.rules) : Value()},
+             {"varies", exercise.seedByStudent},
+             {"event", assignment.startEvent},
+             {"time", assignment.startTime}});
     }
 
     // Nothing has introduced what happens before the first caption, and a beginner has not met the steps' words yet.

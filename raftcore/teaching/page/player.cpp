@@ -16,6 +16,7 @@
 #include "raftcore/scenario/practice.h"
 #include "raftcore/teaching/course/submission.h"
 #include "raftcore/teaching/page/attempts.h"
+#include "raftcore/teaching/page/breaking.h"
 #include "raftcore/teaching/page/labels.h"
 #include "raftcore/teaching/page/lesson.h"
 #include "raftcore/teaching/page/menus.h"
@@ -113,6 +114,11 @@ public:
             return relate(request.list("files"), request.list("attempts"));
         if (ask == "judge")
             return Value(solvesItsExercise(request.text("attempt"), request.text("normalized")));
+        if (ask == "findHarm")
+            return m_search.findHarm(request.text("names"),
+                                     static_cast<std::size_t>(request.number("nodes")));
+        if (ask == "search")
+            return m_search.advance();
         if (ask == "lesson")
             return openLesson(request);
         if (ask == "cluster")
@@ -136,7 +142,13 @@ public:
             return menu(request);
         if (ask == "forms")
             return Value::object({{"forms", forms([&](const auto& each) { return bool(allows(each, 0)); })},
-                                  {"rules", rulesOf(stateAt(request))}});
+                                  {"rules", rulesOf(stateAt(request))},
+                                  {"lines", changeableLines(stateAt(request))}});
+        if (ask == "verdictLink")
+            return linkToVerdict(stateAt(request));
+        if ((ask == "challenge" || ask == "findHint") && m_tracker
+            && m_run.assignment->exercise().isChallenge())
+            return challenge(request, ask == "findHint");
         if (ask == "why")
             return why(request);
         if (ask == "decision")
@@ -504,6 +516,16 @@ private:
                               {"message", message}});
     }
 
+    Value challenge(const Request& request, bool wantsHint)
+    {
+        auto game =
+            harm::gameAfter(harm::movesOfRun(events(), request.number("event")), m_run.assignment->options);
+        Value moves = movesOfChallenge(*game, stateAt(request), m_run.assignment->exercise().par);
+        if (wantsHint)
+            m_search.findHint(std::move(game));
+        return moves;
+    }
+
     // The whole run, wherever the playhead is.
     Value handIn(const Request& request)
     {
@@ -527,6 +549,7 @@ private:
     std::unique_ptr<trace::History> m_history;
     std::unique_ptr<course::GoalTracker> m_tracker;
     ui::quiz::Quiz m_quiz;
+    SlicedSearch m_search;
     std::optional<bool> m_failsByWaiting; // after the last move of the budget
 };
 

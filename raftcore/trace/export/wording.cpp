@@ -156,9 +156,10 @@ std::string wordsOf(const EventBody& body)
 
 std::string rulesOffOf(const Header& header)
 {
+    const auto isChanged = [](const std::string& name) { return isChange(ruleFromString(name).value_or(Rule())); };
     std::string words;
     for (const std::string& name : header.rulesOff)
-        words += (words.empty() ? "Rules of Raft are off: " : ", ") + onOneLine(name);
+        words += (words.empty() ? "Rules of Raft are off: " : ", ") + onOneLine(name) + (isChanged(name) ? " (a changed line)" : "");
     return words;
 }
 

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include <QObject>
+
+#include "app/window/common/windowcontext.h"
+#include "raftcore/jobs/job.h"
+#include "raftcore/scenario/harm/verdict.h"
+
+namespace ui {
+class HarmDialog;
+} // namespace ui
+
+namespace app {
+
+// "Can this go wrong?": it searches in the background, and again whenever the rules change while its dialog is open.
+class HarmCheck : public QObject {
+    Q_OBJECT
+
+public:
+    HarmCheck(const WindowContext& context, QObject* parent);
+
+Q_SIGNALS:
+    void runWanted(const raft::scenario::Scenario& lesson);
+    void lessonWanted(raft::Rule rule);
+
+private:
+    void open();
+    void followRules(bool searchesAnyway);
+    void search();
+    void showVerdict(raft::harm::Verdict verdict);
+
+    const WindowContext& m_context;
+    ui::HarmDialog* m_dialog = nullptr; // once it was opened
+    raft::RuleBook m_rules;
+    raft::harm::Verdict m_verdict;
+    raft::Job m_search;
+};
+
+} // namespace app

@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: MIT
+// The moves of Break it, as a cluster makes them. raftcore/scenario/harm/model.cpp has the same moves for the search.
+#include "raftcore/cluster/clustercore.h"
+#include "raftcore/cluster/commands/commandtexts.h"
+
+#include <algorithm>
+
+namespace raft::cluster {
+
+namespace {
+
+using Kind = command::Move::Kind;
+
+// A node stays down for long enough that a person sees the crash.
+constexpr Duration downTime{30'000};
+
+// Nothing, if the side has all nodes.
+std::optional<trace::Fault> partitionAround(const std::vector<NodeId>& side, const std::vector<NodeId>& nodes)
+{
+    std::vector<NodeId> inside;
+    std::vector<NodeId> outside;
+    for (const NodeId& id : nodes)
+        (std::ranges::count(side, id) > 0 ? inside : outside).push_back(id);
+    if (outside.empty())
+        return std::nullopt;
+    return trace::fault::Partition{"free", {inside, outside}};
+}
+
+} // namespace
+
+// A refused command is not recorded, so all that can refuse a move is checked before the move has any effect.
+Result<Ok> ClusterCore::checkMove(const command::Move& move)
+{
+    for (const NodeId& id : move.reaches) {
+        if (const Result<ServerNode*> other = find(id); !other)
+            return other.error();
+    }
+    const Result<ServerNode*> found = findRunning(move.node);
+    if (!found)
+        return found.error();
+    if (!found.value()->replica)
+        return text::moveNeedsOwnNodes();
+    const auto isBusy = [this](const auto& each) {
+        const auto& [id, node] = each;
+        return !node->isUp()
+            || (!node->writes.empty() && m_faults.onNode<trace::fault::StallDisk>(id) == nullptr);
+    };
+    if (!m_network.inFlight().empty() || nextTime() == now() || std::ranges::any_of(m_nodes, isBusy))
+        return text::moveIsPlaying();
+    const bool leads = found.value()->role() == Role::Leader;
+    if (move.kind == Kind::Election && leads)
+        return text::leaderCannotStand(move.node);
+    if ((move.kind == Kind::Write || move.kind == Kind::Heartbeat) && !leads)
+        return text::nodeDoesNotLead(move.node);
+    if (move.kind == Kind::StallDisk && m_faults.onNode<trace::fault::StallDisk>(move.node) != nullptr)
+        return text::diskIsStalled(move.node);
+    if (move.kind == Kind::LateMessage) {
+        const std::optional<World::Recalled> old = m_world.recall(PacketId{move.packet, 0});
+        if (!old || old->to != move.node)
+            return text::noSuchOldPacket(move.node, move.packet);
+    }
+    return Ok{};
+}
+
+Result<Ok> ClusterCore::makeMove(const command::Move& move)
+{
+    if (Result<Ok> possible = checkMove(move); !possible)
+        return possible;
+    ServerNode& node = at(move.node);
+    std::vector<NodeId> side = move.reaches;
+    if (move.kind == Kind::LateMessage)
+        side = {m_world.recall(PacketId{move.packet, 0}).value_or(World::Recalled()).from};
+    else if (move.kind == Kind::Restart || move.kind == Kind::StallDisk)
+        side = nodeIds(); // They send nothing, so a partition would only distract.
+    side.push_back(move.node);
+    partitionFor(partitionAround(side, nodeIds()));
+
+    const std::array<trace::Fault, 2> stall{trace::fault::StallDisk{move.node},
+                                            trace::fault::LoseWrites{move.node}};
+    switch (move.kind) {
+    case Kind::Election:
+        return timeOutNode(move.node);
+    case Kind::Write: {
+        const std::uint64_t serial = client("you").nextSerial;
+        return append({move.node, "you", {"set x " + std::to_string(serial)}, {}, {}});
+    }
+    case Kind::Heartbeat:
+        if (auto& slot = node.timers.at(static_cast<std::size_t>(Timer::Heartbeat)))
+            m_queue.cancel(*slot);
+        handle(item::TimerDue{move.node, Timer::Heartbeat});
+        break;
+    case Kind::StallDisk:
+        for (const trace::Fault& fault : stall)
+            (void)inflict({fault});
+        break;
+    case Kind::Restart:
+        (void)inflict({trace::fault::Down{move.node}, downTime});
+        for (const trace::Fault& fault : stall)
+            (void)healSame(fault);
+        break;
+    case Kind::LateMessage:
+        return replayPacket(PacketId{move.packet, 0});
+    }
+    return Ok{};
+}
+
+// Ends every other partition.
+void ClusterCore::partitionFor(const std::optional<trace::Fault>& wanted)
+{
+    bool isThere = false;
+    for (const auto& [id, fault] : FaultList::Map(m_faults.all())) {
+        if (fault == wanted)
+            isThere = true;
+        else if (std::holds_alternative<trace::fault::Partition>(fault))
+            (void)heal(id);
+    }
+    if (wanted && !isThere)
+        (void)inflictOnLinks(*wanted);
+}
+
+} // namespace raft::cluster

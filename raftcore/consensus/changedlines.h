@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/consensus/rulebook.h"
+#include "raftcore/consensus/types.h"
+
+#include <map>
+#include <string>
+#include <utility>
+
+// A change replaces one line of Figure 2 with another. It is a Rule that is off by default, so it is switched, recorded
+// and saved like one. Turning it on turns off the other changes of the same line.
+namespace raft {
+
+inline constexpr std::size_t maxQuorumChange = 9; // the highest K of "votes=K" and "copies=K"
+
+const std::vector<RuleInfo>& allChanges();
+const std::vector<RuleInfo>& allRulesAndChanges();
+const RuleInfo& infoOf(Rule rule);
+
+bool areOfOneLine(Rule one, Rule other);
+// False for a quorum that is more than this many voters, or that is their majority anyway.
+bool isWorthOffering(Rule change, std::size_t voters);
+// The rule that a change puts something else in place of, such as ElectionRestriction for VoteByIndex.
+Rule ruleChangedBy(Rule change);
+
+// A deviation is a rule that is turned off, or a change that is turned on. Files list their names as "rulesOff".
+void deviate(RuleBook& rules, Rule rule);
+void deviate(RuleBook& rules, const std::vector<std::string>& names); // It skips names that it does not know.
+std::vector<Rule> deviationsOf(const RuleBook& rules);
+
+// What a node with these rules has of its own, in a cluster with the common ones.
+std::map<Rule, bool> ownRulesOf(const RuleBook& rules, const RuleBook& common);
+RuleBook withOwnRules(RuleBook common, const std::map<Rule, bool>& own);
+
+// Whether the candidate's log gets the voter's vote (§5.4.1). The nodes and the predictions about them both ask here.
+using EndOfLog = std::pair<Term, Index>;
+bool getsVote(const EndOfLog& candidate, const EndOfLog& voter, const RuleBook& rules);
+
+} // namespace raft

@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/teaching/page/breaking.h"
+
+#include "raftcore/analysis/narration/rules.h"
+#include "raftcore/cluster/commands/commandcodec.h"
+#include "raftcore/consensus/changedlines.h"
+#include "raftcore/consensus/ruleset.h"
+#include "raftcore/scenario/harm/verdict.h"
+
+namespace raft::page {
+
+namespace {
+
+std::size_t votersIn(const trace::ClusterState& state)
+{
+    return state.members() != nullptr ? state.members()->voters.size() : 0;
+}
+
+Value valueOfMove(const harm::Move& move)
+{
+    return Value::verbatim(cluster::toJson(cluster::Command(move)));
+}
+
+Value valueOfVerdict(const harm::Verdict& verdict)
+{
+    return Value::object({{"kind", toString(verdict.kind)},
+                          {"title", verdict.title},
+                          {"summary", verdict.summary},
+                          {"moves", verdict.moves},
+                          {"notes", verdict.notes},
+                          {"file", verdict.run ? scenario::toJson(*verdict.run) : std::string()},
+                          {"rule", verdict.lesson ? toString(*verdict.lesson) : std::string_view()},
+                          {"lesson", verdict.lesson ? infoOf(*verdict.lesson).lesson : 0}});
+}
+
+} // namespace
+
+Value changeableLines(const trace::ClusterState& state)
+{
+    const std::array<std::pair<Rule, Text>, 6> titles{{
+        {Rule::VoteByIndex, PageTr::tr("Whose log gets a vote")},
+        {Rule::Votes1, PageTr::tr("Votes to win")},
+        {Rule::Copies1, PageTr::tr("Copies to commit")},
+        {Rule::CommitOldIfOnAll, PageTr::tr("Which entries are committed by counting")},
+        {Rule::AppendClearsVote, PageTr::tr("When votedFor is cleared")},
+        {Rule::MatchIsLastIndex, PageTr::tr("matchIndex after a success")},
+    }};
+    const RuleBook rules = state.rules();
+    Values lines;
+    for (const auto& [first, title] : titles) {
+        Values choices;
+        for (const RuleInfo& each : allChanges()) {
+            if (areOfOneLine(each.rule, first)
+                && (rules.isOn(each.rule) || isWorthOffering(each.rule, votersIn(state))))
+                choices.push_back(Value::object({{"id", each.name},
+                                                 {"title", ui::rules::title(each.rule)},
+                                                 {"help", ui::rules::instead(each.rule)},
+                                                 {"isOn", rules.isOn(each.rule)}}));
+        }
+        lines.push_back(Value::object({{"title", title}, {"choices", choices}}));
+    }
+    return lines;
+}
+
+Value deviationsOfRules(const RuleBook& rules)
+{
+    Values lines;
+    for (const Rule rule : harm::deviationsFromBasic(rules))
+        lines.push_back(
+            Value::object({{"original", ui::rules::original(rule)}, {"instead", ui::rules::instead(rule)}}));
+    return lines;
+}
+
+Value linkToVerdict(const trace::ClusterState& state)
+{
+    const RuleBook rules = ui::rules::ofAnyNode(state);
+    TextList names;
+    for (const Rule rule : harm::deviationsFromBasic(rules))
+        names.emplace_back(toString(rule));
+    return Value::object({{"break", Text::join(names, ",")},
+                          {"size", std::to_string(harm::nodesToSearch(rules, votersIn(state)))}});
+}
+
+Value movesOfChallenge(const harm::Game& game, const trace::ClusterState& state, std::uint64_t par)
+{
+    Values nodes;
+    for (std::size_t node = 0; node < game.model().size(); ++node) {
+        Values offers;
+        for (const harm::Game::Offer& offer : game.offersAt(node))
+            offers.push_back(Value::object({{"move", valueOfMove(offer.move)},
+                                            {"title", offer.title},
+                                            {"obstacle", offer.obstacle},
+                                            {"asksWhomItReaches", offer.asksWhomItReaches}}));
+        nodes.emplace_back(offers);
+    }
+    return Value::object({{"offers", nodes},
+                          {"moves", game.turns().size()},
+                          {"score", harm::wordsOfScore(game.turns().size(), par)},
+                          {"message", harm::wordsOfLastMove(game, state)},
+                          {"isBetweenMoves", harm::isBetweenMoves(state)}});
+}
+
+Result<Value> SlicedSearch::findHarm(std::string_view names, std::size_t nodes)
+{
+    RuleBook rules = rulesOf(RuleSet::Basic);
+    while (!names.empty()) {
+        const std::string_view name = names.substr(0, names.find(','));
+        const std::optional<Rule> rule = ruleFromString(name);
+        if (!rule)
+            return Error{PageTr::tr("the link is damaged or incomplete")};
+        deviate(rules, *rule);
+        names.remove_prefix(std::min(names.size(), name.size() + 1));
+    }
+    Result<harm::HarmFinder> finder = harm::HarmFinder::create(rules, nodes);
+    if (!finder)
+        return finder.error();
+    m_hint.reset();
+    m_harm.emplace(std::move(*finder));
+    return Value::object({{"lines", deviationsOfRules(rules)}});
+}
+
+void SlicedSearch::findHint(std::unique_ptr<harm::Game> game)
+{
+    m_harm.reset();
+    m_hint.emplace(std::move(game));
+}
+
+Value SlicedSearch::advance()
+{
+    if (m_harm && m_harm->advance())
+        return Value::object({{"percent", static_cast<int>(100 * m_harm->progress())}});
+    if (m_hint && m_hint->advance())
+        return Value::object({{"percent", 0}});
+    Value result = Value::object({});
+    if (m_harm) {
+        result = valueOfVerdict(harm::verdictOn(m_harm->takeFindings()));
+    } else if (m_hint) {
+        const harm::Hint hint = m_hint->hint();
+        result =
+            Value::object({{"words", hint.words}, {"move", hint.move ? valueOfMove(*hint.move) : Value()}});
+    }
+    m_harm.reset();
+    m_hint.reset();
+    return result;
+}
+
+} // namespace raft::page
