@@ -177,6 +177,8 @@ class Exercises(CourseTest):
         for path in sorted(RESOURCES.glob("exercises/*.json")):
             self.follow(f"lesson={path.stem}")
             exercise = built_in(path.stem[:3])["exercise"]
+            if "par" in exercise:
+                continue  # The moves of a challenge are below the picture.
             self.assertEqual(self.browser.execute_script(OFFERED), len(exercise["allow"]), path.stem)
             for command in (each for step in exercise["solution"] for each in step["do"] if each["do"] == "append"):
                 self.assertEqual([self.find("#command").get_property("value")], command["entries"])

@@ -4,3 +4,4 @@ raftarium_test(app_course_lessons SOURCES tst_lessons.cpp LINK app_window raftar
 raftarium_test(app_course_room SOURCES tst_lessonroom.cpp LINK app_window raftarium_translations TIMEOUT 900)
 set_property(TEST app_course_room APPEND PROPERTY ENVIRONMENT "QTEST_FUNCTION_TIMEOUT=900000") # ms
 raftarium_test(app_course_positions SOURCES tst_positiondialog.cpp LINK app_window raftarium_translations)
+raftarium_test(app_course_break SOURCES tst_breakit.cpp LINK app_window raftarium_translations)

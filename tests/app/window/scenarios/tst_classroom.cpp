@@ -607,10 +607,10 @@ private Q_SLOTS:
             room.window.openScenario(QString::fromStdString(each.name), {});
             PATIENTLY(room.exercise.isOn()
                       && room.exercise.assignment().scenario.path == each.path.toStdString());
-            QVERIFY(!room.shows("Solved at") && room.choose("lessons.solution"));
+            QVERIFY(!room.shows("Solved") && room.choose("lessons.solution"));
             PATIENTLY(room.shows("This is the solution"));
             room.session.follow();
-            PATIENTLY(room.shows("Solved at"));
+            PATIENTLY(room.shows("Solved"));
         }
         QCOMPARE(std::ranges::count(app::Syllabus().offers(), true, &ui::scenarios::Offer::isDone), 0);
     }

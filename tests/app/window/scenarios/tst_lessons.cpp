@@ -143,6 +143,8 @@ private Q_SLOTS:
                 if (!testclass::triesEverySeed() && each.name < "e09")
                     continue; // The later ones allow the most.
                 QVERIFY(room.open(QString::fromStdString(each.name)));
+                if (room.lessons.playing()->exercise->isChallenge())
+                    continue; // Its moves are below the picture.
                 const app::ExerciseCommands* commands = room.lessons.exerciseCommands();
                 QVERIFY(commands != nullptr && commands->isVisible());
                 const auto buttons = commands->findChildren<QPushButton*>();

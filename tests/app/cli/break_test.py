@@ -1,0 +1,65 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""raftarium-cli break, and changed lines in other commands. usage: break_test.py PROGRAM"""
+import json
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+PROGRAM = sys.argv[1]
+
+
+class BreakTest(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = Path(folder.name)
+
+    def call(self, *words, code=0):
+        done = subprocess.run([PROGRAM, *words], cwd=self.folder, text=True, capture_output=True, check=False)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return done
+
+    def ask(self, *words):
+        return json.loads(self.call("break", "--json", *words).stdout)
+
+    def test_figure_8_is_found_and_its_scenario_does_the_harm(self):
+        answer = self.ask("--off", "commitOwnTermOnly", "--scenario", "run.json")
+        self.assertEqual((answer["verdict"], answer["harm"], answer["nodes"]), ("unsafe", "committed-entry-lost", 3))
+        self.assertEqual(answer["moves"][2::3], ["S2 stands for election and reaches S1 and S3.",
+                                                 "S2 stands for election and reaches S1."])
+        self.assertIn("With the true rule, S1 would not have", self.call("scenario", "run", "run.json").stdout)
+
+    def test_the_size_decides_about_a_quorum(self):
+        for nodes, verdict in (("2", "no-harm-found"), ("4", "unsafe")):
+            self.assertEqual(self.ask("--change", "votes=2", "--nodes", nodes)["verdict"], verdict)
+        answer = self.ask("--change", "votes=3", "--change", "copies=1", "--nodes", "3")
+        self.assertEqual((answer["verdict"], answer["harm"]), ("stalls", None))
+
+    def test_a_rule_beyond_the_moves_leads_to_its_lesson(self):
+        answer = self.ask("--off", "sessions")
+        self.assertEqual((answer["verdict"], answer["moves"]), ("unsafe", []))
+        self.call("scenario", "run", answer["lesson"])
+
+    def test_wrong_arguments_are_named(self):
+        for words, cause in ((["--change", "voteByIndx"], "voteByIndex"), (["--change", "votes"], "votes="),
+                             (["--change", "votes=0"], "votes="), (["--nodes", "8"], "7"),
+                             (["--change", "votes=4", "--nodes", "3"], "quorum of 4"),
+                             (["--off", "voteByIndex"], "--change"), (["--change", "oneVoteATerm"], "--off"),
+                             (["--change", "voteByIndex", "--change", "voteByTerm"], "voteByTerm")):
+            with self.subTest(words):
+                self.assertIn(cause, self.call("break", *words, code=2).stderr)
+
+    def test_a_live_cluster_follows_a_change_and_its_recording_has_it(self):
+        self.call("live", "--nodes", "3", "--rules", "basic", "--change", "voteOnlyIfBetter", "--for", "1s",
+                  "--trace", "run.raftlog")
+        header, *events = map(json.loads, (self.folder / "run.raftlog").read_text(encoding="utf-8").splitlines())
+        self.assertIn("voteOnlyIfBetter", header["rulesOff"])
+        roles = {event["to"] for event in events if event.get("kind") == "role"}
+        self.assertEqual(roles - {"follower"}, {"candidate"})
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1])

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: MIT
+#include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
+
+#include "raftcore/scenario/library.h"
+#include "tests/app/window/answers.h"
+#include "tests/app/window/scenarios/lessonroom.h"
+#include "tests/support/testclass.h"
+#include "ui/alight/pageview.h"
+#include "ui/scenarios/exercisepanel.h"
+#include "ui/scenarios/movepad.h"
+#include "ui/session/session.h"
+
+#include <QMessageBox>
+#include <QRadioButton>
+#include <QSettings>
+
+namespace tst_breakit {
+
+using namespace lessonroom;
+
+namespace {
+
+bool isEnabled(const Room& room, const QString& text)
+{
+    return room.button(text) != nullptr && room.button(text)->isEnabled();
+}
+
+bool click(Room& room, const QString& text)
+{
+    const bool isReady = eventually([&] { return isEnabled(room, text); });
+    if (isReady)
+        room.button(text)->click();
+    return isReady;
+}
+
+bool comesToShow(const Room& room, const QString& text)
+{
+    return eventually([&] { return room.shows(text); });
+}
+
+bool begin(Room& room, const QString& challenge)
+{
+    if (!room.open(challenge) || !eventually([&] { return room.button("Now break it") != nullptr; })
+        || room.button("Now break it")->isEnabled() || room.button("Play the move") != nullptr)
+        return false;
+    room.window.session().setRate(1);
+    const auto answers = room.window.findChildren<QRadioButton*>();
+    (*std::ranges::find_if(answers, &QWidget::isVisible))->click();
+    return click(room, "Now break it");
+}
+
+bool play(Room& room, const QString& node, const QString& what, const QStringList& hearers)
+{
+    if (!eventually([&] { return isEnabled(room, "Play the move"); }))
+        return false;
+    room.button(node)->click();
+    room.button(what)->click();
+    for (QPushButton* each : room.window.findChild<ui::scenarios::MovePad*>()->findChildren<QPushButton*>()) {
+        if (each->accessibleName().endsWith(u"hears of it") && hearers.contains(each->text()))
+            each->click();
+    }
+    return click(room, "Play the move");
+}
+
+bool activate(ui::PageView& page, const QString& words)
+{
+    for (int item = 0; item < page.itemCount(); ++item) {
+        if (page.itemName(item).contains(words)) {
+            page.activate(item);
+            return true;
+        }
+    }
+    return false;
+}
+
+} // namespace
+
+class BreakItTest : public QObject {
+    Q_OBJECT
+
+    QTemporaryDir m_folder;
+
+private Q_SLOTS:
+    void init() // The settings keep attempts.
+    {
+        QCoreApplication::setOrganizationName("breakit");
+        QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, m_folder.path());
+        QSettings().clear();
+    }
+
+    void aChallengeIsPlayedByHandWithUndoAndAHint()
+    {
+        Room room;
+        QVERIFY(begin(room, "e16-vote-blindly"));
+        QVERIFY(room.shows("A node votes without looking") && !room.button("Write")->isEnabled());
+        QVERIFY(play(room, "S3", "Election", {"S1"}) && play(room, "S3", "Write", {}));
+        QVERIFY(comesToShow(room, "Moves: 2 · Par: 3") && click(room, "Undo"));
+        QVERIFY(comesToShow(room, "Moves: 1 · Par: 3") && play(room, "S3", "Write", {"S1"}));
+        QVERIFY(comesToShow(room, "Moves: 2 · Par: 3") && play(room, "S2", "Election", {"S1"}));
+        QVERIFY(comesToShow(room, "S1 has already voted in that term") && click(room, "Hint"));
+        QVERIFY(comesToShow(room, "Harm is 1 move away. Try this: S2 stands for election"));
+        QVERIFY(click(room, "Play the move"));
+        QVERIFY(comesToShow(room, "would have denied S2 its vote in move 4"));
+        QVERIFY(room.shows("Solved") && !room.button("Play the move"));
+    }
+
+    void everyChallengeHasItsControlsInASmallWindow()
+    {
+        Room room("de"); // German is the longest.
+        room.window.resize(1024, 700);
+        for (const raft::scenario::Shipped& each : raft::scenario::shippedExercises()) {
+            if (!raft::scenario::find(each.name)->exercise.value_or(raft::scenario::Exercise()).isChallenge())
+                continue;
+            QVERIFY(room.open(QString::fromStdString(each.name)));
+            room.window.findChild<ui::scenarios::ExercisePanel*>()->showQuestions(false);
+            settle();
+            const auto* pad = room.window.findChild<ui::scenarios::MovePad*>();
+            QVERIFY(pad->isVisible());
+            for (const QPushButton* button : pad->findChildren<QPushButton*>())
+                QVERIFY2(button->visibleRegion() == button->rect(), each.name.c_str());
+        }
+    }
+
+    void aChangedLineGetsAVerdictThatIsPlayed()
+    {
+        Room room;
+        QVERIFY(room.open("01-clean-election") && room.window.actions().trigger("scenario.end"));
+        QVERIFY(room.window.actions().trigger("view.dock.page"));
+        auto& page = *room.window.findChild<ui::PageView*>();
+        page.setOpen(ui::alight::Line::VoteBehind);
+        const auto isOn = [&room](raft::Rule rule) {
+            return room.window.session().state().rules().isOn(rule);
+        };
+        QVERIFY(activate(page, "Length does not count")
+                && eventually([&] { return isOn(raft::Rule::VoteByTerm); }));
+        QVERIFY(activate(page, "Terms do not count")
+                && eventually([&] { return isOn(raft::Rule::VoteByIndex); }));
+        QVERIFY(!isOn(raft::Rule::VoteByTerm) && activate(page, "Can this go wrong?"));
+        QVERIFY(comesToShow(room, "5. S1 stands for election and reaches S2.") && room.shows("Unsafe"));
+        const Answers discard({[](QWidget& question) {
+            qobject_cast<QMessageBox*>(&question)->button(QMessageBox::Discard)->click();
+        }});
+        QVERIFY(click(room, "Show me") && comesToShow(room, "Can this go wrong? Unsafe"));
+        QVERIFY(room.goTo(0) && room.shows("Move 1: S1 stands for election"));
+        QVERIFY(room.goTo(5) && room.shows("S2 would have denied S1 its vote in move 5"));
+        QVERIFY(room.window.session().state().violationCount > 0);
+    }
+};
+
+RAFTARIUM_TEST(BreakItTest, QApplication)
+
+} // namespace tst_breakit
+
+#include "tst_breakit.moc"
