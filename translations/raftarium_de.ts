@@ -6732,10 +6732,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Die Suche verwendet den Regelsatz „Basis“ mit diesen Änderungen.</translation>
     </message>
     <message>
-        <source>No line is changed. To change one, choose More › Change a line.</source>
-        <translation>Keine Zeile ist geändert. Wählen Sie dazu Mehr › Eine Zeile ändern.</translation>
-    </message>
-    <message>
         <source>Open the lesson</source>
         <translation>Lektion öffnen</translation>
     </message>
@@ -6770,6 +6766,10 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Late message</source>
         <translation>Späte Nachricht</translation>
+    </message>
+    <message>
+        <source>No line is changed. To change one, choose “Change a line” under More.</source>
+        <translation>Keine Zeile ist geändert. Wählen Sie dazu „Eine Zeile ändern“ unter „Mehr“.</translation>
     </message>
 </context>
 <context>

@@ -6724,10 +6724,6 @@ The file may have been moved or changed since the import.</source>
         <translation>搜索使用“基础”规则集，并加上这些改动。</translation>
     </message>
     <message>
-        <source>No line is changed. To change one, choose More › Change a line.</source>
-        <translation>还没有改动任何一行。要改动，请选择“更多 › 改动一行”。</translation>
-    </message>
-    <message>
         <source>Open the lesson</source>
         <translation>打开课程</translation>
     </message>
@@ -6762,6 +6758,10 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Late message</source>
         <translation>迟到的消息</translation>
+    </message>
+    <message>
+        <source>No line is changed. To change one, choose “Change a line” under More.</source>
+        <translation>还没有改动任何一行。要改动，请在“更多”中选择“改动一行”。</translation>
     </message>
 </context>
 <context>

@@ -205,7 +205,8 @@ class ExercisePanel {
     if (isSolved === this.isSolved) return false;
     const {moral} = this.player.story;
     this.moral.replaceChildren(...isSolved && moral ? [html("b", "right", labels.takeaway), " · ", moral] : []);
-    if (isSolved && this.player.animation && !this.exercise.lines) notify(message, 2500); // On a phone, the goal may be out of view.
+    // On a phone, the goal may be out of view.
+    if (isSolved && this.player.animation && !this.exercise.lines) notify(message, 2500);
     return this.isSolved = isSolved;
   }
 

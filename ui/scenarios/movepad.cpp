@@ -41,7 +41,7 @@ MovePad::MovePad(QWidget* parent)
     , m_kindRow(newChoiceRow(this))
     , m_hearerRow(newChoiceRow(this))
     , m_sentence(lessonLabel(this))
-    , m_play(new QPushButton(this))
+    , m_play(new QPushButton(tr("Play the move"), this))
 {
     auto* groups = new QWidget(this);
     auto* flow = new FlowLayout(groups, 6);

@@ -55,7 +55,8 @@ constexpr MenuLayout menuLayouts[] = {
 
     {"cluster", nullptr,
      "cluster.append cluster.appendStream cluster/read | cluster.killLeader faults.partition faults.healAll "
-     "faults | node cluster/members cluster/rules cluster.findHarm cluster.electionsByHand"},
+     "faults | node cluster/members cluster/rules cluster.electionsByHand"},
+    {"cluster/rules", nullptr, "* | cluster.findHarm"},
     {"cluster/members", QT_TRANSLATE_NOOP("app::actions", "Members"),
      "members.addNode members.abortChange members.abortTransfer | cluster.forceRecovery"},
 };

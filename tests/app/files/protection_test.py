@@ -28,6 +28,7 @@ WRITERS = [
     "scenario run a.json --junit {}",
     "scenario run a.json --trace {}",
     "scenario export a.json --out {}",
+    "break --off oneVoteATerm --scenario {}",
     "scenario handout e01 --out {}",
     "scenario handout e01 --solution --out {}",
     "scenario handout e01 --solution --student alan --out {}",

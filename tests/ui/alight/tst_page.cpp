@@ -392,7 +392,7 @@ private Q_SLOTS:
         view.show();
         QVERIFY(QTest::qWaitForWindowExposed(&view));
         QTRY_COMPARE(session.index().size(), run.trace()->size());
-        const auto lastCheck = [&view] { return view.itemName(itemOf(view, Line::Term) - 1); };
+        const auto lastCheck = [&view] { return view.itemName(itemOf(view, Line::Term) - 2); }; // before the button
         session.seekEvent(usesOf(session.index(), Line::Win).at(0));
         QTRY_VERIFY2(lastCheck().endsWith(QStringLiteral(": become leader")), qPrintable(lastCheck()));
 
@@ -400,7 +400,7 @@ private Q_SLOTS:
         session.seekEvent(request.sentN);
         session.select(ui::PacketRef{request.packet()});
         QCOMPARE(lastCheck(), QStringLiteral("Go to its arrival ›"));
-        view.activate(itemOf(view, Line::Term) - 1);
+        view.activate(itemOf(view, Line::Term) - 2);
         QCOMPARE(session.state().n, std::uint64_t(request.endN));
         QCOMPARE(view.itemName(1), QStringLiteral("term is 1, currentTerm is 0: adopt the term"));
         QCOMPARE(view.itemName(2), QStringLiteral("votedFor is empty: go on"));

@@ -148,7 +148,7 @@ private Q_SLOTS:
                  QStringLiteral("the candidate's log (last term 1, index 2) is at least as up-to-date as its own (last term 1, index 2)"));
         QCOMPARE(Narrator::why(why::LogUpToDate{Term(0), Index(0), Term(1), Index(1)}),
                  QStringLiteral("the candidate's log (last term 0, index 0) is less up-to-date than its own (last term 1, index 1), "
-                                "but the election restriction is off"));
+                                "but the election restriction is off or changed"));
     }
 
     void everyRuleHasWordsOfItsOwn()

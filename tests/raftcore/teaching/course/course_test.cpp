@@ -159,7 +159,11 @@ void TestCourse::shippedExercise()
         {"e13", {timeOut("S1"), crash("S1"), timeOut("S5"), restart("S1")}},
     };
     const Assignment assignment = must(assign(studentsCopy(exercise)));
-    QCOMPARE(verdictOf(exercise, attempt(assignment, mistakes.at(name))), "unsolved");
+    const std::vector<cluster::Command> harmless{
+        command::Move{command::Move::Kind::Election, s1, {NodeId("S2")}}};
+    const bool isChallenge = assignment.exercise().isChallenge();
+    QCOMPARE(verdictOf(exercise, attempt(assignment, isChallenge ? harmless : mistakes.at(name))),
+             "unsolved");
     QCOMPARE(verdictOf(exercise, attempt(assignment, {})), "unsolved");
 }
 
@@ -178,7 +182,8 @@ void TestCourse::studentsCopyKeepsNoSecret()
                 language == "." ? scenario::Texts() : must(scenario::textsBeside(exercise, {language}));
             const std::string file =
                 must(scenario::readText(folder.filePath(QString::fromStdString(language) + "/copy.json")));
-            QVERIFY(file.find(texts.of(exercise.exercise->hints.front())) != std::string::npos);
+            const auto& hints = exercise.exercise->hints; // A challenge has none.
+            QVERIFY(file.find(texts.of(hints.empty() ? exercise.about : hints.front())) != std::string::npos);
             for (const std::string& secret :
                  {exercise.moral, questionsOf(exercise).front()->why, std::string("\"right\"")})
                 QVERIFY2(file.find(texts.of(secret)) == std::string::npos, secret.c_str());
