@@ -4,7 +4,6 @@
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/cluster/lab/rebuild.h"
 #include "raftcore/cluster/lab/replaytexts.h"
-#include "raftcore/consensus/changedlines.h"
 
 #include <algorithm>
 #include <utility>
