@@ -27056,10 +27056,6 @@ ab %2</translation>
         <translation>„Wahlen von Hand“ ist eingeschaltet, daher läuft kein Wahl-Timer ab.</translation>
     </message>
     <message>
-        <source>no leader: click a ring</source>
-        <translation>kein Leader: Ring klicken</translation>
-    </message>
-    <message>
         <source>too few voters are running</source>
         <translation>zu wenige Voter laufen</translation>
     </message>
@@ -28125,6 +28121,10 @@ ab %2</translation>
     <message>
         <source>Entries are not judged, because a line of Raft is or was changed.</source>
         <translation>Einträge werden nicht beurteilt, weil eine Zeile von Raft geändert ist oder war.</translation>
+    </message>
+    <message>
+        <source>no leader: elections by hand</source>
+        <translation>kein Leader: Wahlen von Hand</translation>
     </message>
 </context>
 </TS>

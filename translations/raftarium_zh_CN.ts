@@ -26993,10 +26993,6 @@ since %2</source>
         <translation>“手动选举”已启用，因此选举定时器不会到期。</translation>
     </message>
     <message>
-        <source>no leader: click a ring</source>
-        <translation>没有领导者：请点击环</translation>
-    </message>
-    <message>
         <source>too few voters are running</source>
         <translation>运行中的投票成员太少</translation>
     </message>
@@ -28054,6 +28050,10 @@ since %2</source>
     <message>
         <source>Entries are not judged, because a line of Raft is or was changed.</source>
         <translation>不对条目作判断，因为 Raft 的某一行现在或曾经被改动。</translation>
+    </message>
+    <message>
+        <source>no leader: elections by hand</source>
+        <translation>没有领导者：手动选举</translation>
     </message>
 </context>
 </TS>

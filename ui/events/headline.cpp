@@ -279,10 +279,11 @@ QString Headline::present() const
         return tr("%1 is the leader of term %2.").arg(text::of(leader->id), text::of(leader->currentTerm));
     if (!m_session.header().knows(raft::trace::Known::Reasons))
         return tr("No leader is known.");
-    if (state.electionsByHand && m_session.hasCluster())
+    if (state.electionsByHand && m_session.hasCluster() && m_session.unsupported(raft::cluster::command::TimeOutNode{}).isEmpty())
         return tr("There is no leader. Click a node's ring to start its election.");
-    return state.highestTerm.isZero() ? tr("All nodes start as followers. The first one to time out starts an election.")
-                                      : tr("There is no leader. The highest term is %1.").arg(text::of(state.highestTerm));
+    return state.highestTerm.isZero() && !state.electionsByHand
+        ? tr("All nodes start as followers. The first one to time out starts an election.")
+        : tr("There is no leader. The highest term is %1.").arg(text::of(state.highestTerm));
 }
 
 QString Headline::hint() const

@@ -120,7 +120,7 @@ Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, dou
         row.node = node.id;
         row.term = node.currentTerm;
         row.up = node.up;
-        row.isLeader = leader && leader->id == node.id;
+        row.isLeader = leader && node.up && node.role == Role::Leader && node.currentTerm == leader->currentTerm; // A broken Raft can have two.
         row.top = top;
         row.foldedTo = node.log.baseIndex();
         row.snapshotTo = scene::snapshotEndOf(node);

@@ -57,6 +57,8 @@ int FlowLayout::place(const QRect& rect, bool really) const
     const QRect room = rect.marginsRemoved(m);
     int x = room.left(), y = room.top(), lineHeight = 0;
     for (QLayoutItem* item : m_items) {
+        if (item->isEmpty()) // A hidden widget leaves no gap.
+            continue;
         const QSize size = item->sizeHint();
         if (x > room.left() && x + size.width() > room.right() + 1) {
             x = room.left();

@@ -80,7 +80,7 @@ Text whyNoLeaderBriefly(const ClusterState& state)
     if (state.electionsByHand && std::ranges::none_of(state.nodes, [&](const NodeState& node) {
             return judge.canWinItsElection(node);
         }))
-        return Tr::tr("no leader: click a ring");
+        return Tr::tr("no leader: elections by hand");
     return std::ranges::any_of(state.nodes, isCampaigning) ? Tr::tr("election under way")
                                                            : Tr::tr("no leader");
 }

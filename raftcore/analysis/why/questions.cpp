@@ -2,6 +2,7 @@
 #include "raftcore/analysis/why/questions.h"
 
 #include "raftcore/analysis/index/judge.h"
+#include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/analysis/position/report.h"
 #include "raftcore/trace/leadership.h"
@@ -382,7 +383,7 @@ std::vector<Question> questionsFor(const Subject& subject, const Evidence& evide
         if (waiting && !isListed(list, aboutWaiting(*waiting)))
             list.push_back(aboutWaiting(*waiting));
     }
-    if (state.n > 0 && !state.nodes.empty() && store.header().knows(Known::Logs))
+    if (state.n > 0 && !state.nodes.empty() && store.header().knows(Known::Logs) && !rules::ofAnyNode(state).hasChanges())
         list.push_back(make(Ask::Winners, {}, position::questionOfElection()));
     constexpr Time lately{1'000'000};
     if (state.t > Time())

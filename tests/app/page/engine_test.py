@@ -81,7 +81,7 @@ class Engine(CourseTest):
         self.find("#by-hand").click()
         self.press("h")
         self.play_until(lambda: self.browser.execute_script("return player.time > 7e5"))
-        self.assertEqual(self.find("#summary .status").text, "Cannot commit\nno leader: click a ring")
+        self.assertEqual(self.find("#summary .status").text, "Cannot commit\nno leader: elections by hand")
         self.assertEqual(self.browser.find_elements("css selector", ".timer"), [])
         self.click_ring("S2")
         self.assertEqual(self.with_role("candidate"), ["S2"])

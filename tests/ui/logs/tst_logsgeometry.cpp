@@ -108,6 +108,18 @@ private Q_SLOTS:
         QCOMPARE(layout.rows[2].cells.size(), std::size_t(6));
     }
 
+    void everyLeaderOfTheHighestTermHasACrown()
+    {
+        ClusterState state = cluster(3);
+        for (NodeState& node : state.nodes) {
+            node.up = true;
+            node.role = Role::Leader;
+            node.currentTerm = Term(&node == &state.nodes[1] ? 1 : 2);
+        }
+        const Layout layout = layOut(state, {}, {440, 300}, 0, 0);
+        QVERIFY(layout.rows[0].isLeader && !layout.rows[1].isLeader && layout.rows[2].isLeader);
+    }
+
     void committedDurableAndDifferentEntriesAreToldApart()
     {
         ClusterState state = cluster(3);

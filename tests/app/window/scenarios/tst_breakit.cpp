@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
+#include "raftcore/analysis/why/questions.h"
 #include "raftcore/scenario/library.h"
 #include "tests/app/window/answers.h"
 #include "tests/app/window/scenarios/lessonroom.h"
@@ -131,8 +132,14 @@ private Q_SLOTS:
         const auto isOn = [&room](raft::Rule rule) {
             return room.window.session().state().rules().isOn(rule);
         };
-        QVERIFY(activate(page, "Length does not count")
-                && eventually([&] { return isOn(raft::Rule::VoteByTerm); }));
+        const auto offersPrediction = [&session = room.window.session()] {
+            const ui::why::Evidence evidence(session.state(), session.playhead(), *session.trace(),
+                                             session.index());
+            const std::vector<ui::why::Question> offered = ui::why::questionsFor({}, evidence);
+            return std::ranges::count(offered, ui::why::Ask::Winners, &ui::why::Question::ask) > 0;
+        };
+        QVERIFY(offersPrediction() && activate(page, "Length does not count"));
+        QVERIFY(eventually([&] { return isOn(raft::Rule::VoteByTerm); }) && !offersPrediction());
         QVERIFY(activate(page, "Terms do not count")
                 && eventually([&] { return isOn(raft::Rule::VoteByIndex); }));
         QVERIFY(!isOn(raft::Rule::VoteByTerm) && activate(page, "Can this go wrong?"));
