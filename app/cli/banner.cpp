@@ -4,6 +4,7 @@
 #include "app/support/console.h"
 #include "raftcore/consensus/ruleset.h"
 #include "raftcore/analysis/narration/rules.h"
+#include "raftcore/consensus/changedlines.h"
 
 #include <QCoreApplication>
 
@@ -62,10 +63,8 @@ void showBanner(Terminal& terminal, const raft::trace::Header& header)
         terminal.line(line);
     if (!terminal.isJson())
         return;
-    for (const std::string& name : header.rulesOff) {
-        const bool isOn = isChange(raft::ruleFromString(name).value_or(raft::Rule()));
-        terminal.tell(raft::trace::Event{0, {}, {}, raft::trace::RuleSwitched{name, isOn}});
-    }
+    for (const std::string& name : header.rulesOff)
+        terminal.tell(raft::trace::Event{0, {}, {}, raft::trace::RuleSwitched{name, raft::isNameOfChange(name)}});
 }
 
 } // namespace cli

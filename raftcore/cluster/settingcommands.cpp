@@ -44,9 +44,8 @@ Result<Ok> ClusterCore::setRule(const command::SetRule& command)
     for (const auto& [id, node] : m_nodes) {
         if (!isForAll && id != command.node)
             continue;
-        RuleBook own = withOwnRules(before, node->ownRules);
-        own.set(command.rule, command.on);
-        node->ownRules = ownRulesOf(own, m_rules);
+        node->ownRules =
+            ownRulesAfter(withOwnRules(before, node->ownRules), command.rule, command.on, m_rules);
         node->settingsChanged();
         if (node->isRunning())
             node->replica->setRule(node->localNow(), command.rule, command.on, *node);

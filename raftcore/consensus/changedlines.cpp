@@ -82,6 +82,12 @@ const RuleInfo& infoOf(Rule rule)
     return info;
 }
 
+bool isNameOfChange(std::string_view name)
+{
+    const std::optional<Rule> rule = ruleFromString(name);
+    return rule && isChange(*rule);
+}
+
 bool areOfOneLine(Rule one, Rule other)
 {
     return firstOfLine(one) == firstOfLine(other);
@@ -127,8 +133,9 @@ std::vector<Rule> deviationsOf(const RuleBook& rules)
     return all;
 }
 
-std::map<Rule, bool> ownRulesOf(const RuleBook& rules, const RuleBook& common)
+std::map<Rule, bool> ownRulesAfter(RuleBook rules, Rule rule, bool on, const RuleBook& common)
 {
+    rules.set(rule, on);
     std::map<Rule, bool> own;
     for (const RuleInfo& info : allRulesAndChanges()) {
         if (rules.isOn(info.rule) != common.isOn(info.rule))

@@ -18,6 +18,7 @@ const std::vector<RuleInfo>& allChanges();
 const std::vector<RuleInfo>& allRulesAndChanges();
 const RuleInfo& infoOf(Rule rule);
 
+bool isNameOfChange(std::string_view name);
 bool areOfOneLine(Rule one, Rule other);
 // False for a quorum that is more than this many voters, or that is their majority anyway.
 bool isWorthOffering(Rule change, std::size_t voters);
@@ -29,9 +30,9 @@ void deviate(RuleBook& rules, Rule rule);
 void deviate(RuleBook& rules, const std::vector<std::string>& names); // It skips names that it does not know.
 std::vector<Rule> deviationsOf(const RuleBook& rules);
 
-// What a node with these rules has of its own, in a cluster with the common ones.
-std::map<Rule, bool> ownRulesOf(const RuleBook& rules, const RuleBook& common);
 RuleBook withOwnRules(RuleBook common, const std::map<Rule, bool>& own);
+// Switches a rule at a node that has had `rules`, and returns where it then differs from the cluster's `common` rules.
+std::map<Rule, bool> ownRulesAfter(RuleBook rules, Rule rule, bool on, const RuleBook& common);
 
 // Whether the candidate's log gets the voter's vote (§5.4.1). The nodes and the predictions about them both ask here.
 using EndOfLog = std::pair<Term, Index>;

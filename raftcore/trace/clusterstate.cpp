@@ -289,9 +289,7 @@ void Fold::on(const RuleSwitched& event)
     for (NodeState& each : m_state.nodes) {
         if (!rule || (!isForAll && each.id != m_event.node))
             continue;
-        RuleBook own = withOwnRules(before, each.ownRules);
-        own.set(*rule, event.on);
-        each.ownRules = ownRulesOf(own, common);
+        each.ownRules = ownRulesAfter(withOwnRules(before, each.ownRules), *rule, event.on, common);
     }
     if (!isForAll)
         return;

@@ -308,6 +308,7 @@ public:
     // date log. Null only when there are no nodes.
     const Configuration* members() const;
     Index membersIndex() const;
+    std::size_t voterCount() const { return members() != nullptr ? members()->voters.size() : 0; }
     const ClientView* client(std::string_view id) const;
     RuleBook rules() const; // of the cluster; a node may have its own
     RuleBook rulesOf(const NodeId& id) const;

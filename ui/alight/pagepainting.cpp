@@ -75,7 +75,7 @@ double PageView::addRow(Row row, double y, double width, std::vector<Row>& rows)
 
 void PageView::layChoices(Line line, double width, double& y, std::vector<Row>& rows) const
 {
-    const std::vector<raft::Rule> alternatives = alternativesTo(line);
+    const std::vector<raft::Rule>& alternatives = alternativesTo(line);
     if (alternatives.empty())
         return;
     const double gap = m_themes.theme().scaled(5);

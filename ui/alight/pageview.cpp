@@ -67,6 +67,11 @@ void PageView::refresh()
     for (std::size_t i = 0; i < lineCount; ++i)
         m_standings[i] = alight::standingOf(m_session.index(), static_cast<Line>(i), n, since);
     m_rules = isOpen ? m_session.state().rules() : raft::RuleBook();
+    const std::size_t voters = isOpen && m_session.header().knows(raft::trace::Known::Rules) ? m_session.state().voterCount() : 0;
+    if (std::exchange(m_voters, voters) != voters) {
+        for (std::size_t i = 0; i < lineCount; ++i)
+            m_alternatives.at(i) = voters > 0 ? alight::alternativesTo(static_cast<Line>(i), voters) : std::vector<raft::Rule>();
+    }
     m_openUses.clear();
     m_openNext = 0;
     if (m_open) {
@@ -158,12 +163,9 @@ QString PageView::switchedOff(Line line) const
     return lines.join(u'\n');
 }
 
-std::vector<raft::Rule> PageView::alternativesTo(Line line) const
+const std::vector<raft::Rule>& PageView::alternativesTo(Line line) const
 {
-    if (!m_session.isOpen() || !m_session.header().knows(raft::trace::Known::Rules))
-        return {};
-    const raft::Configuration* members = m_session.state().members();
-    return alight::alternativesTo(line, members != nullptr ? members->voters.size() : 0);
+    return m_alternatives.at(static_cast<std::size_t>(line));
 }
 
 QString PageView::smallPrint(Line line) const

@@ -80,7 +80,7 @@ private:
     double layGroup(alight::Group group, double width, std::vector<Row>& rows) const;
     void layOpen(alight::Line line, double width, double& y, std::vector<Row>& rows) const;
     void layChoices(alight::Line line, double width, double& y, std::vector<Row>& rows) const;
-    std::vector<raft::Rule> alternativesTo(alight::Line line) const;
+    const std::vector<raft::Rule>& alternativesTo(alight::Line line) const;
     bool isChosen(const Row& choice) const;
     void choose(const Row& choice);
     double addRow(Row row, double y, double width, std::vector<Row>& rows) const;
@@ -115,6 +115,8 @@ private:
     std::vector<std::uint64_t> m_openUses; // that are listed, newest first …
     std::uint64_t m_openNext = 0;          // … and the first one behind the playhead
     raft::RuleBook m_rules;
+    std::size_t m_voters = 0; // 0 if the run has no rules that could be changed
+    std::array<std::vector<raft::Rule>, alight::lineCount> m_alternatives; // for that many voters
     int m_current = -1, m_hovered = -1;
     mutable QHash<QString, double> m_heights; // of words in a column; they are laid out ten times a second
     double m_heightsWidth = 0;

@@ -57,8 +57,7 @@ void HarmCheck::followRules(bool searchesAnyway)
     const raft::RuleBook rules = ui::rules::ofAnyNode(state);
     if (std::exchange(m_rules, rules) == rules && !searchesAnyway)
         return;
-    const std::size_t voters = state.members() != nullptr ? state.members()->voters.size() : 0;
-    m_dialog->setNodes(raft::harm::nodesToSearch(rules, voters));
+    m_dialog->setNodes(raft::harm::nodesToSearch(rules, state.voterCount()));
     search();
 }
 

@@ -149,9 +149,7 @@ raft::RuleBook ofAnyNode(const raft::trace::ClusterState& state)
 
 Text deviations(std::vector<std::string> names, std::size_t maxNamed)
 {
-    const auto changes = std::ranges::stable_partition(names, [](const std::string& name) {
-        return !isChange(raft::ruleFromString(name).value_or(Rule()));
-    });
+    const auto changes = std::ranges::stable_partition(names, std::not_fn(raft::isNameOfChange));
     const Text changed = titles({changes.begin(), changes.end()});
     names.erase(changes.begin(), changes.end());
     std::ranges::stable_partition(names, [](const std::string& name) { return isAnyOfSafety({name}); });

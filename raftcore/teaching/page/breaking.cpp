@@ -11,11 +11,6 @@ namespace raft::page {
 
 namespace {
 
-std::size_t votersIn(const trace::ClusterState& state)
-{
-    return state.members() != nullptr ? state.members()->voters.size() : 0;
-}
-
 Value valueOfMove(const harm::Move& move)
 {
     return Value::verbatim(cluster::toJson(cluster::Command(move)));
@@ -51,7 +46,7 @@ Value changeableLines(const trace::ClusterState& state)
         Values choices;
         for (const RuleInfo& each : allChanges()) {
             if (areOfOneLine(each.rule, first)
-                && (rules.isOn(each.rule) || isWorthOffering(each.rule, votersIn(state))))
+                && (rules.isOn(each.rule) || isWorthOffering(each.rule, state.voterCount())))
                 choices.push_back(Value::object({{"id", each.name},
                                                  {"title", ui::rules::title(each.rule)},
                                                  {"help", ui::rules::instead(each.rule)},
@@ -78,7 +73,7 @@ Value linkToVerdict(const trace::ClusterState& state)
     for (const Rule rule : harm::deviationsFromBasic(rules))
         names.emplace_back(toString(rule));
     return Value::object({{"break", Text::join(names, ",")},
-                          {"size", std::to_string(harm::nodesToSearch(rules, votersIn(state)))}});
+                          {"size", std::to_string(harm::nodesToSearch(rules, state.voterCount()))}});
 }
 
 Value movesOfChallenge(const harm::Game& game, const trace::ClusterState& state, std::uint64_t par)

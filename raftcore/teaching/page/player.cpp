@@ -520,10 +520,10 @@ private:
     {
         auto game =
             harm::gameAfter(harm::movesOfRun(events(), request.number("event")), m_run.assignment->options);
-        Value moves = movesOfChallenge(*game, stateAt(request), m_run.assignment->exercise().par);
-        if (wantsHint)
-            m_search.findHint(std::move(game));
-        return moves;
+        if (!wantsHint)
+            return movesOfChallenge(*game, stateAt(request), m_run.assignment->exercise().par);
+        m_search.findHint(std::move(game));
+        return Value::object({});
     }
 
     // The whole run, wherever the playhead is.

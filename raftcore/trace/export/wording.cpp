@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/export/wording.h"
 
+#include "raftcore/consensus/changedlines.h"
 #include "raftcore/trace/jsontext.h"
 
 #include <algorithm>
@@ -156,10 +157,9 @@ std::string wordsOf(const EventBody& body)
 
 std::string rulesOffOf(const Header& header)
 {
-    const auto isChanged = [](const std::string& name) { return isChange(ruleFromString(name).value_or(Rule())); };
     std::string words;
     for (const std::string& name : header.rulesOff)
-        words += (words.empty() ? "Rules of Raft are off: " : ", ") + onOneLine(name) + (isChanged(name) ? " (a changed line)" : "");
+        words += (words.empty() ? "Rules of Raft are off: " : ", ") + onOneLine(name) + (isNameOfChange(name) ? " (a changed line)" : "");
     return words;
 }
 
