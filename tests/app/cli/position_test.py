@@ -2,26 +2,13 @@
 # SPDX-License-Identifier: MIT
 """raftarium-cli position, and the warning about an impossible start. usage: position_test.py PROGRAM"""
 import json
-import subprocess
 import sys
-import tempfile
 import unittest
-from pathlib import Path
 
-PROGRAM = sys.argv[1]
+from commandcase import CommandCase
 
 
-class PositionTest(unittest.TestCase):
-    def setUp(self):
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        self.folder = Path(folder.name)
-
-    def call(self, *words, code=0):
-        done = subprocess.run([PROGRAM, *words], cwd=self.folder, text=True, capture_output=True, check=False)
-        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
-        return done
-
+class PositionTest(CommandCase):
     def ask(self, *words):
         return json.loads(self.call("position", "--json", *words).stdout)
 
