@@ -11977,11 +11977,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>%1 hat den Eintrag gelöscht, der an Index %2 committet wurde.</translation>
     </message>
     <message>
-        <source>%1 %2</source>
-        <comment>two sentences</comment>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
         <source>A leader does not stand for election.</source>
         <translation>Ein Leader kandidiert nicht.</translation>
     </message>
@@ -12836,11 +12831,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>Denied by %1: the last term is the same, and last index %2 is higher than %3.</source>
         <translation>Verweigert von %1: Der letzte Term ist gleich, und der letzte Index %2 ist höher als %3.</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <comment>two sentences</comment>
-        <translation>%1 %2</translation>
     </message>
     <message>
         <source>%1 has crashed and restarted.</source>
@@ -23228,11 +23218,6 @@ ab %2</translation>
         <source>Raftarium found no field for %1. Name one with an option such as --field myField=%2.</source>
         <translation>Raftarium hat kein Feld für %1 gefunden. Eine Option wie --field myField=%2 benennt eines.</translation>
     </message>
-    <message>
-        <source>%1 %2</source>
-        <comment>two sentences</comment>
-        <translation>%1 %2</translation>
-    </message>
 </context>
 <context>
     <name>ui::quiz</name>
@@ -24900,6 +24885,11 @@ ab %2</translation>
         <source>1 byte</source>
         <translation>1 Byte</translation>
     </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>two sentences</comment>
+        <translation>%1 %2</translation>
+    </message>
 </context>
 <context>
     <name>ui::timeline</name>
@@ -25102,11 +25092,6 @@ ab %2</translation>
     <message>
         <source>%1 has been down since %2: %3.</source>
         <translation>%1 ist bei %2 ausgefallen: %3.</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <comment>two sentences</comment>
-        <translation>%1 %2</translation>
     </message>
     <message>
         <source>%1 (%2)</source>

@@ -11952,11 +11952,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>%1 删除了索引 %2 上已提交的条目。</translation>
     </message>
     <message>
-        <source>%1 %2</source>
-        <comment>two sentences</comment>
-        <translation>%1%2</translation>
-    </message>
-    <message>
         <source>A leader does not stand for election.</source>
         <translation>领导者不会参选。</translation>
     </message>
@@ -12809,11 +12804,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>Denied by %1: the last term is the same, and last index %2 is higher than %3.</source>
         <translation>%1 拒绝：最后任期相同，而最后索引 %2 高于 %3。</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <comment>two sentences</comment>
-        <translation>%1%2</translation>
     </message>
     <message>
         <source>%1 has crashed and restarted.</source>
@@ -23171,11 +23161,6 @@ since %2</source>
         <source>Raftarium found no field for %1. Name one with an option such as --field myField=%2.</source>
         <translation>Raftarium 没有找到 %1 对应的字段。可用 --field myField=%2 这样的选项指定。</translation>
     </message>
-    <message>
-        <source>%1 %2</source>
-        <comment>two sentences</comment>
-        <translation>%1%2</translation>
-    </message>
 </context>
 <context>
     <name>ui::quiz</name>
@@ -24840,6 +24825,11 @@ since %2</source>
         <source>1 byte</source>
         <translation>1 字节</translation>
     </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>two sentences</comment>
+        <translation>%1%2</translation>
+    </message>
 </context>
 <context>
     <name>ui::timeline</name>
@@ -25042,11 +25032,6 @@ since %2</source>
     <message>
         <source>%1 has been down since %2: %3.</source>
         <translation>%1 自 %2 起宕机：%3。</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <comment>two sentences</comment>
-        <translation>%1%2</translation>
     </message>
     <message>
         <source>%1 (%2)</source>

@@ -53,8 +53,8 @@ enum class Rule : std::uint8_t {
     CommitOldIfOnAll,       // a leader also commits an entry of an earlier term once every voter stores it
     AppendClearsVote,       // an AppendEntries of the current term clears votedFor
     MatchIsLastIndex,       // after a success, matchIndex is the end of the leader's log
-    Votes1, Votes2, Votes3, Votes4, Votes5, Votes6, Votes7, Votes8, Votes9,          // so many votes win
-    Copies1, Copies2, Copies3, Copies4, Copies5, Copies6, Copies7, Copies8, Copies9, // so many copies commit
+    Votes1, Votes2, Votes3, Votes4, Votes5, Votes6, Votes7, Votes8, Votes9,          // the number of votes to win
+    Copies1, Copies2, Copies3, Copies4, Copies5, Copies6, Copies7, Copies8, Copies9, // the number of copies to commit
 };
 
 constexpr bool isChange(Rule rule) { return rule >= Rule::VoteByIndex; }

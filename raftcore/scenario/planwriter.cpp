@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/scenario/planwriter.h"
 
+#include "raftcore/analysis/narration/text.h"
 #include "raftcore/analysis/position/repair.h"
 #include "raftcore/consensus/ruleset.h"
 #include "raftcore/scenario/clustersetup.h"
@@ -79,9 +80,7 @@ void PlanWriter::say(const Text& caption, const Text& why)
 {
     if (!m_steps.back().commands.empty() || !m_steps.back().caption.empty())
         await(std::string(settled));
-    const Text news = std::exchange(m_news, {});
-    m_steps.back().caption =
-        news.isEmpty() ? caption : PositionTr::tr("%1 %2", "two sentences").arg(news, caption);
+    m_steps.back().caption = ui::text::twoSentences(std::exchange(m_news, {}), caption);
     m_steps.back().why = why;
 }
 

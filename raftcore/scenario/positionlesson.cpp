@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/scenario/positionlesson.h"
 
+#include "raftcore/analysis/narration/text.h"
 #include "raftcore/analysis/position/fate.h"
 #include "raftcore/analysis/position/history.h"
 #include "raftcore/analysis/position/notation.h"
@@ -130,7 +131,7 @@ Text repliesWords(const position::Repairs& repairs, std::size_t trips)
     const Text no = PositionTr::tr("It has failed on %1.").arg(position::namesOf(rejected));
     if (accepted.empty())
         return PositionTr::tr("AppendEntries has failed on %1.").arg(position::namesOf(rejected));
-    return rejected.empty() ? yes : PositionTr::tr("%1 %2", "two sentences").arg(yes, no);
+    return rejected.empty() ? yes : ui::text::twoSentences(yes, no);
 }
 
 Result<Scenario> lessonOfRepair(Position position, bool backtracksFast)

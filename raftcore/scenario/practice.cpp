@@ -3,6 +3,7 @@
 
 #include "raftcore/analysis/narration/labels.h"
 #include "raftcore/analysis/narration/quiz.h"
+#include "raftcore/analysis/narration/text.h"
 #include "raftcore/analysis/position/notation.h"
 #include "raftcore/analysis/position/report.h"
 #include "raftcore/network/coin.h"
@@ -352,15 +353,14 @@ private:
         const EntryId entry = m_puzzle.entry;
         const position::EntryFate& told = *m_puzzle.report.find(entry);
         const Fate fate = told.judgement.fate;
-        Question question{
-            {},
-            position::questionOfFate(entry),
-            {PositionTr::tr("Safe: no future loses it"), PositionTr::tr("Open: it can be kept or lost"),
-             PositionTr::tr("Doomed: no future keeps it")},
-            static_cast<std::size_t>(fate),
-            fate == Fate::Open ? PositionTr::tr("%1 %2", "two sentences").arg(told.keeps, told.loses)
-                               : told.argument,
-            {{}, {}, {}}};
+        Question question{{},
+                          position::questionOfFate(entry),
+                          {PositionTr::tr("Safe: no future loses it"),
+                           PositionTr::tr("Open: it can be kept or lost"),
+                           PositionTr::tr("Doomed: no future keeps it")},
+                          static_cast<std::size_t>(fate),
+                          fate == Fate::Open ? ui::text::twoSentences(told.keeps, told.loses) : told.argument,
+                          {{}, {}, {}}};
         if (fate != Fate::Safe)
             question.keys[0] = refutedBy(*lessonOf({logs(), Demonstration::Kind::Loses, entry}),
                                          PositionTr::tr("This run loses the entry."));

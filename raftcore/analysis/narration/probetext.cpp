@@ -2,6 +2,7 @@
 #include "raftcore/analysis/narration/probetext.h"
 
 #include "raftcore/analysis/narration/narrator.h"
+#include "raftcore/analysis/narration/text.h"
 
 namespace ui::probetext {
 
@@ -153,7 +154,7 @@ Text recognized(std::string_view fields)
     const Text advice =
         Tr::tr("Raftarium found no field for %1. Name one with an option such as --field myField=%2.")
             .arg(Text::list(missing), missing.front());
-    return found.isEmpty() ? advice : Tr::tr("%1 %2", "two sentences").arg(found, advice);
+    return ui::text::twoSentences(found, advice);
 }
 
 } // namespace ui::probetext

@@ -147,9 +147,9 @@ Text say(Rule rule, const char* Words::*part)
 std::vector<raft::Citation> citations(Rule rule)
 {
     std::vector<raft::Citation> all;
-    const raft::RuleInfo* info = &infoOf(rule);
-    for (std::size_t start = 0; start < info->section.size();) {
-        const std::string_view name = info->section.substr(start, info->section.find(", ", start) - start);
+    const std::string_view sections = infoOf(rule).section;
+    for (std::size_t start = 0; start < sections.size();) {
+        const std::string_view name = sections.substr(start, sections.find(", ", start) - start);
         if (const auto cited = raft::Citation::fromString(name))
             all.push_back(*cited);
         start += name.size() + 2;

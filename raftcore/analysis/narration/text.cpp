@@ -78,6 +78,11 @@ Text nodes(std::span<const raft::NodeId> list)
     return list.empty() ? raft::translate("ui::text", "none") : Text::list(namesOf(list));
 }
 
+Text twoSentences(const Text& first, const Text& second)
+{
+    return first.isEmpty() || second.isEmpty() ? first + second : raft::translate("ui::text", "%1 %2", "two sentences").arg(first, second);
+}
+
 Text nodesInShort(std::span<const raft::NodeId> list)
 {
     constexpr std::size_t most = 10, told = 8;

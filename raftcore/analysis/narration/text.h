@@ -23,6 +23,7 @@ inline Text of(std::uint64_t number) { return Text::grouped(number); }
 
 Text nodes(std::span<const raft::NodeId> list); // "S1, S2, S3"; "nobody" when empty
 Text nodesInShort(std::span<const raft::NodeId> list); // behind "on": of many the first ones, "S1, S2 and 24 more"
+Text twoSentences(const Text& first, const Text& second); // Either may be empty.
 Text duration(raft::Duration duration);         // "12 ms", "850 µs", "2.4 s"; short, in the reader's locale
 Text percent(std::uint64_t ppm);                // "2.5" for 25,000 millionths; the sign is the sentence's
 Text bytes(std::uint64_t count);                // "512 bytes", "64.0 KiB", "1.5 MiB"

@@ -328,8 +328,8 @@ Duration usualTimeout(const Evidence& evidence)
 
 void addSentence(Text& text, const Text& sentence)
 {
-    if (!text.contains(sentence) && !sentence.isEmpty())
-        text = text.isEmpty() ? sentence : Tr::tr("%1 %2", "two sentences").arg(text, sentence);
+    if (!text.contains(sentence))
+        text = ui::text::twoSentences(text, sentence);
 }
 
 Text Reason::toText() const

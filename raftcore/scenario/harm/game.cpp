@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/scenario/harm/game.h"
 
-#include "raftcore/analysis/narration/text.h"
-
 #include <algorithm>
 
 namespace raft::harm {
@@ -57,17 +55,6 @@ Text wordsOfIncident(const Incident& incident)
 }
 
 } // namespace
-
-Text nameOf(std::size_t place)
-{
-    return NodeId::numbered(place + 1).toString();
-}
-
-Text twoSentences(const Text& first, const Text& second)
-{
-    return first.isEmpty() || second.isEmpty() ? first + second
-                                               : HarmTr::tr("%1 %2", "two sentences").arg(first, second);
-}
 
 // The timers are longer than anyone plays, so that no heartbeat and no timeout comes between two moves.
 cluster::LabOptions clusterForMoves(std::size_t nodes, const RuleBook& rules)

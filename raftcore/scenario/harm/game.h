@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/analysis/narration/text.h"
+#include "raftcore/analysis/position/position.h"
 #include "raftcore/cluster/lab/lab.h"
 #include "raftcore/scenario/harm/search.h"
 #include "raftcore/text/text.h"
 
 namespace raft::harm {
+
+using position::nameOf;
+using ui::text::twoSentences;
 
 struct HarmTr {
     RAFT_TR_CONTEXT(raft::harm)
@@ -60,8 +65,5 @@ private:
     std::vector<Id> m_sent; // A Lab's packet 1 is the first.
     std::vector<Turn> m_turns;
 };
-
-Text nameOf(std::size_t place);                           // "S1" for 0
-Text twoSentences(const Text& first, const Text& second); // Either may be empty.
 
 } // namespace raft::harm
