@@ -201,12 +201,14 @@ std::optional<Why> Administrator::reasonToTakeBack(Time now, const Task& task) c
         return why::Aborted{};
     const std::string newcomer = add->id.toString() + " at " + add->address.toString().toStdString();
     const std::optional<Roster::Kinship> kinship = m_peers.kinshipSince(add->id, task.beganAt);
-    const std::string advice = "; its files may be the only copy of their data, so move them to a safe place "
-                               "and start it with a new file";
+    // A leader cannot know which side has the data that the operator wants.
+    const std::string advice =
+        "; either side may have the only copy of its data. To keep this cluster's, move the files of "
+        + add->id.toString() + " to a safe place and start it with a new file";
     if (kinship == Roster::Kinship::OtherCluster)
         return why::BadMembers{newcomer + " has the file of another cluster" + advice};
     if (kinship == Roster::Kinship::OtherHistory)
-        return why::BadMembers{newcomer + " has entries that this cluster lacks" + advice};
+        return why::BadMembers{newcomer + " has a log that does not fit this cluster's" + advice};
     if (kinship == Roster::Kinship::Unproven && now - task.beganAt >= m_timeout / 2)
         return why::BadMembers{newcomer + " has a log that this cluster cannot recognize as its own"
                                + advice};

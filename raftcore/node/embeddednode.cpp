@@ -143,6 +143,9 @@ void EmbeddedNode::reportOptions(bool isFileNew)
         m_log.restoredFileTaken();
     else if (m_options.lostFile && !isFileNew && !m_replica->raft().hasForgotten())
         m_log.lostFileIgnored();
+    const bool hasGrown = m_replica->raft().configuration().members().size() > 1;
+    if (founders().size() == 1 && (hasGrown || m_peers->wasRestored()))
+        m_log.couldFoundAgain();
 }
 
 void EmbeddedNode::shutDown()
@@ -397,6 +400,11 @@ void EmbeddedNode::pursueForcedRecovery()
 {
     using enum Forcing::State;
     const Raft& raft = m_replica->raft();
+    // No leader speaks to a node that was removed, so it cannot tell a healthy cluster from one that has stopped.
+    if (!raft.configuration().isMember(m_options.id)) {
+        m_forcing.reset();
+        return m_log.forcingByNonMember();
+    }
     const std::optional<NodeId> newer = m_peers->newerMember(m_now);
     Forcing::State state = m_peers->canBeElected(m_now) ? IsNeeded : LacksMajority;
     if (m_peers->hasLeader(m_now, m_options.electionTimeoutMax))

@@ -63,4 +63,19 @@ Result<NewCluster> makeNewCluster(const SnapshotPtr& snapshot, const Log& log, c
     return cluster;
 }
 
+bool hasLeftCluster(const SnapshotPtr& snapshot, const Log& log, const NodeId& node)
+{
+    std::optional<Configuration> newest;
+    for (Index index = log.lastIndex(); !newest && log.contains(index); index = index.previous()) {
+        if (log.at(index)->type == EntryType::Configuration)
+            newest = decodeConfiguration(log.at(index)->data);
+    }
+    if (!newest && snapshot)
+        newest = snapshot->configuration;
+    if (!newest) // The founders are still the members.
+        return false;
+    newest->outgoing.clear(); // The change may have been finished without this node.
+    return !newest->isMember(node);
+}
+
 } // namespace raft

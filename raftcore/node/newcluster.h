@@ -23,4 +23,7 @@ struct NewCluster {
 Result<NewCluster> makeNewCluster(const SnapshotPtr& snapshot, const Log& log, const NodeOptions& options,
                                   std::uint64_t random, Duration sinceEpoch);
 
+// Whether the newest configuration of a file leaves out the file's own node, which then missed all later writes.
+bool hasLeftCluster(const SnapshotPtr& snapshot, const Log& log, const NodeId& node);
+
 } // namespace raft

@@ -39,7 +39,7 @@ struct NodeOptions {
     std::function<void(const Observation&)> observer{};
     std::function<void(const std::string&)> failed{}; // the node has stopped by itself, and why; on the node's thread
     // This node is no founder: it waits until a member is sent client::AddMember. `members` then only lists addresses,
-    // its own and those of the current members.
+    // its own and those of the current members. Give it to a cluster's only founder too, once that has its file.
     bool joins = false;
     QString recordings{}; // a directory in which each start creates a recording, such as S1-1.raftlog; empty: none
     // The largest datagram that this node sends, from 1,024 to 65,507 bytes; 0 = 8,192 on loopback and 1,200 elsewhere.

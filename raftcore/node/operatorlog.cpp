@@ -184,6 +184,21 @@ void OperatorLog::sourceOfOtherName(const std::string& cluster)
               .arg(QString::fromStdString(cluster)));
 }
 
+void OperatorLog::sourceHasLeft(const NodeId& source)
+{
+    write(
+        tr("Warning: the source of this restore may lack writes, because %1 was removed from its cluster, or "
+           "had not joined it yet. If a member's file is left, restore that one instead.")
+            .arg(nameOf(source)));
+}
+
+void OperatorLog::couldFoundAgain()
+{
+    write(
+        tr("Start this node with the option joins from now on. It is the only founder, so it would found an "
+           "empty cluster if it lost its file."));
+}
+
 void OperatorLog::soleVoterRecovers(Time now)
 {
     if (isDue(now, "sole voter"))
@@ -264,6 +279,13 @@ void OperatorLog::forced(Term lastTerm, Index lastIndex)
 void OperatorLog::cannotForce()
 {
     endForcing(tr("This node cannot force a recovery, because it has not joined a cluster yet."));
+}
+
+void OperatorLog::forcingByNonMember()
+{
+    endForcing(
+        tr("forceRecovery is refused, because this node is not a member of its cluster. If no member has "
+           "a file left, restore a new cluster from this node's file."));
 }
 
 void OperatorLog::forcingWaits(Time now, const std::vector<NodeId>& unfit)

@@ -39,6 +39,8 @@ public:
     void restoredFileTaken();
     void sourceUnchecked(); // of a restore
     void sourceOfOtherName(const std::string& cluster);
+    void sourceHasLeft(const NodeId& source);
+    void couldFoundAgain();
     void soleVoterRecovers(Time now);
     void lostFileIgnored();
     void recoveryWaits(Time now, const std::vector<NodeId>& absent, const std::optional<NodeId>& newestLog);
@@ -47,6 +49,7 @@ public:
     void recovered();
     void forced(Term lastTerm, Index lastIndex);
     void cannotForce();
+    void forcingByNonMember();
     void forcingWaits(Time now, const std::vector<NodeId>& unfit);
     void forcingRefused(const NodeId& newer);
     void forcingSuperseded(Time now, const NodeId& member);

@@ -324,6 +324,12 @@ bool Peers::isPresent(const NodeId& member, Time now) const
             && m_links.at(member).kinship == Roster::Kinship::SameCluster);
 }
 
+bool Peers::isSoleVoter() const
+{
+    const Configuration& members = m_node.replica.raft().configuration();
+    return members.voters == std::vector{m_node.options.id} && !members.isJoint();
+}
+
 bool Peers::hearsMajority(Time now) const
 {
     const auto isThere = [&](const NodeId& id) { return isPresent(id, now); };
@@ -331,15 +337,14 @@ bool Peers::hearsMajority(Time now) const
     return !members.voters.empty() && quorumState(members, isThere) == QuorumState::Won;
 }
 
-// No member greets a node that was removed, and one of 0.2.0 greets nobody.
+// A member of 0.2.0 greets nobody.
 bool Peers::canBeElected(Time now) const
 {
     const std::vector<NodeId> unfit = unfitMembers(now);
     const auto mayAnswer = [&](const NodeId& id) {
         return (isRunning(id, now) && std::ranges::count(unfit, id) == 0) || !m_roster.takesFragments(id);
     };
-    const Configuration& members = m_node.replica.raft().configuration();
-    return !members.isMember(m_node.options.id) || quorumState(members, mayAnswer) == QuorumState::Won;
+    return quorumState(m_node.replica.raft().configuration(), mayAnswer) == QuorumState::Won;
 }
 
 bool Peers::hearsAllVoters(Time now) const

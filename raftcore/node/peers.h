@@ -138,7 +138,8 @@ private:
     void adviseWithoutLeader(Time now);
     bool isPresent(const NodeId& member, Time now) const;
     bool isRunning(const NodeId& member, Time now) const; // present, or rejected for its history
-    bool hearsMajority(Time now) const;                   // of the voters, recovering or not
+    bool isSoleVoter() const;
+    bool hearsMajority(Time now) const; // of the voters, recovering or not
 
     // peershistories.cpp
     bool fits(const NodeId& peer, const Link& link) const;
@@ -167,6 +168,7 @@ private:
     void stopIfStray(Time now, const Link& link, const NodeId& leader);
     void takeDisks(Time now, Link& link, const wire::Envelope& envelope, const wire::Disks& disks,
                    const UdpAddress& from);
+    void checkSoleVoter(Time now, const wire::Envelope& envelope, const wire::Disks& disks);
     void checkOwnDisk(Time now, const NodeId& witness, const wire::Disks& disks);
     void beginRecovery(Time now);
     void renameOwnDisk();

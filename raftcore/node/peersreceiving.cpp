@@ -56,6 +56,8 @@ void Peers::receive(Time now, std::string_view datagram, const UdpAddress& from)
     const wire::Envelope& envelope = whole != nullptr ? whole->envelope : piece->envelope;
     const auto* disks = piece != nullptr ? std::get_if<wire::Disks>(&piece->body) : nullptr;
     const bool isLeader = whole != nullptr && isFromLeader(whole->body);
+    if (disks != nullptr)
+        checkSoleVoter(now, envelope, *disks);
     if (!admits(now, envelope, whole != nullptr ? &whole->body : nullptr, from))
         return turnAway(now, envelope, disks, isLeader, from);
 
@@ -229,11 +231,12 @@ void Peers::greetAgain(Time now, const Link& link, const NodeId& peer, bool asks
 }
 
 // A leader of another cluster counts this node as a member, and this node's own cluster has had time to elect one.
-// A node that hears a majority of its own never stops.
+// A node that hears a majority of its own never stops. A sole voter that recovers is no majority.
 void Peers::stopIfStray(Time now, const Link& link, const NodeId& leader)
 {
     const Duration patience = 3 * m_node.options.electionTimeoutMax;
-    if (now < patience || hasLeader(now, patience) || hearsMajority(now))
+    const bool hasMajority = isSoleVoter() ? !m_node.replica.raft().hasForgotten() : hearsMajority(now);
+    if (now < patience || hasLeader(now, patience) || hasMajority)
         return;
     const bool isStray = link.kinship == Roster::Kinship::OtherCluster
         || (link.kinship == Roster::Kinship::OtherHistory && link.history);
@@ -321,6 +324,18 @@ void Peers::takeDisks(Time now, Link& link, const wire::Envelope& envelope, cons
         sendDisks(envelope.src, now);
     else if (disks.asks || (kinship == SameCluster && !isTrusted))
         greetAgain(now, link, envelope.src, false);
+}
+
+// The only voter of a file elects itself, so it needs nobody's greeting before it leads. If that file is a copy from
+// before the cluster grew, the node does not even know the members that could tell it so. It therefore takes this one
+// fact from any node of its cluster, whatever that node's address and log.
+void Peers::checkSoleVoter(Time now, const wire::Envelope& envelope, const wire::Disks& disks)
+{
+    if (!isSoleVoter() || identity().empty() || envelope.identity != identity() || !disks.seen
+        || !m_roster.marks().isOutdated(m_roster.own().disk, *disks.seen))
+        return;
+    m_node.log.ownDiskOutdated(envelope.src);
+    beginRecovery(now);
 }
 
 void Peers::checkOwnDisk(Time now, const NodeId& witness, const wire::Disks& disks)

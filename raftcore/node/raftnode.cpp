@@ -293,9 +293,9 @@ Result<Restoration> RaftNode::restore(const QString& from, const NodeOptions& op
 {
     if (const Result<Ok> fair = check(options); !fair)
         return fair.error();
-    if (options.members.size() > 1 || options.joins)
-        return fault(QT_TRANSLATE_NOOP("RaftNode", "A restore makes a cluster of one node. List only that node as a member, and do not "
-                                                   "let it join. Add the other members once it runs."));
+    if (options.members.size() > 1)
+        return fault(QT_TRANSLATE_NOOP("RaftNode", "A restore makes a cluster of one node. List only that node as a member, and add "
+                                                   "the other members once it runs."));
     if (options.file.isEmpty())
         return fault(QT_TRANSLATE_NOOP("RaftNode", "A restore needs a file to write to."));
     Restoration restoration;
@@ -310,6 +310,8 @@ Result<Restoration> RaftNode::restore(const QString& from, const NodeOptions& op
             log.sourceUnchecked();
         if (source.meta.cluster != options.cluster)
             log.sourceOfOtherName(source.meta.cluster);
+        if (const NodeId owner(source.meta.node); hasLeftCluster(source.snapshot, source.log, owner))
+            log.sourceHasLeft(owner);
         restoration = {cluster->identity, source.log.lastIndex()};
         storage::Inspected file;
         // It counts as started once, so that lostFile does not take it for an empty one.

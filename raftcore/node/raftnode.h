@@ -52,8 +52,8 @@ public:
     // Any thread. Prefer RaftNode::restore(). This restarts a cluster that stopped because more than half of its nodes lost their
     // files: this node becomes leader and gives the others its log. Acknowledged entries that this log lacks are lost for good, so call
     // it on one node only, the one with the most up-to-date log, while all nodes run (docs/recovery.md). It waits until
-    // a majority of the voters is running, and does nothing if they have a leader or a running member has a newer log.
-    // NodeOptions::log says which. Do not call it at every start.
+    // a majority of the voters is running, and does nothing if they have a leader, a running member has a newer log, or this
+    // node was removed. NodeOptions::log says which. Do not call it at every start.
     void forceRecovery();
 
     NodeId node() const;
@@ -84,7 +84,8 @@ public:
 
     // Makes a new cluster from `from`, which is a backup or the database of a stopped node, and is not changed. The
     // cluster has that state and those sessions, a new identity, and `options.id` as its only member. This only writes
-    // `options.file`, whole or not at all, where no file of that node may be. Pass the same options to spinUp() then.
+    // `options.file`, whole or not at all, where no file of that node may be. Then start the node with spinUp() and `joins`,
+    // so that it cannot found an empty cluster if it loses its file.
     static Result<Restoration> restore(const QString& from, const NodeOptions& options);
 };
 

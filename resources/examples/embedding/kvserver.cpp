@@ -6,6 +6,7 @@
 #include <QCoreApplication>
 #include <QDir>
 #include <QFile>
+#include <QRegularExpression>
 #include <QTcpServer>
 #include <QTcpSocket>
 #include <QThreadPool>
@@ -69,6 +70,7 @@ void report(const std::string& message)
     QByteArray line = QByteArray::fromStdString("kvserver: " + message + '\n');
     line.replace("lostFile", "--lost-file").replace("restoredFile", "--restored-file");
     line.replace("movedMembers", "--moved").replace("forceRecovery", "--force-recovery");
+    line.replace("the option joins", "--join");
     std::cerr << line.constData();
 }
 
@@ -240,7 +242,7 @@ raft::Result<raft::NodeOptions> readOptions(QCommandLineParser& parser)
     parser.addPositionalArgument("ID=HOST:PORT...", "The UDP address of each member, including this node.");
     parser.addOptions(
         {{"data", "Keep the database in this directory.", "DIR", "."},
-         {"join", "Wait to be added to a running cluster."},
+         {"join", "Never found a cluster. Without a database, wait to be added to one."},
          {"restore",
           "Make a new cluster of this node alone from a backup or a stopped node's database, and exit.",
           "FILE"},
@@ -289,16 +291,34 @@ raft::Result<raft::NodeOptions> readOptions(QCommandLineParser& parser)
     return options;
 }
 
-int restore(const QString& from, const raft::NodeOptions& options)
+// With --join, the node cannot found an empty cluster if it loses its database.
+QString startCommand(const QCommandLineParser& parser)
 {
-    const raft::Result<raft::Restoration> restored = raft::RaftNode::restore(from, options);
+    QStringList words = QStringList(QCoreApplication::arguments().first()) + parser.positionalArguments();
+    for (const char* name : {"data", "key", "datagram-size", "record"}) {
+        if (parser.isSet(name))
+            words << QString("--") + name << parser.value(name);
+    }
+    const QRegularExpression special("[^\\w@%+=:,./-]");
+    for (QString& word : words) {
+        if (word.isEmpty() || word.contains(special))
+            word = "'" + word.replace("'", "'\\''") + "'";
+    }
+    return words.join(' ') + " --join";
+}
+
+int restore(const QCommandLineParser& parser, const raft::NodeOptions& options)
+{
+    const raft::Result<raft::Restoration> restored =
+        raft::RaftNode::restore(parser.value("restore"), options);
     if (!restored) {
         report(restored.error().message);
         return 1;
     }
     std::cout << "Restored the entries up to index " << restored->lastIndex.value() << " as the new cluster "
               << restored->identity << " in " << options.file.toStdString()
-              << ".\nRun the same command without --restore to start it.\n";
+              << ".\nAlways start it with --join:\n"
+              << startCommand(parser).toStdString() << '\n';
     return 0;
 }
 
@@ -310,7 +330,7 @@ int main(int argc, char** argv)
     QCommandLineParser parser;
     const auto options = readOptions(parser);
     if (options && parser.isSet("restore"))
-        return restore(parser.value("restore"), *options);
+        return restore(parser, *options);
     auto channel = options ? raft::RaftNode::spinUp(*options) : options.error();
     if (!channel) {
         report(channel.error().message);

@@ -8,6 +8,7 @@ import itertools
 import os
 import random
 import re
+import shlex
 import selectors
 import shutil
 import socket
@@ -184,7 +185,7 @@ class Server(unittest.TestCase):
         self.assertEqual((made.returncode, again.returncode), (0, 1))
         self.assertIn("a restore replaces no file", again.stderr)
         self.start("S3", FOUNDERS)  # It calls at the addresses of both new members.
-        processes = [self.start("S1", ["S1"], "--data", "new", "--record", "new"),
+        processes = [self.start("S1", ["S1"], "--data", "new", "--record", "new", "--join"),
                      self.start("S2", ["S1", "S2"], "--data", "new", "--record", "new", "--join")]
         self.insist("S1", f"add S2 127.0.0.1:{self.ports['S2']}")
         self.assertEqual(self.answer("S2", "get x"), "1")
@@ -197,6 +198,14 @@ class Server(unittest.TestCase):
         for command in ["merge", *recordings, "-o", "all.raftlog"], ["check", "all.raftlog"]:
             text = subprocess.check_output([BIN / "raftarium-cli", "trace", *command], cwd=self.place, timeout=60)
         self.assertRegex(text, rb"committed up to index \d{16}\n")
+
+    def test_a_restore_gives_a_start_command_that_founds_nothing(self):
+        process = self.start("S1", ["S1"])
+        self.insist("S1", "set x 1")
+        self.stop(process)
+        words = [str(BIN / "kvserver"), "S1", f"S1=127.0.0.1:{self.ports['S1']}", "--data", "it's $new"]
+        made = subprocess.check_output([*words, "--restore", "S1.db"], cwd=self.place, text=True)
+        self.assertEqual(shlex.split(made.splitlines()[-1]), [*words, "--join"])
 
     def test_a_member_that_a_restore_left_out_stops(self):
         processes = [self.start(name, FOUNDERS) for name in FOUNDERS]

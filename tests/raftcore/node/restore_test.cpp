@@ -299,6 +299,24 @@ private Q_SLOTS:
         QVERIFY(warningsOf("raft").startsWith("okS1: Warning: the source of this restore may lack writes"));
     }
 
+    void theFileOfARemovedMemberIsAWarning()
+    {
+        Members old;
+        IS(old.ask(s1, client::RemoveMember{s3}), "ok");
+        QTRY_VERIFY_WITH_TIMEOUT(!old.nodes.at(s3).status().members.contains(s3), patienceMs);
+        old.nodes.clear();
+        for (const NodeId& id : {s1, s3}) {
+            Alone target;
+            QString lines;
+            target.options.cluster = old.optionsOf(id).cluster;
+            target.options.joins = true;
+            target.options.log = [&](const std::string& line) { lines += QString::fromStdString(line); };
+            QCOMPARE(target.restore(old.optionsOf(id).file), "ok");
+            QCOMPARE(lines.contains("S3 was removed from its cluster"), id == s3);
+            QCOMPARE(lines.isEmpty(), id == s1);
+        }
+    }
+
     void aWrongStartAfterTheRestoreIsExplained()
     {
         const Killed source;

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(test_support_simulation
-  SOURCES advice.cpp clients.cpp fileslips.cpp forceslips.cpp historyslips.cpp newclusterslips.cpp operator.cpp
-    process.cpp restoreslips.cpp slips.cpp world.cpp
+  SOURCES advice.cpp clients.cpp fileslips.cpp forceslips.cpp founderslips.cpp historyslips.cpp newclusterslips.cpp
+    operator.cpp process.cpp restoreslips.cpp slips.cpp world.cpp
   LINK raftcore_node raftcore_check)
 raftarium_test(simulation_test SOURCES simulation_test.cpp LINK test_support_simulation TIMEOUT 300)
 foreach(seeds 1-5000 5001-10000)

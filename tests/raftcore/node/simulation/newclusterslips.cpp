@@ -12,7 +12,8 @@ void Operator::makeFounderOfRestore(Host& host, const File& source)
 {
     host.options.members = {{host.id(), host.address()}};
     host.options.movedMembers.clear();
-    host.options.joins = host.options.restoredFile = host.wasAdded = false;
+    host.options.joins = true;
+    host.options.restoredFile = host.wasAdded = false;
     host.release = Release::Current;
     constexpr Duration sinceEpoch = std::chrono::years(57);
     const auto cluster = makeNewCluster(source.restored.snapshot, source.restored.log, host.options,

@@ -118,6 +118,16 @@ private:
     bool drill();
     bool drillByForce();
 
+    // founderslips.cpp
+    Host& foundAlone();   // replaces the cluster
+    Host& restoreAlone(); // likewise
+    void grow(std::size_t added);
+    Host& removeAndTell();
+    bool rollBackOnlyFounder();
+    bool emptyRestoredFounder();
+    bool forceRemovedNode();
+    bool restoreRemovedNode();
+
     // historyslips.cpp
     void makeThreeFounders();
     File backUp(Host& host);

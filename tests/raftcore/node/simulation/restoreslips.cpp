@@ -260,18 +260,8 @@ bool Operator::breakEverything()
 // Replaces the cluster.
 void Operator::growFromOneFounder(std::size_t added)
 {
-    for (Host* host : std::exchange(m_members, {}))
-        m_world.kill(*host);
-    m_clients.forget();
-    m_members.push_back(&newJoiner());
-    found();
-    m_world.start(*m_members.front());
-    for (std::size_t left = added; left > 0; --left) {
-        Host& joiner = newJoiner();
-        m_world.start(joiner);
-        add(joiner);
-    }
-    requireHealth();
+    foundAlone();
+    grow(added);
 }
 
 // Its options name no other member. Without lostFile and out of reach, it founds a new cluster.

@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: MIT
+// Slips in a cluster that has grown from one founder, as every restored cluster has.
+#include "raftcore/node/newcluster.h"
+#include "tests/raftcore/node/simulation/operator.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace raft::simulation {
+
+Host& Operator::foundAlone()
+{
+    for (Host* host : std::exchange(m_members, {}))
+        m_world.kill(*host);
+    m_clients.forget();
+    m_members.push_back(&newJoiner());
+    found();
+    m_world.start(*m_members.front());
+    return *m_members.front();
+}
+
+Host& Operator::restoreAlone()
+{
+    Host& founder = foundAlone();
+    requireService(m_members);
+    m_world.kill(founder);
+    m_clients.forget();
+    restoreAt(founder, *founder.file);
+    return founder;
+}
+
+void Operator::grow(std::size_t added)
+{
+    for (std::size_t left = added; left > 0; --left) {
+        Host& joiner = newJoiner();
+        m_world.start(joiner);
+        add(joiner);
+    }
+    requireHealth();
+}
+
+// The founder's machine goes back to a time before it had company, and starts first. So it leads alone.
+bool Operator::rollBackOnlyFounder()
+{
+    Host& founder = m_dice.oneIn(2) ? foundAlone() : restoreAlone();
+    requireService(m_members);
+    const File copy = *founder.file;
+    if (m_dice.oneIn(2))
+        restart(founder);
+    grow(2 + m_dice.below(2));
+    elect(m_members, m_dice.below(8));
+    const std::string keepsake = writeKeepsake();
+    m_clients.setBusy(false);
+    m_world.run(2s);
+    for (Host* host : m_members)
+        m_world.kill(*host);
+    m_clients.forget();
+    m_clients.expectLoss();
+    m_world.run(100ms);
+    note("The founder goes back to a copy in which it is alone.");
+    founder.file = copy;
+    for (std::size_t starts = 1 + m_dice.below(12); starts > 0; --starts) {
+        restart(founder);
+        requireService({&founder});
+    }
+
+    const Hosts others = allBut(founder);
+    skipMessages();
+    m_world.start(*others.front());
+    await([&] { return founder.status().isRecovering; }, "the old copy goes on leading", 2s);
+    m_world.run(100ms); // for its disk
+    restart(founder);
+    m_world.run(m_dice.between(0ms, 2s));
+    require(founder.status().role != Role::Leader, "the old copy leads again after a restart");
+    for (Host* host : others)
+        m_world.start(*host);
+    await([&] { return founder.failure.has_value(); }, "the old copy does not stop");
+    requireService(others);
+    skipMessages();
+    mend({});
+    requireKeepsake(keepsake);
+    m_clients.forget();
+    m_clients.setBusy(true);
+    return true;
+}
+
+// The founder comes back first, with an empty disk and the start command that it was given.
+bool Operator::emptyRestoredFounder()
+{
+    Host& founder = restoreAlone();
+    grow(2);
+    founder.options.joins = m_dice.oneIn(2);
+    founder.log.clear();
+    restart(founder);
+    const bool isWarned = founder.log.find("with the option joins") != std::string::npos;
+    require(isWarned != founder.options.joins, "the warning about joins does not match the options");
+    founder.options.joins = true;
+    requireHealth();
+    const std::string keepsake = writeKeepsake();
+    for (Host* host : m_members)
+        m_world.kill(*host);
+    deleteFile(founder);
+    founder.options.lostFile = false;
+    m_world.start(founder);
+    const auto written = m_clients.write(founder);
+    await([&] { return !written->empty(); }, "a write gets no answer");
+    require(*written != "ok", "the founder has founded an empty cluster");
+    for (Host* host : m_members)
+        m_world.start(*host);
+    requireKeepsake(keepsake);
+    return true;
+}
+
+// Returns a node that knows of its removal. No write follows, so its log is as new as any.
+Host& Operator::removeAndTell()
+{
+    if (m_dice.oneIn(2))
+        makeThreeFounders();
+    else
+        growFromOneFounder(2);
+    grow(1);
+    m_clients.setBusy(false);
+    Host& removed = *m_dice.pick(m_members);
+    std::erase(m_members, &removed);
+    insist(m_members, client::RemoveMember{removed.id()});
+    awaitLine({&removed}, "has been removed");
+    return removed;
+}
+
+bool Operator::forceRemovedNode()
+{
+    Host& removed = removeAndTell();
+    restart(removed);
+    m_world.forceRecovery(removed);
+    m_world.run(5s);
+    require(std::ranges::none_of(m_members, [](const Host* host) { return host->status().epoch > 0; }),
+            "a removed node forces a healthy cluster");
+    awaitLine({&removed}, "this node is not a member");
+    m_world.kill(removed);
+    m_clients.setBusy(true);
+    return true;
+}
+
+// The operator picks any file, and takes another if the restore warns.
+bool Operator::restoreRemovedNode()
+{
+    Host& removed = removeAndTell();
+    m_world.run(m_dice.between(100ms, 1s));
+    m_world.kill(removed);
+    const std::string keepsake = writeKeepsake();
+    const auto warns = [](const Host* host) {
+        return hasLeftCluster(host->file->restored.snapshot, host->file->restored.log, host->id());
+    };
+    require(std::ranges::none_of(m_members, warns), "a restore warns about a member's file");
+    const Host& source = warns(&removed) ? *m_dice.pick(m_members) : removed;
+    m_clients.forget();
+    restoreAt(*m_members.front(), File(*source.file));
+    requireKeepsake(keepsake);
+    m_clients.setBusy(true);
+    return true;
+}
+
+} // namespace raft::simulation
