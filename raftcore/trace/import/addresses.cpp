@@ -25,6 +25,8 @@ bool isWildcard(const std::string& host)
     return host.empty() || host == "[::]" || host == "0.0.0.0";
 }
 
+} // namespace
+
 bool overlapInTime(const Lines& one, const Lines& other)
 {
     const auto span = [](const Lines& lines) {
@@ -38,8 +40,6 @@ bool overlapInTime(const Lines& one, const Lines& other)
     const auto a = span(one), b = span(other);
     return a.first < b.second && b.first < a.second;
 }
-
-} // namespace
 
 bool isNamedByPort(const NodeId& node)
 {

@@ -66,6 +66,8 @@ public:
         if (m_result.node == Sentence::none && m_result.meaning != Meaning::None
             && m_result.evidence >= Evidence::Change)
             guessNode();
+        if (m_result.meaning == Meaning::Send || m_result.meaning == Meaning::Receive)
+            findParties();
         findTerms();
         if (m_result.meaning == Meaning::Leader)
             findContext();
@@ -364,6 +366,27 @@ private:
         return (received.hasMatch() && !isDenied(received) && takePeer(received, Meaning::Receive))
             || (sent.hasMatch() && !m_text.contains(u" not ") && !isDenied(sent)
                 && takePeer(sent, Meaning::Send));
+    }
+
+    std::string labelOf(int slot) const
+    {
+        return slot < 0 ? std::string()
+                        : m_text.section(u'#', slot, slot).section(u' ', -2, -2).toStdString();
+    }
+
+    void findParties()
+    {
+        static const auto ofRaft = rule(" (?:hb|ae|rv) |heart ?beat|app(?:end)? ?ent|entries|vot|snapshot");
+        const std::string writer = labelOf(m_result.node), peer = labelOf(m_result.peer);
+        m_result.isOfRaft = m_text.contains(ofRaft);
+        m_result.isPeerAlike = isNodeLabel(peer) && peer != "hostport"
+            && (peer == writer || peer == "leader" || peer == "follower" || peer == "candidate");
+        // Outside Raft's own messages, "C2" is a client and no candidate.
+        if (!m_result.isOfRaft && (writer == "c" || peer == "c")) {
+            m_result.meaning = Meaning::None;
+            m_result.peer = Sentence::none;
+            m_result.node = writer == "c" ? Sentence::none : m_result.node;
+        }
     }
 
     void findTerms()

@@ -18,7 +18,9 @@ struct Sentence {
     std::string label;        // the word before `node`; empty if there is none, or only a tag
     int peer = none;
     bool isPeerInRange = false; // In "entries 3 to 7", it is probably an index.
-    int ownAddress = none;      // the writer's
+    bool isPeerAlike = false;   // It has the same label as `node`, or a role as its label.
+    bool isOfRaft = false; // The line names one of Raft's own messages, and not just a request or a reply.
+    int ownAddress = none; // the writer's
     int group = none;
     int state = none;          // a role given as a number
     std::vector<int> terms;    // the highest one is the node's

@@ -150,6 +150,7 @@ private:
                 readFreeText(lines);
             ++m_filesDone;
         }
+        dropSharedNames(files);
         if (format.empty())
             format = hasTicks ? "dslogs" : "text";
         m_addresses.settle(files, fileNames);
@@ -175,16 +176,40 @@ private:
     void readFreeText(Lines& lines)
     {
         readExportedLines(lines);
-        readSentences(lines, m_addresses, m_options.progress);
-        if (m_fileCount == 1 || std::any_of(lines.begin(), lines.end(), [](const Line& line) {
-                return line.meaning != Meaning::None;
-            }))
+        Lines unread = m_fileCount > 1 ? lines : Lines();
+        const bool hasUsualNames = readSentences(lines, m_addresses, m_options.progress);
+        if (m_fileCount == 1)
             return;
-        // A node that has a file of its own need not name itself.
-        Lines named = lines;
-        const std::set<NodeId> writers = writersOf(lines);
-        const NodeId node =
-            writers.size() == 1 ? *writers.begin() : m_names.ofFile(m_log.files[m_filesDone], m_log.files);
+        if (std::ranges::all_of(lines, [](const Line& line) { return line.meaning == Meaning::None; })) {
+            const std::set<NodeId> writers = writersOf(lines);
+            readAsOwnFile(lines, lines, writers.size() == 1 ? *writers.begin() : nodeOfFile(m_filesDone));
+        } else if (!hasUsualNames) {
+            m_oddlyNamed[m_filesDone] = std::move(unread);
+        }
+    }
+
+    NodeId nodeOfFile(std::size_t file) { return m_names.ofFile(m_log.files[file], m_log.files); }
+
+    // A node writes to one file at a time. So a name that is in two at once is a logger's or a thread's.
+    void dropSharedNames(std::vector<Lines>& files)
+    {
+        std::set<std::size_t> shared;
+        for (const auto& [one, unused] : m_oddlyNamed) {
+            const std::set<NodeId> writers = writersOf(files[one]);
+            const auto isShared = [&writers](const Line& line) { return writers.contains(line.node); };
+            for (const auto& [other, unread] : m_oddlyNamed) {
+                if (one != other && overlapInTime(files[one], files[other])
+                    && std::ranges::any_of(files[other], isShared))
+                    shared.insert(one);
+            }
+        }
+        for (const std::size_t file : shared)
+            readAsOwnFile(files[file], std::move(m_oddlyNamed[file]), nodeOfFile(file));
+    }
+
+    // A node that has a file of its own need not name itself.
+    void readAsOwnFile(Lines& lines, Lines named, const NodeId& node)
+    {
         for (Line& line : named)
             line.node = node;
         readSentences(named, m_addresses, m_options.progress);
@@ -252,6 +277,7 @@ private:
     Log m_log;
     HostNames m_names;
     Addresses m_addresses{m_names};
+    std::map<std::size_t, Lines> m_oddlyNamed; // by file, as they were before their sentences were read
     std::size_t m_bytes = 0, m_fileCount = 0, m_filesDone = 0;
     double m_done = 0;
 };

@@ -35,6 +35,7 @@ Term termFrom(const QString& digits);
 Meaning roleNamed(const QString& word);
 Error tooManyNodes(const std::string& path);
 std::set<NodeId> writersOf(const Lines& lines);
+bool overlapInTime(const Lines& one, const Lines& other);
 bool isNamedByPort(const NodeId& node);                  // such as S5001
 std::string firstOf(const std::set<std::string>& names); // "a, b, c, …"
 
@@ -54,7 +55,8 @@ void readEtcd(Lines& lines, HostNames& names);
 std::map<std::string, Lines> splitByContainer(const Lines& lines);
 void readHashicorp(Lines& lines, Addresses& addresses, const NodeId& unnamed);
 void readExportedLines(Lines& lines);
-void readSentences(Lines& lines, Addresses& addresses, const Progress& progress);
+// Returns whether most lines name their node as people do, and not like "[Thread-11]" or "RaftNode:212".
+bool readSentences(Lines& lines, Addresses& addresses, const Progress& progress);
 
 std::vector<Run> splitRuns(std::vector<Lines> files);
 void settleTimes(Run& run, bool keepsOrigin);

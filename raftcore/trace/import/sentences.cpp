@@ -2,6 +2,7 @@
 // Applies the grammar to a whole file. What one line leaves open, the file's habits often decide.
 #include "raftcore/trace/import/addresses.h"
 #include "raftcore/trace/import/grammar.h"
+#include "raftcore/trace/import/layout.h"
 #include "raftcore/trace/import/shape.h"
 
 #include <unordered_map>
@@ -18,7 +19,7 @@ struct Occurrence {
     Line* line = nullptr;
     std::size_t form = 0;
     std::vector<std::int64_t> numbers;
-    std::size_t quoted = 0; // a hash
+    std::size_t quoted = 0; // a hash of what the shape leaves out, which may name a cluster
 
     std::int64_t at(int slot) const
     {
@@ -59,14 +60,14 @@ class SentenceReader {
 public:
     explicit SentenceReader(Addresses& addresses) : m_addresses(addresses) { }
 
-    void add(Line& line)
+    void add(Line& line, const Layout::Parts& parts)
     {
-        Shape shape = numberedShapeOf(withTaggedTopic(line.words));
+        Shape shape = numberedShapeOf(withTaggedTopic(parts.message));
         const auto [known, isNew] = m_formOf.try_emplace(shape.words + shape.hints, m_forms.size());
         if (isNew)
             m_forms.push_back({QString::fromStdString(shape.words), shape.words, shape.hints});
-        m_lines.push_back(
-            {&line, known->second, std::move(shape.numbers), std::hash<std::string>()(shape.quoted)});
+        m_lines.push_back({&line, known->second, std::move(shape.numbers),
+                           std::hash<std::string>()(shape.quoted + parts.columns)});
     }
 
     // A host whose name ends in a number is the node with that number.
@@ -106,7 +107,31 @@ public:
             interpret(each);
     }
 
+    std::vector<Naming> namings() const
+    {
+        std::vector<Naming> all;
+        all.reserve(m_lines.size());
+        for (const Occurrence& each : m_lines) {
+            const Form& form = m_forms[each.form];
+            const int slot = form.sentence.node;
+            all.push_back(slot == Sentence::none ? Naming::Bare
+                                                 : namingOf(labelAsWritten(form), each.at(slot)));
+        }
+        return all;
+    }
+
 private:
+    static Naming namingOf(const std::string& label, std::int64_t number)
+    {
+        const bool isSmall = number <= largestBareNode;
+        const bool isRole = label == "leader" || label == "candidate" || label == "follower";
+        if (number >= firstAddress || (isSmall && (label.empty() || isRole)))
+            return Naming::Bare;
+        if (!isNodeLabel(label))
+            return Naming::Odd;
+        return isSmall ? Naming::Plain : Naming::Large;
+    }
+
     Shape numberedShapeOf(std::string_view text)
     {
         Shape shape = shapeOf(text);
@@ -139,10 +164,26 @@ private:
         return terms.size() > 1 ? surprises : lines.size();
     }
 
+    // Whether the lines that label a term hardly ever have it in this slot, which may then be a thread's.
+    bool statesOtherTerms(const std::vector<const Occurrence*>& lines, int slot) const
+    {
+        static const auto labeled = expression(" (?:t|term) #");
+        std::size_t stated = 0, agreeing = 0;
+        for (const Occurrence* each : lines) {
+            const QString& shape = m_forms[each->form].shape;
+            if (const qsizetype at = shape.indexOf(labeled); at >= 0) {
+                ++stated;
+                agreeing +=
+                    each->at(static_cast<int>(shape.first(at).count(u'#'))) == each->at(slot) ? 1U : 0U;
+            }
+        }
+        return stated * 2 > lines.size() && agreeing * 2 < stated;
+    }
+
     // Many logs begin each line with two unlabeled numbers: "[2]<1>", "p0(F,4)", "[term] node".
     void labelLeadingPair()
     {
-        static const auto pair = expression("^([^#]*)(?<! t | term | g | gid | group )# "
+        static const auto pair = expression("^([^#]*)(?<! t | term | g | gid | group | thread )# "
                                             "((?:(?:,|at|[fcl]|follower|candidate|leader) )*)# (?=.*[a-z])");
         std::vector<bool> hasPair;
         hasPair.reserve(m_forms.size());
@@ -160,7 +201,8 @@ private:
         }
         if (lines.size() * 10 < m_lines.size() || equal == lines.size())
             return;
-        const std::size_t nodeFirst = contradictions(lines, 0, 1), termFirst = contradictions(lines, 1, 0);
+        const std::size_t nodeFirst = statesOtherTerms(lines, 1) ? lines.size() : contradictions(lines, 0, 1);
+        const std::size_t termFirst = statesOtherTerms(lines, 0) ? lines.size() : contradictions(lines, 1, 0);
         const std::size_t tolerated = lines.size() / 20;
         const char* labels = nodeFirst <= std::min(termFirst, tolerated) ? R"(\1node # \2term # )"
             : termFirst <= tolerated                                     ? R"(\1term # \2node # )"
@@ -218,6 +260,19 @@ private:
     static bool takesRoleOrVotes(const Sentence& sentence)
     {
         return acts(sentence) && sentence.meaning != Meaning::Send && sentence.meaning != Meaning::Receive;
+    }
+
+    // A client also sends requests and gets replies.
+    static bool actsInRaft(const Sentence& sentence)
+    {
+        return takesRoleOrVotes(sentence)
+            || (acts(sentence) && (sentence.isOfRaft || !sentence.terms.empty()));
+    }
+
+    static bool showsPeer(const Sentence& sentence)
+    {
+        return !sentence.isPeerInRange
+            && (takesRoleOrVotes(sentence) || sentence.isOfRaft || sentence.isPeerAlike);
     }
 
     // The word that the log itself has before the form's node.
@@ -325,8 +380,9 @@ private:
         std::map<std::string, std::size_t> counts;
         std::size_t total = 0;
         for (const Occurrence& each : m_lines) {
-            if (mayBeNode(each)) {
-                ++counts[m_forms[each.form].sentence.label];
+            const Sentence& sentence = m_forms[each.form].sentence;
+            if (mayBeNode(each) && (!acts(sentence) || actsInRaft(sentence))) {
+                ++counts[sentence.label];
                 ++total;
             }
         }
@@ -339,7 +395,7 @@ private:
     }
 
     // Indexes, counts and ports stand in such places too, as in "(T1,I7)", "N=7" and "server 8080". So a number
-    // needs evidence: it has a role or a vote, it sends or receives, or it is written like the numbers that do.
+    // needs evidence: it has a role or a vote, it takes part in Raft's messages, or it is written like the numbers that do.
     void findNodes()
     {
         std::set<std::string> labels = plainLabels();
@@ -352,11 +408,11 @@ private:
         for (const Occurrence& each : m_lines) {
             const Sentence& sentence = m_forms[each.form].sentence;
             const bool isPlainWriter = sentence.label.empty() || plain.contains(sentence.label);
-            if (!mayBeNode(each) || !(isPlainWriter ? acts(sentence) : takesRoleOrVotes(sentence)))
+            if (!mayBeNode(each) || !(isPlainWriter ? actsInRaft(sentence) : takesRoleOrVotes(sentence)))
                 continue;
             addNumbered(each.at(sentence.node));
             labels.insert(sentence.label);
-            if (!sentence.isPeerInRange)
+            if (showsPeer(sentence))
                 peers.insert(each.at(sentence.peer));
         }
         m_hasNumberedActors = !m_numbered.empty();
@@ -367,8 +423,9 @@ private:
             const std::int64_t node = each.at(sentence.node);
             if (!mayBeNode(each))
                 continue;
+            const bool mayBeClient = acts(sentence) && !actsInRaft(sentence) && !sentence.isNodeNamed;
             const bool fits = node <= largestBareNode || hasLargeActors || m_numbered.contains(node - 1);
-            if (peers.contains(node) || (fits && labels.contains(sentence.label)))
+            if (peers.contains(node) || (fits && !mayBeClient && labels.contains(sentence.label)))
                 addNumbered(node);
             else
                 others.insert(node);
@@ -380,7 +437,7 @@ private:
         for (const Occurrence& each : m_lines) { // In an excerpt, some nodes write nothing.
             const Sentence& sentence = m_forms[each.form].sentence;
             const std::int64_t peer = each.at(sentence.peer);
-            if (peer >= 0 && peer <= largestBareNode && sentence.isNodeNamed && !sentence.isPeerInRange
+            if (peer >= 0 && peer <= largestBareNode && sentence.isNodeNamed && showsPeer(sentence)
                 && m_lines.size() < 100)
                 addNumbered(peer);
         }
@@ -428,7 +485,7 @@ private:
             if (owners.contains(number) || !byPort.isEmpty())
                 m_numbered.emplace(number, owners.contains(number) ? owners[number] : byPort);
             else if (!m_hasNumberedActors
-                     && (acts(sentence) || (sentence.node == 0 && !sentence.terms.empty())))
+                     && (actsInRaft(sentence) || (sentence.node == 0 && !sentence.terms.empty())))
                 m_numbered.emplace(number, m_addresses.nodeNamedBy(address));
         }
     }
@@ -542,11 +599,14 @@ private:
         const std::int64_t peer = each.at(sentence.peer);
         line.peer = nodeNumbered(peer);
         const bool isAlone = m_numbered.size() == 1; // the others have their own files
-        if (line.peer.isEmpty() && isAlone && peer >= 0 && peer < Shape::lowestPort && !sentence.isPeerInRange
+        if (line.peer.isEmpty() && isAlone && peer >= 0 && peer < Shape::lowestPort && showsPeer(sentence)
             && (peer <= largestBareNode || m_numbered.begin()->first > largestBareNode))
             line.peer = NodeId::numbered(static_cast<std::uint64_t>(peer));
-        const bool isElsewhere = line.peer.isEmpty() && peer >= 0 && (isAlone || peer >= Shape::lowestPort)
+        const bool isElsewhere = line.peer.isEmpty() && peer >= 0
+            && (showsPeer(sentence) || sentence.isPeerInRange) && (isAlone || peer >= Shape::lowestPort)
             && (m_hosts.empty() || (m_hosts.size() == 1 && peer >= firstAddress));
+        if (!showsPeer(sentence)) // The peer may be a client, but the writer has still given its own role.
+            line.showsLeader = sentence.showsLeader;
         if (isElsewhere)
             m_addresses.addPeer(line, addressOf(peer));
         else if (sentence.peer != Sentence::none
@@ -576,21 +636,37 @@ private:
     bool m_hasNumberedActors = false;
 };
 
+std::vector<Naming> readSample(Lines& lines)
+{
+    HostNames names;
+    Addresses addresses(names);
+    SentenceReader reader(addresses);
+    for (Line& line : lines) {
+        if (!line.node.isEmpty())
+            reader.addHost(line.node);
+        reader.add(line, {line.words, {}});
+    }
+    reader.read([](double) { return true; });
+    return reader.namings();
+}
+
 } // namespace
 
-void readSentences(Lines& lines, Addresses& addresses, const Progress& progress)
+bool readSentences(Lines& lines, Addresses& addresses, const Progress& progress)
 {
+    const Layout layout(lines, readSample);
     SentenceReader reader(addresses);
     for (std::size_t i = 0; i < lines.size(); ++i) {
         if (i % 1024 == 0 && !progress(static_cast<double>(i) / static_cast<double>(lines.size())))
-            return;
+            return true;
         if (lines[i].isInterpreted)
             continue;
         if (!lines[i].node.isEmpty())
             reader.addHost(lines[i].node);
-        reader.add(lines[i]);
+        reader.add(lines[i], layout.split(lines[i].words));
     }
     reader.read(progress);
+    return layout.naming() >= Naming::Bare;
 }
 
 } // namespace raft::trace::logs
