@@ -46,7 +46,7 @@ std::map<QString, Exercises> phrasesOf(const Gradebook& book)
     return phrases;
 }
 
-// The exercises that a download's name stands for. None means that the name does not say, so it is for all of them.
+// The exercises that a download's name stands for. None means that the name does not say.
 Exercises exercisesNamedBy(const QString& download, const std::map<QString, Exercises>& phrases)
 {
     // "Homework 1 and 2". Longer numbers are years, or Moodle's number for the assignment.
@@ -68,18 +68,63 @@ Exercises exercisesNamedBy(const QString& download, const std::map<QString, Exer
     return named;
 }
 
+QString downloadOf(const GradedFile& file)
+{
+    return file.senders.empty() ? QString() : file.senders.front().download;
+}
+
+struct Download {
+    Exercises named; // by its name
+    Exercises
+        usual; // More than half of its senders handed these in. Canvas gives all downloads the same name.
+
+    const Exercises& exercises() const { return named.empty() ? usual : named; }
+};
+
+std::map<QString, Download> downloadsOf(const Gradebook& book)
+{
+    std::map<QString, std::set<QString>> senders;
+    std::map<std::pair<QString, std::size_t>, std::set<QString>> sendersOfExercise;
+    for (const GradedFile& file : book.files) {
+        if (file.isGraded() && !file.senders.empty()) {
+            senders[downloadOf(file)].insert(file.senders.front().key());
+            sendersOfExercise[{downloadOf(file), file.exercise}].insert(file.senders.front().key());
+        }
+    }
+    const auto phrases = phrasesOf(book);
+    std::map<QString, Download> downloads;
+    for (const auto& [name, unused] : senders)
+        downloads[name].named = exercisesNamedBy(name, phrases);
+    for (const auto& [place, some] : sendersOfExercise) {
+        if (2 * some.size() > senders[place.first].size())
+            downloads[place.first].usual.insert(place.second);
+    }
+    return downloads;
+}
+
+// Without a name, few files may also mean that an exercise was optional. So it must have a download of its own.
+bool isStray(const GradedFile& file, const std::map<QString, Download>& downloads)
+{
+    if (file.senders.empty())
+        return false;
+    const Download& own = downloads.at(downloadOf(file));
+    const auto isItsPlace = [&file](const auto& each) {
+        return each.second.exercises().contains(file.exercise);
+    };
+    return !own.exercises().empty() && !own.exercises().contains(file.exercise)
+        && (!own.named.empty() || std::ranges::any_of(downloads, isItsPlace));
+}
+
 } // namespace
 
 void findStrays(Gradebook& book)
 {
-    const auto phrases = phrasesOf(book);
+    const std::map<QString, Download> downloads = downloadsOf(book);
     std::vector<GradedFile*> strays;
     for (GradedFile& file : book.files) {
         if (!file.isGraded())
             continue;
-        const QString download = file.senders.empty() ? QString() : file.senders.front().download;
-        if (const Exercises named = exercisesNamedBy(download, phrases);
-            !named.empty() && !named.contains(file.exercise)) {
+        if (isStray(file, downloads)) {
             strays.push_back(&file);
             continue;
         }
@@ -93,8 +138,9 @@ void findStrays(Gradebook& book)
             ? GradeTr::tr("It counts if it is the student's best; check whether it came too late.")
             : GradeTr::tr("Uploads leave it out, because it could replace a better grade. To count it, add "
                           "the title to the download's name, or enter the grade by hand.");
-        const QString cause =
-            GradeTr::tr("It is for “%1”, but its download is named after another exercise.");
+        const QString cause = downloads.at(downloadOf(*file)).named.empty()
+            ? GradeTr::tr("It is for “%1”, but most files of its download are for another exercise.")
+            : GradeTr::tr("It is for “%1”, but its download is named after another exercise.");
         file->warnings = QStringList{cause.arg(file->madeFor), advice} + file->warnings;
     }
 }

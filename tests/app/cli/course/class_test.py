@@ -434,6 +434,16 @@ class Strays(Case):
         self.assertEqual(self.upload("course", *downloads), "Ada2+ Cy1+ Dee1+")
         self.assertRegex(self.said, "Dee.*whether it came too late")
 
+    def test_downloads_without_names_are_told_apart_by_their_files(self) -> None:
+        first = self.download("submissions.zip", "Ada1+ Bo1+ Dee1-")
+        second = self.download("submissions (1).zip", "Ada2+ Bo2+ Cy2+ Cy1+ Dee1+ Dee2-")
+        self.assertEqual(self.upload("course", first, second), "Ada1+ Ada2+ Bo1+ Bo2+ Cy2+ Dee1+ Dee2-")
+        self.assertRegex(self.said, "Cy.*not in the upload.*most files of its download are for another")
+        self.assertRegex(self.said, "Dee.*whether it came too late")
+        section = self.download("submissions (2).zip", "Cy1-")
+        self.assertEqual(self.upload("course", first, section), "Ada1+ Bo1+ Cy1- Dee1-")
+        self.assertNotIn("another exercise", self.said)
+
     def test_the_warning_about_empty_cells_has_a_command_that_works(self) -> None:
         download = self.download("-it's `$HOME` \"%1\" (1).zip", "Ada1+ Ada2+ Bo2- Dee1+")
         for only in ([], ["--only", "1,2"], ["--only=2", "--only=1"]):
