@@ -135,8 +135,7 @@ private:
             at >= 0 || m_syntax.mayOmitTime(),
             cli::Tr::tr("“%1” does not say when: expected something like %2").arg(text, m_syntax.example));
         // Lists of nodes and free text contain commas of their own.
-        const bool headKeepsCommas = at >= 0 && !m_syntax.startsWith(Kind::Node)
-            && (!m_syntax.mayOmitTime() || m_syntax.startsWith(Kind::Text));
+        const bool headKeepsCommas = at >= 0 && !m_syntax.startsWith(Kind::Node) && !m_syntax.mayOmitTime();
         QStringList settings = headKeepsCommas ? QStringList{text.left(at)} : text.left(at).split(u',');
         m_value.head = settings.takeFirst().trimmed();
         if (at < 0)
@@ -166,7 +165,7 @@ private:
                 return;
             require(end >= 0 || sign.isEmpty() || next->isOptional, malformed);
             if (parameter->kind == Kind::Text)
-                require(!value.isEmpty(), malformed);
+                requireNoSettings(value, malformed);
             else if (end >= 0 && value.contains(sign)
                      && !raft::ruleFromString(value.toStdString())) // as in votes=2=on
                 require(false,
@@ -177,6 +176,18 @@ private:
             if (end < 0)
                 return;
             rest = rest.mid(end + sign.size());
+        }
+    }
+
+    // A setting before the time would become a part of the text.
+    void requireNoSettings(const QString& text, const QString& ifEmpty)
+    {
+        require(!text.isEmpty(), ifEmpty);
+        for (const Parameter& setting : m_syntax.settings) {
+            const QString key = keyOf(setting) + u'=';
+            require(!QString(text).remove(u' ').contains(u',' + key),
+                    Tr::tr("“%1” has %2 before the time; write settings after it, as in %3,%2…")
+                        .arg(text, key, m_syntax.example));
         }
     }
 
@@ -249,6 +260,9 @@ private:
             return;
         case Kind::Text:
             require(!text.isEmpty(), Tr::tr("%1= needs a name").arg(keyOf(parameter)));
+            require(std::string_view(parameter.field) != "client"
+                        || !(text.contains(u'=') || text.contains(u',')),
+                    Tr::tr("“%1” is not a client's name: expected something like bob").arg(text));
             return parameter.setText(made, text.toStdString());
         case Kind::Switch:
             return set(choose(text, {QStringLiteral("off"), QStringLiteral("on")}, parameter.choiceNoun));

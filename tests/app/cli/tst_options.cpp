@@ -119,6 +119,8 @@ private Q_SLOTS:
         const auto few = only<command::ConfigureClient>({"--client", "bob,session=2"});
         QVERIFY(few.session && few.sessionLimit == 2);
         QVERIFY(!only<command::ConfigureClient>({"--client", "bob@3s,session=off"}).session);
+        const auto later = only<command::ConfigureClient>({"--client", "a,node=S3@0.3s"});
+        QVERIFY(later.client == "a" && later.node == raft::NodeId("S3"));
         QCOMPARE(m_at.count(), 3'000'000);
     }
 
@@ -295,6 +297,12 @@ private Q_SLOTS:
         row("--client", "bob,session=maybe", "expected on, off, or how many");
         row("--client", "bob,session=0", "expected on, off, or how many");
         row("--client", "bob,colour=red", "cannot be set here");
+        row("--client", "node=S3", "not a client's name");
+        row("--write", "x@1s,client=a=b", "not a client's name");
+        row("--give-up", "bob,session:3@1s", "not a client's name");
+        row("--write", "set x 1,node=S3@1s", "write settings after it");
+        row("--read", "get x, mode=lease@1s", "write settings after it");
+        row("--retry", "bob,node=S2:3@1s", "write settings after it");
         row("--client", ",session", "does not name a client");
         row("--read", "get x@1s,mode=quick", "not a read mode");
         row("--read", "@1s", "does not say what to read");

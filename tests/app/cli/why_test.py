@@ -134,7 +134,7 @@ class WhyTest(unittest.TestCase):
     def test_a_crash_of_all_nodes_does_not_undo_a_commit(self):
         self.record("lab --nodes 3 --for 3s --write a@0.5s --kill all@1s --restart S1@1.5s")
         self.assertEqual(self.ask("--entry 2")["question"], "Why doesn't S1 know that entry 2 is committed?")
-        self.record("lab --nodes 3 --for 3s --kill followers@0.5s --write a,node=leader@0.51s --kill leader@0.6s")
+        self.record("lab --nodes 3 --for 3s --kill followers@0.5s --write a@0.51s,node=leader --kill leader@0.6s")
         self.assertEqual(self.ask("--entry 2")["question"], "Why is entry 2 not committed yet?")
 
     def test_the_fault_that_took_the_majority_is_named_and_not_one_that_slows_the_next_election(self):
