@@ -639,10 +639,6 @@
         <translation>Um mit den Daten dieses Knotens weiterzuarbeiten, beenden Sie alle Knoten und stellen Sie aus der Datei dieses Knotens einen neuen Cluster her.</translation>
     </message>
     <message>
-        <source>A restore makes a cluster of one node. List only that node as a member, and do not let it join. Add the other members once it runs.</source>
-        <translation>Aus einer Sicherung entsteht ein Cluster mit einem einzigen Knoten. Nennen Sie nur diesen Knoten als Mitglied, und lassen Sie ihn nicht beitreten. Fügen Sie die anderen Mitglieder hinzu, sobald er läuft.</translation>
-    </message>
-    <message>
         <source>A restore needs a file to write to.</source>
         <translation>Zum Wiederherstellen wird eine Zieldatei benötigt.</translation>
     </message>
@@ -673,6 +669,22 @@
     <message>
         <source>Members that were added later may hold newer writes too, and this node may not know them.</source>
         <translation>Auch später hinzugefügte Mitglieder können neuere Schreibvorgänge haben, und dieser Knoten kennt sie möglicherweise nicht.</translation>
+    </message>
+    <message>
+        <source>Warning: the source of this restore may lack writes, because %1 was removed from its cluster, or had not joined it yet. If a member&apos;s file is left, restore that one instead.</source>
+        <translation>Warnung: Der Quelle dieser Wiederherstellung können Schreibvorgänge fehlen, weil %1 aus seinem Cluster entfernt wurde oder ihm noch nicht beigetreten war. Wenn die Datei eines Mitglieds übrig ist, nehmen Sie stattdessen diese.</translation>
+    </message>
+    <message>
+        <source>Start this node with the option joins from now on. It is the only founder, so it would found an empty cluster if it lost its file.</source>
+        <translation>Starten Sie diesen Knoten von jetzt an mit der Option joins. Er ist der einzige Gründer und würde einen leeren Cluster gründen, wenn er seine Datei verlöre.</translation>
+    </message>
+    <message>
+        <source>forceRecovery is refused, because this node is not a member of its cluster. If no member has a file left, restore a new cluster from this node&apos;s file.</source>
+        <translation>forceRecovery wird abgelehnt, weil dieser Knoten kein Mitglied seines Clusters ist. Wenn kein Mitglied mehr eine Datei hat, stellen Sie aus der Datei dieses Knotens einen neuen Cluster her.</translation>
+    </message>
+    <message>
+        <source>A restore makes a cluster of one node. List only that node as a member, and add the other members once it runs.</source>
+        <translation>Aus einer Sicherung entsteht ein Cluster mit einem einzigen Knoten. Nennen Sie nur diesen Knoten als Mitglied, und fügen Sie die anderen hinzu, sobald er läuft.</translation>
     </message>
 </context>
 <context>
@@ -8242,6 +8254,10 @@ Exit-Code: 0 = jede Datei hat eine Zeile, 2 = ungültige Argumente oder Übung, 
         <source>The roster has “EX” (excused) for %1, and the upload for Canvas keeps it.</source>
         <translation>In der Teilnehmerliste steht für %1 „EX“ (entschuldigt), und die Importdatei für Canvas behält das bei.</translation>
     </message>
+    <message>
+        <source>It is for “%1”, but most files of its download are for another exercise.</source>
+        <translation>Sie gehört zu „%1“, aber die meisten Dateien ihres Downloads gehören zu einer anderen Übung.</translation>
+    </message>
 </context>
 <context>
     <name>cli::lab</name>
@@ -9288,10 +9304,6 @@ Exit-Code: 0 = beantwortet, 2 = ungültige Argumente, 3 = die Aufzeichnung ist n
         <translation>Nach dieser Clusterzeit beenden, oder früher, wenn nichts mehr geschehen kann.</translation>
     </message>
     <message>
-        <source>There is no grade, because Raftarium could not examine %1 of %2 items.</source>
-        <translation>Es gibt keine Bewertung, weil Raftarium %1 von %2 Prüffällen nicht prüfen konnte.</translation>
-    </message>
-    <message>
         <source>Without a program, it examines the MIT 6.5840 (6.824) lab in this directory. A program must speak Maelstrom&apos;s protocol.
 The code runs with your rights and without a sandbox. Passing proves nothing beyond these items.
 Exit code: 0 = nothing failed, 1 = an item failed, 2 = invalid arguments, 3 = nothing could be staged, the program could not run, or Raftarium could not examine an item.</source>
@@ -9451,6 +9463,18 @@ Exit-Code: 0 = beantwortet, 1 = --scenario hat keinen Lauf zu schreiben, 2 = ung
     <message>
         <source>Change a line of Raft, as in voteByIndex or votes=2; see “help rules”. Can be repeated.</source>
         <translation>Eine Zeile von Raft ändern, etwa voteByIndex oder votes=2; siehe „help rules“. Mehrfach möglich.</translation>
+    </message>
+    <message>
+        <source>There is no grade, because Raftarium could not examine %1 of %2 items. The first is %3: %4</source>
+        <translation>Es gibt keine Bewertung, weil Raftarium %1 von %2 Prüffällen nicht prüfen konnte. Der erste ist %3: %4</translation>
+    </message>
+    <message>
+        <source>“%1” has %2 before the time; write settings after it, as in %3,%2…</source>
+        <translation>„%1“ hat %2 vor der Zeit; schreiben Sie Einstellungen dahinter, etwa %3,%2…</translation>
+    </message>
+    <message>
+        <source>“%1” is not a client&apos;s name: expected something like bob</source>
+        <translation>„%1“ ist kein Name eines Clients: Erwartet wird etwa bob</translation>
     </message>
 </context>
 <context>
@@ -10357,6 +10381,10 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>Not tried, because the nodes elect no leader.</source>
         <translation>Nicht versucht, weil die Knoten keinen Leader wählen.</translation>
+    </message>
+    <message>
+        <source>Raftarium cannot tell what this lab applies, because its ApplyMsg is not the course&apos;s. Restore CommandValid, Command and CommandIndex.</source>
+        <translation>Raftarium kann nicht erkennen, was dieses Lab anwendet, weil sein ApplyMsg nicht das des Kurses ist. Stellen Sie CommandValid, Command und CommandIndex wieder her.</translation>
     </message>
 </context>
 <context>
@@ -12567,6 +12595,22 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>Every fork from %1 s on failed too.</source>
         <translation>Auch jede Abzweigung ab %1 s schlug fehl.</translation>
+    </message>
+    <message>
+        <source>--field %1=%2: this lab has no field or method “%1”. Write your own name before the “=”.</source>
+        <translation>--field %1=%2: Dieses Lab hat kein Feld und keine Methode „%1“. Schreiben Sie Ihren eigenen Namen vor das „=“.</translation>
+    </message>
+    <message>
+        <source>Raftarium cannot call this lab&apos;s %1, because its signature is not the course&apos;s. Restore it, or run the lab&apos;s own tests with “raftarium-cli tap”.</source>
+        <translation>Raftarium kann %1 in diesem Lab nicht aufrufen, weil die Signatur nicht die des Kurses ist. Stellen Sie sie wieder her, oder starten Sie die eigenen Tests des Labs mit „raftarium-cli tap“.</translation>
+    </message>
+    <message>
+        <source>This lab&apos;s ApplyMsg is not the course&apos;s, so only its own tester judges what it applies.</source>
+        <translation>Das ApplyMsg dieses Labs ist nicht das des Kurses. Deshalb beurteilt nur sein eigener Tester, was es anwendet.</translation>
+    </message>
+    <message>
+        <source>--field has had no effect, because none of the first %1 messages has a field or type “%2”.</source>
+        <translation>--field hatte keine Wirkung, denn keine der ersten %1 Nachrichten hat ein Feld oder einen Typ „%2“.</translation>
     </message>
 </context>
 <context>
@@ -28110,6 +28154,38 @@ ab %2</translation>
     <message>
         <source>no leader: elections by hand</source>
         <translation>kein Leader: Wahlen von Hand</translation>
+    </message>
+    <message>
+        <source>A Call passes another type than its handler takes, so look for a missing “&amp;”. Go says: %1.</source>
+        <translation>Ein Call übergibt einen anderen Typ, als sein Handler erwartet. Suchen Sie nach einem fehlenden „&amp;“. Go meldet: %1.</translation>
+    </message>
+    <message>
+        <source>In term %2, %1 got the reply of %3 to a request from term %4.</source>
+        <translation>In Term %2 erhielt %1 die Antwort von %3 auf eine Anfrage aus Term %4.</translation>
+    </message>
+    <message>
+        <source>the leader counts the reply to a request from an earlier term. Drop a reply unless its request&apos;s term is still currentTerm (§5.1).</source>
+        <translation>Der Leader zählt die Antwort auf eine Anfrage aus einem früheren Term. Verwerfen Sie eine Antwort, wenn der Term ihrer Anfrage nicht mehr currentTerm ist (§5.1).</translation>
+    </message>
+    <message>
+        <source>a node that has not voted denies a candidate whose log is as up to date as its own (Figure 2, RequestVote).</source>
+        <translation>Ein Knoten, der noch nicht abgestimmt hat, lehnt einen Kandidaten ab, dessen Log mindestens so aktuell ist wie sein eigenes (Abbildung 2, RequestVote).</translation>
+    </message>
+    <message>
+        <source>a node votes for a candidate whose log is older than its own. The last term decides first, and then the index (Figure 2, RequestVote).</source>
+        <translation>Ein Knoten stimmt für einen Kandidaten, dessen Log älter ist als sein eigenes. Zuerst entscheidet der letzte Term, dann der Index (Abbildung 2, RequestVote).</translation>
+    </message>
+    <message>
+        <source>the follower accepts a request although it has no entry of prevLogTerm at prevLogIndex. That check holds for a heartbeat too (Figure 2, AppendEntries rule 2).</source>
+        <translation>Der Follower nimmt eine Anfrage an, obwohl er bei prevLogIndex keinen Eintrag aus prevLogTerm hat. Diese Prüfung gilt auch für einen Heartbeat (Abbildung 2, AppendEntries-Regel 2).</translation>
+    </message>
+    <message>
+        <source>matchIndex rises beyond what the follower has acknowledged in this term (Figure 2, Leaders).</source>
+        <translation>matchIndex steigt über das hinaus, was der Follower in diesem Term bestätigt hat (Abbildung 2, Leader).</translation>
+    </message>
+    <message>
+        <source>the leader commits an entry that no majority has (Figure 2, Leaders).</source>
+        <translation>Der Leader committet einen Eintrag, den keine Mehrheit hat (Abbildung 2, Leader).</translation>
     </message>
 </context>
 </TS>

@@ -639,10 +639,6 @@
         <translation>若要沿用本节点的数据，请停止所有节点，并从本节点的文件还原出一个新集群。</translation>
     </message>
     <message>
-        <source>A restore makes a cluster of one node. List only that node as a member, and do not let it join. Add the other members once it runs.</source>
-        <translation>还原得到的集群只有一个节点。请只把该节点列为成员，并且不要让它以加入方式启动。等它运行后再添加其他成员。</translation>
-    </message>
-    <message>
         <source>A restore needs a file to write to.</source>
         <translation>还原需要指定要写入的文件。</translation>
     </message>
@@ -673,6 +669,22 @@
     <message>
         <source>Members that were added later may hold newer writes too, and this node may not know them.</source>
         <translation>后来添加的成员也可能持有更新的写入，而本节点未必知道它们。</translation>
+    </message>
+    <message>
+        <source>Warning: the source of this restore may lack writes, because %1 was removed from its cluster, or had not joined it yet. If a member&apos;s file is left, restore that one instead.</source>
+        <translation>警告：此次还原的来源可能缺少写入，因为 %1 已被移出集群，或当时尚未加入。如果还有成员的文件，请改用该文件还原。</translation>
+    </message>
+    <message>
+        <source>Start this node with the option joins from now on. It is the only founder, so it would found an empty cluster if it lost its file.</source>
+        <translation>从现在起请用 joins 选项启动本节点。它是唯一的初始成员，一旦丢失文件就会创建一个空集群。</translation>
+    </message>
+    <message>
+        <source>forceRecovery is refused, because this node is not a member of its cluster. If no member has a file left, restore a new cluster from this node&apos;s file.</source>
+        <translation>forceRecovery 被拒绝，因为本节点不是集群的成员。如果所有成员的文件都已丢失，请用本节点的文件还原出新集群。</translation>
+    </message>
+    <message>
+        <source>A restore makes a cluster of one node. List only that node as a member, and add the other members once it runs.</source>
+        <translation>还原会生成只有一个节点的集群。请只把该节点列为成员，等它运行后再添加其他成员。</translation>
     </message>
 </context>
 <context>
@@ -8234,6 +8246,10 @@ Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, a missin
         <source>The roster has “EX” (excused) for %1, and the upload for Canvas keeps it.</source>
         <translation>名单中 %1 的成绩为“EX”（免交），Canvas 的导入文件将其保留。</translation>
     </message>
+    <message>
+        <source>It is for “%1”, but most files of its download are for another exercise.</source>
+        <translation>它属于“%1”，但所在下载包中的大多数文件属于另一个练习。</translation>
+    </message>
 </context>
 <context>
     <name>cli::lab</name>
@@ -9275,10 +9291,6 @@ Exit code: 0 = answered, 2 = invalid arguments, 3 = the recording cannot be read
         <translation>经过这么长的集群时间后停止；如果不会再有任何事件，则提前停止。</translation>
     </message>
     <message>
-        <source>There is no grade, because Raftarium could not examine %1 of %2 items.</source>
-        <translation>没有成绩，因为 %2 道考题中有 %1 道 Raftarium 无法考查。</translation>
-    </message>
-    <message>
         <source>Without a program, it examines the MIT 6.5840 (6.824) lab in this directory. A program must speak Maelstrom&apos;s protocol.
 The code runs with your rights and without a sandbox. Passing proves nothing beyond these items.
 Exit code: 0 = nothing failed, 1 = an item failed, 2 = invalid arguments, 3 = nothing could be staged, the program could not run, or Raftarium could not examine an item.</source>
@@ -9437,6 +9449,18 @@ Exit code: 0 = answered, 1 = --scenario has no run to write, 2 = invalid argumen
     <message>
         <source>Change a line of Raft, as in voteByIndex or votes=2; see “help rules”. Can be repeated.</source>
         <translation>改动 Raft 的一行，例如 voteByIndex 或 votes=2；参见“help rules”。可重复使用。</translation>
+    </message>
+    <message>
+        <source>There is no grade, because Raftarium could not examine %1 of %2 items. The first is %3: %4</source>
+        <translation>没有成绩，因为 %2 道考题中有 %1 道 Raftarium 无法考查。第一道是 %3：%4</translation>
+    </message>
+    <message>
+        <source>“%1” has %2 before the time; write settings after it, as in %3,%2…</source>
+        <translation>“%1”在时间之前写了 %2；请把设置写在时间之后，例如 %3,%2…</translation>
+    </message>
+    <message>
+        <source>“%1” is not a client&apos;s name: expected something like bob</source>
+        <translation>“%1”不是客户端的名称：应类似 bob</translation>
     </message>
 </context>
 <context>
@@ -10333,6 +10357,10 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>Not tried, because the nodes elect no leader.</source>
         <translation>未尝试，因为节点选不出领导者。</translation>
+    </message>
+    <message>
+        <source>Raftarium cannot tell what this lab applies, because its ApplyMsg is not the course&apos;s. Restore CommandValid, Command and CommandIndex.</source>
+        <translation>Raftarium 无法判断此实验应用了什么，因为它的 ApplyMsg 与课程的不同。请恢复 CommandValid、Command 和 CommandIndex。</translation>
     </message>
 </context>
 <context>
@@ -12540,6 +12568,22 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>Every fork from %1 s on failed too.</source>
         <translation>从 %1 秒起的每个分叉也都失败了。</translation>
+    </message>
+    <message>
+        <source>--field %1=%2: this lab has no field or method “%1”. Write your own name before the “=”.</source>
+        <translation>--field %1=%2：此实验中没有名为“%1”的字段或方法。请把你自己的名称写在“=”之前。</translation>
+    </message>
+    <message>
+        <source>Raftarium cannot call this lab&apos;s %1, because its signature is not the course&apos;s. Restore it, or run the lab&apos;s own tests with “raftarium-cli tap”.</source>
+        <translation>Raftarium 无法调用此实验的 %1，因为它的签名与课程的不同。请恢复原签名，或用“raftarium-cli tap”运行实验自带的测试。</translation>
+    </message>
+    <message>
+        <source>This lab&apos;s ApplyMsg is not the course&apos;s, so only its own tester judges what it applies.</source>
+        <translation>此实验的 ApplyMsg 与课程的不同，因此它应用的内容只由它自带的测试程序评判。</translation>
+    </message>
+    <message>
+        <source>--field has had no effect, because none of the first %1 messages has a field or type “%2”.</source>
+        <translation>--field 没有生效，因为前 %1 条消息中都没有名为“%2”的字段或类型。</translation>
     </message>
 </context>
 <context>
@@ -28039,6 +28083,38 @@ since %2</source>
     <message>
         <source>no leader: elections by hand</source>
         <translation>没有领导者：手动选举</translation>
+    </message>
+    <message>
+        <source>A Call passes another type than its handler takes, so look for a missing “&amp;”. Go says: %1.</source>
+        <translation>某个 Call 传入的类型与处理函数要求的不同，请检查是否漏写了“&amp;”。Go 报告：%1。</translation>
+    </message>
+    <message>
+        <source>In term %2, %1 got the reply of %3 to a request from term %4.</source>
+        <translation>在任期 %2，%1 收到了 %3 对任期 %4 的请求的响应。</translation>
+    </message>
+    <message>
+        <source>the leader counts the reply to a request from an earlier term. Drop a reply unless its request&apos;s term is still currentTerm (§5.1).</source>
+        <translation>领导者计入了对较早任期请求的响应。请求的任期不再是 currentTerm 时，应丢弃它的响应（§5.1）。</translation>
+    </message>
+    <message>
+        <source>a node that has not voted denies a candidate whose log is as up to date as its own (Figure 2, RequestVote).</source>
+        <translation>尚未投票的节点拒绝了日志至少和自己一样新的候选者（图 2，RequestVote）。</translation>
+    </message>
+    <message>
+        <source>a node votes for a candidate whose log is older than its own. The last term decides first, and then the index (Figure 2, RequestVote).</source>
+        <translation>节点把票投给了日志比自己旧的候选者。应先比较最后的任期，再比较索引（图 2，RequestVote）。</translation>
+    </message>
+    <message>
+        <source>the follower accepts a request although it has no entry of prevLogTerm at prevLogIndex. That check holds for a heartbeat too (Figure 2, AppendEntries rule 2).</source>
+        <translation>跟随者在 prevLogIndex 处没有任期为 prevLogTerm 的条目，却接受了请求。心跳也要做这项检查（图 2，AppendEntries 规则 2）。</translation>
+    </message>
+    <message>
+        <source>matchIndex rises beyond what the follower has acknowledged in this term (Figure 2, Leaders).</source>
+        <translation>matchIndex 超过了跟随者在本任期确认过的位置（图 2，领导者）。</translation>
+    </message>
+    <message>
+        <source>the leader commits an entry that no majority has (Figure 2, Leaders).</source>
+        <translation>领导者提交了多数派并未持有的条目（图 2，领导者）。</translation>
     </message>
 </context>
 </TS>

@@ -202,11 +202,11 @@ public:
                     Tr::tr("It ran in virtual time, so --seed %1 repeats it. Other seeds may find more.")
                         .arg(*seed));
         }
-        if (!problem.isEmpty() || !isStaged)
-            Terminal::problem(problem.isEmpty() ? Tr::tr("No item could be staged.") : problem);
         const QString noGrade = whyNoGrade(m_rows);
-        if (!noGrade.isEmpty() && problem.isEmpty())
-            Terminal::problem(noGrade);
+        if (!problem.isEmpty() || !noGrade.isEmpty())
+            Terminal::problem(problem.isEmpty() ? app::console::oneLine(noGrade) : problem);
+        else if (!isStaged)
+            Terminal::problem(Tr::tr("No item could be staged."));
         if (isStaged)
             m_terminal.line(app::console::oneLine(verdictSentence(m_rows)));
         if (m_arguments.isJson)
@@ -270,8 +270,11 @@ private:
             Terminal::problem(QString::fromStdString(saved.error().message));
     }
 
+    // Items that were not examined share their reason, which the end of the report gives once.
     void printRow(const ExamRow& row)
     {
+        if (!wasExamined(row))
+            return;
         const QStringList words{Tr::tr("passed"), Tr::tr("FAILED"), Tr::tr("not staged")};
         const qsizetype width = std::ranges::max(words, {}, &QString::size).size() + 2;
         const bool hasReason = row.result.grade == Grade::NotStaged || isUntried(row.result)

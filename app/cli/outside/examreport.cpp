@@ -49,12 +49,6 @@ int pointsOf(const ExamRow& row, const std::vector<ExamRow>& rows)
         : 0;
 }
 
-// An item without an ending was never tried.
-bool wasExamined(const ExamRow& row)
-{
-    return row.result.ending && isExamined(*row.result.ending);
-}
-
 QString causeCodeOf(const ExamRow& row)
 {
     return row.result.ending ? QString::fromUtf8(causeOf(*row.result.ending)) : QString();
@@ -72,6 +66,12 @@ std::optional<Verdict> verdictOnAll(const std::vector<ExamRow>& rows)
 
 } // namespace
 
+// An item without an ending was never tried.
+bool wasExamined(const ExamRow& row)
+{
+    return row.result.ending && isExamined(*row.result.ending);
+}
+
 bool isMostlyStaged(const std::vector<ExamRow>& rows)
 {
     const auto possible = std::ranges::count(rows, 1, maxPointsOf);
@@ -81,10 +81,13 @@ bool isMostlyStaged(const std::vector<ExamRow>& rows)
 QString whyNoGrade(const std::vector<ExamRow>& rows)
 {
     const auto count = std::ssize(rows) - std::ranges::count_if(rows, wasExamined);
-    return count == 0 ? QString()
-                      : Tr::tr("There is no grade, because Raftarium could not examine %1 of %2 items.")
-                            .arg(count)
-                            .arg(rows.size());
+    if (count == 0)
+        return {};
+    const ExamRow& first = *std::ranges::find_if_not(rows, wasExamined);
+    return Tr::tr(
+               "There is no grade, because Raftarium could not examine %1 of %2 items. The first is %3: %4")
+        .arg(QString::number(count), QString::number(rows.size()), first.name,
+             detailsOf(first).section(u'\n', 0, 0));
 }
 
 const ExamRow* worstFailure(const std::vector<ExamRow>& rows)

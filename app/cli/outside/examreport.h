@@ -16,6 +16,7 @@ struct ExamRow {
     QString cause{};       // likewise; equal for failures that one mistake explains
 };
 
+bool wasExamined(const ExamRow& row);
 bool isMostlyStaged(const std::vector<ExamRow>& rows);
 // Says why these results are no grade, or is empty. They are none if Raftarium could not examine some item.
 QString whyNoGrade(const std::vector<ExamRow>& rows);

@@ -13,7 +13,9 @@ void ApplyCheck::observe(const trace::Event& event, std::vector<Breach>& found)
     if (const trace::Witnessed* snapshot = witness::of(event, witness::applySnapshot))
         m_lives[event.node].snapshots.insert(snapshot->index);
     const trace::Witnessed* applied = witness::of(event, witness::apply);
-    if (applied == nullptr || applied->detail == witness::invalid || applied->index.isZero())
+    m_hasOtherType = m_hasOtherType || (applied != nullptr && applied->detail == witness::otherType);
+    if (applied == nullptr || m_hasOtherType || applied->detail == witness::invalid
+        || applied->index.isZero())
         return;
     Life& life = m_lives[event.node];
     const Index index = applied->index;

@@ -12,6 +12,8 @@ namespace raft::check {
 class ApplyCheck {
 public:
     void observe(const trace::Event& event, std::vector<Breach>& found);
+    // A message of another type than the course's may be no command at all, so only the lab's tester can judge it.
+    bool canJudge() const { return !m_hasOtherType; }
 
 private:
     struct Applied {
@@ -27,6 +29,7 @@ private:
 
     std::map<Index, Applied> m_first;
     std::map<NodeId, Life> m_lives;
+    bool m_hasOtherType = false;
 };
 
 } // namespace raft::check

@@ -46,7 +46,7 @@ std::vector<Property> ObservedMonitor::judged() const
         properties.push_back(Property::OneVote);
     if (m_messages && m_messages->pairsReplies())
         addJudged({Property::VoteCheck, Property::Terms, Property::LogMatching, Property::MatchIsTrue});
-    if (m_applies)
+    if (m_applies && m_applies->canJudge())
         properties.insert(properties.end(), {Property::StateMachineSafety, Property::Apply});
     if (m_history)
         properties.push_back(Property::Linearizable);

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <charconv>
 
 namespace ui::why::observed {
@@ -73,6 +74,19 @@ std::string textBetween(std::string_view message, std::string_view first, std::s
 }
 
 } // namespace
+
+NodeId onlyNodeIn(const std::string& message, const std::vector<NodeId>& nodes)
+{
+    std::string words = ' ' + message + ' ';
+    std::ranges::replace_if(words, [](unsigned char c) { return std::isalnum(c) == 0; }, ' ');
+    std::vector<NodeId> named = nodes;
+    std::erase_if(named, [&words](const NodeId& node) {
+        const std::string id = node.toString();
+        return words.find(' ' + id + ' ') == std::string::npos
+            && words.find(" server " + id.substr(1) + ' ') == std::string::npos;
+    });
+    return named.size() == 1 ? named.front() : NodeId();
+}
 
 Complaint parseComplaint(std::string message)
 {

@@ -48,6 +48,8 @@ struct Complaint {
 };
 
 Complaint parseComplaint(std::string message);
+// The node that a message calls "S2" or "server 2". It is empty unless the message names exactly one of these nodes.
+NodeId onlyNodeIn(const std::string& message, const std::vector<NodeId>& nodes);
 
 class Complaints {
 public:

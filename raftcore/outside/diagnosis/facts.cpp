@@ -17,7 +17,7 @@ namespace ui::why::observed {
 namespace {
 
 // These limits keep a whole diagnosis on one screen. The window shows the rest at each fact's event.
-constexpr std::size_t maxPlaces = 5, maxSpans = 12, maxWrites = 3, maxClerks = 2, maxReplies = 2;
+constexpr std::size_t maxPlaces = 5, maxSpans = 5, maxWrites = 3, maxClerks = 2, maxReplies = 2;
 
 // The end of a path, as in "…, raft.go:371-373, 377, log.go:20".
 std::string linesOf(const probed::Path& path)
@@ -57,6 +57,7 @@ public:
     explicit FactList(const Inquiry& inquiry) : m_inquiry(inquiry), m_history(StateHistory::of(inquiry)) { }
 
     void addStandstill(const NodeId& node);
+    void addNamedNode(const NodeId& node);
     void addCrash();
     void addDivergence();
     void addWrongResult();
@@ -64,7 +65,9 @@ public:
     std::vector<Claim> claims;
 
 private:
-    void addStacks(const NodeId& first);
+    Sightings stacksAround(const NodeId& stuck) const;
+    Sightings stacksOnlyOf(const NodeId& node) const;
+    void addStacks(const Sightings& stacks);
     Sightings lastStacksOf(const NodeId& node) const;
     void addVariables(const NodeId& node);
     void addLastStep(const NodeId& node);
@@ -90,7 +93,27 @@ void FactList::addStandstill(const NodeId& node)
                                           m_inquiry.since(call->called)));
         addCall(clerks, *call, maxReplies);
     }
-    addStacks(node);
+    addStacks(stacksAround(node));
+    addLastStep(node);
+    addVariables(node);
+}
+
+// The tester has said which node failed, so the others are healthy.
+void FactList::addNamedNode(const NodeId& node)
+{
+    const Mark end = m_inquiry.end, started = m_inquiry.startOf(node, end);
+    const Sighting* snapshot = m_inquiry.snapshotOf(node, end);
+    if (snapshot != nullptr)
+        claims.push_back(toldSnapshot(*snapshot));
+    if (const Sighting* applied = m_inquiry.latest(witness::apply, node))
+        claims.push_back(toldApply(*applied));
+    const Sighting* read = m_inquiry.latest(witness::restore, node);
+    if (snapshot != nullptr && snapshot->at < started && read != nullptr && read->at > started)
+        claims.push_back(says::readSnapshot({read->at.n}, node, {snapshotSizeOf(*read)}));
+    else if (started && m_inquiry.startOf(node, {started.n - 1, started.t}))
+        claims.push_back(says::restarted({started.n}, node));
+    std::ranges::stable_sort(claims, {}, [](const Claim& claim) { return claim.events.front(); });
+    addStacks(stacksOnlyOf(node));
     addLastStep(node);
     addVariables(node);
 }
@@ -111,18 +134,44 @@ Sightings FactList::lastStacksOf(const NodeId& node) const
     return stacks;
 }
 
-// All nodes run the same code, so a place is listed only for the first of them that has a goroutine there.
-void FactList::addStacks(const NodeId& first)
+// A healthy node also waits for timers, conditions and replies, so those ways of waiting count only at the stuck node.
+Sightings FactList::stacksAround(const NodeId& stuck) const
 {
+    const auto isUsual = [](const Sighting* seen) {
+        constexpr std::array<std::string_view, 5> usual{"cond", "receive", "select", "sleep", "rpc"};
+        return seen->what != witness::holds && std::ranges::count(usual, seen->detail) > 0;
+    };
     Sightings stacks = lastStacksOf({});
     for (const NodeId& node : m_inquiry.evidence.store.header().nodes)
         std::ranges::copy(lastStacksOf(node), std::back_inserter(stacks));
-    // A healthy node also waits for timers, conditions and replies, so the other ways of waiting come first.
-    std::ranges::stable_sort(stacks, {}, [&](const Sighting* seen) {
-        constexpr std::array<std::string_view, 5> usual{"cond", "receive", "select", "sleep", "rpc"};
-        return std::tuple(seen->what != witness::holds, std::ranges::count(usual, seen->detail) > 0,
-                          !seen->node.isEmpty(), seen->node != first);
+    std::erase_if(stacks, [&](const Sighting* seen) {
+        return isUsual(seen) && !stuck.isEmpty() && !seen->node.isEmpty() && seen->node != stuck;
     });
+    std::ranges::stable_sort(stacks, {}, [&](const Sighting* seen) {
+        return std::tuple(seen->what != witness::holds, isUsual(seen), !seen->node.isEmpty(),
+                          seen->node != stuck);
+    });
+    return stacks;
+}
+
+// A goroutine is healthy if one of another node waits in the same place and way, without a lock.
+Sightings FactList::stacksOnlyOf(const NodeId& node) const
+{
+    Sightings stacks = lastStacksOf(node);
+    for (const NodeId& other : m_inquiry.evidence.store.header().nodes) {
+        for (const Sighting* healthy : other == node ? Sightings() : lastStacksOf(other)) {
+            std::erase_if(stacks, [&](const Sighting* seen) {
+                return seen->what == witness::waits && seen->text == healthy->text
+                    && seen->detail == healthy->detail;
+            });
+        }
+    }
+    return stacks;
+}
+
+// All nodes run the same code, so a place is listed only for the first of them that has a goroutine there.
+void FactList::addStacks(const Sightings& stacks)
+{
     std::set<std::string> told;
     const auto add = [&](const std::string& place, Claim claim) {
         if (told.size() < maxPlaces && told.insert(place).second)
@@ -414,7 +463,9 @@ std::vector<Claim> factsOf(const Inquiry& inquiry, const NodeId& node)
         facts.addWrongResult();
     else if (!standstill.has(kind) || isVague)
         facts.addDivergence();
-    if (facts.claims.empty() && standstill.has(kind))
+    if (facts.claims.empty() && !inquiry.complaint.node.isEmpty() && standstill.has(kind))
+        facts.addNamedNode(inquiry.complaint.node);
+    else if (facts.claims.empty() && standstill.has(kind))
         facts.addStandstill(node);
     return std::move(facts.claims);
 }

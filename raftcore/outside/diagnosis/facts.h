@@ -8,7 +8,7 @@
 namespace ui::why::observed {
 
 // They are empty for any other kind of failure, and as far as the run did not record them. Of a standstill, they are
-// about `node` first.
+// about the node that the tester names, or else about `node` first.
 std::vector<Claim> factsOf(const Inquiry& inquiry, const NodeId& node);
 
 // The comments name each claim's events.

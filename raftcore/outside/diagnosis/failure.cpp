@@ -217,8 +217,11 @@ void answerFailure(const Evidence& evidence, Answer& answer)
     const bool isUnexplained = !isExplained && !hasPassed;
     // The path is about Raft, and would only distract from the facts about a service's clerks.
     const bool isOfClerks = !diagnosis.facts.empty() && !observed::ClerkHistory(inquiry).calls().empty();
+    // Likewise, the path of a standstill is about the whole cluster, and the facts are about the node that failed.
+    const bool isOfOneNode = !diagnosis.facts.empty() && !inquiry.complaint.node.isEmpty()
+        && observed::standstill.has(inquiry.complaint.kind);
     std::vector<observed::Claim> path;
-    if (isUnexplained && inquiry.isReadable && !isOfClerks)
+    if (isUnexplained && inquiry.isReadable && !isOfClerks && !isOfOneNode)
         path = isExam || diagnosis.path.empty() ? observed::lastSteps(inquiry) : diagnosis.path;
     else if (isExplained && isDispute(*first))
         path = diagnosis.path;

@@ -42,6 +42,22 @@ Text placeOrUnknown(const std::string& place)
     return place.empty() ? Tr::tr("a place outside your code") : text::plain(place);
 }
 
+Text wordsFor(const Sighting& crash)
+{
+    const Text place = placeOrUnknown(crash.text), message = text::plain(crash.detail);
+    const bool isExit = crash.count != 0;
+    if (isExit && crash.text.empty())
+        return Tr::tr("The program exited before the test ended. Its last line was: %1").arg(message);
+    if (isExit)
+        return Tr::tr("The program exited at %1: %2.").arg(place, message);
+    // If the shim has not checked a Call, it fails only in its receiver, where the caller's line is unknown.
+    if (crash.text.empty() && crash.detail.starts_with("reflect: Call using "))
+        return Tr::
+            tr("A Call passes another type than its handler takes, so look for a missing “&”. Go says: %1.")
+                .arg(message);
+    return Tr::tr("The program panicked at %1: %2.").arg(place, message);
+}
+
 // What Go's runtime has reported.
 std::vector<Suspicion> reportsOf(const Inquiry& inquiry)
 {
@@ -53,12 +69,7 @@ std::vector<Suspicion> reportsOf(const Inquiry& inquiry)
             {code, {{}, {}, bearing, parsePlace(place), 0, std::move(words), {seen.at.n}, true}});
     };
     if (const Sighting* crash = inquiry.latest(witness::panic)) {
-        const Text place = placeOrUnknown(crash->text), message = text::plain(crash->detail);
-        add("panic", *crash, Complaint::Crash, crash->text,
-            crash->count == 0 ? Tr::tr("The program panicked at %1: %2.").arg(place, message)
-                : crash->text.empty()
-                ? Tr::tr("The program exited before the test ended. Its last line was: %1").arg(message)
-                : Tr::tr("The program exited at %1: %2.").arg(place, message));
+        add("panic", *crash, Complaint::Crash, crash->text, wordsFor(*crash));
     }
     if (const Sighting* race = inquiry.latest(witness::race))
         add("data-race", *race, Complaint::Race, race->text.empty() ? race->detail : race->text,

@@ -34,10 +34,12 @@ void Inquiry::readVerdict()
     const auto told =
         std::ranges::find_if(failures, [](const Sighting* seen) { return !seen->text.empty(); });
     const std::string message = told == failures.end() ? std::string() : (*told)->text;
-    // An exam's own sentences are made for people, so they are not parsed.
+    // An exam's own sentences are made for people, so they are not parsed. Only a node's id is taken from them.
     complaint =
         all(witness::item).empty() ? parseComplaint(message) : Complaint{Complaint::Expectation, message};
     const bool isVague = complaint.kind == Complaint::Unknown || complaint.kind == Complaint::Expectation;
+    if (isVague)
+        complaint.node = onlyNodeIn(message, evidence.store.header().nodes);
     if (isVague && panic != nullptr)
         complaint.kind = Complaint::Crash;
     else if (message.empty() && latest(witness::race) != nullptr)

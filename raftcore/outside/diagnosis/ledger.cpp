@@ -41,6 +41,15 @@ void Ledger::readUpTo(const raft::trace::TraceStore& store, std::uint64_t last)
     });
     if (firstDisagreement || sightingsByKind.contains(raft::trace::witness::state))
         std::erase_if(violations, [](const Violation& each) { return !each.isConfirmed; });
+    // An older recording does not say whether its ApplyMsg was the course's, so its tester has the last word.
+    namespace witness = raft::trace::witness;
+    const auto applies = sightingsByKind.find(witness::apply);
+    if (sightingsByKind.contains(witness::passed) && applies != sightingsByKind.end()
+        && std::ranges::any_of(applies->second, [](const Sighting* seen) { return seen->detail.empty(); }))
+        std::erase_if(violations, [](const Violation& each) {
+            return each.property == raft::trace::Property::Apply
+                || each.property == raft::trace::Property::StateMachineSafety;
+        });
 }
 
 bool Ledger::hasConfirmedViolation() const

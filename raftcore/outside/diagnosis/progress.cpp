@@ -177,7 +177,14 @@ namespace {
 // The group is that of the last event. A change of links just before a failure may be recorded after it.
 bool wasGroupConnected(const Inquiry& inquiry)
 {
-    return inquiry.isUnchanged(inquiry.end, inquiry.ledger.newest);
+    // The group is found around one node, and an exam may have cut links between the others.
+    const auto reachesAll = [&inquiry](const NodeId& from) {
+        return std::ranges::all_of(inquiry.group, [&](const NodeId& to) {
+            return from == to || blockOf(inquiry.evidence.state, from, to) == nullptr;
+        });
+    };
+    return inquiry.isUnchanged(inquiry.end, inquiry.ledger.newest)
+        && std::ranges::all_of(inquiry.group, reachesAll);
 }
 
 std::optional<Claim> missingStepOf(const Inquiry& inquiry, LogPosition entry)

@@ -15,6 +15,7 @@ struct StateBreach {
     const Handling* handling = nullptr; // if it is about one
     Index from{}, to{Index::limit};     // the entries that it concerns; none if `from` is higher
     Term term{};                        // of the election that it concerns
+    const char* text = nullptr;         // in place of its cause's words
 };
 using StateBreaches = std::vector<StateBreach>;
 using StateCheck = StateBreaches (*)(const Inquiry& inquiry, const StateHistory& history);

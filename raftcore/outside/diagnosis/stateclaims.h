@@ -103,6 +103,9 @@ inline constexpr ClaimKind<NodeId, NodeId, Index> matchedTooFar{
     RAFT_TRANSLATE_NOOP(
         "ui::why",
         "%1 set its matchIndex for %2 to %3, although %2 did not have the leader's log up to there.")};
+inline constexpr ClaimKind<NodeId, Term, NodeId, Term> gotOldReply{
+    // the reply's arrival, the request, and the leader's state
+    RAFT_TRANSLATE_NOOP("ui::why", "In term %2, %1 got the reply of %3 to a request from term %4.")};
 inline constexpr ClaimKind<NodeId, Index, Index> snapshotWentBack{
     RAFT_TRANSLATE_NOOP("ui::why", "%1 replaced its snapshot up to index %2 with one up to index %3.")};
 inline constexpr ClaimKind<NodeId, Term, Term> lostTerm{

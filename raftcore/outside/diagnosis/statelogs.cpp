@@ -178,6 +178,29 @@ StateBreaches checkCommitsMatch(const Inquiry& /*inquiry*/, const StateHistory& 
 }
 
 // What a follower has acknowledged, the leader may believe. If that was a lie, the follower's handler is to blame.
+namespace {
+
+// The leader may have computed matchIndex rightly, but from the reply to a request that it sent in an earlier term.
+void addOldReply(const Inquiry& inquiry, const ProbedState& leader, const NodeId& peer, StateBreach& breach)
+{
+    const Rpc* old = inquiry.lastRpc([&](const Rpc& rpc) {
+        return rpc.from == breach.node && rpc.to == peer && rpc.isAccepted && rpc.term < leader.term
+            && rpc.last.index == breach.to && rpc.returned && rpc.returned < breach.at
+            && breach.at.t - rpc.returned.t < threshold::scheduling;
+    });
+    if (old == nullptr)
+        return;
+    breach.evidence.insert(breach.evidence.begin(),
+                           reads::gotOldReply({old->returned.n, old->sent.n, breach.at.n}, breach.node,
+                                              leader.term.value_or(Term()), peer, old->term));
+    breach.text =
+        RAFT_TRANSLATE_NOOP("ui::why",
+                            "the leader counts the reply to a request from an earlier term. Drop a reply "
+                            "unless its request's term is still currentTerm (§5.1).");
+}
+
+} // namespace
+
 StateBreaches checkMatchIsTrue(const Inquiry& inquiry, const StateHistory& history)
 {
     StateBreaches found;
@@ -200,16 +223,17 @@ StateBreaches checkMatchIsTrue(const Inquiry& inquiry, const StateHistory& histo
                     return rpc->to == to && rpc->isAccepted && rpc->answered < leader.seen->at
                         && rpc->last.index >= match;
                 };
-                if (std::ranges::none_of(inquiry.requestsOf(node, leader.term.value_or(Term())),
-                                         acknowledges))
-                    found.push_back(
-                        {node,
-                         leader.seen->at,
-                         {reads::matchedTooFar({leader.seen->at.n, follower->seen->at.n}, node, peer, match)},
-                         {leader.seen, Variable::Match},
-                         nullptr,
-                         matchFor(*leader.before, peer).next(),
-                         match});
+                if (std::ranges::any_of(inquiry.requestsOf(node, leader.term.value_or(Term())), acknowledges))
+                    continue;
+                found.push_back(
+                    {node,
+                     leader.seen->at,
+                     {reads::matchedTooFar({leader.seen->at.n, follower->seen->at.n}, node, peer, match)},
+                     {leader.seen, Variable::Match},
+                     nullptr,
+                     matchFor(*leader.before, peer).next(),
+                     match});
+                addOldReply(inquiry, leader, peer, found.back());
             }
         }
     }

@@ -10,7 +10,8 @@ namespace {
 struct StepRule {
     Code code;
     StateCheck check;
-    const char* text = nullptr; // in place of its row's, where the probes know more than the messages
+    // A cause's own words may guess how the code went wrong. These replace them, and say only what the probes saw.
+    const char* text = nullptr;
 };
 
 // If one step breaks several rules, the diagnosis reports the first.
@@ -31,25 +32,39 @@ constexpr auto stepRules = std::to_array<StepRule>({
     {"vote-not-cleared", checkVoteIsCleared},
     {"term-not-adopted", checkTermIsAdopted},
     {"leader-ignores-higher-term", checkReplyTermIsAdopted},
-    {"denies-up-to-date-log", checkDenials},
+    {"denies-up-to-date-log", checkDenials,
+     RAFT_TRANSLATE_NOOP("ui::why",
+                         "a node that has not voted denies a candidate whose log is as up to date as its own "
+                         "(Figure 2, RequestVote).")},
     {"wrong-last-log", checkCandidatesLog},
     {"candidate-ignores-leader", checkCandidateStepsDown},
     {"vote-not-recorded", checkVoteIsRecorded},
     {"vote-cleared-in-term", checkVoteIsKept},
-    {"votes-for-older-log", checkGrants},
+    {"votes-for-older-log", checkGrants,
+     RAFT_TRANSLATE_NOOP("ui::why",
+                         "a node votes for a candidate whose log is older than its own. The last term "
+                         "decides first, and then the index (Figure 2, RequestVote).")},
     {"two-commands", checkOnlyLeadersAppend,
      RAFT_TRANSLATE_NOOP("ui::why",
                          "Start() appends to the log of a node that does not lead. It must only return "
                          "false there (Figure 2, Leaders).")},
-    {"prevlogterm-not-compared", checkPreviousEntry},
+    {"prevlogterm-not-compared", checkPreviousEntry,
+     RAFT_TRANSLATE_NOOP(
+         "ui::why",
+         "the follower accepts a request although it has no entry of prevLogTerm at prevLogIndex. That check "
+         "holds for a heartbeat too (Figure 2, AppendEntries rule 2).")},
     {"conflict-not-deleted", checkConflictsAreDeleted},
     {"entries-misplaced", checkEntriesAreStored},
     {"truncates-without-conflict", checkTruncations},
-    {"matchindex-too-high", checkMatchIsTrue},
+    {"matchindex-too-high", checkMatchIsTrue,
+     RAFT_TRANSLATE_NOOP(
+         "ui::why",
+         "matchIndex rises beyond what the follower has acknowledged in this term (Figure 2, Leaders).")},
     {"matchindex-not-raised", checkMatchIsRaised},
     {"committed-beyond-leadercommit", checkCommitStaysBehindLeader},
     {"commits-beyond-match", checkCommitsMatch},
-    {"applies-without-majority", checkCommitHasMajority},
+    {"applies-without-majority", checkCommitHasMajority,
+     RAFT_TRANSLATE_NOOP("ui::why", "the leader commits an entry that no majority has (Figure 2, Leaders).")},
     {"commits-earlier-term", checkCommitIsOfOwnTerm},
     {"follower-does-not-apply", checkCommitFollowsLeader,
      RAFT_TRANSLATE_NOOP(
@@ -134,8 +149,9 @@ WrongSteps wrongStepsOf(const Inquiry& inquiry)
         const Part part = rule.code->part;
         for (StateBreach& breach : rule.check(inquiry, history)) {
             const bool restsOnEntries = part > Part::Log || (part == Part::Log && breach.handling != nullptr);
+            breach.text = breach.text != nullptr ? breach.text : rule.text;
             if (understandsLogs || !restsOnEntries)
-                steps.push_back({std::move(breach), rule.code, {}, nullptr, rule.text});
+                steps.push_back({std::move(breach), rule.code, {}});
         }
     }
     for (const Violation& violation : inquiry.ledger.violations) {

@@ -11,7 +11,6 @@ struct WrongStep : StateBreach {
     Code code;
     Mark until;                           // its damage was repaired by then
     const Violation* violation = nullptr; // if the monitor found it
-    const char* text = nullptr;           // in place of its row's
 };
 using WrongSteps = std::vector<WrongStep>;
 

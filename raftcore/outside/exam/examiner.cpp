@@ -143,7 +143,10 @@ void Examiner::note(const trace::Event& event)
         if (seen->what == witness::ownError)
             m_ownError = seen->text;
         m_lacksSnapshotInterface = m_lacksSnapshotInterface || seen->what == witness::noSnapshots;
-        m_hasBrokenDown = m_hasBrokenDown || seen->what == witness::failed || seen->what == witness::panic;
+        m_hasPanicked = m_hasPanicked || seen->what == witness::panic;
+        m_hasServiceFailed = m_hasServiceFailed || seen->what == witness::failed;
+        m_hasOtherApplyType =
+            m_hasOtherApplyType || (seen->what == witness::apply && seen->detail == witness::otherType);
         m_hasShownSnapshot = m_hasShownSnapshot || (seen->what == witness::persist && seen->detail != "0");
     } else if (const auto* role = std::get_if<RoleChanged>(&event.body)) {
         m_lastElection = role->to == Role::Leader ? event.n : m_lastElection;
@@ -319,6 +322,15 @@ void Examiner::end(Ending ending, Controls& controls)
                        .toStdString();
         return;
     }
+    // The exam is no tester of the lab's own, so it cannot know what another ApplyMsg means.
+    const bool restsOnApplies = isDeadline
+        ? partOf(m_item.scenario) != Part::A
+        : ending == Ending::Broken && !m_hasPanicked && acting().state().violations.empty();
+    if (m_hasOtherApplyType && restsOnApplies)
+        return endInDoubt(
+            ExamText::tr("Raftarium cannot tell what this lab applies, because its ApplyMsg is not the "
+                         "course's. Restore CommandValid, Command and CommandIndex."),
+            controls);
     m_ending = ending;
     if (isDeadline && !m_error.empty())
         m_reason = ExamText::tr("%1, but %2 answered “%3”", "what was expected, a node, its error")
@@ -340,7 +352,8 @@ void Examiner::judge(Time now, const trace::TraceStore& run, Controls& controls)
         m_reason = *m_ownError;
         return end(Ending::OwnError, controls);
     }
-    if (const auto& violations = director.state().violations; !violations.empty() || m_hasBrokenDown) {
+    if (const auto& violations = director.state().violations;
+        !violations.empty() || m_hasPanicked || m_hasServiceFailed) {
         m_reason = violations.empty()
             ? std::string()
             : ExamText::tr("unexpected violation of %1 (%2)")

@@ -72,7 +72,9 @@ private:
     std::optional<std::string> m_unreadable; // the first such message
     std::optional<std::string> m_ownError;
     bool m_hasShownSnapshot = false, m_lacksSnapshotInterface = false;
-    bool m_hasBrokenDown = false; // the program has panicked, or its service has refused what it applied
+    bool m_hasPanicked = false,
+         m_hasServiceFailed = false; // The service refuses what a lab applies out of turn.
+    bool m_hasOtherApplyType = false;
     std::uint64_t m_lastWrite = 0, m_lastElection = 0, m_lastFault = 0, m_lastSuccess = 0; // events
     NodeId m_erring; // the leader that gave the newest answer, if that is an error
     std::string m_error;

@@ -68,6 +68,12 @@ Result<Ok> hookNetwork(const QString& path, QString& source)
     if (!hook(QStringLiteral(R"((\bserver\.dispatch\((?:\w+, )?(\w+)\)))"),
               QStringLiteral(R"(tapDispatch(server, \2, func() replyMsg { return \1 }))")))
         missing = QStringLiteral("server.dispatch");
+    // These two only improve a message, so a network may lack them. The panic must not be in a file of the shim.
+    hook(QStringLiteral(R"(^(func MakeService\((\w+) (?:interface ?\{\}|any)\) [^{\n]*\{))"),
+         QStringLiteral(R"(\1 tapNoteService(\2);)"));
+    hook(QStringLiteral(
+             R"(^(func \(\w+ \*ClientEnd\) Call\((\w+) string, (\w+)[^,\n]*, (\w+) [^,\n]*\) bool \{))"),
+         QStringLiteral(R"(\1 if mistake := tapMistakeIn(\2, \3, \4); mistake != "" { panic(mistake) };)"));
     if (missing.isEmpty())
         return Ok{};
     return Error{
@@ -256,6 +262,8 @@ Result<TappedLab> overlayLab(const Options& options, const QString& scratch, boo
                          .arg(directory.path())
                          .toStdString()};
     const QDir labrpc = QFileInfo(network).dir(), source = QFileInfo(labrpc.path()).dir();
+    if (const Result<Ok> named = checkFieldNames(source.path(), options.fields); !named)
+        return named.error();
     Sources overlay{{network, sourcesIn(labrpc.path())[network]}};
     if (const Result<Ok> hooked = hookNetwork(network, overlay[network]); !hooked)
         return hooked.error();

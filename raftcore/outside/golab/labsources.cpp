@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/outside/golab/labsources.h"
 
+#include "raftcore/outside/host/dialect.h"
+#include "raftcore/outside/host/tr.h"
+
 #include <QDir>
+#include <QDirIterator>
 
 #include <algorithm>
 
@@ -115,6 +119,41 @@ QString constructorIn(const Sources& sources)
         }
     }
     return {};
+}
+
+Result<Ok> checkFieldNames(const QString& directory, const std::map<QString, QString>& fields)
+{
+    if (fields.empty())
+        return Ok{};
+    // The group is a name in the code. The other branches skip comments and strings.
+    static const QRegularExpression token(
+        QStringLiteral(R"re(//[^\n]*+|/\*[\s\S]*?\*/|"(?:\\.|[^"\\\n])*+"|([\p{L}_][\p{L}\d_]*+))re"));
+    QStringList packages{directory};
+    for (QDirIterator below(directory, QDir::Dirs | QDir::NoDotAndDotDot, QDirIterator::Subdirectories);
+         below.hasNext();)
+        packages << below.next();
+    QSet<QString> names;
+    for (const QString& package : packages) {
+        for (const auto& [path, source] : sourcesIn(package)) {
+            for (const QRegularExpressionMatch& found : token.globalMatch(source))
+                names << found.captured(1);
+        }
+    }
+    QSet<QString> letters;
+    for (const QString& name : names)
+        letters << lettersOf(name);
+    for (const auto& [theirs, standard] : fields) {
+        const QStringList parts = theirs.split(u'.');
+        if (std::ranges::all_of(parts,
+                                [&](const QString& part) { return letters.contains(lettersOf(part)); }))
+            continue;
+        return Error{
+            OutsideText::tr("--field %1=%2: this lab has no field or method “%1”. Write your own name "
+                            "before the “=”.")
+                .arg(theirs, standard)
+                .toStdString()};
+    }
+    return Ok{};
 }
 
 void importShim(QString& source, const QString& labrpc)

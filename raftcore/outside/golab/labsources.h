@@ -3,6 +3,8 @@
 
 #include <QRegularExpression>
 
+#include "raftcore/consensus/result.h"
+
 #include <map>
 
 // The Go files of a lab, and the edits that the overlay makes in them. No edit adds a line before the end of a file, so
@@ -18,6 +20,8 @@ QRegularExpression linePattern(const QString& pattern);
 QString labrpcImportIn(const Sources& sources, const QString& network);
 // The name of the function that makes a Raft, which a student may have changed. It is empty if there is none.
 QString constructorIn(const Sources& sources);
+// Fails for a name of --field that no Go file in or below this directory has.
+Result<Ok> checkFieldNames(const QString& directory, const std::map<QString, QString>& fields);
 // Lets an edited file call the shim as raftariumTap.
 void importShim(QString& source, const QString& labrpc);
 

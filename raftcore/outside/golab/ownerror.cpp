@@ -26,7 +26,14 @@ void OwnErrorWatch::read(const QString& line)
     const QString file = place.match(line).captured(1);
     if (file.isEmpty() || function.contains(ofGo))
         return;
-    if (file.contains(u"raftarium_") && !function.startsWith(u"created by"))
+    constexpr QStringView otherSignature = u"other signature: "; // from shim/signatures.go
+    const bool isOurs = file.contains(u"raftarium_") && !function.startsWith(u"created by");
+    if (isOurs && m_panic.startsWith(otherSignature))
+        m_error =
+            OutsideText::tr("Raftarium cannot call this lab's %1, because its signature is not the course's. "
+                            "Restore it, or run the lab's own tests with “raftarium-cli tap”.")
+                .arg(m_panic.mid(otherSignature.size()));
+    else if (isOurs)
         m_error = OutsideText::tr("Raftarium's own code failed at %1: %2. This says nothing about your Raft. "
                                   "Please report it.")
                       .arg(file, m_panic);

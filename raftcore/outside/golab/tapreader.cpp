@@ -123,6 +123,11 @@ void TapReader::readWitness(const QJsonObject& line)
     trace::Witnessed seen{words(u"what"),   Index(number(u"index")), Term(number(u"term")),
                           number(u"count"), words(u"text"),          words(u"detail")};
     m_hasResult = m_hasResult || seen.what == trace::witness::failed;
+    if (seen.what == trace::witness::apply && seen.detail == trace::witness::otherType && !m_options.isExam
+        && !std::exchange(m_hasOtherApplyType, true))
+        m_host.notice(
+            OutsideText::tr("This lab's ApplyMsg is not the course's, so only its own tester judges what "
+                            "it applies."));
     const NodeId node = line[u"from"].toInt() < 0 ? NodeId() : nodeAt(line[u"from"]);
     // An exam's items are written for what messages reveal. The probes are its second source.
     if (!m_options.isExam)

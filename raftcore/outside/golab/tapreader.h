@@ -59,7 +59,7 @@ private:
     qint64 m_copies = 0;                           // the id of the newest copy of a request; they count down
     Time m_latest{};                               // by the shim's clock
     std::optional<Time> m_linksChanged;
-    bool m_seesMake, m_readsProgress, m_hasTraffic = false, m_hasResult = false;
+    bool m_seesMake, m_readsProgress, m_hasTraffic = false, m_hasResult = false, m_hasOtherApplyType = false;
 };
 
 } // namespace raft::outside

@@ -7,6 +7,7 @@
 
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -15,13 +16,6 @@ namespace raft::outside {
 namespace {
 
 constexpr qsizetype longestText = 200;
-
-QString lettersOf(const QString& name)
-{
-    return name.toLower()
-        .removeIf([](QChar c) { return !c.isLetterOrNumber(); })
-        .replace(QLatin1String("idx"), QLatin1String("index"));
-}
 
 template <class Number>
 Number atLeastZero(qint64 value)
@@ -63,6 +57,13 @@ QString adviceOn(const MessageFields& fields, const QString& message)
 
 } // namespace
 
+QString lettersOf(const QString& name)
+{
+    return name.toLower()
+        .removeIf([](QChar c) { return !c.isLetterOrNumber(); })
+        .replace(QLatin1String("idx"), QLatin1String("index"));
+}
+
 QString jsonText(const QJsonValue& value)
 {
     if (value.isString())
@@ -100,8 +101,12 @@ Dialect::Dialect(const Names& names, Notice notice, std::shared_ptr<const Lexico
     : m_notice(std::move(notice))
     , m_lexicon(lexicon ? std::move(lexicon) : std::make_shared<const Lexicon>())
 {
-    for (const auto& [theirs, standard] : names)
+    static const QRegularExpression rare(QStringLiteral("snapshot|lastincluded|prevote|command|ignore"));
+    for (const auto& [theirs, standard] : names) {
         m_names.insert(lettersOf(theirs), lettersOf(standard));
+        if (!lettersOf(standard).contains(rare))
+            m_unseen.insert(lettersOf(theirs), theirs);
+    }
 }
 
 QStringList Dialect::standardNames()
@@ -129,6 +134,7 @@ QString Dialect::plain(const QString& name)
     if (m_plain.size() > mostCached)
         m_plain.clear();
     const QString letters = lettersOf(name);
+    m_unseen.remove(letters);
     return m_plain[name] = m_names.value(letters, letters);
 }
 

@@ -3,6 +3,7 @@
 
 #include <QHash>
 #include <QJsonObject>
+#include <QMap>
 #include <QSet>
 
 #include "raftcore/consensus/message.h"
@@ -41,6 +42,9 @@ public:
     // The term in which an unrecognized AppendEntries shows that its sender leads, or 0.
     Term ledTerm(const QString& type, const QJsonObject& body);
 
+    // The user's names that no message has had so far, although every cluster sends what they stand for.
+    QStringList unseenNames() const { return m_unseen.values(); }
+
     // The keys of Maelstrom's lin-kv workload are integers, and many nodes accept nothing else. So a key such as "x"
     // travels as a large number, which no other key has.
     int keyNumber(const QString& key);
@@ -71,6 +75,7 @@ private:
     qint64 base() const { return m_appendBase.value_or(m_voteBase.value_or(0)); }
 
     QHash<QString, QString> m_names, m_plain;
+    QMap<QString, QString> m_unseen; // as they were typed, by their letters
     QHash<QString, int> m_keyNumbers;
     QHash<int, QString> m_keyNames;
     std::vector<ReadEntry> m_numbered;
@@ -85,6 +90,7 @@ private:
     bool m_hasTermAtStart = false; // the very first entry was sent with a prevLogTerm
 };
 
+QString lettersOf(const QString& name);    // Names that differ only in case or punctuation are the same.
 QString jsonText(const QJsonValue& value); // a string without its quotes, and anything else as compact JSON
 
 } // namespace raft::outside

@@ -433,6 +433,14 @@ private:
                 !led.isZero())
                 m_host.facts().role(from.id, Role::Leader, led);
         }
+        // An election and a few heartbeats take fewer messages than this.
+        if (constexpr int enoughMessages = 50; ++m_messages == enoughMessages) {
+            for (const QString& name : m_dialect.unseenNames())
+                m_host.notice(
+                    OutsideText::tr("--field has had no effect, because none of the first %1 messages has "
+                                    "a field or type “%2”.")
+                        .arg(QString::number(enoughMessages), name));
+        }
         // At the first start, a slow node has not crashed, so messages wait for it.
         if (to.state == State::Starting && to.life == Incarnation(1))
             m_host.up(to.id);
@@ -451,6 +459,7 @@ private:
     Host& m_host;
     const Options& m_options;
     Dialect m_dialect;
+    qint64 m_messages = 0; // between nodes
     QStringList m_names;
     std::map<NodeId, Node> m_nodes;
     std::map<qint64, Request> m_requests;

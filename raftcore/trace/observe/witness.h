@@ -9,7 +9,8 @@ namespace raft::trace::witness {
 // What a node and its tester say to each other.
 constexpr std::string_view start = "start", refusal = "refusal", leads = "leads", follows = "follows";
 constexpr std::string_view apply = "apply", applySnapshot = "apply-snapshot", snapshot = "snapshot";
-constexpr std::string_view invalid = "invalid";          // the `detail` of an apply without CommandValid
+// The `detail` of an apply: what CommandValid said, or that the message is not of the course's type.
+constexpr std::string_view valid = "valid", invalid = "invalid", otherType = "other-type";
 constexpr std::string_view noSnapshots = "no-snapshots"; // The lab's year has no way to ask its Raft for one.
 constexpr std::string_view persist = "persist", restore = "restore";
 // One place in a node's code at which goroutines are blocked, with or without a lock.

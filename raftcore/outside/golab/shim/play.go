@@ -43,6 +43,9 @@ func tapSetting(name string) int {
 func TapPlay(makeRaft interface{}) {
 	// Labs rely on the tester for this. Before Go 1.20, they would otherwise draw the same timeouts in every run.
 	rand.Seed(tapRandomSeed())
+	if !tapIsCourseMake(reflect.TypeOf(makeRaft)) {
+		tapOtherSignature("Make")
+	}
 	wrapped := reflect.New(reflect.TypeOf(makeRaft))
 	wrapped.Elem().Set(reflect.ValueOf(makeRaft))
 	TapMake(wrapped.Interface())
@@ -86,7 +89,7 @@ func TapPlay(makeRaft interface{}) {
 
 // TapRehearse plays in place of the program's tests, if Raftarium wants to learn how this Raft speaks.
 func TapRehearse(makeRaft interface{}) {
-	if t := reflect.TypeOf(makeRaft); tapSetting("REHEARSAL") != 0 && t.NumIn() >= 4 && t.In(3).Kind() == reflect.Chan {
+	if tapSetting("REHEARSAL") != 0 && tapIsCourseMake(reflect.TypeOf(makeRaft)) {
 		go TapPlay(makeRaft) // During init, this goroutine is tied to its thread.
 		select {}
 	}

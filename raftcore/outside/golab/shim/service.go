@@ -88,7 +88,7 @@ func (s *tapService) install(index int, message reflect.Value) {
 	<-s.made
 	installer, asks := s.raft.(tapInstaller)
 	if !asks && reflect.ValueOf(s.raft).MethodByName("CondInstallSnapshot").IsValid() {
-		panic("it can call CondInstallSnapshot only with the course's parameters") // This is reported as our error.
+		tapOtherSignature("CondInstallSnapshot")
 	}
 	isTaken := true
 	if asks {

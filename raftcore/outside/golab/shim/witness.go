@@ -219,11 +219,24 @@ func tapApplied(value reflect.Value) tapLine {
 	} else {
 		line.Text = tapCommandText(tapField(value, "Command"))
 		line.Index, _ = tapField(value, "CommandIndex", "Index").(int)
-		if tapField(value, "CommandValid") == false {
+		switch {
+		case !tapIsCourseMessage(value):
+			line.Detail = "other-type"
+		case tapField(value, "CommandValid") == false:
 			line.Detail = "invalid"
+		default:
+			line.Detail = "valid"
 		}
 	}
 	return line
+}
+
+// tapIsCourseMessage says whether we know what an ApplyMsg means. Without a flag of the course's, any further field may
+// say that the message is no command.
+func tapIsCourseMessage(value reflect.Value) bool {
+	_, hasIndex := tapField(value, "CommandIndex", "Index").(int)
+	_, hasFlag := tapField(value, "CommandValid", "UseSnapshot").(bool)
+	return hasIndex && value.FieldByName("Command").IsValid() && (hasFlag || value.NumField() == 2)
 }
 
 // TapPersister reports that a persister has been written ("persist"), written without touching its snapshot
@@ -259,11 +272,16 @@ func (c TapCaller) PutCommand(command interface{}) (index int, term int, isLeade
 func tapSubmitter(raft interface{}, name string) func(interface{}) (int, int, bool) {
 	method := reflect.ValueOf(raft).MethodByName(name)
 	return func(command interface{}) (int, int, bool) {
+		if !method.IsValid() || method.Type().NumIn() != 1 || method.Type().NumOut() != 3 {
+			tapOtherSignature(name)
+		}
 		wanted, argument := method.Type().In(0), reflect.ValueOf(command)
 		if command == nil {
 			argument = reflect.Zero(wanted)
 		} else if argument.Kind() == wanted.Kind() {
 			argument = argument.Convert(wanted)
+		} else if !argument.Type().AssignableTo(wanted) {
+			tapOtherSignature(name)
 		}
 		results := method.Call([]reflect.Value{argument})
 		integer := reflect.TypeOf(0)

@@ -22,6 +22,7 @@ class Pin:
     tries: int = 10
     everywhere: tuple[tuple[str, str], ...] = ()  # texts that are replaced after the patches, wherever they occur
     client: Sequence[tuple[str, str]] = ()  # patches of client.go
+    is_item: bool = False  # `test` is an item of the exam
 
     @property
     def name(self) -> str:
@@ -462,6 +463,11 @@ func (rf *Raft) call(peer int, args *AppendEntriesArgs, reply *AppendEntriesRepl
     Pin("follower-does-not-apply", "probed-heartbeat-does-not-commit", "TestBasic", [
         ("commit > rf.commitIndex {", "commit > rf.commitIndex && len(entries) > 0 {")], probes=True),
     Pin("commits-earlier-term", "probed-old-term", "TestOldEntry", bug("old-term-committed"), probes=True),
+    Pin("matchindex-too-high", "probed-old-reply", "24-reply-from-earlier-term", [
+        *bug("stale-append-reply-used"), ("= index, index+1", "= index, min(index, rf.lastIndex())+1")],
+        probes=True, is_item=True),
+    Pin("snapshot-dropped", "named-node", "34-restart-after-snapshot", [
+        ("rf.persister.Save(buffer.Bytes(), rf.snapshot)", "rf.persister.Save(buffer.Bytes(), nil)")], is_item=True),
     Pin("none", "hung-kv-clerk", "TestWriteInMinority", [
         ("return Reply{OK, applied.value}", 'return Reply{Err: "ErrTimeout"}')],
         ("-timeout", "35s"), package="kv", file="server.go", tries=1),

@@ -55,13 +55,15 @@ def prepare(pin: Pin, scratch: Path) -> tuple[Path, list[str]]:
 def record(cli: str, pin: Pin, scratch: Path) -> bool:
     environment = {**os.environ, "LC_ALL": "C.UTF-8", "LANGUAGE": "en", "RAFTARIUM_PROBES": str(int(pin.probes))}
     folder, command = prepare(pin, scratch)
-    recording = scratch / "run.raftlog.gz"
+    recording = scratch / f"{pin.test if pin.is_item else 'run'}.raftlog.gz"
     for seed in SEEDS[:pin.tries]:
         mode = (["exec", *pin.flags] if pin.test is None else ["tap"] if pin.real_time
                 else ["tap", "--virtual", "--seed", str(seed)])
         recording.unlink(missing_ok=True)
-        run = subprocess.run([cli, *mode, "--trace", recording, "--", *command], cwd=folder, env=environment,
-                             capture_output=True, text=True)
+        arguments = [*mode, "--trace", str(recording), "--", *command]
+        if pin.is_item:
+            arguments = ["exam", "--only", str(pin.test), "--seed", str(seed), "--recordings", str(scratch)]
+        run = subprocess.run([cli, *arguments], cwd=folder, env=environment, capture_output=True, text=True)
         if not recording.exists():
             break
         why = subprocess.run([cli, "why", "--json", recording], env=environment, capture_output=True, check=True)

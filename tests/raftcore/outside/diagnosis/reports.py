@@ -8,7 +8,7 @@ import re
 import unittest
 
 from case import HERE, Case
-from variants import GO_BUGS, after, patched
+from variants import CALL_VOTE, GO_BUGS, after, patched
 
 UNCHECKED_HEARTBEAT = ("if prev > rf.base &&", "if len(entries) > 0 && prev > rf.base &&")
 
@@ -52,6 +52,14 @@ class Reports(Case):
         output = self.cli(1, "tap", "--virtual", "--seed", "1", "--", "go", "test", "-run", "TestAgreement").stdout
         self.assertRegex(output, rf"applier \(cond\)\. It last ran applier .*-{skip}, {skip + 3}")
         self.assertIn("ticker (sleep)", output)
+
+    def test_a_call_without_a_pointer_is_named_with_its_line(self):
+        for wrong, words in ("*args, &reply", "but Raft.RequestVote takes *"), ("args, reply", "pointer to the reply"):
+            call = CALL_VOTE.replace("args, &reply", wrong)
+            self.plant("by-value", (CALL_VOTE, call))
+            line = 1 + (self.cwd / "raft.go").read_text().splitlines().index("\t" + call)
+            output = self.cli(1, "tap", "--virtual", "--seed", "1", "--", "go", "test", "-run", "TestElection").stdout
+            self.assertRegex(output, rf"panicked at raft\.go:{line}, .*{re.escape(words)}.*Put &")
 
     def test_stacks_are_reduced_to_the_students_lines(self):
         self.plant("lock-taken-twice")

@@ -367,6 +367,11 @@ void addStorageVerifiers(Verifiers& v)
             && follower.snapshot() < match
             && (follower.last() < match || follower.termAt(match) != leader.termAt(match));
     });
+    v.add(reads::gotOldReply, [](Run run, E e, NodeId node, Term term, NodeId peer, Term old) {
+        const Packet &reply = run.packet(e.at(0)), &request = run.requestOf(reply);
+        return reply.from == peer && reply.to == node && request.sent == e.at(1) && request.term() == old
+            && Variables(run, e.at(2), node).term() == term && old < term;
+    });
     v.add(reads::nextBelowOne, [](Run run, E e, NodeId node, NodeId peer) {
         const Variables leader(run, e.at(0), node);
         const int place = QString::fromUtf8(peer.view()).mid(1).toInt();

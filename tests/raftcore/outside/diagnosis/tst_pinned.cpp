@@ -39,6 +39,7 @@ struct Replay {
     std::vector<std::string_view> breaches{}; // that the probes show in a test that passed
     std::vector<Claim> facts{};
     observed::Complaint::Kind complaint{};
+    NodeId named{}; // by the tester
 };
 
 // Wrong values, of which a verifier must refuse at least one.
@@ -94,6 +95,8 @@ std::vector<std::vector<std::string_view>> owedFacts(const Replay& run)
     } else if (run.complaint == Complaint::WrongResult) {
         oweIf(has("returns"), {says::getEnded.sentence, says::writeEnded.sentence, says::putEnded.sentence});
         oweIf(has("returns"), {says::answeredClerk.sentence});
+    } else if (observed::standstill.has(run.complaint) && !run.named.isEmpty()) {
+        oweIf(has("state"), {says::hadVariables.sentence});
     } else if (observed::standstill.has(run.complaint) && run.complaint != Complaint::NoVerdict) {
         oweIf(has("waits") || has("holds"),
               {says::waitsAt.sentence, says::waitsAfter.sentence, says::goroutinesWait.sentence});
@@ -141,6 +144,7 @@ class PinnedTest : public QObject {
         keep(observed::Trail(inquiry, wrong).steps());
         run.facts = observed::diagnose(inquiry).facts;
         run.complaint = inquiry.complaint.kind;
+        run.named = inquiry.complaint.node;
         keep(run.facts);
         for (const ui::why::Finding& finding : run.answer.findings)
             keep(finding.claims);
@@ -343,6 +347,32 @@ private Q_SLOTS:
         }
     }
 
+    void aReplyFromAnEarlierTermIsNamed()
+    {
+        const QString text = textOf("matchindex-too-high.probed-old-reply");
+        QVERIFY2(text.contains("to a request from term 1.")
+                     && text.contains(
+                         "Wrong step seen: the leader counts the reply to a request from an earlier term"),
+                 qPrintable(text));
+        QVERIFY(textOf("matchindex-too-high.probed-own-log").contains("seen: matchIndex rises beyond"));
+    }
+
+    void theFactsAreAboutTheNodeThatFailed()
+    {
+        for (const Replay& run : m_replays) {
+            if (run.named.isEmpty() || !observed::standstill.has(run.complaint))
+                continue;
+            for (const Claim& fact : run.facts)
+                QVERIFY2(run.recording.at(fact.events.front()).node == run.named,
+                         qPrintable(QString(fact.text)));
+            QVERIFY2(run.recording.at(run.answer.reasons.at(0).event).node == run.named,
+                     qPrintable(run.name));
+        }
+        const QString text = textOf("snapshot-dropped.named-node");
+        QVERIFY2(text.contains("restarted with a snapshot of 0") && !text.contains("waits at"),
+                 qPrintable(text));
+    }
+
     void anApplierShowsThatItWokeAndSkippedTheEntry()
     {
         // Line 380 skips the entry, and line 381 would have put it into the batch.
@@ -536,6 +566,10 @@ private Q_SLOTS:
         QVERIFY(cut.kind == Complaint::NoAgreement && cut.command == "snapshot");
         const Complaint odd = observed::parseComplaint("server 99999999999999999999999 is unwell, got ");
         QVERIFY(odd.kind == Complaint::Unknown && odd.node.isEmpty() && odd.index.isZero());
+        const Nodes nodes{NodeId("S1"), NodeId("S2"), NodeId("S12")};
+        QVERIFY(observed::onlyNodeIn("expected that S12's log grows", nodes) == NodeId("S12"));
+        QVERIFY(observed::onlyNodeIn("apply error: server 2 went backward", nodes) == NodeId("S2"));
+        QVERIFY(observed::onlyNodeIn("a majority (S1, S2) elects a leader in 12 s", nodes).isEmpty());
     }
 };
 

@@ -4,7 +4,7 @@ import json
 import shutil
 import unittest
 
-from case import HERE, Case, events_of
+from case import HERE, Case, events_of, violations
 from variants import ANNOUNCE, COMPACT, GO_BUGS, after, before, patched
 
 # These items wait for granted votes, rejected entries, a leaderCommit and a snapshot.
@@ -106,6 +106,11 @@ RESUMES_APPLYING = [
     ("rf.commitIndex, rf.lastApplied = rf.base, rf.base", "rf.commitIndex = rf.lastApplied"),
     after("rf.votedFor = state.VotedFor\n", "rf.lastApplied = state.Applied\n"),
     ("<- message\n\t\t}\n\t\trf.mu.Lock()", "<- message\n}\nrf.applyCh <- ApplyMsg{}\nrf.mu.Lock()\nrf.persist()")]
+# The second message is a note to the service, and no command.
+TYPED_APPLY_MESSAGE = [
+    ("CommandValid  bool", "Type int"),
+    ("ApplyMsg{CommandValid: true, Command: command, CommandIndex: rf.lastApplied})",
+     "ApplyMsg{Type: 1, Command: command, CommandIndex: rf.lastApplied},\nApplyMsg{CommandIndex: rf.lastApplied})")]
 
 
 class LabCase(Case):
@@ -218,9 +223,45 @@ class Exams(LabCase):
         self.assert_no_grade("diverged-heartbeat", ["unreadable"])
 
     def test_our_own_panic_is_no_verdict(self):
-        self.lab([("Start(command interface{})", "Start(command int)")])  # The exam's commands are strings.
+        self.lab([("Start(command interface{}) (int, int, bool) {", 'Start(command interface{}) (int, int, string) {\n'
+                   'return 0, 0, ""\n}\nfunc (rf *Raft) Submit(command interface{}) (int, int, bool) {')])
+        for path in self.cwd.glob("*.go"):
+            path.write_text(path.read_text().replace(".Start(", ".Submit("))
         report = self.assert_no_grade("steady-leader,first-write", [None, "own-error"])
         self.assertRegex(report["items"][1]["reason"], r"^Raftarium's own code failed at raftarium_\w+\.go:\d+: ")
+
+    def test_another_signature_is_said_once_and_is_no_bug_of_ours(self):
+        self.lab([("Start(command interface{})", "Start(command int)")])  # The exam's commands are strings.
+        report = self.assert_no_grade("steady-leader,first-write", [None, "own-error"])
+        self.assertIn("cannot call this lab's Start", report["items"][1]["reason"])
+        self.lab([("applyCh chan ApplyMsg) *Raft", "applyCh chan ApplyMsg, name string) *Raft")],
+                 config=[(", applyCh)\n\tcfg.mu", ', applyCh, "")\n\tcfg.mu')])
+        for command in ["exam", "--part", "A"], ["tap", "--play", "--for", "5s"]:
+            done = self.cli(3, *command)
+            self.assertEqual((done.stdout + done.stderr).count("cannot call this lab's Make"), 1, done)
+            self.assertNotIn("report it", done.stdout + done.stderr)
+
+    def test_another_apply_message_proves_nothing(self):
+        self.lab(TYPED_APPLY_MESSAGE, config=[("!m.CommandValid", "m.Type != 1")])
+        events, output = self.recorded("TestAgreement")
+        self.assertEqual(violations(events), [])
+        self.assertEqual(output.count("ApplyMsg is not the course's"), 1)
+        report = self.assert_no_grade("steady-leader,followers-apply", [None, "unreadable"])
+        self.assertIn("ApplyMsg is not the course's", report["items"][1]["reason"])
+
+    def test_an_older_recording_leaves_the_applies_to_its_tester(self):
+        self.lab([("rf.applyCh <- message", "rf.applyCh <- message\nrf.applyCh <- message")],
+                 config=[("if !m.CommandValid {", "if !m.CommandValid || m.CommandIndex < len(cfg.logs[i]) {")])
+        self.cli(1, "tap", "--virtual", "--trace", "run.raftlog", "--", "go", "test", "-run", "TestAgreement")
+        self.assertIn("counts as failed", self.cli(0, "why", "run.raftlog").stdout)
+        lines = (self.cwd / "run.raftlog").read_text().replace('"detail":"valid"', '"detail":""').splitlines(True)
+        (self.cwd / "old.raftlog").write_text("".join(lines[:-1]))  # The last line has the hash.
+        self.assertIn("TestAgreement passed.\n", self.cli(0, "why", "old.raftlog").stdout)
+
+    def test_a_field_that_the_lab_lacks_is_refused(self):
+        self.lab([before("type LogEntry", "// An Epoch is a term.\n")])
+        for command in ["exam"], ["tap"], ["tap", "--virtual"]:
+            self.assertIn("no field or method “Epoch”", self.cli(3, *command, "--field", "Epoch=term").stderr)
 
     def test_a_lab_that_does_not_compile_has_a_grade(self):
         self.lab([("\trf.role = leader\n", "rf.role = king\n")])

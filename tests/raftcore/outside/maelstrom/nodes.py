@@ -32,6 +32,16 @@ class Exec(Case):
         (self.root / "node.py").write_text(source)
         return sys.executable, "node.py"
 
+    def test_a_field_that_no_message_has_is_named(self):
+        fields = "--field", "Epoch=term", "--field", "prev_log_index=prevLogIndex"
+        process = subprocess.Popen([CLI, "exec", "--quiet", "--for", "90s", *fields, sys.executable, EXAMPLE],
+                                   env=self.env, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True)
+        with process:
+            first = process.stderr.readline()
+            process.send_signal(signal.SIGINT)
+            self.assertIn("a field or type “Epoch”", first)
+            self.assertNotIn("prev_log_index", process.stderr.read())
+
     def test_any_body_reaches_its_node(self):
         send = '{**body, "msg_id": self.sent}'
         receive = 'body = message["body"]\n'
@@ -93,7 +103,7 @@ class Exec(Case):
     node.reply(init, type="init_ok")
 """)
         steps = [{"kind": "response", "ok": True, "node": "n0"}]
-        writes = [word for k in range(60) for word in ("--write", f"set x 1,node=n0@{k}s")]
+        writes = [word for k in range(60) for word in ("--write", f"set x 1@{k}s,node=n0")]
         self.assertEqual(self.until(steps, "exec", "--first-node", "0", *writes, *node)[0], 0)
 
     def test_etcd_gets_no_configuration_file(self):
