@@ -27,10 +27,10 @@ std::vector<std::size_t> columnsOf(std::string_view text)
             const char c = text[at];
             const std::size_t closing = c == '[' ? text.find(']', at)
                 : c == '('                       ? text.find(')', at)
-                                                 : text.npos;
+                                                 : std::string_view::npos;
             const bool isScope = text.substr(at).starts_with("::");
-            hasEnded = closing != text.npos || c == '|' || c == ',' || (c == ':' && !isScope);
-            at = closing != text.npos ? closing : at + (isScope ? 1 : 0);
+            hasEnded = closing != std::string_view::npos || c == '|' || c == ',' || (c == ':' && !isScope);
+            at = closing != std::string_view::npos ? closing : at + (isScope ? 1 : 0);
         }
     }
     starts.push_back(text.size());
@@ -120,6 +120,7 @@ std::vector<bool> Layout::numberedColumns(bool countsFromEnd) const
         }
     }
     std::vector<bool> numbered;
+    numbered.reserve(counts.size());
     for (const std::size_t count : counts)
         numbered.push_back(count * 10 >= m_sample.size() * 9);
     while (!numbered.empty() && !numbered.back())
@@ -178,6 +179,9 @@ bool Layout::isBetter(const Reading& without, const Reading& with, const Cut& cu
     }
     const auto isClearlyMore = [](std::size_t one, std::size_t other) { return one * 4 > other * 5; };
     if (facts < formerFacts || isClearlyMore(formerActs, acts) || unmasked > kept)
+        return false;
+    // The cut has taken the label that tells "Node 7" from "Client 7", or the node itself.
+    if (naming < formerNaming && ((renamed == 0 && !cut.endsInNumber) || cut.from > 0))
         return false;
     // A word such as "client" rightly hides a few lines, so it takes a clear gain to leave it out.
     if (isClearlyMore(facts, formerFacts)

@@ -94,6 +94,7 @@ public:
             form.shape.replace(labelsFirst, QStringLiteral(R"(\1node # term # \2)"));
             form.sentence = parseSentence(form.shape.toStdString(), form.hints);
         }
+        skipLineNumbers();
         skipCounters();
         if (m_hosts.empty()) {
             skipTags();
@@ -236,6 +237,49 @@ private:
             if (counts[labels.at(static_cast<qsizetype>(i))] * 2 > m_lines.size())
                 m_forms[i].shape.replace(start, QStringLiteral("node"));
         }
+    }
+
+    // "RaftNode:212" is a place in the program, unless some line speaks to such a node.
+    void skipLineNumbers()
+    {
+        std::set<std::int64_t> peers;
+        std::map<std::size_t, const Occurrence*> examples; // by form
+        for (const Occurrence& each : m_lines) {
+            peers.insert(each.at(m_forms[each.form].sentence.peer));
+            examples.emplace(each.form, &each);
+        }
+        std::vector<std::pair<std::size_t, int>> places; // a form and a slot
+        for (const auto& [form, each] : examples) {
+            for (int slot = 0; slot < std::ssize(each->numbers); ++slot) {
+                if (!looksLikePlace(*each, slot))
+                    continue;
+                if (peers.contains(each->at(slot)))
+                    return;
+                places.emplace_back(form, slot);
+            }
+        }
+        for (const auto& [index, slot] : places) {
+            Form& form = m_forms[index];
+            form.shape = withCounterAt(form.shape, slot);
+            form.written = withCounterAt(QString::fromStdString(form.written), slot).toStdString();
+            form.sentence = parseSentence(form.shape.toStdString(), form.hints);
+        }
+    }
+
+    bool looksLikePlace(const Occurrence& each, int slot) const
+    {
+        const std::int64_t number = each.at(slot);
+        if (number <= largestBareNode || number >= Shape::lowestPort)
+            return false;
+        const QString label = m_forms[each.form].shape.section(u'#', slot, slot).section(u' ', -2, -2);
+        return isNodeLabel(label.toStdString())
+            && searchedPart(each.line->words)
+                   .contains(expression("[A-Za-z]:" + std::to_string(number) + "\\b"));
+    }
+
+    static QString withCounterAt(QString shape, int slot)
+    {
+        return shape.insert(shape.section(u'#', 0, slot).size(), u"counter ");
     }
 
     // A large unlabeled number is a clock or a thread, and the node comes after it.

@@ -53,11 +53,15 @@ constexpr std::array layouts{"[pool-7-thread-H] INFO RaftNode:L - M",
                              "M [peer-H]",
                              "{\"thread\":\"raft-H\",\"logger\":\"RaftNode\",\"line\":L,\"message\":\"M\"}"};
 
-constexpr std::array clientLines{
-    "node N received a request from C1K", "SN sends a reply to CK",
-    "C1K sends a request to SN",          "CK received a response from SN",
-    "client K sends a request to node N", "user 1K sends a request to SN",
-    "[N] received a request from 1K",     "node N sends a response to 10.0.0.9:5123K"};
+constexpr std::array clientLines{"node N received a request from C1K",
+                                 "SN sends a reply to CK",
+                                 "C1K sends a request to SN",
+                                 "CK received a response from SN",
+                                 "client K sends a request to node N",
+                                 "Client 1K found leader N in term X",
+                                 "user 1K sends a request to SN",
+                                 "[N] received a request from 1K",
+                                 "node N sends a response to 10.0.0.9:5123K"};
 
 QString filled(QString text, const std::map<char, QString>& values)
 {
@@ -208,8 +212,8 @@ private Q_SLOTS:
 
     void columnsMayFollowTheNode()
     {
-        for (const char* columns :
-             {"SN [pool-1-thread-K] ", "[node N] RaftNode:21K - ", "Server N [tid K] Raft.java:21K "})
+        for (const char* columns : {"SN [pool-1-thread-K] ", "[node N] RaftNode:21K - ",
+                                    "Server N [tid K] Raft.java:21K ", "[raft-node-N] INFO RaftNode:21K - "})
             checkColumns(columns);
     }
 
@@ -225,6 +229,23 @@ private Q_SLOTS:
                 files << lines.filter(mark).join('\n').remove(mark) + '\n';
             check(files.join('\f'));
         }
+    }
+
+    void aLineNumberDoesNotStandInForNamesWithoutNumbers()
+    {
+        const Wording wording{nullptr,
+                              "node-a became candidate in term X",
+                              "node-b voted for node-a in term X",
+                              "node-a became leader in term X",
+                              nullptr,
+                              nullptr};
+        for (const char* layout : {"INFO raft:L M", "INFO RaftNode:L - M"}) {
+            for (const Threads threads : {Threads::One, Threads::Pooled})
+                QVERIFY(
+                    nodesAndLeadersOf(logOf(wording, layout, threads, nullptr)).contains("add a pattern"));
+        }
+        QCOMPARE(nodesAndLeadersOf("node:102 votes for 101 in term 1\nnode:101 becomes leader in term 1"),
+                 "S101 S102 / S101 (1)");
     }
 
     void noClientIsANode()
