@@ -276,6 +276,10 @@ void Peers::adviseWithoutLeader(Time now)
     const UdpAddress &known = addresses().at(self), &own = m_node.options.members.at(self);
     if (!known.isSame(own.host, own.port))
         m_node.log.ownAddressDiffers(now, known, own);
+    // A joiner that lists nobody else is a former founder, and nobody is about to add it.
+    if (m_node.options.joins && m_node.options.members.size() == 1 && m_links.empty()
+        && raft.log().lastIndex().isZero())
+        m_node.log.noDataHeard(now);
     const Configuration& members = raft.configuration();
     const auto isStranger = [&](const NodeId& id) {
         using enum Roster::Kinship;

@@ -230,6 +230,7 @@ MUTANTS = [
     ("an epoch without a commit is never given up", N + "peershistories.cpp", "            found = member;", "            (void)0;"),
     ("two forced recoveries keep the members apart", N + "peershistories.cpp", "if (isBetterRival || ", "if ((isBetterRival && false) || "),
     ("a node without data is told that it may have the only copy", N + "peersreceiving.cpp", "if (isStray && ", "if (false && isStray && "),
+    ("a sole voter's old copy goes on leading", N + "peersreceiving.cpp", "if (!isSoleVoter() || ", "if (true || "),
     ("a declared file does not recover", N + "embeddednode.cpp", " || m_options.restoredFile", ""),
     ("an ignored lostFile is not reported", N + "embeddednode.cpp", "m_log.lostFileIgnored();", "(void)0;"),
     ("the advice to force a recovery leaves out the members that are down", N + "operatorlog.cpp", "if (!absent.empty())", "if (false)"),

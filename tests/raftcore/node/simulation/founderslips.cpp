@@ -100,11 +100,13 @@ bool Operator::emptyRestoredFounder()
     for (Host* host : m_members)
         m_world.kill(*host);
     deleteFile(founder);
+    m_world.run(2s); // for late packets
     founder.options.lostFile = false;
     m_world.start(founder);
     const auto written = m_clients.write(founder);
     await([&] { return !written->empty(); }, "a write gets no answer");
     require(*written != "ok", "the founder has founded an empty cluster");
+    awaitLine({&founder}, "hears no member that has data");
     for (Host* host : m_members)
         m_world.start(*host);
     requireKeepsake(keepsake);
