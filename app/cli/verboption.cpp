@@ -185,6 +185,7 @@ private:
         require(!text.isEmpty(), ifEmpty);
         for (const Parameter& setting : m_syntax.settings) {
             const QString key = keyOf(setting) + u'=';
+            require(text != u"session" || key != u"session=", ifEmpty); // The name before it is missing.
             require(!QString(text).remove(u' ').contains(u',' + key),
                     Tr::tr("“%1” has %2 before the time; write settings after it, as in %3,%2…")
                         .arg(text, key, m_syntax.example));

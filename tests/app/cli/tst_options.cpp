@@ -303,6 +303,7 @@ private Q_SLOTS:
         row("--write", "set x 1,node=S3@1s", "write settings after it");
         row("--read", "get x, mode=lease@1s", "write settings after it");
         row("--retry", "bob,node=S2:3@1s", "write settings after it");
+        row("--client", "session", "does not name a client");
         row("--client", ",session", "does not name a client");
         row("--read", "get x@1s,mode=quick", "not a read mode");
         row("--read", "@1s", "does not say what to read");
