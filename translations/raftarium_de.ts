@@ -10383,8 +10383,8 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>Nicht versucht, weil die Knoten keinen Leader wählen.</translation>
     </message>
     <message>
-        <source>Raftarium cannot tell what this lab applies, because its ApplyMsg is not the course&apos;s. Restore CommandValid, Command and CommandIndex.</source>
-        <translation>Raftarium kann nicht erkennen, was dieses Lab anwendet, weil sein ApplyMsg nicht das des Kurses ist. Stellen Sie CommandValid, Command und CommandIndex wieder her.</translation>
+        <source>Raftarium cannot tell what this lab applies, because its ApplyMsg is not the course&apos;s. Restore its fields CommandValid bool, Command and CommandIndex int.</source>
+        <translation>Raftarium kann nicht erkennen, was dieses Lab anwendet, weil sein ApplyMsg nicht das des Kurses ist. Stellen Sie seine Felder CommandValid bool, Command und CommandIndex int wieder her.</translation>
     </message>
 </context>
 <context>

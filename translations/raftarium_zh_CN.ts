@@ -10359,8 +10359,8 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>未尝试，因为节点选不出领导者。</translation>
     </message>
     <message>
-        <source>Raftarium cannot tell what this lab applies, because its ApplyMsg is not the course&apos;s. Restore CommandValid, Command and CommandIndex.</source>
-        <translation>Raftarium 无法判断此实验应用了什么，因为它的 ApplyMsg 与课程的不同。请恢复 CommandValid、Command 和 CommandIndex。</translation>
+        <source>Raftarium cannot tell what this lab applies, because its ApplyMsg is not the course&apos;s. Restore its fields CommandValid bool, Command and CommandIndex int.</source>
+        <translation>Raftarium 无法判断此实验应用了什么，因为它的 ApplyMsg 与课程的不同。请恢复它的字段 CommandValid bool、Command 和 CommandIndex int。</translation>
     </message>
 </context>
 <context>

@@ -329,7 +329,7 @@ void Examiner::end(Ending ending, Controls& controls)
     if (m_hasOtherApplyType && restsOnApplies)
         return endInDoubt(
             ExamText::tr("Raftarium cannot tell what this lab applies, because its ApplyMsg is not the "
-                         "course's. Restore CommandValid, Command and CommandIndex."),
+                         "course's. Restore its fields CommandValid bool, Command and CommandIndex int."),
             controls);
     m_ending = ending;
     if (isDeadline && !m_error.empty())

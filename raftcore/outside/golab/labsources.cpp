@@ -132,16 +132,13 @@ Result<Ok> checkFieldNames(const QString& directory, const std::map<QString, QSt
     for (QDirIterator below(directory, QDir::Dirs | QDir::NoDotAndDotDot, QDirIterator::Subdirectories);
          below.hasNext();)
         packages << below.next();
-    QSet<QString> names;
+    QSet<QString> letters;
     for (const QString& package : packages) {
         for (const auto& [path, source] : sourcesIn(package)) {
             for (const QRegularExpressionMatch& found : token.globalMatch(source))
-                names << found.captured(1);
+                letters << lettersOf(found.captured(1));
         }
     }
-    QSet<QString> letters;
-    for (const QString& name : names)
-        letters << lettersOf(name);
     for (const auto& [theirs, standard] : fields) {
         const QStringList parts = theirs.split(u'.');
         if (std::ranges::all_of(parts,

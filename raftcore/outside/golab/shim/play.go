@@ -114,7 +114,7 @@ func (p *tapPlayer) start(node int) {
 	service.earlier = p.applied[node]
 	tapMutex.Unlock()
 	service.interval = tapSetting("SNAPSHOTS")
-	if service.interval > 0 && !tapHasSnapshots(p.makeRaft.Type().Out(0), applied.Type().Elem()) {
+	if service.interval > 0 && !tapHasSnapshots(p.makeRaft.Type().Out(0), tapMessageType(applied.Type())) {
 		service.interval = 0
 		defer p.tell(tapLine{Type: "saw", From: node, What: "no-snapshots"})
 	}
@@ -180,13 +180,16 @@ func (p *tapPlayer) offer(order tapLine) {
 func (p *tapPlayer) apply(service *tapService) {
 	for message, ok := service.channel.Recv(); ok; message, ok = service.channel.Recv() {
 		TapApply(service.channel.Interface(), message.Interface())
+		message = reflect.Indirect(message)
 		line := tapApplied(message)
 		tapMutex.Lock()
 		if line.Index > p.applied[service.number] {
 			p.applied[service.number] = line.Index
 		}
 		tapMutex.Unlock()
-		go p.confirm(line.Index, line.Text) // the Raft may hold the lock that offer is waiting for
+		if line.Detail != "invalid" {
+			go p.confirm(line.Index, line.Text) // the Raft may hold the lock that offer is waiting for
+		}
 		if tapSetting("EXAM") != 0 || tapSetting("SNAPSHOTS") != 0 {
 			service.take(line, message)
 		}

@@ -26,7 +26,7 @@ type tapInstaller interface {
 
 // Until 2020, each student chose how a Raft and its service exchange snapshots, so we cannot know what a message means.
 func tapHasSnapshots(raft, message reflect.Type) bool {
-	if _, has := raft.MethodByName("Snapshot"); !has || message.Kind() != reflect.Struct {
+	if _, has := raft.MethodByName("Snapshot"); !has {
 		return false
 	}
 	_, has := message.FieldByName("SnapshotValid")

@@ -24,11 +24,21 @@ func tapIsCourseMake(t reflect.Type) bool {
 		required--
 	}
 	return required == 4 && t.NumOut() > 0 && reflect.TypeOf([]*ClientEnd{}).AssignableTo(t.In(0)) &&
-		t.In(1) == reflect.TypeOf(0) && t.In(2).Kind() == reflect.Ptr && t.In(3).Kind() == reflect.Chan
+		t.In(1) == reflect.TypeOf(0) && t.In(2).Kind() == reflect.Ptr && t.In(3).Kind() == reflect.Chan &&
+		tapMessageType(t.In(3)).Kind() == reflect.Struct
+}
+
+// tapMessageType returns the type of the messages on an applyCh, which may carry pointers to them.
+func tapMessageType(channel reflect.Type) reflect.Type {
+	if channel.Elem().Kind() == reflect.Ptr {
+		return channel.Elem().Elem()
+	}
+	return channel.Elem()
 }
 
 type tapHandler struct {
 	service reflect.Type
+	prefix  string // as in "Raft."
 	name    string // as in "Raft.RequestVote"
 	args    reflect.Type
 }
@@ -51,23 +61,26 @@ func tapNoteService(receiver interface{}) {
 	prefix := service.String()[strings.LastIndex(service.String(), ".")+1:] + "."
 	for k := 0; k < service.NumMethod(); k++ {
 		if method := service.Method(k); method.Type.NumIn() == 3 && method.Type.NumOut() == 0 {
-			handlers = append(handlers, tapHandler{service, prefix + method.Name, method.Type.In(1)})
+			handlers = append(handlers, tapHandler{service, prefix, prefix + method.Name, method.Type.In(1)})
 		}
 	}
 	tapHandlers.Store(handlers)
 }
 
-// tapMistakeIn returns what is wrong with the arguments of a Call, or nothing. labrpc would crash on either mistake
-// too, but the first only in the receiver's goroutine, whose stack has no line of the student's.
+// tapMistakeIn returns what is wrong with the arguments of a Call, or nothing. labrpc would crash on these mistakes
+// too, but mostly in the receiver's goroutine, whose stack has no line of the student's.
 func tapMistakeIn(name string, args, reply interface{}) string {
 	mistake := ""
 	handlers, _ := tapHandlers.Load().([]tapHandler)
 	for _, handler := range handlers {
-		if handler.name != name || args == nil {
+		if handler.name != name {
+			if mistake == "" && strings.HasPrefix(name, handler.prefix) {
+				mistake = fmt.Sprintf("Call names %s, but there is no such handler", name)
+			}
 			continue
 		}
 		given := reflect.TypeOf(args)
-		if given.AssignableTo(handler.args) { // Two services may have one name.
+		if args == nil || given.AssignableTo(handler.args) { // Two services may have one name.
 			mistake = ""
 			break
 		}

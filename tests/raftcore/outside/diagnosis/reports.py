@@ -61,6 +61,11 @@ class Reports(Case):
             output = self.cli(1, "tap", "--virtual", "--seed", "1", "--", "go", "test", "-run", "TestElection").stdout
             self.assertRegex(output, rf"panicked at raft\.go:{line}, .*{re.escape(words)}.*Put &")
 
+    def test_a_call_of_an_unknown_handler_is_named_with_its_line(self):
+        self.plant("typo", ('"Raft.RequestVote"', '"Raft.RequestVotes"'))
+        output = self.cli(1, "tap", "--virtual", "--seed", "1", "--", "go", "test", "-run", "TestElection").stdout
+        self.assertRegex(output, r"panicked at raft\.go:\d+, .*Raft\.RequestVotes, but there is no such handler")
+
     def test_stacks_are_reduced_to_the_students_lines(self):
         self.plant("lock-taken-twice")
         output = self.cli(1, "tap", "--", "go", "test", "-timeout", "6s", "-run", "TestAgreement").stdout

@@ -241,6 +241,16 @@ class Exams(LabCase):
             self.assertEqual((done.stdout + done.stderr).count("cannot call this lab's Make"), 1, done)
             self.assertNotIn("report it", done.stdout + done.stderr)
 
+    def test_pointers_on_applych(self):
+        self.lab([("rf.applyCh <- message", "sent := message\nrf.applyCh <- &sent")], [("chan Apply", "chan *Apply")],
+                 config=[("make(chan Apply", "make(chan *Apply"), ("applyCh chan Apply", "applyCh chan *Apply"),
+                         ("m ApplyMsg)", "m *ApplyMsg)")])
+        self.assert_passes()
+
+    def test_a_message_that_is_not_valid_confirms_no_write(self):
+        self.lab([("CommandValid: true, ", "")])
+        self.assertEqual(self.exam(1, "first-write")[0]["failed"], 1)
+
     def test_another_apply_message_proves_nothing(self):
         self.lab(TYPED_APPLY_MESSAGE, config=[("!m.CommandValid", "m.Type != 1")])
         events, output = self.recorded("TestAgreement")
