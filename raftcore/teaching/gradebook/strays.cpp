@@ -126,7 +126,9 @@ void findStrays(Gradebook& book)
             continue;
         if (isStray(file, downloads)) {
             strays.push_back(&file);
-            continue;
+            // What only the other files suggest is worth a warning, but must not withhold a grade.
+            if (!downloads.at(downloadOf(file)).named.empty())
+                continue;
         }
         for (const std::size_t owner : file.owners)
             book.handedIn.emplace(owner, file.exercise);

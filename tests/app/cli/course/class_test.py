@@ -437,9 +437,9 @@ class Strays(Case):
     def test_downloads_without_names_are_told_apart_by_their_files(self) -> None:
         first = self.download("submissions.zip", "Ada1+ Bo1+ Dee1-")
         second = self.download("submissions (1).zip", "Ada2+ Bo2+ Cy2+ Cy1+ Dee1+ Dee2-")
-        self.assertEqual(self.upload("course", first, second), "Ada1+ Ada2+ Bo1+ Bo2+ Cy2+ Dee1+ Dee2-")
-        self.assertRegex(self.said, "Cy.*not in the upload.*most files of its download are for another")
-        self.assertRegex(self.said, "Dee.*whether it came too late")
+        self.assertEqual(self.upload("course", first, second), "Ada1+ Ada2+ Bo1+ Bo2+ Cy1+ Cy2+ Dee1+ Dee2-")
+        for name in ("Cy", "Dee"):
+            self.assertRegex(self.said, name + ".*most files of its download are for another.*came too late")
         section = self.download("submissions (2).zip", "Cy1-")
         self.assertEqual(self.upload("course", first, section), "Ada1+ Bo1+ Cy1- Dee1-")
         self.assertNotIn("another exercise", self.said)
