@@ -379,8 +379,9 @@ private:
         static const auto ofRaft = rule(" (?:hb|ae|rv) |heart ?beat|app(?:end)? ?ent|entries|vot|snapshot");
         const std::string writer = labelOf(m_result.node), peer = labelOf(m_result.peer);
         m_result.isOfRaft = m_text.contains(ofRaft);
-        m_result.isPeerAlike = isNodeLabel(peer) && peer != "hostport"
-            && (peer == writer || peer == "leader" || peer == "follower" || peer == "candidate");
+        static const auto plainLabel = rule("^(?:s|node|server|peer|ROLE)$");
+        m_result.isPeerAlike = QString::fromStdString(peer).contains(plainLabel)
+            || (peer == writer && isNodeLabel(peer) && peer != "hostport");
         // Outside Raft's own messages, "C2" is a client and no candidate.
         if (!m_result.isOfRaft && (writer == "c" || peer == "c")) {
             m_result.meaning = Meaning::None;

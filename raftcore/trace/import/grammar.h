@@ -18,7 +18,7 @@ struct Sentence {
     std::string label;        // the word before `node`; empty if there is none, or only a tag
     int peer = none;
     bool isPeerInRange = false; // In "entries 3 to 7", it is probably an index.
-    bool isPeerAlike = false;   // It has the same label as `node`, or a role as its label.
+    bool isPeerAlike = false;   // It is labeled like `node`, or plainly as a node or a role.
     bool isOfRaft = false; // The line names one of Raft's own messages, and not just a request or a reply.
     int ownAddress = none; // the writer's
     int group = none;

@@ -119,9 +119,9 @@ private Q_SLOTS:
         const auto few = only<command::ConfigureClient>({"--client", "bob,session=2"});
         QVERIFY(few.session && few.sessionLimit == 2);
         QVERIFY(!only<command::ConfigureClient>({"--client", "bob@3s,session=off"}).session);
+        QCOMPARE(m_at.count(), 3'000'000);
         const auto later = only<command::ConfigureClient>({"--client", "a,node=S3@0.3s"});
         QVERIFY(later.client == "a" && later.node == raft::NodeId("S3"));
-        QCOMPARE(m_at.count(), 3'000'000);
     }
 
     void whatIsAskedNamesModeClientAndNode()
