@@ -21,7 +21,7 @@ def scene_debug(studio):
     record_failure(studio)
     studio.start("run.raftlog.gz", folder="lab/timed")
     studio.take("debug-window")
-    studio.click(1050, 683)  # Proven
+    studio.click(1050, 620)  # Proven
     studio.take("debug-proof", (0, 104, 424, 210))
     studio.click(1050, 551)  # the wrong step
     studio.take("debug-source", (0, 194, 424, 395))
