@@ -276,7 +276,7 @@ void Peers::adviseWithoutLeader(Time now)
     const UdpAddress &known = addresses().at(self), &own = m_node.options.members.at(self);
     if (!known.isSame(own.host, own.port))
         m_node.log.ownAddressDiffers(now, known, own);
-    // A joiner that lists nobody else is a former founder, and nobody is about to add it.
+    // A joiner that lists only itself is a former founder, so no leader is about to add it.
     if (m_node.options.joins && m_node.options.members.size() == 1 && m_links.empty()
         && raft.log().lastIndex().isZero())
         m_node.log.noDataHeard(now);
@@ -341,7 +341,7 @@ bool Peers::hearsMajority(Time now) const
     return !members.voters.empty() && quorumState(members, isThere) == QuorumState::Won;
 }
 
-// A member of 0.2.0 greets nobody.
+// A member of 0.2.0 sends no greetings.
 bool Peers::canBeElected(Time now) const
 {
     const std::vector<NodeId> unfit = unfitMembers(now);

@@ -326,7 +326,7 @@ void Peers::takeDisks(Time now, Link& link, const wire::Envelope& envelope, cons
         greetAgain(now, link, envelope.src, false);
 }
 
-// The only voter of a file elects itself, so it needs nobody's greeting before it leads. If that file is a copy from
+// The only voter of a file elects itself, so it needs no greeting before it leads. If that file is a copy from
 // before the cluster grew, the node does not even know the members that could tell it so. It therefore takes this one
 // fact from any node of its cluster, whatever that node's address and log.
 void Peers::checkSoleVoter(Time now, const wire::Envelope& envelope, const wire::Disks& disks)

@@ -68,9 +68,8 @@ std::vector<Suspicion> reportsOf(const Inquiry& inquiry)
         reports.push_back(
             {code, {{}, {}, bearing, parsePlace(place), 0, std::move(words), {seen.at.n}, true}});
     };
-    if (const Sighting* crash = inquiry.latest(witness::panic)) {
+    if (const Sighting* crash = inquiry.latest(witness::panic))
         add("panic", *crash, Complaint::Crash, crash->text, wordsFor(*crash));
-    }
     if (const Sighting* race = inquiry.latest(witness::race))
         add("data-race", *race, Complaint::Race, race->text.empty() ? race->detail : race->text,
             Tr::tr("Go found a data race between %1 and %2.")

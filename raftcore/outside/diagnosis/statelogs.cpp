@@ -177,7 +177,6 @@ StateBreaches checkCommitsMatch(const Inquiry& /*inquiry*/, const StateHistory& 
                          });
 }
 
-// What a follower has acknowledged, the leader may believe. If that was a lie, the follower's handler is to blame.
 namespace {
 
 // The leader may have computed matchIndex rightly, but from the reply to a request that it sent in an earlier term.
@@ -201,6 +200,7 @@ void addOldReply(const Inquiry& inquiry, const ProbedState& leader, const NodeId
 
 } // namespace
 
+// What a follower has acknowledged, the leader may believe. If that was a lie, the follower's handler is to blame.
 StateBreaches checkMatchIsTrue(const Inquiry& inquiry, const StateHistory& history)
 {
     StateBreaches found;

@@ -70,13 +70,13 @@ Exercises exercisesNamedBy(const QString& download, const std::map<QString, Exer
 
 QString downloadOf(const GradedFile& file)
 {
-    return file.senders.empty() ? QString() : file.senders.front().download;
+    return file.senders.front().download;
 }
 
 struct Download {
     Exercises named; // by its name
-    Exercises
-        usual; // More than half of its senders handed these in. Canvas gives all downloads the same name.
+    // More than half of its senders handed these in. Canvas gives all downloads the same name.
+    Exercises usual;
 
     const Exercises& exercises() const { return named.empty() ? usual : named; }
 };

@@ -290,9 +290,10 @@ private:
             balance[each.form] += each.at(m_forms[each.form].sentence.node) > largestBareNode ? 1 : -1;
         for (std::size_t i = 0; i < m_forms.size(); ++i) {
             Form& form = m_forms[i];
-            if (balance[i] > 0 && form.sentence.node == 0 && !form.sentence.isNodeNamed)
-                form.sentence = parseSentence(
-                    form.shape.insert(form.shape.indexOf(u'#'), u"counter ").toStdString(), form.hints);
+            if (balance[i] > 0 && form.sentence.node == 0 && !form.sentence.isNodeNamed) {
+                form.shape = withCounterAt(form.shape, 0);
+                form.sentence = parseSentence(form.shape.toStdString(), form.hints);
+            }
         }
     }
 
