@@ -360,16 +360,16 @@ void Headline::refresh()
     fit();
 }
 
-// For those who do not see the picture: who leads, that nobody does, that a property is broken. Of the present only: whoever
-// looks back chooses what to hear.
+// For those who do not see the picture: who leads, that nobody does, that a property is broken. Every move forward tells these,
+// because lessons and recordings play in the past. A move back is silent, since nothing happens on it.
 void Headline::alert()
 {
-    if (!m_session.isFollowing())
-        return;
     const ClusterState& state = m_session.state();
     const NodeState* leader = leaderInForce(state);
-    const Heard now{leader ? std::optional(leader->id) : std::nullopt, leader ? leader->currentTerm : raft::Term(), state.violationCount};
+    const Heard now{leader ? std::optional(leader->id) : std::nullopt, leader ? leader->currentTerm : raft::Term(), state.violationCount, state.n};
     const Heard before = std::exchange(m_heard, now);
+    if (now.event < before.event)
+        return;
     if (now.violations > before.violations && !state.violations.empty()) {
         const Violated& broken = state.violations.back();
         accessible::alert(this, broken.assumption ? tr("Property violated after one of Raft's assumptions was broken: %1").arg(requirementText(broken))

@@ -46,10 +46,11 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    struct Heard { // what a screen reader was told last
+    struct Heard { // A screen reader is told what has changed since this state.
         std::optional<raft::NodeId> leader;
         raft::Term term;
         std::uint64_t violations = 0;
+        std::uint64_t event = 0;
     };
 
     void refresh();

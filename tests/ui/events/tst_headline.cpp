@@ -85,6 +85,23 @@ private Q_SLOTS:
         session.seek(Time(450'000));
         QTRY_VERIFY(refreshed.count() > 0);
         QCOMPARE(headline.accessibleName(), last);
+
+        // Lessons and recordings go forward without following a cluster.
+        for (const bool isRecording : {false, true}) {
+            if (isRecording)
+                session.open(nullptr, cluster.trace());
+            const auto heardAt = [&](std::uint64_t event) {
+                headline.setAccessibleName({});
+                session.seekEvent(event);
+                Q_EMIT session.refreshed();
+                return headline.accessibleName();
+            };
+            const std::uint64_t violation = cluster.trace()->size();
+            QCOMPARE(heardAt(1), QString());
+            QVERIFY(heardAt(violation - 1).contains(QStringLiteral("is the leader of term")));
+            QCOMPARE(heardAt(violation), last);
+            QCOMPARE(heardAt(violation), QString());
+        }
     }
 
     // Long after the last thing that mattered, and at once when somebody looks back.
