@@ -3734,16 +3734,16 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>%1 ist Leader. Hängen Sie einen Eintrag an und sehen Sie, wie er jedes Log erreicht.</translation>
     </message>
     <message>
-        <source>Your entry is committed. Now kill the leader, %1.</source>
-        <translation>Ihr Eintrag ist committet. Lassen Sie nun den Leader %1 abstürzen.</translation>
+        <source>Your entry is committed, so Raft must never lose it. Now kill the leader, %1.</source>
+        <translation>Ihr Eintrag ist committet, Raft darf ihn also nie mehr verlieren. Lassen Sie nun den Leader %1 abstürzen.</translation>
     </message>
     <message>
         <source>%1 is the new leader. Heal the cluster to restart %2, which then catches up.</source>
         <translation>%1 ist der neue Leader. Beheben Sie alle Störungen: %2 startet neu und holt auf.</translation>
     </message>
     <message>
-        <source>An election has started. A candidate needs votes from a majority to become the leader.</source>
-        <translation>Eine Wahl läuft. Um Leader zu werden, braucht ein Kandidat die Mehrheit der Stimmen.</translation>
+        <source>An election starts a new term, a numbered period with at most one leader. A candidate needs votes from a majority.</source>
+        <translation>Mit der Wahl beginnt ein neuer Term: ein nummerierter Zeitraum mit höchstens einem Leader. Ein Kandidat braucht die Mehrheit der Stimmen.</translation>
     </message>
     <message>
         <source>There is no leader. Watch the rings: the first node whose timer runs out starts an election.</source>

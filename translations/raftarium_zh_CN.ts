@@ -3726,16 +3726,16 @@ The file may have been moved or changed since the import.</source>
         <translation>%1 是领导者。追加一个条目，看它如何进入每份日志。</translation>
     </message>
     <message>
-        <source>Your entry is committed. Now kill the leader, %1.</source>
-        <translation>你的条目已提交。现在终止领导者 %1。</translation>
+        <source>Your entry is committed, so Raft must never lose it. Now kill the leader, %1.</source>
+        <translation>你的条目已提交，Raft 绝不能再丢失它。现在终止领导者 %1。</translation>
     </message>
     <message>
         <source>%1 is the new leader. Heal the cluster to restart %2, which then catches up.</source>
         <translation>%1 是新的领导者。恢复集群以重启 %2，它随后会追赶日志。</translation>
     </message>
     <message>
-        <source>An election has started. A candidate needs votes from a majority to become the leader.</source>
-        <translation>选举已开始。候选者需要获得多数选票才能成为领导者。</translation>
+        <source>An election starts a new term, a numbered period with at most one leader. A candidate needs votes from a majority.</source>
+        <translation>选举开启一个新任期，即一段带编号、至多有一个领导者的时期。候选者需要获得多数选票。</translation>
     </message>
     <message>
         <source>There is no leader. Watch the rings: the first node whose timer runs out starts an election.</source>

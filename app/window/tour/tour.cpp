@@ -158,7 +158,8 @@ Tour::Advice Tour::adviceFor(const ClusterState& state) const
     if (m_step == Step::Kill && state.faults.empty() && findNode(state, isUninformed))
         return {tr("The leader has committed your entry. Its next message tells the followers.")};
     if (m_step == Step::Kill) {
-        return {tr("Your entry is committed. Now kill the leader, %1.").arg(of(leader->id)),
+        return {tr("Your entry is committed, so Raft must never lose it. Now kill the leader, %1.")
+                    .arg(of(leader->id)),
                 QStringLiteral("cluster.killLeader")};
     }
     if (const NodeState* down = downMember(state); down && m_step == Step::Restart) {
@@ -172,7 +173,8 @@ Tour::Advice Tour::adviceFor(const ClusterState& state) const
 Tour::Advice Tour::electionAdvice(const ClusterState& state)
 {
     if (findNode(state, [](const NodeState& node) { return node.up && node.role == raft::Role::Candidate; }))
-        return {tr("An election has started. A candidate needs votes from a majority to become the leader.")};
+        return {tr("An election starts a new term, a numbered period with at most one leader. "
+                   "A candidate needs votes from a majority.")};
     return {
         tr("There is no leader. Watch the rings: the first node whose timer runs out starts an election.")};
 }
