@@ -26,6 +26,9 @@ outside_test(probes golab.probes)
 outside_test(dialects golab.dialects)
 outside_test(reports diagnosis.reports)
 outside_test(exam exam.exam)
+if(RAFTARIUM_SANITIZE) # The instrumented program needs a whole core to keep up with 100 writes a second in real time.
+  set_tests_properties(outside_exam PROPERTIES RUN_SERIAL TRUE)
+endif()
 outside_test(exam_long exam.exam)
 set_tests_properties(outside_exam_long PROPERTIES TIMEOUT 3600 LABELS "long;labs" ENVIRONMENT RAFTARIUM_ALL_VARIANTS=1)
 
