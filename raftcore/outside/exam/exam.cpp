@@ -41,7 +41,7 @@ Exam::Exam(outside::Options program, std::vector<Item> items, std::size_t jobs, 
     , m_program(std::move(program))
     , m_items(std::move(items))
     , m_results(m_items.size())
-    , m_jobs(jobs)
+    , m_jobs(std::min(jobs, m_items.size())) // An idle job must not use up the time for further attempts.
 {
     m_program.play = m_program.kind == outside::Kind::Tap;
     m_program.isExam = true;

@@ -516,6 +516,12 @@ class MaelstromNodes(ExamCase):
         self.assertGreaterEqual(item["lateAttempts"], 1)
         self.assertEqual((item["result"], item["attempts"] - item["lateAttempts"]), ("failed", 2))
 
+    def test_idle_jobs_take_no_attempts_away(self):
+        """With 64 busy jobs, no attempt would begin after 10 s."""
+        never = self.item("never", [{"until": {"leaders": 3}, "within": "3400ms"}])
+        item, = self.results("--jobs", "64", *never, *self.node([]))["items"]
+        self.assertEqual((item["cause"], item["attempts"] - item["lateAttempts"]), ("bad-luck", 4))
+
     def test_a_nodes_own_words_are_shown(self):
         client = "self.on_client(message)"
         output = self.cli(1, "exam", "--only", "first-write", *self.node([(client, 'message["payload"]')])).stdout
