@@ -360,8 +360,8 @@ void Headline::refresh()
     fit();
 }
 
-// For those who do not see the picture: who leads, that nobody does, that a property is broken. Every move forward tells these,
-// because lessons and recordings play in the past. A move back is silent, since nothing happens on it.
+// Announces leader changes and violations to screen readers. Every move forward counts, because lessons and recordings
+// play in the past. A move back is silent, since it only undoes events.
 void Headline::alert()
 {
     const ClusterState& state = m_session.state();

@@ -46,7 +46,7 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    struct Heard { // A screen reader is told what has changed since this state.
+    struct Heard { // alert() announces what has changed since this state.
         std::optional<raft::NodeId> leader;
         raft::Term term;
         std::uint64_t violations = 0;
