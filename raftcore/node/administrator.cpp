@@ -51,6 +51,19 @@ void Administrator::applied(Index index, const Entry& entry)
         enqueue(index, entry, *order);
 }
 
+void Administrator::observe(const Observation& observation)
+{
+    noteRejection(observation);
+    const auto* snapshot = std::get_if<SnapshotNoted>(&observation);
+    if (snapshot == nullptr || snapshot->what != SnapshotNoted::What::Installed)
+        return;
+    for (Asked& asked : m_asked) {
+        const bool isCancelable = !std::holds_alternative<Barrier>(asked.order)
+            && !std::holds_alternative<CancelChanges>(asked.order);
+        asked.mayHaveMissedRefusal = isCancelable && asked.attempts > 0;
+    }
+}
+
 void Administrator::answer(std::uint64_t serial, const Answer& answer)
 {
     const auto asked = std::ranges::find(m_asked, serial, &Asked::entrySerial);
@@ -81,9 +94,10 @@ void Administrator::proceed(Time now)
             *asked = {asked->serial, asked->order, asked->deadline,
                       asked->attempts - 1}; // that attempt had no effect
         }
-        // The former leader's refusal is applied before the first entry of the new term.
-        const bool knowsOutcome =
-            asked->attempts == 0 || raft.log().termAt(m_replica.appliedIndex()) == raft.currentTerm();
+        // The former leader's refusal is applied before the first entry of the new term. If a snapshot hides it,
+        // asking again could bring back a change that was canceled.
+        const bool knowsOutcome = !asked->mayHaveMissedRefusal
+            && (asked->attempts == 0 || raft.log().termAt(m_replica.appliedIndex()) == raft.currentTerm());
         if (!asked->rejection && raft.leader() && raft.currentTerm() > asked->term && knowsOutcome)
             ask(now, *asked);
         ++asked;

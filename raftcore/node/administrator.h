@@ -46,6 +46,7 @@ private:
         std::optional<RequestRejected> rejection{};
         Time askedAt{};
         bool isCompleted = false;
+        bool mayHaveMissedRefusal = false; // this node has installed a snapshot since it asked
     };
     enum class Stage : std::uint8_t {
         Queued,
@@ -75,6 +76,7 @@ private:
 
     // administratorleading.cpp
     void enqueue(Index index, const Entry& entry, const AdminOrder& order);
+    void noteRejection(const Observation& observation);
     void lead(Time now);
     bool advance(Time now, Task& task);
     bool awaitsGreeting(Time now, const Task& task, const NodeId& newcomer);

@@ -58,7 +58,7 @@ void Administrator::enqueue(Index index, const Entry& entry, const AdminOrder& o
     m_tasks.push_back(newest);
 }
 
-void Administrator::observe(const Observation& observation)
+void Administrator::noteRejection(const Observation& observation)
 {
     if (m_tasks.empty() || m_tasks.front().stage != Stage::Started)
         return;

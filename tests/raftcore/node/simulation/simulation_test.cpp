@@ -137,6 +137,67 @@ private Q_SLOTS:
                  ahead.failure->c_str());
     }
 
+    void theNextLeaderGetsAnAddUnlessItWasCanceled_data()
+    {
+        QTest::addColumn<bool>("isCanceled");
+        QTest::addColumn<bool>("needsSnapshot");
+        QTest::addColumn<QString>("expected");
+        QTest::newRow("not canceled") << false << false << "ok";
+        QTest::newRow("refusal in the log") << true << false << "aborted";
+        QTest::newRow("refusal in a snapshot") << true << true << "timed-out";
+    }
+
+    // The node that asked is cut off while the leader changes.
+    void theNextLeaderGetsAnAddUnlessItWasCanceled()
+    {
+        QFETCH(bool, isCanceled);
+        QFETCH(bool, needsSnapshot);
+        QFETCH(QString, expected);
+        for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+            World world(seed);
+            world.applied = [](const Host&, raft::Index, const raft::Entry&, std::uint64_t) { };
+            foundThree(world);
+            for (Host& host : world.hosts) {
+                host.options.requestTimeout = 10s;
+                host.options.snapshotEntries = needsSnapshot ? 5 : 10'000;
+                host.options.keptEntries = 0;
+                world.start(host);
+            }
+            Host &first = world.hosts[0], &second = world.hosts[1], &asker = world.hosts[2];
+            raft::NodeOptions options = first.options;
+            options.id = raft::NodeId::numbered(4);
+            options.joins = true;
+            options.members[options.id] = {QHostAddress::LocalHost, 7'004};
+            Host& joiner = world.addHost(std::move(options), Release::Current, 0);
+            const auto order = [&world](Host& at, const raft::AdminOrder& what) {
+                auto result = std::make_shared<QString>();
+                world.administer(at, what, [result](const raft::Answer& answer) {
+                    *result = QString::fromStdString(outcomeOf(answer));
+                });
+                world.run(1s);
+                return result;
+            };
+            world.run(2s);
+            QCOMPARE(*order(first, raft::client::TransferLeader{first.id()}), "ok");
+
+            const auto added = order(asker, raft::client::AddMember{joiner.id(), joiner.address()});
+            asker.side = 1;
+            const auto barrier = order(asker, raft::Barrier{});
+            if (isCanceled)
+                QCOMPARE(*order(first, raft::CancelChanges{}), "ok");
+            world.kill(first);
+            world.start(first);
+            for (int i = 0; i < 20; ++i, world.run(100ms))
+                world.submit(second, raft::AppendRequest{{"set x 1"}, {}, {}}, [](const raft::Answer&) { });
+            world.start(joiner);
+            asker.side = 0;
+            world.run(10s);
+            QCOMPARE(second.status().members.contains(joiner.id()), !isCanceled);
+            QCOMPARE(*added, expected);
+            QCOMPARE(*barrier, "ok");
+        }
+    }
+
     void theManualStatesTheAssumptions()
     {
         QFile manual(testclass::sourcePath("docs/embedding.md"));
