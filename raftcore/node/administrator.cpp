@@ -57,11 +57,8 @@ void Administrator::observe(const Observation& observation)
     const auto* snapshot = std::get_if<SnapshotNoted>(&observation);
     if (snapshot == nullptr || snapshot->what != SnapshotNoted::What::Installed)
         return;
-    for (Asked& asked : m_asked) {
-        const bool isCancelable = !std::holds_alternative<Barrier>(asked.order)
-            && !std::holds_alternative<CancelChanges>(asked.order);
-        asked.mayHaveMissedRefusal = isCancelable && asked.attempts > 0;
-    }
+    for (Asked& asked : m_asked)
+        asked.mayHaveMissedRefusal = isCancelable(asked.order) && asked.attempts > 0;
 }
 
 void Administrator::answer(std::uint64_t serial, const Answer& answer)
@@ -102,6 +99,11 @@ void Administrator::proceed(Time now)
             ask(now, *asked);
         ++asked;
     }
+}
+
+bool Administrator::isCancelable(const AdminOrder& order)
+{
+    return !std::holds_alternative<Barrier>(order) && !std::holds_alternative<CancelChanges>(order);
 }
 
 bool Administrator::isSettled() const

@@ -67,6 +67,7 @@ private:
         std::optional<RequestRejected> rejection{};
     };
 
+    static bool isCancelable(const AdminOrder& order);
     bool isSettled() const;
     bool isFulfilled(const AdminOrder& order, const NodeId& formerLeader) const;
     std::optional<Answer> outcome(Time now, const Asked& asked) const;

@@ -51,8 +51,8 @@ void Administrator::enqueue(Index index, const Entry& entry, const AdminOrder& o
         return;
     for (Task& task : m_tasks) {
         const auto* add = std::get_if<client::AddMember>(&task.order);
-        const bool isCancelable = !task.index.isZero() && !std::holds_alternative<CancelChanges>(task.order);
-        task.isCanceled = task.isCanceled || (isCancelable && std::holds_alternative<CancelChanges>(order))
+        const bool mayCancel = !task.index.isZero() && isCancelable(task.order);
+        task.isCanceled = task.isCanceled || (mayCancel && std::holds_alternative<CancelChanges>(order))
             || (add != nullptr && remove != nullptr && remove->id == add->id);
     }
     m_tasks.push_back(newest);
