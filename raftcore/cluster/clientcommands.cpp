@@ -131,7 +131,9 @@ Result<Ok> ClusterCore::readRange(const command::ReadRange& command)
     const Result<ServerNode*> node = nodeFor(command.node, client(command.client));
     if (!node)
         return node.error();
-    ask(*node.value(), command.client, 1, ClientRequest{{}, 0, RangeRequest{command.from, command.to}});
+    const bool isToEnd = command.to.isZero() && !refusesUnconfirmed();
+    const RangeRequest range{command.from, isToEnd ? Index(Index::limit - 1) : command.to, isToEnd};
+    ask(*node.value(), command.client, 1, ClientRequest{{}, 0, range});
     return Ok{};
 }
 

@@ -60,6 +60,8 @@ public:
     void endStaleRounds(); // and the legacy behavior, which is older
     bool hasLenientPreVotes() const { return m_options.replica.raft.lenientPreVotes; }
     void endLenientPreVotes();
+    bool refusesUnconfirmed() const { return m_options.replica.refusesUnconfirmed; }
+    void endUnconfirmedRefusals();
     Time now() const { return m_clock.now(); }
     std::uint64_t taken() const { return m_taken; } // as in trace::CommandGiven::after
 

@@ -66,6 +66,15 @@ void ClusterCore::endLenientPreVotes()
     }
 }
 
+void ClusterCore::endUnconfirmedRefusals()
+{
+    m_options.replica.refusesUnconfirmed = false;
+    for (const auto& [id, each] : m_nodes) {
+        if (each->isUp())
+            each->replica->endUnconfirmedRefusals();
+    }
+}
+
 bool ClusterCore::hasIntactDisk(const NodeId& id) const
 {
     const ServerNode* found = node(id);

@@ -83,12 +83,16 @@ void Raft::applyCommitted(Step& step)
 {
     if (m_lastApplied == m_commitIndex)
         return;
+    const Index first = m_lastApplied.next();
     while (m_lastApplied < m_commitIndex) {
         m_lastApplied = m_lastApplied.next();
         const EntryPtr& entry = m_log.at(m_lastApplied);
         m_bytesApplied += entry->data.size();
-        step.out.emplace_back(Apply{m_lastApplied, entry});
+        if (!m_options.appliesInBulk)
+            step.out.emplace_back(Apply{m_lastApplied, entry});
     }
+    if (m_options.appliesInBulk)
+        step.out.emplace_back(Apply{first, m_log.at(first), m_log.slice(first.next(), m_lastApplied)});
     answerReads(step);
 }
 

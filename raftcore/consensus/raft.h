@@ -97,6 +97,7 @@ struct Persist { // the state to be written, exactly as memory has it now; one t
 struct Apply { // hand the entry to the state machine; each index once, in order
     Index index;
     EntryPtr entry;
+    Entries following{}; // only with RaftOptions::appliesInBulk
 };
 struct MakeSnapshot { // of the state machine as it is now, after `index`; answer with SnapshotMade
     Index index;
@@ -169,6 +170,8 @@ struct RaftOptions : RaftTuning {
     // Acts as releases up to 0.6.0 did, to replay their runs: without leader stickiness, a node grants a pre-vote even
     // while it hears a leader.
     bool lenientPreVotes = false;
+    // One Apply carries all entries of a step. An effect for each would double the memory of a long log at a restart.
+    bool appliesInBulk = false;
 };
 
 // What a node finds on its disk when it comes up.
@@ -230,6 +233,10 @@ public:
     // For a host that splits a message that exceeds a datagram: a batch may then have more than `maxAppendBytes`.
     void allowLargeBatches(bool areAllowed) { m_allowsLargeBatches = areAllowed; }
     bool allowsLargeBatches() const { return m_allowsLargeBatches; }
+    // For a host whose snapshots grow with the log: none is due before this much was applied since the last one.
+    void setBytesBetweenSnapshots(std::uint64_t bytes) { m_bytesBetweenSnapshots = bytes; }
+    // Takes other data for the newest snapshot. The log is not compacted until that is on the disk.
+    void amendSnapshot(SnapshotPtr snapshot);
     // The next reset of the election timer asks DrawElectionTimeout for its length, even without Rule::RandomTimeouts.
     void redrawElectionTimeout() { m_mustDraw = m_isDrawForced = true; }
     void endLegacyRecovery() { m_options.legacyRecovery = false; }
@@ -515,6 +522,7 @@ private:
     bool m_snapshotUnwritten = false;
     std::optional<Why> m_snapshotAsked; // why MakeSnapshot was asked, until it is answered
     std::uint64_t m_bytesApplied = 0; // since the last snapshot
+    std::uint64_t m_bytesBetweenSnapshots = 0;
     std::uint64_t m_bytesAppended = 0; // in this incarnation
     struct Partial { // a snapshot that arrives in chunks, in any order
         InstallSnapshot head;       // of the newest one, without its data

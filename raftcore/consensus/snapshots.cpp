@@ -7,6 +7,10 @@
 
 namespace raft {
 
+namespace {
+constexpr std::uint64_t bytesPerEntry = 128; // beside its data, roughly
+}
+
 // ---------------------------------------------------------------- taking one, §7
 
 // Of what is applied now, with the configuration as of that index: a later one is not part of that state.
@@ -28,6 +32,8 @@ void Raft::takeSnapshotWhenDue(Step& step)
     if (m_snapshotUnwritten || !m_durability.isDurable(m_snapshotWrite))
         return;
     const std::uint64_t entries = distance(m_snapshot ? m_snapshot->index : Index(), m_lastApplied);
+    if (m_bytesApplied + entries * bytesPerEntry < m_bytesBetweenSnapshots)
+        return;
     const auto isReached = [](std::uint64_t have, std::uint64_t limit) { return limit > 0 && have >= limit; };
     if (isReached(entries, m_options.snapshotEntries) || isReached(m_bytesApplied, m_options.snapshotBytes))
         takeSnapshot(step, why::LogSize{entries, m_bytesApplied});
@@ -44,6 +50,13 @@ void Raft::snapshotMade(Step& step, const SnapshotPtr& snapshot)
     step.out.emplace_back(SnapshotNoted{SnapshotNoted::What::Taken, snapshot->index, snapshot->term,
                                         snapshot->stateHash, snapshot->data.size(), NodeId(), 0, why});
     compact(step);
+}
+
+void Raft::amendSnapshot(SnapshotPtr snapshot)
+{
+    RAFT_ASSERT(m_snapshot && snapshot->index == m_snapshot->index);
+    m_snapshot = std::move(snapshot);
+    m_snapshotUnwritten = true;
 }
 
 // The last configuration at or before `index`.
@@ -122,7 +135,6 @@ void Raft::limitKeptEntries(Step& step, Progress& progress)
 // between two snapshots.
 bool Raft::isTooMuchToKeep(Index after) const
 {
-    constexpr std::uint64_t bytesPerEntry = 128; // beside its data, roughly
     const std::uint64_t allowance = m_options.snapshotBytes > 0 ? m_options.snapshotBytes : RaftTuning().snapshotBytes;
     std::uint64_t bytes = 0;
     for (Index index = std::max(after, m_log.baseIndex()).next(); index <= m_snapshot->index; index = index.next())

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(raftcore_node
   ENGINE
+    committedlog.cpp committedlogsnapshots.cpp conditions.cpp logarchive.cpp ranges.cpp
     forwardhistory.cpp forwarding.cpp keyvaluemachine.cpp nodeevents.cpp ownresults.cpp replica.cpp
     replicasnapshots.cpp requests.cpp sessiontable.cpp snapshotcodec.cpp
   SOURCES

@@ -3,6 +3,7 @@
 
 #include "raftcore/consensus/entry.h"
 #include "raftcore/network/udpport.h"
+#include "raftcore/node/request.h"
 
 #include <map>
 #include <optional>
@@ -46,7 +47,7 @@ struct NodeStatus {
     Term term;
     std::optional<NodeId> leader;
     Index commitIndex;
-    Index firstIndex, lastIndex;      // of its log
+    Index firstIndex, lastIndex;      // where reading can begin, and where its log ends
     std::map<NodeId, Member> members; // of its latest configuration, which may be uncommitted
     bool isRecovering = false; // it lost its file or is joining, and has no vote until a leader admits it
     Term lastTerm{};           // of its log
@@ -58,20 +59,14 @@ struct NodeStatus {
     std::string identity{};     // of its cluster; empty until the first commit
     std::uint64_t epoch = 0;    // counts the cluster's forced recoveries
     bool isDiskStalled = false; // its disk has finished no write for half of NodeOptions::requestTimeout
+    bool isPlainLog = false;    // see NodeOptions::plainLog
+    std::uint64_t logBytes = 0; // of the kept entries; see NodeOptions::maxLogBytes
 };
 
 // An IPv4 socket cannot reach an IPv6 one. A socket at QHostAddress::Any reaches both.
 inline bool canReach(const QHostAddress& own, const QHostAddress& peer)
 {
     return own.protocol() == peer.protocol() || own.protocol() == QAbstractSocket::AnyIPProtocol;
-}
-
-// Admin requests and addresses travel through the log, as commands of clients whose names begin like this.
-constexpr std::string_view adminClientPrefix = "raftarium:";
-
-inline bool isAdminEntry(const Entry& entry)
-{
-    return entry.type == EntryType::Command && entry.client.starts_with(adminClientPrefix);
 }
 
 } // namespace raft

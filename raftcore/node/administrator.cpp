@@ -28,6 +28,11 @@ void Administrator::request(Time now, std::uint64_t serial, const AdminOrder& or
         && adminText(order) != adminText(client::RemoveMember{raft.id()}))
         return m_answered(serial,
                           RequestRejected{why::BadMembers{"this node has been removed; ask a member"}});
+    if (const auto old =
+            std::holds_alternative<Trim>(order) ? m_peers.memberThatKeepsNothing() : std::nullopt)
+        return m_answered(
+            serial,
+            RequestRejected{why::BadRequest{old->toString() + " would ignore a trim; upgrade it first"}});
     m_asked.push_back({serial, order, now + m_timeout});
 }
 
@@ -47,7 +52,7 @@ void Administrator::applied(Index index, const Entry& entry)
         else if (auto rejection = rejectionOf(entry.data, asked.index))
             asked.rejection = std::move(rejection);
     }
-    if (const auto order = adminOrderOf(entry.data); order && !std::holds_alternative<Barrier>(*order))
+    if (const auto order = adminOrderOf(entry.data); order && !isDoneWhenApplied(*order))
         enqueue(index, entry, *order);
 }
 
@@ -63,6 +68,14 @@ void Administrator::observe(const Observation& observation)
 
 void Administrator::answer(std::uint64_t serial, const Answer& answer)
 {
+    if (const auto trim = std::ranges::find(m_asked, serial, &Asked::rangeSerial); trim != m_asked.end()) {
+        const auto* rejected = std::get_if<RequestRejected>(&answer);
+        if (rejected == nullptr || std::holds_alternative<why::BadRequest>(rejected->reason))
+            trim->isIndexChecked = true; // The entry is committed, or gone already.
+        else
+            trim->rejection = *rejected;
+        return;
+    }
     const auto asked = std::ranges::find(m_asked, serial, &Asked::entrySerial);
     if (asked == m_asked.end())
         return;
@@ -95,15 +108,21 @@ void Administrator::proceed(Time now)
         // asking again could bring back a change that was canceled.
         const bool knowsOutcome = !asked->mayHaveMissedRefusal
             && (asked->attempts == 0 || raft.log().termAt(m_replica.appliedIndex()) == raft.currentTerm());
-        if (!asked->rejection && raft.leader() && raft.currentTerm() > asked->term && knowsOutcome)
+        if (!asked->rejection && raft.leader() && raft.currentTerm() > asked->term && knowsOutcome
+            && !awaitsIndexCheck(now, *asked))
             ask(now, *asked);
         ++asked;
     }
 }
 
+bool Administrator::isDoneWhenApplied(const AdminOrder& order)
+{
+    return std::holds_alternative<Barrier>(order) || std::holds_alternative<Trim>(order);
+}
+
 bool Administrator::isCancelable(const AdminOrder& order)
 {
-    return !std::holds_alternative<Barrier>(order) && !std::holds_alternative<CancelChanges>(order);
+    return !isDoneWhenApplied(order) && !std::holds_alternative<CancelChanges>(order);
 }
 
 bool Administrator::isSettled() const
@@ -137,9 +156,8 @@ std::optional<Answer> Administrator::outcome(Time now, const Asked& asked) const
     const bool isCurrent = (!asked.index.isZero() && asked.index <= m_replica.appliedIndex())
         || (std::holds_alternative<client::TransferLeader>(asked.order) && asked.attempts > 0
             && m_replica.raft().currentTerm() > asked.term);
-    const bool isDone = std::holds_alternative<Barrier>(asked.order)
-        ? asked.index <= m_replica.raft().durableIndex()
-        : isFulfilled(asked.order, asked.firstLeader);
+    const bool isDone = isDoneWhenApplied(asked.order) ? asked.index <= m_replica.raft().durableIndex()
+                                                       : isFulfilled(asked.order, asked.firstLeader);
     if (asked.isCompleted || (isCurrent && isDone))
         return RequestAccepted{{}, m_replica.appliedIndex(), {}};
     if (waitsForRecovery(now, asked))
@@ -160,6 +178,20 @@ bool Administrator::waitsForRecovery(Time now, const Asked& asked) const
     return asked.rejection && asked.rejection->kind == RequestRejected::Class::Refused
         && std::holds_alternative<why::NotCaughtUp>(asked.rejection->reason)
         && now < asked.deadline - m_timeout / 2;
+}
+
+// A trim beyond the end must not become an entry. Its repetitions would lengthen the log until one of them emptied it.
+bool Administrator::awaitsIndexCheck(Time now, Asked& asked)
+{
+    const auto* trim = std::get_if<Trim>(&asked.order);
+    if (trim == nullptr || asked.isIndexChecked
+        || (asked.rangeSerial == 0 && trim->upTo <= m_replica.appliedIndex()))
+        return false;
+    if (asked.rangeSerial == 0) {
+        asked.rangeSerial = ++m_serial;
+        m_replica.submit(now, {{m_client, m_serial, RangeRequest{trim->upTo, trim->upTo}}}, m_host);
+    }
+    return true;
 }
 
 void Administrator::ask(Time now, Asked& asked)

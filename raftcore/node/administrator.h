@@ -22,7 +22,8 @@ public:
 
     bool isOwnClient(std::string_view client) const { return client.starts_with(m_client); }
     void request(Time now, std::uint64_t serial, const AdminOrder& order);
-    void abandon(); // the node stops
+    void append(Time now, std::string text, const std::string& deadline = {}); // an admin entry
+    void abandon();                                                            // the node stops
 
     // Called from within the replica.
     void applied(Index index, const Entry& entry);
@@ -47,6 +48,8 @@ private:
         Time askedAt{};
         bool isCompleted = false;
         bool mayHaveMissedRefusal = false; // this node has installed a snapshot since it asked
+        std::uint64_t rangeSerial = 0;     // of the range that checks the index of a trim
+        bool isIndexChecked = false;
     };
     enum class Stage : std::uint8_t {
         Queued,
@@ -67,13 +70,14 @@ private:
         std::optional<RequestRejected> rejection{};
     };
 
+    static bool isDoneWhenApplied(const AdminOrder& order); // The leader has nothing to do for it.
     static bool isCancelable(const AdminOrder& order);
     bool isSettled() const;
     bool isFulfilled(const AdminOrder& order, const NodeId& formerLeader) const;
     std::optional<Answer> outcome(Time now, const Asked& asked) const;
     bool waitsForRecovery(Time now, const Asked& asked) const;
+    bool awaitsIndexCheck(Time now, Asked& asked);
     void ask(Time now, Asked& asked);
-    void append(Time now, std::string text, const std::string& deadline = {});
 
     // administratorleading.cpp
     void enqueue(Index index, const Entry& entry, const AdminOrder& order);

@@ -21,6 +21,8 @@ std::string adminText(const AdminOrder& order)
         return "remove " + remove->id.toString();
     if (const auto* transfer = std::get_if<client::TransferLeader>(&order))
         return "transfer " + transfer->to.toString();
+    if (const auto* trim = std::get_if<Trim>(&order))
+        return std::string(CommittedLog::trimOrder) + std::to_string(trim->upTo.value());
     return std::holds_alternative<Barrier>(order) ? "barrier" : "cancel";
 }
 
@@ -40,6 +42,8 @@ std::optional<AdminOrder> adminOrderOf(const std::string& text)
         return CancelChanges{};
     if (verb == "barrier" && name.empty())
         return Barrier{};
+    if (std::uint64_t upTo = 0; verb == "trim" && std::istringstream(name) >> upTo)
+        return Trim{Index(upTo)};
     return std::nullopt;
 }
 

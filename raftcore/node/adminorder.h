@@ -9,11 +9,14 @@ namespace raft {
 
 struct CancelChanges { }; // not in client::AdminRequest, because programs visit that variant
 struct Barrier { }; // changes nothing; accepted when this node's disk holds all that was committed before it
-using AdminOrder =
-    std::variant<client::AddMember, client::RemoveMember, client::TransferLeader, CancelChanges, Barrier>;
+struct Trim {
+    Index upTo;
+};
+using AdminOrder = std::variant<client::AddMember, client::RemoveMember, client::TransferLeader,
+                                CancelChanges, Barrier, Trim>;
 
 AdminOrder toAdminOrder(const client::AdminRequest& request);
-// "add S4 127.0.0.1:7004", "add-learner …", "remove S1", "transfer S2", "cancel" or "barrier"
+// "add S4 127.0.0.1:7004", "add-learner …", "remove S1", "transfer S2", "trim 500", "cancel" or "barrier"
 std::string adminText(const AdminOrder& order);
 std::optional<AdminOrder> adminOrderOf(const std::string& text);
 

@@ -5,6 +5,7 @@
 
 #include <QPointer>
 
+#include <algorithm>
 #include <future>
 #include <string>
 #include <string_view>
@@ -31,12 +32,19 @@ struct InSession { // clientsession.h keeps these numbers
 template <class T>
 struct AppendEntries { // a batch, appended whole or not at all
     std::vector<T> entries;
-    std::optional<Index> prevLogIndex = {}; // rejected unless the log ends here …
+    std::optional<Index> prevLogIndex = {}; // rejected unless the log has this entry and no value after it …
     std::optional<Term> prevLogTerm = {};   // … with this term
     std::optional<InSession> session = {}; // then it takes effect once, however often it is sent
 };
 struct IndexRange { // committed entries, both ends included
     Index from, to;
+    bool stopsAtEnd = false; // If the log ends before `to`, the answer does too.
+
+    // All that was committed before this request, from `from` on, but at most `count` entries.
+    static IndexRange toEnd(Index from, std::uint64_t count = Index::limit)
+    {
+        return {from, from + (std::min<std::uint64_t>(count, Index::limit) - 1), true};
+    }
 };
 struct Read { // what the state machine says to a question, changing nothing
     std::string query;                   // "get x", for the map of names to texts
@@ -57,7 +65,7 @@ template <class T>
 struct LogEntry {
     Index index;
     Term term;
-    std::optional<T> value; // none: a leader's own entry, or bytes that are no T
+    std::optional<T> value; // none: an entry of the nodes, a batch that had no effect, or bytes that are no T
 };
 template <class T>
 struct Accepted {
@@ -120,6 +128,13 @@ public:
         m_channel->cancelChanges([promise](const Answer& answer) { promise->set_value(decode(answer)); });
         return promise->get_future();
     }
+    // Any thread. See NodeChannel::trim().
+    std::future<Response<T>> trim(Index upTo)
+    {
+        auto promise = std::make_shared<std::promise<Response<T>>>();
+        m_channel->trim(upTo, [promise](const Answer& answer) { promise->set_value(decode(answer)); });
+        return promise->get_future();
+    }
     // Any thread. See NodeChannel::subscribe().
     quint64 subscribe(Index from, std::function<void(Response<T>)> receiver)
     {
@@ -144,7 +159,7 @@ public:
                                   return body;
                               },
                               [](const IndexRange& range) -> NodeChannel::Body {
-                                  return RangeRequest{range.from, range.to};
+                                  return RangeRequest{range.from, range.to, range.stopsAtEnd};
                               },
                               [](const Read& read) -> NodeChannel::Body {
                                   return ReadRequest{read.query, read.mode};
@@ -164,7 +179,10 @@ public:
                               [](const RequestAccepted& accepted) -> Response<T> {
                                   Accepted<T> response{{}, accepted.lastIndex, accepted.result, accepted.mode};
                                   Index index(accepted.lastIndex.value() + 1 - accepted.entries.size());
+                                  response.entries.reserve(accepted.entries.size());
                                   for (const EntryPtr& entry : accepted.entries) {
+                                      if (!accepted.indexes.empty())
+                                          index = accepted.indexes[response.entries.size()];
                                       LogEntry<T> typed{index, entry->term, std::nullopt};
                                       if (entry->type == EntryType::Command && !isAdminEntry(*entry))
                                           typed.value = Serializer::deserialize(entry->data);

@@ -14,7 +14,7 @@ namespace raft::client {
 //
 // A batch whose outcome is unknown is sent again with retry(), through any node, until an answer comes. It must be
 // one and the same batch: the cluster knows it by its serial only. Once its outcome was unknown, a retry is refused by
-// nobody: that this try was not done does not say that none was.
+// nobody: that this try was not done does not say that none was. Only a condition that has failed settles all tries.
 template <class T, class Serializer = TextSerializer<T>>
 class Session {
 public:
@@ -32,27 +32,29 @@ public:
     explicit Session(Index id, std::uint64_t firstSerial = 1) : m_state(std::make_shared<State>())
     {
         m_state->id = id;
-        m_state->next = firstSerial;
+        m_state->next = m_state->endedBelow = firstSerial;
     }
 
     Index id() const { return m_state->id; }
 
-    // The next batch. `serial`, when given, is set to the batch's: what retry() wants.
-    std::future<Response<T>> append(Node node, std::vector<T> entries, std::uint64_t* serial = nullptr)
+    // The next batch. `serial`, when given, is set to the batch's: what retry() wants. `prevLogIndex` is as in AppendEntries.
+    std::future<Response<T>> append(Node node, std::vector<T> entries, std::uint64_t* serial = nullptr,
+                                    std::optional<Index> prevLogIndex = {})
     {
         const std::uint64_t first = m_state->number(entries.size());
         if (serial != nullptr)
             *serial = first;
-        return retry(std::move(node), first, std::move(entries));
+        return retry(std::move(node), first, std::move(entries), prevLogIndex);
     }
-    // The batch of `serial` again. One that was answered is known until the next one is sent.
-    std::future<Response<T>> retry(Node node, std::uint64_t serial, std::vector<T> entries)
+    // The batch of `serial` again, with the same condition. One that was answered is known until the next one is sent.
+    std::future<Response<T>> retry(Node node, std::uint64_t serial, std::vector<T> entries,
+                                   std::optional<Index> prevLogIndex = {})
     {
         auto promise = std::make_shared<std::promise<Response<T>>>();
         std::future<Response<T>> future = promise->get_future();
-        AppendEntries<T> request{std::move(entries), {}, {}, InSession{id(), serial, m_state->begin(serial)}};
+        AppendEntries<T> request{std::move(entries), prevLogIndex, {}, InSession{id(), serial, m_state->begin(serial)}};
         node.send(Request<T>(std::move(request)), [state = m_state, serial, promise](Response<T> response) {
-            if (auto* rejected = std::get_if<Rejected>(&response))
+            if (auto* rejected = std::get_if<Rejected>(&response); rejected != nullptr && !isFinal(*rejected))
                 rejected->kind = state->reject(serial, rejected->kind);
             else
                 state->end(serial);
@@ -66,10 +68,17 @@ public:
     std::future<Response<T>> close(Node node) { return node.send(CloseSession{id()}); }
 
 private:
+    static bool isFinal(const Rejected& rejected)
+    {
+        const auto* moved = std::get_if<why::LogMoved>(&rejected.reason);
+        return moved != nullptr && moved->expectedIndex <= moved->lastIndex && rejected.kind == Rejected::Class::Refused;
+    }
+
     struct State {
         Index id;
         std::mutex mutex;
         std::uint64_t next = 1;
+        std::uint64_t endedBelow = 1; // A batch below this one that is not open may have been accepted.
         struct Tries {
             std::size_t underWay = 0;
             bool mayBeDone = false; // the outcome of one of them is unknown
@@ -88,7 +97,7 @@ private:
         std::uint64_t begin(std::uint64_t first)
         {
             const std::lock_guard lock(mutex);
-            ++open[first].underWay;
+            ++open.try_emplace(first, Tries{0, first < endedBelow}).first->second.underWay;
             return open.begin()->first;
         }
         // A try that was refused was not done, but one before it may have been.
@@ -110,6 +119,7 @@ private:
         {
             const std::lock_guard lock(mutex);
             open.erase(first);
+            endedBelow = std::max(endedBelow, first + 1);
         }
     };
     std::shared_ptr<State> m_state;

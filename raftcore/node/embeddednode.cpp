@@ -64,7 +64,11 @@ ReplicaOptions EmbeddedNode::replicaOptions(const std::vector<NodeId>& founders)
     options.maxBatchBytes = NodeOptions::maxBatchBytes;
     options.hasUniqueSerials = true;    // each start has a client name of its own
     options.waitsForFirstCommit = true; // which gives the cluster its identity
+    options.logMode = m_options.stateMachine ? CommittedLog::Mode::OwnMachine : CommittedLog::Mode::Store;
+    options.waitsForPlainLog = m_options.plainLog;
+    options.maxLogBytes = m_options.maxLogBytes;
     RaftOptions& raft = options.raft;
+    raft.appliesInBulk = true;
     raft.id = m_options.id;
     raft.bootstrap = Configuration::ofVoters(founders);
     raft.electionTimeoutMin = m_options.electionTimeoutMin;
@@ -96,6 +100,7 @@ Result<Ok> EmbeddedNode::start(storage::Contents contents)
     if (!roster)
         return roster.error();
     ReplicaOptions options = replicaOptions(roster->founders());
+    options.logNote = Roster::logNoteIn(contents.notes);
     if (!m_options.recordings.isEmpty()) {
         AddressBook scratch(m_options.stateMachine);
         if (auto started = m_recorder.start(m_options, options.raft, restored, contents.diskId, scratch);
@@ -108,7 +113,8 @@ Result<Ok> EmbeddedNode::start(storage::Contents contents)
     restored.incarnation = Incarnation(incarnation.value() + crc32(m_randomness.client));
     m_written = {WriteToken(), restored.currentTerm, restored.votedFor, restored.log.lastIndex()};
     m_wasRecovering = restored.hasForgotten;
-    auto machine = std::make_unique<AddressBook>(m_options.stateMachine);
+    auto machine = std::make_unique<AddressBook>(
+        [this] { return m_options.stateMachine ? m_options.stateMachine() : m_io.makeStore(); });
     const AddressBook& book = *machine;
     ReplicaHost& host = *this;
     const std::uint64_t timeoutSeed = m_options.seed != 0 ? m_options.seed : m_randomness.seed;
@@ -196,6 +202,7 @@ void EmbeddedNode::handle(const Input& input)
 void EmbeddedNode::settle()
 {
     m_administrator->proceed(readClock());
+    tendLog();
     if (m_forcing)
         pursueForcedRecovery();
     m_health->review(m_now, m_now + m_lostTime - m_inputBeganAt + std::exchange(m_callbackTime, {}));
@@ -208,12 +215,48 @@ void EmbeddedNode::settle()
     publishStatus(true);
     m_recorder.flush();
     reportChanges();
-    arm(m_subscriptions.deliver(m_replica->raft().log(), m_replica->appliedIndex(),
+    arm(m_subscriptions.deliver(m_replica->committed(), m_replica->raft().log(), m_replica->appliedIndex(),
                                 m_peers->wasRestored() ? m_peers->identity() : std::string_view()));
     if (m_keepAlive.endInput()) {
         m_callbackTime = m_io.clock() - m_lostTime - m_now;
         publishStatus(true);
     }
+}
+
+// The choice of a plain log is an entry, so all members make it at the same index, whatever their options. False if
+// the cluster cannot make it now. The node then serves as it is, so that the operator can remove the obstacle.
+bool EmbeddedNode::pursuePlainLog()
+{
+    const Raft& raft = m_replica->raft();
+    if (const std::optional<NodeId> old = m_peers->memberThatKeepsNothing()) {
+        m_log.plainLogAwaitsUpgrade(m_now, *old);
+        return false;
+    }
+    if (m_replica->machine().hash() != 0) {
+        m_log.plainLogAwaitsEmptyStore(m_now, [this] { return m_replica->machine().contents().front().key; });
+        return false;
+    }
+    if (m_now >= m_nextPlainLogRequest && raft.leader()
+        && raft.log().termAt(raft.commitIndex()) == raft.currentTerm()) {
+        m_nextPlainLogRequest = m_now + m_options.electionTimeoutMax; // This one may get lost.
+        m_administrator->append(m_now, std::string(CommittedLog::plainLogOrder));
+    }
+    return true;
+}
+
+void EmbeddedNode::tendLog()
+{
+    const CommittedLog& log = m_replica->committed();
+    m_replica->holdAppends(
+        m_now, m_options.plainLog && log.mode() != CommittedLog::Mode::Plain && pursuePlainLog(), *this);
+    if (log.mode() == CommittedLog::Mode::Plain)
+        m_recorder.ignoreClients();
+    if (std::exchange(m_notedTrim, log.trimmed()) != log.trimmed())
+        m_peers->noteLog();
+    if (!m_isMakingSnapshot && log.isWorthASnapshot())
+        m_replica->takeSnapshot(m_now, *this);
+    if (const auto lost = m_replica->takeLoss())
+        m_log.entriesLacking(lost->first, lost->last);
 }
 
 void EmbeddedNode::reportChanges()
@@ -345,9 +388,10 @@ void EmbeddedNode::diskFailed(const std::string& error)
 void EmbeddedNode::submit(std::vector<ClientRequest> requests)
 {
     handle([&] {
-        if (m_recorder.isOn())
-            std::ranges::for_each(requests,
-                                  [this](ClientRequest& request) { m_recorder.requested(request); });
+        for (std::size_t k = 0; m_recorder.isOn() && k < requests.size(); ++k) {
+            limitNumbers(requests[k]);
+            m_recorder.requested(requests[k]);
+        }
         m_replica->submit(m_now, std::exchange(requests, {}), *this);
     });
     for (const ClientRequest& untaken : requests)

@@ -73,6 +73,8 @@ private:
     template <class Input>
     void handle(const Input& input); // if the node is alive
     void settle();
+    void tendLog();
+    bool pursuePlainLog();
     void reportChanges();
     void reportOptions(bool isFileNew);
     void pursueForcedRecovery();
@@ -115,6 +117,8 @@ private:
     bool m_isStopped = false;
     Written m_written;
     bool m_isMakingSnapshot = false, m_owesSnapshot = false;
+    Time m_nextPlainLogRequest{};
+    Index m_notedTrim;
 
     // What the user was last told.
     std::optional<NodeId> m_leader;

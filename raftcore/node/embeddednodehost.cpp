@@ -96,6 +96,7 @@ SnapshotPtr EmbeddedNode::makeSnapshot(std::function<SnapshotPtr()> make)
 {
     RAFT_ASSERT(!m_isMakingSnapshot);
     m_isMakingSnapshot = true;
+    m_peers->noteLog();
     if (isAlive())
         m_io.makeSnapshot(std::move(make));
     return nullptr;
@@ -129,7 +130,9 @@ void EmbeddedNode::publishStatus(bool withFollowers)
         status.leader = raft.leader();
         status.commitIndex = raft.commitIndex();
         status.appliedIndex = m_replica->appliedIndex();
-        status.firstIndex = raft.log().firstIndex();
+        status.firstIndex = m_replica->committed().firstIndex(raft.log());
+        status.isPlainLog = m_replica->committed().mode() == CommittedLog::Mode::Plain;
+        status.logBytes = m_replica->committed().keptBytes();
         status.lastIndex = raft.log().lastIndex();
         status.lastTerm = raft.log().lastTerm();
         if (status.identity != m_peers->identity())

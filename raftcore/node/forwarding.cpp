@@ -104,6 +104,12 @@ void Replica::forward(Time now, PendingMap::iterator it, const NodeId& leader, R
         if (const auto* append = std::get_if<AppendRequest>(&pending.request.body)) {
             message.prevLogIndex = append->prevLogIndex;
             message.prevLogTerm = append->prevLogTerm;
+            // Only index 0 has term 0, and a datagram cannot say otherwise. It names another entry that no log has.
+            if (isConditional(pending) && append->prevLogIndex && append->prevLogTerm
+                && append->prevLogIndex->isZero() != append->prevLogTerm->isZero()) {
+                message.prevLogIndex = Index(Index::limit - 1);
+                message.prevLogTerm.reset();
+            }
         }
     } else if (const auto* read = std::get_if<ReadRequest>(&pending.request.body)) {
         message.op = ForwardOp::Read;
@@ -112,7 +118,7 @@ void Replica::forward(Time now, PendingMap::iterator it, const NodeId& leader, R
     } else {
         const auto& range = std::get<RangeRequest>(pending.request.body);
         message.op = ForwardOp::Range;
-        message.from = range.from + pending.collected.size();
+        message.from = firstToFetch(it);
         message.to = range.to;
     }
     if (isRepeatable(pending))
@@ -127,10 +133,12 @@ void Replica::takeForwardResult(Time now, const NodeId& from, const ForwardResul
     if (it == m_pending.end() || it->second.stage != Stage::Forwarded || it->second.leader != from
         || it->second.number != result.request)
         return; // answered, given up, or never asked
-    if (result.ok && result.reason == resultTooLarge && !m_raft.options().legacyBehavior)
+    if (std::holds_alternative<RangeRequest>(it->second.request.body))
+        rangeAnswered(now, it, result, host);
+    else if (result.ok && result.reason == resultTooLarge && !m_raft.options().legacyBehavior)
         awaitOwnResult(it, result, host);
     else if (result.ok)
-        forwardAccepted(now, it, result, host);
+        forwardAccepted(it, result, host);
     else
         forwardRefused(now, it, result, host);
 }
@@ -147,30 +155,24 @@ void Replica::forwardRefused(Time now, PendingMap::iterator it, const ForwardRes
         waitAgain(it);
         return dispatch(now, host);
     }
+    if (const auto* moved = std::get_if<why::LogMoved>(&why); moved != nullptr && isConditional(pending))
+        return refuseAsMoved(it, moved->lastIndex, moved->lastTerm, result.mode && !result.unknown, host);
     reject(it, why, result.unknown && changesState(pending) ? RequestRejected::Class::OutcomeUnknown
                                                             : RequestRejected::Class::Refused, host);
 }
 
-void Replica::forwardAccepted(Time now, PendingMap::iterator it, const ForwardResult& result, ReplicaHost& host)
+void Replica::forwardAccepted(PendingMap::iterator it, const ForwardResult& result, ReplicaHost& host)
 {
     Pending& pending = it->second;
     RequestAccepted accepted;
     accepted.lastIndex = result.lastIndex;
     accepted.result = result.result;
-    if (const auto* range = std::get_if<RangeRequest>(&pending.request.body)) {
-        const Index expected = range->from + pending.collected.size();
-        if (result.entries.empty() || expected + result.entries.size() != result.lastIndex.next())
-            return; // a doubled answer to an earlier piece
-        pending.collected.insert(pending.collected.end(), result.entries.begin(), result.entries.end());
-        if (result.lastIndex < range->to)
-            return forward(now, it, pending.leader, host);
-        accepted.entries = std::move(pending.collected);
-        accepted.result.clear();
-    } else if (isThroughLog(pending)) {
+    if (isThroughLog(pending)) {
+        const Term term = result.numbers.empty() ? pending.term : Term(result.numbers.front());
         auto more = static_cast<std::uint32_t>(pending.entries.size());
         for (const ForwardedEntry& entry : pending.entries) {
             accepted.entries.push_back(std::make_shared<const Entry>(
-                Entry{pending.term, entry.type, entry.client, entry.serial, --more, entry.session, entry.acknowledged,
+                Entry{term, entry.type, entry.client, entry.serial, --more, entry.session, entry.acknowledged,
                       entry.data}));
         }
     } else {
@@ -230,7 +232,7 @@ void Replica::takeForward(Time now, const ForwardHistory::Sender& from, Incarnat
     const bool isAppend = message.op == ForwardOp::Append;
     // An append of a term that is on the disk since before the start may have been carried out by the incarnation
     // before this one: saying “not done” could let it be done twice, so nothing is said.
-    if (isAppend && message.term <= m_termAtStart)
+    if (isAppend && message.term <= m_termAtStart && (message.term != m_assumedTerm || m_options.refusesUnconfirmed))
         return;
     if (isAppend && m_raft.hasForgotten() && !m_raft.options().legacyRecovery)
         return; // it does not know which terms it led

@@ -80,6 +80,17 @@ std::string KeyValueMachine::query(std::string_view question) const
 
 bool KeyValueMachine::isQuestion(std::string_view text) const { return takeWord(text) == "get"; }
 
+bool KeyValueMachine::isCommand(std::string_view text)
+{
+    const std::string_view command = takeWord(text);
+    const bool hasValue = text.find(' ') != std::string_view::npos;
+    if (takeWord(text).empty())
+        return false;
+    if (command == "get" || command == "del")
+        return text.empty();
+    return command == "set" ? hasValue : command == "cas" && text.find(' ') != std::string_view::npos;
+}
+
 std::string KeyValueMachine::snapshot() const
 {
     return encodePairs({m_values.begin(), m_values.end()});

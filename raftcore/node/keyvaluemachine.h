@@ -29,6 +29,7 @@ public:
     std::uint64_t hash() const override { return m_hash; }
     std::unique_ptr<StateMachine> clone() const override;
 
+    static bool isCommand(std::string_view text); // one of the four above, with the words that it needs
     std::optional<std::string> value(const std::string& key) const;
     std::size_t size() const { return m_values.size(); }
 

@@ -2,6 +2,7 @@
 #include "raftcore/node/newcluster.h"
 
 #include "raftcore/node/addressbook.h"
+#include "raftcore/node/committedlog.h"
 #include "raftcore/node/roster.h"
 #include "raftcore/node/snapshotcodec.h"
 
@@ -14,47 +15,61 @@ namespace raft {
 namespace {
 
 // A file does not say which of its last entries were committed, and any of them may have been acknowledged.
-void applyAll(const Log& log, Index from, StateMachine& machine, SessionTable& sessions)
+void applyAll(const Log& log, Index from, StateMachine& machine, SessionTable& sessions,
+              CommittedLog& committed)
 {
     for (Index index = from; log.contains(index); index = index.next()) {
         const Entry& entry = *log.at(index);
         if (entry.type == EntryType::Session)
             sessions.apply(index, entry);
         else if (entry.type == EntryType::Command && entry.session.isZero())
-            machine.applyAt(index, entry);
+            committed.execute(log, index, entry, machine);
         else if (entry.type == EntryType::Command
                  && sessions.meet(index, entry) == SessionTable::Standing::New)
-            sessions.keep(index, entry, machine.applyAt(index, entry).text);
+            sessions.keep(index, entry, committed.execute(log, index, entry, machine).text);
+        else if (entry.type == EntryType::Command)
+            committed.skip(index);
     }
 }
 
 } // namespace
 
-Result<NewCluster> makeNewCluster(const SnapshotPtr& snapshot, const Log& log, const NodeOptions& options,
-                                  std::uint64_t random, Duration sinceEpoch)
+Result<NewCluster> makeNewCluster(const SnapshotPtr& snapshot, const Log& log, const std::string& notes,
+                                  const NodeOptions& options, std::uint64_t random, Duration sinceEpoch)
 {
     AddressBook machine(options.stateMachine);
     SessionTable sessions;
-    if (snapshot
-        && (!restoreState(snapshot->data, machine, sessions)
-            || machine.hash() + sessions.hash() != snapshot->stateHash))
-        return Error{QCoreApplication::translate("RaftNode", "its snapshot is of another state machine")
-                         .toStdString()};
-    applyAll(log, snapshot ? snapshot->index.next() : log.firstIndex(), machine, sessions);
+    CommittedLog committed(options.stateMachine ? CommittedLog::Mode::OwnMachine : CommittedLog::Mode::Store);
+    committed.readNote(Roster::logNoteIn(notes));
+    if (snapshot) {
+        if (!committed.restore(snapshot) || !restoreState(snapshot->data, machine, sessions)
+            || machine.hash() + sessions.hash() != snapshot->stateHash)
+            return Error{QCoreApplication::translate("RaftNode", "its snapshot is of another state machine")
+                             .toStdString()};
+        committed.rescueFromOwnLog(log);
+    }
+    const Index last = log.lastIndex(), firstUnapplied = snapshot ? snapshot->index.next() : log.firstIndex();
+    applyAll(log, firstUnapplied, machine, sessions, committed);
     machine.forgetAddresses();
+    if (options.plainLog)
+        committed.becomePlain(log, last);
 
     auto made = std::make_shared<Snapshot>();
-    made->index = std::max(log.lastIndex().next(),
+    const Index firstMoved = committed.keptBytes() > 0 ? committed.firstIndex(log) : last.next();
+    made->index = std::max(last.next() + distance(firstMoved, last.next()),
                            Index(static_cast<std::uint64_t>(std::max(sinceEpoch, Duration::zero()).count())));
+    const std::uint64_t shift = distance(last, made->index);
+    sessions.shiftReplies(firstMoved, shift);
     made->term = Term(1);
     made->configuration = Configuration::ofVoters({options.id});
     made->stateHash = machine.hash() + sessions.hash();
-    made->data = encodeState(machine, sessions);
+    made->data = encodeStateLater(machine, sessions, committed.encodeLater(log, last, shift))();
     made->crc = crc32(made->data);
     if (made->data.size() > Snapshot::maxBytes)
         return Error{QCoreApplication::translate("RaftNode", "its state is larger than 1 GiB").toStdString()};
 
     NewCluster cluster;
+    cluster.indexShift = shift;
     cluster.identity = Roster::restoredIdentity(random);
     cluster.notes = Roster::firstNotes({options.id}, cluster.identity);
     cluster.restored.currentTerm = made->term;

@@ -12,16 +12,18 @@ struct NewCluster {
     std::string identity;
     Restored restored; // a snapshot, and no entry
     std::string notes;
+    std::uint64_t indexShift = 0; // of the kept entries
 };
 
-// Applies all entries of `log` to `snapshot`, which may be null, and makes a cluster of the result. It keeps the state
-// and the sessions, and nothing else: no member, address, term or history.
+// Applies all entries of `log` to `snapshot`, which may be null, and makes a cluster of the result. It keeps the state,
+// the sessions and the kept entries, and nothing else: no member, address, term or history.
 //
 // Clients remember indexes: a subscriber its position, and a session its id. The old cluster has gone on after the
 // backup, so an index that the new one used again would mean two things. The new log therefore begins at `sinceEpoch`,
 // the microseconds since 1970. No cluster commits a million entries a second, so that is beyond all earlier indexes.
-Result<NewCluster> makeNewCluster(const SnapshotPtr& snapshot, const Log& log, const NodeOptions& options,
-                                  std::uint64_t random, Duration sinceEpoch);
+// The kept entries move up, so that they end there.
+Result<NewCluster> makeNewCluster(const SnapshotPtr& snapshot, const Log& log, const std::string& notes,
+                                  const NodeOptions& options, std::uint64_t random, Duration sinceEpoch);
 
 // Whether the newest configuration of a file leaves out the file's own node, which then missed all later writes.
 bool hasLeftCluster(const SnapshotPtr& snapshot, const Log& log, const NodeId& node);

@@ -88,7 +88,8 @@ trace::Requested requestEvent(const ClientRequest& request)
                    [&event](const RangeRequest& range) {
                        event.op = trace::ClientOp::Range;
                        event.from = range.from;
-                       event.to = range.to;
+                       event.to =
+                           range.stopsAtEnd && range.to.next() >= Index(Index::limit) ? Index() : range.to;
                    },
                    [&event](const ReadRequest& read) {
                        event.op = trace::ClientOp::Read;

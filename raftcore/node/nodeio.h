@@ -3,6 +3,7 @@
 
 #include "raftcore/consensus/raft.h"
 #include "raftcore/network/udpport.h"
+#include "raftcore/node/keyvaluemachine.h"
 #include "raftcore/node/request.h"
 
 namespace raft {
@@ -27,6 +28,8 @@ public:
     virtual void makeSnapshot(std::function<SnapshotPtr()> make) = 0;
 
     virtual void answer(std::uint64_t serial, const Answer& answer) = 0;
+    // The state machine of a node whose user has none. The simulation watches it, and makes it slow.
+    virtual std::unique_ptr<StateMachine> makeStore() { return std::make_unique<KeyValueMachine>(); }
 
 protected:
     NodeIo() = default;

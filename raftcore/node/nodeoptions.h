@@ -58,7 +58,13 @@ struct NodeOptions {
     // The new addresses of members that have moved. They replace those in `members` and in the file, and a leader stores
     // them in the log. Give the same ones to every member.
     std::map<NodeId, UdpAddress> movedMembers{};
+    // The cluster is a log and nothing else: it keeps every entry, and executes none. The log stores this choice for all
+    // members and for good. Without it and without `stateMachine`, snapshots replace the entries that are key-value commands.
+    bool plainLog = false;
+    // Once the kept entries have this size, a leader refuses more of them until the log is trimmed.
+    std::uint64_t maxLogBytes = largestLogBytes;
 
+    static constexpr std::uint64_t largestLogBytes = 512U << 20U; // half of the largest snapshot
     static constexpr std::size_t maxBatchBytes = (1U << 20U) + 4'096; // 1 MiB, and room for a command around it
 };
 

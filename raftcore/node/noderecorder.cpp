@@ -46,8 +46,8 @@ Result<Ok> NodeRecorder::start(const NodeOptions& options, const RaftOptions& ra
 {
     using enum trace::Known;
     m_node = options.id;
-    m_recordsClients =
-        !options.stateMachine; // the monitor would judge the replies as those of a key-value store
+    m_recordsClients = !options.stateMachine
+        && !options.plainLog; // the monitor would judge the replies as those of a key-value store
     trace::KnownFacts known{Terms,        Roles,  Logs,  Commits, Progress,
                             StateMachine, Timers, Disks, Rules,   Reasons};
     if (m_recordsClients)

@@ -25,6 +25,7 @@ public:
 
     void record(trace::EventBody body);
     void observe(const Observation& observation, Time nodeTime);
+    void ignoreClients() { m_recordsClients = false; }
     void requested(ClientRequest& request);
     void answered(std::uint64_t serial, const Answer& answer);
     // Call it before anything leaves the node, so that a killed process has recorded all that others saw of it.

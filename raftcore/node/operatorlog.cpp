@@ -192,6 +192,32 @@ void OperatorLog::sourceHasLeft(const NodeId& source)
             .arg(nameOf(source)));
 }
 
+void OperatorLog::entriesLacking(Index first, Index last)
+{
+    write(tr("Warning: the leader's snapshot has none of the entries %1 to %2. If a member of release 0.7.0 "
+             "or earlier has compacted "
+             "them, those that were no key-value commands are lost here. This node keeps its entries before "
+             "%1. Upgrade all members.")
+              .arg(first.value())
+              .arg(last.value()));
+}
+
+void OperatorLog::plainLogAwaitsUpgrade(Time now, const NodeId& member)
+{
+    if (isDue(now, "plain log upgrade"))
+        write(tr("The cluster is not a plain log yet, because %1 runs an earlier release. Upgrade it. Until "
+                 "then, this node takes no snapshots.")
+                  .arg(nameOf(member)));
+}
+
+void OperatorLog::plainLogAwaitsEmptyStore(Time now, const std::function<std::string()>& firstKey)
+{
+    if (isDue(now, "plain log store"))
+        write(tr("The cluster is not a plain log yet, because its store has keys, such as %1. Delete them "
+                 "with del, or start this node without plainLog. Until then, it takes no snapshots.")
+                  .arg(QString::fromStdString(wire::printable(firstKey()))));
+}
+
 void OperatorLog::couldFoundAgain()
 {
     write(

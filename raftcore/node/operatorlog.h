@@ -56,6 +56,9 @@ public:
     void forcingRepeated(Time now);
     void forcingIgnored();
     void removed();
+    void plainLogAwaitsUpgrade(Time now, const NodeId& member);
+    void plainLogAwaitsEmptyStore(Time now, const std::function<std::string()>& firstKey);
+    void entriesLacking(Index first, Index last);
     void stalled(Duration limit); // from any thread
     void resumed();
     void slowStep(Time now, Duration step);

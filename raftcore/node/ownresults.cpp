@@ -10,6 +10,9 @@ void Replica::awaitOwnResult(PendingMap::iterator it, const ForwardResult& resul
 {
     Pending& pending = it->second;
     const Index doneAt = result.lastIndex;
+    if ((isEmbedded() || isConditional(pending))
+        && acceptIfDone(it, host)) // The leader may not have appended it again.
+        return;
     if (!pending.session.isZero())
         return; // the session table answers when the batch is applied here
     if (isThroughLog(pending)) {
@@ -26,6 +29,8 @@ void Replica::awaitOwnResult(PendingMap::iterator it, const ForwardResult& resul
 // The entry may be applied before the leader's reply arrives, so its result is kept in any case.
 void Replica::noteOwnResult(Index index, const Entry& entry, const std::string& text, ReplicaHost& host)
 {
+    if (entry.type == EntryType::Command && !entry.session.isZero()) // A session has serials of its own.
+        return;
     const auto [first, last] = m_watched.equal_range(entry.serial + entry.more);
     for (auto watched = first; watched != last;) {
         const auto it = m_pending.find((watched++)->second); // accepting it erases it
@@ -51,7 +56,7 @@ void Replica::acceptFromOwnResults(PendingMap::iterator it, Index last, ReplicaH
             return;
         result.result.append(own->second).append(left > 1 ? "\n" : "");
     }
-    forwardAccepted(pending.triedAt, it, result, host);
+    forwardAccepted(it, result, host);
 }
 
 void Replica::answerLateReads(ReplicaHost& host)

@@ -162,6 +162,7 @@ void Peers::sendDisks(const NodeId& to, Time now, bool asks)
     if (link.history && (!fits(to, link) || canVouchFor(link)))
         disks.verdict = {link.history->last, fits(to, link)};
     disks.declines = m_declines;
+    disks.keepsEntries = true;
     disks.provesAfter = m_roster.history().provesAfter();
     if (hasReadTheirs && link.provesAfter)
         disks.past = m_roster.history().pastUpTo(*link.provesAfter);
@@ -262,7 +263,13 @@ void Peers::tick(Time now)
         if (std::exchange(link.wasUnproven, isUnproven) && isUnproven)
             m_node.log.unproven(now, peer, hasLeader(now, m_node.options.electionTimeoutMax));
     }
-    const auto isGone = [&](const auto& each) { return now - linkTo(each.first, now).heardAt > maxSilence; };
+    // A sole founder may have let its former leader in just before it founded another cluster. Only turnAway() stops it.
+    const bool leadsAlone = raft.role() == Role::Leader && isSoleVoter();
+    const auto isGone = [&](const auto& each) {
+        const Link& link = linkTo(each.first, now);
+        return now - link.heardAt > maxSilence
+            || (leadsAlone && link.kinship == Roster::Kinship::OtherCluster);
+    };
     m_areAddressesStale = std::erase_if(m_provisional, isGone) > 0 || m_areAddressesStale;
     const Duration patience = std::max(maxSilence, 10 * m_node.options.electionTimeoutMax);
     if (now - m_leaderHeardAt.value_or(Time()) > patience)
@@ -424,6 +431,16 @@ std::vector<std::string> Peers::unloggedMoves() const
 void Peers::greet(const NodeId& peer, Time now)
 {
     greetAgain(now, linkTo(peer, now), peer, true);
+}
+
+std::optional<NodeId> Peers::memberThatKeepsNothing() const
+{
+    for (const auto& [peer, link] : m_links) {
+        if (!link.start.disk.empty() && !link.keepsEntries
+            && m_node.replica.raft().configuration().isMember(peer))
+            return peer;
+    }
+    return std::nullopt;
 }
 
 bool Peers::wasHeardSince(const NodeId& peer, Time time) const

@@ -48,6 +48,7 @@ public:
     void wrote() { m_hasWritten = true; }
     void notesStored();
     void appliedNoOp(const Entry& entry) { m_roster.applied(entry); }
+    void noteLog() { m_roster.setLogNote(m_node.replica.committed().note()); }
     void logChanged() { m_areAddressesStale = true; }
 
     const std::string& identity() const { return m_roster.identity(); }
@@ -78,6 +79,7 @@ public:
     // For the administrator.
     std::vector<std::string> unloggedMoves() const; // the entries that would store NodeOptions::movedMembers
     void greet(const NodeId& peer, Time now);       // asks for its Disks, unless it has just done so
+    std::optional<NodeId> memberThatKeepsNothing() const; // It ran an earlier release when it was last heard.
     bool wasHeardSince(const NodeId& peer, Time time) const;
     std::optional<Roster::Kinship> kinshipSince(const NodeId& peer, Time time) const;
     Time clock() const { return m_node.io.clock(); }
@@ -116,6 +118,7 @@ private:
         std::optional<wire::Verdict> verdict{}; // on this node
         std::optional<wire::LogPoint> last{};   // of its log, whatever its identity
         bool declines = false;
+        bool keepsEntries = false;
         bool knewFormerDisk = false; // of this node
         std::optional<Term> provesAfter{};
         bool wasUnproven = false;                 // at the last tick

@@ -36,6 +36,19 @@ std::optional<Index> contradictedCommit(const Raft& raft, const Message& message
     return std::nullopt;
 }
 
+// A leader has every committed entry, and its greeting says where its latest terms end.
+std::vector<std::pair<Index, Term>> entriesOfLeader(const wire::LogPoint& committed,
+                                                    const std::optional<wire::History>& greeting)
+{
+    std::vector<std::pair<Index, Term>> entries{{committed.index, committed.term}};
+    for (std::size_t k = 0; greeting && k < greeting->starts.size(); ++k) {
+        if (const wire::TermStart& start = greeting->starts[k];
+            start.first.index <= greeting->committed.index)
+            entries.emplace_back(start.first.index.previous(), start.before);
+    }
+    return entries;
+}
+
 bool holdsData(const Log& log)
 {
     bool holds = !log.baseIndex().isZero();
@@ -178,7 +191,7 @@ void Peers::turnAway(Time now, const wire::Envelope& envelope, const wire::Disks
 void Peers::refuse(const NodeId& peer, const UdpAddress& address, bool asks)
 {
     wire::Disks refusal;
-    refusal.refuses = true;
+    refusal.refuses = refusal.keepsEntries = true;
     refusal.asks = asks;
     if (m_codec.encodeAny(envelopeTo(peer, 0), refusal, m_datagram))
         m_node.io.send(m_datagram, address);
@@ -275,6 +288,7 @@ void Peers::takeDisks(Time now, Link& link, const wire::Envelope& envelope, cons
         link.verdict = disks.verdict;
         link.last = disks.history ? std::optional(disks.history->last) : std::nullopt;
         link.declines = disks.declines;
+        link.keepsEntries = disks.keepsEntries;
         link.provesAfter = disks.provesAfter;
         link.knewFormerDisk =
             disks.seen && (disks.seen->disk != m_roster.own().disk || !disks.seen->formerDisks.empty());
@@ -401,6 +415,9 @@ void Peers::deliver(Time now, const wire::Datagram& datagram)
     if (const auto* reply = std::get_if<EntriesAccepted>(&datagram.body);
         reply != nullptr && reply->matchIndex > m_node.replica.raft().log().lastIndex())
         std::get<EntriesAccepted>(limited.emplace(*reply)).matchIndex = reply->prevLogIndex;
+    if (std::holds_alternative<InstallSnapshot>(datagram.body))
+        m_node.replica.setLeaderEntries(
+            entriesOfLeader(m_roster.history().outline().committed, link.history));
     m_node.replica.receive(now, envelope.src, envelope.incarnation, limited ? *limited : datagram.body,
                            m_node.host, envelope.disk);
     if (!std::holds_alternative<InstallSnapshot>(datagram.body))

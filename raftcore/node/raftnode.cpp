@@ -37,6 +37,10 @@ Result<Ok> check(const NodeOptions& options)
                                                    "election timeout <= maximum election timeout."));
     if (options.maxStall < Duration::zero())
         return fault(QT_TRANSLATE_NOOP("RaftNode", "maxStall must not be negative."));
+    if (options.plainLog && options.stateMachine)
+        return fault(QT_TRANSLATE_NOOP("RaftNode", "A plain log has no state machine. Set plainLog or stateMachine, but not both."));
+    if (options.maxLogBytes == 0 || options.maxLogBytes > NodeOptions::largestLogBytes)
+        return fault(QT_TRANSLATE_NOOP("RaftNode", "maxLogBytes must be between 1 byte and 512 MiB."));
     if (options.datagramSize != 0 && (options.datagramSize < wire::smallestDatagramLimit || options.datagramSize > wire::largestUdpPayload))
         return fault(QT_TRANSLATE_NOOP("RaftNode", "The datagram size must be between 1,024 and 65,507 bytes."));
     const UdpAddress& own = options.members.at(options.id);
@@ -200,6 +204,12 @@ void NodeChannel::cancelChanges(Done done)
         m_impl->onNode([serial](EmbeddedNode& node) { node.administer(serial, CancelChanges{}); });
 }
 
+void NodeChannel::trim(Index upTo, Done done)
+{
+    if (const std::uint64_t serial = m_impl->admit(1, 0, done))
+        m_impl->onNode([serial, upTo](EmbeddedNode& node) { node.administer(serial, Trim{upTo}); });
+}
+
 quint64 NodeChannel::subscribe(Index from, Done receiver)
 {
     const quint64 id = ++m_impl->subscribed;
@@ -303,7 +313,7 @@ Result<Restoration> RaftNode::restore(const QString& from, const NodeOptions& op
     const auto convert = [&](const storage::Inspected& source, bool isWhole) -> Result<storage::Inspected> {
         QRandomGenerator& random = *QRandomGenerator::system();
         const auto sinceEpoch = std::chrono::duration_cast<Duration>(std::chrono::system_clock::now().time_since_epoch());
-        auto cluster = makeNewCluster(source.snapshot, source.log, options, random.generate64(), sinceEpoch);
+        auto cluster = makeNewCluster(source.snapshot, source.log, source.notes, options, random.generate64(), sinceEpoch);
         if (!cluster)
             return cluster.error();
         if (!isWhole)
@@ -312,7 +322,7 @@ Result<Restoration> RaftNode::restore(const QString& from, const NodeOptions& op
             log.sourceOfOtherName(source.meta.cluster);
         if (const NodeId owner(source.meta.node); hasLeftCluster(source.snapshot, source.log, owner))
             log.sourceHasLeft(owner);
-        restoration = {cluster->identity, source.log.lastIndex()};
+        restoration = {cluster->identity, source.log.lastIndex(), cluster->indexShift};
         storage::Inspected file;
         // It counts as started once, so that lostFile does not take it for an empty one.
         file.meta = {options.id.toString(), options.cluster, randomId(random.generate64()), 1};

@@ -35,9 +35,12 @@ public:
     // Any thread; `done` as in request(). Ends the admin requests that the leader has not begun, and an AddMember whose
     // node is still catching up. Accepted once that is done, also if there was nothing to cancel.
     void cancelChanges(Done done);
+    // Any thread; `done` as in request(). All members give up the entries up to and including `upTo`. Accepted once this
+    // node has done so. It is safe to repeat.
+    void trim(Index upTo, Done done);
 
     // Any thread. `receiver` gets the committed entries from `from` on, in order and once each, on the node's thread.
-    // Its last call is a rejection: the node stopped, unsubscribe() was called, or a snapshot replaced the next entry.
+    // Its last call is a rejection: the node stopped, unsubscribe() was called, or the next entry is trimmed or compacted.
     quint64 subscribe(Index from, Done receiver);
     void unsubscribe(quint64 subscription);
 
@@ -73,6 +76,7 @@ private:
 struct Restoration {
     std::string identity; // of the new cluster
     Index lastIndex;      // of the last entry that was read, as the old cluster counted it
+    std::uint64_t indexShift = 0; // Add it to the old index of a kept entry to get its new one.
 };
 
 // One server of a Raft cluster inside your program. A QCoreApplication (or QApplication) must exist.

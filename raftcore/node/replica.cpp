@@ -21,8 +21,9 @@ RequestId numbersBefore(Incarnation incarnation)
 Replica::Replica(ReplicaOptions options, const Restored& restored, DrawElectionTimeout draw,
                  std::unique_ptr<StateMachine> machine)
     : m_options(std::move(options)), m_raft(m_options.raft, restored, std::move(draw)), m_termAtStart(m_raft.currentTerm()),
-      m_machine(std::move(machine)), m_lastRequest(numbersBefore(restored.incarnation))
+      m_machine(std::move(machine)), m_lastRequest(numbersBefore(restored.incarnation)), m_committed(m_options.logMode)
 {
+    m_committed.readNote(m_options.logNote);
 }
 
 Replica::Replica(const Replica& other)
@@ -30,7 +31,8 @@ Replica::Replica(const Replica& other)
       m_sessions(other.m_sessions), m_applied(other.m_applied), m_lastRequest(other.m_lastRequest), m_pending(other.m_pending), m_waiting(other.m_waiting),
       m_awaited(other.m_awaited), m_inSession(other.m_inSession), m_watched(other.m_watched), m_lateReads(other.m_lateReads),
       m_numbers(other.m_numbers), m_repeatable(other.m_repeatable),
-      m_leader(other.m_leader), m_leaderTerm(other.m_leaderTerm), m_heardFrom(other.m_heardFrom), m_heardAt(other.m_heardAt), m_armed(other.m_armed), m_forwards(other.m_forwards)
+      m_leader(other.m_leader), m_leaderTerm(other.m_leaderTerm), m_heardFrom(other.m_heardFrom), m_heardAt(other.m_heardAt), m_armed(other.m_armed), m_forwards(other.m_forwards),
+      m_committed(other.m_committed), m_holdsAppends(other.m_holdsAppends), m_assumedTerm(other.m_assumedTerm)
 {
 }
 
@@ -52,6 +54,8 @@ void Replica::start(Time now, ReplicaHost& host)
 void Replica::receive(Time now, const NodeId& from, Incarnation senderIncarnation, const Message& message,
                       ReplicaHost& host, std::string_view senderDisk)
 {
+    if (isEmbedded() && std::holds_alternative<InstallSnapshot>(message))
+        m_replacedLog = m_raft.log();
     std::visit(
         [&](const auto& body) {
             using Body = std::decay_t<decltype(body)>;
@@ -67,6 +71,7 @@ void Replica::receive(Time now, const NodeId& from, Incarnation senderIncarnatio
                 feed(now, Receive{from, body}, host);
         },
         message);
+    m_replacedLog = Log();
 }
 
 void Replica::expire(Time now, Timer timer, ReplicaHost& host) { feed(now, TimerExpired{timer}, host); }
@@ -85,6 +90,8 @@ void Replica::loseLease(Time now, ReplicaHost& host) { feed(now, LoseLease{}, ho
 void Replica::assumeLeadership(Time now, const std::map<NodeId, Index>& nextIndex, ReplicaHost& host)
 {
     m_raft.assumeLeadership(now, nextIndex, m_effects);
+    if (m_raft.role() == Role::Leader)
+        m_assumedTerm = m_raft.currentTerm();
     feed(now, LoseLease{}, host); // carries out the effects
 }
 
@@ -138,8 +145,21 @@ void Replica::carryOut(ReplicaHost& host)
         std::visit(
             Overloaded{
                 [&](Send& send) { host.send(send.to, toMessage(std::move(send.message))); },
-                [&](Persist& persist) { host.write(std::move(persist)); },
-                [&](Apply& committed) { apply(committed, host); },
+                [&](Persist& persist) {
+                    if (persist.snapshot)
+                        persist.snapshot = m_raft.snapshot(); // restore() may just have amended it
+                    host.write(std::move(persist));
+                },
+                [&](Apply& committed) {
+                    apply(committed.index, *committed.entry, host);
+                    for (const EntryPtr& entry : committed.following)
+                        apply(m_applied.next(), *entry, host);
+                },
+                [&](SnapshotNoted& noted) {
+                    if (noted.what == SnapshotNoted::What::Taken)
+                        m_committed.snapshotTaken(m_raft.log(), m_raft.snapshot());
+                    host.observe(noted);
+                },
                 [&](SetTimer& timer) { host.setTimer(timer.timer, timer.deadline); },
                 [&](ProposalAppended& appended) { proposalAppended(appended); },
                 [&](ProposalRefused& refused) { proposalRefused(refused, host); },
@@ -151,28 +171,29 @@ void Replica::carryOut(ReplicaHost& host)
             },
             effect);
     }
+    const bool awaitsPlainLog = m_options.waitsForPlainLog && m_committed.mode() != CommittedLog::Mode::Plain;
+    m_raft.setBytesBetweenSnapshots(awaitsPlainLog ? UINT64_MAX : m_committed.bytesBetweenSnapshots());
     effects.clear();
     m_effects = std::move(effects);
 }
 
-void Replica::apply(const Apply& committed, ReplicaHost& host)
+void Replica::apply(Index index, const Entry& entry, ReplicaHost& host)
 {
-    const Entry& entry = *committed.entry;
-    m_applied = committed.index;
+    m_applied = index;
     ApplyResult result;
     auto standing = SessionTable::Standing::New;
     if (entry.type == EntryType::Command && entry.session.isZero())
-        result = m_machine->applyAt(committed.index, entry);
+        result = m_committed.execute(m_raft.log(), index, entry, *m_machine);
     else if (entry.type == EntryType::Command)
-        result = applyInSession(committed.index, entry, standing);
+        result = applyInSession(index, entry, standing);
     else if (entry.type == EntryType::Session)
-        result.text = m_sessions.apply(committed.index, entry);
-    host.applied(committed.index, entry.term, stateHash(), result.changes, standing != SessionTable::Standing::New);
-    settle(committed.index, entry.term, result.text, host);
+        result.text = m_sessions.apply(index, entry);
+    host.applied(index, entry.term, stateHash(), result.changes, standing != SessionTable::Standing::New);
+    settle(index, entry.term, result.text, host);
     if (!m_inSession.empty() && entry.type == EntryType::Command && !entry.session.isZero())
         settleSession(entry.term, entry, standing, host);
     if (!m_watched.empty())
-        noteOwnResult(committed.index, entry, result.text, host);
+        noteOwnResult(index, entry, result.text, host);
     if (entry.more == 0)
         answerLateReads(host);
 }
@@ -183,9 +204,11 @@ ApplyResult Replica::applyInSession(Index index, const Entry& entry, SessionTabl
     standing = m_sessions.meet(index, entry);
     if (standing == SessionTable::Standing::Repeated && !m_raft.rules().isOn(Rule::Sessions))
         standing = SessionTable::Standing::New;
-    if (standing != SessionTable::Standing::New)
+    if (standing != SessionTable::Standing::New) {
+        m_committed.skip(index);
         return {};
-    ApplyResult result = m_machine->applyAt(index, entry);
+    }
+    ApplyResult result = m_committed.execute(m_raft.log(), index, entry, *m_machine);
     m_sessions.keep(index, entry, result.text);
     return result;
 }
@@ -251,30 +274,43 @@ void Replica::settleSession(Term term, const Entry& entry, SessionTable::Standin
     for (auto it = first; it != last; ++it)
         ids.push_back(it->second);
     for (const RequestId id : ids) {
-        const auto it = m_pending.find(id);
-        if (it == m_pending.end())
-            continue;
-        switch (standing) {
-        case SessionTable::Standing::New:
-        case SessionTable::Standing::Repeated:
-            acceptFromTable(it, term, host);
-            break;
-        case SessionTable::Standing::Outdated:
-            reject(it, why::BadRequest{"the client has acknowledged the answer to serial "
-                                       + std::to_string(entry.serial)},
-                   RequestRejected::Class::OutcomeUnknown, host);
-            break;
-        case SessionTable::Standing::Unknown:
-            refuse(it, why::SessionUnknown{entry.session}, host);
-            break;
-        }
+        if (const auto it = m_pending.find(id); it != m_pending.end())
+            answerFromTable(it, standing, term, host);
     }
+}
+
+void Replica::answerFromTable(PendingMap::iterator it, SessionTable::Standing standing, Term term, ReplicaHost& host)
+{
+    switch (standing) {
+    case SessionTable::Standing::New:
+    case SessionTable::Standing::Repeated:
+        return acceptFromTable(it, term, host);
+    case SessionTable::Standing::Outdated:
+        return reject(it, why::BadRequest{"the client has acknowledged the answer to serial "
+                                          + std::to_string(it->second.entries.back().serial)},
+                      RequestRejected::Class::OutcomeUnknown, host);
+    case SessionTable::Standing::Unknown:
+        return refuse(it, why::SessionUnknown{it->second.session}, host);
+    }
+}
+
+// For a batch of a session that will not be applied here again.
+bool Replica::acceptIfDone(PendingMap::iterator it, ReplicaHost& host)
+{
+    const Pending& pending = it->second;
+    const bool isDone = !pending.session.isZero() && m_raft.rules().isOn(Rule::Sessions)
+        && m_sessions.replyTo(pending.session, pending.entries.back().serial) != nullptr;
+    if (isDone)
+        acceptFromTable(it, m_raft.log().baseTerm(), host);
+    return isDone;
 }
 
 void Replica::acceptFromTable(PendingMap::iterator it, Term term, ReplicaHost& host)
 {
     Pending& pending = it->second;
     RequestAccepted accepted;
+    if (const SessionTable::Reply* last = m_sessions.replyTo(pending.session, pending.entries.back().serial))
+        term = m_committed.termAt(m_raft.log(), last->index).value_or(term);
     auto more = static_cast<std::uint32_t>(pending.entries.size());
     for (const ForwardedEntry& entry : pending.entries) {
         const bool isFirst = more == pending.entries.size();
@@ -286,7 +322,7 @@ void Replica::acceptFromTable(PendingMap::iterator it, Term term, ReplicaHost& h
         }
         if (!pending.origin) {
             accepted.entries.push_back(std::make_shared<const Entry>(
-                Entry{m_raft.log().termAt(accepted.lastIndex).value_or(term), entry.type, entry.client, entry.serial,
+                Entry{term, entry.type, entry.client, entry.serial,
                       more - 1, entry.session, entry.acknowledged, entry.data}));
         }
         --more;
@@ -301,6 +337,14 @@ void Replica::readReady(const ReadReady& ready, ReplicaHost& host)
     const auto it = m_pending.find(ready.request);
     if (it == m_pending.end())
         return;
+    if (std::holds_alternative<RangeRequest>(it->second.request.body))
+        return answerRange(it, host);
+    if (isThroughLog(it->second)) {
+        it->second.isConfirmed = true;
+        if (!refuseIfCertain(it, host))
+            waitAgain(it);
+        return;
+    }
     RequestAccepted accepted;
     accepted.lastIndex = m_applied;
     accepted.result = m_machine->query(std::get<ReadRequest>(it->second.request.body).query);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/node/committedlog.h"
 #include "raftcore/node/forwardhistory.h"
 #include "raftcore/node/replicahost.h"
 #include "raftcore/node/sessiontable.h"
@@ -8,6 +9,7 @@
 #include <map>
 #include <memory>
 #include <string_view>
+#include <utility>
 
 namespace raft {
 
@@ -24,6 +26,13 @@ struct ReplicaOptions {
     bool hasUniqueSerials = false;
     // A leader appends no client's entry before it knows of a commit. It needs Rule::NoOpAtTermStart.
     bool waitsForFirstCommit = false;
+    CommittedLog::Mode logMode = CommittedLog::Mode::Lab; // until an entry or a snapshot makes it a plain log
+    bool waitsForPlainLog = false; // Until then, no snapshot is due, because it could drop entries.
+    std::uint64_t maxLogBytes = UINT64_MAX;
+    std::string logNote{}; // CommittedLog::note(), from the disk
+    // Acts as releases up to 0.7.0 did, to replay their runs: a leader refuses ranges and conditions from its own view
+    // of Raft's log, and one that leads from the start drops forwarded appends.
+    bool refusesUnconfirmed = false;
 };
 
 // One server: consensus, state machine and client requests; a disk, a socket and a clock are the host's. It is
@@ -74,6 +83,12 @@ public:
     void endLegacyBehavior() { m_raft.endLegacyBehavior(); }
     void endStaleRounds() { m_raft.endStaleRounds(); }
     void endLenientPreVotes() { m_raft.endLenientPreVotes(); }
+    void endUnconfirmedRefusals() { m_options.refusesUnconfirmed = false; }
+    // Entries that the leader's log is known to hold. If a snapshot replaces this node's log, they show how much of
+    // that log was committed.
+    void setLeaderEntries(std::vector<std::pair<Index, Term>> entries) { m_leaderEntries = std::move(entries); }
+    std::optional<CommittedLog::Span> takeLoss() { return std::exchange(m_loss, std::nullopt); } // see lossSince()
+    void holdAppends(Time now, bool areHeld, ReplicaHost& host); // while the cluster is about to become a plain log
     void tune(Time now, const RaftTuning& tuning, ReplicaHost& host);
     void loseLease(Time now, ReplicaHost& host); // the host's clock stood still or was put back
     void expireRequests(Time now, ReplicaHost& host);
@@ -83,6 +98,7 @@ public:
     const Raft& raft() const { return m_raft; }
     const StateMachine& machine() const { return *m_machine; }
     const SessionTable& sessions() const { return m_sessions; }
+    const CommittedLog& committed() const { return m_committed; }
     Index appliedIndex() const { return m_applied; } // of the state that machine() and sessions() hold
     // Of the whole replicated state: the machine's hash and the session table's, which is 0 without sessions.
     std::uint64_t stateHash() const { return m_machine->hash() + m_sessions.hash(); }
@@ -111,10 +127,12 @@ private:
         Index first, last;                   // appended here
         Index awaits;                        // whose application comes next
         std::string result;                  // of the entries applied so far
-        Entries collected;                   // of a range that comes in pieces
+        RequestAccepted fetched;             // the part of a range that the leader has sent so far …
+        Index fetchedFrom;                   // … which begins here
+        bool isConfirmed = false;            // this node has applied all that was committed before the request
         std::optional<std::uint64_t> watchedSerial; // its key in m_watched
         std::map<Index, std::string> ownResults;    // what this node's machine said to its entries
-        Index doneAt;                               // the leader's last index for it, if the result was too large
+        Index doneAt;                               // the leader's last index for it, if the result was too large; a range's end
         ReadMode confirmedBy = ReadMode::ReadIndex; // how the leader then confirmed a read
     };
     using PendingMap = std::map<RequestId, Pending>;
@@ -122,15 +140,18 @@ private:
     void feed(Time now, const Input& input, ReplicaHost& host);
     void run(Time now, const Input& input, ReplicaHost& host);
     void carryOut(ReplicaHost& host);
-    void apply(const Apply& apply, ReplicaHost& host);
+    void apply(Index index, const Entry& entry, ReplicaHost& host);
     ApplyResult applyInSession(Index index, const Entry& entry, SessionTable::Standing& standing);
     void makeSnapshot(const MakeSnapshot& make, ReplicaHost& host);
     void restore(const RestoreSnapshot& restore, ReplicaHost& host);
+    void rescueKeptEntries(CommittedLog former, SessionTable sessions, const Snapshot& snapshot);
     void readReady(const ReadReady& ready, ReplicaHost& host);
     void readRefused(const ReadRefused& refused, ReplicaHost& host);
     void proposalAppended(const ProposalAppended& appended);
     void settle(Index index, Term term, const std::string& result, ReplicaHost& host);
     void settleSession(Term term, const Entry& entry, SessionTable::Standing standing, ReplicaHost& host);
+    void answerFromTable(PendingMap::iterator it, SessionTable::Standing standing, Term term, ReplicaHost& host);
+    bool acceptIfDone(PendingMap::iterator it, ReplicaHost& host);
     void acceptFromTable(PendingMap::iterator it, Term term, ReplicaHost& host);
 
     std::optional<Why> reasonToRefuse(const ClientRequest& request) const;
@@ -151,12 +172,11 @@ private:
     void dispatch(Time now, ReplicaHost& host);
     void propose(Time now, const std::vector<RequestId>& ids, ReplicaHost& host);
     void proposalRefused(const ProposalRefused& refused, ReplicaHost& host);
-    void answerRange(PendingMap::iterator it, ReplicaHost& host);
     void forward(Time now, PendingMap::iterator it, const NodeId& leader, ReplicaHost& host);
     std::optional<Pending> pendingOf(const ForwardHistory::Sender& from, Incarnation incarnation, const Forward& forward) const;
     void takeForward(Time now, const ForwardHistory::Sender& from, Incarnation incarnation, const Forward& forward, ReplicaHost& host);
     void takeForwardResult(Time now, const NodeId& from, const ForwardResult& result, ReplicaHost& host);
-    void forwardAccepted(Time now, PendingMap::iterator it, const ForwardResult& result, ReplicaHost& host);
+    void forwardAccepted(PendingMap::iterator it, const ForwardResult& result, ReplicaHost& host);
     void forwardRefused(Time now, PendingMap::iterator it, const ForwardResult& result, ReplicaHost& host);
     void awaitOwnResult(PendingMap::iterator it, const ForwardResult& result, ReplicaHost& host);
     void noteOwnResult(Index index, const Entry& entry, const std::string& text, ReplicaHost& host);
@@ -164,6 +184,23 @@ private:
     void answerLateReads(ReplicaHost& host);
     void giveUp(PendingMap::iterator it, Time now, ReplicaHost& host);
 
+    // ranges.cpp
+    Index readableIndex() const { return std::max(m_applied, m_raft.log().baseIndex()); }
+    void answerRange(PendingMap::iterator it, ReplicaHost& host);
+    RequestAccepted pieceOfRange(const RangeRequest& range) const;
+    Index firstToFetch(PendingMap::iterator it);
+    void rangeAnswered(Time now, PendingMap::iterator it, const ForwardResult& result, ReplicaHost& host);
+    void acceptRange(PendingMap::iterator it, Index ownUpTo, ReplicaHost& host);
+
+    // conditions.cpp
+    bool isConditional(const Pending& pending) const;
+    bool isLogFullFor(const Pending& pending) const;
+    bool mayPropose(const Pending& pending) const;
+    bool refuseIfCertain(PendingMap::iterator it, ReplicaHost& host);
+    void refuseAsMoved(PendingMap::iterator it, Index last, Term lastTerm, bool isProven, ReplicaHost& host);
+
+    // The Lab's runs must repeat event by event, so what only programs need is left out there.
+    bool isEmbedded() const { return m_options.logMode != CommittedLog::Mode::Lab; }
     Pending take(PendingMap::iterator it);
     void accept(PendingMap::iterator it, RequestAccepted accepted, ReplicaHost& host);
     void reject(PendingMap::iterator it, Why reason, RequestRejected::Class kind, ReplicaHost& host);
@@ -194,7 +231,18 @@ private:
     Time m_heardAt{};                              // … and when
     std::optional<Time> m_armed;                   // the request deadline that the host knows
     ForwardHistory m_forwards;
+    CommittedLog m_committed;
+    bool m_holdsAppends = false;
+    Term m_assumedTerm; // which this node has led from its start, so no earlier incarnation has
+
+    // For an embedded node that receives a snapshot.
+    Log m_replacedLog;
+    std::vector<std::pair<Index, Term>> m_leaderEntries;
+    std::optional<CommittedLog::Span> m_loss;
 };
+
+// Datagrams and recordings hold numbers below 2^53. No log gets that far, so the largest stands for all above it.
+void limitNumbers(ClientRequest& request);
 
 // The reason in a ForwardResult that is ok but lacks its result, which the receiver then computes itself.
 inline constexpr std::string_view resultTooLarge = "result-too-large";

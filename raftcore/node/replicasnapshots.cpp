@@ -2,6 +2,7 @@
 #include "raftcore/node/replica.h"
 #include "raftcore/node/snapshotcodec.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace raft {
@@ -26,7 +27,8 @@ void Replica::makeSnapshot(const MakeSnapshot& make, ReplicaHost& host)
     snapshot->configuration = make.configuration;
     snapshot->configurationIndex = make.configurationIndex;
     snapshot->stateHash = stateHash();
-    m_made = host.makeSnapshot([snapshot, encode = encodeStateLater(*m_machine, m_sessions)]() -> SnapshotPtr {
+    auto encode = encodeStateLater(*m_machine, m_sessions, m_committed.encodeLater(m_raft.log(), make.index));
+    m_made = host.makeSnapshot([snapshot, encode = std::move(encode)]() -> SnapshotPtr {
         snapshot->data = encode();
         snapshot->crc = crc32(snapshot->data);
         return snapshot;
@@ -40,12 +42,20 @@ void Replica::restore(const RestoreSnapshot& restored, ReplicaHost& host)
 {
     const Snapshot& snapshot = *restored.snapshot;
     const std::string which = "the snapshot up to entry " + std::to_string(snapshot.index.value());
-    if (!restoreState(snapshot.data, *m_machine, m_sessions))
+    CommittedLog former = m_committed;
+    SessionTable formerSessions = m_sessions;
+    if (!m_committed.restore(restored.snapshot) || !restoreState(snapshot.data, *m_machine, m_sessions))
         return host.failed(which + " holds no state that this state machine can read");
     if (stateHash() != snapshot.stateHash)
         return host.failed(which + " made another state than the one that it was taken of");
+    if (!restored.from.isEmpty())
+        rescueKeptEntries(std::move(former), std::move(formerSessions), snapshot);
+    else if (SnapshotPtr amended = m_committed.rescueFromOwnLog(m_raft.log()))
+        m_raft.amendSnapshot(std::move(amended));
     m_applied = snapshot.index;
     answerLateReads(host);
+    for (auto it = m_pending.begin(); isEmbedded() && it != m_pending.end();)
+        acceptIfDone(it++, host);
     while (!m_awaited.empty() && m_awaited.begin()->first <= m_applied) {
         const auto [index, id] = *m_awaited.begin();
         m_awaited.erase(m_awaited.begin());
@@ -58,6 +68,31 @@ void Replica::restore(const RestoreSnapshot& restored, ReplicaHost& host)
         else
             reject(it, why::TimedOut{}, RequestRejected::Class::OutcomeUnknown, host);
     }
+}
+
+// The snapshot has replaced the log, in which there may have been kept entries that were not applied yet. If the leader
+// has a later entry of the same term as one of them, it has that one and all before it too (§5.3).
+void Replica::rescueKeptEntries(CommittedLog former, SessionTable sessions, const Snapshot& snapshot)
+{
+    const Log& log = m_replacedLog;
+    std::vector<std::pair<Index, Term>> known = m_leaderEntries;
+    known.emplace_back(snapshot.index, snapshot.term);
+    Index committed = std::max(m_applied, std::min(log.lastIndex(), snapshot.index));
+    const auto proves = [&](const auto& entry) { return committed <= entry.first && log.termAt(committed) == entry.second; };
+    while (committed > m_applied && std::ranges::none_of(known, proves))
+        committed = committed.previous();
+    for (Index index = m_applied.next(); index <= committed; index = index.next()) {
+        const Entry& entry = *log.at(index);
+        if (entry.type == EntryType::Session)
+            sessions.apply(index, entry);
+        else if (entry.session.isZero() || sessions.meet(index, entry) == SessionTable::Standing::New)
+            sessions.keep(index, entry, {});
+        else
+            former.skip(index);
+    }
+    if (SnapshotPtr amended = m_committed.rescue(former, log, committed))
+        m_raft.amendSnapshot(std::move(amended));
+    m_loss = m_committed.lossSince(former, log, committed);
 }
 
 } // namespace raft

@@ -14,7 +14,7 @@ namespace raft {
 // What a client asks of a node; any node takes it. The client numbers its requests with serials of its own.
 struct AppendRequest { // a batch: appended whole or not at all
     std::vector<std::string> entries;
-    std::optional<Index> prevLogIndex; // refused unless the log ends here …
+    std::optional<Index> prevLogIndex; // refused unless the log has this entry and no value after it …
     std::optional<Term> prevLogTerm;   // … with this term
     // In a session (dissertation §6.3) a request that comes again, at any node, takes effect once. 0 = no session.
     Index session = {};
@@ -24,6 +24,7 @@ struct AppendRequest { // a batch: appended whole or not at all
 };
 struct RangeRequest { // committed entries, both ends included
     Index from, to;
+    bool stopsAtEnd = false; // If the log ends before `to`, the answer does too.
     friend bool operator==(const RangeRequest&, const RangeRequest&) = default;
 };
 struct ReadRequest { // what the state machine says to `query`, changing nothing (dissertation §6.4)
@@ -52,6 +53,7 @@ struct RequestAccepted {
     Index lastIndex;    // of the last of them; of a read: the state it saw is the one after this index
     std::string result; // what the state machine said to each, a line for each entry; empty for a range
     std::optional<ReadMode> mode = {}; // of a read: how it was kept from being stale
+    std::vector<Index> indexes = {};   // of the entries of a range, which leaves out compacted key-value commands
 };
 struct RequestRejected {
     enum class Class : std::uint8_t {
@@ -62,5 +64,13 @@ struct RequestRejected {
     Class kind = Class::Refused;
 };
 using Answer = std::variant<RequestAccepted, RequestRejected>;
+
+// Admin requests and addresses travel through the log, as commands of clients whose names begin like this.
+constexpr std::string_view adminClientPrefix = "raftarium:";
+
+inline bool isAdminEntry(const Entry& entry)
+{
+    return entry.type == EntryType::Command && entry.client.starts_with(adminClientPrefix);
+}
 
 } // namespace raft

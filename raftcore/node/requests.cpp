@@ -8,11 +8,43 @@
 
 namespace raft {
 
+namespace {
+
+Why noStateToQuery() { return why::BadRequest{"a plain log has no state to query; read it with IndexRange"}; }
+
+bool isQuery(const ClientRequest& request, const std::vector<ForwardedEntry>& entries)
+{
+    return std::holds_alternative<ReadRequest>(request.body)
+        || (!entries.empty() && entries.front().session.isZero() && entries.front().acknowledged == CommittedLog::queryMark);
+}
+
+} // namespace
+
 // ---------------------------------------------------------------- a client asks
+
+void limitNumbers(ClientRequest& request)
+{
+    const auto limit = []<class Number>(Number& number) { number = std::min(number, Number(Number::limit - 1)); };
+    if (auto* range = std::get_if<RangeRequest>(&request.body)) {
+        limit(range->from);
+        limit(range->to);
+    } else if (auto* close = std::get_if<CloseRequest>(&request.body)) {
+        limit(close->session);
+    } else if (auto* append = std::get_if<AppendRequest>(&request.body)) {
+        limit(append->session);
+        if (append->prevLogIndex)
+            limit(*append->prevLogIndex);
+        if (append->prevLogTerm)
+            limit(*append->prevLogTerm);
+        if (append->session.isZero())
+            append->acknowledged = append->sessionSerial = 0;
+    }
+}
 
 void Replica::submit(Time now, std::vector<ClientRequest> requests, ReplicaHost& host)
 {
     for (ClientRequest& request : requests) {
+        limitNumbers(request);
         if (std::optional<Why> why = reasonToRefuse(request)) {
             host.answer(request.client, request.serial,
                         RequestRejected{std::move(*why), RequestRejected::Class::Refused});
@@ -43,6 +75,8 @@ std::optional<Why> Replica::reasonToRefuse(const ClientRequest& request) const
             },
             [&](const AppendRequest& append) { return reasonToRefuse(append, request); },
             [&](const ReadRequest& read) -> std::optional<Why> {
+                if (m_committed.mode() == CommittedLog::Mode::Plain || m_holdsAppends)
+                    return noStateToQuery();
                 if (!m_machine->isQuestion(read.query))
                     return why::BadRequest{"not a question: " + read.query};
                 return std::nullopt;
@@ -62,7 +96,7 @@ std::optional<Why> Replica::reasonToRefuse(const AppendRequest& append, const Cl
     if (append.entries.empty())
         return why::BadRequest{"the batch holds no entries"};
     const std::uint64_t largest = std::max(request.serial, append.sessionSerial) + append.entries.size();
-    if (largest >= Index::limit || append.acknowledged >= Index::limit)
+    if (std::max(largest, append.sessionSerial) >= Index::limit || append.acknowledged >= Index::limit)
         return why::BadRequest{"serials lie below 2^53"};
     return std::nullopt;
 }
@@ -102,8 +136,10 @@ std::vector<ForwardedEntry> Replica::entriesOf(const ClientRequest& request) con
                                                             append.session, append.acknowledged, data});
                    },
                    [&](const ReadRequest& read) {
-                       if (read.mode == ReadMode::Log)
-                           one(EntryType::Command, Index(), read.query);
+                       if (read.mode != ReadMode::Log)
+                           return;
+                       one(EntryType::Command, Index(), read.query);
+                       entries.back().acknowledged = isEmbedded() ? CommittedLog::queryMark : 0;
                    },
                    [&](const RegisterRequest& open) {
                        one(EntryType::Session, Index(),
@@ -170,6 +206,12 @@ bool Replica::isRepeatable(const Pending& pending)
 
 // ---------------------------------------------------------------- waiting, proposing, answering
 
+void Replica::holdAppends(Time now, bool areHeld, ReplicaHost& host)
+{
+    if (std::exchange(m_holdsAppends, areHeld) && !areHeld)
+        dispatch(now, host);
+}
+
 void Replica::dispatch(Time now, ReplicaHost& host)
 {
     const bool leads = m_raft.role() == Role::Leader;
@@ -178,24 +220,36 @@ void Replica::dispatch(Time now, ReplicaHost& host)
     std::vector<Read> reads;
     const std::vector<RequestId> waiting = std::exchange(m_waiting, {});
     for (const RequestId id : waiting) {
-        const auto it = m_pending.find(id);
+        auto it = m_pending.find(id);
+        if (it != m_pending.end() && isConditional(it->second) && !proposals.empty()) {
+            propose(now, std::exchange(proposals, {}), host); // The condition must see the batches before it.
+            it = m_pending.find(id);
+        }
         if (it == m_pending.end() || it->second.stage != Stage::Waiting)
             continue;
         Pending& pending = it->second;
         const auto* range = std::get_if<RangeRequest>(&pending.request.body);
         if (pending.origin && (!leads || m_raft.currentTerm() != pending.origin->term)) {
             refuse(it, why::NotLeader{leader.value_or(NodeId())}, host);
-        } else if (range != nullptr && (leads || range->to <= m_raft.commitIndex())) {
+        } else if (range != nullptr && (range->to <= readableIndex() || (leads && m_options.refusesUnconfirmed))) {
             answerRange(it, host);
+        } else if (m_committed.mode() == CommittedLog::Mode::Plain && isQuery(pending.request, pending.entries)) {
+            refuse(it, noStateToQuery(), host); // The node that took it did not know that yet.
+        } else if (m_holdsAppends && isThroughLog(pending) && !pending.entries.front().client.starts_with(adminClientPrefix)) {
+            m_waiting.push_back(id);
         } else if (leads && isThroughLog(pending) && m_options.waitsForFirstCommit && m_raft.commitIndex().isZero()) {
             m_waiting.push_back(id);
-        } else if (leads && isThroughLog(pending)) {
+        } else if (leads && isThroughLog(pending) && mayPropose(pending)) {
             pending.stage = Stage::Proposed;
             pending.leader = m_raft.id();
             proposals.push_back(id);
+        } else if (leads && pending.isConfirmed) {
+            if (!refuseIfCertain(it, host))
+                m_waiting.push_back(id);
         } else if (leads) {
+            const auto* read = std::get_if<ReadRequest>(&pending.request.body);
             pending.stage = Stage::Confirming;
-            reads.push_back({id, std::get<ReadRequest>(pending.request.body).mode});
+            reads.push_back({id, read != nullptr ? read->mode : ReadMode::ReadIndex});
         } else if (leader && isHeard(*leader, now) && (pending.leader != *leader || pending.term != m_raft.currentTerm())) {
             // The leader may be of a release that takes no fragments.
             const bool mustFit = m_options.maxBatchBytes != 0 && !m_raft.allowsLargeBatches();
@@ -223,7 +277,7 @@ void Replica::propose(Time now, const std::vector<RequestId>& ids, ReplicaHost& 
         Pending& pending = m_pending.at(id);
         Proposal& proposal = input.proposals.emplace_back();
         proposal.request = id;
-        if (const auto* append = std::get_if<AppendRequest>(&pending.request.body)) {
+        if (const auto* append = std::get_if<AppendRequest>(&pending.request.body); append != nullptr && m_options.refusesUnconfirmed) {
             proposal.prevLogIndex = append->prevLogIndex;
             proposal.prevLogTerm = append->prevLogTerm;
         }
@@ -239,33 +293,6 @@ void Replica::proposalRefused(const ProposalRefused& refused, ReplicaHost& host)
 {
     if (const auto it = m_pending.find(refused.request); it != m_pending.end())
         refuse(it, refused.why, host);
-}
-
-void Replica::answerRange(PendingMap::iterator it, ReplicaHost& host)
-{
-    const auto& range = std::get<RangeRequest>(it->second.request.body);
-    if (m_raft.commitIndex() < range.to)
-        return refuse(it, why::NotCommitted{range.to, m_raft.commitIndex()}, host);
-    const Index firstHeld = m_raft.log().firstIndex();
-    if (range.from < firstHeld)
-        return refuse(it, why::BadRequest{"the log begins at index " + std::to_string(firstHeld.value())}, host);
-    RequestAccepted accepted;
-    accepted.lastIndex = range.to;
-    if (it->second.origin) { // a datagram's worth; the asker comes back for the rest
-        std::size_t bytes = 0;
-        Index index = range.from;
-        for (; index <= range.to; index = index.next()) {
-            const EntryPtr& entry = m_raft.log().at(index);
-            bytes += wire::encodedSize(*entry);
-            if (bytes > m_options.maxResultBytes && !accepted.entries.empty())
-                break;
-            accepted.entries.push_back(entry);
-        }
-        accepted.lastIndex = index.previous();
-    } else {
-        accepted.entries = m_raft.log().slice(range.from, range.to);
-    }
-    accept(it, std::move(accepted), host);
 }
 
 // A leader that is silent for an election timeout may be gone, and what it is asked then is answered by nobody. It waits for
@@ -360,6 +387,12 @@ void Replica::accept(PendingMap::iterator it, RequestAccepted accepted, ReplicaH
     result.entries = std::move(accepted.entries);
     result.lastIndex = accepted.lastIndex;
     result.mode = accepted.mode;
+    if (const auto* range = std::get_if<RangeRequest>(&pending.request.body); range != nullptr && !m_options.refusesUnconfirmed) {
+        result.numbers = {range->from.value()};
+    } else if (isEmbedded() && !pending.session.isZero()) { // An earlier leader may have appended the batch.
+        if (const Term term = m_committed.termAt(m_raft.log(), result.lastIndex).value_or(result.term); term != pending.origin->term)
+            result.numbers = {term.value()};
+    }
     if (wire::encodedResultSize(accepted.result) <= m_options.maxResultBytes)
         result.result = std::move(accepted.result);
     else
@@ -380,6 +413,8 @@ void Replica::reject(PendingMap::iterator it, Why reason, RequestRejected::Class
     result.unknown = kind == RequestRejected::Class::OutcomeUnknown;
     result.leader = m_raft.leader().value_or(NodeId());
     result.lastIndex = m_raft.log().lastIndex();
+    if (pending.isConfirmed)
+        result.mode = ReadMode::ReadIndex;
     putReason(result, reason);
     reply(*pending.origin, std::move(result), changesState(pending), host);
 }
@@ -393,6 +428,8 @@ void Replica::giveUp(PendingMap::iterator it, Time now, ReplicaHost& host)
 {
     const Pending& pending = it->second;
     const Duration waited = now - pending.askedAt;
+    if (pending.stage == Stage::Confirming || (pending.stage == Stage::Waiting && pending.isConfirmed))
+        return refuse(it, why::TimedOut{waited}, host);
     if (pending.stage == Stage::Waiting)
         return refuse(it, why::NoLeader{waited}, host);
     reject(it, why::TimedOut{waited},

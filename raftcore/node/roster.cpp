@@ -114,7 +114,7 @@ std::string Roster::notes() const
     return "founders " + wire::toString(m_founders) + "\ndisks " + wire::toString(records())
         + (m_isUpgraded ? "\nupgraded" : "") + (m_identity.empty() ? "" : "\nidentity " + m_identity)
         + (m_joinedFounders.empty() ? "" : "\njoined " + wire::toString(m_joinedFounders)) + m_marks.notes()
-        + m_history.notes()
+        + m_history.notes() + (m_logNote.empty() ? "" : "\nlog " + m_logNote)
         + (m_forcedAtStart ? std::string(forcedNote) + wire::toString(wire::History{{}, *m_forcedAtStart, {}})
                            : "");
 }
@@ -134,6 +134,8 @@ void Roster::readNotes(const std::string& notes)
                 wire::nodesFromString(rest).value_or(std::vector<NodeId>());
         if (kind == "identity")
             m_identity = rest;
+        if (kind == "log")
+            m_logNote = rest;
         if (const auto forced = kind == "forced" ? wire::historyFromString(rest) : std::nullopt)
             m_forcedAtStart = forced->last;
         m_marks.readNote(kind, rest);
@@ -198,6 +200,18 @@ std::vector<wire::DiskRecord> Roster::records() const
     for (const auto& [node, record] : m_disks)
         all.push_back(record);
     return all;
+}
+
+std::string Roster::logNoteIn(const std::string& notes)
+{
+    Roster roster;
+    roster.readNotes(notes);
+    return roster.m_logNote;
+}
+
+void Roster::setLogNote(const std::string& note)
+{
+    m_hasChanged = std::exchange(m_logNote, note) != note || m_hasChanged;
 }
 
 void Roster::setForcedAtStart(const std::optional<wire::LogPoint>& last)

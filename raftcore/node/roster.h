@@ -83,6 +83,9 @@ public:
     // Whether a member understands link messages. One that was never heard does, unless the cluster is older than they are.
     bool takesFragments(const NodeId& member) const;
 
+    static std::string logNoteIn(const std::string& notes); // see CommittedLog::note()
+    void setLogNote(const std::string& note);
+
     std::string notes() const;
     bool takeChange(); // whether the notes must be stored before the next write; marks can wait
 
@@ -97,6 +100,7 @@ private:
     std::vector<NodeId> m_joinedFounders;
     bool m_isUpgraded = false; // the file was made without notes
     std::string m_identity;
+    std::string m_logNote;
     std::map<NodeId, wire::DiskRecord> m_disks;
     Marks m_marks;
     LogHistory m_history;

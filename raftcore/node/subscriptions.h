@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/consensus/log.h"
-#include "raftcore/node/request.h"
+#include "raftcore/node/committedlog.h"
 
 #include <functional>
 #include <map>
@@ -19,12 +18,13 @@ public:
     void endAll(const Why& reason);
     // Delivers one batch to each subscriber. True if one of them is still behind.
     // `restoredAs` is the identity of a cluster that a restore has made, and otherwise empty.
-    bool deliver(const Log& log, Index applied, std::string_view restoredAs);
+    bool deliver(const CommittedLog& committed, const Log& log, Index applied, std::string_view restoredAs);
 
 private:
     struct Subscriber {
         Index next;
         Receiver receiver;
+        std::optional<Index> compactedBefore{}; // It has asked for all that was left up to here.
     };
     std::map<std::uint64_t, Subscriber> m_subscribers;
 };

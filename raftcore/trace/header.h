@@ -55,6 +55,8 @@ struct Header : RaftTuning {
     // The first event at which PreVote alone protects an active leader (see RaftOptions::lenientPreVotes). 0 = never.
     std::uint64_t strictPreVotesFrom = 1;
     InitialLeader leader{};
+    // The first event at which a leader confirms what it refuses (see ReplicaOptions::refusesUnconfirmed). 0 = never.
+    std::uint64_t trueRefusalsFrom = 1;
 
     bool knows(Known fact) const
     {

@@ -134,6 +134,9 @@ Result<Header> headerFromJson(std::string_view line)
     header.strictPreVotesFrom = 0;
     if (find(document, "strictPreVotesFrom"))
         in.member(document, "strictPreVotesFrom", header.strictPreVotesFrom);
+    header.trueRefusalsFrom = 0;
+    if (find(document, "trueRefusalsFrom"))
+        in.member(document, "trueRefusalsFrom", header.trueRefusalsFrom);
     if (find(document, "leader")) {
         in.member(document, "leader", header.leader.node);
         in.member(document, "nextIndex", header.leader.nextIndex);

@@ -105,6 +105,8 @@ std::string toJsonLine(const Header& header)
         out.member("freshRoundsFrom", header.freshRoundsFrom);
     if (header.strictPreVotesFrom != 0)
         out.member("strictPreVotesFrom", header.strictPreVotesFrom);
+    if (header.trueRefusalsFrom != 0)
+        out.member("trueRefusalsFrom", header.trueRefusalsFrom);
     if (!header.leader.node.isEmpty()) {
         out.member("leader", header.leader.node);
         out.member("nextIndex", header.leader.nextIndex);

@@ -352,8 +352,6 @@ Message readForward(BodyReader& in, const Parsed& parsed)
         m.prevLogIndex = in.index(BodyKey::PrevLogIndex);
     if (in.has(BodyKey::PrevLogTerm))
         m.prevLogTerm = in.term(BodyKey::PrevLogTerm, 0);
-    if (m.prevLogTerm && !m.prevLogIndex)
-        in.refuse(Cause::BadIndex, R"("prev_log_term" without "prev_log_index")");
     if (m.prevLogTerm && m.prevLogIndex)
         checkPair(in, "previous", *m.prevLogIndex, *m.prevLogTerm);
     if (!in.rejection())

@@ -53,6 +53,7 @@ std::optional<Rejection> readLinkBody(const Parsed& parsed, LinkMessage& out)
         if (in.has(BodyKey::Verdict) && !disks.verdict)
             in.refuse(Cause::BadField, R"("verdict" is not a term, an index, and "fits" or "differs")");
         disks.declines = in.flagOrFalse(BodyKey::Declines);
+        disks.keepsEntries = in.flagOrFalse(BodyKey::Keeps);
         if (in.has(BodyKey::ProvesAfter))
             disks.provesAfter = Term(in.number(BodyKey::ProvesAfter));
         if (auto past = in.has(BodyKey::Past) ? termStartsFromString(in.text(BodyKey::Past)) : disks.past)

@@ -217,6 +217,8 @@ public:
             m_out.append(R"(,"history":")").append(toString(*m.history)).append(1, '"');
         if (m.verdict)
             m_out.append(R"(,"verdict":")").append(toString(*m.verdict)).append(1, '"');
+        if (m.keepsEntries)
+            flag(R"(,"keeps":)", true);
         if (m.declines)
             flag(R"(,"declines":)", true);
         if (m.provesAfter)

@@ -109,6 +109,7 @@ struct Disks {
     // The sender knows where each later term of its log begins. Only a sender whose verdicts are proofs says this.
     std::optional<Term> provesAfter{};
     std::vector<TermStart> past{}; // committed starts that the receiver lacks, oldest first
+    bool keepsEntries = false;     // the sender knows kept entries, trims and plain logs
     friend bool operator==(const Disks&, const Disks&) = default;
 };
 

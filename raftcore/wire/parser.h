@@ -4,6 +4,7 @@
 #include "raftcore/wire/names.h"
 #include "raftcore/wire/rejection.h"
 
+#include <bitset>
 #include <optional>
 #include <vector>
 
@@ -31,18 +32,17 @@ struct Value {
 template <class Key, std::size_t N>
 class Members {
 public:
-    void clear() { m_present = 0; }
-    bool has(Key key) const { return (m_present >> static_cast<unsigned>(key)) & 1U; }
+    void clear() { m_present.reset(); }
+    bool has(Key key) const { return m_present[static_cast<std::size_t>(key)]; }
     const Value* find(Key key) const { return has(key) ? &m_values[static_cast<std::size_t>(key)] : nullptr; }
     Value& add(Key key)
     {
-        m_present |= std::uint64_t{1} << static_cast<unsigned>(key);
+        m_present[static_cast<std::size_t>(key)] = true;
         return m_values[static_cast<std::size_t>(key)];
     }
 
 private:
-    static_assert(N <= 64);
-    std::uint64_t m_present = 0;
+    std::bitset<N> m_present;
     std::array<Value, N> m_values;
 };
 

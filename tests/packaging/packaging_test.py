@@ -38,7 +38,7 @@ class Library(Case):
         self.assertEqual(self.call("build/majority"), "3\n")
         self.assertNotIn("Qt", self.call("ldd", "build/majority"))
         if has_qt:
-            self.assertEqual(self.call("build/first"), "green\n")
+            self.assertEqual(self.call("build/first"), "450 cents to the bakery\n")
             self.assertEqual(self.call("build/lab").count(" leads term "), 3)
 
     def test_find_package_in_a_moved_prefix(self):

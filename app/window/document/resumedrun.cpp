@@ -28,6 +28,8 @@ std::unique_ptr<raft::cluster::Lab> repeated(const SavedBranch& branch, const Sa
     const bool isOld = branch.trace->header().strictPreVotesFrom == 0 && options.strictPreVotesFrom == 1;
     if (isOld && raft::cluster::dependsOnStrictPreVotes(options))
         options.strictPreVotesFrom = branch.events + 1;
+    const std::uint64_t trueRefusalsFrom = branch.trace->header().trueRefusalsFrom;
+    options.trueRefusalsFrom = trueRefusalsFrom != 0 ? trueRefusalsFrom : branch.events + 1;
     auto lab = raft::cluster::forkLab(std::move(options), branch.setup->schedule, branch.events,
                                       raft::scenario::monitors(), progress);
     const std::uint64_t stored = branch.trace->size();

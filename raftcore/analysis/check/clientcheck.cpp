@@ -13,6 +13,11 @@ void ClientCheck::on(const trace::Requested& request)
                                          Request{request.op, request.entries.size(), m_world.n, m_world.chosen.last(),
                                                  request.mode.value_or(ReadMode::ReadIndex)});
     ++open.first->second.tries;
+    if (Request& first = open.first->second; open.second) {
+        first.to = request.to;
+        first.isConditionalInSession = !request.session.isZero() && (request.prevLogIndex || request.prevLogTerm);
+        first.isAccepted = first.isConditionalInSession && m_accepted[client].contains(request.serial);
+    }
     if (request.op == trace::ClientOp::Read)
         m_world.askedToRead(client, request.serial);
     IntervalSet& asked = m_asked[client];
@@ -29,8 +34,14 @@ void ClientCheck::on(const NodeMirror& node, const trace::Responded& response)
     const Request request = open == m_open.end() ? Request{} : open->second;
     if (open != m_open.end() && --open->second.tries == 0)
         m_open.erase(open);
+    if (response.outcome == trace::Outcome::Refused && response.why)
+        judgeRefusal(node, response, request);
     if (response.outcome != trace::Outcome::Ok)
         return;
+    if (request.isConditionalInSession)
+        m_accepted[key.client].insert(key.serial);
+    if (request.op == trace::ClientOp::Range && response.index != request.to) // It says that the log ends there.
+        m_reads.answered(node, response, request.committed, request.event);
     if (request.op == trace::ClientOp::Read && response.mode.value_or(request.mode) != ReadMode::Local)
         m_reads.answered(node, response, request.committed, request.event);
     if (m_world.isBlind)
@@ -43,6 +54,26 @@ void ClientCheck::on(const NodeMirror& node, const trace::Responded& response)
                         .scope = m_world.n});
     else if (request.op == trace::ClientOp::Append)
         acknowledge(node, response, request, key);
+}
+
+// These two refusals say where the log ends. Like a read, they must know of all that was committed before the request.
+void ClientCheck::judgeRefusal(const NodeMirror& node, const trace::Responded& response, const Request& request)
+{
+    const auto report = [&](Property property, std::string_view code, Index index) {
+        m_world.report({.property = property, .code = code, .nodes = {node.id}, .index = index, .term = node.term,
+                        .events = {request.event, m_world.n},
+                        .numbers = {{"serial", response.serial}, {"committedIndex", request.committed.value()}},
+                        .scope = m_world.n});
+    };
+    if (const auto* range = std::get_if<why::NotCommitted>(&*response.why); range != nullptr && range->to <= request.committed)
+        report(Property::FreshReads, "stale-refusal", range->commitIndex);
+    const auto* moved = std::get_if<why::LogMoved>(&*response.why);
+    if (moved == nullptr)
+        return;
+    if (moved->lastIndex < request.committed || m_world.chosen.termAt(moved->lastIndex).value_or(moved->lastTerm) != moved->lastTerm)
+        report(Property::FreshReads, "stale-refusal", moved->lastIndex);
+    else if (request.isAccepted)
+        report(Property::Acknowledged, "refused-after-accepted", moved->lastIndex);
 }
 
 // The entries of the request stand in the chosen log, the last of them at the index that the client was told. The

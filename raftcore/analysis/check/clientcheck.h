@@ -22,6 +22,9 @@ private:
         Index committed; // when it was asked
         ReadMode mode = ReadMode::Log;
         std::uint64_t tries = 0; // that are not answered yet, at whichever nodes
+        Index to{};              // of a range; 0 = the end of the log
+        bool isConditionalInSession = false;
+        bool isAccepted = false; // in its session, before this try
     };
     struct Key {
         ClientNumber client = 0;
@@ -37,9 +40,12 @@ private:
 
     void acknowledge(const NodeMirror& node, const trace::Responded& response, const Request& request, Key key);
 
+    void judgeRefusal(const NodeMirror& node, const trace::Responded& response, const Request& request);
+
     World& m_world;
     ReadCheck& m_reads;
     std::unordered_map<ClientNumber, IntervalSet> m_asked; // the serials that each client has used for entries
+    std::unordered_map<ClientNumber, IntervalSet> m_accepted; // the serials of its conditional batches in sessions
     std::unordered_map<Key, Request, KeyHash> m_open;
 };
 

@@ -180,7 +180,10 @@ const std::map<std::string_view, Sentence> sentences{
     {"packet", handOn},
     {"replay-packet", [](const Given& x) { return Narrator::tr("send packet %1 again", "you …").arg(x.packet()); }},
     {"append", appending},
-    {"range", [](const Given& x) { return x.at(Narrator::tr("read entries %1 to %2", "you …").arg(x.number("from"), x.number("to"))); }},
+    {"range", [](const Given& x) {
+         return x.at(x.value<std::uint64_t>("to") == 0 ? Narrator::tr("read the entries from %1 to the end", "you …").arg(x.number("from"))
+                                                       : Narrator::tr("read entries %1 to %2", "you …").arg(x.number("from"), x.number("to")));
+     }},
     {"stream", streaming},
     {"read", [](const Given& x) { return x.at(Narrator::tr("send the read %1", "you …, a question").arg(text::data(x.value<std::string>("query")))); }},
     {"client", [](const Given& x) { return Narrator::tr("set up the client “%1”", "you …").arg(x.client()); }},

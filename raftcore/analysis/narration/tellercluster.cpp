@@ -112,6 +112,8 @@ Text Teller::operator()(const Requested& e)
     const Text client = nameOfClient(e.client);
     switch (e.op) {
     case ClientOp::Range:
+        if (e.to.isZero())
+            return tr("receives a request from “%1”: read the entries from %2 to the end").arg(client, text::of(e.from));
         return tr("receives a request from “%1”: read entries %2 to %3").arg(client, text::of(e.from), text::of(e.to));
     case ClientOp::Read:
         if (run() && !run()->header().knows(Known::Reasons)) // another program chooses how it reads
@@ -128,6 +130,8 @@ Text Teller::operator()(const Requested& e)
         return tr("receives a request from “%1” to close session %2").arg(client, text::of(e.session));
     case ClientOp::Append: break;
     }
+    if (e.entries.size() == 1 && e.prevLogIndex)
+        return tr("receives a request from “%1”: append %2, but only after entry %3").arg(client, text::data(e.entries.front()), text::of(*e.prevLogIndex));
     if (e.entries.size() == 1) {
         return e.session.isZero()
                    ? tr("receives a request from “%1”: append %2").arg(client, text::data(e.entries.front()))

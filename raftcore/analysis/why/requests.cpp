@@ -111,7 +111,8 @@ void tellWayToLeader(Draft& draft, const Event& asked, bool isPending)
     if (!isPending)
         return;
     const NodeState& node = *draft.state.node(asked.node);
-    const ReadMode mode = request.mode.value_or(ReadMode::Log);
+    const ReadMode mode =
+        request.mode.value_or(request.op == ClientOp::Range ? ReadMode::ReadIndex : ReadMode::Log);
     if (forward) {
         draft.say(says::requestForwarded(forward->from, forward->to, {forward->trip.sent}));
         if (result)

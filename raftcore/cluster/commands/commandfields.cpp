@@ -45,7 +45,7 @@ CommandShape describe(command::AppendCommand& c)
 }
 CommandShape describe(command::ReadRange& c)
 {
-    return {"range", 2, {{"from", &c.from}, {"to", &c.to}, {"node", &c.node}, {"client", &c.client}}};
+    return {"range", 1, {{"from", &c.from}, {"to", &c.to}, {"node", &c.node}, {"client", &c.client}}};
 }
 CommandShape describe(command::AppendStream& c)
 {

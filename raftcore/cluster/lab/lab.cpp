@@ -21,6 +21,7 @@ trace::Header headerOf(const LabOptions& options)
     header.started = options.started;
     header.freshRoundsFrom = options.freshRoundsFrom;
     header.strictPreVotesFrom = options.strictPreVotesFrom;
+    header.trueRefusalsFrom = options.trueRefusalsFrom;
     header.leader = options.leader;
     header.requestTimeout = options.requestTimeout;
     header.maxAppendBytes = options.maxAppendBytes;
@@ -64,6 +65,7 @@ CoreOptions Lab::coreOptions(const LabOptions& options)
     CoreOptions core = coreOptionsOf(options, Configuration::ofVoters(nodes), nodes, codec);
     core.replica.raft.repeatsStaleRounds = options.freshRoundsFrom != 1;
     core.replica.raft.lenientPreVotes = options.strictPreVotesFrom != 1;
+    core.replica.refusesUnconfirmed = options.trueRefusalsFrom != 1;
     core.leader = options.leader;
     if (options.maxAppendBytes != 0)
         core.replica.raft.maxAppendBytes = options.maxAppendBytes;
@@ -136,6 +138,8 @@ void Lab::endOldBehaviorsWhenDue(std::uint64_t nextEvent)
         m_core.endStaleRounds();
     if (m_core.hasLenientPreVotes() && header.hasStrictPreVotesAt(nextEvent))
         m_core.endLenientPreVotes();
+    if (m_core.refusesUnconfirmed() && header.trueRefusalsFrom != 0 && nextEvent >= header.trueRefusalsFrom)
+        m_core.endUnconfirmedRefusals();
 }
 
 std::optional<Time> Lab::dueTime() const
@@ -292,6 +296,7 @@ std::unique_ptr<Lab> forkLab(LabOptions options, std::vector<Planned> schedule, 
     options.schedule = std::move(schedule);
     options.freshRoundsFrom = std::min(options.freshRoundsFrom, n + 1);
     options.strictPreVotesFrom = std::min(options.strictPreVotesFrom, n + 1);
+    options.trueRefusalsFrom = std::min(options.trueRefusalsFrom, n + 1);
     auto fork = std::make_unique<Lab>(std::move(options), std::move(observers));
     return fork->runAgain(n, progress) ? std::move(fork) : nullptr;
 }

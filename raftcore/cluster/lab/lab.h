@@ -27,6 +27,7 @@ struct LabOptions : ClusterOptions {
     std::shared_ptr<const LabProgram> program{};
     std::uint64_t strictPreVotesFrom = 1; // as in trace::Header; it is for the runs of releases up to 0.6.0
     InitialLeader leader{};               // Its disk must hold its vote for itself.
+    std::uint64_t trueRefusalsFrom = 1;   // as in trace::Header; it is for the runs of releases up to 0.7.0
 };
 
 // Whether `strictPreVotesFrom` can change this run. For that, the rules or the schedule must have PreVote on at some

@@ -113,7 +113,8 @@ Result<std::unique_ptr<Reenactor>> Reenactor::create(const trace::Header& record
     header.mode = trace::Mode::Lab;
     header.origin = options.origin;
     // A fork of an older recording continues as today's nodes act.
-    for (std::uint64_t* from : {&header.recoveryFrom, &header.revisedFrom, &header.freshRoundsFrom, &header.strictPreVotesFrom}) {
+    for (std::uint64_t* from : {&header.recoveryFrom, &header.revisedFrom, &header.freshRoundsFrom, &header.strictPreVotesFrom,
+                                &header.trueRefusalsFrom}) {
         if (options.origin && (*from == 0 || *from > options.until))
             *from = options.until + 1;
     }
@@ -126,6 +127,7 @@ Result<std::unique_ptr<Reenactor>> Reenactor::create(const trace::Header& record
     parts.core = coreOptionsOf(parts.options, recorded.configuration, recorded.nodes, codecOf(recorded));
     parts.core.replica.raft.repeatsStaleRounds = recorded.freshRoundsFrom != 1;
     parts.core.replica.raft.lenientPreVotes = recorded.strictPreVotesFrom != 1;
+    parts.core.replica.refusesUnconfirmed = recorded.trueRefusalsFrom != 1;
     parts.core.leader = recorded.leader;
     if (recorded.requestTimeout > Duration::zero())
         parts.core.replica.requestTimeout = recorded.requestTimeout;
@@ -351,6 +353,7 @@ std::unique_ptr<Lab> Reenactor::release()
     core().endLegacyRecovery();
     core().endStaleRounds();
     core().endLenientPreVotes();
+    core().endUnconfirmedRefusals();
     m_lab->m_recorder.putAside({});
     for (trace::Event& event : std::exchange(m_made, {}))
         m_lab->m_recorder.record(event.t, event.node, std::move(event.body));

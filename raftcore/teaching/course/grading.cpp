@@ -137,6 +137,7 @@ Result<Assignment> assignFor(const Submission& submission, scenario::Scenario ex
         exercise.cluster.freshRoundsFrom = 0;
     const std::uint64_t asWritten =
         std::exchange(exercise.cluster.strictPreVotesFrom, submission.strictPreVotesFrom);
+    exercise.cluster.trueRefusalsFrom = submission.trueRefusalsFrom;
     Result<Assignment> assignment = assign(std::move(exercise), submission.student, normalizedStudent);
     if (!assignment)
         return assignment;
@@ -145,6 +146,9 @@ Result<Assignment> assignFor(const Submission& submission, scenario::Scenario ex
         assignment->scenario.cluster.freshRoundsFrom = 1;
         assignment->options.freshRoundsFrom = assignment->startEvent + 1;
     }
+    assignment->scenario.cluster.trueRefusalsFrom = 1;
+    if (submission.trueRefusalsFrom != 1)
+        assignment->options.trueRefusalsFrom = assignment->startEvent + 1;
     assignment->scenario.cluster.strictPreVotesFrom = asWritten;
     assignment->options.strictPreVotesFrom =
         firstStrictEvent(*assignment, submission, assignment->startEvent + 1);
@@ -160,6 +164,8 @@ Replay replay(const Assignment& assignment, const Submission& submission)
     asPlayed.options.freshRoundsFrom =
         submission.freshRoundsFrom == 0 ? end : std::min(submission.freshRoundsFrom, end);
     asPlayed.options.strictPreVotesFrom = firstStrictEvent(assignment, submission, end);
+    asPlayed.options.trueRefusalsFrom =
+        submission.trueRefusalsFrom == 0 ? end : std::min(submission.trueRefusalsFrom, end);
     Replay replayed{startLab(asPlayed), {}};
     cluster::Lab& lab = *replayed.lab;
     const trace::TraceStore& run = *lab.trace();

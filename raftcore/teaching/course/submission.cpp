@@ -48,6 +48,7 @@ Submission submissionOf(const Assignment& assignment, const trace::TraceStore& r
         assignment.student, studentsCopy(assignment.scenario), {}, status.event, std::move(answers)};
     submission.freshRoundsFrom = run.header().freshRoundsFrom;
     submission.strictPreVotesFrom = run.header().strictPreVotesFrom;
+    submission.trueRefusalsFrom = run.header().trueRefusalsFrom;
     run.forEach(assignment.startEvent + 1, status.event, [&submission](const trace::Event& event) {
         if (const auto* given = std::get_if<trace::CommandGiven>(&event.body)) {
             if (Result<cluster::Command> command = cluster::commandFromTrace(given->command))
@@ -76,6 +77,7 @@ std::string toJson(const Submission& submission)
     json.append("],\n \"events\": ").append(std::to_string(submission.events));
     json.append(",\n \"freshRoundsFrom\": ").append(std::to_string(submission.freshRoundsFrom));
     json.append(",\n \"strictPreVotesFrom\": ").append(std::to_string(submission.strictPreVotesFrom));
+    json.append(",\n \"trueRefusalsFrom\": ").append(std::to_string(submission.trueRefusalsFrom));
     return json.append(",\n \"exercise\": ").append(scenario::toJson(submission.exercise)).append("}\n");
 }
 
@@ -108,7 +110,8 @@ Result<Submission> submissionFromJson(std::string_view text)
                             ErrorText::tr("should be a string of at most %1 bytes").arg(longestStudentId));
     submission.events = trace::find(root, "events")->GetUint64();
     for (const auto& [name, out] : {std::pair("freshRoundsFrom", &submission.freshRoundsFrom),
-                                    std::pair("strictPreVotesFrom", &submission.strictPreVotesFrom)}) {
+                                    std::pair("strictPreVotesFrom", &submission.strictPreVotesFrom),
+                                    std::pair("trueRefusalsFrom", &submission.trueRefusalsFrom)}) {
         const Json* event = trace::find(root, name);
         if (event != nullptr && !event->IsUint64())
             return invalid(name);

@@ -25,6 +25,7 @@ struct Submission {
     Answers answers;
     std::uint64_t freshRoundsFrom = 1;    // as in trace::Header: 0 in the files of releases up to 0.3.0
     std::uint64_t strictPreVotesFrom = 1; // likewise: 0 in the files of releases up to 0.6.0
+    std::uint64_t trueRefusalsFrom = 1;   // and up to 0.7.0
 };
 
 // The exercise as the student got it. For a submission of an older release, the nodes act as they did then.

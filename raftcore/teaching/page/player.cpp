@@ -243,8 +243,10 @@ private:
                    .isEmpty();
         // An attempt of an older release must start where the exercise's steps ended then.
         scenario::Scenario asPlayed = lesson;
-        if (resumes)
+        if (resumes) {
             asPlayed.cluster.strictPreVotesFrom = attempt->strictPreVotesFrom;
+            asPlayed.cluster.trueRefusalsFrom = attempt->trueRefusalsFrom;
+        }
         Result<StagedLesson> staged =
             stage(asPlayed, texts ? *texts : scenario::Texts(), variant, request.student());
         if (!staged)
@@ -252,6 +254,7 @@ private:
         begin(std::move(*staged), !lesson.exercise);
         if (resumes) {
             m_run.assignment->scenario.cluster.strictPreVotesFrom = lesson.cluster.strictPreVotesFrom;
+            m_run.assignment->scenario.cluster.trueRefusalsFrom = 1;
             use(course::replay(*m_run.assignment, allowedPart(*attempt, *lesson.exercise)).lab);
         }
         return Value::object({{"piece", piece()}});
@@ -300,6 +303,7 @@ private:
             cluster::LabOptions options = optionsWithCommands();
             options.freshRoundsFrom = std::min(options.freshRoundsFrom, n + 1);
             options.strictPreVotesFrom = std::min(options.strictPreVotesFrom, n + 1);
+            options.trueRefusalsFrom = std::min(options.trueRefusalsFrom, n + 1);
             auto lab = watchedLab(std::move(options));
             lab->runAgain(n);
             lab->dropPlan();

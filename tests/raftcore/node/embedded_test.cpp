@@ -59,7 +59,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("page");
         QTest::addColumn<QByteArray>("output");
-        QTest::newRow("first") << "guide-embed.md" << QByteArray("green\n");
+        QTest::newRow("first") << "guide-embed.md" << QByteArray("450 cents to the bakery\n");
         QTest::newRow("counter") << "embedding.md" << QByteArray("2\n42\n42\n");
         QTest::newRow("lab") << "lab.md" << QByteArray("S3 leads term 1\nS5 leads term 2\nS4 leads term 3\n");
     }

@@ -428,16 +428,15 @@ void ReplicaTest::longRangeComesInPieces()
 {
     Desk desk;
     desk.elect(1);
+    int results = 0;
+    desk.drops = [&](const NodeId&, const NodeId& to, const Message& message) { // S2 gets none of the entries.
+        results += isForwardResult(message) ? 1 : 0;
+        return to == NodeId("S2") && !isForwardResult(message);
+    };
     for (std::uint64_t serial = 1; serial <= 6; ++serial) {
         desk.append(1, serial, {"set k" + std::to_string(serial) + " " + std::string(3'000, 'v')});
         desk.settle();
     }
-    // S2 has everything and does not know yet that the last entries are committed.
-    int results = 0;
-    desk.drops = [&](const NodeId&, const NodeId&, const Message& message) {
-        results += isForwardResult(message) ? 1 : 0;
-        return false;
-    };
     desk.append(1, 7, {"set last 1"});
     desk.settle();
     const Index last = desk.at(1).replica->raft().commitIndex();

@@ -344,7 +344,7 @@ private:
             forged(rejected(), R"("conflict_term":1)", R"("conflict_term":4)"), "bad-index");
         add("a range from 0", forged(range(), R"("from":4)", R"("from":0)"), "bad-index");
         add("a range that ends before it begins", forged(range(), R"("to":6)", R"("to":3)"), "bad-index");
-        add("a previous term without its index", forged(append(), R"("prev_log_index":4,)", ""), "bad-index");
+        add("a previous term without its index", forged(append(), R"("prev_log_index":4,)", ""), "accepted");
     }
     void addBadSequences()
     {

@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(test_support_simulation
   SOURCES advice.cpp clients.cpp fileslips.cpp forceslips.cpp founderslips.cpp historyslips.cpp newclusterslips.cpp
-    operator.cpp process.cpp restoreslips.cpp slips.cpp world.cpp
+    logclient.cpp operator.cpp plainlist.cpp process.cpp restoreslips.cpp slips.cpp world.cpp
   LINK raftcore_node raftcore_check)
 raftarium_test(simulation_test SOURCES simulation_test.cpp LINK test_support_simulation TIMEOUT 300)
+raftarium_test(replicatedlog_test SOURCES replicatedlog_test.cpp LINK test_support_simulation)
 foreach(seeds 1-5000 5001-10000)
   add_test(NAME simulation_${seeds} COMMAND simulation_test noSlipLosesAWriteOrStopsTheMajority)
   set_tests_properties(simulation_${seeds} PROPERTIES LABELS "long;simulation" TIMEOUT 3600

@@ -33,6 +33,12 @@ Clients::Clients(World& world, const std::vector<Host*>& members, Fail fail)
     keepAsking();
 }
 
+void Clients::beginLog(PlainList::Keeps keeps)
+{
+    m_keeps = keeps;
+    m_log = std::make_shared<LogClient>(m_world, keeps, [this](const std::string& text) { noteLoss(text); });
+}
+
 void Clients::noteLoss(const std::string& text)
 {
     if (!m_expectsLoss)
@@ -48,6 +54,10 @@ void Clients::keepAsking()
     if (!m_isBusy || m_members.empty())
         return;
     Host& at = *dice.pick(m_members);
+    if (m_keeps == PlainList::Keeps::Everything || dice.oneIn(2))
+        m_log->askSomething(*dice.pick(m_members));
+    if (m_keeps == PlainList::Keeps::Everything && !dice.oneIn(4))
+        return;
     if (m_keys.empty() || dice.oneIn(2)) {
         write(at, dice.oneIn(30) ? 3'000 : 0);
         return;
@@ -112,8 +122,13 @@ std::shared_ptr<std::string> Clients::ask(Host& at, const std::string& command, 
 
 void Clients::readAll(Host& at)
 {
+    m_log->compare(m_members);
+    if (m_keeps == PlainList::Keeps::Everything)
+        return;
+    // By now the node has applied every write, so even its local reads are fresh.
     for (const std::string& key : std::vector(m_keys)) {
-        const auto outcome = ask(at, "get " + key, ReadMode::ReadIndex);
+        const auto outcome =
+            ask(at, "get " + key, m_world.dice.oneIn(4) ? ReadMode::Local : ReadMode::ReadIndex);
         m_world.runUntil([&] { return !outcome->empty(); }, 5s);
         if (*outcome != "ok")
             return m_fail("the last read of " + key + " ended with '" + *outcome + "'");
@@ -122,6 +137,7 @@ void Clients::readAll(Host& at)
 
 void Clients::judge()
 {
+    m_log->judge();
     std::vector<check::Operation> history;
     history.reserve(m_history.size());
     for (const auto& [call, operation] : m_history)
@@ -139,6 +155,9 @@ void Clients::judge()
 void Clients::forget()
 {
     judge();
+    const auto former = m_log;
+    beginLog(m_keeps);
+    m_log->succeed(*former);
     m_history.clear();
     m_keys.clear();
     m_applied.clear();

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "raftcore/analysis/check/operation.h"
-#include "tests/raftcore/node/simulation/world.h"
+#include "tests/raftcore/node/simulation/logclient.h"
 
 namespace raft::simulation {
 
@@ -13,6 +13,8 @@ public:
 
     Clients(World& world, const std::vector<Host*>& members, Fail fail);
 
+    void beginLog(PlainList::Keeps keeps); // with a new LogClient
+    LogClient& log() { return *m_log; }
     void setBusy(bool isBusy) { m_isBusy = isBusy; }
     // Writes once. The result is "ok" or the rejection's code, and empty until then.
     std::shared_ptr<std::string> write(Host& at, std::size_t bytes = 0);
@@ -36,6 +38,8 @@ private:
     const std::vector<Host*>& m_members;
     Fail m_fail;
     bool m_isBusy = true, m_hasAcknowledged = false, m_expectsLoss = false;
+    PlainList::Keeps m_keeps = PlainList::Keeps::Notes;
+    std::shared_ptr<LogClient> m_log;
     std::string m_firstLoss;
     std::uint64_t m_events = 0, m_writes = 0, m_acknowledged = 0;
     std::vector<std::string> m_keys;

@@ -205,7 +205,7 @@ bool Operator::forceWrongNode()
     const Index applied = better.status().appliedIndex;
     better.side = 0;
     const auto isReplaced = [&] {
-        return better.status().firstIndex > applied.next();
+        return better.file->restored.log.firstIndex() > applied.next();
     }; // by the leader's snapshot
     await([&] { return better.failure || isReplaced(); },
           "a node with entries that were given up does not stop");

@@ -45,7 +45,8 @@ bool Operator::forceCarelessly()
         m_world.run(!areParted && m_dice.oneIn(4) ? 300ms : 0ms);
     }
     awaitLine({&other}, "Leave forceRecovery out");
-    if (isOlder && !isEverywhere) // Otherwise a leader may come first.
+    const bool hasJoined = other.log.find("has not joined a cluster") == std::string::npos;
+    if (isOlder && hasJoined && !isEverywhere) // Otherwise a leader may come first.
         awaitLine({&other}, "forceRecovery is refused");
     m_world.run(areParted ? 1s : 0s);
     const bool hasRestarts = areParted && m_dice.oneIn(2);

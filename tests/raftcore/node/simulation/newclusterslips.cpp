@@ -16,8 +16,8 @@ void Operator::makeFounderOfRestore(Host& host, const File& source)
     host.options.restoredFile = host.wasAdded = false;
     host.release = Release::Current;
     constexpr Duration sinceEpoch = std::chrono::years(57);
-    const auto cluster = makeNewCluster(source.restored.snapshot, source.restored.log, host.options,
-                                        m_dice.next(), sinceEpoch + m_world.now());
+    const auto cluster = makeNewCluster(source.restored.snapshot, source.restored.log, source.notes,
+                                        host.options, m_dice.next(), sinceEpoch + m_world.now());
     require(static_cast<bool>(cluster), "a file cannot be restored");
     host.file = {cluster->restored, randomId(m_dice.next()), cluster->notes};
 }

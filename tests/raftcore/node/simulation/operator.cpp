@@ -29,7 +29,7 @@ std::vector<Operator::Slip> Operator::slips()
             {"leftover-force", &Operator::leaveForceInScript},
             {"long-absence", &Operator::stayAwayForLong},
             {"long-fork", &Operator::returnFromLongFork},
-            {"slow-requests", &Operator::slowRequests},
+            {"slow-requests", &Operator::slowRequests, true},
             {"anything", &Operator::breakEverything},
             {"only-founder", &Operator::loseOnlyFounder},
             {"old-founder", &Operator::rollBackOnlyFounder},
@@ -37,19 +37,20 @@ std::vector<Operator::Slip> Operator::slips()
             {"removed-force", &Operator::forceRemovedNode},
             {"removed-source", &Operator::restoreRemovedNode},
             {"new-addresses", &Operator::moveAddedMembers},
-            {"slow-leader", &Operator::slowEveryStep},
+            {"slow-leader", &Operator::slowEveryStep, true},
             {"hanging-disk", &Operator::hangDisk},
-            {"blocked-leader", &Operator::blockLeader},
-            {"slow-step", &Operator::slowStep},
+            {"blocked-leader", &Operator::blockLeader, true},
+            {"slow-step", &Operator::slowStep, true},
             {"wrong-option", &Operator::giveWrongOption},
             {"wrong-founders", &Operator::giveWrongFounders},
             {"reused-id", &Operator::reuseId},
             {"replacement", &Operator::replaceMember},
+            {"learner", &Operator::promoteLearner},
             {"wrong-removal", &Operator::removeWrongMember},
             {"mistyped-add", &Operator::mistypeAdd},
             {"late-order", &Operator::delayOrder},
             {"large-entry", &Operator::restartAmidEntry},
-            {"upgrade", &Operator::changeRelease}};
+            {"upgrade", &Operator::changeRelease, true}};
 }
 
 std::vector<std::string_view> Operator::slipNames()
@@ -70,6 +71,12 @@ Operator::Operator(std::uint64_t seed)
     m_common.snapshotEntries = m_dice.pick(std::array<std::uint64_t, 3>{7, 60, 10'000});
     m_common.keptEntries = m_dice.below(2) * 20;
     m_common.maxStall = m_dice.between(1s, 2s);
+    using enum PlainList::Keeps;
+    const auto keeps = m_dice.pick(std::array{Nothing, Notes, Notes, Everything});
+    m_world.hasOwnMachine = keeps == Nothing;
+    m_common.plainLog = keeps == Everything;
+    m_world.allowsTrims = m_dice.oneIn(2);
+    m_clients.beginLog(keeps);
 }
 
 Outcome Operator::run(std::uint64_t seed, std::string_view only)
@@ -95,7 +102,7 @@ Outcome Operator::run(std::uint64_t seed, std::string_view only)
 
 void Operator::play(std::string_view only)
 {
-    const Release oldest = m_dice.oneIn(3)
+    const Release oldest = !m_common.plainLog && m_dice.oneIn(3)
         ? m_dice.pick(std::array{Release::WithoutDisks, Release::WithoutIdentities, Release::WithoutHistories,
                                  Release::WithoutProofs})
         : Release::Current;
@@ -124,6 +131,8 @@ void Operator::play(std::string_view only)
             --tries;
             continue;
         }
+        if (slip.needsMachine && m_common.plainLog)
+            continue;
         note("Slip: " + std::string(slip.name));
         skipMessages();
         if (!(this->*slip.make)())
@@ -409,6 +418,8 @@ void Operator::stir(std::uint64_t storm)
     if (m_crashed.erase(&host) > 0) {
         m_world.start(host);
     } else if (fault < 2 && host.process && !host.failure) {
+        if (m_dice.oneIn(4))
+            m_world.shutDown(host);
         m_world.kill(host);
         if (fault == 0)
             m_crashed.insert(&host);

@@ -37,7 +37,8 @@ private:
     using Hosts = std::vector<Host*>;
     struct Slip {
         std::string_view name;
-        bool (Operator::*make)(); // false if this cluster does not allow it
+        bool (Operator::*make)();  // false if this cluster does not allow it
+        bool needsMachine = false; // which a plain log lacks
     };
     struct Ended { }; // thrown after a failure
 
@@ -96,6 +97,7 @@ private:
     std::string writeKeepsake();
     void requireKeepsake(const std::string& key);
     std::string read(Host& at, const std::string& key);
+    bool logHas(Host& at, const std::string& value);
     void elect(const Hosts& among, std::size_t times);
     void requireStrangersHarmless(const Hosts& healthy, const Hosts& strangers);
     void growFromOneFounder(std::size_t added);
@@ -159,6 +161,7 @@ private:
     bool giveWrongFounders();
     bool reuseId();
     bool replaceMember();
+    bool promoteLearner();
     bool removeWrongMember();
     bool mistypeAdd();
     bool delayOrder();

@@ -26,18 +26,21 @@ private:
     Watch m_watch;
 };
 
+// A simulated node of any release serves readers as today's does, and needs its note on the log for that.
 std::string notesOf(Release release, const std::string& notes)
 {
     if (release == Release::WithoutProofs)
         return withNewestTerms(Roster::notesForBackup(notes), 64);
-    if (release == Release::WithoutHistories)
-        return notes.substr(0, notes.find("\nhistory"));
+    if (release == Release::WithoutHistories && !notes.empty())
+        return notes.substr(0, std::min(notes.find("\nhistory"), notes.find("\nlog "))) + "\nlog "
+            + Roster::logNoteIn(notes);
     if (release != Release::WithoutIdentities)
         return release == Release::Current ? notes : "";
     std::istringstream lines(notes);
     std::string kept;
     for (std::string line; std::getline(lines, line);) {
-        if (line.starts_with("founders") || line.starts_with("disks") || line == "upgraded")
+        if (line.starts_with("founders") || line.starts_with("disks") || line.starts_with("log ")
+            || line == "upgraded")
             kept += line + '\n';
     }
     return kept;
@@ -64,14 +67,21 @@ NodeOptions Process::optionsOf(const Host& host)
         m_host.unread.push_back(line);
     };
     options.failed = [this](const std::string& reason) { m_host.failure = reason; };
-    options.stateMachine = [this] {
-        return std::make_unique<WatchedMachine>(
-            [this](Index index, const Entry& entry, std::uint64_t stateHash) {
-                m_world.applied(m_host, index, entry, stateHash);
-                stall(std::exchange(m_host.nextStall, {}) + m_host.everyStall);
-            });
+    options.leaderChanged = [this](const std::optional<NodeId>& leader, Term term) {
+        if (status().leader != leader || status().term != term)
+            m_host.failure = "leaderChanged and status() disagree";
     };
+    if (m_world.hasOwnMachine)
+        options.stateMachine = [this] { return makeStore(); };
     return options;
+}
+
+std::unique_ptr<StateMachine> Process::makeStore()
+{
+    return std::make_unique<WatchedMachine>([this](Index index, const Entry& entry, std::uint64_t stateHash) {
+        m_world.applied(m_host, index, entry, stateHash);
+        stall(std::exchange(m_host.nextStall, {}) + m_host.everyStall);
+    });
 }
 
 // As SqliteFile::open() does.
@@ -89,6 +99,12 @@ Result<Ok> Process::start()
     storage::Contents contents{file.restored, file.diskId, isNew, {}, file.notes};
     file.restored.hasForgotten = file.restored.hasForgotten || m_host.options.restoredFile;
     return m_node.start(std::move(contents));
+}
+
+void Process::shutDown()
+{
+    m_isKilled = true;
+    m_node.shutDown();
 }
 
 void Process::kill()
@@ -227,21 +243,25 @@ void Process::makeSnapshot(std::function<SnapshotPtr()> make)
 
 // ---------------------------------------------------------------- its user
 
-std::uint64_t Process::expect(World::Answered answered)
+std::uint64_t Process::expect(World::Answered answered, std::size_t entries)
 {
     m_waiting.emplace(++m_serial, std::move(answered));
-    return m_serial;
+    return std::exchange(m_serial, m_serial + std::max<std::size_t>(entries, 1) - 1);
 }
 
 void Process::answer(std::uint64_t serial, const Answer& answer)
 {
-    at(ownTime(), [this, serial, answer] {
+    const auto deliver = [this, serial, answer] {
         const auto waiting = m_waiting.extract(serial);
         if (!waiting)
             m_host.failure = "a request was answered twice";
         else
             waiting.mapped()(answer);
-    });
+    };
+    if (m_isKilled)
+        deliver();
+    else
+        at(ownTime(), deliver);
 }
 
 } // namespace raft::simulation

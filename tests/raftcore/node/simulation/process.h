@@ -12,13 +12,14 @@ public:
     Process(World& world, Host& host);
 
     Result<Ok> start();
-    void kill(); // Some of the writes under way may reach the disk.
+    void kill();     // Some of the writes under way may reach the disk.
+    void shutDown(); // just before kill()
     void pause(Duration duration);
     void stall(Duration duration); // from within an input
 
     void input(std::function<void(EmbeddedNode&)> action);
     void arrive(std::string datagram, const UdpAddress& from);
-    std::uint64_t expect(World::Answered answered); // returns the request's serial
+    std::uint64_t expect(World::Answered answered, std::size_t entries = 1); // returns the request's serial
     const std::string& client() const { return m_client; }
     NodeStatus status() const { return m_status.get(); }
 
@@ -31,6 +32,7 @@ private:
     void writeNotes(const std::string& notes) override;
     void makeSnapshot(std::function<SnapshotPtr()> make) override;
     void answer(std::uint64_t serial, const Answer& answer) override;
+    std::unique_ptr<StateMachine> makeStore() override;
 
     NodeOptions optionsOf(const Host& host);
     Time ownTime() const { return std::max(m_world.now(), m_busyUntil); }

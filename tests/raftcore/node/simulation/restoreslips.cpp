@@ -10,8 +10,10 @@ namespace raft::simulation {
 // A write that is on every disk, and that a restore must therefore bring back.
 std::string Operator::writeKeepsake()
 {
+    m_world.allowsTrims = false;
     std::string key = "saved" + std::to_string(m_world.now().count());
-    m_world.submit(awaitLeader(), AppendRequest{{"set " + key + " yes"}, {}, {}}, [](const Answer&) { });
+    m_world.submit(awaitLeader(), AppendRequest{{"set " + key + " yes", "remember " + key}, {}, {}},
+                   [](const Answer&) { });
     m_world.run(300ms);
     return key;
 }
@@ -25,13 +27,22 @@ void Operator::requireKeepsake(const std::string& key)
 
 std::string Operator::read(Host& at, const std::string& key)
 {
-    const auto result = std::make_shared<std::string>();
-    m_world.submit(at, ReadRequest{"get " + key, ReadMode::ReadIndex}, [result](const Answer& answer) {
-        const auto* accepted = std::get_if<RequestAccepted>(&answer);
-        *result = accepted != nullptr ? accepted->result : outcomeOf(answer);
-    });
-    await([&] { return !result->empty(); }, "a read gets no answer");
-    return *result;
+    if (!m_world.hasOwnMachine && !logHas(at, "remember " + key))
+        return "its note is not in the log";
+    if (m_common.plainLog)
+        return logHas(at, "set " + key + " yes") ? "yes" : "its command is not in the log";
+    const Answer answer = m_world.await(at, ReadRequest{"get " + key, ReadMode::ReadIndex});
+    const auto* accepted = std::get_if<RequestAccepted>(&answer);
+    return accepted != nullptr ? accepted->result : outcomeOf(answer);
+}
+
+bool Operator::logHas(Host& at, const std::string& value)
+{
+    const Index first = at.status().firstIndex;
+    const Answer answer = m_world.await(at, RangeRequest{first, Index(UINT64_MAX), true});
+    if (const auto* accepted = std::get_if<RequestAccepted>(&answer))
+        return std::ranges::count(accepted->entries, value, &Entry::data) == 1;
+    return at.status().firstIndex != first && logHas(at, value);
 }
 
 // Each leader commits a write, so each term is in the logs.

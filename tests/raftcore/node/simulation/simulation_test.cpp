@@ -69,6 +69,13 @@ private Q_SLOTS:
             QVERIFY2(made[slip] >= runs / 100, std::string(slip).c_str());
     }
 
+    void aFounderStopsThatMetItsLeaderJustBeforeFoundingAgain()
+    {
+        const Outcome outcome = Operator::run(1'547);
+        QVERIFY(outcome.slips.contains("only-founder"));
+        QCOMPARE(outcome.failure, "");
+    }
+
     void aSeedRepeatsItsRun()
     {
         const Outcome once = Operator::run(1), again = Operator::run(1);

@@ -235,8 +235,10 @@ bool Operator::replaceMember()
 // A member gets a new address, with a new file or a copy of its own. Another member misses that, and is needed then.
 bool Operator::reuseId()
 {
-    if (m_members.size() < 4 || !allAre(Release::Current))
+    if (m_members.size() < 3 || !allAre(Release::Current))
         return false;
+    if (m_members.size() == 3)
+        promoteLearner();
     Host& old = *m_dice.pick(m_members);
     Host& absent = *m_dice.pick(allBut(old));
     absent.side = 1;
@@ -371,6 +373,24 @@ bool Operator::restartAmidEntry()
     await([&] { return follower.status().lastIndex >= last; }, "a restarted follower waits for a large entry",
           500ms);
     m_clients.setBusy(true);
+    return true;
+}
+
+// A learner takes requests too. Afterwards, the leader hands over to a voter of its own choice.
+bool Operator::promoteLearner()
+{
+    if (!allAre(Release::Current) || m_members.size() >= 5)
+        return false;
+    Host& learner = newJoiner();
+    m_world.start(learner);
+    insist(m_members, client::AddMember{learner.id(), learner.address(), false});
+    m_members.push_back(&learner);
+    storm(2s);
+    requireService(m_members);
+    m_members.pop_back();
+    add(learner);
+    requireHealth();
+    insist(m_members, client::TransferLeader{});
     return true;
 }
 

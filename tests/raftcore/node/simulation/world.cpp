@@ -32,6 +32,7 @@ std::string asIn(Release release, const std::string& datagram, const NodeOptions
         return encode(*whole);
     auto& link = std::get<wire::LinkDatagram>(decoded);
     if (auto* disks = std::get_if<wire::Disks>(&link.body)) {
+        disks->keepsEntries = false;
         disks->provesAfter.reset();
         disks->past.clear();
         if (release < Release::WithoutProofs) {
@@ -131,6 +132,12 @@ void World::kill(Host& host)
         process->kill();
 }
 
+void World::shutDown(Host& host)
+{
+    host.process->shutDown();
+    kill(host);
+}
+
 void World::pause(Host& host, Duration duration)
 {
     if (host.process)
@@ -141,9 +148,20 @@ void World::submit(Host& host, decltype(ClientRequest::body) body, Answered answ
 {
     if (!host.process)
         return answered(RequestRejected{why::NodeDown{}});
-    const ClientRequest request{host.process->client(), host.process->expect(std::move(answered)),
-                                std::move(body)};
+    const auto* append = std::get_if<AppendRequest>(&body);
+    const ClientRequest request{
+        host.process->client(),
+        host.process->expect(std::move(answered), append != nullptr ? append->entries.size() : 1),
+        std::move(body)};
     host.process->input([request](EmbeddedNode& node) { node.submit({request}); });
+}
+
+Answer World::await(Host& host, decltype(ClientRequest::body) body)
+{
+    const auto result = std::make_shared<std::optional<Answer>>();
+    submit(host, std::move(body), [result](const Answer& answer) { *result = answer; });
+    runUntil([&] { return result->has_value(); }, 20s);
+    return result->value_or(RequestRejected{why::Aborted{}});
 }
 
 void World::administer(Host& host, const AdminOrder& order, Answered answered)

@@ -91,8 +91,10 @@ public:
     Host& addHost(NodeOptions options, Release release, int cluster);
     void start(Host& host); // sets `failure` if the node refuses
     void kill(Host& host);
+    void shutDown(Host& host);
     void pause(Host& host, Duration duration);
     void submit(Host& host, decltype(ClientRequest::body) body, Answered answered);
+    Answer await(Host& host, decltype(ClientRequest::body) body); // submits it, and runs until it is answered
     void administer(Host& host, const AdminOrder& order, Answered answered);
     void forceRecovery(Host& host);
 
@@ -100,6 +102,8 @@ public:
 
     Dice dice;
     Weather weather;
+    bool allowsTrims = true;
+    bool hasOwnMachine = false; // The nodes take their key-value store for a state machine of the user.
     std::deque<Host> hosts;
     // Sees each datagram, and returns how much longer it takes.
     std::function<Duration(const Host& from, const Host& to, std::string_view datagram)> hold;

@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/node/committedlog.h"
+
+#include "raftcore/node/keyvaluemachine.h"
+#include "raftcore/wire/encoder.h"
+
+#include <algorithm>
+#include <cassert>
+#include <cstdlib>
+
+namespace raft {
+
+namespace {
+
+constexpr std::uint64_t bytesBesideValue =
+    8; // about the most that an archive needs for its index, term and length
+
+} // namespace
+
+// The Lab marks no queries, so that its recordings keep their events.
+template <class AnyEntry>
+bool CommittedLog::isAppended(const AnyEntry& entry) const
+{
+    if (entry.type != EntryType::Command)
+        return false;
+    if (m_mode == Mode::Lab)
+        return !entry.data.starts_with("get ") || !KeyValueMachine::isCommand(entry.data);
+    return !entry.client.starts_with(adminClientPrefix)
+        && !(entry.session.isZero() && entry.acknowledged == queryMark);
+}
+
+bool CommittedLog::keeps(std::string_view value) const
+{
+    return m_mode == Mode::Plain || (m_mode == Mode::Store && !KeyValueMachine::isCommand(value));
+}
+
+bool CommittedLog::wouldKeep(const ForwardedEntry& entry) const
+{
+    return isAppended(entry) && keeps(entry.data);
+}
+
+// ---------------------------------------------------------------- applying
+
+ApplyResult CommittedLog::execute(const Log& log, Index index, const Entry& entry, StateMachine& machine)
+{
+    if (isAppended(entry)) {
+        m_keptBytes += keeps(entry.data) ? entry.data.size() + bytesBesideValue : 0;
+        if (m_mode == Mode::Plain)
+            return {};
+    } else if (isAdminEntry(entry) && entry.data.starts_with(trimOrder)) {
+        if (const Index upTo(std::strtoull(&entry.data[trimOrder.size()], nullptr, 10)); upTo < index)
+            trim(log, upTo);
+    } else if (isAdminEntry(entry) && entry.data == plainLogOrder) {
+        if (machine.hash() == 0) // One member with a wrong option must not turn off a store that is in use.
+            becomePlain(log, index);
+    }
+    return machine.applyAt(index, entry);
+}
+
+void CommittedLog::becomePlain(const Log& log, Index applied)
+{
+    if (m_mode != Mode::Store)
+        return;
+    m_mode = Mode::Plain;
+    m_keptBytes = countBytes(log, m_trimmed.next(), applied);
+}
+
+void CommittedLog::skip(Index index)
+{
+    if (const auto run = m_skipped.lower_bound(index); run != m_skipped.end() && run->second <= index)
+        return;
+    const auto before = m_skipped.extract(index.previous());
+    m_skipped.emplace(index, before ? before.mapped() : index);
+}
+
+void CommittedLog::trim(const Log& log, Index upTo)
+{
+    if (upTo <= m_trimmed)
+        return;
+    const std::uint64_t bytes = countBytes(log, m_trimmed.next(), upTo);
+    assert(bytes <= m_keptBytes);
+    m_keptBytes -= bytes;
+    m_trimmedBytes += bytes;
+    m_trimmedTerm = termAt(log, upTo).value_or(Term());
+    m_trimmed = upTo;
+}
+
+std::uint64_t CommittedLog::countBytes(const Log& log, Index from, Index to) const
+{
+    std::uint64_t bytes = 0;
+    forEachKept(log, from, to, [&bytes](const Item& item) {
+        bytes += item.value ? item.value->size() + bytesBesideValue : 0;
+        return true;
+    });
+    return bytes;
+}
+
+// ---------------------------------------------------------------- walking
+
+CommittedLog::Item CommittedLog::itemAt(const Log& log, Index index) const
+{
+    const Entry& entry = *log.at(index);
+    const auto run = m_skipped.lower_bound(index);
+    if (!isAppended(entry) || (run != m_skipped.end() && run->second <= index))
+        return {index, entry.term, std::nullopt};
+    return {index, entry.term, entry.data};
+}
+
+// All that this node still has.
+bool CommittedLog::forEach(const Log& log, Index from, Index to, const LogArchive::Visit& visit) const
+{
+    bool goesOn = m_archive.forEach(from, std::min(to, log.baseIndex()), visit);
+    for (Index index = std::max(from, log.firstIndex()); goesOn && index <= std::min(to, log.lastIndex());
+         index = index.next())
+        goesOn = visit(itemAt(log, index));
+    return goesOn;
+}
+
+// What the next archive holds. Entries without a value go with a command before them, so that the sessions and
+// elections of a key-value store leave nothing behind.
+bool CommittedLog::forEachKept(const Log& log, Index from, Index to, const LogArchive::Visit& visit) const
+{
+    bool goesOn = m_archive.forEach(from, to, visit);
+    bool isKept =
+        m_mode == Mode::Plain || archiveEnd() < m_stored.completeFrom || m_archive.contains(archiveEnd());
+    for (Index index = std::max({from, archiveEnd().next(), log.firstIndex()});
+         goesOn && index <= std::min(to, log.lastIndex()); index = index.next()) {
+        const Item item = itemAt(log, index);
+        isKept = item.value ? keeps(*item.value) : isKept;
+        goesOn = !isKept || visit(item);
+    }
+    return goesOn;
+}
+
+// ---------------------------------------------------------------- reading
+
+Index CommittedLog::firstIndex(const Log& log) const
+{
+    const bool hasArchive = m_stored.completeFrom <= archiveEnd();
+    return std::max(trimmed().next(),
+                    hasArchive ? std::min(m_stored.completeFrom, log.firstIndex()) : log.firstIndex());
+}
+
+std::optional<Index> CommittedLog::firstKept(const Log& log) const
+{
+    std::optional<Index> first;
+    m_archive.forEach(firstIndex(log), archiveEnd(), [&first](const Item& item) {
+        first = item.value ? std::optional(item.index) : std::nullopt;
+        return !first;
+    });
+    return first;
+}
+
+// Before firstIndex(), a gap may hide a value that an earlier release has discarded.
+bool CommittedLog::canRead(const Log& log, Index from, Index to) const
+{
+    if (from >= firstIndex(log))
+        return true;
+    Index next = from;
+    const auto isNext = [&next](const Item& item) { return item.index == std::exchange(next, next.next()); };
+    return from > trimmed() && forEach(log, from, to, isNext) && next > to;
+}
+
+RequestAccepted CommittedLog::read(const Log& log, Index from, Index to, const Limit& limit) const
+{
+    RequestAccepted read;
+    std::size_t bytes = 0;
+    const bool isWhole = forEach(log, from, to, [&](const Item& item) {
+        EntryPtr entry = log.contains(item.index) ? log.at(item.index) : nullptr;
+        if (!entry || (!item.value && entry->type == EntryType::Command && !isAdminEntry(*entry))) {
+            entry = std::make_shared<const Entry>(Entry{item.term,
+                                                        item.value ? EntryType::Command : EntryType::NoOp,
+                                                        {},
+                                                        0,
+                                                        0,
+                                                        Index(),
+                                                        0,
+                                                        std::string(item.value.value_or(""))});
+        }
+        bytes += limit.bytes != SIZE_MAX ? wire::encodedSize(*entry) : 0;
+        if (!read.entries.empty()
+            && (bytes > limit.bytes || read.entries.size() >= limit.entries
+                || (limit.endsAtGap && item.index != read.indexes.back().next())))
+            return false;
+        read.entries.push_back(std::move(entry));
+        read.indexes.push_back(item.index);
+        return true;
+    });
+    read.lastIndex = read.entries.empty() || (isWhole && !limit.endsAtGap) ? to : read.indexes.back();
+    return read;
+}
+
+std::optional<Term> CommittedLog::termAt(const Log& log, Index index) const
+{
+    std::optional<Term> term = log.termAt(index);
+    if (!term && index == m_trimmed && index.isZero() == m_trimmedTerm.isZero())
+        return m_trimmedTerm;
+    m_archive.forEach(index, index, [&term](const Item& item) {
+        term = item.term;
+        return false;
+    });
+    return term;
+}
+
+CommittedLog::Condition CommittedLog::check(const Log& log, Index last, const AppendRequest& append) const
+{
+    const Index previous = append.prevLogIndex.value_or(last);
+    const std::optional<Term> term = termAt(log, previous);
+    if (previous > last || previous < m_trimmed || (append.prevLogTerm && term && term != append.prevLogTerm))
+        return Condition::Fails;
+    std::uint64_t seen = 0;
+    const auto hasNoValue = [&seen](const Item& item) {
+        ++seen;
+        return !item.value;
+    };
+    if (!forEach(log, previous.next(), last, hasNoValue))
+        return Condition::Fails;
+    return seen == distance(previous, last) && (term || !append.prevLogTerm) ? Condition::Holds
+                                                                             : Condition::Compacted;
+}
+
+} // namespace raft

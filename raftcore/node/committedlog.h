@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/consensus/log.h"
+#include "raftcore/consensus/message.h"
+#include "raftcore/consensus/snapshot.h"
+#include "raftcore/node/logarchive.h"
+#include "raftcore/node/request.h"
+#include "raftcore/node/snapshotcodec.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+namespace raft {
+
+// The log as its readers see it. It differs from Raft's log, which the functions take as `log`, in two ways.
+//
+// An entry has a *value* only if a client appended it and it took effect. The nodes' own entries, the queries of reads
+// and the batches that a session has skipped have none.
+//
+// A snapshot can stand for an entry only if the state machine has understood it. All other values are *kept*: each
+// snapshot takes them into its archive, until a trim gives them up. They are no part of the state hash, because two
+// members can hold different ones if an earlier release has compacted their logs.
+class CommittedLog {
+public:
+    enum class Mode : std::uint8_t {
+        Lab,        // Compaction is as in §7, which the window teaches, and nothing is kept.
+        OwnMachine, // The user's state machine stands for every entry.
+        Store,      // Values that are no key-value commands are kept.
+        Plain,      // All values are kept, and none is executed.
+    };
+    enum class Condition : std::uint8_t { Holds, Fails, Compacted /* It cannot be checked any more. */ };
+    struct Limit { // of one read, which gets at least one entry
+        std::size_t entries = SIZE_MAX, bytes = SIZE_MAX;
+        bool endsAtGap = false;
+    };
+    struct Span {
+        Index first, last;
+    };
+
+    // The data of admin entries.
+    static constexpr std::string_view plainLogOrder = "plain-log", trimOrder = "trim ";
+    // Outside a session, this value of Entry::acknowledged marks the query of a read. Earlier releases ignore it.
+    static constexpr std::uint64_t queryMark = 1;
+
+    explicit CommittedLog(Mode mode) : m_mode(mode) { }
+    Mode mode() const { return m_mode; }
+
+    // Each committed command goes to one of these two, in the order of the log.
+    ApplyResult execute(const Log& log, Index index, const Entry& entry, StateMachine& machine);
+    void skip(Index index);
+    void becomePlain(const Log& log, Index applied);
+
+    // Reading. The caller must not read beyond the entries that were applied.
+    Index firstIndex(const Log& log) const;
+    std::optional<Index> firstKept(const Log& log) const; // from firstIndex() on, if it is in the archive
+    bool canRead(const Log& log, Index from, Index to) const;
+    RequestAccepted read(const Log& log, Index from, Index to, const Limit& limit) const;
+    std::optional<Term> termAt(const Log& log, Index index) const;
+    // Whether the log up to `last` has the entry that `append` names, and no value after it. A command that is not
+    // applied yet counts as a value.
+    Condition check(const Log& log, Index last, const AppendRequest& append) const;
+
+    bool wouldKeep(const ForwardedEntry& entry) const;
+    std::uint64_t keptBytes() const { return m_keptBytes; }
+
+    // committedlogsnapshots.cpp
+    bool isWorthASnapshot() const; // now, however few entries were applied since the last one
+    std::uint64_t bytesBetweenSnapshots() const;
+    // For encodeStateLater(). A restore gives a `shift`, which is added to every index, and makes every term 1.
+    AppendArchive encodeLater(const Log& log, Index upTo, std::uint64_t shift = 0) const;
+    void snapshotTaken(const Log& log, SnapshotPtr snapshot);
+    bool restore(
+        SnapshotPtr
+            snapshot); // False if its archive is malformed. A user's machine cannot run a plain log either.
+
+    // An earlier release keeps nothing, so its snapshot may lack what this node has. These two are called after
+    // restore(). They return the snapshot that must take its place, or null if nothing is lacking.
+    SnapshotPtr rescueFromOwnLog(const Log& log);
+    SnapshotPtr rescue(const CommittedLog& former, const Log& formerLog, Index committed);
+    // After that, the entries that the snapshot has cost, if `former` kept any before their end.
+    std::optional<Span> lossSince(const CommittedLog& former, const Log& formerLog, Index committed) const;
+
+    // What a restart must know before it has applied anything: the last entry that was trimmed, and the runs that were
+    // skipped, of which a snapshot may cover some that are still in the log. For example, "12 17 19 44 44".
+    std::string note() const;
+    void readNote(const std::string& text);
+    Index trimmed() const { return std::max(m_trimmed, m_notedTrim); }
+
+private:
+    using Item = LogArchive::Item;
+    struct Head { // what a snapshot says beside its archive
+        bool isPlain = false;
+        Index completeFrom{1}; // No value that should be kept is missing from here on.
+        Index trimmed;
+        Term trimmedTerm;
+        void appendTo(std::string& out) const;
+    };
+
+    template <class AnyEntry>
+    bool isAppended(const AnyEntry& entry) const;
+    bool keeps(std::string_view value) const;
+    Item itemAt(const Log& log, Index index) const;
+    bool forEach(const Log& log, Index from, Index to, const LogArchive::Visit& visit) const;
+    bool forEachKept(const Log& log, Index from, Index to, const LogArchive::Visit& visit) const;
+    std::uint64_t countBytes(const Log& log, Index from, Index to) const;
+    void trim(const Log& log, Index upTo);
+    Index archiveEnd() const { return m_snapshot ? m_snapshot->index : Index(); }
+    bool open(SnapshotPtr snapshot);
+    void encode(const Log& tail, std::uint64_t shift, std::string& out) const;
+
+    Mode m_mode;
+    SnapshotPtr m_snapshot; // the newest, which owns the bytes of the archive
+    Head m_stored;
+    LogArchive m_archive;
+    Index m_trimmed;                  // the last entry that was given up …
+    Term m_trimmedTerm;               // … and its term, or 0 if that is not known
+    Index m_notedTrim;                // by a trim that may not have been applied again yet
+    std::uint64_t m_trimmedBytes = 0; // which the next snapshot frees
+    std::map<Index, Index> m_skipped; // the first index of each run, by its last
+    std::uint64_t m_keptBytes = 0;    // in the archive and among the applied entries
+};
+
+} // namespace raft

@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: MIT
+// A committed entry never changes, so any node serves the entries that it has applied. Only a leader can say that an
+// entry is not committed, and only after it has confirmed its commit index as for a read (dissertation §6.4).
+// A follower fetches the entries that it lacks from the leader, unless they reach its own log first.
+#include "raftcore/node/replica.h"
+#include "raftcore/wire/encoder.h"
+
+#include <algorithm>
+
+namespace raft {
+
+namespace {
+
+// A trace has no room for the entries of an answer, so the Lab's clients get the first values as text: "2: set x 3".
+std::string valuesAsText(const RequestAccepted& range)
+{
+    constexpr std::size_t maxLines = 20, maxValueBytes = 200;
+    std::string text;
+    for (std::size_t k = 0, lines = 0; k < range.entries.size(); ++k) {
+        const Entry& entry = *range.entries[k];
+        if (entry.type != EntryType::Command)
+            continue;
+        if (++lines > maxLines)
+            return text + "\n…";
+        text += (text.empty() ? "" : "\n") + std::to_string(range.indexes[k].value()) + ": "
+            + (entry.data.size() <= maxValueBytes ? entry.data : "…");
+    }
+    return text;
+}
+
+Why beginsAt(Index first)
+{
+    return why::BadRequest{"the log begins at index " + std::to_string(first.value())};
+}
+
+// The log ends at `end`, before the range does. False if the range must be refused.
+bool shortenTo(RangeRequest& range, Index end)
+{
+    if (!range.stopsAtEnd || range.from > end.next())
+        return false;
+    range.to = end;
+    range.stopsAtEnd = false;
+    return true;
+}
+
+} // namespace
+
+// This node has applied the whole range, or all that was committed when it was asked for.
+void Replica::answerRange(PendingMap::iterator it, ReplicaHost& host)
+{
+    auto& range = std::get<RangeRequest>(it->second.request.body);
+    if (range.to > readableIndex() && !shortenTo(range, readableIndex()))
+        return refuse(it, why::NotCommitted{range.to, readableIndex()}, host);
+    if (!it->second.origin)
+        return acceptRange(it, range.to, host);
+    if (!m_committed.canRead(m_raft.log(), range.from, range.to))
+        return refuse(it, beginsAt(m_committed.firstIndex(m_raft.log())), host);
+    accept(it, pieceOfRange(range), host);
+}
+
+// The node that asked comes back for the rest.
+RequestAccepted Replica::pieceOfRange(const RangeRequest& range) const
+{
+    constexpr std::size_t bytesInFragments = 256U
+        << 10U; // as much as a leader has on its way to one follower
+    const Log& log = m_raft.log();
+    const std::size_t maxBytes = m_raft.allowsLargeBatches() ? bytesInFragments : m_options.maxResultBytes;
+    if (!m_options.refusesUnconfirmed)
+        return m_committed.read(log, range.from, range.to, {wire::mostEntries, maxBytes, true});
+    Index last = range.from;
+    for (std::size_t bytes = wire::encodedSize(*log.at(last)); last < range.to; last = last.next()) {
+        bytes += wire::encodedSize(*log.at(last.next()));
+        if (bytes > maxBytes)
+            break;
+    }
+    return {log.slice(range.from, last), last, {}};
+}
+
+Index Replica::firstToFetch(PendingMap::iterator it)
+{
+    Pending& pending = it->second;
+    const auto& range = std::get<RangeRequest>(pending.request.body);
+    Index own = range.from.previous();
+    if (!m_options.refusesUnconfirmed) {
+        own = std::clamp(readableIndex(), own, range.to.previous());
+        if (std::exchange(pending.doneAt, range.to) != range.to) {
+            std::erase_if(m_lateReads, [it](const auto& each) { return each.second == it->first; });
+            m_lateReads.emplace(range.to, it->first);
+        }
+    }
+    if (pending.fetched.lastIndex <= own) {
+        pending.fetched = {{}, own, {}};
+        pending.fetchedFrom = own.next();
+    }
+    return pending.fetched.lastIndex.next();
+}
+
+void Replica::rangeAnswered(Time now, PendingMap::iterator it, const ForwardResult& result, ReplicaHost& host)
+{
+    Pending& pending = it->second;
+    auto& range = std::get<RangeRequest>(pending.request.body);
+    RequestAccepted& fetched = pending.fetched;
+    if (result.ok) {
+        // A leader of an earlier release names no beginning, and sends the values of skipped batches too. This node
+        // then waits for its own copy.
+        const Index next = fetched.lastIndex.next();
+        const bool isNext = result.numbers.empty()
+            ? !isEmbedded() && next + result.entries.size() == result.lastIndex.next()
+            : Index(result.numbers.front()) == next;
+        if (!isNext || result.lastIndex < next || result.lastIndex > range.to
+            || next + result.entries.size() > result.lastIndex.next())
+            return;
+        for (std::size_t left = result.entries.size(); left > 0; --left)
+            fetched.indexes.emplace_back(result.lastIndex.value() + 1 - left);
+        fetched.entries.insert(fetched.entries.end(), result.entries.begin(), result.entries.end());
+        fetched.lastIndex = result.lastIndex;
+    } else {
+        const Why reason = whyOfForward(result);
+        const auto* end = std::get_if<why::NotCommitted>(&reason);
+        if (end != nullptr && end->to != range.to) // It is a copy of the answer that has shortened the range.
+            return;
+        if (end == nullptr
+            || !shortenTo(range,
+                          fetched.entries.empty() ? end->commitIndex
+                                                  : std::max(end->commitIndex, fetched.lastIndex)))
+            return forwardRefused(now, it, result, host);
+        if (range.to <= readableIndex())
+            return acceptRange(it, range.to, host);
+    }
+    if (fetched.lastIndex < range.to)
+        return forward(now, it, pending.leader, host);
+    acceptRange(it, pending.fetchedFrom.previous(), host);
+}
+
+// The entries after `ownUpTo` are those that were fetched.
+void Replica::acceptRange(PendingMap::iterator it, Index ownUpTo, ReplicaHost& host)
+{
+    const Log& log = m_raft.log();
+    const auto& range = std::get<RangeRequest>(it->second.request.body);
+    if (range.from <= ownUpTo && !m_committed.canRead(log, range.from, range.to))
+        return refuse(it, beginsAt(m_committed.firstIndex(log)), host);
+    RequestAccepted accepted = m_committed.read(log, range.from, ownUpTo, {});
+    if (const RequestAccepted& fetched = it->second.fetched; ownUpTo < range.to) {
+        accepted.entries.insert(accepted.entries.end(), fetched.entries.begin(), fetched.entries.end());
+        accepted.indexes.insert(accepted.indexes.end(), fetched.indexes.begin(), fetched.indexes.end());
+    }
+    accepted.lastIndex = range.to;
+    if (!isEmbedded() && !m_options.refusesUnconfirmed)
+        accepted.result = valuesAsText(accepted);
+    accept(it, std::move(accepted), host);
+}
+
+} // namespace raft

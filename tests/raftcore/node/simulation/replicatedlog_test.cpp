@@ -1,0 +1,413 @@
+// SPDX-License-Identifier: MIT
+// The contract of docs/replicated-log.md, one situation at a time. simulation_test checks it under random faults.
+#include "raftcore/node/newcluster.h"
+#include "tests/raftcore/node/simulation/clients.h"
+#include "tests/raftcore/node/simulation/process.h"
+
+#include <QTest>
+
+#include <numeric>
+
+using namespace raft;
+using namespace raft::simulation;
+
+namespace {
+
+QString codeIn(const Answer& answer)
+{
+    const auto* rejected = std::get_if<RequestRejected>(&answer);
+    const bool isUnknown = rejected != nullptr && rejected->kind != RequestRejected::Class::Refused;
+    return QString::fromStdString(outcomeOf(answer) + (isUnknown ? "?" : ""));
+}
+
+// The values with commas between them, or the code of the rejection.
+QString valuesIn(const Answer& answer)
+{
+    const auto* accepted = std::get_if<RequestAccepted>(&answer);
+    if (accepted == nullptr)
+        return codeIn(answer);
+    QStringList values;
+    for (const EntryPtr& entry : accepted->entries) {
+        if (entry->type == EntryType::Command && !isAdminEntry(*entry))
+            values << QString::fromStdString(entry->data);
+    }
+    return values.join(',');
+}
+
+// Three nodes, of which the first leads.
+struct ThreeLogs : World {
+    explicit ThreeLogs(const std::function<void(NodeOptions&)>& adjust = [](NodeOptions&) { }) : World(1)
+    {
+        applied = [](const Host&, Index, const Entry&, std::uint64_t) { };
+        Addresses members;
+        for (quint16 k = 1; k <= 3; ++k)
+            members[NodeId::numbered(k)] = {QHostAddress::LocalHost, static_cast<quint16>(7'000 + k)};
+        for (const auto& [id, address] : members) {
+            NodeOptions options{.id = id, .members = members, .keptEntries = 0};
+            adjust(options);
+            start(addHost(options, Release::Current, 0));
+        }
+        run(1s);
+        lead(0);
+    }
+
+    QString order(std::size_t at, const AdminOrder& what)
+    {
+        const auto code = std::make_shared<QString>();
+        administer(hosts[at], what, [code](const Answer& answer) { *code = codeIn(answer); });
+        run(1s);
+        return *code;
+    }
+    void lead(std::size_t at) { QCOMPARE(order(at, client::TransferLeader{hosts[at].id()}), "ok"); }
+    Index append(std::vector<std::string> values, std::size_t at = 0)
+    {
+        return std::get<RequestAccepted>(await(hosts[at], AppendRequest{std::move(values), {}, {}}))
+            .lastIndex;
+    }
+    Index openSession() { return std::get<RequestAccepted>(await(hosts[0], RegisterRequest{})).lastIndex; }
+    QString ask(std::size_t at, const AppendRequest& request) { return codeIn(await(hosts[at], request)); }
+    QString read(std::size_t at, Index from = {})
+    {
+        return valuesIn(await(
+            hosts[at],
+            RangeRequest{from.isZero() ? hosts[at].status().firstIndex : from, Index(UINT64_MAX), true}));
+    }
+    QString subscribe(std::size_t at, Index from)
+    {
+        const auto got = std::make_shared<QStringList>();
+        hosts[at].process->input([id = dice.next(), from, got](EmbeddedNode& node) {
+            node.subscribe(id, from, [got](const Answer& answer) { *got << valuesIn(answer); });
+        });
+        run(200ms);
+        got->removeAll("");
+        return got->join(',');
+    }
+    void compact()
+    {
+        run(200ms);
+        for (const Host& host : hosts) {
+            if (host.process)
+                host.process->input([](EmbeddedNode& node) { node.takeSnapshot(); });
+        }
+        run(1s);
+    }
+    void restart(std::size_t at)
+    {
+        kill(hosts[at]);
+        start(hosts[at]);
+    }
+    const std::string& snapshot(std::size_t at) const { return hosts[at].file->restored.snapshot->data; }
+};
+
+// With the store as a state machine of the user's, a node compacts as release 0.7.0 did.
+void keepNothing(NodeOptions& options)
+{
+    options.stateMachine = [] { return std::make_unique<KeyValueMachine>(); };
+}
+
+} // namespace
+
+class ReplicatedLogTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void anEntryIsKeptUnlessTheStoreUnderstandsIt()
+    {
+        Dice dice(1);
+        for (int round = 0; round < 5'000; ++round) {
+            Entry entry;
+            for (std::size_t left = dice.below(8); left > 0; --left)
+                entry.data += dice.pick(std::array{"set ", "get ", "del ", "cas ", "get", " ", "x"});
+            const bool isUnderstood =
+                KeyValueMachine().apply(entry).text.find("expected") == std::string::npos;
+            QVERIFY2(KeyValueMachine::isCommand(entry.data) == isUnderstood, entry.data.c_str());
+        }
+    }
+
+    void aMistypedCommandCostsItsOwnBytes()
+    {
+        ThreeLogs logs;
+        logs.append({"set x 1"});
+        logs.compact();
+        const std::string before = logs.snapshot(0);
+        QCOMPARE(before.front(), '\1'); // Earlier releases can read it.
+        const Index typo = logs.append({"set x 1", "ste x 2"});
+        for (std::size_t round = 0; round < 6; ++round) {
+            logs.append(std::vector<std::string>(100, "set x 1"));
+            logs.lead(round % 3);
+            logs.compact();
+        }
+        QVERIFY(logs.snapshot(0).size() <= before.size() + 20);
+        QVERIFY(logs.hosts[0].file->restored.log.isEmpty());
+        QCOMPARE(logs.hosts[0].status().firstIndex, typo);
+        logs.append({"set y 1"});
+        QCOMPARE(logs.read(1), "ste x 2,set y 1");
+        QCOMPARE(logs.subscribe(1, typo), "ste x 2,set y 1");
+        QCOMPARE(logs.subscribe(1, typo + 5), "bad-request"); // It would miss commands.
+    }
+
+    void oneMemberChoosesAPlainLogForAllAndForGood()
+    {
+        ThreeLogs logs([](NodeOptions& options) { options.plainLog = options.id == NodeId("S2"); });
+        QCOMPARE(
+            std::get<RequestAccepted>(logs.await(logs.hosts[0], AppendRequest{{"note"}, Index(), Term()}))
+                .result,
+            "");
+        logs.append({"set x 1", "", "get x"}, 2);
+        logs.compact();
+        logs.kill(logs.hosts[1]);
+        logs.hosts[1].file.reset();
+        logs.hosts[1].options.plainLog = false;
+        logs.hosts[1].options.lostFile = true;
+        for (std::size_t at = 0; at < 3; ++at)
+            logs.restart(at);
+        for (const ReadMode mode : {ReadMode::ReadIndex, ReadMode::Log})
+            QCOMPARE(codeIn(logs.await(logs.hosts[1], ReadRequest{"get x", mode})), "bad-request");
+        logs.run(3s);
+        logs.append({"del x"}, 1);
+        logs.compact();
+        QVERIFY(logs.hosts[1].status().isPlainLog);
+        QCOMPARE(logs.read(1, Index(1)), "note,set x 1,,get x,del x");
+    }
+
+    void aPlainLogWaitsForOldMembersAndAnEmptyStore()
+    {
+        ThreeLogs logs;
+        logs.hosts[2].release = Release::WithoutProofs;
+        logs.restart(2);
+        logs.append({"a", "get milk"});
+        Host& chooser = logs.hosts[1];
+        chooser.options.plainLog = true;
+        chooser.options.snapshotEntries = 1;
+        logs.restart(1);
+        logs.run(2s);
+        QVERIFY(chooser.log.find("because S3 runs an earlier release") != std::string::npos);
+        QCOMPARE(logs.order(0, Trim{Index(1)}), "bad-request");
+        logs.append({"set alarm 7"}, 1);
+
+        logs.hosts[2].release = Release::Current;
+        logs.restart(2);
+        logs.run(2s);
+        QVERIFY(chooser.log.find("alarm") != std::string::npos);
+        QCOMPARE(std::get<RequestAccepted>(logs.await(chooser, ReadRequest{"get alarm"})).result, "7");
+        logs.append({"del alarm"}, 1);
+        logs.compact();
+        for (std::size_t at = 0; at < 3; ++at) {
+            QVERIFY(logs.hosts[at].status().isPlainLog);
+            QCOMPARE(logs.read(at), "a,get milk,set alarm 7,del alarm");
+        }
+    }
+
+    void skippedBatchesHaveNoValueAfterARestart()
+    {
+        ThreeLogs logs([](NodeOptions& options) {
+            keepNothing(options);
+            options.keptEntries = 100;
+        });
+        const AppendRequest batch{{"a", "b"}, {}, {}, logs.openSession(), 0, 1};
+        QCOMPARE(logs.ask(0, batch), "ok");
+        QCOMPARE(logs.ask(1, batch), "ok");
+        QCOMPARE(logs.ask(1, {{"refused"}, {}, {}, Index(999), 0, 1}), "session-unknown");
+        QCOMPARE(codeIn(logs.await(logs.hosts[1], ReadRequest{"get x", ReadMode::Log})), "ok");
+        logs.compact();
+        logs.restart(2);
+        QCOMPARE(logs.read(2, Index(1)), "a,b");
+        QCOMPARE(logs.subscribe(2, Index(1)), "a,b");
+    }
+
+    void aConditionCountsOnlyValues()
+    {
+        ThreeLogs logs;
+        const AppendRequest first{{"a"}, Index(), {}, logs.openSession(), 0, 1};
+        const auto accepted = std::get<RequestAccepted>(logs.await(logs.hosts[1], first));
+        const Term term = accepted.entries.at(0)->term;
+        logs.lead(2);
+        logs.compact();
+        QCOMPARE(logs.ask(1, {{"b"}, accepted.lastIndex, term.next()}), "log-moved");
+        QCOMPARE(logs.ask(1, {{"b"}, accepted.lastIndex, term}), "ok");
+        QCOMPARE(logs.ask(1, {{"c"}, accepted.lastIndex, term, first.session, 0, 2}), "log-moved");
+        QCOMPARE(logs.ask(1, {{"d"}, {}, logs.hosts[2].status().term}), "ok");
+        for (Host& host : logs.hosts) {
+            const auto again = std::get<RequestAccepted>(logs.await(host, first));
+            QCOMPARE(again.lastIndex, accepted.lastIndex);
+            QCOMPARE(again.entries.at(0)->term, term);
+        }
+        QCOMPARE(logs.read(0), "a,b,d");
+    }
+
+    void aSessionsBatchDoesNotAnswerAnotherRequestWithItsSerial()
+    {
+        ThreeLogs logs;
+        logs.submit(logs.hosts[1], AppendRequest{{"a"}, {}, {}, logs.openSession(), 0, 2},
+                    [](const Answer&) { });
+        logs.hold = [](const Host&, const Host&, std::string_view datagram) {
+            return datagram.find(R"("data":"b")") != std::string::npos ? 500ms : 0ms;
+        };
+        QCOMPARE(logs.read(0, logs.append({"b"}, 1)), "b"); // It is this node's second request.
+    }
+
+    // The entry that stands in the way is never committed.
+    void aLeaderThatIsCutOffRefusesNothing()
+    {
+        ThreeLogs logs;
+        const Index end = logs.append({"a"});
+        logs.hosts[0].side = 1;
+        logs.at(logs.now() + 1s, [&] { logs.hosts[0].side = 0; });
+        logs.submit(logs.hosts[0], AppendRequest{{"lost"}, end, {}}, [](const Answer&) { });
+        QCOMPARE(logs.ask(0, {{"b"}, end, {}}), "ok");
+        QCOMPARE(logs.read(0), "a,b");
+    }
+
+    void aFollowerFetchesOnlyWhatItLacks()
+    {
+        ThreeLogs logs([](NodeOptions& options) { options.datagramSize = 1'200; });
+        logs.append(std::vector<std::string>(3'000, std::string(300, 'x')));
+        logs.run(2s);
+        logs.append({"last"}, 1);
+        const std::uint64_t before = logs.datagrams;
+        QCOMPARE(logs.read(1).count(','), 3'000);
+        QVERIFY(logs.datagrams < before + 30);
+
+        // The answer comes before the snapshot has arrived.
+        logs.hosts[1].side = 1;
+        logs.append({"set x 1", "a", "set x 2", "b", "set x 3"});
+        logs.compact();
+        logs.hosts[1].side = 0;
+        QVERIFY(logs.read(1).endsWith("x,last,a,b"));
+        QVERIFY(logs.hosts[1].status().appliedIndex < logs.hosts[0].status().appliedIndex);
+    }
+
+    void aFullLogRefusesUntilItIsTrimmed()
+    {
+        ThreeLogs logs([](NodeOptions& options) { options.maxLogBytes = 2'000'000; });
+        const std::string large(1'000'000, 'x');
+        logs.append({large});
+        const AppendRequest filling{{large}, {}, {}, logs.openSession(), 0, 1};
+        const Index last = std::get<RequestAccepted>(logs.await(logs.hosts[0], filling)).lastIndex;
+        logs.compact();
+        const auto full = std::get<RequestRejected>(logs.await(logs.hosts[1], AppendRequest{{"a"}, {}, {}}));
+        QVERIFY(std::get<why::BadRequest>(full.reason).detail.find("trim()") != std::string::npos);
+        QCOMPARE(logs.ask(1, filling), "ok");
+        for (std::size_t at = 0; at < 3; ++at)
+            QCOMPARE(logs.order(at, Trim{last + 1}), "not-committed");
+        QCOMPARE(logs.order(1, Trim{last}), "ok");
+        QVERIFY(logs.snapshot(2).size() < 200);
+        QCOMPARE(logs.ask(1, {{"a", "b"}, last, {}}), "ok");
+        QCOMPARE(logs.read(2, last), "bad-request");
+        QCOMPARE(logs.read(2, last.next()), "a,b");
+
+        const Index a = logs.hosts[0].status().commitIndex.previous();
+        QCOMPARE(logs.order(2, Trim{a}), "ok");
+        logs.restart(2);
+        QCOMPARE(logs.hosts[2].status().firstIndex, a.next());
+        QCOMPARE(logs.read(2), "b");
+        QCOMPARE(logs.hosts[0].status().logBytes, 9U);
+    }
+
+    void allSnapshotsTogetherWriteAFewTimesTheLog()
+    {
+        ThreeLogs logs([](NodeOptions& options) { options.snapshotEntries = 10; });
+        std::set<std::size_t> sizes;
+        for (int round = 0; round < 300; ++round) {
+            logs.append(std::vector<std::string>(10, std::string(100, 'x')));
+            logs.run(150ms);
+            sizes.insert(logs.snapshot(0).size());
+        }
+        QVERIFY(*sizes.rbegin() > 200'000);
+        QVERIFY(std::accumulate(sizes.begin(), sizes.end(), std::size_t{0}) < 6 * *sizes.rbegin());
+    }
+
+    void aRestoreMovesTheEntriesAndTheirReplies()
+    {
+        ThreeLogs logs;
+        const Index trimmed = logs.append({"gone"});
+        logs.append({"a", "set x 1"});
+        QCOMPARE(logs.order(0, Trim{trimmed}), "ok");
+        logs.compact();
+        const AppendRequest batch{{"b"}, {}, {}, logs.openSession(), 0, 1};
+        const Index old = std::get<RequestAccepted>(logs.await(logs.hosts[0], batch)).lastIndex;
+        QCOMPARE(logs.ask(0, batch), "ok");
+
+        const File& file = *logs.hosts[0].file;
+        const NodeOptions options{.id = NodeId("R"),
+                                  .members = {{NodeId("R"), {QHostAddress::LocalHost, 8'000}}}};
+        const auto made =
+            makeNewCluster(file.restored.snapshot, file.restored.log, file.notes, options, 1, 1'000s);
+        Host& restored = logs.addHost(options, Release::Current, 1);
+        restored.file = {made->restored, "d1", made->notes};
+        logs.start(restored);
+        QCOMPARE(logs.read(3), "a,b");
+        QCOMPARE(logs.read(3, old), "bad-request");
+        QCOMPARE(logs.read(3, old + made->indexShift), "b");
+        QCOMPARE(std::get<RequestAccepted>(logs.await(restored, batch)).lastIndex, old + made->indexShift);
+        QCOMPARE(logs.ask(3, {{"c"}, old, {}}), "log-moved");
+    }
+
+    void anOldFileKeepsWhatItStillHas()
+    {
+        ThreeLogs logs([](NodeOptions& options) {
+            keepNothing(options);
+            options.keptEntries = 2;
+        });
+        logs.append({"discarded", "a", "b"});
+        logs.compact();
+        logs.append({"c"});
+        logs.hosts[1].options.stateMachine = nullptr;
+        logs.hosts[1].options.keptEntries = 0;
+        for (int round = 0; round < 3; ++round) {
+            logs.restart(1);
+            logs.run(1s);
+            QCOMPARE(logs.read(1), "a,b,c");
+            if (round == 1)
+                logs.compact();
+        }
+    }
+
+    void anOldLeaderErasesNothingThatANewMemberKeeps()
+    {
+        ThreeLogs logs([](NodeOptions& options) {
+            if (options.id != NodeId("S3"))
+                keepNothing(options);
+        });
+        logs.append({"in its snapshot"});
+        logs.compact();
+        const Index last = logs.append({"in its log"});
+        logs.run(5ms);
+        logs.kill(logs.hosts[2]);
+        logs.lead(1);
+        logs.append({"never seen"});
+        logs.compact();
+        logs.start(logs.hosts[2]);
+        logs.run(1s);
+        QVERIFY(logs.hosts[2].log.find("none of the entries " + std::to_string(last.value() + 1))
+                != std::string::npos);
+        logs.append({"later"});
+        for (int round = 0; round < 2; ++round, logs.compact()) {
+            logs.restart(2);
+            QCOMPARE(valuesIn(logs.await(logs.hosts[2], RangeRequest{Index(1), last})),
+                     "in its snapshot,in its log");
+            QCOMPARE(logs.read(2, Index(1)), "bad-request"); // A reader must not pass over the loss.
+            QCOMPARE(logs.read(2), "later");
+        }
+    }
+
+    void aDamagedArchiveIsRefusedOrReadWithinItsBounds()
+    {
+        ThreeLogs logs;
+        logs.append({"a", "set x 1", "", "bcd"});
+        logs.compact();
+        int refused = 0;
+        for (int round = 0; round < 5'000; ++round) {
+            auto damaged = std::make_shared<Snapshot>(*logs.hosts[0].file->restored.snapshot);
+            damaged->data[logs.dice.below(damaged->data.size())] = static_cast<char>(logs.dice.next());
+            CommittedLog log(CommittedLog::Mode::Store);
+            refused += log.restore(damaged) ? 0 : 1;
+            const auto indexes = log.read(Log(Index(1'000), Term(9)), Index(1), Index(1'000), {}).indexes;
+            QVERIFY(std::ranges::is_sorted(indexes) && (indexes.empty() || indexes.back() <= damaged->index));
+        }
+        QVERIFY(refused > 1'000 && refused < 4'900);
+    }
+};
+
+QTEST_GUILESS_MAIN(ReplicatedLogTest)
+#include "replicatedlog_test.moc"
