@@ -686,6 +686,26 @@
         <source>A restore makes a cluster of one node. List only that node as a member, and add the other members once it runs.</source>
         <translation>Aus einer Sicherung entsteht ein Cluster mit einem einzigen Knoten. Nennen Sie nur diesen Knoten als Mitglied, und fügen Sie die anderen hinzu, sobald er läuft.</translation>
     </message>
+    <message>
+        <source>Warning: the leader&apos;s snapshot has none of the entries %1 to %2. If a member of release 0.7.0 or earlier has compacted them, those that were no key-value commands are lost here. This node keeps its entries before %1. Upgrade all members.</source>
+        <translation>Warnung: Der Snapshot des Leaders enthält keinen der Einträge %1 bis %2. Falls ein Mitglied der Version 0.7.0 oder älter sie kompaktiert hat, sind hier alle verloren, die keine Schlüssel-Wert-Befehle waren. Dieser Knoten behält seine Einträge vor %1. Aktualisieren Sie alle Mitglieder.</translation>
+    </message>
+    <message>
+        <source>A plain log has no state machine. Set plainLog or stateMachine, but not both.</source>
+        <translation>Ein reines Log hat keine Zustandsmaschine. Setzen Sie plainLog oder stateMachine, aber nicht beides.</translation>
+    </message>
+    <message>
+        <source>maxLogBytes must be between 1 byte and 512 MiB.</source>
+        <translation>maxLogBytes muss zwischen 1 Byte und 512 MiB liegen.</translation>
+    </message>
+    <message>
+        <source>The cluster is not a plain log yet, because %1 runs an earlier release. Upgrade it. Until then, this node takes no snapshots.</source>
+        <translation>Der Cluster ist noch kein reines Log, weil auf %1 eine ältere Version läuft. Aktualisieren Sie dieses Mitglied. Bis dahin erstellt dieser Knoten keine Snapshots.</translation>
+    </message>
+    <message>
+        <source>The cluster is not a plain log yet, because its store has keys, such as %1. Delete them with del, or start this node without plainLog. Until then, it takes no snapshots.</source>
+        <translation>Der Cluster ist noch kein reines Log, weil sein Speicher Schlüssel enthält, etwa %1. Löschen Sie sie mit del, oder starten Sie diesen Knoten ohne plainLog. Bis dahin erstellt er keine Snapshots.</translation>
+    </message>
 </context>
 <context>
     <name>Scenario</name>
@@ -14368,6 +14388,22 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <source>Session and retries</source>
         <translation>Sitzung und Wiederholungen</translation>
     </message>
+    <message>
+        <source>Read entries</source>
+        <translation>Einträge lesen</translation>
+    </message>
+    <message>
+        <source>Read a range of committed entries from the log</source>
+        <translation>Einen Bereich committeter Einträge aus dem Log lesen</translation>
+    </message>
+    <message>
+        <source>Append if</source>
+        <translation>Bedingt anhängen</translation>
+    </message>
+    <message>
+        <source>Append the command only if no client has appended after the given entry</source>
+        <translation>Den Befehl nur anhängen, wenn nach dem angegebenen Eintrag kein Client etwas angehängt hat</translation>
+    </message>
 </context>
 <context>
     <name>ui::ClusterPainter</name>
@@ -15404,6 +15440,10 @@ hat Index %1 und Term %2</translation>
         <source>a candidate counts its own vote only if that vote is on its disk</source>
         <translation>ein Kandidat zählt seine eigene Stimme nur, wenn sie auf seiner Festplatte steht</translation>
     </message>
+    <message>
+        <source>a rejection takes account of every entry committed before it</source>
+        <translation>eine Ablehnung berücksichtigt jeden zuvor committeten Eintrag</translation>
+    </message>
 </context>
 <context>
     <name>ui::DiagramLegend</name>
@@ -16026,6 +16066,49 @@ hat Index %1 und Term %2</translation>
         <source>stale</source>
         <comment>a read</comment>
         <translation>veraltet</translation>
+    </message>
+</context>
+<context>
+    <name>ui::IndexFields</name>
+    <message>
+        <source>From index</source>
+        <translation>Von Index</translation>
+    </message>
+    <message>
+        <source>First index</source>
+        <translation>Erster Index</translation>
+    </message>
+    <message>
+        <source>to</source>
+        <translation>bis</translation>
+    </message>
+    <message>
+        <source>Last index</source>
+        <translation>Letzter Index</translation>
+    </message>
+    <message>
+        <source>the end</source>
+        <translation>zum Ende</translation>
+    </message>
+    <message>
+        <source>After index</source>
+        <translation>Nach Index</translation>
+    </message>
+    <message>
+        <source>Expected index</source>
+        <translation>Erwarteter Index</translation>
+    </message>
+    <message>
+        <source>term</source>
+        <translation>Term</translation>
+    </message>
+    <message>
+        <source>Expected term</source>
+        <translation>Erwarteter Term</translation>
+    </message>
+    <message>
+        <source>any</source>
+        <translation>beliebig</translation>
     </message>
 </context>
 <context>
@@ -18755,6 +18838,19 @@ hat Index %1 und Term %2</translation>
         <source>votes for %1 in term %2: its vote in this term is still free</source>
         <translation>stimmt in Term %2 für %1: Seine Stimme in diesem Term ist noch frei</translation>
     </message>
+    <message>
+        <source>read the entries from %1 to the end</source>
+        <comment>you …</comment>
+        <translation>lesen die Einträge von %1 bis zum Ende</translation>
+    </message>
+    <message>
+        <source>receives a request from “%1”: read the entries from %2 to the end</source>
+        <translation>erhält eine Anfrage von „%1“: Einträge von %2 bis zum Ende lesen</translation>
+    </message>
+    <message>
+        <source>receives a request from “%1”: append %2, but only after entry %3</source>
+        <translation>erhält eine Anfrage von „%1“: %2 anhängen, aber nur nach Eintrag %3</translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
@@ -19806,6 +19902,15 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>Index</source>
         <translation>Index</translation>
+    </message>
+    <message>
+        <source>%1 (after %2)</source>
+        <comment>a command and an index</comment>
+        <translation>%1 (nach %2)</translation>
+    </message>
+    <message>
+        <source>entries from %1</source>
+        <translation>Einträge ab %1</translation>
     </message>
 </context>
 <context>

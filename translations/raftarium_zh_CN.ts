@@ -686,6 +686,26 @@
         <source>A restore makes a cluster of one node. List only that node as a member, and add the other members once it runs.</source>
         <translation>还原会生成只有一个节点的集群。请只把该节点列为成员，等它运行后再添加其他成员。</translation>
     </message>
+    <message>
+        <source>Warning: the leader&apos;s snapshot has none of the entries %1 to %2. If a member of release 0.7.0 or earlier has compacted them, those that were no key-value commands are lost here. This node keeps its entries before %1. Upgrade all members.</source>
+        <translation>警告：领导者的快照不含条目 %1 至 %2。如果它们是被 0.7.0 或更早版本的成员压缩的，其中不是键值命令的条目在本节点上已丢失。本节点保留 %1 之前的条目。请升级所有成员。</translation>
+    </message>
+    <message>
+        <source>A plain log has no state machine. Set plainLog or stateMachine, but not both.</source>
+        <translation>纯日志没有状态机。plainLog 和 stateMachine 只能设置一个。</translation>
+    </message>
+    <message>
+        <source>maxLogBytes must be between 1 byte and 512 MiB.</source>
+        <translation>maxLogBytes 必须在 1 字节到 512 MiB 之间。</translation>
+    </message>
+    <message>
+        <source>The cluster is not a plain log yet, because %1 runs an earlier release. Upgrade it. Until then, this node takes no snapshots.</source>
+        <translation>集群尚未成为纯日志，因为 %1 运行的是旧版本。请将其升级。在此之前，本节点不会创建快照。</translation>
+    </message>
+    <message>
+        <source>The cluster is not a plain log yet, because its store has keys, such as %1. Delete them with del, or start this node without plainLog. Until then, it takes no snapshots.</source>
+        <translation>集群尚未成为纯日志，因为其存储中还有键，例如 %1。请用 del 删除这些键，或不带 plainLog 启动本节点。在此之前，本节点不会创建快照。</translation>
+    </message>
 </context>
 <context>
     <name>Scenario</name>
@@ -14340,6 +14360,22 @@ forked from %2 at %3, ends at %4</source>
         <source>Session and retries</source>
         <translation>会话与重试</translation>
     </message>
+    <message>
+        <source>Read entries</source>
+        <translation>读取条目</translation>
+    </message>
+    <message>
+        <source>Read a range of committed entries from the log</source>
+        <translation>从日志中读取一段已提交的条目</translation>
+    </message>
+    <message>
+        <source>Append if</source>
+        <translation>条件追加</translation>
+    </message>
+    <message>
+        <source>Append the command only if no client has appended after the given entry</source>
+        <translation>仅当指定条目之后没有客户端追加过内容时，才追加该命令</translation>
+    </message>
 </context>
 <context>
     <name>ui::ClusterPainter</name>
@@ -15374,6 +15410,10 @@ index %1 and term %2</source>
         <source>a candidate counts its own vote only if that vote is on its disk</source>
         <translation>候选者只在自己的投票已写入磁盘时才计入该票</translation>
     </message>
+    <message>
+        <source>a rejection takes account of every entry committed before it</source>
+        <translation>拒绝请求时须考虑此前已提交的所有条目</translation>
+    </message>
 </context>
 <context>
     <name>ui::DiagramLegend</name>
@@ -15994,6 +16034,49 @@ index %1 and term %2</source>
         <source>stale</source>
         <comment>a read</comment>
         <translation>过期</translation>
+    </message>
+</context>
+<context>
+    <name>ui::IndexFields</name>
+    <message>
+        <source>From index</source>
+        <translation>从索引</translation>
+    </message>
+    <message>
+        <source>First index</source>
+        <translation>起始索引</translation>
+    </message>
+    <message>
+        <source>to</source>
+        <translation>到</translation>
+    </message>
+    <message>
+        <source>Last index</source>
+        <translation>结束索引</translation>
+    </message>
+    <message>
+        <source>the end</source>
+        <translation>末尾</translation>
+    </message>
+    <message>
+        <source>After index</source>
+        <translation>前一索引</translation>
+    </message>
+    <message>
+        <source>Expected index</source>
+        <translation>预期索引</translation>
+    </message>
+    <message>
+        <source>term</source>
+        <translation>任期</translation>
+    </message>
+    <message>
+        <source>Expected term</source>
+        <translation>预期任期</translation>
+    </message>
+    <message>
+        <source>any</source>
+        <translation>任意</translation>
     </message>
 </context>
 <context>
@@ -18715,6 +18798,19 @@ index %1 and term %2</source>
         <source>votes for %1 in term %2: its vote in this term is still free</source>
         <translation>在任期 %2 投票给 %1：它在本任期的那一票还没有投出</translation>
     </message>
+    <message>
+        <source>read the entries from %1 to the end</source>
+        <comment>you …</comment>
+        <translation>读取从 %1 到末尾的条目</translation>
+    </message>
+    <message>
+        <source>receives a request from “%1”: read the entries from %2 to the end</source>
+        <translation>收到“%1”的请求：读取从 %2 到末尾的条目</translation>
+    </message>
+    <message>
+        <source>receives a request from “%1”: append %2, but only after entry %3</source>
+        <translation>收到“%1”的请求：追加 %2，但必须紧接在条目 %3 之后</translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
@@ -19762,6 +19858,15 @@ index %1 and term %2</source>
     <message>
         <source>Index</source>
         <translation>索引</translation>
+    </message>
+    <message>
+        <source>%1 (after %2)</source>
+        <comment>a command and an index</comment>
+        <translation>%1（在 %2 之后）</translation>
+    </message>
+    <message>
+        <source>entries from %1</source>
+        <translation>从 %1 起的条目</translation>
     </message>
 </context>
 <context>

@@ -7,6 +7,7 @@ raftarium_library(ui_clients COLD
     histories.h
     historyview.cpp
     historyview.h
+    indexfields.cpp
     requestsmodel.cpp
     requestsmodel.h
     requestwatch.cpp

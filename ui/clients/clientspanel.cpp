@@ -5,6 +5,7 @@
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/text.h"
 #include "ui/clients/historyview.h"
+#include "ui/clients/indexfields.h"
 #include "ui/session/session.h"
 #include "ui/theme/fittingarea.h"
 #include "ui/theme/icons.h"
@@ -24,6 +25,7 @@
 #include <QScreen>
 #include <QScrollBar>
 #include <QSpinBox>
+#include <QStandardItemModel>
 #include <QToolButton>
 #include <QTreeView>
 #include <QVBoxLayout>
@@ -39,6 +41,7 @@ namespace {
 
 constexpr int tallerScript = 4; // pixels that a header in Chinese needs beyond the font's own height
 constexpr int usualLimit = 1'000; // of open sessions
+constexpr int rangeRow = 5, conditionalRow = 6; // of the request types, after the append and the four reads
 
 // Narrow in its row; its list shows every choice whole.
 class NarrowBox : public QComboBox {
@@ -69,6 +72,7 @@ ClientsPanel::ClientsPanel(Session& session, ThemeManager& themes, QWidget* pare
     , m_mode(new NarrowBox(this))
     , m_line(new QLineEdit(this))
     , m_send(new QPushButton(this))
+    , m_indexes(new IndexFields([this] { send(); }, this))
     , m_sums(new QLabel(this))
     , m_list(new QTreeView(this))
     , m_history(new HistoryView(session, themes, this))
@@ -85,8 +89,10 @@ ClientsPanel::ClientsPanel(Session& session, ThemeManager& themes, QWidget* pare
     connect(m_retries, &QSpinBox::valueChanged, this, &ClientsPanel::configure);
     connect(m_limit, &QSpinBox::valueChanged, this, &ClientsPanel::configure);
     connect(m_mode, &QComboBox::currentIndexChanged, this, [this] {
-        const bool append = m_mode->currentIndex() == 0;
-        m_line->setPlaceholderText(append ? QStringLiteral("set x 3") : QStringLiteral("get x"));
+        if (m_settling)
+            return;
+        m_indexes->clear();
+        refresh();
     });
     connect(m_line, &QLineEdit::returnPressed, this, &ClientsPanel::send);
     connect(m_send, &QPushButton::clicked, this, &ClientsPanel::send);
@@ -134,6 +140,7 @@ void ClientsPanel::makeRows()
     m_limitTitle->setBuddy(m_limit);
     setKind(m_line, "mono");
     setKind(m_send, "primary");
+    m_send->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     setKind(m_sums, "caption");
     m_sums->setWordWrap(true);
     m_line->setMinimumWidth(90);
@@ -144,6 +151,7 @@ void ClientsPanel::makeRows()
     layout->addWidget(m_history, 100); // up to its maximum, see resizeEvent()
     row({{m_clients, 2}, {m_add, 0}, {m_node, 3}, {m_showOptions, 0}});
     row({{m_mode, 0}, {m_line, 1}, {m_send, 0}});
+    layout->addWidget(m_indexes);
     m_list->setModel(&m_model);
     m_list->setRootIsDecorated(false);
     m_list->setUniformRowHeights(true);
@@ -160,7 +168,8 @@ void ClientsPanel::makeRows()
     form->addRow(m_inSession);
     form->addRow(m_retriesTitle, m_retries);
     form->addRow(m_limitTitle, m_limit);
-    const QWidgetList order{m_history, m_clients, m_add, m_node, m_showOptions, m_mode, m_line, m_send, m_list, m_retry};
+    const QWidgetList order{m_history, m_clients, m_add, m_node, m_showOptions, m_mode, m_line,
+                            m_indexes->fields()[0], m_indexes->fields()[1], m_send, m_list, m_retry};
     for (qsizetype i = 1; i < order.size(); ++i)
         setTabOrder(order[i - 1], order[i]);
 }
@@ -226,6 +235,10 @@ void ClientsPanel::send()
     const int mode = m_mode->currentIndex();
     if (mode <= 0)
         m_session.submit(command::AppendCommand{chosenNode(), client, {words.toStdString()}, {}, {}});
+    else if (mode == conditionalRow)
+        m_session.submit(command::AppendCommand{chosenNode(), client, {words.toStdString()}, m_indexes->index(), std::optional<raft::Term>(m_indexes->second())});
+    else if (mode == rangeRow)
+        m_session.submit(command::ReadRange{chosenNode(), client, m_indexes->index(), raft::Index(m_indexes->second().value_or(0))});
     else
         m_session.submit(command::ReadState{chosenNode(), client, words.toStdString(), static_cast<ReadMode>(mode - 1)});
 }
@@ -295,6 +308,36 @@ void ClientsPanel::refreshSettings(const raft::trace::ClientView* client)
                                        : tr("In a session, a retried request is applied only once (%1)").arg(text::citation(raft::cite::dissertation("6.3"))));
 }
 
+// Unless the person types other numbers, a range is all that the nodes have, and a condition is the last index that
+// this client was told.
+void ClientsPanel::refreshRequest(const raft::trace::ClientView* client)
+{
+    const bool areOurNodes = !m_session.isOpen() || m_session.header().knows(raft::trace::Known::Reasons);
+    for (const int row : {rangeRow, conditionalRow})
+        static_cast<QStandardItemModel*>(m_mode->model())->item(row)->setEnabled(areOurNodes);
+    if (!areOurNodes && m_mode->currentIndex() >= rangeRow)
+        m_mode->setCurrentIndex(0);
+    const int mode = m_mode->currentIndex();
+    m_line->setPlaceholderText(mode == 0 || mode == conditionalRow ? QStringLiteral("set x 3") : QStringLiteral("get x"));
+    m_line->setHidden(mode == rangeRow);
+    m_indexes->setHidden(mode < rangeRow);
+    if (mode == rangeRow) {
+        raft::Index first(1);
+        for (const raft::trace::NodeState& node : m_session.state().nodes) {
+            if (chosenNode().isEmpty() || node.id == chosenNode())
+                first = std::max(first, node.log.firstIndex());
+        }
+        return m_indexes->askForRange(first);
+    }
+    raft::Index told;
+    for (int row = 0; mode == conditionalRow && client != nullptr && row < m_model.rowCount(); ++row) {
+        const auto& response = m_model.request(m_model.index(row, 0))->response;
+        if (response && response->outcome == raft::trace::Outcome::Ok)
+            told = std::max(told, response->index);
+    }
+    m_indexes->askForCondition(told);
+}
+
 void ClientsPanel::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
@@ -309,8 +352,9 @@ void ClientsPanel::refresh()
     const raft::trace::ClientView* client = m_session.state().client(m_client.toStdString());
     refreshSettings(client);
     m_model.show(client, m_session.playhead());
+    refreshRequest(client);
     const bool can = m_session.hasCluster();
-    for (QWidget* widget : std::initializer_list<QWidget*>{m_add, m_node, m_inSession, m_retries, m_mode, m_line, m_send})
+    for (QWidget* widget : std::initializer_list<QWidget*>{m_add, m_node, m_inSession, m_retries, m_mode, m_line, m_send, m_indexes})
         widget->setEnabled(can);
     m_limit->setEnabled(can && m_inSession->isChecked());
     const auto* chosen = m_model.request(m_list->currentIndex());
@@ -339,8 +383,11 @@ void ClientsPanel::retranslate()
         m_mode->addItem(tr("Read: %1").arg(Narrator::readMode(static_cast<ReadMode>(i))));
         m_mode->setItemData(i + 1, *(hints.begin() + i), Qt::ToolTipRole);
     }
+    m_mode->addItem(tr("Read entries"));
+    m_mode->setItemData(rangeRow, tr("Read a range of committed entries from the log"), Qt::ToolTipRole);
+    m_mode->addItem(tr("Append if"));
+    m_mode->setItemData(conditionalRow, tr("Append the command only if no client has appended after the given entry"), Qt::ToolTipRole);
     m_mode->setCurrentIndex(mode);
-    m_line->setPlaceholderText(mode == 0 ? QStringLiteral("set x 3") : QStringLiteral("get x"));
     m_clients->setAccessibleName(tr("Client"));
     m_clients->clear(); // one of them has a name in every language
     m_node->setAccessibleName(tr("Target node"));

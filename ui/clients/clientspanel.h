@@ -21,6 +21,7 @@ class QTreeView;
 namespace ui {
 
 class HistoryView;
+class IndexFields;
 class Session;
 class ThemeManager;
 
@@ -51,6 +52,7 @@ private:
     void refreshClients();
     void refreshNodes();
     void refreshSettings(const raft::trace::ClientView* client);
+    void refreshRequest(const raft::trace::ClientView* client);
     void retranslate();
     raft::NodeId chosenNode() const;
 
@@ -72,6 +74,7 @@ private:
     QComboBox* m_mode;
     QLineEdit* m_line;
     QPushButton* m_send;
+    IndexFields* m_indexes;
     QLabel* m_sums;
     QTreeView* m_list;
     HistoryView* m_history;

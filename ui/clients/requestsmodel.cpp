@@ -111,10 +111,14 @@ QString inShort(raft::ReadMode mode)
 QString RequestsModel::words(const Requested& request)
 {
     switch (request.op) {
-    case ClientOp::Append:
-        return request.entries.size() == 1 ? text::plain(request.entries.front(), 60)
-                                           : tr("%n entries", nullptr, static_cast<int>(request.entries.size()));
-    case ClientOp::Range: return tr("entries %1 to %2").arg(text::of(request.from), text::of(request.to));
+    case ClientOp::Append: {
+        const QString what = request.entries.size() == 1 ? text::plain(request.entries.front(), 60)
+                                                         : tr("%n entries", nullptr, static_cast<int>(request.entries.size()));
+        return request.prevLogIndex ? tr("%1 (after %2)", "a command and an index").arg(what, text::of(*request.prevLogIndex)) : what;
+    }
+    case ClientOp::Range:
+        return request.to.isZero() ? tr("entries from %1").arg(text::of(request.from))
+                                   : tr("entries %1 to %2").arg(text::of(request.from), text::of(request.to));
     case ClientOp::Read: return text::plain(request.query, 60);
     case ClientOp::Register: return tr("open a session");
     case ClientOp::Close: return tr("close session %1").arg(text::of(request.session));
@@ -168,6 +172,10 @@ QString RequestsModel::explain(const ClientRequestView& request) const
         lines << tr("Read at index %1: %2").arg(text::of(request.response->index), Narrator::readMode(*request.response->mode));
     if (request.response && request.request.op == ClientOp::Register && request.response->result.starts_with("ok;"))
         lines << text::plain(request.response->result, 200); // sessions that had to make room
+    if (request.response && request.request.op == ClientOp::Range) {
+        for (const QString& value : QString::fromStdString(request.response->result).split(u'\n', Qt::SkipEmptyParts))
+            lines << text::plain(value.toStdString(), 80);
+    }
     if (request.response && request.response->why)
         lines << Narrator::why(*request.response->why);
     if (request.response && request.response->outcome == raft::trace::Outcome::Unknown)

@@ -319,6 +319,27 @@ private Q_SLOTS:
         QVERIFY(read);
         QCOMPARE(read->query, std::string("get k1"));
         QVERIFY(read->mode == ReadMode::Local);
+
+        const auto type = [&panel](const QString& name, const QString& keys) {
+            for (QLineEdit* each : panel.findChildren<QLineEdit*>()) {
+                if (each->accessibleName() == name && each->isVisibleTo(&panel))
+                    QTest::keyClicks(each, keys);
+            }
+        };
+        mode->setCurrentText("Read entries");
+        type("First index", "\r");
+        const auto* range = cluster->last<command::ReadRange>();
+        QVERIFY(range && range->from == Index(1) && range->to.isZero());
+        type("First index", "2");
+        type("Last index", "1x5\r");
+        range = cluster->last<command::ReadRange>();
+        QVERIFY(range->from == Index(2) && range->to == Index(15));
+        mode->setCurrentText("Append if");
+        type("Expected index", "7\r");
+        const auto* append = cluster->last<command::AppendCommand>();
+        QVERIFY(append && append->prevLogIndex == Index(7) && !append->prevLogTerm);
+        type("Expected term", "3\r");
+        QVERIFY(cluster->last<command::AppendCommand>()->prevLogTerm == Term(3));
     }
 };
 
