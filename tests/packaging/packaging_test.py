@@ -39,6 +39,8 @@ class Library(Case):
         self.assertNotIn("Qt", self.call("ldd", "build/majority"))
         if has_qt:
             self.assertEqual(self.call("build/first"), "450 cents to the bakery\n")
+            for file in self.place.glob("S?.*"):  # The next run would print this entry too.
+                file.unlink()
             self.assertEqual(self.call("build/lab").count(" leads term "), 3)
 
     def test_find_package_in_a_moved_prefix(self):

@@ -281,7 +281,7 @@ private Q_SLOTS:
     void aDamagedTailIsNamed()
     {
         const std::string text = *raft::files::readText(record("run.raftlog").toStdString(), 10'000'000);
-        m_window->open({write("torn.raftlog", text.substr(0, text.size() / 2))});
+        m_window->open({write("torn.raftlog", text.substr(0, text.find("kind", text.size() / 2)))});
         EVENTUALLY(textIn(*m_window->statusBar()).contains(u"up to line"));
     }
 

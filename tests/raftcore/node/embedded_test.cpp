@@ -219,8 +219,8 @@ private Q_SLOTS:
         IS(cluster.append(s2, "b"), "ok");
         QTRY_VERIFY_WITH_TIMEOUT(later.text() == "b", patienceMs);
         node.unsubscribe(subscription);
-        node.channel().takeSnapshot();
-        QTRY_VERIFY_WITH_TIMEOUT(node.status().firstIndex > Index(1), patienceMs);
+        IS(settled([&] { return node.trim(Index(1)); }), "ok");
+        QCOMPARE(node.status().firstIndex, Index(2));
         tooLate.subscribe(node, Index(1));
         IS(cluster.append(s2, "c"), "ok");
         QTRY_VERIFY_WITH_TIMEOUT(all.text() == "abc", patienceMs);
