@@ -71,9 +71,8 @@ public:
     // For encodeStateLater(). A restore gives a `shift`, which is added to every index, and makes every term 1.
     AppendArchive encodeLater(const Log& log, Index upTo, std::uint64_t shift = 0) const;
     void snapshotTaken(const Log& log, SnapshotPtr snapshot);
-    bool restore(
-        SnapshotPtr
-            snapshot); // False if its archive is malformed. A user's machine cannot run a plain log either.
+    // False if its archive is malformed, or if it is of a plain log and this node has a user's state machine.
+    bool restore(SnapshotPtr snapshot);
 
     // An earlier release keeps nothing, so its snapshot may lack what this node has. These two are called after
     // restore(). They return the snapshot that must take its place, or null if nothing is lacking.
