@@ -3,7 +3,7 @@
 //
 // If the leader's own log allows the batch, it appends it at once, because a commit proves that log right. A refusal
 // commits nothing. So the leader first confirms its commit index as for a read (dissertation §6.4), and then judges by
-// the committed entries alone. While only uncommitted ones stand in the way, the batch waits.
+// the committed entries alone. While only uncommitted ones break its condition, the batch waits.
 #include "raftcore/node/replica.h"
 
 #include <algorithm>

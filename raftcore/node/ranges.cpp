@@ -61,8 +61,8 @@ void Replica::answerRange(PendingMap::iterator it, ReplicaHost& host)
 // The node that asked comes back for the rest.
 RequestAccepted Replica::pieceOfRange(const RangeRequest& range) const
 {
-    constexpr std::size_t bytesInFragments = 256U
-        << 10U; // as much as a leader has on its way to one follower
+    // As much as a leader has on its way to one follower.
+    constexpr std::size_t bytesInFragments = 256U << 10U;
     const Log& log = m_raft.log();
     const std::size_t maxBytes = m_raft.allowsLargeBatches() ? bytesInFragments : m_options.maxResultBytes;
     if (!m_options.refusesUnconfirmed)

@@ -246,7 +246,7 @@ private Q_SLOTS:
         QCOMPARE(logs.read(0, logs.append({"b"}, 1)), "b"); // It is this node's second request.
     }
 
-    // The entry that stands in the way is never committed.
+    // The entry that would break the condition is never committed.
     void aLeaderThatIsCutOffRefusesNothing()
     {
         ThreeLogs logs;
