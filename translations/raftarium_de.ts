@@ -5688,6 +5688,30 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>Searches for the shortest run in which the rules that are off, or the changed lines, do harm.</source>
         <translation>Sucht den kürzesten Lauf, in dem die ausgeschalteten Regeln oder die geänderten Zeilen Schaden anrichten.</translation>
     </message>
+    <message>
+        <source>The outages of this run are unknown.</source>
+        <translation>Die Ausfälle dieses Laufs sind unbekannt.</translation>
+    </message>
+    <message>
+        <source>There has been no outage.</source>
+        <translation>Bisher gab es keinen Ausfall.</translation>
+    </message>
+    <message>
+        <source>Go to longest outage</source>
+        <translation>Zum längsten Ausfall</translation>
+    </message>
+    <message>
+        <source>Shows the worst time without commits, with its length and its cause.</source>
+        <translation>Zeigt die längste Zeit ohne Commits, mit Dauer und Ursache.</translation>
+    </message>
+    <message>
+        <source>Replay outage</source>
+        <translation>Ausfall abspielen</translation>
+    </message>
+    <message>
+        <source>Plays the outage at the playhead, or the one before it, in slow motion.</source>
+        <translation>Spielt den Ausfall an der Abspielposition oder den davor in Zeitlupe ab.</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -9254,12 +9278,6 @@ Am Ende jedes Laufs wird eine zufällige Mehrheit entstört. Sie muss einen Lead
         <translation>Fehlgeschlagene Tests nach Ursache:</translation>
     </message>
     <message>
-        <source>Gives the same answer as Why in the window. By default, it is about the cluster at the end of the run. For a lab&apos;s test or another program, it is the diagnosis. Each step cites its event. Use - to read standard input.
-Exit code: 0 = answered, 2 = invalid arguments, 3 = the recording cannot be read.</source>
-        <translation>Gibt dieselbe Antwort wie „Warum“ im Fenster. Ohne Optionen geht es um den Cluster am Ende des Laufs. Beim Test eines Labs oder bei einem anderen Programm ist die Antwort die Diagnose. Jeder Schritt nennt sein Ereignis. Mit - wird die Standardeingabe gelesen.
-Exit-Code: 0 = beantwortet, 2 = ungültige Argumente, 3 = die Aufzeichnung ist nicht lesbar.</translation>
-    </message>
-    <message>
         <source>Lesson: raftarium --scenario %1</source>
         <translation>Lektion: raftarium --scenario %1</translation>
     </message>
@@ -9556,6 +9574,16 @@ Exit-Code: 0 = beantwortet, 1 = --scenario hat keinen Lauf zu schreiben, 2 = ung
     <message>
         <source>“%1” is not a client&apos;s name: expected something like bob</source>
         <translation>„%1“ ist kein Name eines Clients: Erwartet wird etwa bob</translation>
+    </message>
+    <message>
+        <source>Gives the same answer as Why in the window. By default, it is about the trouble at the end of the run, or else about the longest outage. For a lab&apos;s test or another program, it is the diagnosis. Each step cites its event. Use - to read standard input.
+Exit code: 0 = answered, 2 = invalid arguments, 3 = the recording cannot be read.</source>
+        <translation>Gibt dieselbe Antwort wie „Warum“ im Fenster. Standardmäßig geht es um das Problem am Ende des Laufs, sonst um den längsten Ausfall. Beim Test eines Labs oder bei einem anderen Programm ist es die Diagnose. Jeder Schritt nennt sein Ereignis. Mit - wird die Standardeingabe gelesen.
+Exit-Code: 0 = beantwortet, 2 = ungültige Argumente, 3 = die Aufzeichnung ist nicht lesbar.</translation>
+    </message>
+    <message>
+        <source>Requests that failed without an outage: %1 of %2</source>
+        <translation>Ohne Ausfall gescheiterte Anfragen: %1 von %2</translation>
     </message>
 </context>
 <context>
@@ -9970,13 +9998,6 @@ Exit-Code: 0 = geschrieben, 2 = ungültige Argumente oder Dateien, 3 = Seite nic
         <translation>%1 gesendet + %2 dupliziert = %3 zugestellt + %4 verloren + %5 unterwegs</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln started (%1 by leadership transfer), %2 won, %3 failed (%4 in a split vote)</source>
-        <translation>
-            <numerusform>%Ln gestartet (%1 durch Leader-Übergabe), %2 gewonnen, %3 gescheitert (%4 durch Patt)</numerusform>
-            <numerusform>%Ln gestartet (%1 durch Leader-Übergabe), %2 gewonnen, %3 gescheitert (%4 durch Patt)</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln times, %1 in total, longest %2</source>
         <translation>
             <numerusform>%Ln-mal, insgesamt %1, maximal %2</numerusform>
@@ -9989,10 +10010,6 @@ Exit-Code: 0 = geschrieben, 2 = ungültige Argumente oder Dateien, 3 = Seite nic
             <numerusform>%Ln Eintrag, %1 pro Sekunde</numerusform>
             <numerusform>%Ln Einträge, %1 pro Sekunde</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1 sent: %2 accepted, %3 rejected, %4 with outcome unknown</source>
-        <translation>%1 gesendet: %2 angenommen, %3 abgelehnt, %4 mit unbekanntem Ergebnis</translation>
     </message>
     <message>
         <source>%1 through the log, %2 by ReadIndex, %3 by lease, %4 local</source>
@@ -10031,8 +10048,48 @@ Exit-Code: 0 = geschrieben, 2 = ungültige Argumente oder Dateien, 3 = Seite nic
         <translation>unbekannt</translation>
     </message>
     <message>
-        <source>Unable to commit</source>
-        <translation>Kein Commit möglich</translation>
+        <source>%1 sent: %2 accepted, %3 rejected, %4 with outcome unknown, %5 without a reply</source>
+        <translation>%1 gesendet: %2 angenommen, %3 abgelehnt, %4 mit unbekanntem Ausgang, %5 ohne Antwort</translation>
+    </message>
+    <message>
+        <source>%1 (counted twice, because of a late reply: %2)</source>
+        <translation>%1 (wegen einer späten Antwort doppelt gezählt: %2)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln terms: %1 won, %2 without a winner</source>
+        <translation>
+            <numerusform>%Ln Term: %1 gewonnen, %2 ohne Sieger</numerusform>
+            <numerusform>%Ln Terms: %1 gewonnen, %2 ohne Sieger</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>  at %1: %2</source>
+        <comment>a time, an outage</comment>
+        <translation>  bei %1: %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>  and %Ln shorter ones</source>
+        <comment>outages</comment>
+        <translation>
+            <numerusform>  und %Ln kürzerer</numerusform>
+            <numerusform>  und %Ln kürzere</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Outages</source>
+        <translation>Ausfälle</translation>
+    </message>
+    <message>
+        <source>Candidacies</source>
+        <translation>Kandidaturen</translation>
+    </message>
+    <message>
+        <source>%1 (%2 by leadership transfer)</source>
+        <translation>%1 (%2 durch Übergabe)</translation>
+    </message>
+    <message>
+        <source>No leader with quorum</source>
+        <translation>Kein Leader mit Quorum</translation>
     </message>
 </context>
 <context>
@@ -11490,20 +11547,12 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>Committete Einträge</translation>
     </message>
     <message>
-        <source>Elections started</source>
-        <translation>Gestartete Wahlen</translation>
-    </message>
-    <message>
         <source>Elections won</source>
         <translation>Gewonnene Wahlen</translation>
     </message>
     <message>
         <source>Time without a leader</source>
         <translation>Zeit ohne Leader</translation>
-    </message>
-    <message>
-        <source>Time unable to commit</source>
-        <translation>Zeit ohne Commit-Fähigkeit</translation>
     </message>
     <message>
         <source>Requests accepted</source>
@@ -12014,6 +12063,26 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>should have a number up to %1 for each node</source>
         <translation>sollte für jeden Knoten eine Zahl bis %1 enthalten</translation>
+    </message>
+    <message>
+        <source>Outages</source>
+        <translation>Ausfälle</translation>
+    </message>
+    <message>
+        <source>Time in outages</source>
+        <translation>Ausfallzeit</translation>
+    </message>
+    <message>
+        <source>Longest outage</source>
+        <translation>Längster Ausfall</translation>
+    </message>
+    <message>
+        <source>Candidacies</source>
+        <translation>Kandidaturen</translation>
+    </message>
+    <message>
+        <source>No leader with quorum</source>
+        <translation>Kein Leader mit Quorum</translation>
     </message>
 </context>
 <context>
@@ -14088,9 +14157,8 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
 <context>
     <name>ui::ChartCanvas</name>
     <message>
-        <source>%.%1f s</source>
-        <comment>a number of seconds with %1 decimals</comment>
-        <translation>%.%1f s</translation>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
     </message>
 </context>
 <context>
@@ -14119,21 +14187,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     <message>
         <source>Charts</source>
         <translation>Diagramme</translation>
-    </message>
-    <message>
-        <source>Show</source>
-        <translation>Anzeigen</translation>
-    </message>
-    <message>
-        <source>the whole run</source>
-        <translation>der ganze Lauf</translation>
-    </message>
-    <message numerus="yes">
-        <source>the last %n second(s)</source>
-        <translation>
-            <numerusform>die letzte Sekunde</numerusform>
-            <numerusform>die letzten %n Sekunden</numerusform>
-        </translation>
     </message>
     <message>
         <source>%1
@@ -14188,16 +14241,8 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <translation>Schreibvorgänge</translation>
     </message>
     <message>
-        <source>Time without a leader</source>
-        <translation>Zeit ohne Leader</translation>
-    </message>
-    <message>
         <source>Leaders</source>
         <translation>Leader</translation>
-    </message>
-    <message>
-        <source>Choose</source>
-        <translation>Wählen</translation>
     </message>
     <message>
         <source>Commit lag</source>
@@ -14216,20 +14261,8 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <translation>Auswahl aufheben</translation>
     </message>
     <message>
-        <source>Time range</source>
-        <translation>Zeitraum</translation>
-    </message>
-    <message>
-        <source>The time range to show, in cluster time</source>
-        <translation>Der angezeigte Zeitraum in Clusterzeit</translation>
-    </message>
-    <message>
         <source>Choose which charts to show</source>
         <translation>Diagramme auswählen</translation>
-    </message>
-    <message>
-        <source>No charts are selected. Click “Choose” to add some.</source>
-        <translation>Keine Diagramme ausgewählt. Klicken Sie auf „Wählen“.</translation>
     </message>
     <message>
         <source>Selecting from %1: extend with the arrow keys, then press Return</source>
@@ -14243,6 +14276,22 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     <message>
         <source>Unknown: this run does not record it.</source>
         <translation>Unbekannt: in diesem Lauf nicht aufgezeichnet.</translation>
+    </message>
+    <message>
+        <source>Time in outages</source>
+        <translation>Ausfallzeit</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, and %n more</source>
+        <comment>faults</comment>
+        <translation>
+            <numerusform>%1, und %n weitere</numerusform>
+            <numerusform>%1, und %n weitere</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No charts are selected. Click the button at the top left to add some.</source>
+        <translation>Kein Diagramm ausgewählt. Mit der Schaltfläche oben links fügen Sie welche hinzu.</translation>
     </message>
 </context>
 <context>
@@ -15562,20 +15611,47 @@ hat Index %1 und Term %2</translation>
         <translation>Zu diesem Ereignis</translation>
     </message>
     <message>
-        <source>Unfold repeats</source>
-        <translation>Wiederholungen ausklappen</translation>
-    </message>
-    <message>
-        <source>Fold repeats</source>
-        <translation>Wiederholungen einklappen</translation>
-    </message>
-    <message>
         <source>Similar events are folded into this row. Right-click to unfold them.</source>
         <translation>Diese Zeile fasst ähnliche Ereignisse zusammen. Ausklappen per Rechtsklick.</translation>
     </message>
     <message>
         <source>Show source line</source>
         <translation>Quellzeile zeigen</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln earlier terms</source>
+        <translation>
+            <numerusform>und %Ln früherer Term</numerusform>
+            <numerusform>und %Ln frühere Terms</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Outage</source>
+        <translation>Ausfall</translation>
+    </message>
+    <message>
+        <source>There has been no outage.</source>
+        <translation>Bisher gab es keinen Ausfall.</translation>
+    </message>
+    <message>
+        <source>The outages of this run are unknown.</source>
+        <translation>Die Ausfälle dieses Laufs sind unbekannt.</translation>
+    </message>
+    <message>
+        <source>Replay outage</source>
+        <translation>Ausfall abspielen</translation>
+    </message>
+    <message>
+        <source>Unfold repeats and elections</source>
+        <translation>Wiederholungen und Wahlen ausklappen</translation>
+    </message>
+    <message>
+        <source>Fold repeats and elections</source>
+        <translation>Wiederholungen und Wahlen einklappen</translation>
+    </message>
+    <message>
+        <source>Click to see who voted for whom.</source>
+        <translation>Ein Klick zeigt, wer für wen gestimmt hat.</translation>
     </message>
 </context>
 <context>
@@ -15599,6 +15675,14 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>Choose which kinds of events to show</source>
         <translation>Ereignisarten auswählen</translation>
+    </message>
+    <message>
+        <source>Outages only</source>
+        <translation>Nur Ausfälle</translation>
+    </message>
+    <message>
+        <source>Stream of writes</source>
+        <translation>Laufende Schreibzugriffe</translation>
     </message>
 </context>
 <context>
@@ -15989,10 +16073,6 @@ hat Index %1 und Term %2</translation>
         <translation>✕ Nicht linearisierbar: Diese Antworten sind unmöglich, wenn jede Anfrage zu einem Zeitpunkt in ihrem Balken wirkt.</translation>
     </message>
     <message>
-        <source>No replies yet.</source>
-        <translation>Noch keine Antworten.</translation>
-    </message>
-    <message>
         <source>? Not checked: an imported log has too little information about requests and replies.</source>
         <translation>? Nicht geprüft: Ein importiertes Log sagt zu wenig über Anfragen und Antworten.</translation>
     </message>
@@ -16066,6 +16146,10 @@ hat Index %1 und Term %2</translation>
         <source>stale</source>
         <comment>a read</comment>
         <translation>veraltet</translation>
+    </message>
+    <message>
+        <source>These requests have no reply yet.</source>
+        <translation>Diese Anfragen haben noch keine Antwort.</translation>
     </message>
 </context>
 <context>
@@ -16190,10 +16274,6 @@ hat Index %1 und Term %2</translation>
         <translation>Schreiblatenz (ms)</translation>
     </message>
     <message>
-        <source>request</source>
-        <translation>Anfrage</translation>
-    </message>
-    <message>
         <source>election</source>
         <translation>wahl neuwahl</translation>
     </message>
@@ -16218,20 +16298,12 @@ hat Index %1 und Term %2</translation>
         <translation>Verteilung</translation>
     </message>
     <message>
-        <source>No requests have completed yet. Append an entry.</source>
-        <translation>Noch keine Anfrage abgeschlossen. Hängen Sie einen Eintrag an.</translation>
-    </message>
-    <message>
         <source>No elections yet.</source>
         <translation>Noch keine Wahlen.</translation>
     </message>
     <message>
         <source>No disk writes yet.</source>
         <translation>Noch keine Schreibvorgänge.</translation>
-    </message>
-    <message>
-        <source>completed at %1, took %2</source>
-        <translation>abgeschlossen bei %1, Dauer %2</translation>
     </message>
     <message>
         <source>won at %1, took %2</source>
@@ -16241,10 +16313,6 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>durable at %1, took %2</source>
         <translation>persistent bei %1, Dauer %2</translation>
-    </message>
-    <message>
-        <source>Request latency (ms)</source>
-        <translation>Anfragelatenz (ms)</translation>
     </message>
     <message>
         <source>entry</source>
@@ -16262,25 +16330,8 @@ hat Index %1 und Term %2</translation>
 <context>
     <name>ui::LeaderPlot</name>
     <message>
-        <source>Leader availability</source>
-        <translation>Leader-Verfügbarkeit</translation>
-    </message>
-    <message>
-        <source>no outages</source>
-        <translation>keine Ausfälle</translation>
-    </message>
-    <message>
         <source>%1 is the leader in term %2 and can reach a majority (%3)</source>
         <translation>%1 ist Leader in Term %2 und erreicht eine Mehrheit (%3)</translation>
-    </message>
-    <message>
-        <source>Unavailable for %1: no leader can reach a majority of nodes with working disks</source>
-        <translation>%1 lang nicht verfügbar: Kein Leader erreicht eine Mehrheit mit intakten Festplatten</translation>
-    </message>
-    <message>
-        <source>unable to commit for %1 of %2 (%3%)</source>
-        <comment>unavailability</comment>
-        <translation>%1 von %2 kein Commit möglich (%3 %)</translation>
     </message>
     <message>
         <source>%1 claims to lead in term %2 (%3). Whether it can commit is unknown.</source>
@@ -16289,6 +16340,14 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>No known leader for %1</source>
         <translation>%1 lang kein Leader bekannt</translation>
+    </message>
+    <message>
+        <source>Leaders and outages</source>
+        <translation>Leader und Ausfälle</translation>
+    </message>
+    <message>
+        <source>No leader for %1</source>
+        <translation>%1 ohne Leader</translation>
     </message>
 </context>
 <context>
@@ -16578,6 +16637,27 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>No entries yet.</source>
         <translation>Noch keine Einträge.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entries behind</source>
+        <translation>
+            <numerusform>%Ln Eintrag zurück</numerusform>
+            <numerusform>%Ln Einträge zurück</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>empty, %1</source>
+        <comment>a log; 5 entries behind</comment>
+        <translation>leer, %1</translation>
+    </message>
+    <message>
+        <source>← ends at %1, %2</source>
+        <comment>a log; 5 entries behind</comment>
+        <translation>← endet bei %1, %2</translation>
+    </message>
+    <message>
+        <source>term %1</source>
+        <translation>Term %1</translation>
     </message>
 </context>
 <context>
@@ -19113,19 +19193,6 @@ hat Index %1 und Term %2</translation>
         <source>%1 without a leader so far</source>
         <translation>bisher %1 ohne Leader</translation>
     </message>
-    <message numerus="yes">
-        <source>%1 in %Ln outage(s), longest %2</source>
-        <comment>a duration; how often; a duration</comment>
-        <translation>
-            <numerusform>%1 in %Ln Ausfall, maximal %2</numerusform>
-            <numerusform>%1 in %Ln Ausfällen, maximal %2</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 without a leader, %2 unable to commit</source>
-        <comment>two durations</comment>
-        <translation>%1 ohne Leader, %2 kein Commit möglich</translation>
-    </message>
     <message>
         <source>Total outage time (s)</source>
         <translation>Gesamte Ausfallzeit (s)</translation>
@@ -19135,8 +19202,8 @@ hat Index %1 und Term %2</translation>
         <translation>ohne Leader</translation>
     </message>
     <message>
-        <source>unable to commit</source>
-        <translation>kein Commit möglich</translation>
+        <source>in outages</source>
+        <translation>Ausfälle</translation>
     </message>
 </context>
 <context>
@@ -19740,6 +19807,57 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>Speed: %1</source>
         <translation>Tempo: %1</translation>
+    </message>
+</context>
+<context>
+    <name>ui::RequestPlot</name>
+    <message>
+        <source>Request latency</source>
+        <translation>Latenz der Anfragen</translation>
+    </message>
+    <message>
+        <source>accepted</source>
+        <translation>angenommen</translation>
+    </message>
+    <message>
+        <source>rejected: %1</source>
+        <translation>abgelehnt: %1</translation>
+    </message>
+    <message>
+        <source>unknown: %1</source>
+        <translation>unbekannt: %1</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>wartet</translation>
+    </message>
+    <message>
+        <source>No requests yet. Append an entry, or start a stream of writes.</source>
+        <translation>Noch keine Anfragen. Hängen Sie einen Eintrag an, oder senden Sie laufend Schreibzugriffe.</translation>
+    </message>
+    <message>
+        <source>p50 %1 · p99 %2 · max %3</source>
+        <translation>p50 %1 · p99 %2 · max. %3</translation>
+    </message>
+    <message>
+        <source>accepted after up to %1</source>
+        <translation>angenommen nach bis zu %1</translation>
+    </message>
+    <message>
+        <source>rejected after up to %1</source>
+        <translation>abgelehnt nach bis zu %1</translation>
+    </message>
+    <message>
+        <source>outcome unknown after up to %1</source>
+        <translation>Ausgang unbekannt nach bis zu %1</translation>
+    </message>
+    <message>
+        <source>no request with a reply</source>
+        <translation>keine beantwortete Anfrage</translation>
+    </message>
+    <message>
+        <source>Fault: %1</source>
+        <translation>Störung: %1</translation>
     </message>
 </context>
 <context>
@@ -21019,13 +21137,6 @@ ab %2</translation>
         <comment>an amount of data</comment>
         <translation>bisher %1</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln entry(s) so far</source>
-        <translation>
-            <numerusform>bisher %Ln Eintrag</numerusform>
-            <numerusform>bisher %Ln Einträge</numerusform>
-        </translation>
-    </message>
     <message>
         <source>nothing was committed</source>
         <translation>nichts wurde committet</translation>
@@ -21085,6 +21196,14 @@ ab %2</translation>
     <message>
         <source>%1: %2 per second</source>
         <translation>%1: %2 pro Sekunde</translation>
+    </message>
+    <message>
+        <source>committed up to %1</source>
+        <translation>committet bis %1</translation>
+    </message>
+    <message>
+        <source>peak %1, off the scale · %2</source>
+        <translation>Spitze %1, über der Skala · %2</translation>
     </message>
 </context>
 <context>
@@ -22049,6 +22168,99 @@ ab %2</translation>
     <message>
         <source>entry %1 is stored on %2, which is enough</source>
         <translation>Eintrag %1 liegt auf %2, das genügt</translation>
+    </message>
+</context>
+<context>
+    <name>ui::elections</name>
+    <message>
+        <source>its leader did not last</source>
+        <translation>sein Leader hielt sich nicht</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n leaders that did not last</source>
+        <translation>
+            <numerusform>%n kurzlebiger Leader</numerusform>
+            <numerusform>%n kurzlebige Leader</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>votes late or lost</source>
+        <translation>Stimmen verspätet oder verloren</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n terms with late or lost votes</source>
+        <translation>
+            <numerusform>%n Term mit verspäteten oder verlorenen Stimmen</numerusform>
+            <numerusform>%n Terms mit verspäteten oder verlorenen Stimmen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>split vote</source>
+        <translation>Patt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n split votes</source>
+        <translation>
+            <numerusform>%n Patt</numerusform>
+            <numerusform>%n Patts</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>outdated log</source>
+        <translation>veraltetes Log</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n terms lost for an outdated log</source>
+        <translation>
+            <numerusform>%n Term wegen eines veralteten Logs verloren</numerusform>
+            <numerusform>%n Terms wegen eines veralteten Logs verloren</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>too few votes</source>
+        <translation>zu wenige Stimmen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n terms with too few votes</source>
+        <translation>
+            <numerusform>%n Term mit zu wenigen Stimmen</numerusform>
+            <numerusform>%n Terms mit zu wenigen Stimmen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>wins the election for term %1</source>
+        <translation>gewinnt die Wahl für Term %1</translation>
+    </message>
+    <message>
+        <source>starts an election for term %1</source>
+        <translation>beginnt eine Wahl für Term %1</translation>
+    </message>
+    <message>
+        <source>%1, after %2</source>
+        <comment>wins the election; 2 split votes</comment>
+        <translation>%1; davor: %2</translation>
+    </message>
+    <message>
+        <source>%1 against %2, whose log is behind</source>
+        <comment>voters, a candidate</comment>
+        <translation>%1 gegen %2, dessen Log zurückliegt</translation>
+    </message>
+    <message>
+        <source>%1 for %2</source>
+        <comment>voters, a candidate</comment>
+        <translation>%1 für %2</translation>
+    </message>
+    <message>
+        <source>no votes are recorded</source>
+        <translation>keine Stimmen aufgezeichnet</translation>
+    </message>
+    <message>
+        <source>Term %1, %2: %3</source>
+        <translation>Term %1, %2: %3</translation>
+    </message>
+    <message>
+        <source>Term %1: %2</source>
+        <translation>Term %1: %2</translation>
     </message>
 </context>
 <context>
@@ -27717,10 +27929,6 @@ ab %2</translation>
         <translation>Der Wahl-Timer von %1 läuft in %2 ab, wenn er nicht zurückgesetzt wird.</translation>
     </message>
     <message>
-        <source>No node has started an election since %1.</source>
-        <translation>Seit %1 hat kein Knoten eine Wahl begonnen.</translation>
-    </message>
-    <message>
         <source>%1 would deny %2 a vote, because the log of %2 is less up-to-date.</source>
         <translation>Von %1 bekäme %2 keine Stimme, weil das Log von %2 weniger aktuell ist.</translation>
     </message>
@@ -27997,20 +28205,12 @@ ab %2</translation>
         <translation>In diesem Zeitraum gab es %1.</translation>
     </message>
     <message>
-        <source>The run records no election, commit, fault or loss in this period.</source>
-        <translation>Der Lauf verzeichnet in diesem Zeitraum keine Wahl, keinen Commit, keine Störung und keinen Verlust.</translation>
-    </message>
-    <message>
         <source>The run began with disks that Raft cannot produce. %1</source>
         <translation>Der Lauf begann mit Platten, die Raft nicht erzeugen kann. %1</translation>
     </message>
     <message>
         <source>Checked in the Lab: %1, %2.</source>
         <translation>Im Labor geprüft: %1 %2.</translation>
-    </message>
-    <message>
-        <source>To see what it changes, compare this run with one %1.</source>
-        <translation>Die Wirkung zeigt ein Vergleich mit dem Lauf „%1“.</translation>
     </message>
     <message>
         <source>no node can win</source>
@@ -28236,10 +28436,6 @@ ab %2</translation>
         <translation>Seit %1 wirkt eine Störung: %2, und dasselbe gilt für %3.</translation>
     </message>
     <message>
-        <source>Requests that are still waiting after more than an election timeout: %1.</source>
-        <translation>Anfragen, die nach mehr als einem Wahl-Timeout noch warten: %1.</translation>
-    </message>
-    <message>
         <source>The election timeout is always the same, so candidates that start together time out together.</source>
         <translation>Der Wahl-Timeout ist immer gleich, daher laufen die Timer gleichzeitig gestarteter Kandidaten gleichzeitig ab.</translation>
     </message>
@@ -28318,10 +28514,6 @@ ab %2</translation>
         <translation>%1 haben Einträge committet, die dem Leader %2 fehlen.</translation>
     </message>
     <message>
-        <source>The latest commits took a median of %1, against %2 before %3.</source>
-        <translation>Die letzten Commits dauerten im Median %1, gegenüber %2 vor %3.</translation>
-    </message>
-    <message>
         <source>A line of Raft is changed, so Why tells only what has happened. “Can this go wrong?” looks ahead.</source>
         <translation>Eine Zeile von Raft ist geändert, deshalb sagt „Warum“ nur, was geschehen ist. „Kann das schiefgehen?“ schaut voraus.</translation>
     </message>
@@ -28364,6 +28556,323 @@ ab %2</translation>
     <message>
         <source>the leader counts the reply to a request from an earlier term. Drop a reply unless its request&apos;s term is still currentTerm.</source>
         <translation>Der Leader zählt die Antwort auf eine Anfrage aus einem früheren Term. Verwerfen Sie eine Antwort, wenn der Term ihrer Anfrage nicht mehr currentTerm ist.</translation>
+    </message>
+    <message>
+        <source>the leader kept a working majority</source>
+        <translation>Der Leader behielt eine arbeitsfähige Mehrheit</translation>
+    </message>
+    <message>
+        <source>%1 sends lost entries again, and needs only a majority</source>
+        <translation>%1 sendet verlorene Einträge erneut und braucht nur eine Mehrheit</translation>
+    </message>
+    <message>
+        <source>%1 waits only for the fastest %2 of %3 voters</source>
+        <translation>%1 wartet nur auf die schnellsten %2 von %3 Votern</translation>
+    </message>
+    <message>
+        <source>%1 still has %2 of %3 voters, and needs %4</source>
+        <translation>%1 hat noch %2 von %3 Votern und braucht %4</translation>
+    </message>
+    <message>
+        <source>No outage after %1, but writes got slower: %2 instead of %3.</source>
+        <comment>faults, as after “without”</comment>
+        <translation>Kein Ausfall durch %1, aber Schreibzugriffe dauern länger: %2 statt %3.</translation>
+    </message>
+    <message>
+        <source>No outage after %1: %2.</source>
+        <comment>faults, as after “without”</comment>
+        <translation>Kein Ausfall durch %1: %2.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln requests have failed or are stuck.</source>
+        <translation>
+            <numerusform>%Ln Anfrage ist gescheitert oder hängt.</numerusform>
+            <numerusform>%Ln Anfragen sind gescheitert oder hängen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No write has tested it. A stream of writes would show whether commits got slower.</source>
+        <translation>Es gab keinen Schreibzugriff. Laufende Schreibzugriffe würden zeigen, ob Commits länger dauern.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln writes were accepted meanwhile, in a median of %1.</source>
+        <translation>
+            <numerusform>Währenddessen wurde %Ln Schreibzugriff angenommen, nach %1.</numerusform>
+            <numerusform>Währenddessen wurden %Ln Schreibzugriffe angenommen, im Median nach %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <comment>a fault and its time, after “without”</comment>
+        <translation>%1 bei %2</translation>
+    </message>
+    <message>
+        <source>The run records no election, commit, new fault or loss in this period.</source>
+        <translation>Der Lauf verzeichnet in diesem Zeitraum keine Wahl, keinen Commit, keine neue Störung und keinen Verlust.</translation>
+    </message>
+    <message>
+        <source>Nothing was committed for %1, from %2 to %3.</source>
+        <translation>%1 lang wurde nichts committet, von %2 bis %3.</translation>
+    </message>
+    <message>
+        <source>Nothing has been committed since %1.</source>
+        <translation>Seit dem Zeitpunkt %1 wurde nichts committet.</translation>
+    </message>
+    <message>
+        <source>Later in this run, nothing is committed for %1, from %2 on.</source>
+        <translation>Später in diesem Lauf wird ab %2 für %1 nichts committet.</translation>
+    </message>
+    <message>
+        <source>%1 stops leading at %2.</source>
+        <translation>%1 ist ab %2 nicht mehr Leader.</translation>
+    </message>
+    <message>
+        <source>There has been no outage since %1.</source>
+        <translation>Seit dem Zeitpunkt %1 gab es keinen Ausfall.</translation>
+    </message>
+    <message>
+        <source>The outage followed %1 at %2.</source>
+        <translation>Der Ausfall folgte auf %1 bei %2.</translation>
+    </message>
+    <message>
+        <source>The run has had %1 leaders. The fault repeats, and each round lasts %2, longer than the election timeout of at most %3.</source>
+        <translation>Der Lauf hatte %1 Leader. Die Störung wiederholt sich, und jede Runde dauert %2, länger als der Wahl-Timeout von höchstens %3.</translation>
+    </message>
+    <message>
+        <source>%1 timed out at %2, and %3 won term %4 at %5.</source>
+        <translation>Der Timer von %1 lief bei %2 ab, und %3 gewann Term %4 bei %5.</translation>
+    </message>
+    <message>
+        <source>%1 won term %2 after %3.</source>
+        <translation>%1 gewann Term %2 nach %3.</translation>
+    </message>
+    <message>
+        <source>Requests that met the outage and failed: %1.</source>
+        <translation>Anfragen, die in den Ausfall gerieten und scheiterten: %1.</translation>
+    </message>
+    <message>
+        <source>Requests that were sent since %2 and failed: %1.</source>
+        <translation>Anfragen, die ab %2 gesendet wurden und scheiterten: %1.</translation>
+    </message>
+    <message>
+        <source>Writes took a median of %1 after %3, against %2 before.</source>
+        <translation>Schreibzugriffe dauerten ab %3 im Median %1, davor %2.</translation>
+    </message>
+    <message>
+        <source>%1 gets the entries of %2, which reset its timer as heartbeats do. It has %3 of %4.</source>
+        <translation>%1 erhält die Einträge von %2, die seinen Timer wie Heartbeats zurücksetzen. Er hat %3 von %4.</translation>
+    </message>
+    <message>
+        <source>%1 is in term %2 by now, so it deposes %3 when they are in touch again.</source>
+        <translation>%1 ist inzwischen in Term %2 und setzt %3 daher ab, sobald sie sich wieder erreichen.</translation>
+    </message>
+    <message>
+        <source>Checked in the Lab: if you %1, this ends, but at the price of %2 without commits.</source>
+        <translation>Im Labor geprüft: Wenn Sie %1, endet das, allerdings um den Preis von %2 ohne Commits.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n split votes so far</source>
+        <translation>
+            <numerusform>bisher %n Patt</numerusform>
+            <numerusform>bisher %n Patts</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n terms have failed</source>
+        <translation>
+            <numerusform>%n Term ohne Sieger</numerusform>
+            <numerusform>%n Terms ohne Sieger</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The fault has only just begun, so an outage may still follow.</source>
+        <translation>Die Störung hat gerade erst begonnen, ein Ausfall kann also noch folgen.</translation>
+    </message>
+    <message>
+        <source>%1 so far</source>
+        <comment>a duration</comment>
+        <translation>bisher %1</translation>
+    </message>
+    <message>
+        <source>No commits for %1 after %2</source>
+        <comment>faults, as after “without”</comment>
+        <translation>Auf %2 folgten %1 ohne Commits</translation>
+    </message>
+    <message>
+        <source>No commits for %1 after the end of %2</source>
+        <comment>faults, as after “without”</comment>
+        <translation>%1 ohne Commits, als es %2 nicht mehr gab</translation>
+    </message>
+    <message>
+        <source>No commits for %1 after the leadership transfer</source>
+        <translation>Auf die Übergabe folgten %1 ohne Commits</translation>
+    </message>
+    <message>
+        <source>No commits for %1 after the timeout by hand</source>
+        <translation>Auf den Timeout von Hand folgten %1 ohne Commits</translation>
+    </message>
+    <message>
+        <source>No commits for %1 after the membership change</source>
+        <translation>Auf die Mitgliedschaftsänderung folgten %1 ohne Commits</translation>
+    </message>
+    <message>
+        <source>No commits for %1 after the change of rules or timers</source>
+        <translation>Auf die Änderung der Regeln oder Timer folgten %1 ohne Commits</translation>
+    </message>
+    <message>
+        <source>No commits for %1</source>
+        <translation>Es gab %1 lang keine Commits</translation>
+    </message>
+    <message>
+        <source>the leader stayed, but writes had to wait</source>
+        <translation>Der Leader blieb, aber Schreibzugriffe mussten warten</translation>
+    </message>
+    <message>
+        <source>no leader had a working majority</source>
+        <translation>Kein Leader hatte eine arbeitsfähige Mehrheit</translation>
+    </message>
+    <message>
+        <source>; </source>
+        <comment>between clauses</comment>
+        <translation>; </translation>
+    </message>
+    <message>
+        <source>%1 until %2 timed out</source>
+        <translation>%1 bis zum Timeout von %2</translation>
+    </message>
+    <message>
+        <source>%1 won after %2</source>
+        <translation>%1 gewann nach %2</translation>
+    </message>
+    <message>
+        <source>%1, and then %2 won</source>
+        <translation>%1, dann gewann %2</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <comment>between phases</comment>
+        <translation>, </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln requests timed out</source>
+        <translation>
+            <numerusform>%Ln Anfrage lief in den Timeout</numerusform>
+            <numerusform>%Ln Anfragen liefen in den Timeout</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln requests failed</source>
+        <translation>
+            <numerusform>%Ln Anfrage scheiterte</numerusform>
+            <numerusform>%Ln Anfragen scheiterten</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more failed</source>
+        <comment>requests</comment>
+        <translation>
+            <numerusform>%Ln weitere scheiterte</numerusform>
+            <numerusform>%Ln weitere scheiterten</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln requests were delayed</source>
+        <translation>
+            <numerusform>%Ln Anfrage verzögerte sich</numerusform>
+            <numerusform>%Ln Anfragen verzögerten sich</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln were delayed</source>
+        <comment>requests</comment>
+        <translation>
+            <numerusform>%Ln verzögerte sich</numerusform>
+            <numerusform>%Ln verzögerten sich</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln requests have no reply yet</source>
+        <translation>
+            <numerusform>%Ln Anfrage ist noch ohne Antwort</numerusform>
+            <numerusform>%Ln Anfragen sind noch ohne Antwort</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln have no reply yet</source>
+        <comment>requests</comment>
+        <translation>
+            <numerusform>%Ln ist noch ohne Antwort</numerusform>
+            <numerusform>%Ln sind noch ohne Antwort</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>It lasted from %1 to %2.</source>
+        <comment>an outage</comment>
+        <translation>Der Ausfall dauerte von %1 bis %2.</translation>
+    </message>
+    <message>
+        <source>It began at %1.</source>
+        <comment>an outage</comment>
+        <translation>Der Ausfall begann bei %1.</translation>
+    </message>
+    <message>
+        <source>The cluster also had %1.</source>
+        <comment>faults, as after “without”</comment>
+        <translation>Außerdem gab es %1.</translation>
+    </message>
+    <message>
+        <source>%1 ended at %2.</source>
+        <comment>faults, as after “without”</comment>
+        <translation>Ab %2 gab es %1 nicht mehr.</translation>
+    </message>
+    <message>
+        <source>%1 won term %2 at %3, and the first commit took another %4.</source>
+        <translation>%1 gewann Term %2 bei %3, und der erste Commit dauerte weitere %4.</translation>
+    </message>
+    <message>
+        <source>no outages</source>
+        <translation>keine Ausfälle</translation>
+    </message>
+    <message>
+        <source>1 outage of %1</source>
+        <translation>1 Ausfall von %1</translation>
+    </message>
+    <message>
+        <source>%1 outages, %2 in total, longest %3</source>
+        <comment>two or more</comment>
+        <translation>%1 Ausfälle, insgesamt %2, längster %3</translation>
+    </message>
+    <message>
+        <source>Why was nothing committed from %1 to %2?</source>
+        <translation>Warum wurde von %1 bis %2 nichts committet?</translation>
+    </message>
+    <message>
+        <source>How does %1 keep up without heartbeats?</source>
+        <translation>Wie hält %1 ohne Heartbeats Schritt?</translation>
+    </message>
+    <message>
+        <source>the outage is gone, or at most half as long</source>
+        <translation>entfällt der Ausfall oder dauert höchstens halb so lange</translation>
+    </message>
+    <message>
+        <source>No commits for %1 after the restart of %2</source>
+        <translation>Auf den Neustart von %2 folgten %1 ohne Commits</translation>
+    </message>
+    <message numerus="yes">
+        <source>Since then, %Ln requests have failed.</source>
+        <translation>
+            <numerusform>Seitdem ist %Ln Anfrage gescheitert.</numerusform>
+            <numerusform>Seitdem sind %Ln Anfragen gescheitert.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 until the end of %2</source>
+        <comment>faults, as after “without”</comment>
+        <translation>%1, bis es %2 nicht mehr gab</translation>
+    </message>
+    <message>
+        <source>%1 until the restart of %2</source>
+        <translation>%1 bis zum Neustart von %2</translation>
     </message>
 </context>
 </TS>

@@ -142,13 +142,6 @@
 <context>
     <name>cli::stats</name>
     <message numerus="yes">
-        <source>%Ln started (%1 by leadership transfer), %2 won, %3 failed (%4 in a split vote)</source>
-        <translation>
-            <numerusform>%Ln started (%1 by leadership transfer), %2 won, %3 failed (%4 in a split vote)</numerusform>
-            <numerusform>%Ln started (%1 by leadership transfer), %2 won, %3 failed (%4 in a split vote)</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln times, %1 in total, longest %2</source>
         <translation>
             <numerusform>%Ln time, %1 in total, longest %2</numerusform>
@@ -160,6 +153,21 @@
         <translation>
             <numerusform>%Ln entry, %1 per second</numerusform>
             <numerusform>%Ln entries, %1 per second</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln terms: %1 won, %2 without a winner</source>
+        <translation>
+            <numerusform>%Ln term: %1 won, %2 without a winner</numerusform>
+            <numerusform>%Ln terms: %1 won, %2 without a winner</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>  and %Ln shorter ones</source>
+        <comment>outages</comment>
+        <translation>
+            <numerusform>  and %Ln shorter one</numerusform>
+            <numerusform>  and %Ln shorter ones</numerusform>
         </translation>
     </message>
 </context>
@@ -228,10 +236,11 @@
 <context>
     <name>ui::ChartsView</name>
     <message numerus="yes">
-        <source>the last %n second(s)</source>
+        <source>%1, and %n more</source>
+        <comment>faults</comment>
         <translation>
-            <numerusform>the last %n second</numerusform>
-            <numerusform>the last %n seconds</numerusform>
+            <numerusform>%1, and %n more</numerusform>
+            <numerusform>%1, and %n more</numerusform>
         </translation>
     </message>
 </context>
@@ -253,6 +262,16 @@
     </message>
 </context>
 <context>
+    <name>ui::EventList</name>
+    <message numerus="yes">
+        <source>and %Ln earlier terms</source>
+        <translation>
+            <numerusform>and %Ln earlier term</numerusform>
+            <numerusform>and %Ln earlier terms</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::HarmDialog</name>
     <message numerus="yes">
         <source>%n nodes</source>
@@ -269,6 +288,16 @@
         <translation>
             <numerusform>? Undecided for %n key: the check would take too long. All other keys are linearizable.</numerusform>
             <numerusform>? Undecided for %n keys: the check would take too long. All other keys are linearizable.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::LogsView</name>
+    <message numerus="yes">
+        <source>%Ln entries behind</source>
+        <translation>
+            <numerusform>%Ln entry behind</numerusform>
+            <numerusform>%Ln entries behind</numerusform>
         </translation>
     </message>
 </context>
@@ -331,17 +360,6 @@
         <translation>
             <numerusform>%1 · term %2 · %n entry after index %3 (term %4) · leader&apos;s commit index %5</numerusform>
             <numerusform>%1 · term %2 · %n entries after index %3 (term %4) · leader&apos;s commit index %5</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>ui::OutagePlot</name>
-    <message numerus="yes">
-        <source>%1 in %Ln outage(s), longest %2</source>
-        <comment>a duration; how often; a duration</comment>
-        <translation>
-            <numerusform>%1 in %Ln outage, longest %2</numerusform>
-            <numerusform>%1 in %Ln outages, longest %2</numerusform>
         </translation>
     </message>
 </context>
@@ -438,11 +456,42 @@
             <numerusform>%Ln messages so far</numerusform>
         </translation>
     </message>
+</context>
+<context>
+    <name>ui::elections</name>
     <message numerus="yes">
-        <source>%Ln entry(s) so far</source>
+        <source>%n leaders that did not last</source>
         <translation>
-            <numerusform>%Ln entry so far</numerusform>
-            <numerusform>%Ln entries so far</numerusform>
+            <numerusform>%n leader that did not last</numerusform>
+            <numerusform>%n leaders that did not last</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n terms with late or lost votes</source>
+        <translation>
+            <numerusform>%n term with late or lost votes</numerusform>
+            <numerusform>%n terms with late or lost votes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n split votes</source>
+        <translation>
+            <numerusform>%n split vote</numerusform>
+            <numerusform>%n split votes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n terms lost for an outdated log</source>
+        <translation>
+            <numerusform>%n term lost for an outdated log</numerusform>
+            <numerusform>%n terms lost for an outdated log</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n terms with too few votes</source>
+        <translation>
+            <numerusform>%n term with too few votes</numerusform>
+            <numerusform>%n terms with too few votes</numerusform>
         </translation>
     </message>
 </context>
@@ -589,6 +638,93 @@
         <translation>
             <numerusform>%1 of %n new voter</numerusform>
             <numerusform>%1 of %n new voters</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln requests have failed or are stuck.</source>
+        <translation>
+            <numerusform>%Ln request has failed or is stuck.</numerusform>
+            <numerusform>%Ln requests have failed or are stuck.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln writes were accepted meanwhile, in a median of %1.</source>
+        <translation>
+            <numerusform>%Ln write was accepted meanwhile, in %1.</numerusform>
+            <numerusform>%Ln writes were accepted meanwhile, in a median of %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n split votes so far</source>
+        <translation>
+            <numerusform>%n split vote so far</numerusform>
+            <numerusform>%n split votes so far</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n terms have failed</source>
+        <translation>
+            <numerusform>%n term has failed</numerusform>
+            <numerusform>%n terms have failed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln requests timed out</source>
+        <translation>
+            <numerusform>%Ln request timed out</numerusform>
+            <numerusform>%Ln requests timed out</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln requests failed</source>
+        <translation>
+            <numerusform>%Ln request failed</numerusform>
+            <numerusform>%Ln requests failed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more failed</source>
+        <comment>requests</comment>
+        <translation>
+            <numerusform>%Ln more failed</numerusform>
+            <numerusform>%Ln more failed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln requests were delayed</source>
+        <translation>
+            <numerusform>%Ln request was delayed</numerusform>
+            <numerusform>%Ln requests were delayed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln were delayed</source>
+        <comment>requests</comment>
+        <translation>
+            <numerusform>%Ln was delayed</numerusform>
+            <numerusform>%Ln were delayed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln requests have no reply yet</source>
+        <translation>
+            <numerusform>%Ln request has no reply yet</numerusform>
+            <numerusform>%Ln requests have no reply yet</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln have no reply yet</source>
+        <comment>requests</comment>
+        <translation>
+            <numerusform>%Ln has no reply yet</numerusform>
+            <numerusform>%Ln have no reply yet</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Since then, %Ln requests have failed.</source>
+        <translation>
+            <numerusform>Since then, %Ln request has failed.</numerusform>
+            <numerusform>Since then, %Ln requests have failed.</numerusform>
         </translation>
     </message>
 </context>

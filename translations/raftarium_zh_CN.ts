@@ -5680,6 +5680,30 @@ The file may have been moved or changed since the import.</source>
         <source>Searches for the shortest run in which the rules that are off, or the changed lines, do harm.</source>
         <translation>搜索已关闭的规则或已改动的行造成损害的最短运行。</translation>
     </message>
+    <message>
+        <source>The outages of this run are unknown.</source>
+        <translation>此次运行的服务中断情况未知。</translation>
+    </message>
+    <message>
+        <source>There has been no outage.</source>
+        <translation>尚未发生服务中断。</translation>
+    </message>
+    <message>
+        <source>Go to longest outage</source>
+        <translation>转到最长的中断</translation>
+    </message>
+    <message>
+        <source>Shows the worst time without commits, with its length and its cause.</source>
+        <translation>显示没有提交的最长时段及其时长和原因。</translation>
+    </message>
+    <message>
+        <source>Replay outage</source>
+        <translation>回放中断</translation>
+    </message>
+    <message>
+        <source>Plays the outage at the playhead, or the one before it, in slow motion.</source>
+        <translation>慢速播放位于播放位置或其之前的那次中断。</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -9241,12 +9265,6 @@ Each run ends by healing a random majority, which must elect a leader, commit, c
         <translation>失败的测试（按原因分组）：</translation>
     </message>
     <message>
-        <source>Gives the same answer as Why in the window. By default, it is about the cluster at the end of the run. For a lab&apos;s test or another program, it is the diagnosis. Each step cites its event. Use - to read standard input.
-Exit code: 0 = answered, 2 = invalid arguments, 3 = the recording cannot be read.</source>
-        <translation>给出与窗口中“为什么”相同的回答。默认解释运行结束时的集群；对于课程实验的测试或其他程序，则给出诊断。每一步都注明对应的事件。用 - 表示读取标准输入。
-退出码：0 = 已回答，2 = 参数无效，3 = 无法读取运行记录。</translation>
-    </message>
-    <message>
         <source>Lesson: raftarium --scenario %1</source>
         <translation>课程：raftarium --scenario %1</translation>
     </message>
@@ -9542,6 +9560,16 @@ Exit code: 0 = answered, 1 = --scenario has no run to write, 2 = invalid argumen
     <message>
         <source>“%1” is not a client&apos;s name: expected something like bob</source>
         <translation>“%1”不是客户端的名称：应类似 bob</translation>
+    </message>
+    <message>
+        <source>Gives the same answer as Why in the window. By default, it is about the trouble at the end of the run, or else about the longest outage. For a lab&apos;s test or another program, it is the diagnosis. Each step cites its event. Use - to read standard input.
+Exit code: 0 = answered, 2 = invalid arguments, 3 = the recording cannot be read.</source>
+        <translation>给出与窗口中“为什么”相同的回答。默认解释运行结束时的问题；若没有问题，则解释最长的中断。对于课程实验的测试或其他程序，给出诊断。每一步都注明对应的事件。用 - 读取标准输入。
+退出码：0 = 已回答，2 = 参数无效，3 = 无法读取记录。</translation>
+    </message>
+    <message>
+        <source>Requests that failed without an outage: %1 of %2</source>
+        <translation>未遇到中断却失败的请求：%1 个，共 %2 个</translation>
     </message>
 </context>
 <context>
@@ -9954,12 +9982,6 @@ Exit code: 0 = written, 2 = invalid arguments or files, 3 = the page could not b
         <translation>发送 %1 + 重复 %2 = 送达 %3 + 丢失 %4 + 在途 %5</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln started (%1 by leadership transfer), %2 won, %3 failed (%4 in a split vote)</source>
-        <translation>
-            <numerusform>发起 %Ln 次（%1 次源于领导权转移），成功 %2 次，失败 %3 次（%4 次因选票瓜分）</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln times, %1 in total, longest %2</source>
         <translation>
             <numerusform>%Ln 次，共 %1，最长 %2</numerusform>
@@ -9970,10 +9992,6 @@ Exit code: 0 = written, 2 = invalid arguments or files, 3 = the page could not b
         <translation>
             <numerusform>%Ln 个条目，每秒 %1 个</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1 sent: %2 accepted, %3 rejected, %4 with outcome unknown</source>
-        <translation>已发送 %1：已接受 %2，已拒绝 %3，结果未知 %4</translation>
     </message>
     <message>
         <source>%1 through the log, %2 by ReadIndex, %3 by lease, %4 local</source>
@@ -10012,8 +10030,46 @@ Exit code: 0 = written, 2 = invalid arguments or files, 3 = the page could not b
         <translation>未知</translation>
     </message>
     <message>
-        <source>Unable to commit</source>
-        <translation>无法提交</translation>
+        <source>%1 sent: %2 accepted, %3 rejected, %4 with outcome unknown, %5 without a reply</source>
+        <translation>已发送 %1：接受 %2，拒绝 %3，结果未知 %4，没有回复 %5</translation>
+    </message>
+    <message>
+        <source>%1 (counted twice, because of a late reply: %2)</source>
+        <translation>%1（因回复迟到而重复计数：%2）</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln terms: %1 won, %2 without a winner</source>
+        <translation>
+            <numerusform>%Ln 个任期：%1 个有胜者，%2 个没有胜者</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>  at %1: %2</source>
+        <comment>a time, an outage</comment>
+        <translation>  %1：%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>  and %Ln shorter ones</source>
+        <comment>outages</comment>
+        <translation>
+            <numerusform>  另有 %Ln 次较短的中断</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Outages</source>
+        <translation>服务中断</translation>
+    </message>
+    <message>
+        <source>Candidacies</source>
+        <translation>参选次数</translation>
+    </message>
+    <message>
+        <source>%1 (%2 by leadership transfer)</source>
+        <translation>%1（其中 %2 次因领导权转移）</translation>
+    </message>
+    <message>
+        <source>No leader with quorum</source>
+        <translation>没有拥有多数的领导者</translation>
     </message>
 </context>
 <context>
@@ -11466,20 +11522,12 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>已提交的条目</translation>
     </message>
     <message>
-        <source>Elections started</source>
-        <translation>发起的选举</translation>
-    </message>
-    <message>
         <source>Elections won</source>
         <translation>获胜的选举</translation>
     </message>
     <message>
         <source>Time without a leader</source>
         <translation>没有领导者的时间</translation>
-    </message>
-    <message>
-        <source>Time unable to commit</source>
-        <translation>无法提交的时间</translation>
     </message>
     <message>
         <source>Requests accepted</source>
@@ -11990,6 +12038,26 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>should have a number up to %1 for each node</source>
         <translation>应为每个节点给出一个不超过 %1 的数</translation>
+    </message>
+    <message>
+        <source>Outages</source>
+        <translation>服务中断</translation>
+    </message>
+    <message>
+        <source>Time in outages</source>
+        <translation>中断总时长</translation>
+    </message>
+    <message>
+        <source>Longest outage</source>
+        <translation>最长的中断</translation>
+    </message>
+    <message>
+        <source>Candidacies</source>
+        <translation>参选次数</translation>
+    </message>
+    <message>
+        <source>No leader with quorum</source>
+        <translation>没有拥有多数的领导者</translation>
     </message>
 </context>
 <context>
@@ -14061,9 +14129,8 @@ forked from %2 at %3, ends at %4</source>
 <context>
     <name>ui::ChartCanvas</name>
     <message>
-        <source>%.%1f s</source>
-        <comment>a number of seconds with %1 decimals</comment>
-        <translation>%.%1f s</translation>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
     </message>
 </context>
 <context>
@@ -14092,20 +14159,6 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>Charts</source>
         <translation>图表</translation>
-    </message>
-    <message>
-        <source>Show</source>
-        <translation>显示</translation>
-    </message>
-    <message>
-        <source>the whole run</source>
-        <translation>整个运行过程</translation>
-    </message>
-    <message numerus="yes">
-        <source>the last %n second(s)</source>
-        <translation>
-            <numerusform>最近 %n 秒</numerusform>
-        </translation>
     </message>
     <message>
         <source>%1
@@ -14160,16 +14213,8 @@ forked from %2 at %3, ends at %4</source>
         <translation>磁盘写入</translation>
     </message>
     <message>
-        <source>Time without a leader</source>
-        <translation>没有领导者的时间</translation>
-    </message>
-    <message>
         <source>Leaders</source>
         <translation>领导者</translation>
-    </message>
-    <message>
-        <source>Choose</source>
-        <translation>选择</translation>
     </message>
     <message>
         <source>Commit lag</source>
@@ -14188,20 +14233,8 @@ forked from %2 at %3, ends at %4</source>
         <translation>清除选择</translation>
     </message>
     <message>
-        <source>Time range</source>
-        <translation>时间范围</translation>
-    </message>
-    <message>
-        <source>The time range to show, in cluster time</source>
-        <translation>要显示的时间范围，按集群时间计</translation>
-    </message>
-    <message>
         <source>Choose which charts to show</source>
         <translation>选择要显示的图表</translation>
-    </message>
-    <message>
-        <source>No charts are selected. Click “Choose” to add some.</source>
-        <translation>未选择图表。点击“选择”添加。</translation>
     </message>
     <message>
         <source>Selecting from %1: extend with the arrow keys, then press Return</source>
@@ -14215,6 +14248,21 @@ forked from %2 at %3, ends at %4</source>
     <message>
         <source>Unknown: this run does not record it.</source>
         <translation>未知：这次运行未记录此项。</translation>
+    </message>
+    <message>
+        <source>Time in outages</source>
+        <translation>中断总时长</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, and %n more</source>
+        <comment>faults</comment>
+        <translation>
+            <numerusform>%1，另有 %n 个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No charts are selected. Click the button at the top left to add some.</source>
+        <translation>未选择图表。点击左上角的按钮添加。</translation>
     </message>
 </context>
 <context>
@@ -15532,20 +15580,46 @@ index %1 and term %2</source>
         <translation>前往此事件</translation>
     </message>
     <message>
-        <source>Unfold repeats</source>
-        <translation>展开重复事件</translation>
-    </message>
-    <message>
-        <source>Fold repeats</source>
-        <translation>折叠重复事件</translation>
-    </message>
-    <message>
         <source>Similar events are folded into this row. Right-click to unfold them.</source>
         <translation>类似事件已折叠到此行。右键点击可展开。</translation>
     </message>
     <message>
         <source>Show source line</source>
         <translation>显示原始日志行</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln earlier terms</source>
+        <translation>
+            <numerusform>另有 %Ln 个更早的任期</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Outage</source>
+        <translation>中断</translation>
+    </message>
+    <message>
+        <source>There has been no outage.</source>
+        <translation>尚未发生服务中断。</translation>
+    </message>
+    <message>
+        <source>The outages of this run are unknown.</source>
+        <translation>此次运行的服务中断情况未知。</translation>
+    </message>
+    <message>
+        <source>Replay outage</source>
+        <translation>回放中断</translation>
+    </message>
+    <message>
+        <source>Unfold repeats and elections</source>
+        <translation>展开重复事件和选举</translation>
+    </message>
+    <message>
+        <source>Fold repeats and elections</source>
+        <translation>折叠重复事件和选举</translation>
+    </message>
+    <message>
+        <source>Click to see who voted for whom.</source>
+        <translation>点击查看谁投票给了谁。</translation>
     </message>
 </context>
 <context>
@@ -15569,6 +15643,14 @@ index %1 and term %2</source>
     <message>
         <source>Choose which kinds of events to show</source>
         <translation>选择要显示的事件类型</translation>
+    </message>
+    <message>
+        <source>Outages only</source>
+        <translation>仅显示中断</translation>
+    </message>
+    <message>
+        <source>Stream of writes</source>
+        <translation>连续写请求</translation>
     </message>
 </context>
 <context>
@@ -15958,10 +16040,6 @@ index %1 and term %2</source>
         <translation>✕ 不满足线性一致性：若每个请求都在其横条内的某一瞬间生效，就不可能得到这些响应。</translation>
     </message>
     <message>
-        <source>No replies yet.</source>
-        <translation>还没有响应。</translation>
-    </message>
-    <message>
         <source>? Not checked: an imported log has too little information about requests and replies.</source>
         <translation>? 未检查：导入的日志缺少足够的请求和响应信息。</translation>
     </message>
@@ -16034,6 +16112,10 @@ index %1 and term %2</source>
         <source>stale</source>
         <comment>a read</comment>
         <translation>过期</translation>
+    </message>
+    <message>
+        <source>These requests have no reply yet.</source>
+        <translation>这些请求尚未得到回复。</translation>
     </message>
 </context>
 <context>
@@ -16158,10 +16240,6 @@ index %1 and term %2</source>
         <translation>磁盘写入延迟（ms）</translation>
     </message>
     <message>
-        <source>request</source>
-        <translation>请求</translation>
-    </message>
-    <message>
         <source>election</source>
         <translation>选举</translation>
     </message>
@@ -16186,20 +16264,12 @@ index %1 and term %2</source>
         <translation>分布</translation>
     </message>
     <message>
-        <source>No requests have completed yet. Append an entry.</source>
-        <translation>还没有已完成的请求。请追加一个条目。</translation>
-    </message>
-    <message>
         <source>No elections yet.</source>
         <translation>还没有选举。</translation>
     </message>
     <message>
         <source>No disk writes yet.</source>
         <translation>还没有磁盘写入。</translation>
-    </message>
-    <message>
-        <source>completed at %1, took %2</source>
-        <translation>于 %1 完成，耗时 %2</translation>
     </message>
     <message>
         <source>won at %1, took %2</source>
@@ -16209,10 +16279,6 @@ index %1 and term %2</source>
     <message>
         <source>durable at %1, took %2</source>
         <translation>于 %1 持久化，耗时 %2</translation>
-    </message>
-    <message>
-        <source>Request latency (ms)</source>
-        <translation>请求延迟（ms）</translation>
     </message>
     <message>
         <source>entry</source>
@@ -16230,25 +16296,8 @@ index %1 and term %2</source>
 <context>
     <name>ui::LeaderPlot</name>
     <message>
-        <source>Leader availability</source>
-        <translation>领导者可用性</translation>
-    </message>
-    <message>
-        <source>no outages</source>
-        <translation>没有中断</translation>
-    </message>
-    <message>
         <source>%1 is the leader in term %2 and can reach a majority (%3)</source>
         <translation>%1 是任期 %2 的领导者，能联系到多数派（%3）</translation>
-    </message>
-    <message>
-        <source>Unavailable for %1: no leader can reach a majority of nodes with working disks</source>
-        <translation>不可用 %1：没有领导者能联系到磁盘正常的多数派</translation>
-    </message>
-    <message>
-        <source>unable to commit for %1 of %2 (%3%)</source>
-        <comment>unavailability</comment>
-        <translation>%2 中有 %1 无法提交（%3%）</translation>
     </message>
     <message>
         <source>%1 claims to lead in term %2 (%3). Whether it can commit is unknown.</source>
@@ -16257,6 +16306,14 @@ index %1 and term %2</source>
     <message>
         <source>No known leader for %1</source>
         <translation>没有已知的领导者，持续 %1</translation>
+    </message>
+    <message>
+        <source>Leaders and outages</source>
+        <translation>领导者与中断</translation>
+    </message>
+    <message>
+        <source>No leader for %1</source>
+        <translation>有 %1 没有领导者</translation>
     </message>
 </context>
 <context>
@@ -16546,6 +16603,26 @@ index %1 and term %2</source>
     <message>
         <source>No entries yet.</source>
         <translation>还没有条目。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entries behind</source>
+        <translation>
+            <numerusform>落后 %Ln 个条目</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>empty, %1</source>
+        <comment>a log; 5 entries behind</comment>
+        <translation>为空，%1</translation>
+    </message>
+    <message>
+        <source>← ends at %1, %2</source>
+        <comment>a log; 5 entries behind</comment>
+        <translation>← 止于 %1，%2</translation>
+    </message>
+    <message>
+        <source>term %1</source>
+        <translation>任期 %1</translation>
     </message>
 </context>
 <context>
@@ -19073,18 +19150,6 @@ index %1 and term %2</source>
         <source>%1 without a leader so far</source>
         <translation>至今共 %1 没有领导者</translation>
     </message>
-    <message numerus="yes">
-        <source>%1 in %Ln outage(s), longest %2</source>
-        <comment>a duration; how often; a duration</comment>
-        <translation>
-            <numerusform>中断 %Ln 次，共 %1，最长 %2</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 without a leader, %2 unable to commit</source>
-        <comment>two durations</comment>
-        <translation>%1 没有领导者，%2 无法提交</translation>
-    </message>
     <message>
         <source>Total outage time (s)</source>
         <translation>累计不可用时间（s）</translation>
@@ -19094,8 +19159,8 @@ index %1 and term %2</source>
         <translation>没有领导者</translation>
     </message>
     <message>
-        <source>unable to commit</source>
-        <translation>无法提交</translation>
+        <source>in outages</source>
+        <translation>服务中断</translation>
     </message>
 </context>
 <context>
@@ -19698,6 +19763,57 @@ index %1 and term %2</source>
     <message>
         <source>Speed: %1</source>
         <translation>速度：%1</translation>
+    </message>
+</context>
+<context>
+    <name>ui::RequestPlot</name>
+    <message>
+        <source>Request latency</source>
+        <translation>请求延迟</translation>
+    </message>
+    <message>
+        <source>accepted</source>
+        <translation>已接受</translation>
+    </message>
+    <message>
+        <source>rejected: %1</source>
+        <translation>已拒绝：%1</translation>
+    </message>
+    <message>
+        <source>unknown: %1</source>
+        <translation>未知：%1</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>等待中</translation>
+    </message>
+    <message>
+        <source>No requests yet. Append an entry, or start a stream of writes.</source>
+        <translation>还没有请求。请追加一个条目，或连续发送写请求。</translation>
+    </message>
+    <message>
+        <source>p50 %1 · p99 %2 · max %3</source>
+        <translation>p50 %1 · p99 %2 · 最大 %3</translation>
+    </message>
+    <message>
+        <source>accepted after up to %1</source>
+        <translation>最多 %1 后被接受</translation>
+    </message>
+    <message>
+        <source>rejected after up to %1</source>
+        <translation>最多 %1 后被拒绝</translation>
+    </message>
+    <message>
+        <source>outcome unknown after up to %1</source>
+        <translation>最多 %1 后结果未知</translation>
+    </message>
+    <message>
+        <source>no request with a reply</source>
+        <translation>没有已回复的请求</translation>
+    </message>
+    <message>
+        <source>Fault: %1</source>
+        <translation>故障：%1</translation>
     </message>
 </context>
 <context>
@@ -20967,12 +21083,6 @@ since %2</source>
         <comment>an amount of data</comment>
         <translation>至今 %1</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln entry(s) so far</source>
-        <translation>
-            <numerusform>至今 %Ln 个条目</numerusform>
-        </translation>
-    </message>
     <message>
         <source>nothing was committed</source>
         <translation>没有提交任何内容</translation>
@@ -21032,6 +21142,14 @@ since %2</source>
     <message>
         <source>%1: %2 per second</source>
         <translation>%1：每秒 %2</translation>
+    </message>
+    <message>
+        <source>committed up to %1</source>
+        <translation>已提交到 %1</translation>
+    </message>
+    <message>
+        <source>peak %1, off the scale · %2</source>
+        <translation>峰值 %1（超出刻度）· %2</translation>
     </message>
 </context>
 <context>
@@ -21996,6 +22114,94 @@ since %2</source>
     <message>
         <source>entry %1 is stored on %2, which is enough</source>
         <translation>条目 %1 已存储在 %2 上，这已足够</translation>
+    </message>
+</context>
+<context>
+    <name>ui::elections</name>
+    <message>
+        <source>its leader did not last</source>
+        <translation>其领导者很快下台</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n leaders that did not last</source>
+        <translation>
+            <numerusform>%n 个领导者很快下台</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>votes late or lost</source>
+        <translation>选票迟到或丢失</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n terms with late or lost votes</source>
+        <translation>
+            <numerusform>%n 个任期的选票迟到或丢失</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>split vote</source>
+        <translation>选票瓜分</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n split votes</source>
+        <translation>
+            <numerusform>%n 次选票瓜分</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>outdated log</source>
+        <translation>日志过旧</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n terms lost for an outdated log</source>
+        <translation>
+            <numerusform>%n 个任期因日志过旧而落选</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>too few votes</source>
+        <translation>票数不足</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n terms with too few votes</source>
+        <translation>
+            <numerusform>%n 个任期票数不足</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>wins the election for term %1</source>
+        <translation>赢得任期 %1 的选举</translation>
+    </message>
+    <message>
+        <source>starts an election for term %1</source>
+        <translation>发起任期 %1 的选举</translation>
+    </message>
+    <message>
+        <source>%1, after %2</source>
+        <comment>wins the election; 2 split votes</comment>
+        <translation>%1，此前有 %2</translation>
+    </message>
+    <message>
+        <source>%1 against %2, whose log is behind</source>
+        <comment>voters, a candidate</comment>
+        <translation>%1 因 %2 的日志落后而拒绝</translation>
+    </message>
+    <message>
+        <source>%1 for %2</source>
+        <comment>voters, a candidate</comment>
+        <translation>%1 投给 %2</translation>
+    </message>
+    <message>
+        <source>no votes are recorded</source>
+        <translation>没有投票记录</translation>
+    </message>
+    <message>
+        <source>Term %1, %2: %3</source>
+        <translation>任期 %1，%2：%3</translation>
+    </message>
+    <message>
+        <source>Term %1: %2</source>
+        <translation>任期 %1：%2</translation>
     </message>
 </context>
 <context>
@@ -27649,10 +27855,6 @@ since %2</source>
         <translation>除非被重置，%1 的选举定时器将在 %2 后到期。</translation>
     </message>
     <message>
-        <source>No node has started an election since %1.</source>
-        <translation>自 %1 起没有节点发起选举。</translation>
-    </message>
-    <message>
         <source>%1 would deny %2 a vote, because the log of %2 is less up-to-date.</source>
         <translation>%1 会拒绝给 %2 投票，因为 %2 的日志不够新。</translation>
     </message>
@@ -27929,20 +28131,12 @@ since %2</source>
         <translation>这段时间内有 %1。</translation>
     </message>
     <message>
-        <source>The run records no election, commit, fault or loss in this period.</source>
-        <translation>本次运行在这段时间内没有记录到选举、提交、故障或丢包。</translation>
-    </message>
-    <message>
         <source>The run began with disks that Raft cannot produce. %1</source>
         <translation>本次运行开始时的磁盘状态是 Raft 不可能产生的。%1</translation>
     </message>
     <message>
         <source>Checked in the Lab: %1, %2.</source>
         <translation>已在实验室中验证：%1时，%2。</translation>
-    </message>
-    <message>
-        <source>To see what it changes, compare this run with one %1.</source>
-        <translation>要查看它的影响，可与%1的运行作比较。</translation>
     </message>
     <message>
         <source>no node can win</source>
@@ -28165,10 +28359,6 @@ since %2</source>
         <translation>自 %1 起存在故障：%2，%3 也是如此。</translation>
     </message>
     <message>
-        <source>Requests that are still waiting after more than an election timeout: %1.</source>
-        <translation>等待已超过一个选举超时的请求数：%1。</translation>
-    </message>
-    <message>
         <source>The election timeout is always the same, so candidates that start together time out together.</source>
         <translation>选举超时始终相同，因此同时开始的候选者也会同时超时。</translation>
     </message>
@@ -28247,10 +28437,6 @@ since %2</source>
         <translation>%1 已提交了领导者 %2 所没有的条目。</translation>
     </message>
     <message>
-        <source>The latest commits took a median of %1, against %2 before %3.</source>
-        <translation>最近的提交耗时中位数为 %1，而 %3 之前为 %2。</translation>
-    </message>
-    <message>
         <source>A line of Raft is changed, so Why tells only what has happened. “Can this go wrong?” looks ahead.</source>
         <translation>Raft 的一行已被改动，所以“为什么”只说明已经发生的事。要预判后果，请用“这会出错吗？”。</translation>
     </message>
@@ -28293,6 +28479,311 @@ since %2</source>
     <message>
         <source>the leader counts the reply to a request from an earlier term. Drop a reply unless its request&apos;s term is still currentTerm.</source>
         <translation>领导者计入了对较早任期请求的响应。请求的任期不再是 currentTerm 时，应丢弃它的响应。</translation>
+    </message>
+    <message>
+        <source>the leader kept a working majority</source>
+        <translation>领导者始终拥有可用的多数</translation>
+    </message>
+    <message>
+        <source>%1 sends lost entries again, and needs only a majority</source>
+        <translation>%1 会重发丢失的条目，且只需多数确认</translation>
+    </message>
+    <message>
+        <source>%1 waits only for the fastest %2 of %3 voters</source>
+        <translation>%1 只等待 %3 个投票成员中最快的 %2 个</translation>
+    </message>
+    <message>
+        <source>%1 still has %2 of %3 voters, and needs %4</source>
+        <translation>%1 仍有 %3 个投票成员中的 %2 个，只需 %4 个</translation>
+    </message>
+    <message>
+        <source>No outage after %1, but writes got slower: %2 instead of %3.</source>
+        <comment>faults, as after “without”</comment>
+        <translation>%1之后没有中断，但写请求变慢了：从 %3 变为 %2。</translation>
+    </message>
+    <message>
+        <source>No outage after %1: %2.</source>
+        <comment>faults, as after “without”</comment>
+        <translation>%1之后没有中断：%2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln requests have failed or are stuck.</source>
+        <translation>
+            <numerusform>%Ln 个请求失败或卡住。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No write has tested it. A stream of writes would show whether commits got slower.</source>
+        <translation>期间没有写请求。连续发送写请求可以看出提交是否变慢。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln writes were accepted meanwhile, in a median of %1.</source>
+        <translation>
+            <numerusform>期间接受了 %Ln 个写请求，耗时中位数为 %1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <comment>a fault and its time, after “without”</comment>
+        <translation>%2 时的%1</translation>
+    </message>
+    <message>
+        <source>The run records no election, commit, new fault or loss in this period.</source>
+        <translation>这段时间内没有记录到选举、提交、新的故障或丢包。</translation>
+    </message>
+    <message>
+        <source>Nothing was committed for %1, from %2 to %3.</source>
+        <translation>从 %2 到 %3，有 %1 没有任何提交。</translation>
+    </message>
+    <message>
+        <source>Nothing has been committed since %1.</source>
+        <translation>自 %1 起没有任何提交。</translation>
+    </message>
+    <message>
+        <source>Later in this run, nothing is committed for %1, from %2 on.</source>
+        <translation>此次运行稍后从 %2 起，有 %1 没有任何提交。</translation>
+    </message>
+    <message>
+        <source>%1 stops leading at %2.</source>
+        <translation>%1 在 %2 不再是领导者。</translation>
+    </message>
+    <message>
+        <source>There has been no outage since %1.</source>
+        <translation>自 %1 起没有发生中断。</translation>
+    </message>
+    <message>
+        <source>The outage followed %1 at %2.</source>
+        <translation>中断发生在%1（%2）之后。</translation>
+    </message>
+    <message>
+        <source>The run has had %1 leaders. The fault repeats, and each round lasts %2, longer than the election timeout of at most %3.</source>
+        <translation>此次运行已有 %1 任领导者。故障反复出现，每轮持续 %2，超过了最长 %3 的选举超时。</translation>
+    </message>
+    <message>
+        <source>%1 timed out at %2, and %3 won term %4 at %5.</source>
+        <translation>%1 在 %2 超时，%3 在 %5 赢得任期 %4。</translation>
+    </message>
+    <message>
+        <source>%1 won term %2 after %3.</source>
+        <translation>%1 在 %3 后赢得任期 %2。</translation>
+    </message>
+    <message>
+        <source>Requests that met the outage and failed: %1.</source>
+        <translation>遇到中断而失败的请求：%1。</translation>
+    </message>
+    <message>
+        <source>Requests that were sent since %2 and failed: %1.</source>
+        <translation>自 %2 起发送且失败的请求：%1。</translation>
+    </message>
+    <message>
+        <source>Writes took a median of %1 after %3, against %2 before.</source>
+        <translation>%3 之后写请求耗时的中位数为 %1，此前为 %2。</translation>
+    </message>
+    <message>
+        <source>%1 gets the entries of %2, which reset its timer as heartbeats do. It has %3 of %4.</source>
+        <translation>%1 能收到 %2 的条目，它们和心跳一样会重置其计时器。%4 个条目中它已有 %3 个。</translation>
+    </message>
+    <message>
+        <source>%1 is in term %2 by now, so it deposes %3 when they are in touch again.</source>
+        <translation>%1 已进入任期 %2，因此恢复联系后会使 %3 下台。</translation>
+    </message>
+    <message>
+        <source>Checked in the Lab: if you %1, this ends, but at the price of %2 without commits.</source>
+        <translation>已在实验室中验证：%1可以结束这种情况，但代价是 %2 没有提交。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n split votes so far</source>
+        <translation>
+            <numerusform>已有 %n 次选票瓜分</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n terms have failed</source>
+        <translation>
+            <numerusform>%n 个任期没有胜者</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The fault has only just begun, so an outage may still follow.</source>
+        <translation>故障刚刚开始，之后仍可能发生中断。</translation>
+    </message>
+    <message>
+        <source>%1 so far</source>
+        <comment>a duration</comment>
+        <translation>至少 %1</translation>
+    </message>
+    <message>
+        <source>No commits for %1 after %2</source>
+        <comment>faults, as after “without”</comment>
+        <translation>%2之后，有 %1 没有提交</translation>
+    </message>
+    <message>
+        <source>No commits for %1 after the end of %2</source>
+        <comment>faults, as after “without”</comment>
+        <translation>%2结束后，有 %1 没有提交</translation>
+    </message>
+    <message>
+        <source>No commits for %1 after the leadership transfer</source>
+        <translation>领导权转移之后，有 %1 没有提交</translation>
+    </message>
+    <message>
+        <source>No commits for %1 after the timeout by hand</source>
+        <translation>手动超时之后，有 %1 没有提交</translation>
+    </message>
+    <message>
+        <source>No commits for %1 after the membership change</source>
+        <translation>成员变更之后，有 %1 没有提交</translation>
+    </message>
+    <message>
+        <source>No commits for %1 after the change of rules or timers</source>
+        <translation>更改规则或计时器之后，有 %1 没有提交</translation>
+    </message>
+    <message>
+        <source>No commits for %1</source>
+        <translation>有 %1 没有提交</translation>
+    </message>
+    <message>
+        <source>the leader stayed, but writes had to wait</source>
+        <translation>领导者未变，但写请求只能等待</translation>
+    </message>
+    <message>
+        <source>no leader had a working majority</source>
+        <translation>没有领导者拥有可用的多数</translation>
+    </message>
+    <message>
+        <source>; </source>
+        <comment>between clauses</comment>
+        <translation>；</translation>
+    </message>
+    <message>
+        <source>%1 until %2 timed out</source>
+        <translation>%1 后 %2 超时</translation>
+    </message>
+    <message>
+        <source>%1 won after %2</source>
+        <translation>%1 在 %2 后当选</translation>
+    </message>
+    <message>
+        <source>%1, and then %2 won</source>
+        <translation>%1，随后 %2 当选</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <comment>between phases</comment>
+        <translation>，</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln requests timed out</source>
+        <translation>
+            <numerusform>%Ln 个请求超时</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln requests failed</source>
+        <translation>
+            <numerusform>%Ln 个请求失败</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more failed</source>
+        <comment>requests</comment>
+        <translation>
+            <numerusform>另外 %Ln 个失败</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln requests were delayed</source>
+        <translation>
+            <numerusform>%Ln 个请求被延迟</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln were delayed</source>
+        <comment>requests</comment>
+        <translation>
+            <numerusform>%Ln 个被延迟</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln requests have no reply yet</source>
+        <translation>
+            <numerusform>%Ln 个请求尚无回复</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln have no reply yet</source>
+        <comment>requests</comment>
+        <translation>
+            <numerusform>%Ln 个尚无回复</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>It lasted from %1 to %2.</source>
+        <comment>an outage</comment>
+        <translation>中断从 %1 持续到 %2。</translation>
+    </message>
+    <message>
+        <source>It began at %1.</source>
+        <comment>an outage</comment>
+        <translation>中断始于 %1。</translation>
+    </message>
+    <message>
+        <source>The cluster also had %1.</source>
+        <comment>faults, as after “without”</comment>
+        <translation>同时还有%1。</translation>
+    </message>
+    <message>
+        <source>%1 ended at %2.</source>
+        <comment>faults, as after “without”</comment>
+        <translation>%1在 %2 结束。</translation>
+    </message>
+    <message>
+        <source>%1 won term %2 at %3, and the first commit took another %4.</source>
+        <translation>%1 在 %3 赢得任期 %2，又过了 %4 才有第一次提交。</translation>
+    </message>
+    <message>
+        <source>no outages</source>
+        <translation>没有中断</translation>
+    </message>
+    <message>
+        <source>1 outage of %1</source>
+        <translation>1 次中断，时长 %1</translation>
+    </message>
+    <message>
+        <source>%1 outages, %2 in total, longest %3</source>
+        <comment>two or more</comment>
+        <translation>%1 次中断，共 %2，最长 %3</translation>
+    </message>
+    <message>
+        <source>Why was nothing committed from %1 to %2?</source>
+        <translation>为什么从 %1 到 %2 没有任何提交？</translation>
+    </message>
+    <message>
+        <source>How does %1 keep up without heartbeats?</source>
+        <translation>%1 没有心跳如何保持同步？</translation>
+    </message>
+    <message>
+        <source>the outage is gone, or at most half as long</source>
+        <translation>中断消失或时长至少减半</translation>
+    </message>
+    <message>
+        <source>No commits for %1 after the restart of %2</source>
+        <translation>%2 重启之后，有 %1 没有提交</translation>
+    </message>
+    <message numerus="yes">
+        <source>Since then, %Ln requests have failed.</source>
+        <translation>
+            <numerusform>此后有 %Ln 个请求失败。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 until the end of %2</source>
+        <comment>faults, as after “without”</comment>
+        <translation>%1 后%2结束</translation>
+    </message>
+    <message>
+        <source>%1 until the restart of %2</source>
+        <translation>%1 后 %2 重启</translation>
     </message>
 </context>
 </TS>

@@ -184,6 +184,7 @@ void summarize(const Lab& lab, Follower& follower, std::uint64_t undecided, std:
         terminal.line(LabTr::tr("Event hash %1").arg(QString::fromStdString(raft::trace::toHex16(follower.hash()))));
         terminal.line(LabTr::tr("Speed: %1 events per second, %2 times real time")
                           .arg(QString::number(static_cast<double>(state.n) / seconds, 'f', 0), QString::number(cluster / seconds, 'f', 0)));
+        tellOutages(terminal, *lab.trace(), lab.now());
         tellWhyStuck(terminal, ui::why::questionIfStuck(state, lab.now(), lab.trace()), state, lab.now(), *lab.trace());
     });
 }

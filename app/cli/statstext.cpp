@@ -4,8 +4,10 @@
 #include "app/cli/banner.h"
 #include "app/support/console.h"
 #include "raftcore/analysis/index/runindex.h"
+#include "raftcore/analysis/narration/electionwords.h"
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/text.h"
+#include "raftcore/analysis/why/outagewords.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>
@@ -71,7 +73,82 @@ QJsonObject asJson(const PacketFates& packets)
             {QStringLiteral("inFlight"), static_cast<qint64>(packets.inFlight())}};
 }
 
+QJsonValue asJson(const std::optional<raft::index::ElectionStep>& step)
+{
+    if (!step)
+        return {};
+    return QJsonObject{{QStringLiteral("atUs"), static_cast<qint64>(step->at.count())},
+                       {QStringLiteral("node"), QString(text::of(step->node))},
+                       {QStringLiteral("term"), static_cast<qint64>(step->term.value())}};
+}
+
+QJsonObject asJson(const raft::index::Outage& outage, const raft::index::RunIndex& run)
+{
+    constexpr std::array reasons{"deposed", "votes-missed", "split", "log-behind", "too-few-votes"}; // by Election::Result
+    QJsonArray faults, failedTerms;
+    for (const std::size_t position : outage.faults) {
+        const raft::index::FaultSpan& span = run.timeline().faults()[position];
+        faults.append(QJsonObject{{QStringLiteral("what"), QString(Text(whatOf(span.fault)))},
+                                  {QStringLiteral("event"), static_cast<qint64>(span.began)},
+                                  {QStringLiteral("text"), QString(Narrator::fault(span.fault))}});
+    }
+    for (const raft::Term term : outage.failedTerms) {
+        const auto result = run.timeline().leadership().elections().at(term).result();
+        failedTerms.append(QJsonObject{{QStringLiteral("term"), static_cast<qint64>(term.value())},
+                                       {QStringLiteral("reason"), QLatin1String(reasons.at(static_cast<std::size_t>(result)))}});
+    }
+    const QJsonObject requests{{QStringLiteral("delayed"), static_cast<qint64>(outage.requests.delayed)},
+                               {QStringLiteral("rejected"), static_cast<qint64>(outage.requests.rejected)},
+                               {QStringLiteral("timedOut"), static_cast<qint64>(outage.requests.timedOut)},
+                               {QStringLiteral("unknown"), static_cast<qint64>(outage.requests.unknown)},
+                               {QStringLiteral("unanswered"), static_cast<qint64>(outage.requests.unanswered)}};
+    return {{QStringLiteral("fromUs"), static_cast<qint64>(outage.from.count())},
+            {QStringLiteral("untilUs"), static_cast<qint64>(outage.until.value_or(run.lastTime()).count())},
+            {QStringLiteral("ended"), outage.until.has_value()},
+            {QStringLiteral("faults"), faults},
+            {QStringLiteral("requests"), requests},
+            {QStringLiteral("noticed"), asJson(outage.noticed)},
+            {QStringLiteral("failedTerms"), failedTerms},
+            {QStringLiteral("won"), asJson(outage.won)},
+            {QStringLiteral("text"), QString(ui::why::outageSentence(run.timeline(), outage, run.lastTime()))}};
+}
+
+QString requestCounts(const Statistics& s)
+{
+    const QString counts = StatsTr::tr("%1 sent: %2 accepted, %3 rejected, %4 with outcome unknown, %5 without a reply")
+                               .arg(text::of(s.requests), text::of(s.ok), text::of(s.refused), text::of(s.unknown), text::of(s.unanswered + s.superseded));
+    return s.extraReplies == 0 ? counts : StatsTr::tr("%1 (counted twice, because of a late reply: %2)").arg(counts, text::of(s.extraReplies));
+}
+
+QString electionCounts(const raft::index::Leadership& leadership)
+{
+    std::vector<raft::Term> failed;
+    for (const auto& [term, election] : leadership.elections()) {
+        if (!election.hasLeader)
+            failed.push_back(term);
+    }
+    const std::size_t terms = leadership.elections().size();
+    const QString counts = StatsTr::tr("%Ln terms: %1 won, %2 without a winner", nullptr, static_cast<int>(terms))
+                               .arg(text::of(std::uint64_t{terms - failed.size()}), text::of(std::uint64_t{failed.size()}));
+    return failed.empty() ? counts : StatsTr::tr("%1 (%2)").arg(counts, QString(Text::list(failureWords(leadership, failed))));
+}
+
 } // namespace
+
+QStringList outageLines(const raft::index::RunIndex& run, raft::Time now, std::size_t maxCount)
+{
+    raft::index::Outages listed = run.timeline().outages();
+    std::ranges::stable_sort(listed, std::greater(), [now](const raft::index::Outage& each) { return each.length(now); });
+    const std::size_t others = listed.size() - std::min(listed.size(), maxCount);
+    listed.resize(listed.size() - others);
+    std::ranges::sort(listed, {}, &raft::index::Outage::from);
+    QStringList lines;
+    for (const raft::index::Outage& outage : listed)
+        lines << StatsTr::tr("  at %1: %2", "a time, an outage").arg(text::clock(outage.from), ui::why::outageSentence(run.timeline(), outage, now));
+    if (others > 0)
+        lines << StatsTr::tr("  and %Ln shorter ones", "outages", static_cast<int>(others));
+    return lines;
+}
 
 QString toText(const raft::index::RunIndex& run)
 {
@@ -80,19 +157,19 @@ QString toText(const raft::index::RunIndex& run)
     const auto add = [&lines](const QString& label, const QString& value) { lines << QStringLiteral("%1  %2").arg(label.leftJustified(22), value); };
     const auto known = [&run](Known fact, const QString& value) { return run.reveals(fact) ? value : StatsTr::tr("unknown"); };
     add(StatsTr::tr("Events"), StatsTr::tr("%1 in %2 of cluster time").arg(text::of(s.events), text::duration(s.span())));
+    add(StatsTr::tr("Outages"), run.knowsOutages() ? QString(ui::why::outageTotals(run.timeline().outages(), s.last)) : StatsTr::tr("unknown"));
     add(StatsTr::tr("Terms"), known(Known::Terms, text::of(s.highestTerm)));
-    add(StatsTr::tr("Elections"), known(Known::Roles, StatsTr::tr("%Ln started (%1 by leadership transfer), %2 won, %3 failed (%4 in a split vote)", nullptr, static_cast<int>(s.elections.campaigns))
-                             .arg(text::of(s.elections.transferred), text::of(s.elections.won),
-                                  text::of(s.elections.failed), text::of(s.elections.splitVotes))));
+    add(StatsTr::tr("Elections"), known(Known::Roles, electionCounts(run.timeline().leadership())));
+    add(StatsTr::tr("Candidacies"), known(Known::Roles, StatsTr::tr("%1 (%2 by leadership transfer)").arg(text::of(s.elections.campaigns), text::of(s.elections.transferred))));
     add(StatsTr::tr("Election durations"), known(Known::Roles, spread(s.elections.durations)));
     add(StatsTr::tr("Without a leader"), known(Known::Roles, StatsTr::tr("%Ln times, %1 in total, longest %2", nullptr, static_cast<int>(s.leaderlessSpells))
                                     .arg(text::duration(s.leaderless), text::duration(s.longestLeaderless))));
-    add(StatsTr::tr("Unable to commit"), s.unavailable ? StatsTr::tr("%Ln times, %1 in total, longest %2", nullptr, static_cast<int>(s.unavailable->times))
+    add(StatsTr::tr("No leader with quorum"), s.unavailable ? StatsTr::tr("%Ln times, %1 in total, longest %2", nullptr, static_cast<int>(s.unavailable->times))
                                                              .arg(text::duration(s.unavailable->total), text::duration(s.unavailable->longest))
                                                        : StatsTr::tr("unknown"));
     add(StatsTr::tr("Committed"), known(Known::Commits, StatsTr::tr("%Ln entries, %1 per second", nullptr, static_cast<int>(s.committed)).arg(QLocale().toString(s.committedPerSecond(), 'f', 1))));
     add(StatsTr::tr("Commit latency"), known(Known::Commits, spread(s.commitLatency)));
-    add(StatsTr::tr("Requests"), known(Known::Clients, StatsTr::tr("%1 sent: %2 accepted, %3 rejected, %4 with outcome unknown").arg(text::of(s.requests), text::of(s.ok), text::of(s.refused), text::of(s.unknown))));
+    add(StatsTr::tr("Requests"), known(Known::Clients, requestCounts(s)));
     add(StatsTr::tr("Request latency"), known(Known::Clients, spread(s.requestLatency)));
     add(StatsTr::tr("Sessions"), known(Known::Reasons, StatsTr::tr("%1 opened, %2 closed").arg(text::of(s.sessionsOpened), text::of(s.sessionsClosed))));
     add(StatsTr::tr("Retries"), known(Known::Clients, StatsTr::tr("%1; answered from a session: %2").arg(text::of(s.retries), text::of(s.duplicates))));
@@ -116,6 +193,8 @@ QString toText(const raft::index::RunIndex& run)
         add(QStringLiteral("  ") + Narrator::messageName(kind), fates(packets));
     add(StatsTr::tr("Faults"), known(Known::Faults, text::of(s.faults)));
     add(StatsTr::tr("Violations"), text::of(s.violations));
+    if (!run.timeline().outages().empty())
+        lines << QString() << StatsTr::tr("Outages") << outageLines(run, s.last, SIZE_MAX);
     lines << QString() << StatsTr::tr("Leaders");
     for (const raft::index::Reign& reign : s.reigns)
         lines << StatsTr::tr("  term %1: %2 from %3 %4")
@@ -141,7 +220,9 @@ QString toJson(const raft::index::RunIndex& run)
     QJsonObject reads;
     for (const auto& [mode, count] : s.reads)
         reads.insert(QString::fromUtf8(raft::toString(mode).data(), static_cast<qsizetype>(raft::toString(mode).size())), static_cast<qint64>(count));
-    QJsonArray reigns, nodes, rulesOff;
+    QJsonArray reigns, nodes, rulesOff, outages;
+    for (const raft::index::Outage& outage : run.timeline().outages())
+        outages.append(asJson(outage, run));
     for (const std::string& name : s.rulesOff)
         rulesOff.append(QString::fromStdString(name));
     for (const raft::index::Reign& reign : s.reigns)
@@ -165,10 +246,12 @@ QString toJson(const raft::index::RunIndex& run)
                           {QStringLiteral("packetsByKind"), packets},
                           {QStringLiteral("campaigns"), static_cast<qint64>(s.elections.campaigns)},
                           {QStringLiteral("electionsWon"), static_cast<qint64>(s.elections.won)},
+                          {QStringLiteral("electionsFailed"), static_cast<qint64>(s.elections.failed)},
                           {QStringLiteral("splitVotes"), static_cast<qint64>(s.elections.splitVotes)},
                           {QStringLiteral("electionDurations"), asJson(s.elections.durations)},
                           {QStringLiteral("leaderlessUs"), static_cast<qint64>(s.leaderless.count())},
                           {QStringLiteral("unavailableUs"), s.unavailable ? QJsonValue(static_cast<qint64>(s.unavailable->total.count())) : QJsonValue()},
+                          {QStringLiteral("outages"), run.knowsOutages() ? QJsonValue(outages) : QJsonValue()},
                           {QStringLiteral("committed"), static_cast<qint64>(s.committed)},
                           {QStringLiteral("committedPerSecond"), s.committedPerSecond()},
                           {QStringLiteral("commitLatency"), asJson(s.commitLatency)},
@@ -176,6 +259,8 @@ QString toJson(const raft::index::RunIndex& run)
                           {QStringLiteral("ok"), static_cast<qint64>(s.ok)},
                           {QStringLiteral("refused"), static_cast<qint64>(s.refused)},
                           {QStringLiteral("unknown"), static_cast<qint64>(s.unknown)},
+                          {QStringLiteral("unanswered"), static_cast<qint64>(s.unanswered + s.superseded)},
+                          {QStringLiteral("lateReplies"), static_cast<qint64>(s.extraReplies)},
                           {QStringLiteral("requestLatency"), asJson(s.requestLatency)},
                           {QStringLiteral("retries"), static_cast<qint64>(s.retries)},
                           {QStringLiteral("duplicates"), static_cast<qint64>(s.duplicates)},

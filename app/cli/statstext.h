@@ -3,12 +3,14 @@
 
 #include "raftcore/analysis/index/outcome.h"
 
-#include <QString>
+#include <QStringList>
 
 #include <array>
 
 namespace cli {
 
+// One line for each of the longest outages, in the order of their times.
+QStringList outageLines(const raft::index::RunIndex& run, raft::Time now, std::size_t maxCount);
 QString toText(const raft::index::RunIndex& run);
 QString toJson(const raft::index::RunIndex& run);
 

@@ -130,6 +130,7 @@ raft::Result<raft::Ok> explain(const WhyArguments& arguments,
     ui::why::Memory memory;
     ui::why::Evidence evidence(state, arguments.at.value_or(state.t), *run, index, &memory);
     evidence.prover = ui::why::proverFor(*run);
+    evidence.isOfWholeRun = evidence.playhead >= run->lastTime();
     ui::why::Answer answer;
     bool hasWarning = false;
     if (ui::why::isDiagnosable(run->header()) && std::holds_alternative<std::monostate>(*subject)) {
@@ -157,8 +158,9 @@ Usage whyUsage()
         QStringLiteral("raftarium-cli why"),
         QStringLiteral("FILE"),
         Tr::tr("Explain what happened in a recording."),
-        Tr::tr("Gives the same answer as Why in the window. By default, it is about the cluster at the end "
-               "of the run. For a lab's test or another program, it is the diagnosis. "
+        Tr::tr("Gives the same answer as Why in the window. By default, it is about the trouble at the end "
+               "of the run, or else about the longest outage. For a lab's test or another program, it is the "
+               "diagnosis. "
                "Each step cites its event. Use - to read standard input.\n"
                "Exit code: 0 = answered, 2 = invalid arguments, 3 = the recording cannot be read."),
         {{Tr::tr("Options"),

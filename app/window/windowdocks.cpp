@@ -120,7 +120,6 @@ void MainWindow::makePanels()
         {"legend", QT_TRANSLATE_NOOP("app::Panels", "Legend"), m_legend, LowerRight, Scroll::Column, {Learn}},
         {"events", QT_TRANSLATE_NOOP("app::Panels", "Events"), new ui::EventsView(m_session, m_themes), LowerRight, Scroll::Never, {Faults, Analyze}},
         {"why", QT_TRANSLATE_NOOP("app::Panels", "Why"), new ui::WhyView(m_session, m_themes), LowerRight, Scroll::Never, {Faults, Analyze}},
-        {"charts", QT_TRANSLATE_NOOP("app::Panels", "Charts"), new ui::ChartsView(m_session, m_themes), LowerRight, Scroll::Never, {Analyze}},
         {"outcomes", QT_TRANSLATE_NOOP("app::Panels", "Outcomes"), new OutcomesPanel(m_context, m_branches->comparison())},
         {"packets", QT_TRANSLATE_NOOP("app::Panels", "Packets"), hand->panel(), LowerRight, Scroll::Column, {Faults}, Qt::CTRL | Qt::SHIFT | Qt::Key_P},
         {"clients", QT_TRANSLATE_NOOP("app::Panels", "Clients"), new ui::ClientsPanel(m_session, m_themes), RightOrLeft, Scroll::WhenLow, {Faults, Analyze}},
@@ -129,6 +128,7 @@ void MainWindow::makePanels()
         // It stands opposite Events and Why, because it shows what is clicked there.
         {"inspector", QT_TRANSLATE_NOOP("app::Panels", "Inspector"), new ui::InspectorView(m_session, m_themes), Left, Scroll::Never, {Analyze}},
         {"page", QT_TRANSLATE_NOOP("app::Panels", "Raft on a page"), new ui::PageView(m_session, m_themes), LowerRight, Scroll::Never, {}, Qt::CTRL | Qt::Key_P},
+        {"charts", QT_TRANSLATE_NOOP("app::Panels", "Charts"), new ui::ChartsView(m_session, m_themes), Bottom, Scroll::Never, {Analyze}},
         {"spacetime", QT_TRANSLATE_NOOP("app::Panels", "Space-time"), new ui::SpaceTimePanel(m_session, m_themes), Bottom, Scroll::WhenLow, {Analyze},
          Qt::CTRL | Qt::Key_T},
         {"time", QT_TRANSLATE_NOOP("app::Panels", "Timeline"), makeTimeline(), Bottom, Scroll::Never, {Learn, Faults, Analyze}},
@@ -183,7 +183,19 @@ void MainWindow::connectPanels()
     };
     connect(&m_topBar->status(), &RunStatus::whyWanted, this, askAboutStatus);
     connect(&m_branches->comparison(), &Comparison::whyWanted, this, askAboutStatus);
-    connect(m_charts, &ui::ChartsView::whyWanted, this, [ask](raft::Time from, raft::Time to) { ask(ui::why::aboutSpan({from, to})); });
+    m_charts->setAxis([timeline = m_timeline]() -> std::optional<ui::ChartsView::Axis> {
+        if (!timeline->isVisible())
+            return std::nullopt;
+        return ui::ChartsView::Axis{timeline->range().from, timeline->range().to, timeline->timeArea()};
+    });
+    connect(m_timeline, &ui::TimelineView::spanChanged, m_charts, &ui::ChartsView::wake);
+    const auto askAboutPeriod = [this, ask](raft::Time from, raft::Time to) {
+        if (m_session.playhead() < to) // Why tells what has happened by the playhead.
+            m_session.seek(to);
+        ask(ui::why::aboutSpan({from, to}));
+    };
+    connect(m_charts, &ui::ChartsView::whyWanted, this, askAboutPeriod);
+    connect(&findChild<ui::EventsView*>()->list(), &ui::EventList::whyOfPeriodWanted, this, askAboutPeriod);
     connect(picture, &ui::ClusterView::whyWanted, this, askAbout);
     connect(m_logs, &ui::LogsView::whyWanted, this, askAbout);
     connect(inspector, &ui::InspectorView::whyWanted, this, askAbout);
@@ -258,7 +270,7 @@ void MainWindow::showInstantMenu(QPoint global)
 {
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    for (const char* id : {"time.fork", "time.bookmark", "run.playBackwards", "run.toEnd"})
+    for (const char* id : {"time.longestOutage", "time.replayOutage", "time.fork", "time.bookmark", "run.playBackwards", "run.toEnd"})
         menu->addAction(m_actions.action(QString::fromLatin1(id)));
     menu->popup(global);
 }

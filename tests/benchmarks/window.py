@@ -8,6 +8,7 @@ Each build's program is linked again with window_probe.cpp, in a temporary direc
 The window has its default layout. The workloads are:
 
   election, heartbeats, appends   five live nodes at teaching speed
+  stream                          five live nodes and 200 appends a second, at real time
   busy                            50 live nodes and 200 appends a second, at real time
   overloaded                      the same, asked for three times real time, so that a fast machine falls behind too
   recording                       a large recording is opened
@@ -23,7 +24,8 @@ from pathlib import Path
 
 BIG_RUN = "lab --nodes 5 --seed 7 --for 1600s --append 100/s --kill-leader-at 1500s --quiet --trace".split()
 LARGE, SMALL = "--nodes 50 --rate 1".split(), "--nodes 5 --rate 0.04".split()
-LIVE = {"election": SMALL, "heartbeats": SMALL, "appends": SMALL, "busy": LARGE, "overloaded": LARGE}
+LIVE = {"election": SMALL, "heartbeats": SMALL, "appends": SMALL, "stream": "--nodes 5 --rate 1".split(),
+        "busy": LARGE, "overloaded": LARGE}
 
 
 def replaced(command, values):

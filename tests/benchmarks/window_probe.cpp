@@ -176,8 +176,8 @@ void measure()
         Probe probe(*window);
         if (const QByteArray name = qgetenv("RAFTARIUM_PROBE"); name == "recording")
             probe.recording();
-        else if (name == "busy" || name == "overloaded")
-            probe.busy(name == "busy" ? 1 : 3);
+        else if (name == "stream" || name == "busy" || name == "overloaded")
+            probe.busy(name == "overloaded" ? 3 : 1);
         else if (name == "election")
             probe.election();
         else

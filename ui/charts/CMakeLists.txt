@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(ui_charts COLD
   SOURCES
+    canvaspainting.cpp
     chartcanvas.cpp
     chartcanvas.h
     chartchooser.cpp
@@ -25,5 +26,8 @@ raftarium_library(ui_charts COLD
     leaderplot.cpp
     nodesplot.cpp
     plots.h
+    requestdots.cpp
+    requestdots.h
+    requestplot.cpp
     trafficplot.cpp
   LINK ui_session ui_theme raftcore_narration Qt6::Widgets Qt6::Charts)

@@ -20,11 +20,6 @@ namespace ui {
 
 using raft::Time;
 
-namespace {
-
-// As many decimals as the step needs. (With localized numbers Qt Charts shows nothing for "%g".)
-} // namespace
-
 ChartCanvas::ChartCanvas(QWidget* parent)
     : QChartView(new QChart, parent), m_times(new QValueAxis(this)), m_values(new QValueAxis(this))
 {
@@ -38,31 +33,20 @@ ChartCanvas::ChartCanvas(QWidget* parent)
     chart()->legend()->hide();
     chart()->setAnimationOptions(QChart::NoAnimation);
     chart()->setBackgroundVisible(false);
-    chart()->setLocalizeNumbers(true);
     chart()->layout()->setContentsMargins(0, 0, 0, 0);
-    for (QValueAxis* axis : {m_times, m_values}) {
-        axis->setTickType(QValueAxis::TicksDynamic);
-        axis->setTickAnchor(0);
-        axis->setTruncateLabels(false); // a number that is cut says nothing
-    }
-    m_values->setLinePenColor(Qt::transparent);
+    chart()->setMargins({});
+    // Qt's axes take as much room as their labels need, so no two charts would line up. They only scale the series.
+    for (QValueAxis* axis : {m_times, m_values})
+        axis->setVisible(false);
     chart()->addAxis(m_times, Qt::AlignBottom);
     chart()->addAxis(m_values, Qt::AlignLeft);
 }
 
 void ChartCanvas::takeTheme(const Theme& theme)
 {
-    m_gap = theme.pixels(SizeRole::GapTiny);
-    m_spreadWidth = static_cast<int>(theme.scaled(44));
+    m_theme = theme;
     placeChart();
     setBackgroundBrush(theme.color(ColorRole::Surface));
-    for (QValueAxis* axis : {m_times, m_values}) {
-        axis->setLabelsFont(theme.font(FontRole::Caption));
-        axis->setLabelsBrush(theme.color(ColorRole::TextFaint));
-        axis->setGridLinePen(QPen(theme.color(ColorRole::Grid), 1));
-        axis->setLinePen(QPen(theme.color(ColorRole::Border), 1));
-    }
-    m_times->setGridLineVisible(false);
     m_playheadColor = theme.color(ColorRole::Playhead);
     m_focusColor = theme.color(ColorRole::Focus);
     m_hoverColor = theme.color(ColorRole::Outline);
@@ -72,16 +56,47 @@ void ChartCanvas::takeTheme(const Theme& theme)
 
 void ChartCanvas::placeChart()
 {
-    chart()->setMargins(QMargins(0, m_gap, m_gap + (m_spread.empty() ? 0 : m_spreadWidth), 0));
+    chart()->setPlotArea(plot());
+    chart()->layout()->activate();
+    viewport()->update();
+}
+
+void ChartCanvas::resizeEvent(QResizeEvent* event)
+{
+    QChartView::resizeEvent(event);
+    placeChart();
+}
+
+void ChartCanvas::setFrame(double left, double right, bool showsTimes)
+{
+    if (left == m_left && right == m_right && showsTimes == m_showsTimes)
+        return;
+    std::tie(m_left, m_right, m_showsTimes) = std::tie(left, right, showsTimes);
+    placeChart();
 }
 
 void ChartCanvas::setSpread(std::vector<double> shares, const QColor& color)
 {
-    const bool isPlaced = m_spread.empty() == shares.empty();
     m_spread = std::move(shares);
     m_spreadColor = color;
-    if (!isPlaced)
-        placeChart();
+    viewport()->update();
+}
+
+void ChartCanvas::setDots(std::vector<Dots> dots)
+{
+    m_dots = std::move(dots);
+    viewport()->update();
+}
+
+void ChartCanvas::setFaults(std::vector<Period> faults)
+{
+    m_faults = std::move(faults);
+    viewport()->update();
+}
+
+void ChartCanvas::setLabels(std::vector<Period> labels)
+{
+    m_labels = std::move(labels);
     viewport()->update();
 }
 
@@ -94,36 +109,32 @@ void ChartCanvas::addSeries(QAbstractSeries* series)
 
 void ChartCanvas::setWindow(const charts::Window& window)
 {
-    if (window == m_window && m_times->tickInterval() > 0 && m_times->max() > m_times->min() && std::abs(m_times->max() - window.toSeconds()) < 1e-9)
-        return;
     m_window = window;
-    const double step = charts::niceStep((window.toSeconds() - window.fromSeconds()) / 4.5);
-    m_times->setTickInterval(step);
-    m_times->setLabelFormat(tr("%.%1f s", "a number of seconds with %1 decimals").arg(charts::decimalsOf(step)));
     m_times->setRange(window.fromSeconds(), window.toSeconds());
 }
 
 void ChartCanvas::setScale(const charts::Scale& scale)
 {
-    if (scale == m_scale && m_values->max() == scale.top)
-        return;
     m_scale = scale;
-    m_values->setTickInterval(scale.step);
-    m_values->setLabelFormat(QStringLiteral("%.%1f").arg(charts::decimalsOf(scale.step)));
     m_values->setRange(0, scale.top);
-    chart()->layout()->invalidate(); // other labels may be wider …
-    chart()->layout()->activate();   // … and instants have their new places at once
+}
+
+void ChartCanvas::setLogScale(double lowest, double highest)
+{
+    constexpr double air = 0.25; // of the height, for the names of the faults
+    const double low = std::floor(std::log10(lowest)), high = std::max(low + 1, std::log10(highest));
+    m_decades = {low, high + air * (high - low)};
 }
 
 int ChartCanvas::ticks() const
 {
-    const int label = QFontMetrics(m_values->labelsFont()).height();
-    return std::clamp((height() - 2 * label) / (2 * label), 2, 4);
+    const int label = QFontMetrics(m_theme.font(FontRole::Caption)).height();
+    return std::clamp(static_cast<int>(plot().height()) / (2 * label), 2, 4);
 }
 
 void ChartCanvas::hideValues()
 {
-    m_values->setVisible(false);
+    m_showsValues = false;
 }
 
 void ChartCanvas::setInstants(Time playhead, std::optional<Time> hovered)
@@ -147,7 +158,26 @@ void ChartCanvas::setBrush(std::optional<Range> brush)
 
 QRectF ChartCanvas::plot() const
 {
-    return chart()->mapRectToScene(chart()->plotArea());
+    const double times = m_showsTimes ? m_theme.scaled(timesHeight) : 0;
+    return {m_left, 1, std::max(1.0, width() - m_left - m_right), std::max(1.0, height() - 3 - times)};
+}
+
+double ChartCanvas::yOf(double value) const
+{
+    const double share = !m_decades ? value / m_scale.top : value <= 0 ? 0 : (std::log10(value) - m_decades->first) / (m_decades->second - m_decades->first);
+    const QRectF area = plot();
+    return area.bottom() - std::max(0.0, share) * area.height();
+}
+
+QPointF ChartCanvas::placeOf(QPointF point) const
+{
+    return {xOf(Time(std::llround(point.x() * 1e6))), yOf(point.y())};
+}
+
+QRectF ChartCanvas::areaOf(const Period& period) const
+{
+    const double left = xOf(std::max(period.from, m_window.from)), right = xOf(std::min(period.to, m_window.to));
+    return {left, plot().top(), std::max(1.0, right - left), plot().height()};
 }
 
 double ChartCanvas::xOf(Time time) const
@@ -164,14 +194,6 @@ Time ChartCanvas::timeAt(double x) const
     return m_window.from + raft::Duration(static_cast<std::int64_t>(share * static_cast<double>((m_window.to - m_window.from).count())));
 }
 
-void ChartCanvas::drawSpread(QPainter& painter) const
-{
-    const QRectF area = plot();
-    const double left = area.right() + m_gap, step = area.height() / static_cast<double>(m_spread.size());
-    for (std::size_t i = 0; i < m_spread.size(); ++i)
-        painter.fillRect(QRectF(left, area.bottom() - static_cast<double>(i + 1) * step, m_spread[i] * (m_spreadWidth - m_gap), step), m_spreadColor);
-}
-
 void ChartCanvas::setUnread(std::optional<Time> from, const Theme& theme)
 {
     if (from || m_unread)
@@ -182,7 +204,8 @@ void ChartCanvas::setUnread(std::optional<Time> from, const Theme& theme)
 void ChartCanvas::drawForeground(QPainter* painter, const QRectF& rect)
 {
     QChartView::drawForeground(painter, rect);
-    drawSpread(*painter);
+    drawNames(*painter);
+    drawDots(*painter);
     const QRectF area = plot();
     if (m_unread && m_unread->first < m_window.to)
         paintUnread(*painter, QRectF(QPointF(xOf(std::max(m_unread->first, m_window.from)), area.top()), area.bottomRight()), m_unread->second);

@@ -3,6 +3,7 @@
 
 #include <QtCharts/QChartView>
 
+#include "ui/charts/chartlegend.h"
 #include "ui/charts/chartpoints.h"
 #include "ui/theme/focusframe.h"
 #include "ui/theme/theme.h"
@@ -19,6 +20,8 @@ class ChartCanvas : public QChartView {
     Q_OBJECT
 
 public:
+    static constexpr double timesHeight = 15; // of the labels of the time, at scale 1
+
     explicit ChartCanvas(QWidget* parent = nullptr);
 
     QSize sizeHint() const override { return {240, minimumHeight()}; } // grows from there with the room, and never asks for a scroll bar
@@ -28,10 +31,30 @@ public:
     void addSeries(QAbstractSeries* series);
     void setWindow(const charts::Window& window);
     void setUnread(std::optional<raft::Time> from, const Theme& theme);
+    // The time runs between these distances from the left and the right edge, so that stacked charts share one axis.
+    void setFrame(double left, double right, bool showsTimes);
     void setScale(const charts::Scale& scale);
+    void setLogScale(double lowest, double highest); // of durations in milliseconds, for dots alone
     int ticks() const; // of the axis of values, for which there is room
     void hideValues(); // no axis of values
-    // How often which values came, from 0 upwards, as shares: bars in a strip of their own, beside the time.
+    // Points without a border, so that none erases another. Later sets lie on top.
+    struct Dots {
+        QList<QPointF> points;
+        QColor color;
+        LegendItem::Shape shape = LegendItem::Shape::Dot;
+    };
+    void setDots(std::vector<Dots> dots);
+    const std::vector<Dots>& dots() const { return m_dots; }
+    QPointF placeOf(QPointF point) const; // of a dot, in the viewport
+    struct Period {
+        raft::Time from{}, to{};
+        QString name{};
+        QColor ink{};
+    };
+    void setFaults(std::vector<Period> faults); // They are shaded, and named where there is room.
+    const std::vector<Period>& faults() const { return m_faults; }
+    void setLabels(std::vector<Period> labels); // over the series
+    // How often which values came, from 0 upwards, as shares: bars at the right edge, behind the dots.
     void setSpread(std::vector<double> shares, const QColor& color);
     void setInstants(raft::Time playhead, std::optional<raft::Time> hovered);
     // A range that was chosen in one of the charts: shaded in all of them.
@@ -53,6 +76,8 @@ Q_SIGNALS:
     void left();
 
 protected:
+    void resizeEvent(QResizeEvent* event) override;
+    void drawBackground(QPainter* painter, const QRectF& rect) override;
     void drawForeground(QPainter* painter, const QRectF& rect) override;
     void mousePressEvent(QMouseEvent* event) override;
     void mouseMoveEvent(QMouseEvent* event) override;
@@ -65,7 +90,15 @@ protected:
 
 private:
     void placeChart();
+    double yOf(double value) const;
+    QRectF areaOf(const Period& period) const;
+
+    // canvaspainting.cpp
+    void drawValues(QPainter& painter) const;
+    void drawTimes(QPainter& painter) const;
     void drawSpread(QPainter& painter) const;
+    void drawDots(QPainter& painter) const;
+    void drawNames(QPainter& painter) const;
 
     QValueAxis* m_times;
     QValueAxis* m_values;
@@ -74,7 +107,12 @@ private:
     charts::Scale m_scale;
     std::vector<double> m_spread;
     QColor m_spreadColor;
-    int m_gap = 0, m_spreadWidth = 0;
+    Theme m_theme;
+    double m_left = 54, m_right = 14;
+    bool m_showsTimes = true, m_showsValues = true;
+    std::optional<std::pair<double, double>> m_decades; // the ends of a logarithmic scale
+    std::vector<Dots> m_dots;
+    std::vector<Period> m_faults, m_labels;
     raft::Time m_playhead{};
     std::optional<raft::Time> m_hovered;
     QColor m_playheadColor, m_hoverColor, m_focusColor;

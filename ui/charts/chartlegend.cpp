@@ -91,18 +91,33 @@ void ChartLegend::drawSign(QPainter& painter, const LegendItem& item, const QRec
         painter.setPen(QPen(item.color, theme.scaled(item.lineWidth), item.line));
         painter.drawLine(QPointF(area.left(), middle.y()), QPointF(area.right(), middle.y()));
     }
+    drawShape(painter, item.shape, QRectF(middle.x() - radius, middle.y() - radius, 2 * radius, 2 * radius), item.color);
+}
+
+void drawShape(QPainter& painter, LegendItem::Shape shape, const QRectF& box, const QColor& color)
+{
     painter.setPen(Qt::NoPen);
-    painter.setBrush(item.color);
-    const QRectF box(middle.x() - radius, middle.y() - radius, 2 * radius, 2 * radius);
-    switch (item.shape) {
+    painter.setBrush(color);
+    switch (shape) {
     case LegendItem::Shape::None: return;
     case LegendItem::Shape::Hatch:
-        painter.setPen(QPen(item.color, 1));
-        painter.setBrush(QBrush(item.color, Qt::BDiagPattern));
+        painter.setPen(QPen(color, 1));
+        painter.setBrush(QBrush(color, Qt::BDiagPattern));
         painter.drawRect(box.adjusted(-1, -0.5, 1, 0.5));
         return;
     case LegendItem::Shape::Block: painter.drawRoundedRect(box.adjusted(-1, -1, 1, 1), 2, 2); return;
     case LegendItem::Shape::Dot: painter.drawEllipse(box); return;
+    case LegendItem::Shape::Ring:
+        painter.setPen(QPen(color, 1));
+        painter.setBrush(Qt::NoBrush);
+        painter.drawEllipse(box);
+        return;
+    case LegendItem::Shape::Cross:
+        painter.setPen(QPen(color, 1));
+        painter.drawLine(box.topLeft(), box.bottomRight());
+        painter.drawLine(box.bottomLeft(), box.topRight());
+        return;
+    case LegendItem::Shape::Triangle: painter.drawPolygon(QPolygonF{{box.bottomLeft(), {box.center().x(), box.top()}, box.bottomRight()}}); return;
     }
 }
 

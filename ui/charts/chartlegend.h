@@ -15,7 +15,7 @@ class ThemeManager;
 
 // What a colour, a dash and a shape stand for.
 struct LegendItem {
-    enum class Shape { None, Block, Hatch, Dot };
+    enum class Shape { None, Block, Hatch, Dot, Ring, Cross, Triangle };
     QString text;
     QColor color;
     Shape shape = Shape::Block;
@@ -23,6 +23,8 @@ struct LegendItem {
     double lineWidth = 1.6;
     friend bool operator==(const LegendItem&, const LegendItem&) = default;
 };
+
+void drawShape(QPainter& painter, LegendItem::Shape shape, const QRectF& box, const QColor& color);
 
 // Curves are told apart by their dashes too.
 inline constexpr std::array dashes{Qt::SolidLine, Qt::DashLine, Qt::DotLine, Qt::DashDotLine, Qt::DashDotDotLine};

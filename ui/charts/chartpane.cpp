@@ -6,8 +6,6 @@
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"
 
-#include <QtCharts/QChart>
-
 #include <QLabel>
 #include <QVBoxLayout>
 
@@ -36,10 +34,10 @@ ChartPane::ChartPane(ThemeManager& themes, QWidget* parent)
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     m_head->addWidget(m_title);
-    m_head->addWidget(m_figures, 1);
+    m_head->addWidget(m_legend, 1);
+    m_head->addWidget(m_figures);
     layout->addLayout(m_head);
     layout->addWidget(m_canvas, 1);
-    layout->addWidget(m_legend);
     connect(&themes, &ThemeManager::changed, this, &ChartPane::takeTheme);
     takeTheme();
 }
@@ -49,7 +47,7 @@ void ChartPane::takeTheme()
     const Theme& theme = m_themes.theme();
     layout()->setSpacing(theme.pixels(SizeRole::GapTiny) / 2);
     m_canvas->takeTheme(theme);
-    m_canvas->setMinimumHeight(static_cast<int>(theme.scaled(m_height)));
+    m_canvas->setMinimumHeight(static_cast<int>(theme.scaled(m_height + (m_showsTimes ? ChartCanvas::timesHeight : 0))));
     m_canvas->setMaximumHeight(m_isLow ? m_canvas->minimumHeight() : QWIDGETSIZE_MAX);
     m_empty->setStyleSheet(QStringLiteral("background: %1").arg(theme.color(ColorRole::Surface).name()));
     placeEmpty();
@@ -60,6 +58,20 @@ void ChartPane::setLow(double height)
     m_height = height;
     m_isLow = true;
     takeTheme();
+}
+
+void ChartPane::setLeastHeight(double height)
+{
+    m_height = height;
+    takeTheme();
+}
+
+void ChartPane::setFrame(double left, double right, bool showsTimes)
+{
+    m_canvas->setFrame(left, right, showsTimes);
+    m_head->setContentsMargins(static_cast<int>(left), 0, static_cast<int>(right), 0);
+    if (std::exchange(m_showsTimes, showsTimes) != showsTimes)
+        takeTheme();
 }
 
 void ChartPane::setTitle(const QString& title)
@@ -80,12 +92,15 @@ void ChartPane::setFigures(const QString& text)
     placeFigures();
 }
 
-// Beside the title where there is room, else below it.
+// The legend and the figures stand beside the title where there is room, else below it.
 void ChartPane::placeFigures()
 {
-    const int gap = m_themes.theme().pixels(SizeRole::Gap);
+    const int gap = m_themes.theme().pixels(SizeRole::GapLarge);
     const int needed = m_title->sizeHint().width() + gap + m_figures->fontMetrics().horizontalAdvance(m_figures->text()) + 4;
-    const bool isBeside = needed <= width();
+    const double left = m_canvas->plot().width() - needed;
+    const bool isBeside = left >= (m_legend->items().isEmpty() ? 0 : m_legend->sizeHint().width());
+    m_figures->setWordWrap(!isBeside);
+    m_figures->setMinimumWidth(1); // A long line must not keep the panel from getting narrower.
     m_head->setDirection(isBeside ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     m_head->setSpacing(isBeside ? gap : 0);
     m_figures->setAlignment(isBeside ? Qt::AlignRight | Qt::AlignVCenter : Qt::AlignLeft | Qt::AlignTop);
@@ -113,8 +128,7 @@ void ChartPane::setEmptyText(const QString& text)
 
 void ChartPane::placeEmpty()
 {
-    const QChart& chart = *m_canvas->chart();
-    const QRect plot = chart.mapRectToScene(chart.plotArea()).toAlignedRect(); // between the axes
+    const QRect plot = m_canvas->plot().toAlignedRect();
     const QRect words = m_empty->fontMetrics().boundingRect(plot, Qt::AlignCenter | Qt::TextWordWrap, m_empty->text());
     const int gap = m_themes.theme().pixels(SizeRole::Gap);
     m_empty->setGeometry(words.adjusted(-gap, -gap / 2, gap, gap / 2) & plot); // hides the lines behind its words, and no more

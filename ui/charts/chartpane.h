@@ -27,6 +27,10 @@ public:
     void setEmptyText(const QString& text); // not empty: shown instead of the series
     QString emptyText() const;
     void setLow(double height); // the chart is so high at scale 1, however much room there is
+    void setLeastHeight(double height); // at scale 1
+    bool isLow() const { return m_isLow; }
+    double leastHeight() const { return m_height; }
+    void setFrame(double left, double right, bool showsTimes); // as the canvas has it
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -43,7 +47,8 @@ private:
     ChartCanvas* m_canvas;
     ChartLegend* m_legend;
     QLabel* m_empty;
-    double m_height = 156; // leaves 120 between the axes
+    double m_height = 80;
+    bool m_showsTimes = true;
     bool m_isLow = false;
 };
 

@@ -12,7 +12,7 @@ using raft::Time;
 namespace {
 
 constexpr Duration shortestColumn{100'000}; // shorter than a few heartbeats, rates are nothing but noise
-constexpr int columns = 60;
+constexpr int columns = 150;
 
 std::size_t firstAfter(const std::vector<Sample>& samples, Time time)
 {
@@ -161,7 +161,7 @@ QList<QPointF> dots(const Track& track, const Window& window, std::size_t most)
     return points;
 }
 
-Layers layersOf(const Counts& counts, const Window& window, Time until, double unit)
+Layers layersOf(const Counts& counts, const Window& window, Time until, double unit, bool inSteps)
 {
     Layers layers;
     const std::size_t buckets = bucketsPerColumn(counts, window);
@@ -178,7 +178,10 @@ Layers layersOf(const Counts& counts, const Window& window, Time until, double u
         double sum = 0;
         for (std::size_t kind = 0; kind < Counts::kinds; ++kind) {
             sum += rates[kind] / unit;
-            layers.upper[kind].append({x, sum});
+            if (inSteps) // A slope would show commits where there were none.
+                layers.upper[kind].append({{seconds(std::max(from, window.from)), sum}, {seconds(std::min({to, until, window.to})), sum}});
+            else
+                layers.upper[kind].append({x, sum});
         }
         layers.highest = std::max(layers.highest, sum);
     }
@@ -190,6 +193,22 @@ Rates ratesAt(const Counts& counts, const Window& window, Time time)
     const std::size_t buckets = bucketsPerColumn(counts, window);
     const Duration column = counts.width() * static_cast<std::int64_t>(buckets);
     return columnRates(counts, static_cast<std::size_t>(std::max<std::int64_t>(0, time / column)) * buckets, buckets);
+}
+
+std::vector<LeaderSpan> servingLeaders(const raft::index::Timeline& timeline)
+{
+    const std::vector<LeaderSpan>& able = timeline.committers();
+    std::vector<Time> changes;
+    std::ranges::transform(able, std::back_inserter(changes), &LeaderSpan::from);
+    for (const raft::index::Outage& outage : timeline.outages())
+        changes.insert(changes.end(), {outage.from, outage.until.value_or(outage.from)});
+    std::ranges::sort(changes);
+    std::vector<LeaderSpan> spans;
+    for (const Time at : changes) {
+        const LeaderSpan& then = *std::prev(std::ranges::upper_bound(able, at, {}, &LeaderSpan::from));
+        raft::index::extend(spans, outageAt(timeline.outages(), at) != nullptr ? LeaderSpan{at} : LeaderSpan{at, then.leader, then.term});
+    }
+    return spans;
 }
 
 std::vector<QList<QPointF>> ribbons(const std::vector<LeaderSpan>& reigns, const Window& window, Time until, int colors)

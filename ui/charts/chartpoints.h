@@ -55,7 +55,7 @@ struct Extremes {
     Track highest, lowest;
 };
 Extremes extremesOf(const std::vector<const Track*>& tracks, const Window& window, raft::Time until, std::size_t most = 400);
-QList<QPointF> dots(const Track& track, const Window& window, std::size_t most = 1'000);
+QList<QPointF> dots(const Track& track, const Window& window, std::size_t most = Track::most);
 
 // For each kind of what is counted the upper edge of its layer, so many a second; each stands on the one before it.
 using Rates = std::array<double, Counts::kinds>;
@@ -64,10 +64,12 @@ struct Layers {
     double highest = 0;
     raft::Duration column{}; // the time that each point sums up
 };
-Layers layersOf(const Counts& counts, const Window& window, raft::Time until, double unit = 1); // in units of so many
+Layers layersOf(const Counts& counts, const Window& window, raft::Time until, double unit = 1, bool inSteps = false); // in units of so many
 // How many a second around an instant.
 Rates ratesAt(const Counts& counts, const Window& window, raft::Time time);
 
+// The leaders that could commit, interrupted by the outages.
+std::vector<LeaderSpan> servingLeaders(const raft::index::Timeline& timeline);
 // For each colour of the cycle of terms the ribbon of the leaders of such terms, between 0 and 1.
 std::vector<QList<QPointF>> ribbons(const std::vector<LeaderSpan>& reigns, const Window& window, raft::Time until, int colors);
 // The time without a leader that could commit, summed up: it rises while nobody can. In seconds; `before`: what had been

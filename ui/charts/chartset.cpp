@@ -21,9 +21,9 @@ namespace ui {
 namespace {
 
 // In the settings.
-constexpr std::array<const char*, ChartsView::ChartCount> chartIds{"terms", "commits", "behind", "entries", "latency", "requests", "elections", "messages",
+constexpr std::array<const char*, ChartsView::ChartCount> chartIds{"requests", "entries", "latency", "terms", "commits", "behind", "elections", "messages",
                                                                    "bytes", "fates", "writes", "pending", "outages", "leaders"};
-constexpr QLatin1String shownKey("charts/shown");
+constexpr QLatin1String shownKey("charts/shown"), stackedKey("charts/stacked");
 
 } // namespace
 
@@ -36,7 +36,7 @@ std::unique_ptr<Plot> ChartsView::makePlot(Chart chart, ThemeManager& themes, QW
     case Behind: return std::make_unique<NodesPlot>(NodesPlot::What::Behind, pane);
     case Entries: return std::make_unique<TrafficPlot>(TrafficPlot::What::Entries, pane);
     case Latency: return std::make_unique<LatencyPlot>(LatencyPlot::What::Commits, pane);
-    case Requests: return std::make_unique<LatencyPlot>(LatencyPlot::What::Requests, pane);
+    case Requests: return std::make_unique<RequestPlot>(pane);
     case Elections: return std::make_unique<LatencyPlot>(LatencyPlot::What::Elections, pane);
     case Messages: return std::make_unique<TrafficPlot>(TrafficPlot::What::Messages, pane);
     case Bytes: return std::make_unique<TrafficPlot>(TrafficPlot::What::Bytes, pane);
@@ -65,7 +65,7 @@ QString ChartsView::nameOf(Chart chart)
     case Fates: return tr("Lost packets");
     case Writes: return tr("Disk writes");
     case Pending: return tr("Pending writes");
-    case Outages: return tr("Time without a leader");
+    case Outages: return tr("Time in outages");
     case Leaders:
     case ChartCount: break;
     }
@@ -149,7 +149,6 @@ void ChartsView::setShown(std::vector<Chart> charts)
     for (const Chart chart : m_shown)
         pane(chart)->setVisible(std::binary_search(charts.begin(), charts.end(), chart));
     m_shown = std::move(charts);
-    m_columns = 0; // places them anew
     arrange();
     for (const Chart chart : m_shown)
         pane(chart)->show();
@@ -174,6 +173,9 @@ void ChartsView::load(const QSettings& settings)
     if (!settings.contains(shownKey))
         return;
     const QStringList ids = settings.value(shownKey).toStringList();
+    // Before the charts were stacked, their default was saved as if the user had chosen it.
+    if (!settings.contains(stackedKey) && ids.join(u' ') == u"commits latency leaders")
+        return;
     std::vector<Chart> charts;
     for (std::size_t i = 0; i < chartIds.size(); ++i) {
         if (ids.contains(QLatin1String(chartIds[i])))
@@ -188,6 +190,7 @@ void ChartsView::save(QSettings& settings) const
     for (const Chart chart : m_shown)
         ids.append(QLatin1String(chartIds[chart]));
     settings.setValue(shownKey, ids);
+    settings.setValue(stackedKey, true);
 }
 
 } // namespace ui

@@ -73,12 +73,12 @@ void drawPane(QPainter& painter, ChartPane& pane, const QString& title, const QR
 
 } // namespace
 
-// Two columns, or one where the paper stands upright, and the ribbon of leaders under them all. On a small paper all is smaller.
+// They are stacked as on the screen. On a small paper all is smaller.
 void ChartsView::drawOn(QPainter& painter, QSizeF paper, const Theme& theme)
 {
     painter.fillRect(QRectF(QPointF(), paper), theme.color(ColorRole::Surface));
-    const int columns = paper.width() >= 0.9 * paper.height() ? 2 : 1;
-    const double share = std::min({1.0, paper.width() / theme.scaled(columns == 2 ? 760 : 420), paper.height() / theme.scaled(columns == 2 ? 640 : 1'060)});
+    const double least = theme.scaled(170) * static_cast<double>(std::max<std::size_t>(1, m_shown.size()));
+    const double share = std::min({1.0, paper.width() / theme.scaled(560), paper.height() / least});
     const QSizeF size = paper / share;
     painter.save();
     painter.scale(share, share);
@@ -89,21 +89,17 @@ void ChartsView::drawOn(QPainter& painter, QSizeF paper, const Theme& theme)
     const double margin = theme.size(SizeRole::GapLarge), gap = 2 * theme.size(SizeRole::Gap);
     const bool hasRibbon = !m_shown.empty() && m_shown.back() == Leaders;
     const int charts = static_cast<int>(m_shown.size()) - (hasRibbon ? 1 : 0);
-    const int rows = (charts + columns - 1) / columns;
-    const double ribbon = hasRibbon ? theme.scaled(130) : 0;
-    const double width = (size.width() - 2 * margin - (columns - 1) * gap) / columns;
-    const double height = std::max(60.0, (size.height() - 2 * margin - ribbon - rows * gap) / std::max(1, rows));
+    const double ribbon = hasRibbon ? theme.scaled(100) : 0;
+    const double height = (size.height() - 2 * margin - ribbon - charts * gap) / std::max(1, charts);
     for (int i = 0; i < static_cast<int>(m_shown.size()); ++i) {
         const Chart chart = m_shown[static_cast<std::size_t>(i)];
         const std::unique_ptr<Plot> plot = makePlot(chart, themes, &holder);
         plot->takeTheme(theme);
         plot->pane()->canvas()->takeTheme(theme);
+        plot->pane()->setFrame(theme.scaled(54), theme.scaled(14), chart == m_shown.back());
         fill(chart, *plot, theme);
         plot->pane()->canvas()->setInstants(m_session.playhead(), {});
-        const bool isLast = i == charts - 1 && i % columns == 0; // alone in its row
-        const QRectF place = chart == Leaders ? QRectF(margin, size.height() - margin - ribbon, size.width() - 2 * margin, ribbon)
-                                              : QRectF(margin + (i % columns) * (width + gap), margin + (i / columns) * (height + gap),
-                                                       isLast ? size.width() - 2 * margin : width, height);
+        const QRectF place(margin, margin + i * (height + gap), size.width() - 2 * margin, chart == Leaders ? ribbon : height);
         drawPane(painter, *plot->pane(), plot->title(), place, theme);
     }
     painter.restore();

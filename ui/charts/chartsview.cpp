@@ -1,28 +1,27 @@
 // SPDX-License-Identifier: MIT
 #include "ui/charts/chartsview.h"
 
+#include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/text.h"
 #include "ui/charts/chartcanvas.h"
 #include "ui/charts/chartchooser.h"
 #include "ui/charts/chartpane.h"
 #include "ui/charts/plots.h"
 #include "ui/session/runextent.h"
+#include "ui/theme/icons.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"
 
-#include <QComboBox>
+#include <QBoxLayout>
 #include <QEvent>
-#include <QGridLayout>
 #include <QLabel>
-#include <QLocale>
 #include <QPushButton>
 #include <QScrollArea>
-#include <QSignalBlocker>
+#include <QScrollBar>
 #include <QToolButton>
 #include <QToolTip>
 
 #include <algorithm>
-#include <array>
 
 namespace ui {
 
@@ -32,9 +31,27 @@ using raft::Time;
 namespace {
 
 constexpr int updateMs = 230; // four to five times a second
-constexpr std::array<std::int64_t, 4> spans{0, 60, 10, 1}; // in seconds; 0 is the whole run
-constexpr double narrowest = 200; // of a chart, at scale 1 …
-constexpr double usual = 300;     // … and where there is room for more than two beside each other
+
+// The faults of one action share one shade and one name.
+std::vector<ChartCanvas::Period> faultPeriods(const PlotInput& input, const Theme& theme, bool areNamed)
+{
+    constexpr std::size_t maxNamed = 100; // More have no room.
+    const std::vector<raft::index::FaultSpan>& all = input.run.timeline().faults();
+    std::vector<ChartCanvas::Period> periods;
+    for (auto first = all.begin(); first != all.end() && first->from <= input.window.to;) {
+        const auto end = std::find_if(first, all.end(), [&](const auto& other) { return other.from != first->from || other.to != first->to; });
+        if (const Time to = first->to.value_or(input.until); to >= input.window.from) {
+            QString name;
+            if (areNamed && periods.size() < maxNamed)
+                name = Narrator::fault(first->fault);
+            if (!name.isEmpty() && end - first > 1)
+                name = ChartsView::tr("%1, and %n more", "faults", static_cast<int>(end - first - 1)).arg(name);
+            periods.push_back({first->from, to, name, theme.color(ColorRole::Fault)});
+        }
+        first = end;
+    }
+    return periods;
+}
 
 } // namespace
 
@@ -42,8 +59,6 @@ ChartsView::ChartsView(Session& session, ThemeManager& themes, QWidget* parent)
     : QWidget(parent)
     , m_session(session)
     , m_themes(themes)
-    , m_spanLabel(new QLabel(this))
-    , m_span(new QComboBox(this))
     , m_choose(new QToolButton(this))
     , m_chooser(new ChartChooser(this))
     , m_brushRow(new QWidget(this))
@@ -52,10 +67,9 @@ ChartsView::ChartsView(Session& session, ThemeManager& themes, QWidget* parent)
     , m_brushDrop(new QToolButton(m_brushRow))
     , m_scroll(new QScrollArea(this))
     , m_all(new QWidget)
-    , m_grid(nullptr)
+    , m_stack(new QVBoxLayout(m_all))
     , m_nothing(new QLabel(m_all))
 {
-    m_grid = new QGridLayout(m_all);
     m_all->setObjectName(QStringLiteral("charts"));
     m_nothing->setWordWrap(true);
     m_nothing->setAlignment(Qt::AlignCenter);
@@ -66,12 +80,9 @@ ChartsView::ChartsView(Session& session, ThemeManager& themes, QWidget* parent)
     m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_scroll->setMinimumHeight(40);
     m_scroll->setFocusPolicy(Qt::NoFocus); // the charts have it
-    m_span->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    m_span->setMinimumContentsLength(6); // its words are cut before the panel takes the room of others
-    m_span->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    m_span->setMaximumWidth(300);
-    setKind(m_spanLabel, "muted");
-    setKind(m_choose, "pill");
+    setKind(m_choose, "quiet");
+    m_choose->setIcon(themedIcon(QStringLiteral("adjustments"), m_themes));
+    m_choose->setStyleSheet(QStringLiteral("padding: 0; min-height: 0;"));
     m_choose->setFocusPolicy(Qt::StrongFocus);
     connect(m_choose, &QToolButton::clicked, this, &ChartsView::choose);
     connect(m_chooser, &ChartChooser::toggled, this, [this](int item, bool on) {
@@ -81,28 +92,22 @@ ChartsView::ChartsView(Session& session, ThemeManager& themes, QWidget* parent)
             charts.push_back(static_cast<Chart>(item));
         setShown(std::move(charts));
     });
-    m_spanLabel->setBuddy(m_span);
-    auto* top = new QHBoxLayout;
-    top->addWidget(m_spanLabel);
-    top->addWidget(m_span, 1);
-    top->addStretch(0);
-    top->addWidget(m_choose);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->addLayout(top);
-    makeBrush(layout);
+    makeBrush();
     layout->addWidget(m_scroll, 1);
     m_timer.setSingleShot(true);
     m_timer.setInterval(updateMs);
     connect(&m_timer, &QTimer::timeout, this, &ChartsView::updatePlots);
-    connect(m_span, &QComboBox::currentIndexChanged, this, &ChartsView::updatePlots);
     connect(&m_themes, &ThemeManager::changed, this, &ChartsView::takeTheme);
+    // The scroll bar comes and goes a moment after its range changes, and takes some of the width.
+    connect(m_scroll->verticalScrollBar(), &QScrollBar::rangeChanged, this, [this] { placeTools(); wake(); }, Qt::QueuedConnection);
     connect(&m_session, &Session::opened, this, &ChartsView::open);
     connect(&m_session, &Session::refreshed, this, &ChartsView::wake);
     connect(&m_session, &Session::selectionChanged, this, &ChartsView::wake);
     connect(&m_session.timeMarks(), &TimeMarks::changed, this, &ChartsView::showTimeMarks);
     retranslate();
-    setShown({Commits, Latency, Leaders}); // fit the panel where it stands at first
+    setShown({Requests, Entries, Leaders});
     takeTheme();
     open();
 }
@@ -112,40 +117,22 @@ ChartsView::~ChartsView() = default;
 QSize ChartsView::sizeHint() const
 {
     const Theme& theme = m_themes.theme();
-    return {static_cast<int>(theme.scaled(420)), static_cast<int>(theme.scaled(520))};
-}
-
-void ChartsView::setSpan(int index)
-{
-    m_span->setCurrentIndex(index);
+    return {static_cast<int>(theme.scaled(420)), static_cast<int>(theme.scaled(240))};
 }
 
 void ChartsView::retranslate()
 {
     setAccessibleName(tr("Charts"));
-    m_spanLabel->setText(tr("Show"));
-    const QSignalBlocker quiet(m_span);
-    const int chosen = std::max(0, m_span->currentIndex());
-    m_span->clear();
-    for (const std::int64_t span : spans)
-        m_span->addItem(span == 0 ? tr("the whole run") : tr("the last %n second(s)", nullptr, static_cast<int>(span)));
-    m_span->setCurrentIndex(chosen);
-    m_brushWords->setWordWrap(true);
     m_brushWhy->setText(tr("Why?"));
     m_brushWhy->setToolTip(tr("Explain what happened in the selected time range"));
     m_brushDrop->setToolTip(tr("Clear the selection"));
     m_brushDrop->setAccessibleName(tr("Clear the selection"));
     showBrush();
-    m_span->setAccessibleName(tr("Time range"));
-    m_span->setToolTip(tr("The time range to show, in cluster time"));
-    m_choose->setText(tr("Choose"));
     m_choose->setToolTip(tr("Choose which charts to show"));
     m_choose->setAccessibleName(tr("Choose which charts to show"));
-    m_nothing->setText(tr("No charts are selected. Click “Choose” to add some."));
-    for (const auto& [chart, plot] : m_plots) {
+    m_nothing->setText(tr("No charts are selected. Click the button at the top left to add some."));
+    for (const auto& [chart, plot] : m_plots)
         plot->pane()->setTitle(plot->title());
-        plot->pane()->canvas()->chart()->setLocale(QLocale()); // it keeps the one that it was made with
-    }
 }
 
 void ChartsView::changeEvent(QEvent* event)
@@ -160,53 +147,59 @@ void ChartsView::changeEvent(QEvent* event)
 void ChartsView::takeTheme()
 {
     const Theme& theme = m_themes.theme();
-    const int margin = theme.pixels(SizeRole::PanelMargin);
-    const int gap = theme.pixels(SizeRole::Gap);
-    m_grid->setContentsMargins(margin, 0, margin, gap / 2);
-    m_grid->setHorizontalSpacing(theme.pixels(SizeRole::GapLarge));
-    m_grid->setVerticalSpacing(gap);
-    layout()->itemAt(0)->layout()->setContentsMargins(margin, gap / 2, margin, 0);
-    m_brushRow->layout()->setContentsMargins(margin, 0, margin, 0);
+    const int gap = theme.pixels(SizeRole::GapTiny);
+    m_stack->setContentsMargins(0, gap, 0, 0);
+    m_stack->setSpacing(gap);
+    m_brushRow->layout()->setContentsMargins(2 * gap, 0, gap, 0);
+    m_brushRow->setStyleSheet(QStringLiteral("#brush { background: %1; } QAbstractButton { padding: 0 8px; min-height: 0; }").arg(theme.color(ColorRole::Surface).name()));
     for (const auto& [chart, plot] : m_plots)
         plot->takeTheme(theme);
-    m_columns = 0;
-    arrange();
+    placeTools();
     updatePlots();
 }
 
-// As many columns as there is room for; the ribbon lies under them all.
 void ChartsView::arrange()
 {
-    const bool hasRibbon = !m_shown.empty() && m_shown.back() == Leaders;
-    const int charts = static_cast<int>(m_shown.size()) - (hasRibbon ? 1 : 0);
-    const double scale = m_themes.theme().scaled(1);
-    const int room = std::max(static_cast<int>(width() / (usual * scale)), width() >= 2 * narrowest * scale ? 2 : 1);
-    const int columns = std::clamp(room, 1, std::max(1, std::min(charts, 4)));
-    if (columns == m_columns)
-        return;
-    m_columns = columns;
-    while (QLayoutItem* item = m_grid->takeAt(0))
+    while (QLayoutItem* item = m_stack->takeAt(0))
         delete item;
-    for (int column = 0; column < 4; ++column)
-        m_grid->setColumnStretch(column, column < columns ? 1 : 0);
-    for (int row = 0; row < m_grid->rowCount(); ++row)
-        m_grid->setRowStretch(row, 0);
-    for (int i = 0; i < charts; ++i) {
-        const bool isLast = i == charts - 1; // takes what is left of its row
-        m_grid->addWidget(pane(m_shown[static_cast<std::size_t>(i)]), i / columns, i % columns, 1, isLast ? columns - i % columns : 1);
-        m_grid->setRowStretch(i / columns, 1);
-    }
-    if (hasRibbon)
-        m_grid->addWidget(pane(Leaders), (charts + columns - 1) / columns, 0, 1, columns);
+    for (const Chart chart : m_shown)
+        m_stack->addWidget(pane(chart), pane(chart)->isLow() ? 0 : static_cast<int>(pane(chart)->leastHeight()));
     m_nothing->setVisible(m_shown.empty());
-    if (m_shown.empty())
-        m_grid->addWidget(m_nothing, 0, 0);
+    m_stack->addWidget(m_nothing, 1);
+    m_stack->addStretch();
+}
+
+void ChartsView::alignPanes()
+{
+    const Theme& theme = m_themes.theme();
+    double left = theme.scaled(54), right = theme.scaled(14);
+    const std::optional<Axis> axis = m_axis ? m_axis() : std::nullopt;
+    const QRectF below = axis ? QRectF(mapFromGlobal(axis->area.topLeft()), axis->area.size()) : QRectF();
+    const double room = m_scroll->viewport()->width();
+    const bool isAligned = axis && below.left() >= left / 2 && below.left() <= 2 * left && std::abs(room - below.right()) <= left;
+    if (isAligned) {
+        left = below.left();
+        right = room - below.right();
+    }
+    for (const Chart chart : m_shown)
+        pane(chart)->setFrame(left, right, !isAligned && chart == m_shown.back());
+}
+
+// They lie over the line of the first title, so that the charts keep all the height, and never move.
+void ChartsView::placeTools()
+{
+    const int side = static_cast<int>(m_themes.theme().scaled(20));
+    m_choose->setGeometry(side / 4, 0, side, side);
+    const int wide = std::min(m_brushRow->sizeHint().width(), width() - 2 * side);
+    m_brushRow->setGeometry(m_scroll->viewport()->width() - wide, 0, wide, std::max(side, m_brushRow->sizeHint().height()));
+    m_choose->raise();
+    m_brushRow->raise();
 }
 
 void ChartsView::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
-    arrange();
+    placeTools();
     wake(); // higher charts have room for more ticks
 }
 
@@ -214,6 +207,8 @@ void ChartsView::resizeEvent(QResizeEvent* event)
 
 void ChartsView::open()
 {
+    for (const auto& [chart, plot] : m_plots)
+        plot->forgetRun();
     setBrush(std::nullopt);
     updatePlots();
 }
@@ -234,12 +229,9 @@ void ChartsView::wake()
 PlotInput ChartsView::input() const
 {
     const RunExtent extent = extentOf(m_session);
-    const Time edge = extent.end;
-    charts::Window window = charts::wholeWindow(edge);
-    const std::int64_t span = spans[static_cast<std::size_t>(std::clamp(m_span->currentIndex(), 0, static_cast<int>(spans.size()) - 1))];
-    if (const Duration length = std::chrono::seconds(span); span > 0 && edge > length)
-        window = {edge - length, edge};
-    return {m_session.index(), window, extent.known, m_session.selectedNode()};
+    const std::optional<Axis> axis = m_axis ? m_axis() : std::nullopt;
+    const charts::Window window = axis ? charts::Window{axis->from, axis->to} : charts::wholeWindow(extent.end);
+    return {m_session.index(), window, extent.known, m_session.selectedNode(), &m_session.state(), m_session.isFollowing() || m_session.isAtLiveEdge()};
 }
 
 void ChartsView::fill(Chart chart, Plot& plot, const Theme& theme) const
@@ -247,13 +239,14 @@ void ChartsView::fill(Chart chart, Plot& plot, const Theme& theme) const
     const PlotInput now = input();
     plot.pane()->canvas()->setWindow(now.window);
     plot.pane()->canvas()->setUnread(extentOf(m_session).hasUnread ? std::optional(now.until) : std::nullopt, theme);
+    plot.pane()->canvas()->setFaults(faultPeriods(now, theme, chart == m_shown.front() && chart != Leaders));
     if (isKnown(chart)) {
         if (chart == Outages || chart == Leaders) // these have no text of their own to replace the one below
             plot.pane()->setEmptyText({});
         plot.update(now);
         return;
     }
-    plot.update({raft::index::RunIndex(), now.window, {}, {}});
+    plot.update({raft::index::RunIndex(), now.window, {}, {}, now.state});
     plot.pane()->setFigures({});
     plot.pane()->setEmptyText(tr("Unknown: this run does not record it."));
 }
@@ -263,6 +256,7 @@ void ChartsView::updatePlots()
     if (!isVisible() || !m_session.isOpen())
         return;
     ++m_updates;
+    alignPanes();
     for (const Chart chart : m_shown)
         fill(chart, plot(chart), m_themes.theme());
     showInstants();
@@ -276,7 +270,7 @@ void ChartsView::showInstants()
 
 // ------------------------------------------------------------ a range
 
-void ChartsView::makeBrush(QBoxLayout* layout)
+void ChartsView::makeBrush()
 {
     auto* row = new QHBoxLayout(m_brushRow);
     row->addWidget(m_brushWords, 1);
@@ -285,7 +279,7 @@ void ChartsView::makeBrush(QBoxLayout* layout)
     m_brushDrop->setText(QStringLiteral("×"));
     m_brushDrop->setAutoRaise(true);
     m_brushRow->hide();
-    layout->addWidget(m_brushRow);
+    m_brushRow->setObjectName(QStringLiteral("brush"));
     connect(m_brushWhy, &QPushButton::clicked, this, &ChartsView::askWhy);
     connect(m_brushDrop, &QToolButton::clicked, this, [this] { setBrush(std::nullopt); });
 }
@@ -318,6 +312,7 @@ void ChartsView::showBrush()
     const auto [from, to] = *brush();
     m_brushWords->setText(m_marked && from == to ? tr("Selecting from %1: extend with the arrow keys, then press Return", "an instant").arg(text::clock(from))
                                                  : tr("%1 – %2 (%3)", "two instants, and the time between them").arg(text::clock(from), text::clock(to), text::duration(to - from)));
+    placeTools();
 }
 
 void ChartsView::mark()

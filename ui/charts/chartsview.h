@@ -6,13 +6,12 @@
 
 #include "raftcore/consensus/types.h"
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
 
 class QBoxLayout;
-class QComboBox;
-class QGridLayout;
 class QLabel;
 class QPushButton;
 class QScrollArea;
@@ -29,14 +28,14 @@ class Theme;
 class ThemeManager;
 struct PlotInput;
 
-// The run in figures, as many charts of it as a person wants to see. Drawn anew a few times a second, and only while
-// visible. A click moves the playhead.
+// The run in figures, as many charts of it as a person wants to see, stacked on one axis of time.
+// Drawn anew a few times a second, and only while visible. A click moves the playhead.
 class ChartsView : public QWidget {
     Q_OBJECT
 
 public:
     // In the order in which they are shown; the ribbon of leaders lies under all.
-    enum Chart { Terms, Commits, Behind, Entries, Latency, Requests, Elections, Messages, Bytes, Fates, Writes, Pending, Outages, Leaders, ChartCount };
+    enum Chart { Requests, Entries, Latency, Terms, Commits, Behind, Elections, Messages, Bytes, Fates, Writes, Pending, Outages, Leaders, ChartCount };
 
     ChartsView(Session& session, ThemeManager& themes, QWidget* parent = nullptr);
     ~ChartsView() override;
@@ -49,7 +48,13 @@ public:
     void save(QSettings& settings) const;
     std::uint64_t updates() const { return m_updates; } // how often the charts were drawn anew
     QString explain(Chart chart, raft::Time time); // what a tool tip says
-    void setSpan(int index); // of the box: the whole run, or the last …
+    // The charts show the timeline's range. Where they stand right above it, they also line up with it.
+    struct Axis {
+        raft::Time from{}, to{};
+        QRectF area; // in global coordinates
+    };
+    void setAxis(std::function<std::optional<Axis>()> axis) { m_axis = std::move(axis); } // none: the whole run
+    void wake(); // They are drawn anew soon.
     void drawOn(QPainter& painter, QSizeF size, const Theme& theme); // all of them as one picture
 
     // A range of time that was chosen by a drag, or with Return at both of its ends.
@@ -69,16 +74,17 @@ protected:
 
 private:
     void open();
-    void wake();
     void updatePlots();
     void fill(Chart chart, Plot& plot, const Theme& theme) const;
     bool isKnown(Chart chart) const;
     void showInstants();
-    void makeBrush(QBoxLayout* layout);
+    void makeBrush();
     void showBrush();
     void showTimeMarks();
     void askWhy();
     void arrange();
+    void alignPanes();
+    void placeTools();
     void takeTheme();
     void retranslate();
     PlotInput input() const;
@@ -92,8 +98,7 @@ private:
     ThemeManager& m_themes;
     std::map<Chart, std::unique_ptr<Plot>> m_plots; // those that were ever shown
     std::vector<Chart> m_shown;
-    QLabel* m_spanLabel;
-    QComboBox* m_span;
+    std::function<std::optional<Axis>()> m_axis;
     QToolButton* m_choose;
     ChartChooser* m_chooser;
     QWidget* m_brushRow;
@@ -103,10 +108,9 @@ private:
     std::optional<raft::Time> m_marked; // where a range began, with the keys
     QScrollArea* m_scroll;
     QWidget* m_all;
-    QGridLayout* m_grid;
+    QBoxLayout* m_stack;
     QLabel* m_nothing; // while no chart is chosen
     QTimer m_timer; // until the next update
-    int m_columns = 0;
     std::uint64_t m_updates = 0;
 };
 

@@ -18,9 +18,7 @@ using raft::Time;
 LatencyPlot::LatencyPlot(What what, ChartPane* pane)
     : Plot(pane)
     , m_what(what)
-    , m_dots(new QScatterSeries)
 {
-    pane->canvas()->addSeries(m_dots);
     for (const double percent : {50.0, 95.0, 99.0}) {
         m_levels.push_back({percent, new QLineSeries});
         pane->canvas()->addSeries(m_levels.back().line);
@@ -31,7 +29,6 @@ const Timings& LatencyPlot::timingsOf(const Samples& samples) const
 {
     switch (m_what) {
     case What::Commits: return samples.commits;
-    case What::Requests: return samples.requests;
     case What::Elections: return samples.elections;
     case What::Writes: return samples.writes;
     }
@@ -42,7 +39,6 @@ QString LatencyPlot::title() const
 {
     switch (m_what) {
     case What::Commits: return tr("Commit latency (ms)");
-    case What::Requests: return tr("Request latency (ms)");
     case What::Elections: return tr("Election duration (ms)");
     case What::Writes: return tr("Disk write latency (ms)");
     }
@@ -52,14 +48,12 @@ QString LatencyPlot::title() const
 void LatencyPlot::takeTheme(const Theme& theme)
 {
     const QColor accent = theme.color(ColorRole::Accent), text = theme.color(ColorRole::Text), faint = theme.color(ColorRole::TextFaint);
-    m_dots->setColor(accent);
-    m_dots->setBorderColor(theme.color(ColorRole::Surface));
-    m_dots->setMarkerSize(theme.scaled(6));
+    m_color = accent;
     m_levels[0].line->setPen(QPen(text, 1.3, Qt::DashLine));
     m_levels[1].line->setPen(QPen(faint, 1.3, Qt::DotLine));
     m_levels[2].line->setPen(QPen(faint, 1.3, Qt::DashDotDotLine));
-    m_shade = mixed(theme.color(ColorRole::Surface), accent, 0.5);
-    const QString each = m_what == What::Commits ? tr("entry") : m_what == What::Requests ? tr("request") : m_what == What::Elections ? tr("election") : tr("write");
+    m_shade = mixed(theme.color(ColorRole::Surface), accent, 0.35);
+    const QString each = m_what == What::Commits ? tr("entry") : m_what == What::Elections ? tr("election") : tr("write");
     pane()->legend()->setItems({{each, accent, LegendItem::Shape::Dot, Qt::NoPen},
                                 {tr("median"), text, LegendItem::Shape::None, Qt::DashLine},
                                 {tr("p95"), faint, LegendItem::Shape::None, Qt::DotLine},
@@ -81,7 +75,7 @@ void LatencyPlot::update(const PlotInput& input)
         level.line->setVisible(all.count() > 0);
         highest = std::max(highest, y);
     }
-    m_dots->replace(points);
+    pane()->canvas()->setDots({{points, m_color}});
     const Scale scale = scaleFor(highest, false, pane()->canvas()->ticks());
     pane()->canvas()->setScale(scale);
     pane()->canvas()->setSpread(distribution(all, scale.top), m_shade);
@@ -100,7 +94,6 @@ QString LatencyPlot::emptyText() const
 {
     switch (m_what) {
     case What::Commits: return tr("Nothing is committed yet. Append an entry.");
-    case What::Requests: return tr("No requests have completed yet. Append an entry.");
     case What::Elections: return tr("No elections yet.");
     case What::Writes: return tr("No disk writes yet.");
     }
@@ -120,7 +113,6 @@ QString LatencyPlot::explain(const PlotInput& input, Time time) const
     const QString at = text::clock(nearest->at);
     switch (m_what) {
     case What::Commits: return tr("committed at %1, took %2").arg(at, took);
-    case What::Requests: return tr("completed at %1, took %2").arg(at, took);
     case What::Elections: return tr("won at %1, took %2", "an election").arg(at, took);
     case What::Writes: return tr("durable at %1, took %2").arg(at, took);
     }

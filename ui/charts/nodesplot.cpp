@@ -127,11 +127,11 @@ void NodesPlot::sumUp(const PlotInput& input, double highest)
     switch (m_what) {
     case What::Terms:
         empty = tr("No elections yet.");
-        figures = tr("latest term: %1").arg(text::of(input.run.timeline().highestTerm()));
+        figures = tr("latest term: %1").arg(text::of(input.state->highestTerm));
         break;
     case What::Commits:
         empty = tr("Nothing is committed yet. Append an entry.");
-        figures = tr("committed up to %1").arg(text::of(input.run.timeline().highestCommit()));
+        figures = tr("committed up to %1").arg(text::of(input.state->highestCommit));
         break;
     case What::Behind:
         empty = input.run.timeline().highestCommit().isZero() ? tr("Nothing is committed yet. Append an entry.") : tr("No node has fallen behind.");

@@ -6,7 +6,9 @@
 #include <QtCharts/QLineSeries>
 #include <QtCharts/QScatterSeries>
 
+#include "raftcore/trace/clusterstate.h"
 #include "ui/charts/chartpoints.h"
+#include "ui/charts/requestdots.h"
 #include "ui/theme/theme.h"
 
 #include <vector>
@@ -21,6 +23,8 @@ struct PlotInput {
     charts::Window window;
     raft::Time until{}; // the newest instant that is known: of the run, or as far as it was read
     std::optional<raft::NodeId> selected;
+    const raft::trace::ClusterState* state = nullptr; // at the playhead; figures that the toolbar has too come from it
+    bool isAtEnd = false;                             // Its requests have no reply in the run.
 };
 
 // One chart: its series in its pane, replaced as a whole at every update. The pane owns the series.
@@ -34,6 +38,7 @@ public:
     ChartPane* pane() const { return m_pane; }
     virtual void update(const PlotInput& input) = 0;
     virtual void takeTheme(const Theme& theme) = 0; // before the first update, and whenever it has changed
+    virtual void forgetRun() {}                     // Another one is shown from now on.
     virtual QString title() const = 0;
     virtual QString explain(const PlotInput& input, raft::Time time) const = 0; // the values at an instant, a line each
 
@@ -88,7 +93,7 @@ private:
     const charts::Counts& countsOf(const charts::Samples& samples) const;
     QString name(std::size_t kind) const;
     QColor color(std::size_t kind) const;
-    QString figures(const charts::Counts& counts) const;
+    QString figures(const charts::Counts& counts, const PlotInput& input) const;
     QString emptyText() const;
 
     What m_what;
@@ -103,7 +108,7 @@ class LatencyPlot : public Plot {
     Q_DECLARE_TR_FUNCTIONS(ui::LatencyPlot)
 
 public:
-    enum class What { Commits, Requests, Elections, Writes };
+    enum class What { Commits, Elections, Writes };
     LatencyPlot(What what, ChartPane* pane);
 
     void update(const PlotInput& input) override;
@@ -121,12 +126,29 @@ private:
     QString emptyText() const;
 
     What m_what;
-    QScatterSeries* m_dots;
     std::vector<Level> m_levels;
-    QColor m_shade;
+    QColor m_color, m_shade;
 };
 
-// A ribbon in the colour of the term while there is a leader that can commit; a gap while there is none.
+// Each request as a point with its outcome, at the time of its sending and as high as it took.
+class RequestPlot : public Plot {
+    Q_DECLARE_TR_FUNCTIONS(ui::RequestPlot)
+
+public:
+    explicit RequestPlot(ChartPane* pane);
+
+    void update(const PlotInput& input) override;
+    void takeTheme(const Theme& theme) override { m_theme = theme; }
+    void forgetRun() override { m_dots = {}; }
+    QString title() const override;
+    QString explain(const PlotInput& input, raft::Time time) const override;
+
+private:
+    Theme m_theme;
+    charts::RequestDots m_dots;
+};
+
+// A ribbon in the colour of the leader's term, which the outages interrupt.
 class LeaderPlot : public Plot {
     Q_DECLARE_TR_FUNCTIONS(ui::LeaderPlot)
 
@@ -145,9 +167,10 @@ private:
     };
     std::vector<Ribbon> m_ribbons; // one for each colour of the cycle
     Ribbon m_gap;
+    Theme m_theme;
 };
 
-// The time without such a leader, and the time without any, summed up over the run.
+// The time in outages, and the time without a leader, summed up over the run.
 class OutagePlot : public Plot {
     Q_DECLARE_TR_FUNCTIONS(ui::OutagePlot)
 

@@ -63,6 +63,18 @@ QColor fateColor(const Theme& theme, Fate fate)
     return fault;
 }
 
+// The burst after an outage would flatten the usual rate, so the scale ends at twice the median.
+double usualTopOf(const Layers& layers)
+{
+    std::vector<double> rates;
+    for (const QPointF& point : layers.upper[0]) {
+        if (point.y() > 0)
+            rates.push_back(point.y());
+    }
+    std::ranges::sort(rates);
+    return rates.empty() ? 0 : std::min(layers.highest, 2 * rates[rates.size() / 2]);
+}
+
 int shown(std::uint64_t count) // for plurals
 {
     return static_cast<int>(std::min<std::uint64_t>(count, INT_MAX));
@@ -72,6 +84,8 @@ int shown(std::uint64_t count) // for plurals
 
 TrafficPlot::TrafficPlot(What what, ChartPane* pane) : Plot(pane), m_what(what)
 {
+    if (what == What::Entries)
+        pane->setLeastHeight(32);
     const std::size_t count = layersIn(what);
     for (std::size_t i = 0; i <= count; ++i)
         m_edges.push_back(new QLineSeries(pane));
@@ -154,7 +168,7 @@ void TrafficPlot::takeTheme(const Theme& theme)
 void TrafficPlot::update(const PlotInput& input)
 {
     const Counts& counts = countsOf(input.run.samples());
-    const Layers layers = layersOf(counts, input.window, input.until, m_what == What::Bytes ? kibibyte : 1);
+    const Layers layers = layersOf(counts, input.window, input.until, m_what == What::Bytes ? kibibyte : 1, m_what == What::Entries);
     QList<QPointF> ground;
     for (const QPointF& point : layers.upper[0])
         ground.append({point.x(), 0});
@@ -168,18 +182,20 @@ void TrafficPlot::update(const PlotInput& input)
             legend.append({name(i), color(i), LegendItem::Shape::Block, Qt::NoPen});
     }
     pane()->legend()->setItems(legend);
-    pane()->canvas()->setScale(scaleFor(layers.highest, false, pane()->canvas()->ticks()));
-    pane()->setFigures(counts.total() > 0 ? figures(counts) : QString());
+    const Scale scale = scaleFor(m_what == What::Entries ? usualTopOf(layers) : layers.highest, false, pane()->canvas()->ticks());
+    pane()->canvas()->setScale(scale);
+    const QString sum = counts.total() > 0 ? figures(counts, input) : QString();
+    pane()->setFigures(layers.highest > scale.top ? tr("peak %1, off the scale · %2").arg(rounded(layers.highest), sum) : sum);
     pane()->setEmptyText(counts.total() > 0 ? QString() : emptyText());
 }
 
-QString TrafficPlot::figures(const Counts& counts) const
+QString TrafficPlot::figures(const Counts& counts, const PlotInput& input) const
 {
     const std::uint64_t total = counts.total();
     switch (m_what) {
     case What::Messages: return tr("%Ln message(s) so far", nullptr, shown(total));
     case What::Bytes: return tr("%1 so far", "an amount of data").arg(text::bytes(total));
-    case What::Entries: return tr("%Ln entry(s) so far", nullptr, shown(total));
+    case What::Entries: return tr("committed up to %1").arg(text::of(input.state->highestCommit));
     case What::Fates: break;
     }
     const std::uint64_t lost = total - counts.totals()[static_cast<std::size_t>(Fate::Delivered)];

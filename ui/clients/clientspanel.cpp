@@ -108,10 +108,15 @@ ClientsPanel::ClientsPanel(Session& session, ThemeManager& themes, QWidget* pare
     });
     connect(&m_session, &Session::opened, this, [this] {
         const bool isKnown = m_session.isOpen() && m_session.state().client(m_client.toStdString());
-        showClient(isKnown ? m_client : usualClient);
+        m_isChosen = m_isChosen && isKnown;
+        m_shown.reset();
+        refresh();
     });
     connect(&m_session, &Session::commandRefused, this, [this] { m_shown.reset(); }); // back to what holds
-    connect(&m_session, &Session::commandsWhileRewound, this, [this] { showClient(m_client); }, Qt::QueuedConnection);
+    connect(&m_session, &Session::commandsWhileRewound, this, [this] {
+        m_shown.reset();
+        refresh();
+    }, Qt::QueuedConnection);
     connect(&m_themes, &ThemeManager::changed, this, [this] {
         m_model.setTheme(m_themes.theme());
         m_list->setMinimumHeight(heightOfRows(*m_list, 1) + tallerScript);
@@ -196,6 +201,7 @@ void ClientsPanel::showOptions()
 void ClientsPanel::showClient(const QString& client)
 {
     m_client = client;
+    m_isChosen = true;
     m_shown.reset();
     refresh();
 }
@@ -224,12 +230,16 @@ void ClientsPanel::configure()
     if (m_settling)
         return;
     const int limit = m_limit->value();
+    if (!std::exchange(m_isChosen, true))
+        m_client = usualClient;
     m_session.submit(command::ConfigureClient{m_client.toStdString(), chosenNode(), m_inSession->isChecked(), static_cast<std::uint64_t>(m_retries->value()),
                                               limit == usualLimit ? 0 : static_cast<std::uint64_t>(limit)});
 }
 
 void ClientsPanel::send()
 {
+    if (!m_isChosen && m_client != usualClient) // A request by hand is no part of a stream.
+        showClient(usualClient);
     const QString words = m_line->text().trimmed().isEmpty() ? m_line->placeholderText() : m_line->text().trimmed();
     const std::string client = m_client.toStdString();
     const int mode = m_mode->currentIndex();
@@ -254,6 +264,8 @@ void ClientsPanel::refreshClients()
     QStringList names;
     for (const raft::trace::ClientView& client : m_session.state().clients)
         names << QString::fromStdString(client.id);
+    if (!m_isChosen)
+        m_client = names.isEmpty() || names.contains(usualClient) ? usualClient : names.constFirst();
     if (m_session.hasCluster() || names.isEmpty()) { // in a recording nobody new comes
         names.prepend(usualClient);
         names << m_client; // a new one is known when the command has been carried out

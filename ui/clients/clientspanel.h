@@ -81,6 +81,7 @@ private:
     QPushButton* m_retry;
     QToolButton* m_showOptions;
     QWidget* m_options; // a popup with the session and the retries
+    bool m_isChosen = false; // by the user; until then, the panel shows a client that has sent something
     bool m_settling = false; // the fields are being set, not by the person
 };
 

@@ -101,7 +101,7 @@ QString HistoryView::aboutOrder() const
     if (m_verdict.broken)
         return tr("✕ Not linearizable: these replies are impossible if each request takes effect at one instant within its bar.");
     if (m_verdict.answered == 0)
-        return tr("No replies yet.");
+        return tr("These requests have no reply yet.");
     if (m_verdict.scope == Judgement::Scope::LeadersOnly)
         return tr("? Not checked: an imported log has too little information about requests and replies.");
     if (m_verdict.scope == Judgement::Scope::Pending)

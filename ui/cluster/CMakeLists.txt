@@ -34,6 +34,7 @@ raftarium_library(ui_cluster
     picture.h
     placement.cpp
     placement.h
+    ribbonpainting.cpp
     ring.cpp
     ruler.cpp
     sides.cpp

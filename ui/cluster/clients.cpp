@@ -2,6 +2,7 @@
 #include "ui/cluster/clients.h"
 
 #include "raftcore/analysis/narration/scene.h"
+#include "raftcore/cluster/commands/command.h"
 #include "ui/cluster/cards.h"
 #include "ui/cluster/ruler.h"
 
@@ -109,6 +110,16 @@ LinkShape lineTo(const NodeShape& node, const QRectF& row, double turn, const Pi
     return best;
 }
 
+// The newest request that has a reply, or has waited too long for one.
+const ClientRequestView& latestNewsOf(const ClientView& client, const ClusterState& state)
+{
+    const auto found =
+        std::find_if(client.history.rbegin(), client.history.rend(), [&](const ClientRequestView& each) {
+            return each.response || state.t - each.askedAt > state.tuning.electionTimeoutMax;
+        });
+    return found != client.history.rend() ? *found : client.history.back();
+}
+
 } // namespace
 
 std::vector<QRectF> boxesAlong(const LinkShape& line)
@@ -132,17 +143,27 @@ void addRequests(Picture& picture, const ClusterState& state, const Look& look)
         return;
     const raft::Time freshSince = look.playhead - 4 * look.fade; // as long as it takes to notice a reply
     picture.clientName = state.clients.size() > 1 ? ClientsTr::tr("Clients") : ClientsTr::tr("Client");
+    // At speed, a stream's requests pass too fast to be read, so one row says how it fares.
+    const ClientView* stream = look.isSlow || look.frame <= raft::Duration::zero()
+        ? nullptr
+        : state.client(raft::cluster::command::AppendStream().client);
+    bool hasStream = false;
     for (const ClientRequestView* asked : scene::requestsOf(state, freshSince)) {
+        const bool isOfStream = stream != nullptr && asked->request.client == stream->id;
+        if (isOfStream && std::exchange(hasStream, true))
+            continue;
+        if (isOfStream)
+            asked = &latestNewsOf(*stream, state);
         const scene::RequestLabel label = scene::labelOf(*asked);
         RequestShape& shape = picture.requests.emplace_back();
-        shape.what = label.what;
-        shape.where = label.where;
+        shape.what = isOfStream ? Text(stream->id) : label.what;
+        shape.where = isOfStream ? Text() : label.where;
         shape.state = label.state;
         shape.event = asked->event;
         shape.mayBeStale = label.mayBeStale;
         shape.outcome = asked->response ? std::optional(asked->response->outcome) : std::nullopt;
         shape.isPast = asked->response && asked->changedAt <= freshSince;
-        if (scene::hasArrow(*asked, state))
+        if (!isOfStream && scene::hasArrow(*asked, state))
             shape.arrowAt = asked->node;
     }
 }

@@ -60,14 +60,14 @@ QSizeF ClusterPainter::sizeOf(const QString& words, FontRole font) const
 
 void ClusterPainter::paint(QPainter& painter, const Picture& picture, const Highlight& highlight, double ratio)
 {
-    prepare(painter, picture, ratio);
+    prepare(painter, picture, highlight, ratio);
     m_exposed = painter.hasClipping() ? painter.clipBoundingRect() : QRectF();
     drawExposed(painter, picture, highlight);
 }
 
 void ClusterPainter::paintParts(QPainter& painter, const QRegion& region, const Picture& picture, const Highlight& highlight, double ratio)
 {
-    prepare(painter, picture, ratio);
+    prepare(painter, picture, highlight, ratio);
     // Qt copies pixels quickly only within a single rectangle.
     for (const QRect& part : region) {
         painter.setClipRect(part);
@@ -77,7 +77,7 @@ void ClusterPainter::paintParts(QPainter& painter, const QRegion& region, const 
     painter.setClipping(false);
 }
 
-void ClusterPainter::prepare(QPainter& painter, const Picture& picture, double ratio)
+void ClusterPainter::prepare(QPainter& painter, const Picture& picture, const Highlight& highlight, double ratio)
 {
     if (!m_sprites || m_spriteRatio != ratio) {
         m_sprites.emplace(m_theme, ratio);
@@ -87,17 +87,22 @@ void ClusterPainter::prepare(QPainter& painter, const Picture& picture, double r
         m_words.clear();
     }
     painter.setRenderHint(QPainter::Antialiasing);
-    if (!m_shapesOnly)
-        keepLayer(picture, ratio);
+    m_labels = labelsOfPackets(picture, !picture.contents || !highlight.paused);
+    if (m_shapesOnly)
+        return;
+    keepLayer(picture, ratio);
+    keepRibbons(picture);
 }
 
 void ClusterPainter::drawExposed(QPainter& painter, const Picture& picture, const Highlight& highlight)
 {
-    if (m_shapesOnly)
+    if (m_shapesOnly) {
         drawLayer(painter, picture);
-    else
-        painter.drawPixmap(0, 0, m_layer);
-    drawFlows(painter, picture);
+        drawRibbons(painter, picture);
+    } else {
+        painter.drawPixmap(0, 0, picture.ribbons.empty() ? m_layer : m_layerWithRibbons);
+    }
+    drawLosses(painter, picture);
     drawRequestLines(painter, picture);
     drawTrails(painter, picture, highlight.paused);
     drawCards(painter, picture);
@@ -149,6 +154,7 @@ void ClusterPainter::keepLayer(const Picture& picture, double ratio)
     if (m_resting == now)
         return;
     m_resting = std::move(now);
+    m_ribbons.clear();
     m_layer = QPixmap((picture.size * ratio).toSize());
     m_layer.setDevicePixelRatio(ratio);
     QPainter painter(&m_layer);

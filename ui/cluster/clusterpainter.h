@@ -87,7 +87,7 @@ private:
     void stamp(QPainter& painter, const QString& key, const QRectF& bounds, const Stamps::Draw& draw);
     bool isExposed(const QRectF& bounds) const { return m_exposed.isEmpty() || m_exposed.intersects(bounds); }
     QSizeF sizeOf(const QString& words, FontRole font) const;
-    void prepare(QPainter& painter, const Picture& picture, double ratio); // up to the layer
+    void prepare(QPainter& painter, const Picture& picture, const Highlight& highlight, double ratio); // up to the layer
     void drawExposed(QPainter& painter, const Picture& picture, const Highlight& highlight);
     void keepLayer(const Picture& picture, double ratio);
     void drawLayer(QPainter& painter, const Picture& picture);
@@ -109,7 +109,9 @@ private:
     void drawBox(QPainter& painter, const BoxShape& box) const;
     void drawBoxName(QPainter& painter, const BoxShape& box) const;
     void drawChosenLink(QPainter& painter, const Picture& picture, const LinkRef& ref) const;
-    void drawFlows(QPainter& painter, const Picture& picture) const;
+    void keepRibbons(const Picture& picture);
+    void drawRibbons(QPainter& painter, const Picture& picture) const;
+    void drawLosses(QPainter& painter, const Picture& picture) const;
     void drawFlowCounts(QPainter& painter, const Picture& picture, const Highlight& highlight);
     void drawNode(QPainter& painter, const NodeShape& node, const Picture& picture, const Highlight& highlight);
     void drawGlow(QPainter& painter, const NodeShape& node);
@@ -127,7 +129,8 @@ private:
     void drawKeptWords(QPainter& painter, const NodeShape& node, const Picture& picture, const Highlight& highlight); // name, role and log
     void drawFitted(QPainter& painter, const Words& words, double scale) const;
     void drawWords(QPainter& painter, const QRectF& room, Qt::Alignment align, const QString& words) const;
-    void drawLog(QPainter& painter, const NodeShape& node, const Highlight& highlight) const;
+    void drawLog(QPainter& painter, const NodeShape& node, const Highlight& highlight);
+    void stampCell(QPainter& painter, const Cell& cell, bool showsTerm);
     void drawContents(QPainter& painter, const Cell& cell) const;
     void drawNumbers(QPainter& painter, const NodeShape& node) const;
     void drawPackets(QPainter& painter, const Picture& picture, const Highlight& highlight);
@@ -145,6 +148,9 @@ private:
     std::map<raft::NodeId, std::pair<KeptWords, QPixmap>> m_words;
     Stamps m_stamps;
     QPixmap m_layer;
+    QPixmap m_layerWithRibbons; // of these:
+    std::vector<RibbonShape> m_ribbons;
+    std::vector<PacketLabel> m_labels; // of the frame, which is painted in several parts
     QRectF m_exposed;                 // what paint() repaints; empty for everything
     std::optional<Resting> m_resting;
 };

@@ -38,9 +38,11 @@ void ClusterPainter::drawLogMarks(QPainter& painter, const NodeShape& node, cons
         drawFitted(painter, {node.removedWord, node.removedRoom}, picture.typeScale);
     }
     painter.setOpacity(1);
-    for (const Cell& cell : node.landing) {
+    for (Cell cell : node.landing) {
+        cell.rect = QRect(cell.rect.topLeft().toPoint(),
+                          cell.rect.size().toSize()); // so that it keeps its stamp on its way
         if (isExposed(cell.rect.adjusted(-2, -2, 2, 2)))
-            drawCell(painter, cell, node.showsTerm);
+            stampCell(painter, cell, node.showsTerm);
     }
 }
 

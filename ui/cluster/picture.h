@@ -152,8 +152,19 @@ struct FlowShape {
     std::size_t count = 0;  // all of them: on their way, arrived and lost in the span of the picture …
     std::size_t underway = 0, lost = 0; // … of these
     LinkShape lane;
-    int place = 0;          // several flows on one lane stand beside each other
+    int place = 0;          // among the flows of its lane, for its count
     friend bool operator==(const FlowShape&, const FlowShape&) = default;
+};
+
+// All flows of one directed link, as they are drawn.
+struct RibbonShape {
+    LinkShape lane;
+    raft::Term term;
+    bool faint = true;            // It has only heartbeats and their answers.
+    std::size_t passing = 0;      // the packets that get through; without any, it ends where they are lost
+    std::optional<double> lostAt; // the share of the way at which packets are lost
+    double reach() const { return passing > 0 ? 1 : lostAt.value_or(1); }
+    friend bool operator==(const RibbonShape&, const RibbonShape&) = default;
 };
 
 struct SideShape { // one side of a partition
@@ -231,6 +242,7 @@ struct Picture {
     std::vector<LinkShape> links; // drawn when there are few nodes, or when something is wrong with them
     std::vector<PacketShape> packets;
     std::vector<FlowShape> flows;
+    std::vector<RibbonShape> ribbons;
     raft::Duration flowSpan{}; // how much cluster time the flows count; 0: only what is on its way now, and was just lost
     std::vector<SideShape> sides;
     QRectF client;      // the clients' card; null where there is none

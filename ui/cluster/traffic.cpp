@@ -218,8 +218,10 @@ private:
             // While one can follow them, what has arrived is no traffic any more.
             if (!isRecent(ended) || (!m_isFast && !ended.lost))
                 continue;
-            if (FlowShape* flow = flowOf(ended.packet); flow && ended.lost)
+            if (FlowShape* flow = flowOf(ended.packet); flow && ended.lost) {
                 ++flow->lost;
+                m_lastLosses[*m_lanes.find(ended.packet.from, ended.packet.to)] = &ended;
+            }
         }
         for (const auto& [id, packet] : m_state.inFlight) {
             if (packet.where != PacketPlace::Link)
@@ -243,7 +245,30 @@ private:
                 flow->place = place++;
                 m_picture.flows.push_back(*flow);
             }
+            addRibbon(number, flows);
         }
+    }
+
+    void addRibbon(std::size_t lane, const std::vector<FlowShape*>& flows)
+    {
+        RibbonShape ribbon;
+        ribbon.lane = m_lanes.at(lane);
+        for (const FlowShape* flow : flows) {
+            ribbon.term = std::max(ribbon.term, flow->term);
+            ribbon.faint = ribbon.faint && flow->faint;
+            ribbon.passing += flow->count - flow->lost;
+        }
+        const auto loss = m_lastLosses.find(lane);
+        if (loss != m_lastLosses.end())
+            ribbon.lostAt = shareAtEnd(*loss->second, lane);
+        // What arrived a moment ago, or is still on its way, does not make such a link look open.
+        if (!m_state.faults.empty() && m_state.isCut(ribbon.lane.from, ribbon.lane.to)) {
+            ribbon.passing = 0;
+            ribbon.lostAt = m_lanes.barrierOn(lane);
+        } else if (ribbon.lostAt && !m_picture.nodes[lane % m_picture.nodes.size()].up) {
+            ribbon.passing = 0;
+        }
+        m_picture.ribbons.push_back(ribbon);
     }
 
     // A quick test for the usual case in fast traffic, where every packet on a link is in a flow or is not shown.
@@ -345,6 +370,7 @@ private:
     const Look& m_look;
     Lanes m_lanes;
     std::unordered_map<Kind, FlowShape, HashOfKind> m_flows;
+    std::unordered_map<std::size_t, const EndedPacket*> m_lastLosses; // by lane
     bool m_isFast = false;
     bool m_isLarge = false;
 };

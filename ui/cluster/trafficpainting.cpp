@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// The packets and flows of the picture, and the words beside them.
+// The packets of the picture, the words beside them, and the counts of a flow.
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/text.h"
 #include "ui/cluster/cards.h"
@@ -11,7 +11,6 @@
 #include <QPainterPath>
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 
 namespace ui::picture {
@@ -97,36 +96,6 @@ QString fieldsOf(const raft::Message& msg)
                       msg);
 }
 
-// As wide as there is traffic, on a scale that stays calm.
-double widthOf(const FlowShape& flow)
-{
-    return std::min(11.0, 2.0 + 1.5 * std::log2(1.0 + static_cast<double>(flow.count))) * (flow.faint ? 0.6 : 1.0);
-}
-
-// Flows on one lane stand beside each other, on the outer side of it.
-QPointF besideLane(const FlowShape& flow, double share)
-{
-    const double angle = flow.lane.bearing(share) * M_PI / 180.0;
-    return QPointF(-std::sin(angle), std::cos(angle)) * (flow.place * 6.0);
-}
-
-// In a large cluster a ribbon is about a pixel wide, and Qt draws hairlines many times faster than polygons,
-// provided that the painter is clipped to a rectangle.
-void drawFlowsAsLines(QPainter& painter, const Picture& picture, const Theme& theme, double calm)
-{
-    for (const FlowShape& flow : picture.flows) {
-        std::array<QPointF, 7> line;
-        const QPointF aside = besideLane(flow, 0.5);
-        for (std::size_t i = 0; i < line.size(); ++i)
-            line[i] = flow.lane.at(static_cast<double>(i) / (line.size() - 1)) + aside;
-        const double ink = (flow.faint ? 0.2 : 0.45) * calm * calm * widthOf(flow) * painter.device()->devicePixelRatioF();
-        QColor color = theme.termColor(flow.term.value());
-        color.setAlphaF(static_cast<float>(std::min(1.0, ink)));
-        painter.setPen(QPen(color, 0));
-        painter.drawPolyline(line.data(), line.size());
-    }
-}
-
 // Where nodes, their words and the cards stand: nothing is written there.
 std::vector<QRectF> takenByNodes(const Picture& picture)
 {
@@ -168,43 +137,13 @@ QRectF roomForNote(QPointF packet, QSizeF size, double gap, const QRectF& area, 
 
 // ------------------------------------------------------------ flows
 
-// A ribbon in the colour of its term, thin where it begins: so one sees where to.
-void ClusterPainter::drawFlows(QPainter& painter, const Picture& picture) const
-{
-    if (picture.flows.empty())
-        return;
-    constexpr int pieces = 10;
-    constexpr double manyFlows = 24; // beyond them each is finer, or they would be one
-    const double calm = std::sqrt(std::min(1.0, manyFlows / std::max(1.0, static_cast<double>(picture.flows.size()))));
-    if (calm < 1 && picture.nodes.size() > 9 && !m_shapesOnly)
-        return drawFlowsAsLines(painter, picture, m_theme, calm);
-    painter.setPen(Qt::NoPen);
-    for (const FlowShape& flow : picture.flows) {
-        const double half = widthOf(flow) / 2 * calm;
-        QPolygonF ribbon(2 * (pieces + 1));
-        for (int i = 0; i <= pieces; ++i) {
-            const double share = static_cast<double>(i) / pieces;
-            const double angle = flow.lane.bearing(share) * M_PI / 180.0;
-            const QPointF across = QPointF(-std::sin(angle), std::cos(angle)) * (half * (0.25 + 0.75 * share));
-            const QPointF at = flow.lane.at(share) + besideLane(flow, share);
-            ribbon[i] = at + across;
-            ribbon[2 * pieces + 1 - i] = at - across;
-        }
-        QColor color = m_theme.termColor(flow.term.value());
-        color.setAlphaF(static_cast<float>((flow.faint ? 0.28 : 0.62) * calm));
-        painter.setBrush(color);
-        painter.drawPolygon(ribbon);
-    }
-}
-
-// What flows, and how many; the lost ones in the colour of faults. Where two would lie upon each other the greater one
-// is told, and all of them by pointing at the link.
+// What flows on the link that is pointed at or selected, and how many; the lost ones in the colour of faults.
 void ClusterPainter::drawFlowCounts(QPainter& painter, const Picture& picture, const Highlight& highlight)
 {
     std::vector<const FlowShape*> flows;
     for (const FlowShape& flow : picture.flows) {
         const Subject link = LinkRef{flow.from, flow.to};
-        if (!flow.faint || flow.lost > 0 || highlight.hovered == link || highlight.selected == link)
+        if (highlight.hovered == link || highlight.selected == link)
             flows.push_back(&flow);
     }
     if (flows.empty())
@@ -217,9 +156,9 @@ void ClusterPainter::drawFlowCounts(QPainter& painter, const Picture& picture, c
         const QString lost = flow->lost > 0 ? QStringLiteral("×") + text::of(std::uint64_t{flow->lost}) : QString();
         const double sprite = m_sprites->size() * 0.8, gap = lost.isEmpty() ? 0 : 4;
         const double counted = advance(count), width = sprite + counted + gap + advance(lost) + 7;
-        const double share = std::min(0.9, 0.67 + 0.12 * flow->place); // not where the two directions meet
+        const double share = std::max(0.1, 0.75 - 0.25 * flow->place);
         QRectF pill(0, 0, width, sizeOf(count, FontRole::Caption).height() + 3);
-        pill.moveCenter(flow->lane.at(share) + besideLane(*flow, share));
+        pill.moveCenter(flow->lane.at(share));
         pill.moveTopLeft(pill.topLeft().toPoint()); // so that equal counts share a stamp
         if (!isFree(pill, taken))
             continue;
@@ -277,7 +216,7 @@ void ClusterPainter::drawPackets(QPainter& painter, const Picture& picture, cons
         if (highlight.paused && needsArrow(packet) && picture.packets.size() < 60)
             drawArrow(painter, packet);
     }
-    for (const PacketLabel& label : labelsOfPackets(picture, !picture.contents || !highlight.paused)) {
+    for (const PacketLabel& label : m_labels) {
         painter.setOpacity(highlight.paused ? 1.0 : label.opacity);
         stampWords(painter, label.room, label.words, label.font, label.color);
     }

@@ -25,9 +25,13 @@ void ClusterPainter::drawKeptWords(QPainter& painter, const NodeShape& node, con
     if (!isExposed(room.adjusted(-1, -1, 2, 2)))
         return;
     const std::vector<Words> lines = picture.linesOf(node);
+    const bool isBusy = !m_shapesOnly && !picture.ribbons.empty(); // The log then changes with every frame.
     const auto draw = [&](QPainter& on, const Highlight& marks) {
-        for (const Words& line : lines)
-            drawFitted(on, line, picture.typeScale);
+        for (const Words& line : lines) {
+            const auto write = [&](QPainter& inner) { drawFitted(inner, line, picture.typeScale); };
+            const QString key = line.text + QChar(static_cast<int>(line.font)) + QChar(static_cast<int>(line.color)) + QString::number(picture.typeScale);
+            isBusy ? m_stamps.stamp(on, key, line.room.marginsAdded(wordsRim), write) : write(on);
+        }
         drawLog(on, node, marks);
     };
     if (m_shapesOnly || isHere(highlight.hovered) || isHere(highlight.selected))
@@ -133,6 +137,16 @@ void ClusterPainter::drawCell(QPainter& painter, const Cell& cell, bool showsTer
     }
 }
 
+void ClusterPainter::stampCell(QPainter& painter, const Cell& cell, bool showsTerm)
+{
+    if (m_shapesOnly || cell.entry || cell.isViolated)
+        return drawCell(painter, cell, showsTerm);
+    QString key = cell.title + QString::number(cell.term.value());
+    for (const bool flag : {cell.committed, cell.durable, cell.inferred, cell.showsTerm, showsTerm})
+        key += flag ? u'+' : u'-';
+    m_stamps.stamp(painter, key, cell.rect.adjusted(-2, -2, 2, 2), [&](QPainter& on) { drawCell(on, cell, showsTerm); });
+}
+
 // A snapshot is a solid block in no term's color, because it replaces the entries of many terms.
 void ClusterPainter::drawStretch(QPainter& painter, const Stretch& stretch) const
 {
@@ -169,7 +183,7 @@ void ClusterPainter::drawContents(QPainter& painter, const Cell& cell) const
 }
 
 // The disk: cells stand above a line, which reaches as far as the log is durable.
-void ClusterPainter::drawLog(QPainter& painter, const NodeShape& node, const Highlight& highlight) const
+void ClusterPainter::drawLog(QPainter& painter, const NodeShape& node, const Highlight& highlight)
 {
     if (node.log.empty() && node.stretches.empty())
         return;
@@ -181,7 +195,7 @@ void ClusterPainter::drawLog(QPainter& painter, const NodeShape& node, const Hig
         drawStretch(painter, stretch);
     for (const Cell& cell : node.log) {
         const bool hot = highlight.hovered == Subject(EntryRef{node.id, cell.index}) || highlight.selected == Subject(EntryRef{node.id, cell.index});
-        drawCell(painter, cell, node.showsTerm);
+        stampCell(painter, cell, node.showsTerm);
         if (hot) {
             painter.setPen(QPen(m_theme.color(ColorRole::Focus), 1.4));
             painter.setBrush(Qt::NoBrush);

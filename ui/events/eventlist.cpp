@@ -3,6 +3,8 @@
 
 #include "raftcore/analysis/narration/citationtext.h"
 #include "raftcore/analysis/narration/text.h"
+#include "raftcore/analysis/why/outagewords.h"
+#include "ui/session/outagetravel.h"
 #include "ui/session/session.h"
 #include "ui/theme/textlines.h"
 #include "ui/theme/thememanager.h"
@@ -48,7 +50,9 @@ EventList::EventList(Session& session, ThemeManager& themes, QWidget* parent)
     connect(&m_session, &Session::refreshed, this, &EventList::refresh);
     const auto repaint = [this] { viewport()->update(); };
     connect(&m_session, &Session::selectionChanged, this, repaint);
+    connect(&m_session, &Session::selectionChanged, this, &EventList::updateRows); // An election opens.
     connect(&m_session, &Session::hoverChanged, this, repaint);
+    connect(verticalScrollBar(), &QScrollBar::actionTriggered, this, [this] { m_within = 0; });
     m_poll.setSingleShot(true);
     connect(&m_poll, &QTimer::timeout, this, &EventList::refresh);
     if (m_session.isOpen())
@@ -78,6 +82,7 @@ void EventList::changeEvent(QEvent* event)
 void EventList::setFilter(const events::Filter& filter)
 {
     m_index.setFilter(filter);
+    m_stories.clear();
     refresh();
 }
 
@@ -91,6 +96,7 @@ void EventList::refresh()
 {
     if (!isVisible() || !m_session.isOpen())
         return;
+    m_index.setPlayhead(m_session.state().n, m_session.isStepping());
     m_index.update(m_session.index());
     if (m_index.isSearching())
         m_poll.start(pollMs);
@@ -101,13 +107,14 @@ void EventList::refresh()
 
 void EventList::updateRows()
 {
-    const std::size_t rows = m_session.isOpen() ? m_index.countUpTo(m_session.state().n) : 0;
+    const std::size_t rows = m_session.isOpen() ? m_index.countUpTo(m_index.filter().outagesOnly ? m_index.run().size() : m_session.state().n) : 0;
     QScrollBar* bar = verticalScrollBar();
     const bool atTop = bar->value() == 0;
     const auto added = static_cast<std::ptrdiff_t>(rows) - static_cast<std::ptrdiff_t>(m_rows);
     m_rows = rows;
     bar->setSingleStep(1);
     bar->setRange(0, rows == 0 ? 0 : static_cast<int>(firstAbove(rows - 1)));
+    m_within = rows == 0 ? 0 : std::min(m_within, std::max(0.0, heightOf(static_cast<std::size_t>(bar->value())) - viewport()->height()));
     bar->setPageStep(std::max(1, static_cast<int>(rowsInSight().size()) - 1));
     if (!atTop && added > 0) // keeps what is being read in its place
         bar->setValue(bar->value() + static_cast<int>(added));
@@ -131,7 +138,8 @@ const EventList::Told& EventList::told(std::uint64_t n) const
     const auto found = m_stories.constFind(n);
     const std::size_t repeats = m_index.repeatsOf(n, m_session.state().n);
     const bool isSelected = m_session.selected() == Subject(EventRef{n});
-    if (found != m_stories.constEnd() && found->repeats == repeats && found->isSelected == isSelected)
+    const std::uint64_t toldAt = m_index.electionOf(n) || m_index.outageOf(n) ? m_session.state().n + m_index.run().size() : 0;
+    if (found != m_stories.constEnd() && found->toldAt == toldAt && found->repeats == repeats && found->isSelected == isSelected)
         return *found;
     if (m_stories.size() > mostStories)
         m_stories.clear();
@@ -141,13 +149,51 @@ const EventList::Told& EventList::told(std::uint64_t n) const
     Story story = m_index.narrator().tell(event);
     if (repeats > 0)
         story.sentence = tr("(%1×) %2", "how often, what happened").arg(text::of(std::uint64_t{repeats + 1}), story.sentence).toStdString();
-    const double room = viewport()->width() - theme.scaled(4) - columnsFor(story.subject).sentence;
     QString source;
     if (const auto& files = m_session.header().sources; event.source.line != 0 && event.source.file < files.size()) {
         const std::string& path = files[event.source.file];
         source = QStringLiteral("%1:%2").arg(text::plain(path.substr(path.rfind('/') + 1), 60), QString::number(event.source.line));
     }
-    return *m_stories.insert(n, {event, story, inLines(story.sentence, theme.font(FontRole::Small), std::max(room, theme.scaled(40)), isSelected ? 4 * mostLines : mostLines), repeats, source, isSelected});
+    Told words{event, story, {}, repeats, source, isSelected};
+    words.toldAt = toldAt;
+    sumUp(words);
+    const double room = std::max(theme.scaled(40), viewport()->width() - theme.scaled(4) - columnsFor(words.story.subject).sentence);
+    const auto add = [&](const QString& sentence, bool isWhole) {
+        if (!sentence.isEmpty())
+            words.lines << inLines(sentence, theme.font(FontRole::Small), room, isWhole ? 4 * mostLines : mostLines);
+    };
+    add(words.outage, true);
+    words.outageLines = words.lines.size();
+    add(words.story.sentence, isSelected);
+    for (const QString& sentence : std::as_const(words.more))
+        add(sentence, true);
+    return *m_stories.insert(n, std::move(words));
+}
+
+void EventList::sumUp(Told& words) const
+{
+    const std::uint64_t n = words.event.n;
+    const raft::index::Timeline& timeline = m_index.run().timeline();
+    const ElectionRun* election = m_index.electionOf(n);
+    if (election != nullptr) {
+        constexpr std::size_t maxTerms = 200; // A node that is cut off can begin thousands.
+        words.opens = true;
+        words.story.weight = Weight::Headline;
+        words.story.sentence = electionWords(timeline.leadership(), *election);
+        const std::size_t count = election->terms.size();
+        for (std::size_t i = 0; words.isSelected && i < std::min(count, maxTerms); ++i)
+            words.more << ballotWords(timeline.leadership(), election->terms[count - 1 - i], m_session.state().n, i > 0);
+        if (words.isSelected && count > maxTerms)
+            words.more << tr("and %Ln earlier terms", nullptr, static_cast<int>(count - maxTerms));
+    }
+    const raft::index::Outage* outage = m_index.outageOf(n);
+    if (outage == nullptr)
+        return;
+    words.outage = ui::why::outageSentence(timeline, *outage, m_index.run().lastTime());
+    if (election == nullptr && !m_index.shows(n))
+        words.story = {Category::Faults, Weight::Headline, tr("Outage").toStdString(), {}, {}};
+    if (words.isSelected)
+        words.more << ui::why::outageDetails(timeline, *outage);
 }
 
 // ------------------------------------------------------------ where rows stand
@@ -185,7 +231,7 @@ std::size_t EventList::firstAbove(std::size_t row) const
 std::vector<EventList::Row> EventList::rowsInSight() const
 {
     std::vector<Row> rows;
-    double top = 0;
+    double top = -m_within;
     for (auto row = static_cast<std::size_t>(verticalScrollBar()->value()); row < m_rows && top < viewport()->height(); ++row) {
         rows.push_back({row, QRectF(0, top, viewport()->width(), heightOf(row))});
         top = rows.back().area.bottom();
@@ -202,7 +248,9 @@ QString EventList::rowText(std::size_t row) const
 QString EventList::inOneLine(std::uint64_t n) const
 {
     const Told& words = told(n);
-    const QString line = tr("%1  %2  %3", "time, who, what").arg(text::clock(words.event.t), words.story.subject, words.story.sentence);
+    QStringList sentences = QStringList{words.story.sentence, words.outage} + words.more;
+    sentences.removeAll(QString());
+    const QString line = tr("%1  %2  %3", "time, who, what").arg(text::clock(words.event.t), words.story.subject, sentences.join(QStringLiteral("  ")));
     return words.source.isEmpty() ? line : line + QStringLiteral("  ") + words.source;
 }
 
@@ -219,6 +267,8 @@ void EventList::paintEvent(QPaintEvent*)
         painter.setPen(theme.color(ColorRole::TextMuted));
         painter.drawText(viewport()->rect().adjusted(16, 12, -16, -12), Qt::AlignHCenter | Qt::AlignTop | Qt::TextWordWrap,
                          m_index.isSearching()             ? tr("Searching…")
+                         : m_index.filter().outagesOnly && m_index.filter().text.isEmpty()
+                             ? (m_index.run().knowsOutages() ? tr("There has been no outage.") : tr("The outages of this run are unknown."))
                          : m_index.filter().text.isEmpty() ? tr("No events yet. Use the filters above to show more.")
                                                            : tr("No events up to the playhead match your search."));
         return;
@@ -263,16 +313,25 @@ void EventList::drawRow(QPainter& painter, std::size_t row, const QRectF& area) 
         dot = theme.termColor(m_index.termOf(n).value()); // of then, not of the playhead
     painter.setPen(Qt::NoPen);
     painter.setBrush(dot);
-    painter.drawEllipse(QPointF(line.left() + columns.dot, line.center().y()), 3, 3);
+    const double below = words.story.sentence.isEmpty() ? 0 : static_cast<double>(words.outageLines) * m_lineHeight; // of the event itself
+    const QPointF sign(line.left() + columns.dot, line.center().y() + below);
+    if (!words.opens)
+        painter.drawEllipse(sign, 3, 3);
+    else if (words.isSelected)
+        painter.drawPolygon(QPolygonF{{sign + QPointF(-4.5, -3), sign + QPointF(4.5, -3), sign + QPointF(0, 4)}});
+    else
+        painter.drawPolygon(QPolygonF{{sign + QPointF(-3, -4.5), sign + QPointF(4, 0), sign + QPointF(-3, 4.5)}});
 
     painter.setFont(theme.font(FontRole::SmallStrong));
     painter.setPen(alarm ? theme.color(ColorRole::Alarm) : theme.color(ColorRole::Text));
-    painter.drawText(behind(columns.subject), Qt::AlignVCenter | Qt::AlignLeft, story.subject);
+    painter.drawText(behind(columns.subject).translated(0, below), Qt::AlignVCenter | Qt::AlignLeft, story.subject);
 
     painter.setFont(theme.font(FontRole::Small));
-    painter.setPen(alarm ? theme.color(ColorRole::Alarm) : theme.color(story.weight == Weight::Headline ? ColorRole::Text : ColorRole::TextMuted));
-    for (qsizetype i = 0; i < words.lines.size(); ++i)
+    const ColorRole ink = alarm ? ColorRole::Alarm : story.weight == Weight::Headline ? ColorRole::Text : ColorRole::TextMuted;
+    for (qsizetype i = 0; i < words.lines.size(); ++i) {
+        painter.setPen(theme.color(i < words.outageLines ? ColorRole::Fault : ink));
         painter.drawText(behind(columns.sentence).translated(0, static_cast<double>(i) * m_lineHeight), Qt::AlignVCenter | Qt::AlignLeft, words.lines[i]);
+    }
     if (words.source.isEmpty())
         return;
     QFont font = painter.font();
@@ -318,6 +377,8 @@ void EventList::mousePressEvent(QMouseEvent* event)
     const std::uint64_t n = eventOfRow(*row);
     const bool followsLink = event->button() == Qt::LeftButton && isOverLink(event->position());
     m_session.select(EventRef{n});
+    if (told(n).opens)
+        selectRow(static_cast<std::ptrdiff_t>(*row)); // so that its terms come into view
     if (followsLink)
         Q_EMIT sourceRequested(told(n).event.source);
 }
@@ -325,7 +386,15 @@ void EventList::mousePressEvent(QMouseEvent* event)
 void EventList::mouseDoubleClickEvent(QMouseEvent* event)
 {
     if (const auto row = rowAt(event->position()))
-        m_session.seekEvent(eventOfRow(*row));
+        goTo(eventOfRow(*row));
+}
+
+void EventList::goTo(std::uint64_t n)
+{
+    if (const raft::index::Outage* outage = m_index.outageOf(n); outage != nullptr && told(n).story.sentence.isEmpty())
+        goToOutage(m_session, *outage);
+    else
+        m_session.seekEvent(n);
 }
 
 void EventList::mouseMoveEvent(QMouseEvent* event)
@@ -357,8 +426,13 @@ void EventList::contextMenuEvent(QContextMenuEvent* event)
     const std::uint64_t n = chosen->n;
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    menu->addAction(tr("Go to this event"), this, [this, n] { m_session.seekEvent(n); });
-    menu->addAction(tr("Ask why"), this, [this, n] { Q_EMIT whyWanted(EventRef{n}); });
+    menu->addAction(tr("Go to this event"), this, [this, n] { goTo(n); });
+    if (const raft::index::Outage* outage = m_index.outageOf(n))
+        menu->addAction(tr("Replay outage"), this, [this, outage = *outage] { replayOutage(m_session, outage); });
+    if (const raft::index::Outage* outage = m_index.outageOf(n))
+        menu->addAction(tr("Ask why"), this, [this, from = outage->from, to = outage->until.value_or(m_session.liveEdge())] { Q_EMIT whyOfPeriodWanted(from, to); });
+    else
+        menu->addAction(tr("Ask why"), this, [this, n] { Q_EMIT whyWanted(EventRef{n}); });
     if (!told(n).source.isEmpty())
         menu->addAction(tr("Show source line"), this, [this, line = told(n).event.source] { Q_EMIT sourceRequested(line); });
     menu->addAction(tr("Copy as text"), this, [this, n] {
@@ -366,7 +440,7 @@ void EventList::contextMenuEvent(QContextMenuEvent* event)
     });
     if (m_index.filter().canFold()) {
         menu->addSeparator();
-        menu->addAction(m_index.filter().folds ? tr("Unfold repeats") : tr("Fold repeats"), this, [this] {
+        menu->addAction(m_index.filter().folds ? tr("Unfold repeats and elections") : tr("Fold repeats and elections"), this, [this] {
             events::Filter filter = m_index.filter();
             filter.folds = !filter.folds;
             setFilter(filter);
@@ -397,8 +471,28 @@ void EventList::selectRow(std::ptrdiff_t row)
         bar->setValue(std::max(bar->value(), static_cast<int>(firstAbove(static_cast<std::size_t>(row)))));
 }
 
+// The scroll bar counts rows, but an election of many terms can be higher than the view.
+bool EventList::scrollWithinRow(double by)
+{
+    if (m_rows == 0)
+        return false;
+    const double hidden = std::max(0.0, heightOf(static_cast<std::size_t>(verticalScrollBar()->value())) - viewport()->height());
+    const double before = std::exchange(m_within, std::clamp(m_within + by, 0.0, hidden));
+    viewport()->update();
+    return m_within != before;
+}
+
+void EventList::wheelEvent(QWheelEvent* event)
+{
+    constexpr double anglePerLine = 40;
+    if (!scrollWithinRow(-event->angleDelta().y() / anglePerLine * m_lineHeight))
+        QAbstractScrollArea::wheelEvent(event);
+}
+
 void EventList::keyPressEvent(QKeyEvent* event)
 {
+    if ((event->key() == Qt::Key_Down || event->key() == Qt::Key_Up) && scrollWithinRow((event->key() == Qt::Key_Down ? 3 : -3) * m_lineHeight))
+        return;
     switch (event->key()) {
     case Qt::Key_Up: selectRow(selectedRow() - 1); return;
     case Qt::Key_Down: selectRow(selectedRow() + 1); return;
@@ -409,7 +503,7 @@ void EventList::keyPressEvent(QKeyEvent* event)
     case Qt::Key_Return:
     case Qt::Key_Enter:
         if (const auto* chosen = std::get_if<EventRef>(&m_session.selected()))
-            m_session.seekEvent(chosen->n);
+            goTo(chosen->n);
         return;
     default: QAbstractScrollArea::keyPressEvent(event);
     }
@@ -427,6 +521,8 @@ bool EventList::viewportEvent(QEvent* event)
                             text::fullCitation(words.story.citation)};
             if (words.repeats > 0)
                 tip << tr("Similar events are folded into this row. Right-click to unfold them.");
+            if (words.opens && !words.isSelected)
+                tip << tr("Click to see who voted for whom.");
             tip.removeAll(QString());
             QToolTip::showText(help->globalPos(), tip.join(QLatin1Char('\n')), this);
         } else {

@@ -44,6 +44,7 @@ public:
 Q_SIGNALS:
     void rowsChanged(); // their number, or how far the search has come
     void whyWanted(const ui::Subject& subject);
+    void whyOfPeriodWanted(raft::Time from, raft::Time to);
     void sourceRequested(raft::trace::SourceLine line);
 
 protected:
@@ -53,6 +54,7 @@ protected:
     void mouseDoubleClickEvent(QMouseEvent* event) override;
     void mouseMoveEvent(QMouseEvent* event) override;
     void contextMenuEvent(QContextMenuEvent* event) override;
+    void wheelEvent(QWheelEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
     bool viewportEvent(QEvent* event) override;
     void changeEvent(QEvent* event) override;
@@ -78,6 +80,11 @@ private:
         std::size_t repeats = 0; // folded into this row, up to the playhead
         QString source;          // "lab.log:120", a link below the sentence; empty if it has none
         bool isSelected = false;
+        QStringList more{};        // the votes of an open election, or the details of an outage
+        QString outage{};          // that it begins or ends
+        qsizetype outageLines = 0; // the first of `lines`, which tell of an outage
+        bool opens = false;        // It is an election, which opens when it is selected.
+        std::uint64_t toldAt = 0;  // changes with the playhead and the run, if its words depend on those
     };
     struct Columns { // from the left of a row, in pixels
         double timeWidth = 0; // 0: there is no room for it
@@ -103,6 +110,9 @@ private:
     Subject hoverOf(std::size_t row) const; // what it tells of: its packet where it has one, else itself
     void drawRow(QPainter& painter, std::size_t row, const QRectF& area) const;
     const Told& told(std::uint64_t n) const;
+    void sumUp(Told& words) const;
+    bool scrollWithinRow(double by);
+    void goTo(std::uint64_t n);
     QString inOneLine(std::uint64_t n) const; // when, who and what
 
     Session& m_session;
@@ -110,6 +120,7 @@ private:
     events::EventRows m_index;
     QTimer m_poll; // while a search runs
     std::size_t m_rows = 0;
+    double m_within = 0; // how far the top row is scrolled, if it is higher than the view
     double m_rowHeight = 22, m_lineHeight = 15; // of a row with one line, and of each more
     mutable QHash<quint64, Told> m_stories; // of the rows in sight; thrown away when it has grown
     FocusFrame m_focusFrame;

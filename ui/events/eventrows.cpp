@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/events/eventrows.h"
 
+#include "raftcore/analysis/why/outagewords.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -77,6 +79,17 @@ void EventRows::setFilter(const Filter& filter)
     m_searched = m_finishedAt = 0;
     select();
     search();
+    sumUp();
+}
+
+void EventRows::setPlayhead(std::uint64_t n, bool isStepping)
+{
+    // A search does not depend on it, and may be reading the selection.
+    const bool selects = std::exchange(m_isStepping, isStepping) != isStepping && m_filter.text.isEmpty();
+    if (selects)
+        select();
+    if (std::exchange(m_playhead, n) != n || selects)
+        sumUp();
 }
 
 void EventRows::update(const raft::index::RunIndex& run)
@@ -95,15 +108,75 @@ void EventRows::update(const raft::index::RunIndex& run)
         select();
     }
     search();
+    sumUp();
+}
+
+// The events of another program's election stay apart, because each leads to its line in a log.
+bool EventRows::foldsElections() const
+{
+    return m_filter.folds && m_filter.canFold() && !m_filter.node && m_run.knows(Known::Reasons);
+}
+
+void EventRows::sumUp()
+{
+    const raft::index::Timeline& timeline = m_run.timeline();
+    const auto matches = [this](const auto& words) {
+        return m_filter.text.isEmpty() || QString(words()).contains(m_filter.text, Qt::CaseInsensitive);
+    };
+    m_elections.clear();
+    m_outages.clear();
+    m_added.clear();
+    if (m_filter.node)
+        return;
+    if (m_filter.has(Category::Elections) && !m_filter.outagesOnly
+        && (foldsElections() || !m_filter.text.isEmpty())) {
+        for (ElectionRun& election : electionsUpTo(timeline.leadership(), m_playhead)) {
+            if (const std::uint64_t n = election.event;
+                matches([&] { return electionWords(timeline.leadership(), election); }))
+                m_elections.emplace(n, std::move(election));
+        }
+    }
+    for (std::size_t i = 0;
+         (m_filter.outagesOnly || m_filter.has(Category::Faults)) && i < timeline.outages().size(); ++i) {
+        const raft::index::Outage& outage = timeline.outages()[i];
+        if (matches([&] { return ui::why::outageSentence(timeline, outage, m_run.lastTime()); }))
+            m_outages.emplace(m_filter.outagesOnly || !outage.until || outage.ended > m_playhead
+                                  ? outage.began
+                                  : outage.ended,
+                              i);
+    }
+    for (const auto& [n, election] : m_elections)
+        m_added.push_back(static_cast<std::uint32_t>(n));
+    for (const auto& [n, outage] : m_outages) {
+        if (!m_elections.contains(n))
+            m_added.push_back(static_cast<std::uint32_t>(n));
+    }
+    std::erase_if(m_added, [this](std::uint32_t n) { return shows(n); });
+    std::ranges::sort(m_added);
+}
+
+const ElectionRun* EventRows::electionOf(std::uint64_t n) const
+{
+    const auto found = m_elections.find(n);
+    return found != m_elections.end() ? &found->second : nullptr;
+}
+
+const raft::index::Outage* EventRows::outageOf(std::uint64_t n) const
+{
+    const auto found = m_outages.find(n);
+    return found != m_outages.end() ? &m_run.timeline().outages()[found->second] : nullptr;
 }
 
 void EventRows::select()
 {
     const auto row = m_filter.node ? m_run.timeline().find(*m_filter.node) : std::nullopt;
     m_passing = raft::index::EventSet(m_run.events(), [&](const raft::index::EventClass& each) {
-        return m_filter.has(static_cast<Category>(each.label.category)) && (!m_filter.node || row == each.row)
+        return !m_filter.outagesOnly && m_filter.has(static_cast<Category>(each.label.category))
+            && (!m_filter.node || row == each.row)
             && (m_filter.details || static_cast<Weight>(each.label.weight) != Weight::Detail)
             && (m_filter.packets || !each.is<PacketSent, PacketDelivered, PacketDuplicated>())
+            && (!each.label.isOfStream || m_filter.streams || m_isStepping || !m_filter.text.isEmpty())
+            && !(each.label.isOfElection && foldsElections())
             && !(each.label.isRepeat && m_filter.folds && m_filter.canFold());
     });
     // Moving a slider heals one fault and injects the next in the same instant. Only the second gets a row.
@@ -150,13 +223,33 @@ void EventRows::search()
     });
 }
 
+bool EventRows::shows(std::uint64_t n) const
+{
+    return m_filter.text.isEmpty() ? m_passing.contains(n) && !std::ranges::binary_search(m_hidden, n)
+                                   : std::ranges::binary_search(m_found, n);
+}
+
 std::size_t EventRows::countUpTo(std::uint64_t n) const
+{
+    return countEventsUpTo(n) + countUpToIn(m_added, n);
+}
+
+std::uint64_t EventRows::at(std::size_t position) const
+{
+    const auto next =
+        std::ranges::partition_point(m_added, [&](std::uint32_t n) { return countUpTo(n) <= position; });
+    if (next != m_added.end() && countUpTo(*next) == position + 1)
+        return *next;
+    return eventAt(position - static_cast<std::size_t>(next - m_added.begin()));
+}
+
+std::size_t EventRows::countEventsUpTo(std::uint64_t n) const
 {
     return m_filter.text.isEmpty() ? m_passing.countUpTo(n) - countUpToIn(m_hidden, n)
                                    : countUpToIn(m_found, n);
 }
 
-std::uint64_t EventRows::at(std::size_t position) const
+std::uint64_t EventRows::eventAt(std::size_t position) const
 {
     if (!m_filter.text.isEmpty())
         return position < m_found.size() ? m_found[position] : 0;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/analysis/narration/electionwords.h"
 #include "raftcore/analysis/narration/labels.h"
 #include "raftcore/jobs/job.h"
 
@@ -15,7 +16,9 @@ struct Filter {
     bool details = false;         // also what is of little weight: timers set, writes begun, progress noted
     QString text;                 // in the subject or the sentence; case does not matter
     std::optional<raft::NodeId> node;
-    bool folds = true; // repeats share the row of their first event, where canFold()
+    bool folds = true;        // repeats share a row, and so do the events of an election, where canFold()
+    bool streams = false;     // also the routine of streams of writes; a search always includes it
+    bool outagesOnly = false; // those of the whole run, wherever the playhead is
     friend bool operator==(const Filter&, const Filter&) = default;
 
     bool has(Category category) const { return (categories >> static_cast<unsigned>(category)) & 1U; }
@@ -34,6 +37,8 @@ public:
     void open(std::shared_ptr<const raft::trace::TraceStore> store, const raft::index::RunIndex& run);
     void update(const raft::index::RunIndex& run); // takes a later snapshot, and what the search has found
     void setFilter(const Filter& filter);
+    // The rows of elections and outages are as they stand after event n. Stepping shows a stream's routine too.
+    void setPlayhead(std::uint64_t n, bool isStepping);
     const Filter& filter() const { return m_filter; }
     bool isSearching() const { return m_search.isBusy() || m_finishedAt != 0; }
     std::uint64_t lookedAt() const { return m_filter.text.isEmpty() ? m_run.size() : m_searched; }
@@ -45,12 +50,21 @@ public:
     bool event(std::uint64_t n, raft::trace::Event& out) const { return m_store && m_store->read(n, out); }
     Narrator narrator() const { return narratorFor(*m_store, m_run); }
     raft::Term termOf(std::uint64_t n) const; // of the event's node, right after it
+    // What the row of an event sums up, or null. They are valid until the rows change.
+    const ElectionRun* electionOf(std::uint64_t n) const;
+    const raft::index::Outage* outageOf(std::uint64_t n) const;
+    bool shows(std::uint64_t n) const; // the event itself passes the filter
+    const raft::index::RunIndex& run() const { return m_run; }
 
 private:
     using Numbers = std::vector<std::uint32_t>;
 
     void select();
     void search();
+    void sumUp();
+    bool foldsElections() const;
+    std::size_t countEventsUpTo(std::uint64_t n) const;
+    std::uint64_t eventAt(std::size_t position) const;
 
     std::shared_ptr<const raft::trace::TraceStore> m_store;
     raft::index::RunIndex m_run; // does not change while a search runs
@@ -61,6 +75,11 @@ private:
     Numbers m_found, m_finding;                          // the second belongs to the running search
     std::uint64_t m_searched = 0;
     std::uint64_t m_finishedAt = 0; // the last event of a finished search that update() has not taken, or 0
+    std::uint64_t m_playhead = UINT64_MAX;
+    bool m_isStepping = false;
+    std::map<std::uint64_t, ElectionRun> m_elections; // by the event of their row
+    std::map<std::uint64_t, std::size_t> m_outages;   // likewise; into the timeline's
+    Numbers m_added;                                  // those of their events that do not pass by themselves
     raft::Job m_search;
 };
 

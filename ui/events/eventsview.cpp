@@ -61,6 +61,10 @@ void EventsView::fillMenu()
             m_list->setFilter(filter);
         });
     };
+    add(tr("Outages only"), now.outagesOnly, [](events::Filter& filter, bool on) { filter.outagesOnly = on; });
+    if (now.outagesOnly)
+        return;
+    menu->addSeparator();
     for (const Category category : {Category::Elections, Category::Replication, Category::Heartbeats, Category::Clients, Category::Members, Category::Disks, Category::Faults}) {
         add(Narrator::category(category), now.has(category), [category](events::Filter& filter, bool on) {
             filter.set(category, on);
@@ -68,6 +72,7 @@ void EventsView::fillMenu()
                 filter.set(Category::Snapshots, on);
         });
     }
+    add(tr("Stream of writes"), now.streams, [](events::Filter& filter, bool on) { filter.streams = on; });
     add(tr("Packets"), now.packets, [](events::Filter& filter, bool on) { filter.packets = on; });
     add(tr("Details"), now.details, [](events::Filter& filter, bool on) {
         filter.details = on;
@@ -82,6 +87,7 @@ void EventsView::focusSearch()
 
 void EventsView::showCount()
 {
+    m_filters->setText(m_list->index().filter().outagesOnly ? tr("Outages only") : tr("Filters"));
     m_count->setText(text::of(static_cast<std::uint64_t>(m_list->rows())));
 }
 
@@ -89,7 +95,7 @@ void EventsView::retranslate()
 {
     m_search->setPlaceholderText(tr("Search events"));
     m_search->setAccessibleName(tr("Search events"));
-    m_filters->setText(tr("Filters"));
+    showCount();
     m_filters->setToolTip(tr("Choose which kinds of events to show"));
 }
 

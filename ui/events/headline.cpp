@@ -10,8 +10,10 @@
 #include "raftcore/analysis/narration/stepstory.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/analysis/narration/violationtext.h"
+#include "raftcore/analysis/why/aftermath.h"
 #include "raftcore/trace/leadership.h"
 #include "ui/accessible/items.h"
+#include "ui/session/outagetravel.h"
 #include "ui/session/session.h"
 #include "ui/theme/keytext.h"
 #include "ui/theme/textlines.h"
@@ -187,9 +189,8 @@ std::uint64_t Headline::chosenEvent()
     const std::uint64_t chosen = selected && selected->n <= m_session.state().n ? selected->n : 0;
     if (chosen != 0 && !m_session.isFollowing())
         return chosen;
-    const auto isHeadline = [](const raft::index::EventClass& event) { return static_cast<Weight>(event.label.weight) == Weight::Headline; };
     const std::uint64_t last = m_session.state().n;
-    std::uint64_t found = raft::index::EventSet(m_session.index().events(), isHeadline).before(last + 1);
+    std::uint64_t found = raft::index::EventSet(m_session.index().events(), isHeadlineClass).before(last + 1);
     // An old headline stays only if the playhead has moved on from it without a jump.
     const bool isNext = m_lookedTo != 0 && last >= m_lookedTo && last - m_lookedTo <= lookBack;
     if (last - found >= lookBack && !(isNext && found == m_newest))
@@ -262,6 +263,47 @@ bool Headline::tellStep()
     return true;
 }
 
+// In slow motion, it is one sentence among others. At higher speeds, single events cannot be followed, so it comes at
+// once, and stays until the user does something else.
+bool Headline::tellAftermath(std::uint64_t instead)
+{
+    if (!m_session.isOpen() || m_session.isLingering() || m_session.selected() == Subject(EventRef{instead}))
+        return false;
+    const raft::index::RunIndex& run = m_session.index();
+    const ClusterState& state = m_session.state();
+    const raft::index::Outage* chosen = plays() ? nullptr : chosenOutage(m_session);
+    const auto aftermath = chosen ? ui::why::Aftermath{chosen->from, chosen} : ui::why::aftermathAt(run, state, m_session.playhead());
+    if (!aftermath)
+        return false;
+    const bool isNew = !m_aftermath || m_aftermath->first != aftermath->at;
+    if (!chosen) {
+        const bool isSlow = m_session.rate() <= scene::fastestSlowMotion;
+        const bool isRead = !m_reading.isActive() || isNew;
+        const raft::index::EventSet news(run.events(), [&](const raft::index::EventClass& event) {
+            return event.is<CommandGiven, Violated>() || (isSlow && isRead && isHeadlineClass(event));
+        });
+        const std::uint64_t newest = news.before(state.n + 1);
+        const bool isOvertaken = newest != 0 && (run.events().timeOf(newest) > aftermath->at || run.events().classOf(newest).is<Violated>());
+        if (isOvertaken || (isSlow && isNew && m_reading.isActive()))
+            return false;
+    }
+    // Its figures change only once a second, so that they can be read.
+    const std::pair shown(aftermath->at, (m_session.playhead() - aftermath->at) / std::chrono::seconds(1));
+    if (std::exchange(m_aftermath, shown) == shown && !m_force)
+        return true;
+    const ui::why::AftermathWords words = ui::why::aftermathWords(*aftermath, run, state, m_session.playhead());
+    if (isNew && plays())
+        m_reading.start(readingTime(words.sentence));
+    m_force = false;
+    m_shown = 0;
+    m_commitsTold = state.n;
+    m_words = words.sentence;
+    m_background->setText(words.details);
+    m_section->clear();
+    fit();
+    return true;
+}
+
 void Headline::setAwaitsProgram(bool awaits)
 {
     if (std::exchange(m_awaitsProgram, awaits) == awaits)
@@ -328,8 +370,9 @@ QString Headline::explanation() const
 void Headline::refresh()
 {
     const std::uint64_t n = pacedEvent(chosenEvent());
-    if (tellStep())
+    if (tellStep() || tellAftermath(n))
         return;
+    m_force = std::exchange(m_aftermath, std::nullopt).has_value() || m_force;
     if (n == m_shown && !m_force && (n != 0 ? m_isDated == isDated() : m_words == present() && m_background->text() == hint()))
         return;
     m_force = false;
@@ -545,7 +588,7 @@ void Headline::fit()
     if (!isWhole)
         m_sentence->setText(inLines(m_words, m_sentence->font(), wide - 1, std::max(1, high / line)).join(QLatin1Char('\n')));
     m_background->setVisible(hasAll);
-    m_section->setVisible(hasSection);
+    m_section->setVisible(hasSection && sectionWidth > 0);
     QStringList words{m_words, m_background->text(), m_section->text()};
     words.removeAll(QString());
     setToolTip(hasAll ? QString() : words.join(QLatin1Char('\n')));

@@ -18,6 +18,7 @@ class ThemeManager;
 
 // Under the picture: one sentence that says what just happened and why, what stands behind it, and the paper's
 // section. Shows the selected event until something newer matters, else the last one at the playhead that does.
+// After a fault, it sums up what that has cost.
 // While the user steps, it tells that step. While the run plays, each sentence stays until it can have been read.
 class Headline : public QWidget {
     Q_OBJECT
@@ -62,6 +63,7 @@ private:
     std::uint64_t pacedEvent(std::uint64_t newest);
     bool plays() const;
     bool tellStep();
+    bool tellAftermath(std::uint64_t instead); // of that event
     void includeUntoldCommits(raft::trace::Event& commit);
     // What a reader should know to understand such an event; empty for events that explain themselves.
     QString background(const raft::trace::Event& event) const;
@@ -94,6 +96,7 @@ private:
     bool m_showsReasons = false;      // of a step; the type shrinks before they give way
     bool m_lingers = false;
     bool m_force = false;
+    std::optional<std::pair<raft::Time, std::int64_t>> m_aftermath; // when the one that is shown began, and its age in seconds
     Heard m_heard;
 };
 

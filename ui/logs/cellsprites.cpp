@@ -31,7 +31,7 @@ void CellSprites::draw(QPainter& painter, const CellShape& cell, const std::func
     if (m_pixmaps.size() > mostSprites)
         m_pixmaps.clear();
     const bool hasWords = cell.entry && !scene::wordsOf(*cell.entry).isEmpty(); // The term makes room for them.
-    QPixmap& sprite = m_pixmaps[{cell.term, cell.committed, cell.inferred, cell.durable, cell.configures, hasWords}];
+    QPixmap& sprite = m_pixmaps[{cell.term, cell.committed, cell.inferred, cell.durable, cell.configures, hasWords, std::lround(cell.rect.width())}];
     if (sprite.isNull()) {
         const QSizeF size = cell.rect.size() + QSizeF(2 * margin, 2 * margin);
         sprite = QPixmap((size * m_ratio).toSize());

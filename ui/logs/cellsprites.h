@@ -22,7 +22,7 @@ public:
     void draw(QPainter& painter, const CellShape& cell, const std::function<void(QPainter&)>& paint);
 
 private:
-    using Look = std::tuple<raft::Term, bool, bool, bool, bool, bool>;
+    using Look = std::tuple<raft::Term, bool, bool, bool, bool, bool, long>;
 
     std::map<Look, QPixmap> m_pixmaps;
     Theme m_theme;

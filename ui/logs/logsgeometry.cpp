@@ -113,6 +113,7 @@ Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, dou
     const NodeState* const leader = state.leader();
     const NodeState* const compared = comparedWith(state);
     const bool hasEntries = !lastIndexOf(state).isZero();
+    const bool isLong = lastIndexOf(state).value() > longLog;
     double top = m.headerHeight - scrollY;
     for (const NodeState* each : rowsOf(state)) {
         const NodeState& node = *each;
@@ -157,6 +158,11 @@ Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, dou
             const double share = static_cast<double>(node.incoming->offset) / static_cast<double>(node.incoming->total);
             row.arriving = ArrivingShape{block(node.log.lastIndex().next(), node.incoming->index), std::clamp(share, 0.0, 1.0), node.incoming->index};
         }
+        row.showsRuns = isLong && !m.hasCommands();
+        if (const Index last = node.log.lastIndex(); last < compared->log.lastIndex() && !row.arriving && (isLong || last.next() < layout.first)) {
+            const QRectF inView(m.labelWidth, row.top, room, m.rowHeight);
+            row.lag = LagShape{last, distance(last, compared->log.lastIndex()), block(last.next(), compared->log.lastIndex()) & inView};
+        }
         row.durableFrom = std::max(m.labelWidth, leftOf(node.log.firstIndex(), m, scrollX));
         row.durableTo = node.durableIndex.isZero() ? row.durableFrom
                                                    : std::max(row.durableFrom, leftOf(node.durableIndex, m, scrollX) + m.cellWidth);
@@ -177,6 +183,19 @@ Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, dou
         layout.rows.push_back(std::move(row));
     }
     return layout;
+}
+
+std::vector<CellShape> runsOf(const std::vector<CellShape>& cells)
+{
+    const auto lookOf = [](const CellShape& cell) { return std::tie(cell.term, cell.committed, cell.inferred, cell.durable, cell.configures, cell.differs); };
+    std::vector<CellShape> runs;
+    for (const CellShape& cell : cells) {
+        if (!runs.empty() && !cell.configures && lookOf(runs.back()) == lookOf(cell))
+            runs.back().rect.setRight(cell.rect.right());
+        else
+            runs.push_back(cell);
+    }
+    return runs;
 }
 
 QRectF placeLabel(double width, double x, const QRectF& line, const std::vector<QRectF>& taken)

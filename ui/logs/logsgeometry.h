@@ -58,6 +58,15 @@ struct CellShape {
     raft::position::Fate fate = raft::position::Fate::Undecided; // which has no mark
 };
 
+// In a log of more entries, single cells say little, so neighbors that look alike are drawn as one run.
+inline constexpr std::uint64_t longLog = 50;
+
+struct LagShape { // how far a log ends before the one that it is compared with
+    raft::Index last;
+    std::uint64_t entries = 0;
+    QRectF room; // where those would stand, as far as that is in view
+};
+
 struct ArrivingShape { // a snapshot that comes in chunks, where its entries would stand
     QRectF rect;
     double share = 0; // that is here
@@ -88,6 +97,8 @@ struct RowShape {
     bool up = false;
     double top = 0;
     std::vector<CellShape> cells;
+    bool showsRuns = false;
+    std::optional<LagShape> lag;
     double durableFrom = 0, durableTo = 0; // the line under the cells, in pixels; equal = none visible
     std::optional<IndexMark> next, match;  // what the leader has noted for this follower
     std::optional<IndexMark> commit;
@@ -125,6 +136,9 @@ raft::Index lastIndexOf(const raft::trace::ClusterState& state);
 // `scrollX`, `scrollY`: how far the content is scrolled, in pixels.
 Layout layOut(const raft::trace::ClusterState& state, const Measures& measures, QSizeF viewport, double scrollX, double scrollY,
               const scene::LogNews& news = {});
+
+// Each run is like its first cell, and its rectangle covers the others.
+std::vector<CellShape> runsOf(const std::vector<CellShape>& cells);
 
 // Places a label in a line, as near to `x` as the things that are `taken` allow. Empty if it has no room.
 QRectF placeLabel(double width, double x, const QRectF& line, const std::vector<QRectF>& taken);

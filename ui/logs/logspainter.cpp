@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <array>
+#include <climits>
 #include <cmath>
 #include <utility>
 
@@ -211,8 +212,11 @@ void LogsPainter::drawRow(const RowShape& row) const
                         Qt::IntersectClip);
     drawSnapshot(row);
     drawArriving(row);
+    drawLag(row);
+    for (const CellShape& cell : row.showsRuns ? runsOf(row.cells) : row.cells)
+        drawCell(cell);
     for (const CellShape& cell : row.cells)
-        drawCell(cell, row.node);
+        drawChoice(cell, row.node);
     for (const CellShape& cell : row.cells) // A mark reaches into the next cell.
         drawFate(m_painter, m_theme, cell.rect, cell.fate);
     // Lines and blocks of a million entries are cut at the edge: to draw what lies beyond it takes longer than all the rest.
@@ -293,7 +297,24 @@ void LogsPainter::drawArriving(const RowShape& row) const
     drawPlate(seen, Tr::tr("snapshot up to %1: %2%").arg(text::of(row.arriving->to)).arg(std::lround(row.arriving->share * 100)));
 }
 
-void LogsPainter::drawCell(const CellShape& cell, const raft::NodeId& node) const
+// A log that ends before what is in view would look wiped.
+void LogsPainter::drawLag(const RowShape& row) const
+{
+    if (!row.lag || row.lag->room.isEmpty())
+        return;
+    const QString behind = Tr::tr("%Ln entries behind", nullptr, static_cast<int>(std::min<std::uint64_t>(row.lag->entries, INT_MAX)));
+    const QString whole = row.lag->last.isZero() ? Tr::tr("empty, %1", "a log; 5 entries behind").arg(behind)
+                                                 : Tr::tr("← ends at %1, %2", "a log; 5 entries behind").arg(text::of(row.lag->last), behind);
+    m_painter.setFont(m_theme.font(FontRole::Small));
+    m_painter.setPen(m_theme.color(ColorRole::TextMuted));
+    const QRectF room = row.lag->room.adjusted(4, 0, 0, 0);
+    for (const QString& words : {whole, behind}) {
+        if (m_painter.fontMetrics().horizontalAdvance(words) <= room.width())
+            return m_painter.drawText(room, Qt::AlignVCenter | Qt::AlignLeft | Qt::TextDontClip, words);
+    }
+}
+
+void LogsPainter::drawCell(const CellShape& cell) const
 {
     if (cell.differs) { // another entry than the leader's: a shade behind it
         m_painter.setPen(Qt::NoPen);
@@ -306,6 +327,10 @@ void LogsPainter::drawCell(const CellShape& cell, const raft::NodeId& node) cons
         drawBody(cell);
     if (cell.entry)
         drawWords(cell);
+}
+
+void LogsPainter::drawChoice(const CellShape& cell, const raft::NodeId& node) const
+{
     const auto* hovered = std::get_if<EntryRef>(&m_marked.hovered);
     const bool isSelected = m_marked.selected == Subject(EntryRef{node, cell.index});
     if (isSelected || (hovered && hovered->index == cell.index)) {
@@ -361,7 +386,7 @@ void LogsPainter::drawBody(const CellShape& cell) const
         m_painter.setBrush(cell.committed ? m_theme.termText(cell.term.value()) : m_theme.termFillText(cell.term.value()));
         m_painter.drawPolygon(QPolygonF{{edge - QPointF(fold, 0), edge, edge + QPointF(0, fold)}});
     }
-    if (m_measures.hasTerms())
+    if (m_measures.hasTerms() || (cell.rect.width() > 2 * m_measures.type && m_measures.cell >= 0.8 * m_measures.type))
         drawTerm(cell);
 }
 
@@ -371,8 +396,14 @@ void LogsPainter::drawTerm(const CellShape& cell) const
     QFont font = m_theme.font(FontRole::LogCell);
     const bool hasWords = cell.entry && !scene::wordsOf(*cell.entry).isEmpty();
     font.setPixelSize(static_cast<int>(hasWords ? m_measures.type : m_measures.loneType()));
+    const double digits = QFontMetricsF(font).horizontalAdvance(text::of(cell.term)), room = cell.rect.width() - 3;
+    if (digits > room) // A term of several digits gets a smaller type.
+        font.setPixelSize(std::max(1, static_cast<int>(font.pixelSize() * room / digits)));
     m_painter.setFont(font);
-    if (hasWords && m_measures.hasTwoLines())
+    const QString ofRun = cell.rect.width() > m_measures.pitch() ? Tr::tr("term %1").arg(text::of(cell.term)) : QString();
+    if (!ofRun.isEmpty() && QFontMetricsF(font).horizontalAdvance(ofRun) + m_measures.pitch() < room)
+        m_painter.drawText(cell.rect, Qt::AlignCenter | Qt::TextDontClip, ofRun);
+    else if (hasWords && m_measures.hasTwoLines())
         m_painter.drawText(cell.rect.adjusted(0, 2, 0, -m_measures.cell * 0.44), Qt::AlignCenter, text::of(cell.term));
     else if (hasWords) // its words follow
         m_painter.drawText(cell.rect.adjusted(m_measures.padding(), 0, 0, 0), Qt::AlignVCenter | Qt::AlignLeft, text::of(cell.term));

@@ -53,7 +53,9 @@ private:
     void drawSnapshot(const RowShape& row) const;
     void drawArriving(const RowShape& row) const;
     void drawPlate(const QRectF& seen, const QString& words) const;
-    void drawCell(const CellShape& cell, const raft::NodeId& node) const;
+    void drawLag(const RowShape& row) const;
+    void drawCell(const CellShape& cell) const; // or a run
+    void drawChoice(const CellShape& cell, const raft::NodeId& node) const;
     void drawNews(const RowShape& row) const;
     void drawBody(const CellShape& cell) const;
     void drawTerm(const CellShape& cell) const;

@@ -6,6 +6,7 @@ raftarium_library(ui_session
     indexedhistory.cpp
     judgement.cpp
     judgement.h
+    outagetravel.cpp
     session.cpp
     session.h
     sessioncommands.cpp

@@ -96,6 +96,7 @@ void Session::close()
     endStepping();
     m_beforeStep.reset();
     m_usualRate.reset();
+    m_replay.reset();
     if (m_cluster)
         disconnect(m_cluster.get(), nullptr, this, nullptr);
     m_frameTimer.stop();

@@ -99,7 +99,7 @@ public:
     raft::Time playhead() const { return m_playhead; }
     raft::Time liveEdge() const; // the newest instant that can be looked at …
     bool isAtLiveEdge() const;   // … and that is what is looked at, as far as anybody can tell
-    double rate() const { return m_clock.rate; } // cluster seconds a wall second, as the user set it
+    double rate() const { return m_replay ? m_replay->rate : m_clock.rate; } // cluster seconds a wall second, as the user set it
     double shownRate() const;                    // the same, unless a way sets its own pace
     bool isLingering() const { return m_isLingering; }
     // How much cluster time passes in so much wall time at the present rate; fades and flashes are measured with it,
@@ -125,6 +125,8 @@ public:
     // Plays to a point of the trace at the pace of wayBetween(), and then emits wayEnded(). Any other move ends it early.
     void playWay(const RunPoint& to, bool tellsSteps);
     bool isOnWay() const { return m_way != nullptr; }
+    // Plays a part of the past at a rate of its own, and pauses at its end. The cluster keeps its rate.
+    void replay(raft::Time from, raft::Time to, double rate);
     Bookmarks& bookmarks() { return m_bookmarks; }
     const Bookmarks& bookmarks() const { return m_bookmarks; }
     TimeMarks& timeMarks() { return m_timeMarks; }
@@ -145,7 +147,7 @@ public Q_SLOTS:
     void seek(raft::Time time);       // leaves following unless beyond the live edge
     void seekEvent(std::uint64_t n);  // to the instant of an event, showing the state right after it
     void play();                      // space: runs or goes on from where the playhead stands
-    void pause();                     // the picture stays at the instant that it shows
+    void pause();                     // where the cluster stops, unless the picture is far behind it
     void togglePlay();
     void playBackwards();             // from where the playhead stands, to the beginning
     void setStepBy(ui::Waypoint kind);
@@ -183,6 +185,10 @@ Q_SIGNALS:
 
 private:
     struct Way;
+    struct Replay {
+        raft::Time to{};
+        double rate = 1;
+    };
 
     void onGrown();
     void onClockChanged();
@@ -218,6 +224,7 @@ private:
     std::unique_ptr<IndexedHistory> m_history;
     std::shared_ptr<Stepper> m_stepper; // only for a cluster that controls its time
     std::shared_ptr<Way> m_way;
+    std::optional<Replay> m_replay; // It outlasts a pause, but no other move.
     mutable std::unique_ptr<raft::trace::History> m_beforeStep; // for the values of toldStep()
     // The event and the time at which the user began to step. They take the place of their step's end, so that stepping
     // there and back restores the very picture.

@@ -2,6 +2,7 @@
 // The way of a command from the user to the cluster.
 #include "ui/session/session.h"
 
+#include "raftcore/analysis/index/runindex.h"
 #include "raftcore/cluster/clock.h"
 #include "ui/session/stepper.h"
 
@@ -58,9 +59,13 @@ void Session::submitAll(const std::vector<cluster::Command>& commands)
     // A copy, because it may replace the policy.
     if (const auto intercepts = m_policy.intercepts; !aboutTime && intercepts && intercepts(commands))
         return;
-    // At a stop, the cluster has already delivered the packet that the picture still shows.
+    // While the picture is held, the cluster may already have delivered the packet that it still shows.
+    const auto* handling = std::get_if<cluster::command::HandlePacket>(&commands.front());
+    const auto packet = handling != nullptr && m_holds
+        ? index().packets().find({handling->packet, handling->copies})
+        : std::nullopt;
     const bool isAboutPast =
-        isHeldAtStop() && std::holds_alternative<cluster::command::HandlePacket>(commands.front());
+        (handling != nullptr && isHeldAtStop()) || (packet && !index().packets()[*packet].isUnderWay());
     if ((!m_following || m_isPlanned || isAboutPast) && !aboutTime) {
         Q_EMIT commandsWhileRewound(commands);
         return;
@@ -104,7 +109,10 @@ void Session::deliver(const std::vector<cluster::Command>& commands)
 
 void Session::setRate(double rate)
 {
-    if (m_cluster) {
+    if (m_replay) {
+        m_replay->rate = rate;
+        Q_EMIT transportChanged();
+    } else if (m_cluster) {
         submit(cluster::command::SetRate{rate});
     } else {
         m_clock.rate = rate;

@@ -38,6 +38,7 @@ void Session::follow()
     if (!m_history || (m_following && !m_pinnedToEvent && !m_holds))
         return;
     endStepping();
+    m_replay.reset();
     m_playing = m_holds = false;
     if (!m_cluster) {
         seek(Time::max());
@@ -66,6 +67,7 @@ void Session::leavePresent()
     }
     m_following = false;
     m_catchingUp = m_holds = false;
+    m_replay.reset();
     m_awaited.reset();
 }
 
@@ -127,6 +129,15 @@ void Session::play()
     wake();
 }
 
+void Session::replay(Time from, Time to, double rate)
+{
+    seek(from);
+    if (m_following)
+        return;
+    m_replay = Replay{to, rate};
+    play();
+}
+
 void Session::playBackwards()
 {
     if (!m_history)
@@ -142,14 +153,19 @@ void Session::playBackwards()
 void Session::pause()
 {
     if (m_following && controlsTime()) {
-        if (isRunning() && !isAtLiveEdge() && m_clock.rate < cluster::LabCluster::fastest) { // full speed only skips ahead
+        // The picture always trails by a frame or two. It catches up on those, so that what it shows can be acted on.
+        constexpr std::chrono::milliseconds unnoticed{250};
+        const bool isFarBehind = !isAtLiveEdge() && liveEdge() - m_playhead > clusterTimeFor(unnoticed);
+        if (isRunning() && isFarBehind && m_clock.rate < cluster::LabCluster::fastest) { // full speed only skips ahead
             m_holds = true;
             m_catchingUp = false;
         }
         submit(cluster::command::Pause{});
     } else {
         const bool tellsSteps = m_way && toldStep();
+        const std::optional<Replay> paused = m_replay;
         leavePresent();
+        m_replay = paused;
         m_playing = false;
         if (tellsSteps) // The step at which a way is paused keeps its sentence.
             beginStepping();
@@ -177,6 +193,7 @@ void Session::onFrame()
 {
     const double wall = std::min(longestFrameSeconds, static_cast<double>(m_wall.nsecsElapsed()) / 1e9);
     m_wall.start();
+    const Time shownBefore = m_playhead;
     const std::uint64_t before = state().n;
     if (m_following && m_cluster && !m_holds) {
         onFollowingFrame();
@@ -190,7 +207,9 @@ void Session::onFrame()
     }
     if (m_cluster && m_history)
         m_cluster->watched(m_history->current().n);
-    const bool isCrowded = m_cluster && !isLab() && state().n > before + static_cast<std::uint64_t>(crowdedEventsPerSecond * wall);
+    // The picture is a frame behind, so these events are not those of this frame's wall time.
+    const double covered = std::max(usualFrameMs / 1e3, std::chrono::duration<double>(m_playhead - shownBefore).count() / rate());
+    const bool isCrowded = m_cluster && !isLab() && state().n > before + static_cast<std::uint64_t>(crowdedEventsPerSecond * covered);
     if (const int interval = m_catchingUp ? busyFrameMs : isCrowded ? crowdedFrameMs : usualFrameMs; m_frameTimer.interval() != interval)
         m_frameTimer.setInterval(interval);
 }
@@ -211,7 +230,7 @@ void Session::onFollowingFrame()
 
 void Session::onPlayingFrame(double wall)
 {
-    const auto advance = Time(static_cast<std::int64_t>(wall * 1e6 * (m_isLingering ? cluster::PacedClock::slowest : m_clock.rate)));
+    const auto advance = Time(static_cast<std::int64_t>(wall * 1e6 * (m_isLingering ? cluster::PacedClock::slowest : rate())));
     if (m_backwards) {
         m_playing = advance < m_playhead;
         moveTo(std::max(Time{}, m_playhead - advance));
@@ -220,7 +239,13 @@ void Session::onPlayingFrame(double wall)
         return;
     }
     const Time edge = liveEdge();
-    if (m_playhead + advance < edge || (!controlsTime() && !m_clock.paused && m_clock.rate < 1)) {
+    if (m_replay && m_playhead + advance >= std::min(m_replay->to, edge)) {
+        if (!playNearer(std::max(m_playhead, std::min(m_replay->to, edge))))
+            return;
+        m_replay.reset();
+        m_playing = false;
+        Q_EMIT transportChanged();
+    } else if (m_playhead + advance < edge || (!controlsTime() && !m_clock.paused && m_clock.rate < 1)) {
         playNearer(std::min(edge, m_playhead + advance));
     } else if (m_stops && !playNearer(edge)) {
         return;

@@ -196,7 +196,7 @@ void SpaceTimePanel::takeTheme()
 {
     const Theme& theme = m_themes.theme();
     const int gap = theme.pixels(SizeRole::GapTiny);
-    m_bar->layout()->setContentsMargins(theme.pixels(SizeRole::Gap) + gap, gap, theme.pixels(SizeRole::Gap), gap);
+    m_bar->layout()->setContentsMargins(theme.pixels(SizeRole::Gap) + gap, 1, theme.pixels(SizeRole::Gap), 1);
     m_bar->layout()->setSpacing(gap);
     fold();
     showNow();

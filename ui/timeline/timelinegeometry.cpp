@@ -60,6 +60,28 @@ void layOutFaults(const Timeline& model, const Range& range, Time edge, Layout& 
     }
 }
 
+void layOutOutages(const Timeline& model, const Range& range, Time edge, Layout& layout)
+{
+    constexpr double narrowest = 3; // so that the shortest one can be seen and pointed at
+    const Frame& frame = layout.frame;
+    const raft::index::Outages& all = model.outages();
+    for (std::size_t i = 0; i < all.size() && all[i].from <= range.to; ++i) {
+        const Time end = all[i].until.value_or(edge);
+        if (end < range.from)
+            continue;
+        const double left = std::max(frame.left, xOf(all[i].from, range, frame));
+        const double right = std::max(left + narrowest, std::min(frame.right, xOf(end, range, frame)));
+        if (layout.outages.empty() || left >= layout.outages.back().rect.left() + narrowest) {
+            layout.outages.push_back({QRectF(QPointF(left, frame.marks.top()), QPointF(right, frame.commits.bottom())), i});
+            continue;
+        }
+        OutageShape& shared = layout.outages.back();
+        shared.rect.setRight(right);
+        if (all[i].length(edge) > all[shared.outage].length(edge))
+            shared.outage = i;
+    }
+}
+
 void layOutTicks(const Measures& measures, const Range& range, Layout& layout)
 {
     const Frame& frame = layout.frame;
@@ -220,6 +242,7 @@ Layout layOut(const Timeline& model, const Measures& measures, QSizeF size, cons
                                layOutBands(model.nodes()[i], range, edge, frame, top + gap / 2, frame.pitch - gap)});
     }
     layOutFaults(model, range, edge, layout);
+    layOutOutages(model, range, edge, layout);
     forEachMark(model.elections(), range, frame, 4, [&](std::size_t first, std::size_t end, double x) {
         std::size_t shown = first;
         while (shown + 1 < std::min(end, first + 64) && !model.elections()[shown].won)

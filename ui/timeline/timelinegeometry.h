@@ -71,6 +71,11 @@ struct FaultShape {
     bool acts = false;     // still, at the right end of the run
 };
 
+struct OutageShape { // from the marks of elections down to the commits
+    QRectF rect;
+    std::size_t outage = 0; // into the model's outages; the longest of those that share its pixels
+};
+
 struct MarkShape {
     double x = 0;
     std::size_t election = 0; // into the model's elections
@@ -101,6 +106,7 @@ struct Layout {
     Frame frame;
     std::vector<RowShape> rows;
     std::vector<FaultShape> faults;
+    std::vector<OutageShape> outages;
     std::vector<MarkShape> marks;
     std::vector<ViolationShape> violations;
     std::vector<std::pair<double, double>> commits; // x from and to

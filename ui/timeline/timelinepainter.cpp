@@ -87,9 +87,11 @@ void TimelinePainter::draw(const QRectF& area, const std::optional<raft::NodeId>
     m_painter.setClipRect(QRectF(frame.left - overhang, 0, frame.right - frame.left + 2 * overhang, area.height()));
     for (const FaultShape& fault : m_layout.faults)
         drawFault(fault);
+    drawCommits();
+    for (const OutageShape& outage : m_layout.outages)
+        drawOutage(outage);
     for (const MarkShape& mark : m_layout.marks)
         drawMark(mark);
-    drawCommits();
     for (const ViolationShape& violation : m_layout.violations)
         drawViolation(violation);
     m_painter.restore();
@@ -280,6 +282,13 @@ void TimelinePainter::drawCommits()
     const double height = std::max(2.0, m_theme.scaled(2));
     for (const auto& [from, to] : m_layout.commits)
         m_painter.drawRect(QRectF(from, strip.center().y() - height / 2, to - from, height));
+}
+
+// A bar in place of the commits, and a shade over what the nodes did meanwhile.
+void TimelinePainter::drawOutage(const OutageShape& shape)
+{
+    m_painter.fillRect(shape.rect, m_theme.color(ColorRole::Fault, 0.2));
+    m_painter.fillRect(QRectF(QPointF(shape.rect.left(), m_layout.frame.commits.top()), shape.rect.bottomRight()), m_theme.color(ColorRole::Fault));
 }
 
 void TimelinePainter::drawViolation(const ViolationShape& violation)

@@ -24,6 +24,7 @@ private:
     void drawBandText(const BandShape& band);
     void drawFault(const FaultShape& fault);
     void drawMark(const MarkShape& mark);
+    void drawOutage(const OutageShape& shape);
     void drawCommits();
     void drawViolation(const ViolationShape& violation);
 

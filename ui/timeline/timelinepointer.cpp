@@ -3,7 +3,10 @@
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/analysis/narration/violationtext.h"
+#include "raftcore/analysis/why/outagewords.h"
+#include "ui/session/outagetravel.h"
 #include "ui/session/session.h"
+#include "ui/theme/textlines.h"
 #include "ui/theme/thememanager.h"
 #include "ui/theme/wheelturn.h"
 #include "ui/timeline/timelineview.h"
@@ -22,6 +25,16 @@ namespace ui {
 using raft::Duration;
 using raft::Time;
 using namespace timeline;
+
+namespace {
+
+const OutageShape* outageShapeAt(QPointF point, const Layout& layout)
+{
+    const auto found = std::ranges::find_if(layout.outages, [point](const OutageShape& shape) { return shape.rect.adjusted(-2, 0, 2, 3).contains(point); });
+    return found != layout.outages.end() ? &*found : nullptr;
+}
+
+} // namespace
 
 bool TimelineView::isOverTime(QPointF point) const
 {
@@ -118,6 +131,10 @@ void TimelineView::mouseReleaseEvent(QMouseEvent* event)
     const Subject there = m_drag == Drag::Playhead && !m_dragged ? subjectAt(event->position()) : Subject{};
     if (std::holds_alternative<FaultRef>(there))
         m_session.select(there);
+    const Layout layout = layoutNow();
+    if (const OutageShape* shape = outageShapeAt(event->position(), layout);
+        shape != nullptr && m_drag == Drag::Playhead && !m_dragged && event->position().y() >= layout.frame.commits.top() - 2)
+        goToOutage(m_session, m_model.outages()[shape->outage]);
     m_drag = Drag::None;
     viewport()->unsetCursor();
 }
@@ -347,8 +364,13 @@ QString TimelineView::explain(QPointF point) const
         return mark;
     if (const QString faults = explainFaults(point.x(), point.y(), layout); !faults.isEmpty())
         return faults;
+    QStringList lines;
     if (const QString band = explainBand(point, layout); !band.isEmpty())
-        return band;
+        lines << band;
+    if (const OutageShape* shape = outageShapeAt(point, layout))
+        lines << inLines(why::outageSentence(m_model, m_model.outages()[shape->outage], m_edge), QToolTip::font(), m_themes.theme().scaled(380), 8);
+    if (!lines.isEmpty())
+        return lines.join(QLatin1Char('\n'));
     if (layout.frame.commits.contains(point))
         return tr("Each mark shows when new entries were committed");
     return {};

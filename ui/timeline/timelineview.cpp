@@ -36,6 +36,11 @@ TimelineView::TimelineView(Session& session, ThemeManager& themes, QWidget* pare
     connect(&m_session, &Session::transportChanged, this, &TimelineView::refresh);
     connect(&m_session, &Session::frameChanged, this, &TimelineView::movePlayhead);
     connect(&m_session.bookmarks(), &Bookmarks::changed, viewport(), qOverload<>(&QWidget::update));
+    connect(&m_session.timeMarks(), &TimeMarks::changed, this, [this, known = std::optional<TimeMarks::Stretch>()]() mutable {
+        const auto& chosen = m_session.timeMarks().stretch();
+        if (std::exchange(known, chosen) != chosen && chosen && (chosen->second < m_range.from || chosen->first > m_range.to))
+            showWholeRun(); // A period that is chosen elsewhere comes into view.
+    });
     connect(&m_session.timeMarks(), &TimeMarks::changed, viewport(), qOverload<>(&QWidget::update));
     connect(&m_session, &Session::selectionChanged, this, &TimelineView::onSelectionChanged);
     connect(verticalScrollBar(), &QScrollBar::valueChanged, this, &TimelineView::redraw);
@@ -57,6 +62,8 @@ void TimelineView::takeTheme()
     const bool hasRows = m_measures.hasRows;
     m_measures = measuresOf(m_themes.theme());
     m_measures.hasRows = hasRows;
+    if (!hasRows) // The panel above shows the faults too.
+        m_measures.thinLane = 2;
     updateGeometry();
     updateScrollBar();
     redraw();
@@ -205,6 +212,12 @@ void TimelineView::setRange(const Range& range)
 void TimelineView::zoom(double factor, Time around)
 {
     setRange(zoomed(m_range, around, factor, wholeRun(edge())));
+}
+
+QRectF TimelineView::timeArea() const
+{
+    const Frame frame = frameOf(m_model, m_measures, viewport()->size());
+    return {viewport()->mapToGlobal(QPointF(frame.left, 0)), QSizeF(frame.right - frame.left, viewport()->height())};
 }
 
 Layout TimelineView::layoutNow() const

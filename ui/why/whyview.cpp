@@ -87,6 +87,7 @@ void WhyView::refresh(bool anew)
     }
     if (!m_kept) { // else only the look has changed
         why::Evidence evidence(m_session.state(), m_session.playhead(), *m_session.trace(), m_session.index(), &m_memory);
+        evidence.isOfWholeRun = !m_session.hasCluster() && m_session.playhead() >= m_session.expectedEnd();
         const auto* lab = dynamic_cast<const raft::cluster::LabCluster*>(m_session.cluster());
         const raft::cluster::LabOptions* ofProgram = lab && lab->options().program ? &lab->options() : nullptr;
         evidence.prover = [&](const why::Hypothesis& hypothesis) { return m_proofs.proofOf(hypothesis, m_session.trace(), ofProgram, m_session.isRunning()); };

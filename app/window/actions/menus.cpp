@@ -46,7 +46,8 @@ constexpr MenuLayout menuLayouts[] = {
     {"view/docks", nullptr, "* | view.nextPanel view.previousPanel"},
 
     {"run", nullptr,
-     "run.togglePlay run.step run.stepBack run/forward run/back run/speed run/breakpoints | time.fork "
+     "run.togglePlay run.step run.stepBack run/forward run/back run/speed run/breakpoints | "
+     "time.longestOutage time.replayOutage | time.fork "
      "time.whatIf run/branches | * cluster.experiments"},
     {"run/forward", nullptr, "run.toEnd | *"},
     {"run/back", nullptr, "run.toStart run.playBackwards | *"},

@@ -7,6 +7,8 @@
 #include "app/window/document/undo.h"
 #include "app/window/runs/bookmarkcontroller.h"
 #include "app/window/runs/branchcontroller.h"
+#include "raftcore/analysis/index/runindex.h"
+#include "ui/session/outagetravel.h"
 #include "ui/session/session.h"
 #include "ui/theme/plaintext.h"
 
@@ -80,6 +82,25 @@ void declareBookmarks(const ActionMenu& menu, ui::Session& session, BookmarkCont
     menu.action("time.bookmarks", "list").words(QT_TRANSLATE_NOOP("app::actions", "Bookmarks…")).unless(none).does([&] { bookmarks.showList(); });
 }
 
+void declareOutages(const ActionMenu& menu, ui::Session& session)
+{
+    const Forbidden none = [&session]() -> std::optional<QString> {
+        if (ui::longestOutageOf(session) != nullptr)
+            return std::nullopt;
+        return session.isOpen() && !session.index().knowsOutages() ? Tr::tr("The outages of this run are unknown.") : Tr::tr("There has been no outage.");
+    };
+    menu.action("time.longestOutage", "alert-triangle")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Go to longest outage"), QT_TRANSLATE_NOOP("app::actions", "Shows the worst time without commits, with its length and its cause."))
+        .keys({QKeySequence(Qt::Key_Z)})
+        .unless(none)
+        .does([&session] { ui::goToOutage(session, *ui::longestOutageOf(session)); });
+    menu.action("time.replayOutage", "history")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Replay outage"), QT_TRANSLATE_NOOP("app::actions", "Plays the outage at the playhead, or the one before it, in slow motion."))
+        .keys({QKeySequence(Qt::SHIFT | Qt::Key_Z)})
+        .unless(none)
+        .does([&session] { ui::replayOutage(session, *ui::nearestOutage(session)); });
+}
+
 } // namespace
 
 void declareEditActions(const WindowContext& context)
@@ -123,6 +144,7 @@ void declareTimeActions(const WindowContext& context, BranchController& branches
         .unless([&] { return branches.noWhatIf(); })
         .does([&] { branches.askWhatIf(); });
     declareBranches(menu, context, branches);
+    declareOutages({context.actions, "run", QT_TRANSLATE_NOOP("app::actions", "&Run")}, context.session);
     declareBookmarks({context.actions, "edit/bookmarks", QT_TRANSLATE_NOOP("app::actions", "Bookmarks")}, context.session, bookmarks);
 }
 

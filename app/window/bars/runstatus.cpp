@@ -109,8 +109,7 @@ void RunStatus::refreshCommit()
 {
     const raft::trace::ClusterState& state = m_session.state();
     const ui::why::CommitStatus status = m_session.isOpen() && !m_withholdsCommit
-        ? ui::why::commitStatusOf(state, m_session.header(),
-                                  raft::index::commitHistoryOf(m_session.index(), state))
+        ? ui::why::commitStatusOf(state, m_session.header(), &m_session.index().timeline())
         : ui::why::CommitStatus{.headline = "–", .reason = {}};
     m_commit->setStatus(status);
     m_commit->setEnabled(m_session.isOpen());

@@ -21,7 +21,8 @@ constexpr int narrowWindow = 900, lowWindow = 640;
 constexpr int listHeight = 480;   // ten events, or eight packets with their buttons
 constexpr int answerHeight = 410; // an answer of Why with six steps
 constexpr int legendHeight = 340, leastLegend = 90;
-constexpr int diagramHeight = 200; // five lanes with their marks
+constexpr int diagramHeight = 245; // the tabs, and five lanes with their marks or three charts
+constexpr int besideDiagram = 356; // the picture with its sentence, and the timeline
 
 Qt::DockWidgetArea areaOf(PanelSpec::Place place)
 {
@@ -88,7 +89,8 @@ bool DefaultLayout::hasShape(const Shape& shape) const
         for (QDockWidget* dock : docks) {
             QList<QDockWidget*> tabs = m_window.tabifiedDockWidgets(dock);
             tabs.removeIf([](const QDockWidget* tab) { return tab->isHidden(); });
-            const qsizetype expected = place == Place::Bottom ? 0 : docks.size() - 1;
+            QDockWidget* timeline = m_context.panels.dock("time"); // It never becomes a tab.
+            const qsizetype expected = dock == timeline ? 0 : docks.size() - docks.count(timeline) - 1;
             if (m_window.dockWidgetArea(dock) != areaOf(place) || tabs.size() != expected)
                 return false;
         }
@@ -104,7 +106,7 @@ void DefaultLayout::place(const Shape& shape)
         panel.dock->setFloating(false);
         m_window.removeDockWidget(panel.dock);
     }
-    // The side panels run the full height, except that the space-time diagram of Analyze gets the full width.
+    // The side panels run the full height, except that the charts and the diagram of Analyze get the full width.
     const bool isAnalyze = shape.workspace == Workspace::Analyze;
     m_window.setCorner(Qt::BottomLeftCorner, isAnalyze ? Qt::BottomDockWidgetArea : Qt::LeftDockWidgetArea);
     m_window.setCorner(Qt::BottomRightCorner, isAnalyze ? Qt::BottomDockWidgetArea : Qt::RightDockWidgetArea);
@@ -113,7 +115,7 @@ void DefaultLayout::place(const Shape& shape)
         for (const Panels::Panel& panel : m_context.panels.all()) {
             if (placeOf(panel.spec, shape) != place)
                 continue;
-            if (first != nullptr && place != Place::Bottom)
+            if (first != nullptr && panel.dock != m_context.panels.dock("time"))
                 m_window.tabifyDockWidget(first, panel.dock);
             else
                 m_window.addDockWidget(areaOf(place), first = panel.dock, Qt::Vertical);
@@ -239,10 +241,11 @@ void DefaultLayout::addHeights(const Shape& shape, QList<QDockWidget*>& docks, Q
         const int least = view->minimumSizeHint().height();
         const int spare =
             std::max(0, column - scaled(700)) / 6; // The timeline's rows grow more slowly than the picture.
-        const bool isDiagram = dock == m_context.panels.dock("spacetime");
+        const bool isDiagram = dock != m_context.panels.dock("time");
         docks << dock;
         heights << (isDiagram
-                        ? std::max(column * 35 / 100, std::min(scaled(diagramHeight), column * 2 / 5))
+                        ? std::max(column * 35 / 100,
+                                   std::min(scaled(diagramHeight), column - scaled(besideDiagram)))
                         : std::max(1, std::min(least + spare, std::max(least, view->sizeHint().height()))));
     }
 }

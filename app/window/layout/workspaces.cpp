@@ -323,10 +323,14 @@ void Workspaces::updateTimeline()
         : m_wanted.timeline == WantedLayout::Timeline::Always || m_context.keeper.branches().size() > 1;
     const bool isShown =
         shownWorkspace() != Workspace::Learn || m_needsTimeline || isWanted || m_mode != Mode::Usual;
-    const QDockWidget* diagram = m_context.panels.dock("spacetime");
+    // The diagram and the charts show the leaders too, and need the height.
+    const auto isAbove = [this](const char* id) {
+        QDockWidget* dock = m_context.panels.dock(id);
+        return !dock->isHidden() && !dock->isFloating()
+            && m_window.dockWidgetArea(dock) == Qt::BottomDockWidgetArea;
+    };
     m_timeline.setVisible(isShown);
-    m_timeline.setRowsShown(m_mode == Mode::Comparing || diagram->isHidden() || diagram->isFloating()
-                            || DockTabs::isBehind(*diagram));
+    m_timeline.setRowsShown(m_mode == Mode::Comparing || !(isAbove("spacetime") || isAbove("charts")));
     m_timeline.parentWidget()->setMaximumHeight(isShown ? QWIDGETSIZE_MAX : 0);
 }
 

@@ -24,43 +24,21 @@ std::optional<Index> firstUncommittedOwnEntry(const NodeState& leader)
 
 } // namespace
 
-CommitHistory commitHistoryOf(const RunIndex& run, const ClusterState& state)
-{
-    const auto& commits = run.timeline().commits();
-    const auto later = std::partition_point(commits.begin(), commits.end(), [&state](const CommitMark& mark) {
-        return mark.index <= state.highestCommit;
-    });
-    // A leader never truncates its log, so each of its latest appends made one of its last entries.
-    const auto appendedAt = [&run, &state](const NodeState& leader, Index entry) {
-        const auto row = run.timeline().find(leader.id);
-        const EventSet appends(run.events(), [row](const EventClass& event) {
-            return event.is<EntryAppended>() && row == event.row;
-        });
-        const std::uint64_t count = appends.countUpTo(std::min(state.n, run.size()));
-        const std::uint64_t newer = leader.log.lastIndex().value() - entry.value();
-        return newer < count ? run.events().timeOf(appends.at(count - 1 - newer)) : leader.roleSince;
-    };
-    return {later == commits.begin() ? Time() : std::prev(later)->at, appendedAt};
-}
-
 std::optional<CommitWait> overdueCommit(const ClusterState& state, const NodeState& leader,
-                                        const CommitHistory& history)
+                                        const Outages& outages)
 {
-    CommitWait wait;
-    const std::optional<Index> entry = firstUncommittedOwnEntry(leader);
-    if (entry)
-        wait = {state.t - std::max(history.lastCommit, history.appendedAt(leader, *entry)), *entry,
-                leader.id};
-    // A write may also be stuck on its way to the leader. One at a node that is cut off says nothing about the leader.
+    const Outage* outage = outageAt(outages, state.t);
+    if (outage == nullptr || outage->length(state.t) <= state.tuningOf(leader.id).electionTimeoutMax)
+        return std::nullopt;
+    if (const std::optional<Index> entry = firstUncommittedOwnEntry(leader))
+        return CommitWait{outage->length(state.t), *entry, leader.id};
     const Judge judge(state);
-    for (const PendingRequest& pending : state.requests) {
-        if (pending.request.op != ClientOp::Append || pending.askedAt < history.lastCommit
-            || state.t - pending.askedAt <= wait.length || !judge.reaches(leader.id, pending.node))
-            continue;
-        wait.length = state.t - pending.askedAt;
-        wait.node = entry ? leader.id : pending.node;
-    }
-    return wait.length > state.tuningOf(leader.id).electionTimeoutMax ? std::optional(wait) : std::nullopt;
+    const auto waiting = std::ranges::find_if(state.requests, [&](const PendingRequest& pending) {
+        return pending.request.op == ClientOp::Append && judge.reaches(leader.id, pending.node);
+    });
+    if (waiting == state.requests.end())
+        return std::nullopt;
+    return CommitWait{outage->length(state.t), {}, waiting->node};
 }
 
 } // namespace raft::index

@@ -21,6 +21,8 @@ struct Label {
     std::bitset<128> rules{};
     trace::StepPart step = trace::StepPart::None;
     bool commitsOwnEntry = false; // A leader commits an entry that the user has appended.
+    bool isOfStream = false;      // It is part of the routine of a stream of writes.
+    bool isOfElection = false;    // The summary of its election covers it.
     friend bool operator==(const Label&, const Label&) = default;
 };
 

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/index/indexer.h"
 
+#include "raftcore/analysis/index/servicewatch.h"
 #include "raftcore/consensus/changedlines.h"
+#include "raftcore/consensus/quorumrule.h"
 #include "raftcore/trace/export/flights.h"
 #include "raftcore/trace/rulesoff.h"
 
@@ -15,7 +17,9 @@ using namespace trace;
 // The index, and what it must remember to pair events: a packet with its end, a request with its reply.
 class Indexer::Pass {
 public:
-    Pass(const Header& header, Annotator annotator) : m_annotator(std::move(annotator))
+    Pass(const Header& header, Annotator annotator)
+        : m_annotator(std::move(annotator))
+        , m_service(header, m_timeline, m_timeline.m_outages, clusterForService())
     {
         m_index.m_header = std::make_shared<const Header>(header);
         m_counted.rulesOff = header.rulesOff;
@@ -41,10 +45,14 @@ public:
 
         m_milestone = Milestone::None;
         while (!m_ruleStarts.empty() && *m_ruleStarts.begin() <= m_now)
-            updateCommitter(m_ruleStarts.extract(m_ruleStarts.begin()).value());
-        if (m_counted.events == 1 || !isRoutine(event))
+            startPacketRule(m_ruleStarts.extract(m_ruleStarts.begin()).value());
+        m_service.tracker().advance(m_now, m_counted.events);
+        const bool isNews = m_counted.events == 1 || !isRoutine(event);
+        if (isNews)
             extendTimeline(event);
         visitSealed([&](const auto& body) { take(event, body); }, event.body);
+        if ((isNews || std::holds_alternative<EntryAppended>(event.body)) && m_index.knowsOutages())
+            m_service.take(event, m_milestone, m_counted.unanswered);
     }
 
 private:
@@ -64,7 +72,7 @@ private:
         Time at{};
         std::optional<ReadMode> mode;
         ClientOp op = ClientOp::Append;
-        bool isWaiting = false; // its latest attempt has no reply
+        std::uint64_t waitsSince = 0; // an event; 0 = its latest attempt has a reply
     };
     struct Route {
         std::size_t from = 0, to = 0;
@@ -109,14 +117,39 @@ private:
                 m_nodes[row].rules.set(*rule, isOn);
         }
     }
-    void updateCommitter(Time time)
+    Judge judgeAt(Time time) const
     {
-        m_timeline.updateCommitter(time, [this](std::size_t row) { return m_nodes[row].rules; });
+        return m_timeline.judgeAt(time, [this](std::size_t row) { return m_nodes[row].rules; });
+    }
+    ServiceWatch::Cluster clusterForService()
+    {
+        return {[this] { return judgeAt(m_now); },
+                [this](const NodeId& id) -> const Configuration& {
+                    return m_timeline.m_facts[rowOf(id)].configuration;
+                },
+                [this](const NodeId& id) {
+                    const auto& open = m_nodes[rowOf(id)].uncommitted;
+                    return open.empty() ? std::nullopt : std::optional(open.front().second);
+                }};
+    }
+    void startPacketRule(Time time)
+    {
+        m_service.tracker().advance(time, m_counted.events - 1);
+        m_timeline.updateCommitter(time, judgeAt(time));
+        m_service.forgetLinks();
+        if (m_index.knowsOutages())
+            m_service.update(m_counted.unanswered);
+    }
+    std::size_t votesNeeded()
+    {
+        const Configuration& members = m_timeline.m_facts[m_row].configuration;
+        const bool isKnown = m_index.knows(Known::Votes) && !members.voters.empty() && !members.isJoint();
+        return isKnown ? neededToWin(node().rules)(members.voters.size()) : 0;
     }
     void extendTimeline(const Event& event)
     {
         const std::optional<Term> candidacy = m_timeline.leadership().candidacyIn(event);
-        if (const auto took = m_timeline.m_leadership.observe(event))
+        if (const auto took = m_timeline.m_leadership.observe(event, candidacy ? votesNeeded() : 0))
             m_samples.elections.add(m_now, *took);
         m_milestone = m_timeline.apply(event, m_row);
         if (const auto* switched = std::get_if<RuleSwitched>(&event.body))
@@ -124,7 +157,7 @@ private:
         if (EventClass{event.body.index()}
                 .is<Started, Stopped, Paused, Resumed, ConfigurationTaken, TermChanged, RoleChanged,
                     FaultBegan, FaultHealed, RuleSwitched>())
-            updateCommitter(m_now);
+            m_timeline.updateCommitter(m_now, judgeAt(m_now));
         if (const auto* began = std::get_if<FaultBegan>(&event.body)) {
             if (const auto* rule = std::get_if<fault::PacketRule>(&began->fault); rule && rule->since > m_now)
                 m_ruleStarts.insert(rule->since);
@@ -415,7 +448,13 @@ private:
         ++m_counted.requests;
         const Asked first{m_now, request.mode, request.op};
         Asked& asked = m_asked.try_emplace({request.client, request.serial}, first).first->second;
-        m_counted.unanswered += std::exchange(asked.isWaiting, true) ? 0U : 1U;
+        if (asked.waitsSince == 0) {
+            asked.waitsSince = m_counted.events;
+            ++m_counted.unanswered;
+            m_service.tracker().requested();
+        } else {
+            ++m_counted.superseded;
+        }
         std::uint64_t& newest = m_newest[request.client];
         m_counted.retries += request.serial <= newest ? 1U : 0U;
         newest = std::max(newest, request.serial);
@@ -423,7 +462,18 @@ private:
     void count(const Responded& response)
     {
         auto open = m_asked.extract({response.client, response.serial});
-        m_counted.unanswered -= open && std::exchange(open.mapped().isWaiting, false) ? 1U : 0U;
+        if (open) {
+            const bool isTimeout = response.why && std::holds_alternative<why::TimedOut>(*response.why);
+            m_timeline.m_replies.push_back({m_counted.events, m_now - open.mapped().at, m_now,
+                                            response.outcome, open.mapped().op, isTimeout});
+        }
+        if (open && open.mapped().waitsSince != 0) {
+            --m_counted.unanswered;
+            m_service.tracker().answered(std::exchange(open.mapped().waitsSince, 0),
+                                         m_timeline.m_replies.back());
+        } else {
+            ++m_counted.extraReplies;
+        }
         if (response.outcome == Outcome::Unknown) { // the client may retry it
             m_asked.insert(std::move(open));
             ++m_counted.unknown;
@@ -434,7 +484,6 @@ private:
             return;
         const Asked& asked = open.mapped();
         m_samples.requests.add(m_now, m_now - asked.at);
-        m_timeline.m_replies.push_back({m_counted.events, m_now - asked.at});
         m_counted.sessionsOpened += asked.op == ClientOp::Register ? 1U : 0U;
         m_counted.sessionsClosed += asked.op == ClientOp::Close ? 1U : 0U;
         if (asked.mode)
@@ -447,6 +496,7 @@ private:
     Samples& m_samples = m_index.m_samples;
     PacketTable& m_packets = m_index.m_packets;
     Annotator m_annotator;
+    ServiceWatch m_service;
 
     std::set<Time> m_ruleStarts; // No event marks the time at which a packet rule begins to act.
     Time m_now{};                // these three describe the current event

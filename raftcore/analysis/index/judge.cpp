@@ -64,6 +64,14 @@ bool hasOtherCommits(const NodeState* voter, const NodeState* leader)
         && leader->log.termAt(voter->commitIndex) != voter->log.termAt(voter->commitIndex);
 }
 
+bool needsSnapshot(const NodeId& follower, const NodeState* leader)
+{
+    return leader != nullptr && !leader->log.baseIndex().isZero()
+        && std::ranges::any_of(leader->progress, [&](const ProgressView& each) {
+               return each.state == ProgressState::Snapshot && each.peer == follower;
+           });
+}
+
 // A voter that is being removed may still start elections (dissertation §4.2.2), and its timer shows that. A leader
 // that removes itself has no timer, but gets one if it steps down before that is committed.
 bool mayStartElection(const NodeState& node)
@@ -115,6 +123,7 @@ Judge::Judge(const ClusterState& state, Duration usualVote)
                           node->ownRules.empty() ? common : state.rulesOf(id),
                           node->role,
                           isBroken ? node : nullptr,
+                          node->role == Role::Leader ? node : nullptr,
                           {node->log.lastTerm(), node->log.lastIndex()},
                           node->votedFor,
                           state.electionsByHand ? Duration::max() : tuning.electionTimeoutMin - usualVote};
@@ -178,6 +187,9 @@ NodeObstacle Judge::acknowledges(const NodeId& node, const NodeId& leader) const
     return worstOf(
         {ownObstacle(node, voter.rules.isOn(node == leader ? Rule::OwnDiskCounts : Rule::DurableEntries)),
          exchange(leader, node, MessageKind::AppendEntries, MessageKind::EntriesAccepted),
+         needsSnapshot(node, asker.asLeader) && voter.endOfLog.second < asker.asLeader->log.baseIndex()
+             ? exchange(leader, node, MessageKind::InstallSnapshot, std::nullopt)
+             : NodeObstacle{node},
          obstacleOfTerm(node, voter, asker.term),
          obstacleIf(hasOtherCommits(voter.afterViolation, asker.afterViolation), node,
                     Obstacle::OtherCommits)});

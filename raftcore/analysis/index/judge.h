@@ -75,6 +75,7 @@ public:
         RuleBook rules{};
         Role role = Role::Follower;
         const trace::NodeState* afterViolation = nullptr; // Until then, no commits can differ.
+        const trace::NodeState* asLeader = nullptr;       // It tells which followers need a snapshot.
                                                           // Only elections need the rest.
         std::pair<Term, Index> endOfLog{};
         std::optional<NodeId> votedFor{};

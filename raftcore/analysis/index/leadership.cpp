@@ -2,22 +2,23 @@
 #include "raftcore/analysis/index/leadership.h"
 
 #include <algorithm>
+#include <set>
 
 namespace raft::index {
 
-Outage outageOf(const LeaderSpans& spans, Time end)
+Downtime downtimeOf(const LeaderSpans& spans, Time end)
 {
-    Outage outage;
+    Downtime downtime;
     for (std::size_t i = 0; i < spans.size() && spans[i].from < end; ++i) {
         if (spans[i].leader)
             continue;
         const Duration length =
             (i + 1 < spans.size() ? std::min(spans[i + 1].from, end) : end) - spans[i].from;
-        outage.total += length;
-        outage.longest = std::max(outage.longest, length);
-        ++outage.times;
+        downtime.total += length;
+        downtime.longest = std::max(downtime.longest, length);
+        ++downtime.times;
     }
-    return outage;
+    return downtime;
 }
 
 std::optional<Term> Leadership::candidacyIn(const trace::Event& event) const
@@ -33,7 +34,44 @@ std::optional<Term> Leadership::candidacyIn(const trace::Event& event) const
                                                                          : std::nullopt;
 }
 
-std::optional<Duration> Leadership::observe(const trace::Event& event)
+Election::Result Election::result() const
+{
+    if (hasLeader)
+        return Result::Won;
+    if (needed == 0)
+        return isSplit() ? Result::Split : Result::TooFewVotes;
+    std::map<NodeId, std::size_t> votes;
+    std::set<NodeId> voted, asked;
+    for (const Ballot& ballot : ballots) {
+        asked.insert(ballot.voter);
+        if (!ballot.isGranted)
+            continue;
+        voted.insert(ballot.voter);
+        if (++votes[ballot.candidate] >= needed)
+            return Result::VotesMissed;
+    }
+    if (voted.size() >= needed)
+        return Result::Split;
+    return asked.size() >= needed ? Result::LogBehind : Result::TooFewVotes;
+}
+
+void Leadership::noteBallot(const trace::Event& event, bool isCandidacy)
+{
+    const auto* vote = std::get_if<VoteDecided>(&event.body);
+    if (vote == nullptr || vote->pre
+        || (!vote->granted && !std::holds_alternative<why::LogBehind>(vote->why)))
+        return;
+    if (!isCandidacy && !m_elections.contains(vote->term))
+        return;
+    std::vector<Ballot>& ballots = m_elections[vote->term].ballots;
+    if (std::ranges::none_of(ballots, [&](const Ballot& each) {
+            return each.voter == event.node && each.candidate == vote->candidate
+                && each.isGranted == vote->granted;
+        }))
+        ballots.push_back({event.node, vote->candidate, vote->granted, event.n});
+}
+
+std::optional<Duration> Leadership::observe(const trace::Event& event, std::size_t needed)
 {
     if (m_claims.empty())
         m_claims.push_back({event.t});
@@ -41,6 +79,7 @@ std::optional<Duration> Leadership::observe(const trace::Event& event)
     const bool restarts = std::holds_alternative<trace::Started>(event.body)
         || std::holds_alternative<trace::Stopped>(event.body);
     const std::optional<Term> candidacy = candidacyIn(event);
+    noteBallot(event, candidacy.has_value());
     if ((!role && !restarts && !candidacy) || event.node.isEmpty())
         return std::nullopt;
 
@@ -53,12 +92,21 @@ std::optional<Duration> Leadership::observe(const trace::Event& event)
     if (candidacy) {
         m_candidates[event.node] = *candidacy;
         Election& election = m_elections[*candidacy];
-        if (election.candidates++ == 0)
+        if (election.candidates++ == 0) {
             election.begun = event.t;
+            election.needed = needed;
+        }
+        if (election.event == 0)
+            election.event = event.n;
+        // Another program's trace need not show a candidate's own vote.
+        if (std::ranges::count(election.ballots, event.node, &Ballot::voter) == 0)
+            election.ballots.push_back({event.node, event.node, true, event.n});
     } else if (role && role->to == Role::Leader) {
         m_claimants[event.node] = m_reigns.size();
         m_reigns.push_back({role->term, event.node, event.t, std::nullopt, event.n});
         Election& election = m_elections[role->term];
+        if (election.event == 0)
+            election.event = event.n;
         if (!std::exchange(election.hasLeader, true) && election.candidates > 0)
             took = event.t - election.begun;
     }

@@ -17,10 +17,10 @@ struct Reign { // one node's claim to lead, from its election until it steps dow
     friend bool operator==(const Reign&, const Reign&) = default;
 };
 
-struct Outage {
+struct Downtime {
     Duration total{}, longest{};
     std::uint64_t times = 0;
-    friend bool operator==(const Outage&, const Outage&) = default;
+    friend bool operator==(const Downtime&, const Downtime&) = default;
 };
 
 struct LeaderSpan { // lasts until the next one begins
@@ -32,7 +32,7 @@ struct LeaderSpan { // lasts until the next one begins
 using LeaderSpans = std::vector<LeaderSpan>;
 
 // The time without a leader, from the first span until `end`.
-Outage outageOf(const LeaderSpans& spans, Time end);
+Downtime downtimeOf(const LeaderSpans& spans, Time end);
 
 // Appends a span unless it continues the last one. Of several changes at one instant, the last one counts.
 template <class Span>
@@ -46,11 +46,30 @@ void extend(std::vector<Span>& spans, const Span& span)
         spans.push_back(span);
 }
 
+struct Ballot { // a vote, or its refusal because the voter's log is more up to date
+    NodeId voter, candidate;
+    bool isGranted = true;
+    std::uint64_t event = 0;
+};
+
 struct Election { // of one term
     Time begun{}; // when its first candidate appeared
     std::uint64_t candidates = 0;
     bool hasLeader = false;
+    std::uint64_t event = 0; // of its first candidate, or else of its leader
+    std::size_t needed = 0;  // votes; 0 = unknown
+    std::vector<Ballot> ballots{};
+
     bool isSplit() const { return !hasLeader && candidates > 1; }
+
+    enum class Result : std::uint8_t {
+        Won,
+        VotesMissed, // Enough nodes voted for one candidate, but it did not get their replies in time.
+        Split,       // Enough nodes voted, but for different candidates.
+        LogBehind,   // Enough nodes were asked, but some had a more up-to-date log.
+        TooFewVotes
+    };
+    Result result() const;
 };
 
 // The elections of a run, and who claims to lead. A leader that is paused or cut off still claims to.
@@ -60,7 +79,8 @@ public:
     // keeps its role, so only its vote for itself shows the new election.
     std::optional<Term> candidacyIn(const trace::Event& event) const;
     // Takes each event in order. Returns the duration of the election that the event decides, if any.
-    std::optional<Duration> observe(const trace::Event& event);
+    // `needed` is the number of votes that a candidacy in this event needs.
+    std::optional<Duration> observe(const trace::Event& event, std::size_t needed = 0);
 
     const std::map<Term, Election>& elections() const { return m_elections; }
     const std::vector<Reign>& reigns() const { return m_reigns; }
@@ -68,6 +88,8 @@ public:
     const LeaderSpans& claims() const { return m_claims; } // the claimant with the highest term
 
 private:
+    void noteBallot(const trace::Event& event, bool isCandidacy);
+
     std::map<Term, Election> m_elections;
     std::map<NodeId, Term> m_candidates; // now
     std::vector<Reign> m_reigns;

@@ -67,11 +67,18 @@ std::vector<OutcomeRow> outcomeOf(const RunIndex& run, const SafetyResult& safet
           safety.violations);
     time("spanUs", ErrorText::tr("Duration"), true, all.span());
     count("committed", ErrorText::tr("Entries committed"), commits, all.committed);
-    count("campaigns", ErrorText::tr("Elections started"), roles, all.elections.campaigns);
+    const Outages& outages = run.timeline().outages();
+    const Outage* longest = longestOutage(outages, all.first, all.last);
+    count("outageCount", ErrorText::tr("Outages"), run.knowsOutages(), outages.size());
+    time("outageUs", ErrorText::tr("Time in outages"), run.knowsOutages(),
+         timeInOutages(outages, all.first, all.last));
+    time("longestOutageUs", ErrorText::tr("Longest outage"), run.knowsOutages(),
+         longest != nullptr ? longest->length(all.last) : Duration());
+    count("campaigns", ErrorText::tr("Candidacies"), roles, all.elections.campaigns);
     count("electionsWon", ErrorText::tr("Elections won"), roles, all.elections.won);
     time("leaderlessUs", ErrorText::tr("Time without a leader"), roles, all.leaderless);
-    time("unavailableUs", ErrorText::tr("Time unable to commit"), all.unavailable.has_value(),
-         all.unavailable.value_or(Outage()).total);
+    time("unavailableUs", ErrorText::tr("No leader with quorum"), all.unavailable.has_value(),
+         all.unavailable.value_or(Downtime()).total);
     count("ok", ErrorText::tr("Requests accepted"), clients, all.ok);
     count("refused", ErrorText::tr("Requests rejected"), clients, all.refused);
     count("unknown", ErrorText::tr("Outcome unknown"), clients, all.unknown);

@@ -59,7 +59,7 @@ Fate fateOf(LossCause cause)
 
 void Timings::add(Time at, Duration took)
 {
-    track.add(at, static_cast<double>(took.count()) / 1e3);
+    track.addPeak(at, static_cast<double>(took.count()) / 1e3);
     durations.add(took);
 }
 

@@ -27,6 +27,22 @@ void Track::add(Time at, double value)
     m_skipped = 1;
 }
 
+void Track::addPeak(Time at, double value)
+{
+    if (m_skipped == 0)
+        m_samples.push_back({at, value});
+    else if (value > m_samples.back().value)
+        m_samples.back() = {at, value};
+    m_skipped = (m_skipped + 1) % m_keepOneOf;
+    if (m_samples.size() < most)
+        return;
+    for (std::size_t i = 0; i < most / 2; ++i)
+        m_samples[i] = std::ranges::max(m_samples[2 * i], m_samples[2 * i + 1], {}, &Sample::value);
+    m_samples.resize(most / 2);
+    m_keepOneOf *= 2;
+    m_skipped = 0;
+}
+
 std::optional<double> Track::valueAt(Time time) const
 {
     const auto after = std::upper_bound(m_samples.begin(), m_samples.end(), time,

@@ -24,7 +24,8 @@ class Track {
 public:
     static constexpr std::size_t most = 2'048;
 
-    void add(Time at, double value); // `at` never goes back
+    void add(Time at, double value);     // `at` never goes back
+    void addPeak(Time at, double value); // the same for measurements: of two that merge, the higher one stays
     const std::vector<Sample>& samples() const { return m_samples; }
     std::optional<double> valueAt(Time time) const; // the last one at or before
     friend bool operator==(const Track&, const Track&) = default;

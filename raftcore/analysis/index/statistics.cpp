@@ -74,12 +74,12 @@ Statistics RunIndex::statistics(Time until) const
         if (const auto stop = m_firstStops.find(row); stop != m_firstStops.end())
             all.nodes[row].down = timeIn(Standing::Down, spans, stop->second, all.last);
     }
-    const Outage leaderless = outageOf(leadership.claims(), all.last);
+    const Downtime leaderless = downtimeOf(leadership.claims(), all.last);
     all.leaderless = leaderless.total;
     all.longestLeaderless = leaderless.longest;
     all.leaderlessSpells = leaderless.times;
-    if (knows(trace::Known::Roles) && knows(trace::Known::Faults))
-        all.unavailable = outageOf(m_timeline.committers(), all.last);
+    if (knowsOutages())
+        all.unavailable = downtimeOf(m_timeline.committers(), all.last);
     all.highestTerm = m_timeline.highestTerm();
     all.faults = m_timeline.faults().size();
     all.violations = m_timeline.violations().size();

@@ -62,7 +62,7 @@ struct Statistics {
     Duration leaderless{}; // while no node claimed to lead
     Duration longestLeaderless{};
     std::uint64_t leaderlessSpells = 0;
-    std::optional<Outage> unavailable; // while no leader could commit; none if the faults are unknown
+    std::optional<Downtime> unavailable; // while no leader could commit; none if the faults are unknown
 
     std::uint64_t committed = 0; // entries committed by leaders
     Durations commitLatency;     // from the leader's append to its commit
@@ -70,6 +70,8 @@ struct Statistics {
     std::uint64_t requests = 0, ok = 0, refused = 0, unknown = 0;
     std::uint64_t retries = 0;               // of those requests: asked again under the same number
     std::uint64_t unanswered = 0;            // requests whose latest attempt has no reply yet
+    std::uint64_t superseded = 0;            // attempts that were repeated before they got a reply
+    std::uint64_t extraReplies = 0;          // replies for which no attempt waited any more
     std::map<ReadMode, std::uint64_t> reads; // answered ok, by how they were kept from being stale
     std::uint64_t duplicates =
         0; // entries that the session table answered, at the node that applied them first

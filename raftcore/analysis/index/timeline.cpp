@@ -79,7 +79,7 @@ std::optional<ReplyMark> Timeline::slowestReply(std::uint64_t from, std::uint64_
     std::optional<ReplyMark> slowest;
     for (auto reply = firstMarkAfter(m_replies, from - 1); reply != m_replies.end() && reply->event <= to;
          ++reply) {
-        if (!slowest || reply->took > slowest->took)
+        if (reply->outcome == Outcome::Ok && (!slowest || reply->took > slowest->took))
             slowest = *reply;
     }
     return slowest;
@@ -156,9 +156,9 @@ Milestone Timeline::applyToNode(const Event& event, std::size_t row)
     return milestone;
 }
 
-void Timeline::updateCommitter(Time time, const std::function<RuleBook(std::size_t)>& rulesOf)
+Judge Timeline::judgeAt(Time time, std::function<RuleBook(std::size_t)> rulesOf) const
 {
-    const auto nodeOf = [&](const NodeId& id) {
+    const auto nodeOf = [this, rulesOf = std::move(rulesOf)](const NodeId& id) {
         const auto row = find(id);
         if (!row)
             return Judge::Node();
@@ -176,7 +176,11 @@ void Timeline::updateCommitter(Time time, const std::function<RuleBook(std::size
         if (life.spans.back().standing != Standing::Absent)
             present.push_back(life.id);
     }
-    const Judge judge(nodeOf, LinkFaults(std::move(faults), present, std::nullopt, time));
+    return {nodeOf, LinkFaults(std::move(faults), present, std::nullopt, time)};
+}
+
+void Timeline::updateCommitter(Time time, const Judge& judge)
+{
     LeaderSpan span{time};
     for (const auto& [node, reign] : m_leadership.claimants()) {
         const std::size_t row = m_rows.at(node);

@@ -3,12 +3,15 @@
 
 #include "raftcore/analysis/index/eventtable.h"
 #include "raftcore/analysis/index/leadership.h"
+#include "raftcore/analysis/index/outage.h"
 #include "raftcore/consensus/rulebook.h"
 #include "raftcore/trace/header.h"
 
 #include <unordered_map>
 
 namespace raft::index {
+
+class Judge;
 
 // How a node stands during a stretch of time. The role, and what hides it. Absent: it was added later.
 enum class Standing : std::uint8_t {
@@ -74,12 +77,16 @@ struct CommittedMark { // a leader has committed entries that no one had committ
     std::uint64_t total = 0; // in this run so far
 };
 
-struct ReplyMark { // a request was accepted
+struct ReplyMark { // a request got its reply
     std::uint64_t event = 0;
     Duration took{}; // since its first attempt
+    Time at{};
+    trace::Outcome outcome = trace::Outcome::Ok;
+    trace::ClientOp op = trace::ClientOp::Append;
+    bool isTimeout = false;
 };
 
-// The roles, elections, commits and faults of a run.
+// The roles, elections, commits, faults and outages of a run.
 class Timeline {
 public:
     static constexpr int mostLanes = 8; // Further faults share the last lane.
@@ -99,7 +106,10 @@ public:
     Index highestCommit() const { return m_commits.empty() ? Index() : m_commits.back().index; }
     Index highestCommitAt(Time time) const;
     std::uint64_t committedUpTo(std::uint64_t n) const; // entries, as the statistics count them
-    std::optional<ReplyMark> slowestReply(std::uint64_t from, std::uint64_t to) const; // among these events
+    const trace::SpilledList<ReplyMark>& replies() const { return m_replies; }
+    // The slowest request that was accepted among these events.
+    std::optional<ReplyMark> slowestReply(std::uint64_t from, std::uint64_t to) const;
+    const Outages& outages() const { return m_outages; } // empty unless RunIndex::knowsOutages()
 
     const std::vector<FaultSpan>& faults() const { return m_faults; } // in the order of their beginnings
     // The latest one up to event n, or null. The id of a repetition finds its latest round.
@@ -122,7 +132,9 @@ private:
     Milestone applyToNode(const trace::Event& event, std::size_t row);
     void begin(const trace::FaultBegan& began, const trace::Event& event);
     void heal(trace::FaultId id, const trace::Event& event);
-    void updateCommitter(Time time, const std::function<RuleBook(std::size_t row)>& rulesOf);
+    Judge judgeAt(Time time,
+                  std::function<RuleBook(std::size_t row)> rulesOf) const; // valid until the next event
+    void updateCommitter(Time time, const Judge& judge);
     bool isMember(std::size_t row) const; // according to the last leader that could commit
 
     std::vector<NodeLife> m_nodes;
@@ -138,6 +150,7 @@ private:
     trace::SpilledList<CommitMark> m_commits;
     trace::SpilledList<CommittedMark> m_committed;
     trace::SpilledList<ReplyMark> m_replies;
+    Outages m_outages;
     Term m_highestTerm;
     int m_lanes = 1;
 };

@@ -8,12 +8,12 @@
 
 namespace ui {
 
-namespace {
-
 bool isHeadlineClass(const raft::index::EventClass& event)
 {
-    return static_cast<Weight>(event.label.weight) == Weight::Headline;
+    return static_cast<Weight>(event.label.weight) == Weight::Headline && !event.label.isOfStream;
 }
+
+namespace {
 
 bool mayBeKeyMoment(const raft::index::EventClass& event)
 {

@@ -11,6 +11,9 @@
 // vote, a new or deposed leader, an overwrite, and a commit, unless it is one of a stream of other clients' requests.
 namespace ui {
 
+// The sentence under the picture tells such events. It tells a stream's routine only while the user steps.
+bool isHeadlineClass(const raft::index::EventClass& event);
+
 inline constexpr double slowestLingering = 0.01; // At lower speeds there is enough time to read.
 
 // After lingering, its sentence stays this much longer, unless another key moment comes. The other votes of an

@@ -3,6 +3,7 @@
 
 #include "raftcore/analysis/narration/pagereader.h"
 #include "raftcore/analysis/narration/repeats.h"
+#include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/wire/encoder.h"
 
 #include <set>
@@ -125,6 +126,70 @@ private:
     std::pair<raft::Term, raft::Index> m_newest; // of all entries; anything older is a copy
 };
 
+// Recognizes the requests of streams, their entries, and the commits of nothing but such entries. While a stream runs,
+// entries also get lost or overtake each other all the time.
+class StreamRoutine {
+public:
+    bool includes(const Event& event, Category category)
+    {
+        if (const auto* given = std::get_if<CommandGiven>(&event.body)) {
+            const auto command = raft::cluster::commandFromTrace(given->command);
+            if (const auto* stream =
+                    command ? std::get_if<raft::cluster::command::AppendStream>(&*command) : nullptr)
+                m_clients[stream->client] = stream->perSecond > 0;
+        }
+        if (m_clients.empty())
+            return false;
+        if (isMishap(event) && (category == Category::Replication || category == Category::Clients))
+            return std::ranges::any_of(m_clients, [](const auto& client) { return client.second; });
+        if (const auto* request = std::get_if<Requested>(&event.body))
+            return m_clients.contains(request->client);
+        if (const auto* reply = std::get_if<Responded>(&event.body))
+            return m_clients.contains(reply->client);
+        if (const auto* appended = std::get_if<raft::EntryAppended>(&event.body)) {
+            const bool isOfStream = m_clients.contains(appended->entry->client);
+            if (!isOfStream)
+                m_others.insert(appended->index);
+            else if (!m_first)
+                m_first = appended->index;
+            return isOfStream;
+        }
+        const auto* commit = std::get_if<raft::CommitAdvanced>(&event.body);
+        return commit != nullptr && m_first && commit->from.next() >= *m_first
+            && m_others.upper_bound(commit->from) == m_others.upper_bound(commit->to);
+    }
+
+private:
+    static bool isMishap(const Event& event)
+    {
+        if (const auto* lost = std::get_if<PacketLost>(&event.body))
+            return lost->cause != raft::LossCause::ByHand;
+        const auto* ignored = std::get_if<raft::MessageIgnored>(&event.body);
+        return ignored != nullptr
+            && (std::holds_alternative<raft::why::StaleReply>(ignored->why)
+                || std::holds_alternative<raft::why::LogTooShort>(ignored->why));
+    }
+
+    std::map<std::string, bool> m_clients; // and whether each one's stream runs
+    std::optional<raft::Index> m_first;    // of a stream's entries
+    std::set<raft::Index> m_others;        // the other entries since a stream began
+};
+
+// A leader's step down is news of its own. So is a pre-vote beside a working leader, which leads to no election.
+bool isPartOfElection(const Event& event, const raft::index::Timeline& timeline)
+{
+    const bool lacksLeader = !timeline.committers().back().leader;
+    if (const auto* role = std::get_if<raft::RoleChanged>(&event.body)) {
+        if (role->to == Role::Candidate || role->to == Role::Leader || role->from == Role::Candidate)
+            return true;
+        return lacksLeader && (role->to == Role::PreCandidate || role->from == Role::PreCandidate);
+    }
+    if (const auto* vote = std::get_if<raft::VoteDecided>(&event.body))
+        return !vote->pre || lacksLeader;
+    return raft::index::EventClass{event.body.index()}
+        .is<raft::TermChanged, TimerFired, PacketLost, raft::MessageIgnored>();
+}
+
 class Labeler {
 public:
     explicit Labeler(const Header& header) : m_splitter(header)
@@ -140,6 +205,10 @@ public:
         raft::index::Annotation note = describe(event, packet, timeline);
         note.label.step = m_splitter.partOf(event);
         note.label.commitsOwnEntry = m_ownEntries.areCommittedBy(event);
+        note.label.isOfStream = m_stream.includes(event, static_cast<Category>(note.label.category))
+            && !note.label.commitsOwnEntry;
+        note.label.isOfElection = static_cast<Category>(note.label.category) == Category::Elections
+            && isPartOfElection(event, timeline);
         return note;
     }
 
@@ -230,6 +299,7 @@ private:
 
     StepSplitter m_splitter;
     OwnEntries m_ownEntries;
+    StreamRoutine m_stream;
     Narrator m_narrator;
     std::array<std::optional<raft::index::Label>, std::variant_size_v<EventBody::variant>>
         m_uniform; // by kind

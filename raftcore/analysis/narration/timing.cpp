@@ -21,7 +21,7 @@ struct Tr {
 Duration slowestAnswer(const raft::trace::ClusterState& state, const raft::trace::Header& header)
 {
     namespace fault = raft::trace::fault;
-    Duration network = header.delay + header.jitter, more{}, node{}, disk = header.diskLatency;
+    Duration network = header.delay + header.jitter, more{}, node{};
     for (const raft::trace::ActiveFault& active : state.faults) {
         if (const auto* delay = std::get_if<fault::Delay>(&active.fault)) {
             const bool everywhere = delay->from.empty() && delay->to.empty(); // then it replaces the cluster's own
@@ -31,11 +31,10 @@ Duration slowestAnswer(const raft::trace::ClusterState& state, const raft::trace
             more = std::max(more, offset->delay);
         } else if (const auto* slowNode = std::get_if<fault::SlowNode>(&active.fault)) {
             node = std::max(node, slowNode->latency);
-        } else if (const auto* slowDisk = std::get_if<fault::SlowDisk>(&active.fault)) {
-            disk = std::max(disk, slowDisk->latency);
         }
     }
-    return network + more + node + disk;
+    // A slow disk does not count, because no heartbeat waits for it.
+    return network + more + node + header.diskLatency;
 }
 
 Text warning(const raft::RaftTuning& tuning, Duration slowest, bool hasPreVote)

@@ -43,6 +43,22 @@ std::vector<cluster::Command> repairsFor(const ClusterState& state, const Sympto
     return repairs;
 }
 
+// A link that is cut both ways is healed both ways, because a reply needs the way back.
+std::vector<std::string> withWayBack(const cluster::Command& repair, const ClusterState& state)
+{
+    std::vector<std::string> commands{cluster::toJson(repair)};
+    const auto* heal = std::get_if<command::Heal>(&repair);
+    const auto healed = std::ranges::find(state.faults, heal != nullptr ? heal->id : 0, &ActiveFault::id);
+    const auto* cut = healed != state.faults.end() ? std::get_if<fault::Cut>(&healed->fault) : nullptr;
+    for (const ActiveFault& other : state.faults) {
+        if (cut != nullptr && other.id != healed->id && !other.repeat
+            && other.fault == Fault(fault::Cut{cut->to, cut->from}))
+            commands.push_back(cluster::toJson(command::Heal{other.id}));
+    }
+    std::ranges::sort(commands);
+    return commands;
+}
+
 command::Tune tuneFor(const cluster::TimerChange& timers)
 {
     command::Tune tune;
@@ -148,24 +164,38 @@ std::optional<Claim> adviceFor(const Evidence& evidence, Symptom symptom,
     }
     Hypothesis hypothesis{
         symptom, {}, evidence.state.n, evidence.all<CommandGiven>().before(evidence.state.n + 1)};
-    for (const cluster::Command& each : commands)
-        hypothesis.suspects.push_back({.remedy = cluster::toJson(each)});
+    hypothesis.timeout = usualTimeout(evidence);
+    for (const cluster::Command& each : commands) {
+        if (Suspect suspect{.remedy = withWayBack(each, evidence.state)};
+            std::ranges::count(hypothesis.suspects, suspect) == 0)
+            hypothesis.suspects.push_back(std::move(suspect));
+    }
     const Proof proof = commands.empty() || !evidence.prover || !evidence.run.knows(Known::Inputs)
         ? Proof()
         : evidence.prover(hypothesis);
+    const auto commandsOf = [&](const std::vector<std::size_t>& suspects) {
+        std::vector<std::string> all;
+        for (const std::size_t each : suspects)
+            std::ranges::copy(hypothesis.suspects[each].remedy, std::back_inserter(all));
+        return all;
+    };
+    if (proof.cures.empty() && proof.costly)
+        return says::costlyRepair({commandsOf(proof.costly->first)}, proof.costly->second, symptom);
     if (proof.cures.empty())
         return std::nullopt;
 
     // The first cure is the advice, together with the same command for other nodes.
-    const cluster::Command& first = commands[proof.cures.front().suspects.front()];
+    const auto firstOf = [&](const Proof::Cure& cure) {
+        return *cluster::commandFromTrace(commandsOf(cure.suspects).front());
+    };
+    const cluster::Command first = firstOf(proof.cures.front());
     const bool isOfNode = std::holds_alternative<command::StartNode>(first)
         || std::holds_alternative<command::ResumeNode>(first)
         || std::holds_alternative<command::TimeOutNode>(first);
     Remedies remedies;
     for (const Proof::Cure& cure : proof.cures) {
-        if (remedies.empty() || (isOfNode && commands[cure.suspects.front()].index() == first.index()))
-            std::ranges::transform(cure.suspects, std::back_inserter(remedies.emplace_back()),
-                                   [&](std::size_t each) { return hypothesis.suspects[each].remedy; });
+        if (remedies.empty() || (isOfNode && firstOf(cure).index() == first.index()))
+            remedies.push_back(commandsOf(cure.suspects));
     }
     return says::advice(remedies, symptom);
 }

@@ -9,7 +9,7 @@
 namespace ui::why {
 
 // Tries to repair each fault, then the `extras`, and then to change a setting that is among the `causes`. Nothing if
-// the symptom soon ends by itself, or if none of this helps.
+// the symptom soon ends by itself, or if none of this helps. A repair that costs an outage is told with that price.
 std::optional<Claim> adviceFor(const Evidence& evidence, Symptom symptom,
                                const std::vector<raft::cluster::Command>& extras, const Changes& causes);
 Text remedyWords(const Evidence& evidence, const Remedies& remedies); // "restart any one of S1 and S2"

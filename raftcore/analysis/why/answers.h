@@ -23,6 +23,10 @@ void tellFaultOfLoss(Draft& draft,
 void tellFateOfPacket(Draft& draft, const PacketStory& packet);
 void answerEvent(Draft& draft, const raft::trace::Event& event);
 void answerPacket(Draft& draft, raft::PacketId id);
+// As far as it has passed at the playhead. It also asks the Lab for its causes.
+void tellOutage(Draft& draft, const raft::index::Outage& outage);
+// How long writes took since then, as long as no other fault began or ended. Nothing is said without writes.
+void tellWriteTimes(Draft& draft, raft::Time since, bool onlyIfSlower);
 void answerSpan(Draft& draft, const Span& span);
 
 } // namespace ui::why

@@ -154,18 +154,36 @@ std::vector<Suspect> suspectsOf(const Evidence& evidence, const Trouble& trouble
     if (kind == Violation)
         return suspectsOfViolation(evidence, trouble.symptom.event);
     std::vector<Suspect> suspects = grouped(evidence, suspectedCommands(evidence, trouble, since));
-    const bool isOfTimers = kind == NoLeader || kind == Deposed || kind == Unstable || kind == Unheard;
+    const bool isOfTimers =
+        kind == NoLeader || kind == Deposed || kind == Unstable || kind == Unheard || kind == NoCommits;
     for (const cluster::TimerChange& timers :
          isOfTimers ? suspectedTimers(evidence) : std::vector<cluster::TimerChange>())
         suspects.push_back({{}, {}, timers});
+    // A leader without a majority can keep the others from electing a new one, unless CheckQuorum makes it step down.
+    std::vector<Rule> optional = trouble.rules;
+    if (const NodeState* leader = evidence.state.leader(); leader != nullptr
+        && (kind == Uncommitted || kind == Unanswered)
+        && !raft::index::Judge(evidence.state).reachesMajority(*leader))
+        optional.push_back(Rule::CheckQuorum);
     const RuleBook figure2 = rulesOf(RuleSet::Basic);
     for (const RuleInfo& info : allRules()) {
         const auto isOff = [&](const NodeState& node) { return !isOn(evidence.state, info.rule, node.id); };
-        if ((figure2.isOn(info.rule) || std::ranges::count(trouble.rules, info.rule) > 0)
+        if ((figure2.isOn(info.rule) || std::ranges::count(optional, info.rule) > 0)
             && std::ranges::any_of(evidence.state.nodes, isOff))
             suspects.push_back({{}, info.rule});
     }
     return suspects;
+}
+
+// Whether the run has another fault of the same name, from another time than those of the commands.
+bool hasNamesake(const Evidence& evidence, const Fault& fault, const std::vector<std::uint64_t>& commands)
+{
+    return std::ranges::any_of(evidence.run.timeline().faults(), [&](const FaultSpan& other) {
+        return other.began <= evidence.state.n && other.fault.index() == fault.index()
+            && std::ranges::none_of(commands,
+                                    [&](std::uint64_t n) { return evidence.timeOf(n) == other.from; })
+            && faultNames({other.fault}) == faultNames({fault});
+    });
 }
 
 } // namespace
@@ -181,6 +199,7 @@ Hypothesis hypothesisFor(const Evidence& evidence, const Trouble& trouble)
             std::min(hypothesis.fork, (suspect.isSetting() ? since : suspect.commands.front()) - 1);
     hypothesis.fork = std::max(hypothesis.fork, trouble.elected);
     hypothesis.otherDice.electionMax = evidence.state.tuning.electionTimeoutMax + Duration(1);
+    hypothesis.timeout = usualTimeout(evidence);
     return hypothesis;
 }
 
@@ -194,8 +213,10 @@ std::vector<Claim> causesIn(const Proof& proof, const Symptom& symptom)
     if (!commands.empty())
         claims.push_back(commands.size() == 1 ? says::cause(commands.front(), symptom)
                                               : says::causes(commands, symptom));
-    for (const Change& change : std::span(settings).first(std::min(settings.size(), 2 - claims.size())))
-        claims.push_back((claims.empty() ? says::cause : says::alsoCured)(change, symptom));
+    for (const Change& change : std::span(settings).first(std::min(settings.size(), 2 - claims.size()))) {
+        const bool restoresRaft = !change.with.empty() && rulesOf(RuleSet::Basic).isOn(change.with.front());
+        claims.push_back((claims.empty() || restoresRaft ? says::cause : says::alsoCured)(change, symptom));
+    }
     return claims;
 }
 
@@ -246,9 +267,14 @@ Text commandNames(const Evidence& evidence, const std::vector<std::uint64_t>& co
             : isAnyOf<command::TimeOutNode>(given) ? Tr::tr("the timeout by hand at %1", "without …")
             : isAnyOf<command::ChangeMembers>(given) ? Tr::tr("the membership change at %1", "without …")
                                                      : Tr::tr("your command at %1", "without …");
-        faults.insert(faults.end(), begun.begin(), begun.end());
+        const Text time = text::clock(evidence.timeOf(n));
         if (begun.empty())
-            names.push_back(name.arg(text::clock(evidence.timeOf(n))));
+            names.push_back(name.arg(time));
+        else if (hasNamesake(evidence, begun.front(), commands))
+            names.push_back(
+                Tr::tr("%1 at %2", "a fault and its time, after “without”").arg(faultNames(begun), time));
+        else
+            faults.insert(faults.end(), begun.begin(), begun.end());
     }
     if (!faults.empty())
         names.push_back(faultNames(faults));

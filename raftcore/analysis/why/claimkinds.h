@@ -52,12 +52,6 @@ inline const Fact<At, Fault> faultActs{RAFT_TRANSLATE_NOOP("ui::why", "A fault h
                                        Blocks};
 inline const Fact<At, Fault, Nodes> faultActsAlike{
     RAFT_TRANSLATE_NOOP("ui::why", "A fault has acted since %1: %2, and the same goes for %3."), Blocks};
-inline const Fact<Duration, Duration, At, Count> commitTimes{
-    RAFT_TRANSLATE_NOOP("ui::why", "The latest commits took a median of %1, against %2 before %3.")};
-inline const Fact<Count> overdueRequests{
-    RAFT_TRANSLATE_NOOP("ui::why",
-                        "Requests that are still waiting after more than an election timeout: %1."),
-    Blocks};
 inline const Fact<NodeId> learner{
     RAFT_TRANSLATE_NOOP("ui::why",
                         "%1 is a learner: it receives the log but does not count toward a majority."),
@@ -199,8 +193,6 @@ inline const Fact<NodeId, Duration> timerExpires{
 inline const Fact<NodeId, At> preVoteFailed{
     RAFT_TRANSLATE_NOOP("ui::why", "%1 timed out at %2, but has not got enough pre-votes to raise its term."),
     Helps, cite::dissertation("9.6"), Rule::PreVote};
-inline const Fact<At> noElectionSince{
-    RAFT_TRANSLATE_NOOP("ui::why", "No node has started an election since %1."), Helps};
 inline const Fact<Nodes, NodeId> betterLogs{
     RAFT_TRANSLATE_NOOP("ui::why", "%1 would deny %2 a vote, because the log of %2 is less up-to-date."),
     Blocks, cite::paper("5.4.1"), Rule::ElectionRestriction};
@@ -525,9 +517,47 @@ inline const Fact<At, Fault, At> lostToFault{
     RAFT_TRANSLATE_NOOP("ui::why", "It met a fault that had acted since %1: %2."), Blocks};
 inline const Fact<Tallies> periodHad{RAFT_TRANSLATE_NOOP("ui::why", "This period had %1.")};
 inline const Fact<> quietPeriod{
-    RAFT_TRANSLATE_NOOP("ui::why", "The run records no election, commit, fault or loss in this period.")};
+    RAFT_TRANSLATE_NOOP("ui::why", "The run records no election, commit, new fault or loss in this period.")};
 inline const Fact<Duration, At> slowestReply{
     RAFT_TRANSLATE_NOOP("ui::why", "The slowest accepted request took %1."), Plain, cite::paper("8")};
+
+// ------------------------------------------------------------ outages, and what clients saw
+
+inline const Fact<Duration, Instant, Instant> outageLasted{
+    RAFT_TRANSLATE_NOOP("ui::why", "Nothing was committed for %1, from %2 to %3."), Blocks};
+inline const Fact<Instant> outageLasts{RAFT_TRANSLATE_NOOP("ui::why", "Nothing has been committed since %1."),
+                                       Blocks};
+inline const Fact<Duration, Instant> outageAhead{
+    RAFT_TRANSLATE_NOOP("ui::why", "Later in this run, nothing is committed for %1, from %2 on."), Blocks};
+inline const Fact<NodeId, Instant> officeEndsAhead{RAFT_TRANSLATE_NOOP("ui::why", "%1 stops leading at %2."),
+                                                   Blocks};
+inline const Fact<At> noOutageSince{RAFT_TRANSLATE_NOOP("ui::why", "There has been no outage since %1."),
+                                    Helps};
+inline const Fact<Faults, At, Instant> outageFollowed{
+    RAFT_TRANSLATE_NOOP("ui::why", "The outage followed %1 at %2."), Blocks};
+inline const Fact<Count, Duration, Duration, At> roundsOutlastTimeout{
+    RAFT_TRANSLATE_NOOP("ui::why",
+                        "The run has had %1 leaders. The fault repeats, and each round lasts %2, longer than "
+                        "the election timeout of at most %3."),
+    Blocks, cite::paper("5.2")};
+inline const Fact<NodeId, At, NodeId, Term, At> timedOutAndWon{
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 timed out at %2, and %3 won term %4 at %5."), Plain,
+    cite::paper("5.2")};
+inline const Fact<NodeId, Term, Duration, At, Instant> wonAfter{
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 won term %2 after %3."), Plain, cite::paper("5.2")};
+inline const Fact<Count, Instant, At> failedInOutage{
+    RAFT_TRANSLATE_NOOP("ui::why", "Requests that met the outage and failed: %1."), Blocks};
+inline const Fact<Count, Instant> failedSince{
+    RAFT_TRANSLATE_NOOP("ui::why", "Requests that were sent since %2 and failed: %1."), Blocks};
+inline const Fact<Duration, Duration, Instant, Instant> writeTimes{
+    RAFT_TRANSLATE_NOOP("ui::why", "Writes took a median of %1 after %3, against %2 before.")};
+inline const Fact<NodeId, NodeId, Index, Index> followsByEntries{
+    RAFT_TRANSLATE_NOOP(
+        "ui::why", "%1 gets the entries of %2, which reset its timer as heartbeats do. It has %3 of %4."),
+    Helps, cite::paper("5.2")};
+inline const Prediction<NodeId, Term, NodeId> deposesOnReturn{
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 is in term %2 by now, so it deposes %3 when they are in touch again."),
+    Blocks, cite::paper("5.1"), Rule::StepDownOnHigherTerm};
 
 // ------------------------------------------------------------ violations
 
@@ -551,8 +581,8 @@ inline const Cause<Change, Symptom> cause{RAFT_TRANSLATE_NOOP("ui::why", "Checke
 inline const Cause<Changes, Symptom> causes{RAFT_TRANSLATE_NOOP(
     "ui::why", "Checked in the Lab: the causes are %1. With any one of them removed, %2.")};
 inline const Cause<Change, Symptom> alsoCured{RAFT_TRANSLATE_NOOP("ui::why", "It also helps to run %1.")};
-inline const Fact<Change> comparable{
-    RAFT_TRANSLATE_NOOP("ui::why", "To see what it changes, compare this run with one %1.")};
+inline const Advice<Remedies, Duration, Symptom> costlyRepair{RAFT_TRANSLATE_NOOP(
+    "ui::why", "Checked in the Lab: if you %1, this ends, but at the price of %2 without commits.")};
 inline const Advice<Remedies, Symptom> advice{RAFT_TRANSLATE_NOOP("ui::why", "%1.")};
 
 } // namespace ui::why::says

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/why/commitstatus.h"
 
+#include "raftcore/analysis/narration/electionwords.h"
 #include "raftcore/analysis/why/leader.h"
 
 #include <algorithm>
@@ -60,7 +61,30 @@ VoterCount runningVoters(const ClusterState& state)
                               [&](const NodeId& id) { return isRunning(state.node(id)); });
 }
 
-Text whyNoLeaderBriefly(const ClusterState& state)
+// The terms of the present election that have failed; empty if none has.
+Text failuresSoFar(const ClusterState& state, const raft::index::Timeline& timeline)
+{
+    const std::vector<ElectionRun> elections = electionsUpTo(timeline.leadership(), state.n);
+    if (elections.empty() || elections.back().winner != nullptr)
+        return {};
+    // Terms that a cut-off node began before the outage are no part of it.
+    const raft::index::Outage* outage = outageAt(timeline.outages(), state.t);
+    int failed = 0, split = 0;
+    for (const Term term : elections.back().failed()) {
+        if (outage != nullptr && !std::ranges::binary_search(outage->failedTerms, term))
+            continue;
+        ++failed;
+        split += timeline.leadership().elections().at(term).result() == raft::index::Election::Result::Split
+            ? 1
+            : 0;
+    }
+    if (failed == 0)
+        return {};
+    return split == failed ? Tr::tr("%n split votes so far", nullptr, split)
+                           : Tr::tr("%n terms have failed", nullptr, failed);
+}
+
+Text whyNoLeaderBriefly(const ClusterState& state, const raft::index::Timeline* timeline)
 {
     if (isStartingUp(state))
         return Tr::tr("no leader yet");
@@ -81,6 +105,8 @@ Text whyNoLeaderBriefly(const ClusterState& state)
             return judge.canWinItsElection(node);
         }))
         return Tr::tr("no leader: elections by hand");
+    if (Text failures = timeline != nullptr ? failuresSoFar(state, *timeline) : Text(); !failures.isEmpty())
+        return failures;
     return std::ranges::any_of(state.nodes, isCampaigning) ? Tr::tr("election under way")
                                                            : Tr::tr("no leader");
 }
@@ -146,14 +172,14 @@ Deadlock deadlockOf(const ClusterState& state)
 }
 
 CommitStatus commitStatusOf(const ClusterState& state, const Header& header,
-                            const std::optional<raft::index::CommitHistory>& history)
+                            const raft::index::Timeline* timeline)
 {
     using enum CommitStatus::Kind;
     const NodeState* newest = state.leader();
     // Another program may have bugs of its own, so only its faults can tell that it cannot commit.
     const bool isKnown = header.knows(Known::Faults) && header.knows(Known::Rules) && !state.nodes.empty();
     if (newest == nullptr)
-        return isKnown ? CommitStatus{Cannot, Tr::tr("Cannot commit"), whyNoLeaderBriefly(state)}
+        return isKnown ? CommitStatus{Cannot, Tr::tr("Cannot commit"), whyNoLeaderBriefly(state, timeline)}
                        : CommitStatus{Unknown, Tr::tr("No known leader"), {}};
     const NodeState* committer = nullptr;
     for (const NodeState& node : state.nodes) {
@@ -163,7 +189,9 @@ CommitStatus commitStatusOf(const ClusterState& state, const Header& header,
     }
     if (committer == nullptr)
         return {Cannot, Tr::tr("Cannot commit"), blockageOf(Judge(state), *newest)};
-    if (const auto wait = isKnown && history ? overdueCommit(state, *committer, *history) : std::nullopt)
+    if (const auto wait = isKnown && timeline != nullptr
+            ? overdueCommit(state, *committer, timeline->outages())
+            : std::nullopt)
         return statusOf(*wait);
     return {isKnown ? Can : Unknown,
             (isKnown ? Tr::tr("%1 can commit") : Tr::tr("%1 leads")).arg(text::of(committer->id)),

@@ -18,9 +18,9 @@ struct CommitStatus {
     Text headline; // "S3 can commit", "Cannot commit", "No commit for 1.4 s"
     Text reason;   // "leader of term 2", "3 of 5 disks stalled"
 };
-// Without the history, it judges by the faults alone.
+// Without the timeline, it judges by the faults alone.
 CommitStatus commitStatusOf(const raft::trace::ClusterState& state, const raft::trace::Header& header,
-                            const std::optional<raft::index::CommitHistory>& history = {});
+                            const raft::index::Timeline* timeline = nullptr);
 
 // What keeps every node from winning an election, in short.
 enum class Deadlock : std::uint8_t { None, TooFewRunning, NoMajority, NoWinner };

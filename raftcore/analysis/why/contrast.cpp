@@ -107,7 +107,7 @@ Facet facetOf(const Symptom& symptom, const TraceStore& run)
     }
     if (symptom.kind == ChangeUnfinished)
         return votersSight;
-    if (symptom.kind == SlowCommit)
+    if (symptom.kind == SlowCommit || symptom.kind == NoCommits)
         return progressSight;
     if (symptom.kind == Violation)
         return safetySight;

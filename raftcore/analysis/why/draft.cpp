@@ -118,12 +118,6 @@ void Draft::blameWait(Symptom symptom, std::uint64_t since, const NodeId& leader
     advise(symptom);
 }
 
-void Draft::compareWithout(std::uint64_t command, bool isAlone)
-{
-    m_askedCommand = command;
-    m_isAskedAlone = isAlone;
-}
-
 void Draft::advise(const Symptom& symptom)
 {
     m_toCure = m_toCure.value_or(symptom);
@@ -135,10 +129,10 @@ std::vector<Claim> Draft::findCauses()
     for (const Trouble& trouble : std::span(m_troubles).first(std::min(m_troubles.size(), maxTroubles))) {
         const Hypothesis hypothesis = hypothesisFor(evidence, trouble);
         const auto hasAsked = [this](const std::vector<std::uint64_t>& commands) {
-            return std::ranges::count(commands, m_askedCommand) > 0;
+            return std::ranges::count(commands, m_askedCommand.value_or(0)) > 0;
         };
         if (hypothesis.suspects.empty()
-            || (m_isAskedAlone && std::ranges::none_of(hypothesis.suspects, hasAsked, &Suspect::commands)))
+            || (m_askedCommand && std::ranges::none_of(hypothesis.suspects, hasAsked, &Suspect::commands)))
             continue;
         const Proof proof = evidence.prover ? evidence.prover(hypothesis) : unrepeatable();
         limit(proof.obstacle);
@@ -146,11 +140,9 @@ std::vector<Claim> Draft::findCauses()
             break;
         const bool namesAsked = std::ranges::any_of(
             proof.cures, [&](const Proof::Cure& cure) { return hasAsked(cure.change.without); });
-        if (proof.cures.empty() || (m_isAskedAlone && !namesAsked))
+        if (proof.cures.empty() || (m_askedCommand && !namesAsked))
             continue;
         std::ranges::transform(proof.cures, std::back_inserter(m_cures), &Proof::Cure::change);
-        if (namesAsked)
-            m_askedCommand = 0; // The cause has its own comparison.
         return causesIn(proof, trouble.symptom);
     }
     return {};
@@ -212,15 +204,16 @@ Account Draft::finish()
     describeOneOf(named);
     tellEndOfCause();
 
-    if (m_askedCommand != 0 && evidence.run.knows(Known::Inputs))
-        ofLab.push_back(says::comparable(
-            {m_askedCommand - 1, evidence.all<CommandGiven>().before(state.n + 1), {m_askedCommand}}));
+    if (auto repair = m_toCure ? adviceFor(evidence, *m_toCure, m_suggested, m_cures) : std::nullopt) {
+        if (repair->kind == &says::advice)
+            m_account.advice = std::move(repair);
+        else
+            ofLab.push_back(std::move(*repair));
+    }
     reasons.resize(std::min(reasons.size(), Account::maxReasons - ofLab.size()));
     reasons.insert(reasons.end(), ofLab.begin(), ofLab.end());
     if (!m_account.verdict && m_account.limits.empty())
         limit(Tr::tr("This run does not record the answer."));
-    if (m_toCure)
-        m_account.advice = adviceFor(evidence, *m_toCure, m_suggested, m_cures);
     return std::move(m_account);
 }
 

@@ -23,8 +23,8 @@ public:
     void blameNow(Symptom symptom, const raft::NodeId& leader, std::vector<raft::Rule> rules = {});
     void blameWait(Symptom symptom, std::uint64_t since, const raft::NodeId& leader,
                    std::vector<raft::Rule> rules = {});
-    // The question is about the fault of this command. With `isAlone`, trouble that has only other causes is not told.
-    void compareWithout(std::uint64_t command, bool isAlone);
+    // The question is about the fault of this command, so trouble that has only other causes is not told.
+    void blameOnly(std::uint64_t command) { m_askedCommand = command; }
 
     void advise(const Symptom& symptom); // Only the first call counts.
     // A command to try besides the repairs.
@@ -45,8 +45,7 @@ private:
     bool m_isVerdictOpen = true;
     std::vector<Trouble> m_troubles;
     Changes m_cures;
-    std::uint64_t m_askedCommand = 0;
-    bool m_isAskedAlone = false;
+    std::optional<std::uint64_t> m_askedCommand;
     std::optional<Symptom> m_toCure;
     std::vector<raft::cluster::Command> m_suggested;
 };

@@ -98,6 +98,7 @@ public:
     const raft::index::RunIndex& run;
     Memory* const memory; // may be null
     Prover prover;        // without one, no cause is named
+    bool isOfWholeRun = false; // The reader asks about a finished recording, and not about its last moment.
 
 private:
     Events select(bool (raft::index::EventClass::*isKind)() const, const raft::NodeId& node) const;

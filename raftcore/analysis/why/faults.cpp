@@ -2,9 +2,11 @@
 // What a fault does to the cluster, a node or a link.
 #include "raftcore/analysis/why/answers.h"
 
+#include "raftcore/analysis/index/faultcost.h"
+#include "raftcore/analysis/why/aftermath.h"
 #include "raftcore/analysis/why/leader.h"
 #include "raftcore/analysis/why/predictions.h"
-#include "raftcore/analysis/why/unseating.h"
+#include "raftcore/trace/leadership.h"
 
 #include <algorithm>
 
@@ -15,54 +17,85 @@ using namespace raft::trace;
 
 namespace {
 
-constexpr Count timedCommits = 15;
-
-// The median time from append to commit, of the last commits among these events.
-std::optional<Duration> commitTime(const Evidence& evidence, std::uint64_t from, std::uint64_t to)
+// The longest outage that followed the fault before any other change did. One that has begun by the playhead comes first.
+const raft::index::Outage* outageAfter(const Evidence& evidence, const ActiveFault& fault)
 {
-    const Evidence::Events commits = evidence.all(raft::index::Milestone::Commit);
-    std::vector<Duration> times;
-    for (std::uint64_t n = commits.before(to + 1); n > from && times.size() < timedCommits;
-         n = commits.before(n)) {
-        const Event commit = *evidence.event(n);
-        const auto isOfIt = [&](const Event& each) {
-            return std::get<EntryAppended>(each.body).index == std::get<CommitAdvanced>(commit.body).to;
-        };
-        if (const std::uint64_t appended =
-                evidence.last(evidence.all<EntryAppended>(commit.node), {}, isOfIt, n);
-            appended > from)
-            times.push_back(commit.t - evidence.timeOf(appended));
+    const auto rank = [&](const raft::index::Outage& each) {
+        return std::pair(each.began <= evidence.state.n, each.length(evidence.run.lastTime()));
+    };
+    const raft::index::Outage* found = nullptr;
+    for (const raft::index::Outage& each : evidence.run.timeline().outages()) {
+        if (each.trigger.kind == raft::index::Trigger::Kind::Fault && each.trigger.at == fault.since
+            && (found == nullptr || rank(each) > rank(*found)))
+            found = &each;
     }
-    constexpr std::size_t fewest = 3; // for a median
-    std::ranges::sort(times);
-    return times.size() >= fewest ? std::optional(times[times.size() / 2]) : std::nullopt;
+    return found;
 }
 
-// The leader can commit, so the fault may still have cost an election, or slow the commits down.
-void tellMildEffect(Draft& draft, const NodeState& leader, const ActiveFault& fault)
+// The user has rewound to a time at which the fault had not yet done its harm.
+void tellOutageAhead(Draft& draft, const NodeState& leader, const raft::index::Outage& outage)
+{
+    const Duration length = outage.length(draft.evidence.run.lastTime());
+    draft.say(says::outageAhead(length, {outage.from}));
+    const raft::index::Reign* own = lastLeadership(draft.evidence, draft.state.n, leader.id);
+    if (own != nullptr && own->to && *own->to <= outage.from + length)
+        draft.say(says::officeEndsAhead(leader.id, {*own->to}));
+}
+
+// The fault has brought no outage, but it may have slowed the writes down, or cut some clients off.
+void tellMildCost(Draft& draft, const NodeState& leader, const ActiveFault& fault)
 {
     const Evidence& evidence = draft.evidence;
-    const raft::index::Reign* then = lastLeadership(evidence, fault.event);
-    // With a later change, what has happened since may not be this fault's doing.
-    const bool isLatest = evidence.last(evidence.all<FaultBegan, FaultHealed>()) == fault.event;
-    const auto before = commitTime(evidence, 0, fault.event);
-    const auto after = before && isLatest ? commitTime(evidence, fault.event, draft.state.n) : std::nullopt;
-    const raft::index::Ruling ruling = draft.judge.canCommit(leader);
-    if (!after || ruling.verdict == raft::index::Ruling::Yes)
-        tellWhetherItCommits(draft, leader);
-    if (after)
-        draft.say(says::commitTimes(*after, *before, {fault.event}, timedCommits));
-    const auto isOverdue = [&](const PendingRequest& each) {
-        return evidence.playhead - each.askedAt > draft.state.tuning.electionTimeoutMax;
-    };
-    if (const auto overdue = std::ranges::count_if(draft.state.requests, isOverdue); overdue > 0 && isLatest)
-        draft.say(says::overdueRequests(static_cast<Count>(overdue)));
-    if (then != nullptr && then->term < leader.currentTerm
-        && (endOf(evidence, *then) == 0 || then->ended > fault.event)) {
-        if (evidence.timeOf(then->ended) == fault.since)
-            tellEndOfLeadership(draft, *then);
-        blameEndOfLeadership(draft, *then);
+    const raft::index::Timeline& timeline = evidence.run.timeline();
+    tellWriteTimes(draft, fault.since, true);
+    tellWhetherItCommits(draft, leader);
+    if (evidence.playhead - fault.since < timeoutsUntilVerdict * usualTimeout(evidence))
+        draft.limit(Tr::tr("The fault has only just begun, so an outage may still follow."));
+    else if (longestOutage(timeline.outages(), fault.since, evidence.playhead) == nullptr)
+        draft.say(says::noOutageSince({fault.event}));
+    // Beside another fault, a failure may not be this one's doing.
+    const bool isAlone = std::ranges::all_of(timeline.faults(), [&](const raft::index::FaultSpan& other) {
+        return other.from == fault.since || other.began > draft.state.n
+            || (other.to && other.to <= fault.since);
+    });
+    if (const Count failed =
+            isAlone ? costOf(timeline, fault.since, evidence.playhead, evidence.playhead).failed : 0;
+        failed > 0)
+        draft.say(says::failedSince(failed, {fault.since}));
+}
+
+void tellTermsAhead(Draft& draft, const NodeState& leader, const ActiveFault& fault,
+                    const std::vector<raft::index::NodeObstacle>& voters)
+{
+    for (const raft::index::NodeObstacle& voter : voters) {
+        const NodeState* node = draft.state.node(voter.node);
+        if (voter.fault == &fault.fault && !voter.isInTouch() && isRunning(node)
+            && node->currentTerm > leader.currentTerm
+            && isOn(draft.state, Rule::StepDownOnHigherTerm, leader.id))
+            return draft.say(says::deposesOnReturn(node->id, node->currentTerm, leader.id));
     }
+}
+
+// No fault rules a commit out, so the record tells what this one has cost.
+void tellEffect(Draft& draft, const NodeState& leader, const ActiveFault& fault)
+{
+    const Evidence& evidence = draft.evidence;
+    const raft::index::Outage* outage = outageAfter(evidence, fault);
+    if (outage != nullptr && outage->began > draft.state.n) {
+        tellOutageAhead(draft, leader, *outage);
+        return tellFault(draft, fault.fault);
+    }
+    if (const raft::index::Outage* lasting = outageAt(evidence.run.timeline().outages(), evidence.playhead);
+        lasting != nullptr && lasting->began <= draft.state.n)
+        return tellOutage(draft, *lasting);
+    if (outage != nullptr) {
+        tellOutage(draft, *outage);
+        tellWhetherItCommits(draft, leader);
+    } else {
+        tellMildCost(draft, leader, fault);
+    }
+    const raft::index::Ruling ruling = draft.judge.canCommit(leader);
+    tellTermsAhead(draft, leader, fault, ruling.voters);
     const std::vector<raft::index::NodeObstacle>& voters = ruling.voters;
     const auto missesOnlyHeartbeats = [&](const auto& voter) {
         return voter.counts() && !draft.judge.hears(voter.node, leader).counts();
@@ -72,12 +105,13 @@ void tellMildEffect(Draft& draft, const NodeState& leader, const ActiveFault& fa
     else if (std::ranges::count(voters, &fault.fault, &raft::index::NodeObstacle::fault) == 0)
         tellFault(draft, fault.fault);
     tellObstacles(draft, leader.id, voters);
-    if (isLatest)
+    // With a later change, what has happened since may not be this fault's doing.
+    if (evidence.last(evidence.all<FaultBegan, FaultHealed>()) == fault.event)
         tellFailedPreVote(draft, leader, fault.event);
-    // Before one timeout has passed, it is too early to say that nothing comes of the fault.
-    if (evidence.last(evidence.all<VoteDecided>()) < fault.event
-        && evidence.playhead - fault.since > draft.state.tuning.electionTimeoutMax)
-        draft.say(says::noElectionSince({fault.event}));
+    if (outage == nullptr)
+        tellWriteTimes(draft, fault.since, false);
+    if (const auto* span = evidence.run.timeline().fault(fault.id, draft.state.n))
+        draft.blameOnly(commandOf(evidence, *span));
 
     const Symptom slow{.kind = Symptom::Kind::SlowCommit,
                        .node = leader.id,
@@ -92,14 +126,14 @@ void tellMildEffect(Draft& draft, const NodeState& leader, const ActiveFault& fa
 
 void answerFault(Draft& draft, const ActiveFault& fault)
 {
-    const NodeState* leader = leaderOrWhyNot(draft);
-    const bool isMild = leader != nullptr && draft.judge.canCommit(*leader).isPossible();
-    if (isMild)
-        tellMildEffect(draft, *leader, fault);
-    else if (leader != nullptr)
-        answerCannotCommit(draft, *leader);
-    if (const auto* span = draft.evidence.run.timeline().fault(fault.id, draft.state.n))
-        draft.compareWithout(commandOf(draft.evidence, *span), isMild);
+    const NodeState* leader = leaderInForce(draft.state);
+    if (leader != nullptr && draft.judge.canCommit(*leader).isPossible())
+        return tellEffect(draft, *leader, fault);
+    if (const auto* lasting = outageAt(draft.evidence.run.timeline().outages(), draft.evidence.playhead);
+        lasting != nullptr && lasting->from < draft.evidence.playhead)
+        draft.say(says::outageLasts({lasting->from}));
+    if (const NodeState* unable = leaderOrWhyNot(draft))
+        answerCannotCommit(draft, *unable);
 }
 
 bool isWarning(const ActiveFault& fault, const NodeId& node)

@@ -23,9 +23,18 @@ bool isTransferring(const NodeState& leader)
 bool hearsLeader(const ClusterState& state, const NodeState& node)
 {
     const NodeState* leader = state.node(node.leader.value_or(NodeId()));
-    return node.role == Role::Leader
-        || (leads(leader) && leader->currentTerm == node.currentTerm
-            && raft::index::Judge(state).hears(node.id, *leader).counts());
+    if (node.role == Role::Leader)
+        return true;
+    if (!leads(leader) || leader->currentTerm != node.currentTerm)
+        return false;
+    const raft::index::Judge judge(state);
+    // Entries reset its timer just as heartbeats do.
+    const auto isRecentAppend = [&](const EndedPacket& each) {
+        return !each.lost && each.packet.from == leader->id && each.packet.to == node.id && each.packet.msg
+            && kindOf(*each.packet.msg) == MessageKind::AppendEntries && state.t - each.endedAt < state.tuningOf(node.id).electionTimeoutMin;
+    };
+    return judge.hears(node.id, *leader).counts()
+        || (!leader->paused && judge.reaches(leader->id, node.id) && std::ranges::any_of(state.ended, isRecentAppend));
 }
 
 bool mayStillCommit(const Draft& draft, const NodeState& leader, Index index)
@@ -123,7 +132,9 @@ void answerCannotCommit(Draft& draft, const NodeState& leader)
     suggestElections(draft);
     draft.advise({Symptom::Kind::CannotCommit}); // Another leader will do.
     // Followers that still get its heartbeats elect no other leader, unless CheckQuorum makes it step down.
-    if (!ruling.votersWith(raft::index::Obstacle::RepliesStopped).empty()
+    const bool blocksPreVotes = isOn(draft.state, Rule::PreVote, {}) && ruling.count.have > 1
+        && !ruling.votersWith(raft::index::Obstacle::RequestsStopped).empty();
+    if ((blocksPreVotes || !ruling.votersWith(raft::index::Obstacle::RepliesStopped).empty())
         && !isOn(draft.state, Rule::CheckQuorum, leader.id)) {
         tellWhoHears(draft, leader);
         draft.blameWait({Symptom::Kind::CannotCommit}, draft.evidence.last(draft.evidence.all<FaultBegan>()),
@@ -172,6 +183,10 @@ void answerNoLeaderHere(Draft& draft, const NodeState& node)
     if (leader == nullptr)
         return answerNoLeader(draft);
     const raft::index::NodeObstacle hearing = draft.judge.hears(node.id, *leader);
+    if (!hearing.counts() && node.leader == leader->id && hearsLeader(draft.state, node)) {
+        draft.say(says::followsByEntries(node.id, leader->id, node.log.lastIndex(), leader->log.lastIndex()));
+        return tellObstacles(draft, leader->id, {hearing}, says::heartbeatsStopped);
+    }
     if (hearing.counts())
         draft.say(says::notFollowing(node.id, leader->id));
     if (const std::uint64_t latest =

@@ -2,6 +2,7 @@
 #include "raftcore/analysis/why/measure.h"
 
 #include "raftcore/analysis/check/safetymonitor.h"
+#include "raftcore/analysis/index/faultcost.h"
 #include "raftcore/analysis/index/judge.h"
 #include "raftcore/analysis/why/evidence.h"
 #include "raftcore/cluster/commands/commandcodec.h"
@@ -72,6 +73,7 @@ bool showsInState(const Symptom& symptom, const ClusterState& state)
     case Unanswered:
     case ChangeUnfinished:
     case Violation:
+    case NoCommits:
         break; // Only the events tell.
     }
     return false;
@@ -112,7 +114,51 @@ Duration timeToCommit(cluster::Lab& lab, const Symptom& symptom)
     return times[writes / 2];
 }
 
+// The changed run up to `until`, or up to the beginning of the period if there are commands, which are given there.
+Result<std::unique_ptr<cluster::Lab>> changedRun(const Symptom& symptom, const TraceStore& run,
+                                                 const cluster::RunChange& change,
+                                                 const std::vector<std::string>& commands, Time until,
+                                                 const std::function<bool(double)>& progress)
+{
+    auto made = cluster::runChanged(run, change, {commands.empty() ? until : symptom.from, {}, progress});
+    if (!made || !*made)
+        return made ? Error{} : made.error();
+    for (const std::string& json : commands) {
+        if (const auto command = cluster::commandFromTrace(json))
+            (void)(*made)->give(*command);
+    }
+    return made;
+}
+
+raft::index::Timeline timelineOf(const TraceStore& run)
+{
+    raft::index::Indexer indexer(run.header());
+    indexer.catchUp(run);
+    return indexer.index().timeline();
+}
+
 } // namespace
+
+Result<Service> measureService(const Symptom& symptom, const TraceStore& run,
+                               const cluster::RunChange& change, const std::vector<std::string>& commands,
+                               Duration timeout, const std::function<bool(double)>& progress)
+{
+    constexpr int timeoutsWatched = 10; // A change that only puts an outage off is no help.
+    constexpr int timeoutsForReplies =
+        2; // The last writes must not count for the run that happens to be quicker.
+    const Time until = std::max(symptom.until, symptom.from + timeoutsWatched * timeout);
+    const Time end = until + timeoutsForReplies * timeout;
+    const auto made = changedRun(symptom, run, change, commands, end, progress);
+    if (!made)
+        return made.error();
+    (*made)->runUntil(std::max((*made)->now(), end));
+    const raft::index::Timeline timeline = timelineOf(*(*made)->trace());
+    // Outages are counted from the first election on, so a run without one would look best.
+    const auto& leaders = timeline.leadership().reigns();
+    return Service{
+        timeInOutages(timeline.outages(), {}, until) + (leaders.empty() ? until : leaders.front().from),
+        costOf(timeline, Time(), until, end).accepted, outageAt(timeline.outages(), until) != nullptr};
+}
 
 bool violates(trace::Property property, const trace::TraceStore& run)
 {
@@ -147,20 +193,17 @@ Result<Duration> measure(const Symptom& symptom, const TraceStore& run, const cl
                          const std::function<bool(double)>& progress)
 {
     using enum Symptom::Kind;
-    const bool stepsIn = symptom.kind == SlowCommit || !commands.empty();
-    const auto made =
-        cluster::runChanged(run, change, {stepsIn ? symptom.from : symptom.until, {}, progress});
-    if (!made || !*made)
-        return made ? Error{} : made.error();
+    const auto made = changedRun(symptom, run, change, commands,
+                                 symptom.kind == SlowCommit ? symptom.from : symptom.until, progress);
+    if (!made)
+        return made.error();
     cluster::Lab& lab = **made;
-    for (const std::string& json : commands) {
-        if (const auto command = cluster::commandFromTrace(json))
-            (void)lab.give(*command);
-    }
     if (symptom.kind == SlowCommit)
         return timeToCommit(lab, symptom);
     lab.runUntil(std::max(lab.now(), symptom.until));
 
+    if (symptom.kind == NoCommits)
+        return timeInOutages(timelineOf(*lab.trace()).outages(), symptom.from, symptom.until);
     Event about;
     (void)run.read(symptom.event, about);
     if (symptom.kind == Violation)

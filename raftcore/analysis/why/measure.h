@@ -17,6 +17,17 @@ raft::Result<raft::Duration> measure(const Symptom& symptom, const raft::trace::
                                      const std::vector<std::string>& commands,
                                      const std::function<bool(double)>& progress);
 
+// What a changed run does for its clients, up to some time after the symptom's period has begun.
+struct Service {
+    raft::Duration inOutages{};
+    std::uint64_t writes = 0; // that were accepted
+    bool endsInOutage = false;
+};
+raft::Result<Service> measureService(const Symptom& symptom, const raft::trace::TraceStore& run,
+                                     const raft::cluster::RunChange& change,
+                                     const std::vector<std::string>& commands, raft::Duration timeout,
+                                     const std::function<bool(double)>& progress);
+
 using ShowsSymptom = bool (*)(const Symptom&, const raft::trace::ClusterState&);
 raft::Duration sampledDuration(const Symptom& symptom,
                                const std::shared_ptr<const raft::trace::TraceStore>& run, ShowsSymptom shows);

@@ -17,7 +17,8 @@ using raft::index::Milestone, raft::index::Reign, raft::index::VoterCount;
 
 namespace {
 
-constexpr int timeoutsPerElection = 3; // A healthy cluster rarely needs more, even with a split vote.
+constexpr int timeoutsPerElection = 3;   // A healthy cluster rarely needs more, even with a split vote.
+constexpr int timeoutsWithSplitVote = 2; // One to notice, and one to try again.
 
 // The election to describe if there are several: one that can be won, the highest term, the newest.
 const NodeState* frontRunner(const Draft& draft, const Nodes& candidates)
@@ -103,8 +104,15 @@ void tellElection(Draft& draft)
     };
     const std::uint64_t since = last != nullptr ? last->elected : 0;
     if (std::ranges::none_of(winners, isSure) && !tellLateVote(draft, since)
-        && !tellSlowRequest(draft, since))
+        && !tellSlowRequest(draft, since)) {
         tellWinners(draft);
+        for (const NodeId& id : winners) {
+            for (const raft::index::NodeObstacle& voter : draft.judge.canWin(*state.node(id)).voters) {
+                if (voter.obstacle == raft::index::Obstacle::Lossy)
+                    tellFault(draft, *voter.fault);
+            }
+        }
+    }
     const bool hasRivals = (last == nullptr || last->term < term) && tellSplitVote(draft, term);
     if (campaign && (isOpen || !hasRivals))
         tellCount(draft, *campaign);
@@ -204,7 +212,7 @@ void blameLackOfLeader(Draft& draft, const Reign* previous, std::uint64_t last, 
     const Symptom symptom{.kind = Symptom::Kind::NoLeader,
                           .from = evidence.timeOf(began),
                           .until = until,
-                          .tolerated = timeoutsPerElection * usualTimeout(evidence)};
+                          .tolerated = timeoutsWithSplitVote * usualTimeout(evidence)};
     if (until - symptom.from > symptom.tolerated)
         draft.blame({symptom, began, last, previous != nullptr ? previous->elected : 0});
 }

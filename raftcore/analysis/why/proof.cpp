@@ -4,6 +4,7 @@
 #include "raftcore/analysis/why/evidence.h"
 #include "raftcore/analysis/why/measure.h"
 #include "raftcore/analysis/why/programruns.h"
+#include "raftcore/consensus/ruleset.h"
 
 #include <algorithm>
 
@@ -43,6 +44,7 @@ public:
             m_fork = 0;
             sets = curingSets();
         }
+        std::erase_if(sets, [this](const Set& set) { return harmsClients(set); });
         std::vector<Proof::Cure> found;
         std::ranges::transform(sets, std::back_inserter(found),
                                [this](const Set& set) { return fromTheStart(set); });
@@ -55,13 +57,10 @@ public:
         const auto [known, isNew] = m_known.try_emplace({set, fork});
         if (failure || !isNew)
             return known->second;
-        std::vector<std::string> remedies;
-        for (const std::size_t each : isOfRemedies() ? set : Set())
-            remedies.push_back(m_hypothesis.suspects[each].remedy);
         const Symptom& symptom = m_hypothesis.symptom;
         const Result<Duration> measured = m_ofProgram != nullptr
             ? measureProgram(symptom, m_run, *m_ofProgram, changeOf(set, fork), m_progress)
-            : measure(symptom, m_run, changeOf(set, fork), remedies, m_progress);
+            : measure(symptom, m_run, changeOf(set, fork), remediesOf(set), m_progress);
         if (measured)
             known->second = *measured;
         else
@@ -70,6 +69,7 @@ public:
     }
 
     std::optional<Error> failure;
+    decltype(Proof::costly) costly;
 
 private:
     [[nodiscard]] bool isOfRemedies() const { return !m_hypothesis.suspects.front().remedy.empty(); }
@@ -87,6 +87,39 @@ private:
         }
         std::ranges::sort(change.without);
         return change;
+    }
+
+    [[nodiscard]] std::vector<std::string> remediesOf(const Set& set) const
+    {
+        std::vector<std::string> remedies;
+        for (const std::size_t each : set)
+            std::ranges::copy(m_hypothesis.suspects[each].remedy, std::back_inserter(remedies));
+        return remedies;
+    }
+
+    Service serviceWith(const Set& set)
+    {
+        const auto measured = measureService(m_hypothesis.symptom, m_run, changeOf(set, m_fork),
+                                             remediesOf(set), m_hypothesis.timeout, m_progress);
+        if (!measured)
+            failure = measured.error();
+        return measured ? *measured : Service();
+    }
+
+    // A fault or a missing rule of Raft itself is a cause, and no advice. Safety outranks the clients' convenience.
+    // The no-op only adds a commit, which the outage of its election then waits for.
+    bool harmsClients(const Set& set)
+    {
+        const Suspect& first = m_hypothesis.suspects[set.front()];
+        if (!first.commands.empty() || (first.rule && rulesOf(RuleSet::Basic).isOn(*first.rule))
+            || first.rule == Rule::NoOpAtTermStart || m_ofProgram != nullptr
+            || m_hypothesis.symptom.kind == Symptom::Kind::Violation)
+            return false;
+        const Service control = m_control ? *m_control : m_control.emplace(serviceWith({}));
+        const Service changed = serviceWith(set);
+        if (isOfRemedies() && !costly && changed.inOutages > control.inOutages && !changed.endsInOutage)
+            costly = {set, changed.inOutages - control.inOutages};
+        return changed.inOutages > control.inOutages || changed.writes < control.writes;
     }
 
     // The control forks at the same event, because the Lab repeats a live run only roughly from there on.
@@ -143,6 +176,14 @@ private:
     // One of the changes may do harm: a membership change that is left out is never completed.
     Set cureAmong(const Set& set)
     {
+        // The cluster elected a leader in spite of the faults from before the fork, so the later ones are tried first.
+        Set later = set;
+        std::erase_if(later, [this](std::size_t each) {
+            const std::vector<std::uint64_t>& commands = m_hypothesis.suspects[each].commands;
+            return !commands.empty() && commands.back() <= m_fork;
+        });
+        if (cures(later, m_fork))
+            return later;
         if (cures(set, m_fork))
             return set;
         const auto harmful =
@@ -188,6 +229,7 @@ private:
     const cluster::LabOptions* m_ofProgram;
     std::uint64_t m_fork;
     cluster::TimerChange m_timers;
+    std::optional<Service> m_control;
     std::map<std::pair<Set, std::uint64_t>, Duration> m_known;
 };
 
@@ -218,6 +260,7 @@ std::optional<Proof> prove(const Hypothesis& hypothesis, const TraceStore& run,
         return Proof{{}, Tr::tr("No cause is named, because this run is too long to repeat.")};
     CureSearch search(hypothesis, run, progress, ofProgram);
     Proof proof{search.search()};
+    proof.costly = search.costly;
     if (search.failure && search.failure->message.empty())
         return std::nullopt;
     const bool isLive = header.mode == Mode::Live || (header.origin && header.origin->mode == Mode::Live);

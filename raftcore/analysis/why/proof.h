@@ -11,7 +11,8 @@ struct LabOptions;
 } // namespace raft::cluster
 
 // Tries suspected causes and possible remedies in the Lab. A change cures a symptom if that lasts longer than is
-// tolerated in an unchanged run, and at most half as long with the change.
+// tolerated in an unchanged run, and at most half as long with the change. A setting or a remedy is advice, so it
+// must also help the clients: the outages get no longer, and no fewer writes are accepted.
 namespace ui::why {
 
 // One thing to try. Exactly one member is set.
@@ -19,7 +20,7 @@ struct Suspect {
     std::vector<std::uint64_t> commands{}; // to leave out
     std::optional<raft::Rule> rule{};      // to turn on
     raft::cluster::TimerChange timers{};
-    std::string remedy{}; // a command to give, in JSON
+    std::vector<std::string> remedy{}; // commands to give, in JSON
     [[nodiscard]] bool isSetting() const { return commands.empty() && remedy.empty(); }
     friend bool operator==(const Suspect&, const Suspect&) = default;
 };
@@ -30,6 +31,7 @@ struct Hypothesis {
     std::uint64_t fork = 0;        // Settings change after this event, and older faults are healed there.
     std::uint64_t lastCommand = 0; // the event of the last command that is repeated
     raft::cluster::TimerChange otherDice{}; // a tiny change that makes all nodes draw other timeouts
+    raft::Duration timeout{}; // the usual election timeout, which sets how long advice is watched
 
     // The same at another playhead. Its proof can differ, because the symptom is looked for at another time.
     [[nodiscard]] bool isSimilar(const Hypothesis& other) const;
@@ -43,6 +45,8 @@ struct Proof {
     };
     std::vector<Cure> cures{}; // Each is enough.
     Text obstacle{};           // why there is no result, as a sentence
+    // A remedy that is no advice, because it brings an outage of this length, from which the cluster recovers.
+    std::optional<std::pair<std::vector<std::size_t>, raft::Duration>> costly{};
 };
 
 // Nothing means cancelled. Any thread. `ofProgram` is as in ChangedRunOptions.

@@ -154,6 +154,26 @@ Question aboutViolation(std::uint64_t n)
     return make(Ask::Event, EventRef{n}, Tr::tr("Why was a property violated?"));
 }
 
+Question aboutOutage(const raft::index::Outage& outage)
+{
+    return {Ask::Span, {}, {outage.from, *outage.until}, Tr::tr("Why was nothing committed from %1 to %2?").arg(text::clock(outage.from), text::clock(*outage.until))};
+}
+
+// The longest outage that is over leads for a whole recording. Otherwise a stall leads until the next fault or leader,
+// because no other question tells of it.
+void askOfOutages(const Evidence& evidence, const NodeState& leader, std::ptrdiff_t front, std::vector<Question>& list)
+{
+    const raft::index::Outages& all = evidence.run.timeline().outages();
+    const auto unfinished = std::ranges::find_if(all, [&](const auto& each) { return !each.until || each.ended > evidence.state.n; });
+    if (unfinished == all.begin())
+        return;
+    const raft::index::Outage& latest = *std::prev(unfinished);
+    const bool isWell = outageAt(all, evidence.playhead) == nullptr;
+    if (isWell && leader.roleSince < latest.from && evidence.last(evidence.all<FaultBegan>()) < latest.ended)
+        list.insert(list.begin() + front, aboutOutage(latest));
+    list.insert(isWell && evidence.isOfWholeRun ? list.begin() + front : list.end(), aboutOutage(*longestOutage(all, {}, *latest.until)));
+}
+
 // Of the cluster, behind the questions about what is selected.
 void askOfCluster(const Evidence& evidence, std::vector<Question>& list)
 {
@@ -191,6 +211,7 @@ void askOfCluster(const Evidence& evidence, std::vector<Question>& list)
     for (std::size_t i = 0; isOurs && i < std::min(mostFaults, state.faults.size()); ++i)
         list.push_back(aboutFault(state.faults[state.faults.size() - 1 - i]));
     list.insert(isNews ? list.begin() + at : list.end(), make(Ask::Leads, NodeRef{leader->id}, Tr::tr("Why is %1 the leader?").arg(text::of(leader->id))));
+    askOfOutages(evidence, *leader, at, list);
     if (isStreamFlowing(state, *leader))
         list.push_back(aboutCommit(state, *leader));
 }
@@ -231,6 +252,8 @@ void askOfNode(const NodeState& node, const Evidence& evidence, std::vector<Ques
         list.push_back(make(Ask::Paused, ref, Tr::tr("Why is %1 paused?").arg(who)));
     else if (!hearsLeader(state, node) && (!leader || header.knows(Known::Messages))) // A log may not say whom a node follows.
         list.push_back(leader ? make(Ask::NoLeaderHere, ref, Tr::tr("Why is %1 not hearing from the leader?").arg(who)) : aboutNoLeader(state));
+    else if (leader && header.knows(Known::Rules) && node.role != Role::Leader && node.leader == leader->id && !raft::index::Judge(state).hears(node.id, *leader).counts())
+        list.push_back(make(Ask::NoLeaderHere, ref, Tr::tr("How does %1 keep up without heartbeats?").arg(who)));
     const bool isOurs = header.knows(Known::Rules);
     if (isOurs && isRunning(&node) && std::ranges::any_of(state.faults, [&](const ActiveFault& fault) { return isWarning(fault, node.id); }))
         list.push_back(make(Ask::Warning, ref, Tr::tr("Why does %1 have a warning sign?").arg(who)));

@@ -170,9 +170,11 @@ const PendingRequest* overdueRequest(const ClusterState& state, bool isOfStream,
 const PendingRequest* stalledWrite(const ClusterState& state, const NodeState& leader)
 {
     Time lastAccepted{};
-    for (const trace::Answer& each : state.answers) {
-        if (each.response.outcome == Outcome::Ok && !each.response.mode)
-            lastAccepted = each.answeredAt;
+    for (const ClientView& client : state.clients) {
+        for (const ClientRequestView& each : client.history) {
+            if (each.request.op == ClientOp::Append && each.response && each.response->outcome == Outcome::Ok)
+                lastAccepted = std::max(lastAccepted, each.changedAt);
+        }
     }
     const raft::index::Judge judge(state);
     const auto found = std::ranges::find_if(state.requests, [&](const PendingRequest& each) {

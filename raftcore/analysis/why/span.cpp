@@ -41,8 +41,11 @@ void answerSpan(Draft& draft, const Span& span)
     const raft::index::Timeline& timeline = evidence.run.timeline();
     const std::uint64_t from = evidence.store.firstAtOrAfter(span.from);
     const std::uint64_t to = std::min(draft.state.n, evidence.store.firstAtOrAfter(span.to + Time(1)) - 1);
+    const raft::index::Outage* outage = longestOutage(timeline.outages(), span.from, std::min(span.to, evidence.playhead));
+    if (outage != nullptr)
+        tellOutage(draft, *outage);
     if (from > to)
-        return draft.say(says::quietPeriod());
+        return outage != nullptr ? void() : draft.say(says::quietPeriod());
     const auto count = [&](const Evidence::Events& events) {
         return events.countUpTo(to) - events.countUpTo(from - 1);
     };
@@ -50,12 +53,21 @@ void answerSpan(Draft& draft, const Span& span)
                           count(evidence.all(raft::index::Milestone::Election)),
                           timeline.committedUpTo(to) - timeline.committedUpTo(from - 1),
                           count(evidence.all<PacketLost>())};
+    if (outage != nullptr) {
+        if (tallies != Tallies() && (span.from != outage->from || span.to != outage->until))
+            draft.say(says::periodHad(tallies));
+        return;
+    }
     draft.say(tallies == Tallies() ? says::quietPeriod() : says::periodHad(tallies));
     const auto slowest = timeline.slowestReply(from, to);
     for (const std::uint64_t n : headlinesOf(evidence, from, to, Account::maxReasons - (slowest ? 1 : 0)))
         draft.say(says::happenedAt({n}, {n}));
     if (slowest)
         draft.say(says::slowestReply(slowest->took, {slowest->event}));
+    for (const raft::index::FaultSpan& fault : timeline.faults()) {
+        if (fault.began < from && fault.actsAt(from))
+            draft.say(says::happenedAt({fault.began}, {fault.began}));
+    }
 }
 
 } // namespace ui::why

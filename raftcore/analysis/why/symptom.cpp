@@ -38,6 +38,8 @@ Text reliefWords(const Symptom& symptom)
         return Tr::tr("the membership change is soon completed");
     case Kind::Violation:
         return Tr::tr("the property holds");
+    case Kind::NoCommits:
+        return Tr::tr("the outage is gone, or at most half as long");
     case Kind::NotRunning:
     case Kind::Blocked:
         break; // Their causes are plain facts, so they only get advice.

@@ -25,7 +25,8 @@ struct Symptom {
         Blocked,          // the link from the node to the peer
         Unanswered,       // the request of `event` has not been accepted
         ChangeUnfinished, // no membership change has been completed since `from`
-        Violation         // the property of `event` is violated
+        Violation,        // the property of `event` is violated
+        NoCommits         // an outage, as the index records it
     };
     Kind kind = Kind::NoLeader;
     raft::NodeId node{};

@@ -152,13 +152,14 @@ void blameEndOfLeadership(Draft& draft, const Reign& leadership)
     const Reign* next = earlySuccessorOf(evidence, leadership);
     const std::uint64_t end = next != nullptr ? next->elected : endOf(evidence, leadership);
     const std::uint64_t last = end != 0 ? end : draft.state.n;
-    // A transfer is meant to end a leadership. Its trouble is that it has left the cluster without a leader.
+    // A transfer is meant to end a leadership. Its trouble is that it has left the cluster without a leader
+    // for a good part of an election timeout.
     if (const Time at = evidence.timeOf(last);
         challenge && next == nullptr && reasonAt<raft::why::TransferAsked>(evidence, challenge->n))
         return draft.blame({{.kind = Symptom::Kind::NoLeader,
                              .from = at,
                              .until = at + usualTimeout(evidence),
-                             .tolerated = usualVoteTime(evidence)},
+                             .tolerated = std::max(usualVoteTime(evidence), usualTimeout(evidence) / 4)},
                             challenge->n,
                             last,
                             leadership.elected});

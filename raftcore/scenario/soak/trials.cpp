@@ -207,7 +207,7 @@ std::optional<double> downtimeWhileFlapping(std::uint64_t seed, const std::strin
         (void)lab.give(command::HealSame{cut});
         lab.runUntil(began + Duration(1'000'000));
     }
-    return inMilliseconds(outageOf(leadership.claims(), lab.now()).total - outageOf(leadership.claims(), settled).total);
+    return inMilliseconds(downtimeOf(leadership.claims(), lab.now()).total - downtimeOf(leadership.claims(), settled).total);
 }
 
 } // namespace raft::soak

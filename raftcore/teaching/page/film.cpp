@@ -173,7 +173,7 @@ public:
         const ui::RunSteps steps(runIndex());
         m_run.forEach(m_state.n + 1, last, [&](const trace::Event& event) {
             if (event.t < m_now) {
-                apply(event);
+                m_state.apply(event);
             } else {
                 if (!std::exchange(hasBegun, true))
                     followAll();
@@ -211,7 +211,6 @@ private:
     struct NodeTracks {
         Track state, facts, timer, log, entries, overwrites, commits, overlay, counts;
         std::map<Index, EntryPtr> shown;
-        std::map<Index, Time> appendedAt;
         Index changedFrom;
     };
     struct Flight {
@@ -220,22 +219,12 @@ private:
         Row path{}; // pairs of the time since it was sent and the percentage of the way
     };
 
-    void apply(const trace::Event& event)
-    {
-        const Index committed = m_state.highestCommit;
-        m_state.apply(event);
-        if (m_state.highestCommit > committed)
-            m_lastCommit = event.t;
-        if (const auto* appended = std::get_if<EntryAppended>(&event.body))
-            m_nodes[event.node].appendedAt[appended->index] = event.t;
-    }
-
     void observe(const trace::Event& event)
     {
         using namespace trace;
         narrate(event);
         markLog(event);
-        apply(event);
+        m_state.apply(event);
         const EventBody& body = event.body;
         const auto is = [&body]<class... Kind>() { return (std::holds_alternative<Kind>(body) || ...); };
         if (const auto* sent = std::get_if<PacketSent>(&body))
@@ -407,8 +396,8 @@ private:
         const bool isAlarm = std::holds_alternative<trace::Violated>(event.body);
         // The picture shows an overwrite, so nothing else of that instant becomes the headline.
         const bool isHeadline = tellsAction
-            || (story.weight == ui::Weight::Headline && m_overwriteFrame != frame()
-                && ui::wholeActionOf(event, m_run) == 0);
+            || (story.weight == ui::Weight::Headline && !runIndex().events().classOf(event.n).label.isOfStream
+                && m_overwriteFrame != frame() && ui::wholeActionOf(event, m_run) == 0);
         const bool commitsOwn = runIndex().events().classOf(event.n).label.commitsOwnEntry;
         Row row{textOf(story.subject), textOf(story.sentence),
                 isAlarm                        ? 2
@@ -460,11 +449,8 @@ private:
             leader != nullptr && (!m_state.requests.empty() || leader->log.lastIndex() > leader->commitIndex);
         if (!std::exchange(m_awaitsCommit, awaitsCommit) && !awaitsCommit && !m_concernsAll)
             return;
-        const auto appendedAt = [this](const NodeState& node, Index entry) {
-            return m_nodes[node.id].appendedAt[entry];
-        };
         const ui::why::CommitStatus status =
-            ui::why::commitStatusOf(m_state, m_run.header(), index::CommitHistory{m_lastCommit, appendedAt});
+            ui::why::commitStatusOf(m_state, m_run.header(), &m_indexer.index().timeline());
         m_commitStatus = {static_cast<int>(status.kind), textOf(status.headline), textOf(status.reason)};
     }
 
@@ -659,7 +645,6 @@ private:
     std::set<NodeId> m_touched;
     std::map<PacketId, Flight> m_flights;
     Row m_commitStatus;
-    Time m_lastCommit{};
     bool m_awaitsCommit = false; // in the last frame
     bool m_concernsAll = true;   // what has happened since the last frame
     bool m_hasClientNews = true;

@@ -386,6 +386,7 @@ private:
         const index::RunIndex& index = m_camera->indexOfRun();
         ui::why::Evidence evidence(stateAt(request), request.time(), events(), index);
         evidence.prover = ui::why::proverFor(events());
+        evidence.isOfWholeRun = request.time() >= events().lastTime();
         const auto [questions, told] = ui::why::explain(evidence, request.subject(),
                                                         static_cast<std::size_t>(request.number("question")));
         if (questions.empty())

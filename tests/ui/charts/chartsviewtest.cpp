@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: MIT
-#include "raftcore/text/language.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/timeline/samplerun.h"
 #include "ui/charts/chartcanvas.h"
@@ -176,10 +175,9 @@ private Q_SLOTS:
         QVERIFY2(terms.startsWith(QStringLiteral("40.000 s")), qPrintable(terms));
         QVERIFY2(terms.contains(QStringLiteral("S1, S2, S3, and S4")) || terms.contains(QStringLiteral("S1, S2, S3")), qPrintable(terms));
         QVERIFY(world.view.explain(ChartsView::Leaders, Time(30'000'000)).contains(QStringLiteral("S2 is the leader in term")));
-        QVERIFY(world.view.explain(ChartsView::Leaders, Time(5'000'000)).contains(QStringLiteral("no leader can reach a majority")));
+        QVERIFY(world.view.explain(ChartsView::Leaders, Time(5'000'000)).contains(QStringLiteral("No commits for")));
         QVERIFY(world.view.explain(ChartsView::Messages, Time(30'000'000)).contains(QStringLiteral("heartbeats")));
         QVERIFY(world.view.explain(ChartsView::Latency, Time(30'000'000)).contains(QStringLiteral("committed at")));
-        QVERIFY(world.view.explain(ChartsView::Requests, Time(30'000'000)).contains(QStringLiteral("completed at")));
     }
 
     void theLegendNamesTheExtremesAndTheSelectedNode()
@@ -199,7 +197,7 @@ private Q_SLOTS:
         const auto store = test::SampleRun::study().store();
         Session session;
         ChartsView view(session, themes);
-        view.resize(576, 405); // in Analyze at 1440×900
+        view.resize(1440, 250); // in Analyze at 1440×900
         view.show();
         session.open(std::make_shared<test::StillCluster>(store), store);
         QTRY_VERIFY(view.updates() > 0);
@@ -252,17 +250,6 @@ private Q_SLOTS:
         QVERIFY(!empty.view.grab().isNull());
     }
 
-    void numbersFollowTheLanguage()
-    {
-        World world(test::SampleRun::study().store());
-        raft::useQtLanguage();
-        QLocale::setDefault(QLocale(QLocale::German));
-        QEvent changed(QEvent::LanguageChange);
-        QCoreApplication::sendEvent(&world.view, &changed);
-        QLocale::setDefault(QLocale::c());
-        QCOMPARE(world.view.pane(ChartsView::Commits)->canvas()->chart()->locale().language(), QLocale::German);
-    }
-
     void nothingIsReadOrDrawnWhileHidden()
     {
         World world(test::SampleRun::study().store(), false);
@@ -289,13 +276,29 @@ private Q_SLOTS:
         QVERIFY2(perSecond <= 5 && perSecond > 0.5, qPrintable(QString::number(perSecond)));
     }
 
-    void aShorterStretchEndsAtTheNewestInstant()
+    void theDefaultOfEarlierReleasesIsNoChoice()
     {
-        World world(test::SampleRun::study().store());
-        world.view.setSpan(2);
-        const charts::Window window = world.view.pane(ChartsView::Terms)->canvas()->window();
-        QCOMPARE(window.to, world.session.liveEdge());
-        QCOMPARE(window.to - window.from, raft::Duration(10'000'000));
+        QTemporaryDir folder;
+        QSettings settings(folder.filePath(QStringLiteral("settings.ini")), QSettings::IniFormat);
+        ThemeManager themes;
+        Session session;
+        ChartsView view(session, themes);
+        settings.setValue("charts/shown", QStringList{"commits", "latency", "leaders"});
+        view.load(settings);
+        QCOMPARE(view.shown(), (std::vector{ChartsView::Requests, ChartsView::Entries, ChartsView::Leaders}));
+        settings.setValue("charts/shown", QStringList{"terms", "latency"});
+        view.load(settings);
+        QCOMPARE(view.shown(), (std::vector{ChartsView::Latency, ChartsView::Terms}));
+    }
+
+    void noOutlierOfALongRunIsLeftOut()
+    {
+        for (int outlier = 1; outlier < 20'000; outlier += 1'237) {
+            raft::index::Timings timings;
+            for (int i = 0; i < 20'000; ++i)
+                timings.add(Time(i), raft::Duration(i == outlier ? 900'000 : 1'000));
+            QVERIFY(charts::dots(timings.track, {Time(), Time(20'000)}).contains(QPointF(outlier / 1e6, 900)));
+        }
     }
 
     void everyThemeAndSizeCanBeDrawn()

@@ -359,6 +359,28 @@ private Q_SLOTS:
         QCOMPARE(picture.packets.size(), std::size_t(2));
     }
 
+    void aDirectionHasOneRibbonWhichEndsWherePacketsAreLost()
+    {
+        ClusterState state = cluster(3);
+        state.faults.push_back({1, fault::Partition{{}, {{nameOf(1), nameOf(2)}, {nameOf(3)}}}, {}, 0});
+        for (std::uint64_t i = 1; i <= 20; ++i) { // The first one to S3 arrived before the partition.
+            PacketState packet = packetOn(i, 1, i % 2 == 0 ? 2 : 3, Time(90'000), Time(100'000));
+            if (i > 10)
+                packet.msg = std::make_shared<const Message>(RequestVote{});
+            state.ended.push_back({packet, i % 2 == 1 && i > 1 ? std::optional(LossCause::Cut) : std::nullopt, Time(100'000), i});
+        }
+        Look look = lookAt({1100, 750});
+        look.playhead = Time(105'000);
+        look.frame = Duration(16'000);
+        const Picture picture = build(state, look);
+        QCOMPARE(picture.ribbons.size(), std::size_t(2));
+        for (const RibbonShape& ribbon : picture.ribbons) {
+            const bool isCut = ribbon.lane.to == nameOf(3);
+            QCOMPARE(ribbon.passing, isCut ? 0U : 10U);
+            QCOMPARE(ribbon.reach() <= 0.5, isCut);
+        }
+    }
+
     void packetsThatPassInAFewFramesAreAFlow()
     {
         ClusterState state = cluster(3);

@@ -274,9 +274,9 @@ private Q_SLOTS:
         QMenu* menu = view.findChild<QMenu*>();
         for (const bool isOn : {true, false}) {
             Q_EMIT menu->aboutToShow();
-            QCOMPARE(menu->actions().size(), 9);
-            QCOMPARE(menu->actions().constFirst()->isChecked(), isOn);
-            menu->actions().constFirst()->trigger();
+            QCOMPARE(menu->actions().size(), 12);
+            QCOMPARE(menu->actions().at(2)->isChecked(), isOn);
+            menu->actions().at(2)->trigger();
             QCOMPARE(view.list().index().filter().has(Category::Elections), !isOn);
         }
     }

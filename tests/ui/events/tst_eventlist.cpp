@@ -90,6 +90,9 @@ private Q_SLOTS:
             store->append(Time(i * 200'000), NodeId("S1"), trace::TimerFired{Timer::Election});
         session.open(nullptr, store);
         session.seekEvent(5);
+        ui::events::Filter filter = ui::events::Filter::standard();
+        filter.node = NodeId("S1"); // Otherwise timeouts are part of an election's row.
+        list.setFilter(filter);
         QTRY_VERIFY(list.rowText(0).contains(QStringLiteral("(5×)")));
         QCOMPARE(list.rows(), std::size_t(1));
         session.seekEvent(3);

@@ -132,7 +132,7 @@ private Q_SLOTS:
         const auto lose = [&store](int ms, const char* to) {
             const raft::PacketId id{store->size() + 1, 0};
             store->append(raft::Time(ms * 1'000), raft::NodeId("S1"),
-                          PacketSent{id, raft::NodeId(to), raft::RequestVote{}});
+                          PacketSent{id, raft::NodeId(to), raft::InstallSnapshot{}});
             store->append(raft::Time(ms * 1'000), raft::NodeId(to), PacketLost{id, raft::LossCause::Cut});
         };
         for (int round = 0; round < 50; ++round) {

@@ -127,7 +127,7 @@ private Q_SLOTS:
                     words << xml.readElementText(QXmlStreamReader::IncludeChildElements).simplified();
             }
             QVERIFY2(!xml.hasError(), qPrintable(motif + xml.errorString()));
-            QVERIFY2(words.contains(QLatin1String(motif == u"charts" ? "lowest" : "S3")), qPrintable(motif + words.join(QLatin1Char(' '))));
+            QVERIFY2(words.contains(QLatin1String(motif == u"charts" ? "accepted" : "S3")), qPrintable(motif + words.join(QLatin1Char(' '))));
             if (motif == QLatin1String("cluster"))
                 QCOMPARE(images, 0); // nothing is a pixmap
         }

@@ -49,6 +49,24 @@ private Q_SLOTS:
         }
     }
 
+    void aLongLogShowsRunsAndHowFarANodeIsBehind()
+    {
+        ClusterState state = cluster(2);
+        for (std::uint64_t i = 1; i <= 200; ++i) {
+            state.nodes[0].log.append(entryOf(i <= 195 ? 11 : 12));
+            if (i <= 30)
+                state.nodes[1].log.append(entryOf(11));
+        }
+        const Layout layout = layOut(state, {}, {440, 300}, 190 * Measures().pitch(), 0);
+        QVERIFY(layout.rows[0].showsRuns && !layout.rows[0].lag);
+        const std::vector<CellShape> runs = runsOf(layout.rows[0].cells);
+        QCOMPARE(runs.size(), 2U);
+        QCOMPARE(runs[1].index, Index(196));
+        QCOMPARE(runs[1].rect.right(), layout.rows[0].cells.back().rect.right());
+        QVERIFY(layout.rows[1].cells.empty() && layout.rows[1].lag->room.width() > 200);
+        QCOMPARE(layout.rows[1].lag->entries, 170U);
+    }
+
     void anOverwrittenEntryLiesAboveItsSuccessor()
     {
         ClusterState state = cluster(1);

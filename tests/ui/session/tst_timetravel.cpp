@@ -205,7 +205,19 @@ private Q_SLOTS:
         QTRY_VERIFY(!session.isCatchingUp());
     }
 
-    void pauseStopsAtWhatWasShown()
+    void aPauseShowsTheMomentAtWhichTheClusterStops()
+    {
+        cluster->reading = {trace->lastTime() - Time(40'000), 1, false, false};
+        Session session;
+        session.open(cluster, trace);
+        QTRY_VERIFY(!session.isCatchingUp());
+        session.pause();
+        cluster->reading = {trace->lastTime(), 1, true, false};
+        Q_EMIT cluster->clockChanged();
+        QTRY_COMPARE(session.state().n, trace->size());
+    }
+
+    void aPictureThatIsFarBehindPausesAtWhatItShows()
     {
         const Time shown = trace->lastTime() / 2;
         cluster->reading = {shown, 1, false, false};

@@ -106,7 +106,7 @@ private Q_SLOTS:
             QCOMPARE(shown.window.dockWidgetArea(&shown.dock("rules")), Qt::RightDockWidgetArea);
             QCOMPARE(shown.dock("time").width(), usualSize.width());
             QVERIFY(shown.run("view.workspace.analyze")); // Only another tab was chosen.
-            QCOMPARE(shown.dock("spacetime").width(), usualSize.width());
+            QCOMPARE(shown.dock("charts").width(), usualSize.width());
             QVERIFY(shown.window.close());
         }
     }

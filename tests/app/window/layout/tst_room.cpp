@@ -224,6 +224,7 @@ private Q_SLOTS:
     void analyzeOpensWithWholePanels()
     {
         QVERIFY(m_shown->run("view.workspace.analyze") && m_shown->startLab(troubledRun(), 3s));
+        m_shown->dock("spacetime").raise();
         for (const QSize size : {QSize(1024, 700), QSize(1440, 900)}) {
             m_shown->resize(size);
             QVERIFY(isWhole(view<ui::ClientsPanel>()));
@@ -297,16 +298,20 @@ private Q_SLOTS:
         QCOMPARE(history.lanes().size(), 3U);
         check("study", [&] {
             Amounts amounts{
-                {"the diagram's share of the width",
-                 m_shown->dock("spacetime").width() * 100 / m_shown->window.width(), 100},
-                {"a lane's height", static_cast<int>(diagram.diagram().frame.pitch), 22},
                 {"the history", isWhole(history) && history.verticalScrollBar()->maximum() == 0 ? 1 : 0, 1}};
-            for (const auto chart : {ui::ChartsView::Commits, ui::ChartsView::Latency}) {
+            for (const auto chart : charts.shown()) {
                 const ui::ChartCanvas& canvas = *charts.pane(chart)->canvas();
                 amounts.push_back({"a chart's height",
-                                   isWhole(canvas) ? static_cast<int>(canvas.plot().height()) : 0, 120});
+                                   isWhole(canvas) ? static_cast<int>(canvas.plot().height()) : 0,
+                                   chart == ui::ChartsView::Requests ? 75 : 15});
             }
             return amounts;
+        });
+        QVERIFY(m_shown->run("view.dock.spacetime"));
+        check("study-messages", [&] {
+            return Amounts{{"the diagram's share of the width",
+                            m_shown->dock("spacetime").width() * 100 / m_shown->window.width(), 100},
+                           {"a lane's height", static_cast<int>(diagram.diagram().frame.pitch), 22}};
         });
     }
 

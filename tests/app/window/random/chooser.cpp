@@ -11,7 +11,7 @@
 
 namespace randomuser {
 
-Chooser::Chooser(uint seed) : m_random(seed)
+Chooser::Chooser(uint seed) : m_random(seed), m_isUnderLoad(seed % 4 == 0)
 {
     using enum Kind;
     const std::initializer_list<std::pair<Kind, int>> weights{
@@ -29,6 +29,13 @@ Step Chooser::next(User& user, const Oracle& oracle)
                                          : oneIn(8) ? u"program"
                                                     : u"lab")
                     .arg(m_kinds.size())};
+    if (m_isUnderLoad && m_steps == 2)
+        return {u"type stream 50/s"_s};
+    if (m_isUnderLoad && m_steps % 3 == 0)
+        return {u"play %1 ms"_s.arg(m_random.bounded(100, 700))};
+    if (m_isUnderLoad && m_steps % 6 == 4)
+        return {pick(m_random,
+                     u"type kill leader;type loss 40%;type partition s1 s2;type delay 90ms"_s.split(u';'))};
     if (m_steps == 2)
         return {oneIn(3) ? u"wait 400 ms"_s : draw(Kind::Activity, user, oracle)};
     if (m_steps == stepsPerSeed - 1 && oneIn(2)) // By now there is most to lose.

@@ -40,6 +40,7 @@ private:
 
     QRandomGenerator m_random;
     QList<Kind> m_kinds; // each as often as it is liked
+    bool m_isUnderLoad;  // It begins with a stream of writes, and lets time pass at real time.
     int m_steps = 0;
 };
 

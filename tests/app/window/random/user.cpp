@@ -120,6 +120,8 @@ bool User::perform(const QString& verb, const QString& argument)
         return type(argument);
     if (verb == u"wait")
         return wait(std::chrono::milliseconds(first.toInt()));
+    if (verb == u"play")
+        return playAtRealTime(std::chrono::milliseconds(first.toInt()));
     if (verb == u"steps")
         return stepThereAndBack(first.toInt());
     if (verb == u"see")
@@ -213,6 +215,23 @@ bool User::stepThereAndBack(int count)
     return true;
 }
 
+// Shows each frame, and then pauses. The picture must then show the moment at which the cluster stands.
+bool User::playAtRealTime(std::chrono::milliseconds time)
+{
+    ui::Session& session = m_window->session();
+    const double rate = session.rate();
+    session.setRate(1);
+    session.play();
+    showFrames(static_cast<int>(time / frameTime));
+    session.pause();
+    session.setRate(rate);
+    showFrames(3);
+    if (session.isFollowing() && !session.isHeldAtStop() && session.state().n != session.trace()->size())
+        m_outcome.wrongStep =
+            u"The pause shows event %1 of %2."_s.arg(session.state().n).arg(session.trace()->size());
+    return true;
+}
+
 // Lets so much cluster time pass, and leaves the run paused.
 bool User::wait(std::chrono::milliseconds time)
 {
@@ -224,12 +243,7 @@ bool User::wait(std::chrono::milliseconds time)
         lab->waitForCommands();
         Q_EMIT lab->clockChanged(); // Only events wake the session, and there may be none.
     } else {
-        const double rate = session.rate();
-        session.setRate(1);
-        session.play();
-        showFrames(static_cast<int>(time / frameTime));
-        session.pause();
-        session.setRate(rate);
+        playAtRealTime(time);
     }
     showFrames(0);
     if (session.isFollowing())

@@ -42,6 +42,7 @@ private:
     void crash();
     bool type(const QString& query);
     bool stepThereAndBack(int count);
+    bool playAtRealTime(std::chrono::milliseconds time);
     bool wait(std::chrono::milliseconds time);
     void showFrames(int count);
     void rest();

@@ -53,7 +53,7 @@ public:
     // In milliseconds, or 0 if no commit is overdue.
     [[nodiscard]] std::int64_t overdue() const
     {
-        const auto wait = overdueCommit(state, *state.node(leader), commitHistoryOf(m_run, state));
+        const auto wait = overdueCommit(state, *state.node(leader), m_run.timeline().outages());
         return wait ? wait->length / 1ms : 0;
     }
     [[nodiscard]] std::optional<Index> missedByLastRead() const

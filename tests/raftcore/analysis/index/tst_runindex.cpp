@@ -130,7 +130,7 @@ void compareWithFold(const RunIndex& run, const Header& header, const std::vecto
     }
     const Statistics all = run.statistics();
     QCOMPARE(all.leaderless.count(), leaderless.count());
-    QCOMPARE(all.unavailable.value_or(Outage()).total.count(), unavailable.count());
+    QCOMPARE(all.unavailable.value_or(Downtime()).total.count(), unavailable.count());
     QCOMPARE(all.elections.campaigns, campaigns);
     QCOMPARE(all.elections.durations, elections);
     QCOMPARE(all.committed, state.highestCommit.value());

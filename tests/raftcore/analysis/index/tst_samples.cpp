@@ -255,7 +255,7 @@ private Q_SLOTS:
         QCOMPARE(
             leaders,
             (std::vector<std::optional<NodeId>>{std::nullopt, NodeId("S1"), std::nullopt, NodeId("S2")}));
-        const raft::index::Outage outage = outageOf(spans, 2s);
+        const raft::index::Downtime outage = downtimeOf(spans, 2s);
         QCOMPARE(outage.times, 2U);
         QVERIFY(outage.longest > 500ms && outage.longest < 520ms);
         QVERIFY(outage.total > 620ms && outage.total < 660ms);
@@ -317,7 +317,7 @@ private Q_SLOTS:
         run.heal(1);
         const Statistics all = ui::indexOf(*run.store()).statistics();
         QCOMPARE(all.leaderlessSpells, 1U);
-        QCOMPARE(all.unavailable.value_or(Outage()).total - all.leaderless, Duration(500ms));
+        QCOMPARE(all.unavailable.value_or(Downtime()).total - all.leaderless, Duration(500ms));
     }
 };
 

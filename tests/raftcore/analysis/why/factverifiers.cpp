@@ -298,6 +298,7 @@ Verifiers::Verifiers()
     addCommitFacts();
     addRequestFacts();
     addEventFacts();
+    addOutageFacts();
     addPredictions();
     addFates();
     addExperiments();
@@ -540,8 +541,6 @@ void Verifiers::addElectionFacts()
         return s.as<RoleChanged>(at.n, id) && s.as<RoleChanged>(at.n)->to == Role::PreCandidate
             && s.find<TermChanged>(id, at.n).empty();
     });
-    add(says::noElectionSince,
-        [](In s, At at) { return s.stateAfter(at.n).highestTerm == s.state.highestTerm; });
     add(says::betterLogs, [](In s, const Nodes& voters, Id candidate) {
         const auto endOf = [&](Id id) {
             return std::pair(s.node(id).log.lastTerm(), s.node(id).log.lastIndex());
@@ -781,25 +780,6 @@ void Verifiers::addCommitFacts()
         return entry && victories(s, at.n, at.n).size() == 1 && winner.currentTerm == term
             && (!winner.log.contains(index) || *winner.log.at(index) != *entry);
     });
-    add(says::commitTimes, [](In s, Duration after, Duration before, At fault, Count latest) {
-        std::array<std::vector<Duration>, 2> times; // before the fault and after it
-        Index highest;
-        for (const std::uint64_t n : s.find<CommitAdvanced>({})) {
-            if (s.as<CommitAdvanced>(n)->to <= highest)
-                continue;
-            highest = s.as<CommitAdvanced>(n)->to;
-            const Numbers appends = s.find<EntryAppended>(s.event(n).node, n > fault.n ? fault.n : 1, n,
-                                                          [&](auto& each) { return each.index == highest; });
-            if (!appends.empty())
-                times.at(n > fault.n ? 1 : 0).push_back(s.event(n).t - s.event(appends.back()).t);
-        }
-        const auto medianOf = [latest](std::span<Duration> all) {
-            all = all.last(std::min<std::size_t>(all.size(), latest));
-            std::ranges::sort(all);
-            return all[all.size() / 2];
-        };
-        return medianOf(times[0]) == before && medianOf(times[1]) == after;
-    });
     add(says::committedAndSafe, [](In s, Index index, Id id) {
         return wasCommitted(s, index, s.node(id).log.termAt(index))
             && !ui::rules::isAnyOfSafety(s.state.rulesEverOff);
@@ -862,19 +842,6 @@ void Verifiers::addRequestFacts()
         };
         return s.as<Responded>(at.n, id) && s.as<Responded>(at.n)->index == seen && seen < missed
             && !s.find<Applied>({}, 1, std::get<ui::EventRef>(s.question.about).n, changesKey).empty();
-    });
-    add(says::overdueRequests, [](In s, Count count) {
-        const Numbers old =
-            s.find<Requested>({}, 1, s.run->firstAtOrAfter(s.now - s.state.tuning.electionTimeoutMax) - 1);
-        return std::cmp_equal(count, std::ranges::count_if(old, [&](std::uint64_t n) {
-                                  return s
-                                      .find<Responded>(s.event(n).node, n, toEnd,
-                                                       [&](auto& reply) {
-                                                           return reply.client == s.as<Requested>(n)->client
-                                                               && reply.serial == s.as<Requested>(n)->serial;
-                                                       })
-                                      .empty();
-                              }));
     });
     add(says::localRead, [](In s, At at) {
         return isOfRequest(s, *s.as<Responded>(at.n)) && requestOf(s).mode == ReadMode::Local;
@@ -971,9 +938,6 @@ void Verifiers::addEventFacts()
     });
     add(says::brokenAssumption,
         [](In s, At at) { return s.as<Violated>(at.n) && s.as<Violated>(at.n)->assumption; });
-    add(says::comparable, [](In s, const ui::why::Change& change) {
-        return s.as<CommandGiven>(change.without.at(0)) && change.fork < change.without.front();
-    });
 }
 
 } // namespace whyclaims

@@ -5,8 +5,10 @@
 #include "raftcore/cluster/faultlist.h"
 #include "raftcore/cluster/lab/changedrun.h"
 #include "raftcore/cluster/lab/rebuild.h"
+#include "raftcore/consensus/ruleset.h"
 #include "raftcore/scenario/monitorobserver.h"
 #include "tests/raftcore/analysis/predictions/moment.h"
+#include "tests/raftcore/analysis/why/countedoutages.h"
 #include "tests/raftcore/analysis/why/verifiers.h"
 
 #include <set>
@@ -281,6 +283,10 @@ std::int64_t badness(In s, const Symptom& symptom, cluster::Lab& lab)
         return times[times.size() / 2].count();
     }
     lab.runUntil(std::max(lab.now(), symptom.until));
+    if (symptom.kind == NoCommits)
+        return counted::timeIn(counted::outagesOf(counted::momentsOf(*lab.trace()), lab.now()), symptom.from,
+                               symptom.until)
+            .count();
     const Scene run(lab.trace(), lab.trace()->size(), lab.now());
     const std::uint64_t first = run.run->firstAtOrAfter(symptom.from);
     const auto timeOf = [&](const std::vector<std::uint64_t>& ends) {
@@ -340,8 +346,55 @@ std::int64_t badnessWith(In s, const Symptom& symptom, const Change& change,
     return badness(s, symptom, **lab);
 }
 
+// The time without commits and the accepted writes of a changed run, until the symptom's period has ended.
+std::pair<Duration, std::ptrdiff_t> serviceWith(In s, const Symptom& symptom, const Change& change,
+                                                const std::vector<std::string>& commands = {})
+{
+    const Duration timeout = s.state.tuning.electionTimeoutMax;
+    const Time until = std::max(symptom.until, symptom.from + 10 * timeout);
+    const auto lab = cluster::runChanged(*s.run, change, {commands.empty() ? until : symptom.from});
+    for (const std::string& json : commands)
+        (void)(*lab)->give(*cluster::commandFromTrace(json));
+    (*lab)->runUntil(until + 2 * timeout);
+    const std::vector<counted::Moment> moments = counted::momentsOf(*(*lab)->trace());
+    return {counted::timeIn(counted::outagesOf(moments, (*lab)->now()), {}, until)
+                + (moments.empty() ? until : moments.front().at),
+            std::ranges::count_if(counted::repliesOf(*(*lab)->trace()), [until](const auto& each) {
+                return each.isWrite && each.isAccepted && each.sent <= until;
+            })};
+}
+
+bool helpsClients(In s, const Symptom& symptom, const Change& change,
+                  const std::vector<std::string>& commands = {})
+{
+    const auto [outagesBefore, writesBefore] = serviceWith(s, symptom, {change.fork, change.last});
+    const auto [outages, writes] = serviceWith(s, symptom, change, commands);
+    return outages <= outagesBefore && writes >= writesBefore;
+}
+
+// The two directions of a link are healed together.
+std::vector<std::string> withoutRepair(In s, std::vector<std::string> commands, const std::string& repair)
+{
+    const auto cutOf = [&](const std::string& json) -> const fault::Cut* {
+        const auto healed = std::ranges::find(s.state.faults, json, [](const ActiveFault& each) {
+            return cluster::toJson(command::Heal{each.id});
+        });
+        return healed != s.state.faults.end() ? std::get_if<fault::Cut>(&healed->fault) : nullptr;
+    };
+    std::erase_if(commands, [&](const std::string& each) {
+        return each == repair
+            || (cutOf(each) && cutOf(repair)
+                && *cutOf(each) == fault::Cut{cutOf(repair)->to, cutOf(repair)->from});
+    });
+    return commands;
+}
+
 bool relieves(In s, const Change& change, const Symptom& symptom)
 {
+    const bool restoresRaft = !change.with.empty() && rulesOf(RuleSet::Basic).isOn(change.with.front());
+    if (change.without.empty() && !restoresRaft && change.with != std::vector{Rule::NoOpAtTermStart}
+        && symptom.kind != Symptom::Kind::Violation && !helpsClients(s, symptom, change))
+        return false;
     const std::int64_t before = badnessWith(s, symptom, {change.fork, change.last});
     const std::int64_t after = badnessWith(s, symptom, change);
     return symptom.kind == Symptom::Kind::Unstable ? 2 * after <= before : after < before;
@@ -372,6 +425,12 @@ void Verifiers::addPredictions()
         const Fork fork(s);
         return fork.judge(!timeToCommit(*fork.lab, id) && stateOf(*fork.lab).node(id)->failure() != nullptr,
                           changesOffice);
+    });
+    add(says::deposesOnReturn, [](In s, Id id, Term term, Id leader) {
+        Fork fork(s);
+        fork.heal([](const Fault&) { return true; });
+        fork.lab->runUntil(s.now + 3s);
+        return fork.judge(s.node(id).currentTerm == term && raftOf(*fork.lab, leader)->currentTerm() >= term);
     });
     add(says::stepsDown, [](In s, Id id, ui::why::Instant by) {
         const Fork fork(s);
@@ -500,16 +559,22 @@ void Verifiers::addExperiments()
     add(says::causes, [](In s, const ui::why::Changes& all, const Symptom& symptom) {
         return std::ranges::all_of(all, [&](const Change& each) { return relieves(s, each, symptom); });
     });
+    add(says::costlyRepair, [](In s, const ui::why::Remedies& all, Duration price, const Symptom& symptom) {
+        const Change none{s.state.n, s.state.n};
+        const Duration added =
+            serviceWith(s, symptom, none, all.at(0)).first - serviceWith(s, symptom, none).first;
+        return badnessWith(s, symptom, none, all.at(0)) < badnessWith(s, symptom, none)
+            && std::chrono::abs(added - price) <= s.state.tuning.heartbeatInterval;
+    });
     add(says::advice, [](In s, const ui::why::Remedies& all, const Symptom& symptom) {
         const Change none{s.state.n, s.state.n};
         // It helps more than it would with any one command less.
         return !all.empty() && std::ranges::all_of(all, [&](const std::vector<std::string>& commands) {
             const std::int64_t after = badnessWith(s, symptom, none, commands);
-            return std::ranges::all_of(commands, [&](const std::string& each) {
-                std::vector<std::string> fewer = commands;
-                std::erase(fewer, each);
-                return after < badnessWith(s, symptom, none, fewer);
-            });
+            return helpsClients(s, symptom, none, commands)
+                && std::ranges::all_of(commands, [&](const std::string& each) {
+                       return after < badnessWith(s, symptom, none, withoutRepair(s, commands, each));
+                   });
         });
     });
 }

@@ -235,7 +235,7 @@ private Q_SLOTS:
             "S4 cannot commit.*the disk stall on S3", "S4 cannot commit on the left.*S4 can commit");
         add("--nodes 3 --rules production --add S4@1s --add S5@1s --kill S4@1.1s --kill S5@1.1s --members "
             "S1,S4,S5@1.2s",
-            4000, "waits for S4, S5.*Restart S4, S5",
+            4000, "waits for S4, S5.*restart S4, S5, this ends, but at the price",
             "the voters are S1, S2, S3 on the left, but S1, S4, S5");
         add("--nodes 3 --rules production --cut S1->S2@1s --cut S2->S1@1s --kill S3@1s", 3000,
             "causes are the cut between S1 and S2, the crash of S3", "no leader on the left");

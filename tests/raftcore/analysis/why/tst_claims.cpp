@@ -51,6 +51,9 @@ constexpr Run rareRuns[] = {
     {NETWORK "--rules basic --partition S4,S5|others@1s", 1250},
     {NETWORK "--nodes 3 --rules basic --isolate follower-1@0.3s --heal-at 1s", 1600},
     {NETWORK "--nodes 3 --write x@300ms,node=S3 --rule-packet drop,types=append_entries_res,count=4@310ms", 335},
+    {NETWORK "--nodes 3 --pause-node leader,for=500ms,every=700ms@200ms", 1500},
+    {NETWORK "--nodes 3 --rules basic --isolate S1@200ms --append 5/s", 4000},
+    {NETWORK "--nodes 3 --rules basic --rule-packet drop,types=heartbeat,to=S1@200ms --append 40/s", 700},
 };
 // clang-format on
 
@@ -207,6 +210,13 @@ private Q_SLOTS:
     {
         for (const Run& run : rareRuns)
             askEverything(sceneOf(QLatin1String(run.options), run.atMs * 1ms), QLatin1String(run.options));
+    }
+
+    void aFaultWhoseOutageIsStillToCome()
+    {
+        const auto run =
+            sceneOf(QLatin1String(NETWORK "--nodes 3 --link-delay 200ms@1s --write x@1.06s,node=S3"), 2s).run;
+        askEverything({run, run->firstAtOrAfter(1050ms) - 1, 1050ms}, QStringLiteral("rewound"), false);
     }
 
     // A caption may stop in the midst of a step, where no fork can begin. So only the facts are verified.

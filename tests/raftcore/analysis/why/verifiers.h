@@ -5,7 +5,7 @@
 #include "raftcore/cluster/lab/lab.h"
 #include "raftcore/trace/history.h"
 
-// One verifier for each kind of claim. None of them reads a sentence, or asks the judge or the index.
+// One verifier for each kind of claim. None of them reads a sentence, or asks the index. Only the count of outages asks the judge.
 namespace whyclaims {
 
 using namespace raft;
@@ -82,6 +82,7 @@ private:
     void addCommitFacts();
     void addRequestFacts();
     void addEventFacts();
+    void addOutageFacts();
     void addPredictions();
     void addFates();
     void addExperiments();

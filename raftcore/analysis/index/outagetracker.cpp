@@ -1,0 +1,215 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/analysis/index/outagetracker.h"
+
+#include <algorithm>
+#include <cassert>
+#include <span>
+
+namespace raft::index {
+
+namespace {
+
+// A write that is forwarded to the leader takes up to twice as long as the leader's own round of messages.
+constexpr int roundsOfUsualWrite = 2;
+// A node that a heal or a command has stirred up starts its election within one timeout, and the leader learns of it
+// within another.
+constexpr int timeoutsUntilEffect = 2;
+
+void countFailure(AffectedRequests& requests, const ReplyMark& reply)
+{
+    if (reply.outcome == trace::Outcome::Refused)
+        ++requests.rejected;
+    else if (reply.outcome == trace::Outcome::Unknown)
+        ++(reply.isTimeout ? requests.timedOut : requests.unknown);
+}
+
+void addFailedTerm(Outage& outage, Term term)
+{
+    const auto place = std::ranges::lower_bound(outage.failedTerms, term);
+    if (place == outage.failedTerms.end() || *place != term)
+        outage.failedTerms.insert(place, term);
+}
+
+} // namespace
+
+Outage* OutageTracker::current()
+{
+    if (!m_stretch)
+        return nullptr;
+    return m_stretch->isListed ? &m_outages->back() : &m_stretch->unlisted;
+}
+
+void OutageTracker::changed(Trigger::Kind kind)
+{
+    if (kind != Trigger::Kind::Fault)
+        m_commands.push_back({kind, m_now, m_event});
+    if (!m_stretch)
+        return;
+    if (m_stretch->isListed) {
+        if (kind == Trigger::Kind::Fault)
+            m_outages->back().faults.push_back(m_timeline->faults().size() - 1);
+        if (Outage& outage = m_outages->back(); outage.from == m_now)
+            outage.trigger = triggerOf(outage);
+    } else if (!m_stretch->isStruck && m_now - m_stretch->since <= roundsOfUsualWrite * m_lastCommitTook) {
+        m_stretch->isStruck = true;
+        m_stretch->from = m_now;
+        m_stretch->began = m_event;
+    }
+}
+
+void OutageTracker::timedOut(const NodeId& node, Term term)
+{
+    if (Outage* outage = current(); outage != nullptr && !outage->noticed && !outage->won)
+        outage->noticed = {m_now, m_event, node, term};
+}
+
+void OutageTracker::campaigned(Term term)
+{
+    if (Outage* outage = current(); outage != nullptr && (!outage->won || outage->won->term < term))
+        addFailedTerm(*outage, term); // until it is won
+}
+
+void OutageTracker::elected(const NodeId& node, Term term)
+{
+    Outage* outage = current();
+    if (outage == nullptr || (outage->won && outage->won->term > term))
+        return;
+    if (outage->won)
+        addFailedTerm(*outage, outage->won->term);
+    std::erase(outage->failedTerms, term);
+    outage->won = {m_now, m_event, node, term};
+}
+
+void OutageTracker::committed(Duration took)
+{
+    m_lastCommitTook = took;
+    end(true);
+    std::erase_if(m_failures, [this](const auto& each) { return each.second.at < m_now; });
+    m_ended.reset();
+}
+
+void OutageTracker::requested()
+{
+    if (m_stretch && m_stretch->isListed)
+        ++m_outages->back().requests.unanswered;
+}
+
+void OutageTracker::answered(std::uint64_t request, const ReplyMark& reply)
+{
+    if (reply.outcome != trace::Outcome::Ok)
+        m_failures.emplace_back(request, reply);
+    const auto met = std::ranges::partition_point(
+        *m_outages, [request](const Outage& each) { return each.until && each.ended <= request; });
+    if (met == m_outages->end())
+        return;
+    assert(met->requests.unanswered > 0);
+    --met->requests.unanswered;
+    countFailure(met->requests, reply);
+    if (met->until && reply.outcome == trace::Outcome::Ok)
+        ++met->requests.delayed;
+}
+
+void OutageTracker::update(const Service& service)
+{
+    m_service = service;
+    if (service.canCommit && !service.hasWaitingWrite) {
+        end(false);
+        return;
+    }
+    if (!m_stretch && m_ended && m_endedAt == m_now) {
+        Stretch& resumed = m_stretch.emplace(std::move(*m_ended));
+        if (resumed.isListed)
+            list(resumed, m_outages->back().from, m_outages->back().began);
+    }
+    m_ended.reset();
+    Stretch& stretch = m_stretch ? *m_stretch : m_stretch.emplace(Stretch{m_now, m_now, m_event});
+    if (!service.canCommit) {
+        if (!stretch.isListed)
+            list(stretch, m_now, m_event);
+        m_outages->back().lacksLeader = true;
+    } else if (stretch.isListed && !stretch.isOverdue && m_outages->back().from == m_now) {
+        // The leader was unable only between two events of one instant.
+        m_outages->pop_back();
+        stretch.isListed = false;
+    }
+    m_due = stretch.isOverdue ? Time::max() : stretch.since + std::min(service.limit, Time::max() - m_now);
+}
+
+void OutageTracker::becomeOverdue()
+{
+    m_due = Time::max();
+    if (!m_stretch)
+        return;
+    m_stretch->isOverdue = true;
+    list(*m_stretch, m_stretch->from, m_stretch->began);
+}
+
+// Makes the stretch an outage that still lasts, or moves the beginning of that outage.
+void OutageTracker::list(Stretch& stretch, Time from, std::uint64_t began)
+{
+    if (!std::exchange(stretch.isListed, true))
+        m_outages->push_back(std::exchange(stretch.unlisted, {}));
+    Outage& outage = m_outages->back();
+    outage.from = from;
+    outage.began = began;
+    outage.until.reset();
+    outage.ended = 0;
+    if (outage.noticed && outage.noticed->at < from) // That timeout brought the outage about.
+        outage.noticed.reset();
+
+    outage.faults.clear();
+    const std::vector<FaultSpan>& faults = m_timeline->faults();
+    for (std::size_t i = 0; i < faults.size(); ++i) {
+        if (faults[i].to.value_or(Time::max()) > from || faults[i].from >= from)
+            outage.faults.push_back(i);
+    }
+    outage.trigger = triggerOf(outage);
+
+    outage.requests = {.unanswered = m_service.unanswered};
+    const std::span earlier = std::span(*m_outages).first(m_outages->size() - 1);
+    for (const Outage& each : earlier)
+        outage.requests.unanswered -= each.requests.unanswered;
+    for (const auto& [request, reply] : m_failures) {
+        if (reply.at >= from && (earlier.empty() || earlier.back().ended <= request))
+            countFailure(outage.requests, reply);
+    }
+}
+
+void OutageTracker::end(bool isByCommit)
+{
+    if (!m_stretch)
+        return;
+    if (m_stretch->isListed) {
+        Outage& outage = m_outages->back();
+        // Replies that were already on their way can commit an entry after the majority is gone.
+        const bool wasStillServing =
+            isByCommit && !m_service.canCommit && !m_stretch->isOverdue && !outage.won;
+        outage.until = m_now;
+        outage.ended = m_event;
+        outage.endsWithCommit = isByCommit;
+        if (outage.from == m_now || wasStillServing) {
+            m_outages->pop_back();
+            m_stretch->isListed = false;
+        }
+    }
+    m_ended = std::exchange(m_stretch, std::nullopt);
+    m_endedAt = m_now;
+    m_due = Time::max();
+}
+
+Trigger OutageTracker::triggerOf(const Outage& outage) const
+{
+    Trigger latest;
+    for (const std::size_t position : outage.faults) {
+        if (const FaultSpan& fault = m_timeline->faults()[position]; fault.from <= outage.from)
+            latest = {Trigger::Kind::Fault, fault.from, fault.began};
+    }
+    const auto later = std::ranges::upper_bound(m_commands, outage.from, {}, &Trigger::at);
+    if (later == m_commands.begin())
+        return latest;
+    const Trigger& command = *std::prev(later);
+    const bool isNewer = latest.kind == Trigger::Kind::None || command.at > latest.at;
+    return isNewer && (outage.from - command.at) / timeoutsUntilEffect <= m_service.limit ? command : latest;
+}
+
+} // namespace raft::index

@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/analysis/index/servicewatch.h"
+
+#include <algorithm>
+
+namespace raft::index {
+
+using namespace trace;
+
+ServiceWatch::ServiceWatch(const Header& header, const Timeline& timeline, Outages& outages, Cluster cluster)
+    : m_timeline(&timeline)
+    , m_cluster(std::move(cluster))
+    , m_tracker(timeline, outages)
+    , m_seesWrites(header.knows(Known::Rules) && header.knows(Known::Commits))
+    , m_limit(header.electionTimeoutMax)
+{ }
+
+void ServiceWatch::forgetLinks()
+{
+    m_reaches.clear();
+    m_reachesMajority.clear();
+}
+
+void ServiceWatch::take(const Event& event, Milestone milestone, std::uint64_t unanswered)
+{
+    if (const auto* stopped = std::get_if<Stopped>(&event.body))
+        m_isClosing = std::holds_alternative<why::Shutdown>(stopped->why);
+    else if (EventClass{event.body.index()}.is<Started, FaultBegan, RoleChanged>())
+        m_isClosing = false;
+    takeChange(event);
+    takeElection(event, milestone);
+    if (m_seesWrites)
+        takeWrite(event, milestone);
+    update(unanswered);
+}
+
+void ServiceWatch::update(std::uint64_t unanswered)
+{
+    if (m_timeline->leadership().reigns().empty() || m_isClosing)
+        return;
+    OutageTracker::Service service{.limit = m_limit, .unanswered = unanswered};
+    m_uncommittedSince.reset();
+    if (const std::optional<NodeId>& leader = m_timeline->committers().back().leader) {
+        m_uncommittedSince = m_cluster.uncommittedSince(*leader);
+        service.canCommit = true;
+        service.hasWaitingWrite = m_seesWrites && (m_uncommittedSince || hasRequestFor(*leader));
+        if (const auto own = m_ownLimits.find(*leader); own != m_ownLimits.end())
+            service.limit = own->second;
+    }
+    m_tracker.update(service);
+}
+
+void ServiceWatch::takeChange(const Event& event)
+{
+    using Kind = Trigger::Kind;
+    if (EventClass{event.body.index()}
+            .is<Started, Stopped, Paused, Resumed, ConfigurationTaken, FaultBegan, FaultHealed,
+                RuleSwitched>())
+        forgetLinks();
+    if (const auto* role = std::get_if<RoleChanged>(&event.body);
+        role != nullptr && (role->from == Role::Learner || role->to == Role::Learner))
+        forgetLinks();
+
+    if (std::holds_alternative<FaultBegan>(event.body))
+        m_tracker.changed(Kind::Fault);
+    else if (std::holds_alternative<FaultHealed>(event.body))
+        m_tracker.changed(Kind::Heal);
+    else if (std::holds_alternative<RuleSwitched>(event.body))
+        m_tracker.changed(Kind::Settings);
+    const auto* admin = std::get_if<AdminGiven>(&event.body);
+    if (admin == nullptr)
+        return;
+    if (admin->what == "node-timeouts" && admin->tuning)
+        m_ownLimits[event.node] = admin->tuning->electionTimeoutMax;
+    else if (admin->what == "node-timeouts")
+        m_ownLimits.erase(event.node);
+    else if (admin->tuning)
+        m_limit = admin->tuning->electionTimeoutMax;
+
+    if (admin->tuning)
+        m_tracker.changed(Kind::Settings);
+    else if (admin->what == "transfer")
+        m_tracker.changed(Kind::Transfer);
+    else if (admin->what == "campaign")
+        m_tracker.changed(Kind::Timeout);
+    else if (admin->what == "change-members")
+        m_tracker.changed(Kind::Members);
+}
+
+void ServiceWatch::takeElection(const Event& event, Milestone milestone)
+{
+    const auto* role = std::get_if<RoleChanged>(&event.body);
+    if (role != nullptr && milestone == Milestone::Leader) {
+        m_tracker.elected(event.node, role->term);
+        return;
+    }
+    const bool isCandidacy = milestone == Milestone::Election;
+    const bool isPreVote = role != nullptr && role->to == Role::PreCandidate;
+    if ((!isCandidacy && !isPreVote) || !m_timeline->find(event.node) || !takesPartInElections(event.node))
+        return;
+    const Term term = role != nullptr ? role->term : m_timeline->elections().back().term;
+    if (role == nullptr
+        || (role->from != Role::PreCandidate && !std::holds_alternative<why::TransferAsked>(role->why)))
+        m_tracker.timedOut(event.node, term);
+    if (isCandidacy)
+        m_tracker.campaigned(term);
+}
+
+void ServiceWatch::takeWrite(const Event& event, Milestone milestone)
+{
+    if (const auto* request = std::get_if<Requested>(&event.body)) {
+        if (request->op == ClientOp::Append)
+            m_requests[event.node].emplace(request->client, request->serial);
+    } else if (const auto* response = std::get_if<Responded>(&event.body)) {
+        for (auto& [node, requests] : m_requests) // A retry may have gone to another node.
+            requests.erase({response->client, response->serial});
+    } else if (EventClass{event.body.index()}.is<Started, Stopped>()) {
+        m_requests.erase(event.node);
+    } else if (std::holds_alternative<CommitAdvanced>(event.body)) {
+        // After a loss of data, a leader commits new entries below the highest commit index.
+        const bool isOfLeader = m_uncommittedSince && m_timeline->committers().back().leader == event.node;
+        if (milestone == Milestone::Commit || isOfLeader) {
+            m_requests.clear();
+            m_tracker.committed(event.t - m_uncommittedSince.value_or(event.t));
+        }
+    }
+}
+
+bool ServiceWatch::reaches(const NodeId& node, const NodeId& member)
+{
+    const auto [ruling, isNew] = m_reaches.try_emplace({node, member});
+    if (isNew)
+        ruling->second =
+            m_cluster.configurationOf(node).isMember(member) && m_cluster.judge().reaches(node, member);
+    return ruling->second;
+}
+
+bool ServiceWatch::hasRequestFor(const NodeId& leader)
+{
+    return std::ranges::any_of(m_requests, [&](const auto& ofNode) {
+        return !ofNode.second.empty() && reaches(leader, ofNode.first);
+    });
+}
+
+bool ServiceWatch::takesPartInElections(const NodeId& node)
+{
+    const auto reachesMajority = [this](const NodeId& id) {
+        const auto [ruling, isNew] = m_reachesMajority.try_emplace(id);
+        if (isNew) {
+            const Judge judge = m_cluster.judge();
+            const auto isReached = [&](const NodeId& voter) { return judge.reaches(id, voter); };
+            ruling->second = judge.acknowledges(id, id).isInTouch()
+                && judge.count(id, m_cluster.configurationOf(id), isReached).isEnough();
+        }
+        return ruling->second;
+    };
+    const auto connects = [&](const NodeId& id) { return reachesMajority(id) && reaches(id, node); };
+    return reachesMajority(node) || std::ranges::any_of(m_timeline->nodes(), connects, &NodeLife::id)
+        || std::ranges::none_of(m_timeline->nodes(), reachesMajority, &NodeLife::id);
+}
+
+} // namespace raft::index

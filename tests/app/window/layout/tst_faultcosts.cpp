@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: MIT
+// What the window shows of a run with a stream of writes and several faults.
+#include <QtTest>
+
+#include "tests/app/window/layout/shownwindow.h"
+#include "tests/support/testclass.h"
+#include "ui/charts/chartcanvas.h"
+#include "ui/charts/chartpane.h"
+#include "ui/charts/chartsview.h"
+#include "ui/clients/clientspanel.h"
+#include "ui/events/eventlist.h"
+#include "ui/events/headline.h"
+#include "ui/timeline/timelineview.h"
+
+#include <QTreeView>
+
+namespace tst_faultcosts {
+
+using namespace raft;
+using namespace std::chrono_literals;
+namespace command = cluster::command;
+
+class FaultCostsTest : public QObject {
+    Q_OBJECT
+
+    template <class View>
+    View& view()
+    {
+        return *m_shown->window.findChild<View*>();
+    }
+    ui::Session& session() { return m_shown->window.session(); }
+    QString sentence()
+    {
+        Q_EMIT session().refreshed();
+        return view<ui::Headline>().sentence();
+    }
+    QStringList rows(const std::function<void(ui::events::Filter&)>& change = [](ui::events::Filter&) { })
+    {
+        auto& list = view<ui::EventList>();
+        ui::events::Filter filter = ui::events::Filter::standard();
+        change(filter);
+        list.setFilter(filter);
+        QStringList all;
+        const bool isDone = QTest::qWaitFor([&] { return !list.index().isSearching(); }, 30'000);
+        for (std::size_t row = 0; isDone && row < list.rows(); ++row)
+            all << list.rowText(row);
+        return all;
+    }
+
+    std::unique_ptr<OwnSettings> m_settings;
+    std::unique_ptr<ShownWindow> m_shown;
+
+private Q_SLOTS:
+    // A stall of 3.5 s, and later a crash of the leader with split votes until the timeouts are random again.
+    void initTestCase()
+    {
+        m_settings = std::make_unique<OwnSettings>();
+        m_shown = std::make_unique<ShownWindow>(QSize(1366, 768));
+        cluster::LabOptions options;
+        options.nodes = 4;
+        options.jitter = {};
+        options.rules.set(Rule::RandomTimeouts, false);
+        options.schedule = {{1ms, command::TimeOutNode{NodeId("S1")}, {}},
+                            {500ms, command::AppendStream{NodeId("leader"), "stream", 20}, {}},
+                            {1s, command::Inflict{trace::fault::StallDisk{NodeId("all")}}, {}},
+                            {4500ms, command::HealAll{}, {}},
+                            {6s, command::KillLeader{}, {}},
+                            {7s, command::SetRule{Rule::RandomTimeouts, true}, {}}};
+        QVERIFY(m_shown->run("view.workspace.analyze") && m_shown->startLab(options, 9s));
+        QCOMPARE(session().index().timeline().outages().size(), 2U);
+    }
+
+    void cleanupTestCase() { m_shown.reset(); }
+
+    void cleanup()
+    {
+        session().select({});
+        session().timeMarks().choose({});
+        session().follow();
+    }
+
+    void theSentenceSumsUpTheOutageAndNeverTellsTheStream()
+    {
+        QVERIFY2(sentence().contains(QRegularExpression(
+                     "^No commits for .* after the crash of S.: .* split votes, and then S. won")),
+                 qPrintable(sentence()));
+        for (Time at = 600ms; at < 9s; at += 130ms) {
+            session().seek(at);
+            QVERIFY2(!sentence().contains("“stream”") && !sentence().contains("set k"),
+                     qPrintable(sentence()));
+        }
+    }
+
+    void oneActionFindsTheLongestOutageAndOneReplaysIt()
+    {
+        view<ui::TimelineView>().setRange({7s, 8s});
+        QVERIFY(m_shown->run("time.longestOutage"));
+        QVERIFY(view<ui::TimelineView>().range().from < 1s);
+        QVERIFY(session().playhead() > 1s && session().playhead() < 4500ms && !session().isRunning());
+        QVERIFY2(sentence().contains(
+                     QRegularExpression("^No commits for 3.5\\d* s after the disk stall on S1–S4")),
+                 qPrintable(sentence()));
+        QVERIFY(m_shown->run("time.replayOutage"));
+        QVERIFY(session().isRunning() && session().rate() < 0.2 && session().playhead() < 2s);
+        session().setRate(1'000);
+        QTRY_VERIFY(!session().isRunning());
+        QCOMPARE(session().playhead(), session().index().timeline().outages().front().until);
+        QCOMPARE(session().rate(), 1.0);
+    }
+
+    void anElectionIsOneRowThatOpens()
+    {
+        QVERIFY(rows().filter(QRegularExpression("set k|votes for|starts an election")).isEmpty());
+        QCOMPARE(rows().filter("wins the election").size(), 2);
+        QVERIFY(rows([](auto& filter) { filter.streams = true; }).filter("set k").size() > 100);
+        QVERIFY(!rows([](auto& filter) { filter.text = "split"; }).filter("wins the election").isEmpty());
+        const qsizetype row = rows().indexOf(QRegularExpression(".*wins the election.*"));
+        session().select(ui::EventRef{view<ui::EventList>().eventOfRow(static_cast<std::size_t>(row))});
+        QVERIFY2(rows().at(row).contains(QRegularExpression(R"(Term 2, split vote: (S.) for \1)")),
+                 qPrintable(rows().at(row)));
+    }
+
+    void eventsListsAllOutagesWhereverThePlayheadIs()
+    {
+        session().seek(100ms);
+        const QStringList listed = rows([](auto& filter) { filter.outagesOnly = true; });
+        QCOMPARE(listed.size(), 2);
+        QCOMPARE(listed.filter("No commits for"), listed);
+        QCOMPARE(view<ui::TimelineView>().layoutNow().outages.size(), 2U);
+    }
+
+    void theChartsStandOnTheTimelinesAxis()
+    {
+        auto& charts = view<ui::ChartsView>();
+        auto& timeline = view<ui::TimelineView>();
+        for (const ui::timeline::Range range : {ui::timeline::Range{2s, 7s}, {0s, 10s}}) {
+            timeline.setRange(range);
+            for (const auto chart : charts.shown()) {
+                const ui::ChartCanvas& canvas = *charts.pane(chart)->canvas();
+                QTRY_COMPARE(canvas.window().from, range.from);
+                const QPointF below =
+                    timeline.mapToGlobal(QPointF(xOf(6s, timeline.range(), timeline.layoutNow().frame), 0));
+                QVERIFY(std::abs(canvas.mapToGlobal(QPointF(canvas.xOf(6s), 0)).x() - below.x()) < 1);
+            }
+        }
+    }
+
+    void eachRequestIsAPointOverTheFaults()
+    {
+        const ui::ChartCanvas& canvas = *view<ui::ChartsView>().pane(ui::ChartsView::Requests)->canvas();
+        QCOMPARE(canvas.faults().size(), 2U);
+        QVERIFY(canvas.faults().front().name.contains("stalled"));
+        QVERIFY(session().index().statistics().unknown > 0);
+        for (const raft::index::ReplyMark& reply : session().index().timeline().replies()) {
+            const QPointF place = canvas.placeOf(
+                {ui::charts::seconds(reply.at - reply.took), ui::charts::seconds(reply.took) * 1e3});
+            QVERIFY(canvas.plot().contains(place));
+            QVERIFY(std::ranges::any_of(
+                canvas.dots().at(static_cast<std::size_t>(reply.outcome)).points,
+                [&](QPointF dot) { return QLineF(canvas.placeOf(dot), place).length() < 4; }));
+        }
+    }
+
+    void clientsShowsTheStream()
+    {
+        Q_EMIT session().refreshed();
+        QVERIFY(view<ui::ClientsPanel>().findChild<QTreeView*>()->model()->rowCount() > 0);
+    }
+};
+
+RAFTARIUM_TEST(FaultCostsTest, QApplication)
+
+} // namespace tst_faultcosts
+
+#include "tst_faultcosts.moc"

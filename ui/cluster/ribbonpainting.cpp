@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: MIT
+// Traffic that is too fast to follow: one ribbon for each direction, with a cross where packets are lost.
+#include "ui/cluster/clusterpainter.h"
+
+#include <QPainter>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+
+namespace ui::picture {
+
+namespace {
+
+// Many ribbons are finer and paler, or they would merge.
+double calmOf(const Picture& picture)
+{
+    constexpr double manyRibbons = 24;
+    return std::sqrt(manyRibbons / std::max(manyRibbons, static_cast<double>(picture.ribbons.size())));
+}
+
+// As wide as there is traffic that gets through, on a scale that stays calm.
+double widthOf(const RibbonShape& ribbon)
+{
+    return std::min(10.0, 2.0 + 1.3 * std::log2(1.0 + static_cast<double>(ribbon.passing)))
+        * (ribbon.faint && ribbon.passing > 0 ? 0.6 : 1.0);
+}
+
+// In a large cluster a ribbon is about a pixel wide, and Qt draws hairlines many times faster than polygons,
+// provided that the painter is clipped to a rectangle.
+bool hasHairlines(const Picture& picture)
+{
+    return calmOf(picture) < 1 && picture.nodes.size() > 9;
+}
+
+void drawRibbonAsLine(QPainter& painter, const RibbonShape& ribbon, QColor color, double calm)
+{
+    std::array<QPointF, 7> line;
+    for (std::size_t i = 0; i < line.size(); ++i)
+        line[i] = ribbon.lane.at(ribbon.reach() * static_cast<double>(i) / (line.size() - 1));
+    const double ink = (ribbon.faint || ribbon.passing == 0 ? 0.7 : 2.2) * calm * calm
+        * painter.device()->devicePixelRatioF();
+    color.setAlphaF(static_cast<float>(std::min(1.0, ink)));
+    painter.setPen(QPen(color, 0));
+    painter.drawPolyline(line.data(), line.size());
+}
+
+// It is thin where it begins, which shows its direction.
+void drawRibbon(QPainter& painter, const RibbonShape& ribbon, QColor color, double calm)
+{
+    constexpr qsizetype pieces = 10;
+    const double half = widthOf(ribbon) / 2 * calm;
+    QPolygonF outline(2 * (pieces + 1));
+    for (qsizetype i = 0; i <= pieces; ++i) {
+        const double along = static_cast<double>(i) / pieces, share = along * ribbon.reach();
+        const double angle = ribbon.lane.bearing(share) * M_PI / 180.0;
+        const QPointF across = QPointF(-std::sin(angle), std::cos(angle)) * (half * (0.25 + 0.75 * along));
+        outline[i] = ribbon.lane.at(share) + across;
+        outline[2 * pieces + 1 - i] = ribbon.lane.at(share) - across;
+    }
+    color.setAlphaF(static_cast<float>((ribbon.faint && ribbon.passing > 0 ? 0.28 : 0.62) * calm));
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(color);
+    painter.drawPolygon(outline);
+}
+
+} // namespace
+
+// The counts vary a little from frame to frame. A ribbon keeps its width through that, so steady traffic neither
+// trembles nor is drawn again.
+void ClusterPainter::keepRibbons(const Picture& picture)
+{
+    const auto looksAlike = [isFine = hasHairlines(picture)](const RibbonShape& a, const RibbonShape& b) {
+        constexpr double unnoticed = 0.2; // of its width
+        return a.lane == b.lane && a.term == b.term && a.reach() == b.reach()
+            && (isFine ? a.faint == b.faint : std::abs(widthOf(a) / widthOf(b) - 1) < unnoticed);
+    };
+    if (picture.ribbons.empty() || std::ranges::equal(picture.ribbons, m_ribbons, looksAlike))
+        return;
+    m_ribbons = picture.ribbons;
+    m_layerWithRibbons = m_layer;
+    QPainter painter(&m_layerWithRibbons);
+    painter.setRenderHint(QPainter::Antialiasing);
+    drawRibbons(painter, picture);
+}
+
+void ClusterPainter::drawRibbons(QPainter& painter, const Picture& picture) const
+{
+    const double calm = calmOf(picture);
+    const auto draw = hasHairlines(picture) && !m_shapesOnly ? drawRibbonAsLine : drawRibbon;
+    for (const RibbonShape& ribbon : picture.ribbons)
+        draw(painter, ribbon, m_theme.termColor(ribbon.term.value()), calm);
+}
+
+void ClusterPainter::drawLosses(QPainter& painter, const Picture& picture) const
+{
+    const double calm = calmOf(picture);
+    const double arm = std::max(2.0, m_theme.scaled(3.5) * calm);
+    QList<QLineF> crosses;
+    for (const RibbonShape& ribbon : picture.ribbons) {
+        if (ribbon.lostAt) {
+            const QPointF at = ribbon.lane.at(*ribbon.lostAt);
+            crosses << QLineF(at - QPointF(arm, arm), at + QPointF(arm, arm))
+                    << QLineF(at - QPointF(arm, -arm), at + QPointF(arm, -arm));
+        }
+    }
+    if (crosses.isEmpty())
+        return;
+    painter.setPen(QPen(m_theme.color(ColorRole::Fault), calm < 1 ? 1 : 1.6));
+    painter.drawLines(crosses);
+}
+
+} // namespace ui::picture
