@@ -46,11 +46,10 @@ constexpr MenuLayout menuLayouts[] = {
     {"view/docks", nullptr, "* | view.nextPanel view.previousPanel"},
 
     {"run", nullptr,
-     "run.togglePlay run.step run.stepBack run/forward run/back run/speed run/breakpoints | "
-     "time.longestOutage time.replayOutage | time.fork "
+     "run.togglePlay run.step run.stepBack run/forward run/back run/speed run/breakpoints | time.fork "
      "time.whatIf run/branches | * cluster.experiments"},
     {"run/forward", nullptr, "run.toEnd | *"},
-    {"run/back", nullptr, "run.toStart run.playBackwards | *"},
+    {"run/back", nullptr, "run.toStart run.playBackwards | time.longestOutage time.replayOutage | *"},
     {"run/speed", QT_TRANSLATE_NOOP("app::actions", "Speed"),
      "run.slower run.faster | run.teachingSpeed run.trueSpeed run.fullSpeed | run.linger"},
 

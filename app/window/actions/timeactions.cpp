@@ -144,7 +144,7 @@ void declareTimeActions(const WindowContext& context, BranchController& branches
         .unless([&] { return branches.noWhatIf(); })
         .does([&] { branches.askWhatIf(); });
     declareBranches(menu, context, branches);
-    declareOutages({context.actions, "run", QT_TRANSLATE_NOOP("app::actions", "&Run")}, context.session);
+    declareOutages({context.actions, "run/back", QT_TRANSLATE_NOOP("app::actions", "Back")}, context.session);
     declareBookmarks({context.actions, "edit/bookmarks", QT_TRANSLATE_NOOP("app::actions", "Bookmarks")}, context.session, bookmarks);
 }
 
