@@ -427,12 +427,12 @@ void EventList::contextMenuEvent(QContextMenuEvent* event)
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->addAction(tr("Go to this event"), this, [this, n] { goTo(n); });
-    if (const raft::index::Outage* outage = m_index.outageOf(n))
+    if (const raft::index::Outage* outage = m_index.outageOf(n)) {
         menu->addAction(tr("Replay outage"), this, [this, outage = *outage] { replayOutage(m_session, outage); });
-    if (const raft::index::Outage* outage = m_index.outageOf(n))
         menu->addAction(tr("Ask why"), this, [this, from = outage->from, to = outage->until.value_or(m_session.liveEdge())] { Q_EMIT whyOfPeriodWanted(from, to); });
-    else
+    } else {
         menu->addAction(tr("Ask why"), this, [this, n] { Q_EMIT whyWanted(EventRef{n}); });
+    }
     if (!told(n).source.isEmpty())
         menu->addAction(tr("Show source line"), this, [this, line = told(n).event.source] { Q_EMIT sourceRequested(line); });
     menu->addAction(tr("Copy as text"), this, [this, n] {

@@ -131,10 +131,12 @@ void TimelineView::mouseReleaseEvent(QMouseEvent* event)
     const Subject there = m_drag == Drag::Playhead && !m_dragged ? subjectAt(event->position()) : Subject{};
     if (std::holds_alternative<FaultRef>(there))
         m_session.select(there);
-    const Layout layout = layoutNow();
-    if (const OutageShape* shape = outageShapeAt(event->position(), layout);
-        shape != nullptr && m_drag == Drag::Playhead && !m_dragged && event->position().y() >= layout.frame.commits.top() - 2)
-        goToOutage(m_session, m_model.outages()[shape->outage]);
+    if (m_drag == Drag::Playhead && !m_dragged) {
+        const Layout layout = layoutNow();
+        const OutageShape* shape = outageShapeAt(event->position(), layout);
+        if (shape != nullptr && event->position().y() >= layout.frame.commits.top() - 2)
+            goToOutage(m_session, m_model.outages()[shape->outage]);
+    }
     m_drag = Drag::None;
     viewport()->unsetCursor();
 }

@@ -44,8 +44,10 @@ void answerSpan(Draft& draft, const Span& span)
     const raft::index::Outage* outage = longestOutage(timeline.outages(), span.from, std::min(span.to, evidence.playhead));
     if (outage != nullptr)
         tellOutage(draft, *outage);
+    else if (from > to)
+        draft.say(says::quietPeriod());
     if (from > to)
-        return outage != nullptr ? void() : draft.say(says::quietPeriod());
+        return;
     const auto count = [&](const Evidence::Events& events) {
         return events.countUpTo(to) - events.countUpTo(from - 1);
     };
