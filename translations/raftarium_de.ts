@@ -331,6 +331,42 @@
         <source>Only Raftarium&apos;s own nodes can make a move.</source>
         <translation>Nur Raftariums eigene Knoten können einen Zug machen.</translation>
     </message>
+    <message>
+        <source>%1 is a data center, so it cannot be the name of a new node.</source>
+        <translation>%1 ist ein Rechenzentrum und kann daher nicht der Name eines neuen Knotens sein.</translation>
+    </message>
+    <message>
+        <source>There is a delay between data centers, but no data center.</source>
+        <translation>Es gibt eine Verzögerung zwischen Rechenzentren, aber kein Rechenzentrum.</translation>
+    </message>
+    <message>
+        <source>There is no data center %1 in this cluster.</source>
+        <translation>In diesem Cluster gibt es kein Rechenzentrum %1.</translation>
+    </message>
+    <message>
+        <source>A delay must be between two different data centers.</source>
+        <translation>Eine Verzögerung muss zwischen zwei verschiedenen Rechenzentren liegen.</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be the name of a data center. Use up to 15 letters, digits and hyphens, such as us-east, that name no node or role.</source>
+        <translation>„%1“ kann nicht der Name eines Rechenzentrums sein. Erlaubt sind bis zu 15 Buchstaben, Ziffern und Bindestriche wie in us-east, die keinen Knoten und keine Rolle bezeichnen.</translation>
+    </message>
+    <message>
+        <source>A cluster can have at most %1 data centers, with one delay for each pair.</source>
+        <translation>Ein Cluster kann höchstens %1 Rechenzentren haben, mit einer Verzögerung für jedes Paar.</translation>
+    </message>
+    <message>
+        <source>Two data centers have the name %1.</source>
+        <translation>Zwei Rechenzentren heißen %1.</translation>
+    </message>
+    <message>
+        <source>The data center %1 has no node.</source>
+        <translation>Das Rechenzentrum %1 hat keinen Knoten.</translation>
+    </message>
+    <message>
+        <source>%1 is listed twice. A node can be in only one data center.</source>
+        <translation>%1 ist zweimal aufgeführt. Ein Knoten kann nur in einem Rechenzentrum stehen.</translation>
+    </message>
 </context>
 <context>
     <name>RaftNode</name>
@@ -1511,6 +1547,10 @@
     <message>
         <source>Make a move</source>
         <translation>Einen Zug machen</translation>
+    </message>
+    <message>
+        <source>Change the data centers</source>
+        <translation>Rechenzentren ändern</translation>
     </message>
 </context>
 <context>
@@ -5172,36 +5212,12 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Nutzen Sie die Pfeiltasten oder ziehen Sie den Knoten bei gedrückter Umschalttaste.</translation>
     </message>
     <message>
-        <source>Arranges the nodes in a circle.</source>
-        <translation>Ordnet die Knoten im Kreis an.</translation>
-    </message>
-    <message>
         <source>Arranges the nodes in rows, which suits large clusters.</source>
         <translation>Ordnet die Knoten in Reihen an, passend für große Cluster.</translation>
     </message>
     <message>
-        <source>Data centers</source>
-        <translation>Rechenzentren</translation>
-    </message>
-    <message>
-        <source>Groups the nodes by data center, or by their side of a partition.</source>
-        <translation>Gruppiert die Knoten nach Rechenzentrum oder Seite der Partition.</translation>
-    </message>
-    <message>
         <source>Keeps the nodes where you put them. Hold Shift and drag to move one.</source>
         <translation>Lässt die Knoten, wo Sie sie ablegen. Zum Verschieben mit Umschalt ziehen.</translation>
-    </message>
-    <message>
-        <source>Edit data centers…</source>
-        <translation>Rechenzentren bearbeiten…</translation>
-    </message>
-    <message>
-        <source>Names the data centers and assigns nodes to them.</source>
-        <translation>Benennt die Rechenzentren und weist ihnen Knoten zu.</translation>
-    </message>
-    <message>
-        <source>No cluster is open.</source>
-        <translation>Kein Cluster ist geöffnet.</translation>
     </message>
     <message>
         <source>Reset node positions</source>
@@ -5295,10 +5311,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Next election timeout</source>
         <translation>Nächster Wahl-Timeout</translation>
-    </message>
-    <message>
-        <source>Next election timeout of %1, in milliseconds:</source>
-        <translation>Nächster Wahl-Timeout von %1 in Millisekunden:</translation>
     </message>
     <message>
         <source>Open…</source>
@@ -5711,6 +5723,46 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Plays the outage at the playhead, or the one before it, in slow motion.</source>
         <translation>Spielt den Ausfall an der Abspielposition oder den davor in Zeitlupe ab.</translation>
+    </message>
+    <message>
+        <source>Next election timeout of %1</source>
+        <translation>Nächster Wahl-Timeout von %1</translation>
+    </message>
+    <message>
+        <source>Data centers…</source>
+        <translation>Rechenzentren…</translation>
+    </message>
+    <message>
+        <source>Puts the nodes into data centers, and sets the delays between them.</source>
+        <translation>Verteilt die Knoten auf Rechenzentren und legt die Verzögerungen zwischen ihnen fest.</translation>
+    </message>
+    <message>
+        <source>Kill and restart</source>
+        <translation>Abstürzen lassen und neu starten</translation>
+    </message>
+    <message>
+        <source>Restarts a running node at once. It keeps only what is on its disk.</source>
+        <translation>Startet einen laufenden Knoten sofort neu. Er behält nur, was auf seiner Festplatte steht.</translation>
+    </message>
+    <message>
+        <source>Kill and restart %1</source>
+        <translation>%1 abstürzen lassen und neu starten</translation>
+    </message>
+    <message>
+        <source>Faults panel</source>
+        <translation>Bereich „Störungen“</translation>
+    </message>
+    <message>
+        <source>Play bar</source>
+        <translation>Wiedergabeleiste</translation>
+    </message>
+    <message>
+        <source>Preferences</source>
+        <translation>Einstellungen</translation>
+    </message>
+    <message>
+        <source>Arranges the nodes in a circle, and shows their data centers.</source>
+        <translation>Ordnet die Knoten im Kreis an und zeigt ihre Rechenzentren.</translation>
     </message>
 </context>
 <context>
@@ -7673,6 +7725,22 @@ Exit-Code: 0 = Fenster geschlossen, 1 = kein Display, 2 = ungültige Argumente.<
     <message>
         <source>“%1” is not a rate: expected requests per second, such as 20/s</source>
         <translation>„%1“ ist keine Rate: erwartet werden Anfragen pro Sekunde, etwa 20/s</translation>
+    </message>
+    <message>
+        <source>“%1” is not a data center: expected a name and its nodes, such as east=S1+S2</source>
+        <translation>„%1“ ist kein Rechenzentrum: Erwartet wird ein Name mit seinen Knoten, etwa east=S1+S2</translation>
+    </message>
+    <message>
+        <source>“%1” is not a delay between data centers: expected 35ms, or 35ms,between=east+west</source>
+        <translation>„%1“ ist keine Verzögerung zwischen Rechenzentren: Erwartet wird 35ms oder 35ms,between=east+west</translation>
+    </message>
+    <message>
+        <source>Put nodes into a data center, as in east=S1+S2. Its name then stands for them. Can be repeated.</source>
+        <translation>Knoten in ein Rechenzentrum stellen, etwa east=S1+S2. Sein Name steht dann für sie. Mehrfach möglich.</translation>
+    </message>
+    <message>
+        <source>The one-way delay between two data centers. Without between=, it holds for all other pairs. Can be repeated.</source>
+        <translation>Die Verzögerung zwischen zwei Rechenzentren in eine Richtung. Ohne between= gilt sie für alle übrigen Paare. Mehrfach möglich.</translation>
     </message>
 </context>
 <context>
@@ -12084,6 +12152,14 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <source>No leader with quorum</source>
         <translation>Kein Leader mit Quorum</translation>
     </message>
+    <message>
+        <source>“%1” should be a list of at most %2 objects such as %3</source>
+        <translation>„%1“ sollte eine Liste von höchstens %2 Objekten wie %3 sein</translation>
+    </message>
+    <message>
+        <source>each item of “%1” needs a “delay” such as &quot;35ms&quot;</source>
+        <translation>jedes Element von „%1“ braucht ein „delay“ wie &quot;35ms&quot;</translation>
+    </message>
 </context>
 <context>
     <name>raft::harm</name>
@@ -13945,6 +14021,13 @@ Ein Klick behebt es.</translation>
     </message>
 </context>
 <context>
+    <name>ui::AmountBox</name>
+    <message>
+        <source>“%1” is not possible here. Type a value from %2 to %3.</source>
+        <translation>„%1“ ist hier nicht möglich. Erlaubt sind Werte von %2 bis %3.</translation>
+    </message>
+</context>
+<context>
     <name>ui::BookmarksDialog</name>
     <message>
         <source>Bookmarks</source>
@@ -14489,10 +14572,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <translation>Term %1</translation>
     </message>
     <message>
-        <source>Data center %1</source>
-        <translation>Rechenzentrum %1</translation>
-    </message>
-    <message>
         <source>Property violated: %1</source>
         <translation>Eigenschaft verletzt: %1</translation>
     </message>
@@ -14914,6 +14993,11 @@ hat Index %1 und Term %2</translation>
         <source>cannot commit</source>
         <translation>kann nicht committen</translation>
     </message>
+    <message>
+        <source>%1 one way</source>
+        <comment>a delay</comment>
+        <translation>%1 je Richtung</translation>
+    </message>
 </context>
 <context>
     <name>ui::ClusterView</name>
@@ -15189,6 +15273,39 @@ hat Index %1 und Term %2</translation>
         <source>The entries from index %1 to %2 have no room here. Logs shows them.</source>
         <translation>Für die Einträge von Index %1 bis %2 ist hier kein Platz. „Logs“ zeigt sie.</translation>
     </message>
+    <message>
+        <source>Move %1 to: %2</source>
+        <comment>a node, a data center</comment>
+        <translation>%1 verschieben nach: %2</translation>
+    </message>
+    <message>
+        <source>Restore %1</source>
+        <translation>%1 wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Cut %1</source>
+        <translation>%1 trennen</translation>
+    </message>
+    <message>
+        <source>Delay %1 by</source>
+        <translation>%1 verzögern um</translation>
+    </message>
+    <message>
+        <source>Drop packets on %1</source>
+        <translation>Pakete auf %1 verwerfen</translation>
+    </message>
+    <message>
+        <source>%1%</source>
+        <translation>%1 %</translation>
+    </message>
+    <message>
+        <source>Flap %1</source>
+        <translation>%1 flattern lassen</translation>
+    </message>
+    <message>
+        <source>Heal: %1</source>
+        <translation>Beheben: %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::CommandPalette</name>
@@ -15237,7 +15354,19 @@ hat Index %1 und Term %2</translation>
     </message>
 </context>
 <context>
-    <name>ui::DatacentresDialog</name>
+    <name>ui::DataCentersDialog</name>
+    <message>
+        <source>Within a data center, and for a node in none, the link delay of %1 holds.</source>
+        <translation>Innerhalb eines Rechenzentrums und für Knoten ohne Rechenzentrum gilt die übliche Verzögerung von %1.</translation>
+    </message>
+    <message>
+        <source>Remove all</source>
+        <translation>Alle entfernen</translation>
+    </message>
+    <message>
+        <source>Data centers</source>
+        <translation>Rechenzentren</translation>
+    </message>
     <message>
         <source>Data center %1</source>
         <translation>Rechenzentrum %1</translation>
@@ -15247,20 +15376,25 @@ hat Index %1 und Term %2</translation>
         <translation>Name von Rechenzentrum %1</translation>
     </message>
     <message>
+        <source>None</source>
+        <comment>no data center</comment>
+        <translation>Ohne</translation>
+    </message>
+    <message>
+        <source>%1 in no data center</source>
+        <translation>%1 in keinem Rechenzentrum</translation>
+    </message>
+    <message>
         <source>%1 in data center %2</source>
         <translation>%1 in Rechenzentrum %2</translation>
     </message>
     <message>
-        <source>Reset</source>
-        <translation>Zurücksetzen</translation>
+        <source>DELAY, ONE WAY</source>
+        <translation>VERZÖGERUNG IN EINE RICHTUNG</translation>
     </message>
     <message>
-        <source>Groups the nodes automatically: by their side of a partition, or else into three data centers.</source>
-        <translation>Gruppiert die Knoten automatisch: nach Seite der Partition, sonst in drei Rechenzentren.</translation>
-    </message>
-    <message>
-        <source>Data centers</source>
-        <translation>Rechenzentren</translation>
+        <source>Delay between %1 and %2</source>
+        <translation>Verzögerung zwischen %1 und %2</translation>
     </message>
 </context>
 <context>
@@ -15708,10 +15842,6 @@ hat Index %1 und Term %2</translation>
         <translation>Mehrheit</translation>
     </message>
     <message>
-        <source> ms</source>
-        <translation> ms</translation>
-    </message>
-    <message>
         <source>Kind of fault</source>
         <translation>Art der Störung</translation>
     </message>
@@ -15742,10 +15872,6 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>a candidate</source>
         <translation>ein Kandidat</translation>
-    </message>
-    <message>
-        <source>%</source>
-        <translation>%</translation>
     </message>
     <message>
         <source>Repeats every</source>
@@ -18931,6 +19057,118 @@ hat Index %1 und Term %2</translation>
         <source>receives a request from “%1”: append %2, but only after entry %3</source>
         <translation>erhält eine Anfrage von „%1“: %2 anhängen, aber nur nach Eintrag %3</translation>
     </message>
+    <message>
+        <source>lost</source>
+        <comment>a data center</comment>
+        <translation>ausgefallen</translation>
+    </message>
+    <message>
+        <source>lost: the cluster has stopped</source>
+        <translation>ausgefallen: Cluster steht</translation>
+    </message>
+    <message>
+        <source>the cluster has stopped</source>
+        <translation>der Cluster steht</translation>
+    </message>
+    <message>
+        <source>no commits</source>
+        <translation>keine Commits</translation>
+    </message>
+    <message>
+        <source>lost: the others can go on</source>
+        <translation>ausgefallen: der Rest reicht</translation>
+    </message>
+    <message>
+        <source>the cluster survives its loss</source>
+        <translation>Cluster übersteht den Ausfall</translation>
+    </message>
+    <message>
+        <source>can be lost</source>
+        <comment>a data center</comment>
+        <translation>entbehrlich</translation>
+    </message>
+    <message>
+        <source>its loss stops the cluster</source>
+        <translation>Ausfall stoppt den Cluster</translation>
+    </message>
+    <message>
+        <source>essential</source>
+        <comment>a data center</comment>
+        <translation>unentbehrlich</translation>
+    </message>
+    <message>
+        <source>its loss may stop the cluster</source>
+        <translation>Ausfall kann Cluster stoppen</translation>
+    </message>
+    <message>
+        <source>may be essential</source>
+        <comment>a data center</comment>
+        <translation>vielleicht nötig</translation>
+    </message>
+    <message>
+        <source>No data center</source>
+        <translation>Ohne Standort</translation>
+    </message>
+    <message>
+        <source>These nodes are in no data center, so all their links have the usual delay.</source>
+        <translation>Diese Knoten stehen in keinem Rechenzentrum, also haben alle ihre Verbindungen die übliche Verzögerung.</translation>
+    </message>
+    <message>
+        <source>The data center %1 has %2.</source>
+        <translation>Das Rechenzentrum %1 umfasst %2.</translation>
+    </message>
+    <message>
+        <source>With the present voters and faults: %1.</source>
+        <translation>Mit den jetzigen Votern und Störungen: %1.</translation>
+    </message>
+    <message>
+        <source>Between %1 and %2, a packet takes %3 one way.</source>
+        <translation>Zwischen %1 und %2 braucht ein Paket %3 in eine Richtung.</translation>
+    </message>
+    <message>
+        <source>%1, %2 apart</source>
+        <comment>data centers, a delay</comment>
+        <translation>%1, im Abstand von %2</translation>
+    </message>
+    <message>
+        <source>%1, up to %2 apart</source>
+        <comment>data centers, a delay</comment>
+        <translation>%1, bis zu %2 Abstand</translation>
+    </message>
+    <message>
+        <source>remove the data centers</source>
+        <comment>you …</comment>
+        <translation>entfernen die Rechenzentren</translation>
+    </message>
+    <message>
+        <source>set the data centers: %1</source>
+        <comment>you …</comment>
+        <translation>legen die Rechenzentren fest: %1</translation>
+    </message>
+    <message>
+        <source>%1, and the same goes for %2</source>
+        <comment>a fault, nodes</comment>
+        <translation>%1, und dasselbe gilt für %2</translation>
+    </message>
+    <message>
+        <source>%1, and %2 more faults</source>
+        <comment>two or more</comment>
+        <translation>%1 und %2 weitere Störungen</translation>
+    </message>
+    <message>
+        <source>between %1 and %2</source>
+        <comment>on the links …</comment>
+        <translation>zwischen %1 und %2</translation>
+    </message>
+    <message>
+        <source>every node</source>
+        <translation>alle Knoten</translation>
+    </message>
+    <message>
+        <source>%1 ↔ %2 cut</source>
+        <comment>a link in both directions</comment>
+        <translation>%1 ↔ %2 getrennt</translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
@@ -18949,14 +19187,6 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>Fast local network</source>
         <translation>Schnelles lokales Netz</translation>
-    </message>
-    <message>
-        <source>Across continents</source>
-        <translation>Über Kontinente</translation>
-    </message>
-    <message>
-        <source> ms</source>
-        <translation> ms</translation>
     </message>
     <message>
         <source>to</source>
@@ -19006,10 +19236,6 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>Mode</source>
         <translation>Modus</translation>
-    </message>
-    <message>
-        <source>Timing</source>
-        <translation>Timing</translation>
     </message>
     <message>
         <source>Heartbeat interval</source>
@@ -19098,6 +19324,36 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>Elections by hand</source>
         <translation>Wahlen von Hand</translation>
+    </message>
+    <message>
+        <source>Three zones of a region</source>
+        <translation>Drei Zonen einer Region</translation>
+    </message>
+    <message>
+        <source>Two sites</source>
+        <translation>Zwei Standorte</translation>
+    </message>
+    <message>
+        <source>Three continents</source>
+        <translation>Drei Kontinente</translation>
+    </message>
+    <message>
+        <source>Layout</source>
+        <translation>Aufbau</translation>
+    </message>
+    <message>
+        <source>Data centers</source>
+        <translation>Rechenzentren</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <comment>no data centers</comment>
+        <translation>Ohne</translation>
+    </message>
+    <message>
+        <source>%1, up to %2 apart</source>
+        <comment>2+2+1, a delay</comment>
+        <translation>%1, bis zu %2 Abstand</translation>
     </message>
 </context>
 <context>
@@ -19605,6 +19861,14 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>No group has a majority, so nothing can be committed.</source>
         <translation>Keine Gruppe hat die Mehrheit, Commits sind daher unmöglich.</translation>
+    </message>
+    <message>
+        <source>Heal</source>
+        <translation>Beheben</translation>
+    </message>
+    <message>
+        <source>All nodes are in one group, so the partition ends.</source>
+        <translation>Alle Knoten sind in einer Gruppe, also endet die Partition.</translation>
     </message>
 </context>
 <context>
@@ -20966,10 +21230,6 @@ Index %2</translation>
         <translation>Die Rate gilt in Clusterzeit. Bei Tempo 1/25 bedeutet 10 pro Sekunde eine Anfrage alle 2,5 echten Sekunden. Rate 0 stoppt den Anfragestrom.</translation>
     </message>
     <message>
-        <source> per second</source>
-        <translation> pro Sekunde</translation>
-    </message>
-    <message>
         <source>Requests per second</source>
         <translation>Anfragen pro Sekunde</translation>
     </message>
@@ -21285,20 +21545,12 @@ ab %2</translation>
         <translation>FLUSSKONTROLLE</translation>
     </message>
     <message>
-        <source> KiB</source>
-        <translation> KiB</translation>
-    </message>
-    <message>
         <source>SNAPSHOTS</source>
         <translation>SNAPSHOTS</translation>
     </message>
     <message>
         <source>Entries kept</source>
         <translation>Behaltene Einträge</translation>
-    </message>
-    <message>
-        <source> ms</source>
-        <translation> ms</translation>
     </message>
     <message>
         <source>Min. election timeout</source>
@@ -22516,11 +22768,6 @@ ab %2</translation>
         <translation>Bis zur Abspielposition</translation>
     </message>
     <message>
-        <source> s</source>
-        <comment>seconds</comment>
-        <translation> s</translation>
-    </message>
-    <message>
         <source>Whole run</source>
         <translation>Ganzer Lauf</translation>
     </message>
@@ -22602,6 +22849,10 @@ ab %2</translation>
     <message>
         <source>changed lines: %1</source>
         <translation>geänderte Zeilen: %1</translation>
+    </message>
+    <message>
+        <source>data centers: %1</source>
+        <translation>Rechenzentren: %1</translation>
     </message>
 </context>
 <context>
@@ -28873,6 +29124,52 @@ ab %2</translation>
     <message>
         <source>%1 until the restart of %2</source>
         <translation>%1 bis zum Neustart von %2</translation>
+    </message>
+    <message>
+        <source>%1 needs no other node to commit, so it waits only for its own disk.</source>
+        <translation>%1 braucht für einen Commit keinen anderen Knoten und wartet daher nur auf die eigene Festplatte.</translation>
+    </message>
+    <message>
+        <source>%1 is in the data center %2.</source>
+        <translation>%1 steht im Rechenzentrum %2.</translation>
+    </message>
+    <message>
+        <source>%1 are in the data center %2.</source>
+        <translation>%1 stehen im Rechenzentrum %2.</translation>
+    </message>
+    <message>
+        <source>%1 is farther from %2, and a commit does not need it.</source>
+        <translation>%1 ist weiter von %2 entfernt, und ein Commit braucht ihn nicht.</translation>
+    </message>
+    <message>
+        <source>%1 are farther from %2, and a commit does not need them.</source>
+        <translation>%1 sind weiter von %2 entfernt, und ein Commit braucht sie nicht.</translation>
+    </message>
+    <message>
+        <source>With %1 in %2 as the leader, the round trip would be %3.</source>
+        <translation>Mit %1 in %2 als Leader dauerte der Roundtrip %3.</translation>
+    </message>
+    <message>
+        <source>These times count only the delays of the links. Lost packets and slow nodes add to them.</source>
+        <translation>Diese Zeiten zählen nur die Verzögerungen der Verbindungen. Verlorene Pakete und langsame Knoten kommen hinzu.</translation>
+    </message>
+    <message>
+        <source>the links between %1 are cut</source>
+        <comment>S1 and S2</comment>
+        <translation>die Verbindungen zwischen %1 sind getrennt</translation>
+    </message>
+    <message>
+        <source>%1 between %2</source>
+        <comment>a fault, S1 and S2</comment>
+        <translation>%1 zwischen %2</translation>
+    </message>
+    <message>
+        <source>Which round trip does a commit wait for?</source>
+        <translation>Auf welchen Roundtrip wartet ein Commit?</translation>
+    </message>
+    <message>
+        <source>Each commit of %1 waits for a round trip as far as %2: %3, plus the time of the disk.</source>
+        <translation>Jeder Commit von %1 wartet auf einen Roundtrip bis zu %2: %3, dazu die Zeit der Festplatte.</translation>
     </message>
 </context>
 </TS>

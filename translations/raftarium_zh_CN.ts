@@ -331,6 +331,42 @@
         <source>Only Raftarium&apos;s own nodes can make a move.</source>
         <translation>只有 Raftarium 自己的节点才能走步。</translation>
     </message>
+    <message>
+        <source>%1 is a data center, so it cannot be the name of a new node.</source>
+        <translation>%1 是数据中心，不能用作新节点的名称。</translation>
+    </message>
+    <message>
+        <source>There is a delay between data centers, but no data center.</source>
+        <translation>设置了数据中心之间的延迟，但没有数据中心。</translation>
+    </message>
+    <message>
+        <source>There is no data center %1 in this cluster.</source>
+        <translation>此集群中没有数据中心 %1。</translation>
+    </message>
+    <message>
+        <source>A delay must be between two different data centers.</source>
+        <translation>延迟必须位于两个不同的数据中心之间。</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be the name of a data center. Use up to 15 letters, digits and hyphens, such as us-east, that name no node or role.</source>
+        <translation>“%1”不能用作数据中心的名称。请使用最多 15 个字母、数字和连字符（如 us-east），且不要与节点或角色同名。</translation>
+    </message>
+    <message>
+        <source>A cluster can have at most %1 data centers, with one delay for each pair.</source>
+        <translation>一个集群最多可有 %1 个数据中心，每一对之间有一个延迟。</translation>
+    </message>
+    <message>
+        <source>Two data centers have the name %1.</source>
+        <translation>有两个数据中心都叫 %1。</translation>
+    </message>
+    <message>
+        <source>The data center %1 has no node.</source>
+        <translation>数据中心 %1 没有节点。</translation>
+    </message>
+    <message>
+        <source>%1 is listed twice. A node can be in only one data center.</source>
+        <translation>%1 出现了两次。一个节点只能位于一个数据中心。</translation>
+    </message>
 </context>
 <context>
     <name>RaftNode</name>
@@ -1508,6 +1544,10 @@
     <message>
         <source>Make a move</source>
         <translation>走一步</translation>
+    </message>
+    <message>
+        <source>Change the data centers</source>
+        <translation>更改数据中心</translation>
     </message>
 </context>
 <context>
@@ -5160,36 +5200,12 @@ The file may have been moved or changed since the import.</source>
         <translation>使用方向键，或按住 Shift 拖动节点。</translation>
     </message>
     <message>
-        <source>Arranges the nodes in a circle.</source>
-        <translation>将节点排成一圈。</translation>
-    </message>
-    <message>
         <source>Arranges the nodes in rows, which suits large clusters.</source>
         <translation>将节点按行排列，适合大型集群。</translation>
     </message>
     <message>
-        <source>Data centers</source>
-        <translation>数据中心</translation>
-    </message>
-    <message>
-        <source>Groups the nodes by data center, or by their side of a partition.</source>
-        <translation>按数据中心或所在分区将节点分组。</translation>
-    </message>
-    <message>
         <source>Keeps the nodes where you put them. Hold Shift and drag to move one.</source>
         <translation>节点停留在你放置的位置。按住 Shift 拖动即可移动。</translation>
-    </message>
-    <message>
-        <source>Edit data centers…</source>
-        <translation>编辑数据中心…</translation>
-    </message>
-    <message>
-        <source>Names the data centers and assigns nodes to them.</source>
-        <translation>为数据中心命名并分配节点。</translation>
-    </message>
-    <message>
-        <source>No cluster is open.</source>
-        <translation>没有打开的集群。</translation>
     </message>
     <message>
         <source>Reset node positions</source>
@@ -5287,10 +5303,6 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Next election timeout</source>
         <translation>下一次选举超时</translation>
-    </message>
-    <message>
-        <source>Next election timeout of %1, in milliseconds:</source>
-        <translation>%1 的下一次选举超时（毫秒）：</translation>
     </message>
     <message>
         <source>Open…</source>
@@ -5703,6 +5715,46 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Plays the outage at the playhead, or the one before it, in slow motion.</source>
         <translation>慢速播放位于播放位置或其之前的那次中断。</translation>
+    </message>
+    <message>
+        <source>Next election timeout of %1</source>
+        <translation>%1 的下一次选举超时</translation>
+    </message>
+    <message>
+        <source>Data centers…</source>
+        <translation>数据中心…</translation>
+    </message>
+    <message>
+        <source>Puts the nodes into data centers, and sets the delays between them.</source>
+        <translation>把节点分配到数据中心，并设置它们之间的延迟。</translation>
+    </message>
+    <message>
+        <source>Kill and restart</source>
+        <translation>终止并重启</translation>
+    </message>
+    <message>
+        <source>Restarts a running node at once. It keeps only what is on its disk.</source>
+        <translation>立即重启正在运行的节点。它只保留磁盘上的内容。</translation>
+    </message>
+    <message>
+        <source>Kill and restart %1</source>
+        <translation>终止并重启 %1</translation>
+    </message>
+    <message>
+        <source>Faults panel</source>
+        <translation>故障面板</translation>
+    </message>
+    <message>
+        <source>Play bar</source>
+        <translation>播放栏</translation>
+    </message>
+    <message>
+        <source>Preferences</source>
+        <translation>偏好设置</translation>
+    </message>
+    <message>
+        <source>Arranges the nodes in a circle, and shows their data centers.</source>
+        <translation>把节点排成一圈，并显示它们的数据中心。</translation>
     </message>
 </context>
 <context>
@@ -7665,6 +7717,22 @@ The exit status is 0 when the window is closed, 1 if there is no display, and 2 
     <message>
         <source>“%1” is not a rate: expected requests per second, such as 20/s</source>
         <translation>“%1”不是速率：应为每秒请求数，如 20/s</translation>
+    </message>
+    <message>
+        <source>“%1” is not a data center: expected a name and its nodes, such as east=S1+S2</source>
+        <translation>“%1”不是数据中心：应为名称及其节点，例如 east=S1+S2</translation>
+    </message>
+    <message>
+        <source>“%1” is not a delay between data centers: expected 35ms, or 35ms,between=east+west</source>
+        <translation>“%1”不是数据中心之间的延迟：应为 35ms 或 35ms,between=east+west</translation>
+    </message>
+    <message>
+        <source>Put nodes into a data center, as in east=S1+S2. Its name then stands for them. Can be repeated.</source>
+        <translation>把节点放入数据中心，例如 east=S1+S2。之后其名称即代表这些节点。可重复使用。</translation>
+    </message>
+    <message>
+        <source>The one-way delay between two data centers. Without between=, it holds for all other pairs. Can be repeated.</source>
+        <translation>两个数据中心之间的单程延迟。不带 between= 时适用于其余各对。可重复使用。</translation>
     </message>
 </context>
 <context>
@@ -12059,6 +12127,14 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <source>No leader with quorum</source>
         <translation>没有拥有多数的领导者</translation>
     </message>
+    <message>
+        <source>“%1” should be a list of at most %2 objects such as %3</source>
+        <translation>“%1”应为最多含 %2 个对象的列表，对象形如 %3</translation>
+    </message>
+    <message>
+        <source>each item of “%1” needs a “delay” such as &quot;35ms&quot;</source>
+        <translation>“%1”的每一项都需要“delay”，例如 &quot;35ms&quot;</translation>
+    </message>
 </context>
 <context>
     <name>raft::harm</name>
@@ -13917,6 +13993,13 @@ Click to heal it.</source>
     </message>
 </context>
 <context>
+    <name>ui::AmountBox</name>
+    <message>
+        <source>“%1” is not possible here. Type a value from %2 to %3.</source>
+        <translation>此处不能使用“%1”。请输入 %2 到 %3 之间的值。</translation>
+    </message>
+</context>
+<context>
     <name>ui::BookmarksDialog</name>
     <message>
         <source>Bookmarks</source>
@@ -14460,10 +14543,6 @@ forked from %2 at %3, ends at %4</source>
         <translation>任期 %1</translation>
     </message>
     <message>
-        <source>Data center %1</source>
-        <translation>数据中心 %1</translation>
-    </message>
-    <message>
         <source>Property violated: %1</source>
         <translation>违反性质：%1</translation>
     </message>
@@ -14883,6 +14962,11 @@ index %1 and term %2</source>
         <source>cannot commit</source>
         <translation>无法提交</translation>
     </message>
+    <message>
+        <source>%1 one way</source>
+        <comment>a delay</comment>
+        <translation>单程 %1</translation>
+    </message>
 </context>
 <context>
     <name>ui::ClusterView</name>
@@ -15158,6 +15242,39 @@ index %1 and term %2</source>
         <source>The entries from index %1 to %2 have no room here. Logs shows them.</source>
         <translation>这里放不下索引 %1 到 %2 的条目，可在“日志”中查看。</translation>
     </message>
+    <message>
+        <source>Move %1 to: %2</source>
+        <comment>a node, a data center</comment>
+        <translation>把 %1 移到：%2</translation>
+    </message>
+    <message>
+        <source>Restore %1</source>
+        <translation>恢复 %1</translation>
+    </message>
+    <message>
+        <source>Cut %1</source>
+        <translation>切断 %1</translation>
+    </message>
+    <message>
+        <source>Delay %1 by</source>
+        <translation>为 %1 增加延迟</translation>
+    </message>
+    <message>
+        <source>Drop packets on %1</source>
+        <translation>在 %1 上丢包</translation>
+    </message>
+    <message>
+        <source>%1%</source>
+        <translation>%1%</translation>
+    </message>
+    <message>
+        <source>Flap %1</source>
+        <translation>让 %1 时断时续</translation>
+    </message>
+    <message>
+        <source>Heal: %1</source>
+        <translation>恢复：%1</translation>
+    </message>
 </context>
 <context>
     <name>ui::CommandPalette</name>
@@ -15206,7 +15323,19 @@ index %1 and term %2</source>
     </message>
 </context>
 <context>
-    <name>ui::DatacentresDialog</name>
+    <name>ui::DataCentersDialog</name>
+    <message>
+        <source>Within a data center, and for a node in none, the link delay of %1 holds.</source>
+        <translation>数据中心内部以及不属于任何数据中心的节点，使用 %1 的链路延迟。</translation>
+    </message>
+    <message>
+        <source>Remove all</source>
+        <translation>全部移除</translation>
+    </message>
+    <message>
+        <source>Data centers</source>
+        <translation>数据中心</translation>
+    </message>
     <message>
         <source>Data center %1</source>
         <translation>数据中心 %1</translation>
@@ -15216,20 +15345,25 @@ index %1 and term %2</source>
         <translation>数据中心 %1 的名称</translation>
     </message>
     <message>
+        <source>None</source>
+        <comment>no data center</comment>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>%1 in no data center</source>
+        <translation>%1 不在任何数据中心</translation>
+    </message>
+    <message>
         <source>%1 in data center %2</source>
         <translation>%1 位于数据中心 %2</translation>
     </message>
     <message>
-        <source>Reset</source>
-        <translation>重置</translation>
+        <source>DELAY, ONE WAY</source>
+        <translation>单程延迟</translation>
     </message>
     <message>
-        <source>Groups the nodes automatically: by their side of a partition, or else into three data centers.</source>
-        <translation>自动将节点分组：有分区时按分区，否则分到三个数据中心。</translation>
-    </message>
-    <message>
-        <source>Data centers</source>
-        <translation>数据中心</translation>
+        <source>Delay between %1 and %2</source>
+        <translation>%1 与 %2 之间的延迟</translation>
     </message>
 </context>
 <context>
@@ -15676,10 +15810,6 @@ index %1 and term %2</source>
         <translation>多数派</translation>
     </message>
     <message>
-        <source> ms</source>
-        <translation> ms</translation>
-    </message>
-    <message>
         <source>Kind of fault</source>
         <translation>故障类型</translation>
     </message>
@@ -15710,10 +15840,6 @@ index %1 and term %2</source>
     <message>
         <source>a candidate</source>
         <translation>一个候选者</translation>
-    </message>
-    <message>
-        <source>%</source>
-        <translation>%</translation>
     </message>
     <message>
         <source>Repeats every</source>
@@ -18888,6 +19014,118 @@ index %1 and term %2</source>
         <source>receives a request from “%1”: append %2, but only after entry %3</source>
         <translation>收到“%1”的请求：追加 %2，但必须紧接在条目 %3 之后</translation>
     </message>
+    <message>
+        <source>lost</source>
+        <comment>a data center</comment>
+        <translation>已失去</translation>
+    </message>
+    <message>
+        <source>lost: the cluster has stopped</source>
+        <translation>已失去：集群已停止</translation>
+    </message>
+    <message>
+        <source>the cluster has stopped</source>
+        <translation>集群已停止</translation>
+    </message>
+    <message>
+        <source>no commits</source>
+        <translation>无法提交</translation>
+    </message>
+    <message>
+        <source>lost: the others can go on</source>
+        <translation>已失去：其余节点可继续</translation>
+    </message>
+    <message>
+        <source>the cluster survives its loss</source>
+        <translation>失去它，集群仍可运行</translation>
+    </message>
+    <message>
+        <source>can be lost</source>
+        <comment>a data center</comment>
+        <translation>可以失去</translation>
+    </message>
+    <message>
+        <source>its loss stops the cluster</source>
+        <translation>失去它，集群就会停止</translation>
+    </message>
+    <message>
+        <source>essential</source>
+        <comment>a data center</comment>
+        <translation>不可或缺</translation>
+    </message>
+    <message>
+        <source>its loss may stop the cluster</source>
+        <translation>失去它，集群可能停止</translation>
+    </message>
+    <message>
+        <source>may be essential</source>
+        <comment>a data center</comment>
+        <translation>可能不可或缺</translation>
+    </message>
+    <message>
+        <source>No data center</source>
+        <translation>无数据中心</translation>
+    </message>
+    <message>
+        <source>These nodes are in no data center, so all their links have the usual delay.</source>
+        <translation>这些节点不在任何数据中心，所以它们的所有链路都使用通常的延迟。</translation>
+    </message>
+    <message>
+        <source>The data center %1 has %2.</source>
+        <translation>数据中心 %1 包含 %2。</translation>
+    </message>
+    <message>
+        <source>With the present voters and faults: %1.</source>
+        <translation>按当前的投票成员和故障：%1。</translation>
+    </message>
+    <message>
+        <source>Between %1 and %2, a packet takes %3 one way.</source>
+        <translation>数据包在 %1 与 %2 之间单程需要 %3。</translation>
+    </message>
+    <message>
+        <source>%1, %2 apart</source>
+        <comment>data centers, a delay</comment>
+        <translation>%1，相距 %2</translation>
+    </message>
+    <message>
+        <source>%1, up to %2 apart</source>
+        <comment>data centers, a delay</comment>
+        <translation>%1，最远相距 %2</translation>
+    </message>
+    <message>
+        <source>remove the data centers</source>
+        <comment>you …</comment>
+        <translation>移除数据中心</translation>
+    </message>
+    <message>
+        <source>set the data centers: %1</source>
+        <comment>you …</comment>
+        <translation>设置数据中心：%1</translation>
+    </message>
+    <message>
+        <source>%1, and the same goes for %2</source>
+        <comment>a fault, nodes</comment>
+        <translation>%1，%2 也是如此</translation>
+    </message>
+    <message>
+        <source>%1, and %2 more faults</source>
+        <comment>two or more</comment>
+        <translation>%1，另有 %2 个故障</translation>
+    </message>
+    <message>
+        <source>between %1 and %2</source>
+        <comment>on the links …</comment>
+        <translation>链路（%1 ↔ %2）</translation>
+    </message>
+    <message>
+        <source>every node</source>
+        <translation>每个节点</translation>
+    </message>
+    <message>
+        <source>%1 ↔ %2 cut</source>
+        <comment>a link in both directions</comment>
+        <translation>%1 ↔ %2 已切断</translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
@@ -18906,14 +19144,6 @@ index %1 and term %2</source>
     <message>
         <source>Fast local network</source>
         <translation>高速局域网</translation>
-    </message>
-    <message>
-        <source>Across continents</source>
-        <translation>跨洲</translation>
-    </message>
-    <message>
-        <source> ms</source>
-        <translation> ms</translation>
     </message>
     <message>
         <source>to</source>
@@ -18963,10 +19193,6 @@ index %1 and term %2</source>
     <message>
         <source>Mode</source>
         <translation>模式</translation>
-    </message>
-    <message>
-        <source>Timing</source>
-        <translation>时间参数</translation>
     </message>
     <message>
         <source>Heartbeat interval</source>
@@ -19055,6 +19281,36 @@ index %1 and term %2</source>
     <message>
         <source>Elections by hand</source>
         <translation>手动选举</translation>
+    </message>
+    <message>
+        <source>Three zones of a region</source>
+        <translation>同一区域的三个可用区</translation>
+    </message>
+    <message>
+        <source>Two sites</source>
+        <translation>两个站点</translation>
+    </message>
+    <message>
+        <source>Three continents</source>
+        <translation>三个大洲</translation>
+    </message>
+    <message>
+        <source>Layout</source>
+        <translation>部署方式</translation>
+    </message>
+    <message>
+        <source>Data centers</source>
+        <translation>数据中心</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <comment>no data centers</comment>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>%1, up to %2 apart</source>
+        <comment>2+2+1, a delay</comment>
+        <translation>%1，最远相距 %2</translation>
     </message>
 </context>
 <context>
@@ -19561,6 +19817,14 @@ index %1 and term %2</source>
     <message>
         <source>No group has a majority, so nothing can be committed.</source>
         <translation>没有一组构成多数派，无法提交任何内容。</translation>
+    </message>
+    <message>
+        <source>Heal</source>
+        <translation>恢复</translation>
+    </message>
+    <message>
+        <source>All nodes are in one group, so the partition ends.</source>
+        <translation>所有节点都在同一组，分区将结束。</translation>
     </message>
 </context>
 <context>
@@ -20913,10 +21177,6 @@ index %2</source>
         <translation>速率按集群时间计。在 1/25 速度下，每秒 10 个相当于现实中每 2.5 秒一个请求。速率为 0 则停止请求流。</translation>
     </message>
     <message>
-        <source> per second</source>
-        <translation> 个/秒</translation>
-    </message>
-    <message>
         <source>Requests per second</source>
         <translation>每秒请求数</translation>
     </message>
@@ -21231,20 +21491,12 @@ since %2</source>
         <translation>流量控制</translation>
     </message>
     <message>
-        <source> KiB</source>
-        <translation> KiB</translation>
-    </message>
-    <message>
         <source>SNAPSHOTS</source>
         <translation>快照</translation>
     </message>
     <message>
         <source>Entries kept</source>
         <translation>保留的条目</translation>
-    </message>
-    <message>
-        <source> ms</source>
-        <translation> ms</translation>
     </message>
     <message>
         <source>Min. election timeout</source>
@@ -22456,11 +22708,6 @@ since %2</source>
         <translation>到播放位置为止</translation>
     </message>
     <message>
-        <source> s</source>
-        <comment>seconds</comment>
-        <translation> s</translation>
-    </message>
-    <message>
         <source>Whole run</source>
         <translation>整个运行</translation>
     </message>
@@ -22542,6 +22789,10 @@ since %2</source>
     <message>
         <source>changed lines: %1</source>
         <translation>已改动的行：%1</translation>
+    </message>
+    <message>
+        <source>data centers: %1</source>
+        <translation>数据中心：%1</translation>
     </message>
 </context>
 <context>
@@ -28784,6 +29035,52 @@ since %2</source>
     <message>
         <source>%1 until the restart of %2</source>
         <translation>%1 后 %2 重启</translation>
+    </message>
+    <message>
+        <source>%1 needs no other node to commit, so it waits only for its own disk.</source>
+        <translation>%1 提交时不需要其他节点，所以只等自己的磁盘。</translation>
+    </message>
+    <message>
+        <source>%1 is in the data center %2.</source>
+        <translation>%1 位于数据中心 %2。</translation>
+    </message>
+    <message>
+        <source>%1 are in the data center %2.</source>
+        <translation>%1 位于数据中心 %2。</translation>
+    </message>
+    <message>
+        <source>%1 is farther from %2, and a commit does not need it.</source>
+        <translation>%1 离 %2 更远，提交不需要它。</translation>
+    </message>
+    <message>
+        <source>%1 are farther from %2, and a commit does not need them.</source>
+        <translation>%1 离 %2 更远，提交不需要它们。</translation>
+    </message>
+    <message>
+        <source>With %1 in %2 as the leader, the round trip would be %3.</source>
+        <translation>如果由位于 %2 的 %1 担任领导者，往返需要 %3。</translation>
+    </message>
+    <message>
+        <source>These times count only the delays of the links. Lost packets and slow nodes add to them.</source>
+        <translation>这些时间只计入链路延迟。丢包和慢节点还会使其增加。</translation>
+    </message>
+    <message>
+        <source>the links between %1 are cut</source>
+        <comment>S1 and S2</comment>
+        <translation>%1 之间的链路已切断</translation>
+    </message>
+    <message>
+        <source>%1 between %2</source>
+        <comment>a fault, S1 and S2</comment>
+        <translation>%2 之间的%1</translation>
+    </message>
+    <message>
+        <source>Which round trip does a commit wait for?</source>
+        <translation>提交在等待哪一次往返？</translation>
+    </message>
+    <message>
+        <source>Each commit of %1 waits for a round trip as far as %2: %3, plus the time of the disk.</source>
+        <translation>%1 的每次提交都要等待远至 %2 的一次往返：%3，另加磁盘时间。</translation>
     </message>
 </context>
 </TS>

@@ -96,7 +96,7 @@ Result<LabArguments> parseLab(const QStringList& arguments)
         return fair.error();
     if (const auto sound = raft::cluster::checkLab(result.lab); !sound)
         return sound.error();
-    if (const auto possible = checkCommands(result.schedule, raft::cluster::numberedNodes(result.lab.nodes), result.lab.schedule); !possible)
+    if (const auto possible = checkCommands(result.schedule, raft::cluster::numberedNodes(result.lab.nodes), result.lab.dataCenters, result.lab.schedule); !possible)
         return possible.error();
     readShow(parser, result.show);
     result.files = CommandFiles(result.show.force);

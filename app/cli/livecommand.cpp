@@ -149,15 +149,15 @@ int runLive(const QStringList& arguments)
         Terminal::problem(QString::fromStdString(parsed.error().message));
         return 2;
     }
-    const auto isPossible = [&parsed](const std::vector<raft::NodeId>& nodes) {
-        const auto possible = checkCommands(parsed->schedule, nodes);
+    const auto isPossible = [&parsed](const std::vector<raft::NodeId>& nodes, const raft::trace::DataCenters& centers) {
+        const auto possible = checkCommands(parsed->schedule, nodes, centers);
         if (!possible)
             Terminal::problem(QString::fromStdString(possible.error().message));
         return static_cast<bool>(possible);
     };
     // A cluster that is kept knows its own nodes.
     const bool isKept = !parsed->cluster.directory.isEmpty() && raft::storage::ClusterDirectory::holdsCluster(parsed->cluster.directory);
-    if (!isKept && !isPossible(raft::cluster::numberedNodes(parsed->cluster.nodes)))
+    if (!isKept && !isPossible(raft::cluster::numberedNodes(parsed->cluster.nodes), parsed->cluster.dataCenters))
         return 2;
     CommandFiles files(parsed->show.force);
     files.addInput(parsed->keyFile.toStdString());
@@ -172,7 +172,7 @@ int runLive(const QStringList& arguments)
         return 3;
     }
     std::unique_ptr<LiveCluster> cluster = std::move(*created);
-    if (isKept && !isPossible(cluster->trace()->header().nodes))
+    if (isKept && !isPossible(cluster->trace()->header().nodes, cluster->trace()->header().dataCenters))
         return 2;
     for (const QString& line : askedInVain(*parsed, cluster->options()))
         Terminal::problem(line);

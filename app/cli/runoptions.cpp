@@ -5,6 +5,7 @@
 #include "app/cli/tr.h"
 #include "app/cli/limits.h"
 #include "app/cli/verboption.h"
+#include "app/support/datacenteroptions.h"
 #include "raftcore/consensus/ruleset.h"
 
 #include <QHash>
@@ -36,6 +37,14 @@ void OptionReader::read(std::vector<Timed>& schedule)
         }
     }
     std::stable_sort(schedule.begin(), schedule.end(), [](const Timed& a, const Timed& b) { return a.at < b.at; });
+}
+
+void OptionReader::read(raft::trace::DataCenters& centers, std::size_t nodes)
+{
+    if (const auto given = app::readDataCenters(m_parser, nodes))
+        centers = *given;
+    else if (!m_error)
+        m_error = given.error();
 }
 
 // A rule that is off anyway cannot be switched off: whoever asks for it expects something to change.
@@ -91,6 +100,7 @@ OptionGroup clusterGroup(std::vector<app::Option> common, std::vector<app::Optio
                     Tr::tr("The rule set: basic (exactly Figure 2 of the Raft paper), figure-2 (adds a no-op entry and optimizations) "
                            "or production (also PreVote, CheckQuorum and leader stickiness)."),
                     QStringLiteral("production"), {QStringLiteral("basic"), QStringLiteral("figure-2"), QStringLiteral("production")}});
+    std::ranges::copy(app::dataCenterOptions(), std::back_inserter(more));
     return {Tr::tr("Cluster"), std::move(common), std::move(more)};
 }
 

@@ -34,6 +34,7 @@ public:
         }
     }
     void read(std::vector<Timed>& schedule); // what is to happen, in the order in which it was written
+    void read(raft::trace::DataCenters& centers, std::size_t nodes);
     const std::optional<raft::Error>& problem() const { return m_error; }
 
 private:
@@ -76,6 +77,7 @@ void readRun(OptionReader& reader, Options& cluster)
     std::uint64_t nodes = cluster.nodes;
     reader.read(QStringLiteral("nodes"), nodes, [](const QString& text) { return parseNumber(text, 1, 50); });
     cluster.nodes = static_cast<std::size_t>(nodes);
+    reader.read(cluster.dataCenters, cluster.nodes);
     readTuning(reader, cluster);
     reader.read(QStringLiteral("delay"), cluster.delay, app::parseDuration);
     reader.read(QStringLiteral("jitter"), cluster.jitter, app::parseDuration);

@@ -35,11 +35,12 @@ std::vector<NodeId> withAdded(const std::vector<NodeId>& founders, const std::ve
 }
 
 // Without the nodes that it names by what they are, which nobody knows before it begins.
-raft::trace::Fault withoutSelectors(raft::trace::Fault fault)
+raft::trace::Fault withoutSelectors(raft::trace::Fault fault, const std::set<NodeId>& dataCenters)
 {
-    visitSealed([](auto& of) {
+    const auto isGroup = [&](const NodeId& name) { return raft::cluster::isSelector(name) || dataCenters.contains(name); };
+    visitSealed([&](auto& of) {
         if constexpr (requires { of.from; of.to; }) {
-            const auto isAny = [](const std::vector<NodeId>& nodes) { return std::any_of(nodes.begin(), nodes.end(), &raft::cluster::isSelector); };
+            const auto isAny = [&](const std::vector<NodeId>& nodes) { return std::any_of(nodes.begin(), nodes.end(), isGroup); };
             if (isAny(of.from) || isAny(of.to)) {
                 of.from.clear();
                 of.to.clear();
@@ -67,7 +68,8 @@ Result<raft::Ok> checkNodeName(const NodeId& id, const std::vector<NodeId>& know
 
 } // namespace
 
-Result<raft::Ok> checkCommands(const std::vector<Timed>& schedule, const std::vector<NodeId>& nodes, const std::vector<raft::cluster::Planned>& planned)
+Result<raft::Ok> checkCommands(const std::vector<Timed>& schedule, const std::vector<NodeId>& nodes, const raft::trace::DataCenters& centers,
+                               const std::vector<raft::cluster::Planned>& planned)
 {
     std::vector<Command> plannedCommands;
     for (const raft::cluster::Planned& each : planned)
@@ -87,7 +89,14 @@ Result<raft::Ok> checkCommands(const std::vector<Timed>& schedule, const std::ve
     }
     std::vector<Command> all = commands;
     all.insert(all.end(), plannedCommands.begin(), plannedCommands.end());
-    const std::vector<NodeId> known = withAdded(nodes, all);
+    std::vector<NodeId> known = withAdded(nodes, all);
+    all.push_back(raft::cluster::setDataCenters(centers));
+    std::set<NodeId> centerNames;
+    for (const Command& command : all) {
+        if (const raft::trace::DataCenters* set = raft::cluster::dataCentersSetBy(command))
+            std::ranges::copy(set->names(), std::inserter(centerNames, centerNames.end()));
+    }
+    known.insert(known.end(), centerNames.begin(), centerNames.end());
     for (std::size_t k = 0; k < commands.size(); ++k) {
         commands[k] = raft::cluster::withExactNames(commands[k], known);
         const auto* inflict = std::get_if<raft::cluster::command::Inflict>(&commands[k]);
@@ -98,7 +107,7 @@ Result<raft::Ok> checkCommands(const std::vector<Timed>& schedule, const std::ve
         }
         if (!isOfLinks)
             continue;
-        if (const auto fair = raft::cluster::checkLinkFault(withoutSelectors(inflict->fault), known, schedule[k].at); !fair)
+        if (const auto fair = raft::cluster::checkLinkFault(withoutSelectors(inflict->fault, centerNames), known, schedule[k].at); !fair)
             return fair.error();
     }
     return raft::Ok{};

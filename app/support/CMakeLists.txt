@@ -7,6 +7,7 @@ raftarium_library(app_support COLD
     commandline.cpp
     console.cpp
     console.h
+    datacenteroptions.cpp
     keyfile.cpp
     keyfile.h
     outsideoptions.cpp

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "app/support/windowusage.h"
 
+#include "app/support/datacenteroptions.h"
 #include "app/support/outsideoptions.h"
 
 #include <QCoreApplication>
@@ -17,7 +18,7 @@ struct WindowTr {
 
 Usage windowUsage()
 {
-    const OptionGroup cluster{
+    OptionGroup cluster{
         WindowTr::tr("New cluster"),
         {{QStringLiteral("nodes"), QStringLiteral("N"),
           WindowTr::tr("Number of nodes, 1 to 50. With --exec and --etcd, the default is 3."),
@@ -49,6 +50,7 @@ Usage windowUsage()
           WindowTr::tr("Bind to this address instead of loopback; needs --key-file.")},
          {QStringLiteral("key-file"), QStringLiteral("FILE"),
           WindowTr::tr("File with the key that authenticates every packet (at least 16 bytes).")}}};
+    std::ranges::copy(dataCenterOptions(), std::back_inserter(cluster.more));
     const OptionGroup lessons{WindowTr::tr("Lessons"),
                               {{QStringLiteral("scenario"), QStringLiteral("FILE"),
                                 WindowTr::tr("Play a scenario file, or a lesson by name or number.")}},

@@ -8,7 +8,8 @@ raftarium_library(raftcore_cluster
     packets/selectors.cpp recorder.cpp servernode.cpp settingcommands.cpp
   COLD_ENGINE
     commands/commandcodec.cpp commands/commandfields.cpp commands/commandtexts.cpp commands/commandverbs.cpp
-    commands/faultverbs.cpp commands/nearestname.cpp commands/verbs.cpp lab/replaytexts.cpp packets/linkfaultcheck.cpp
+    commands/faultverbs.cpp commands/nearestname.cpp commands/verbs.cpp datacentercheck.cpp lab/replaytexts.cpp
+    packets/linkfaultcheck.cpp
   SOURCES
     breakpointdesk.cpp lab/labcluster.cpp lab/labfiles.cpp live/livecluster.cpp live/liveengine.cpp
     live/livesettings.cpp live/liveworld.cpp live/walldriver.cpp pacedengine.cpp

@@ -33,6 +33,20 @@ bool followsLeader(const Command& given)
     return (stream != nullptr && stream->node.view() == "leader") || (client != nullptr && client->node.view() == "leader");
 }
 
+// "kill east" is recorded as it was given, so that it is told, undone and left out of a changed run as a whole.
+bool strikesDataCenter(const Command& given, const trace::DataCenters& centers)
+{
+    const auto isCenter = [&centers](const NodeId& name) { return centers.named(name) != nullptr; };
+    return visitSealed(Overloaded{[&](const command::KillNode& of) { return isCenter(of.node); },
+                                  [&](const command::StartNode& of) { return isCenter(of.node); },
+                                  [&](const command::PauseNode& of) { return isCenter(of.node); },
+                                  [&](const command::ResumeNode& of) { return isCenter(of.node); },
+                                  [&](const command::CutLink& of) { return isCenter(of.from) || isCenter(of.to); },
+                                  [&](const command::HoldLink& of) { return isCenter(of.from) || isCenter(of.to); },
+                                  [](const auto&) { return false; }},
+                       given);
+}
+
 trace::Fault faultOfLinks(NodeId from, std::vector<NodeId> to, bool cut)
 {
     if (cut)
@@ -46,7 +60,7 @@ Result<Ok> ClusterCore::carryOut(const Command& command, bool mayWait)
 {
     if (isOfTheClock(command))
         return Ok{}; // its driver's
-    const Command named = withExactNames(command, nodeIds());
+    const Command named = withExactNames(command, nodeIds(), dataCenters());
     if (const auto* force = std::get_if<command::ForceRecovery>(&named)) {
         const Result<ServerNode*> survivor = findRunning(force->node.isEmpty() ? nodeWithBestLog() : force->node);
         std::vector<Command> wipes;
@@ -62,7 +76,8 @@ Result<Ok> ClusterCore::carryOut(const Command& command, bool mayWait)
         return forced;
     }
     // A fault is recorded with its selectors, because it repeats and is healed by them.
-    if (std::holds_alternative<command::Inflict>(named) || std::holds_alternative<command::HealSame>(named) || followsLeader(named))
+    if (std::holds_alternative<command::Inflict>(named) || std::holds_alternative<command::HealSame>(named) || followsLeader(named)
+        || strikesDataCenter(named, dataCenters()))
         return carryOutResolved(named, mayWait);
     Result<std::vector<Command>> commands = resolveSelectors(named);
     if (!commands)
@@ -94,6 +109,7 @@ Result<std::vector<Command>> ClusterCore::resolveSelectors(const Command& comman
             return commands;
     }
     SelectorContext context{nodeIds(), parties(), m_options.seed, now()};
+    context.dataCenters = dataCenters();
     for (const NodeId& id : nodeIds()) {
         if (at(id).isUp())
             context.addRunning(id, at(id).role());
@@ -106,7 +122,7 @@ Result<std::vector<Command>> ClusterCore::resolveSelectors(const Command& comman
                 continue;
             for (auto& [other, ids] : m_struck)
                 ids.erase(id);
-            if (id != selector && selector.view() != "all")
+            if (id != selector && selector.view() != "all" && dataCenters().named(selector) == nullptr)
                 m_struck[selector].insert(id);
         }
     }
@@ -117,7 +133,7 @@ Result<Ok> ClusterCore::carryOutResolved(const Command& command, bool mayWait)
 {
     m_given = &command;
     m_givenMayWait = mayWait;
-    const Result<Ok> done = dispatch(command);
+    const Result<Ok> done = strikesDataCenter(command, dataCenters()) ? dispatchToEachNode(command) : dispatch(command);
     if (done && m_given != nullptr)
         tellCommand(); // what it did does not show yet
     crashThoseWhoCame();
@@ -125,6 +141,20 @@ Result<Ok> ClusterCore::carryOutResolved(const Command& command, bool mayWait)
         flushRequests();
     m_given = nullptr;
     return done;
+}
+
+// It is refused only if it is refused for every node.
+Result<Ok> ClusterCore::dispatchToEachNode(const Command& command)
+{
+    const Result<std::vector<Command>> commands = resolveSelectors(command);
+    if (!commands)
+        return commands.error();
+    Result<Ok> result = Error{};
+    for (const Command& each : *commands) {
+        if (Result<Ok> done = dispatch(each); !result)
+            result = std::move(done);
+    }
+    return result;
 }
 
 // Together with how far the queue was: what of this instant came before it, and what after, is known then.

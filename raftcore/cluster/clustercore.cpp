@@ -30,6 +30,7 @@ ClusterCore::ClusterCore(CoreOptions options, std::vector<NodeId> nodes, World& 
 {
     for (const NodeId& id : nodes)
         m_nodes.emplace(id, std::make_unique<ServerNode>(*this, id));
+    m_faults.setDataCenters(m_options.dataCenters);
     refreshLinks();
 }
 

@@ -36,6 +36,7 @@ struct CoreOptions {
     bool latePackets = false;     // as in ClusterOptions
     bool electionsByHand = false; // see command::ElectionsByHand
     InitialLeader leader{};
+    trace::DataCenters dataCenters{}; // at the beginning
 };
 
 // A cluster without a clock of its own, sockets and files: the nodes, the network and the one queue of all that
@@ -101,6 +102,7 @@ public:
     const RaftTuning& tuning() const { return m_options.replica.raft; } // of all nodes, as they are now …
     const RuleBook& rules() const { return m_rules; }                   // … and the rules
     bool areElectionsByHand() const { return m_options.electionsByHand; }
+    const trace::DataCenters& dataCenters() const { return m_faults.dataCenters(); }
     const std::vector<NodeId>& nodeIds() const { return m_network.nodes(); }
     const ServerNode* node(const NodeId& id) const;
 
@@ -146,6 +148,7 @@ private:
     Result<std::vector<Command>> resolveSelectors(const Command& command);
     Result<Ok> carryOutResolved(const Command& command, bool mayWait);
     Result<Ok> dispatch(const Command& command);
+    Result<Ok> dispatchToEachNode(const Command& command);
     void tellCommand();
     void flushRequests(); // hands over those that wait, without waiting for the queue
     Result<Ok> startNode(const NodeId& id);
@@ -191,6 +194,7 @@ private:
     void tuneNode(ServerNode& node, const RaftTuning& wanted);
     Result<Ok> setRule(const command::SetRule& command);
     Result<Ok> setElectionsByHand(bool on);
+    Result<Ok> placeNodes(const trace::DataCenters& wanted);
     Result<Ok> checkMove(const command::Move& move);
     Result<Ok> makeMove(const command::Move& move);
     void partitionFor(const std::optional<trace::Fault>& wanted);

@@ -2,6 +2,7 @@
 #include "raftcore/cluster/coresetup.h"
 
 #include "raftcore/cluster/commands/commandtexts.h"
+#include "raftcore/cluster/datacentercheck.h"
 #include "raftcore/consensus/changedlines.h"
 #include "raftcore/network/coin.h"
 #include "raftcore/trace/jsontext.h"
@@ -25,6 +26,13 @@ std::vector<Rule> addedRules(const RuleBook& wanted)
     return added;
 }
 
+// The options may name nodes in any letter case.
+trace::DataCenters exactDataCenters(const ClusterOptions& options, const std::vector<NodeId>& nodes)
+{
+    const auto centers = checkDataCenters(options.dataCenters, nodes);
+    return centers ? *centers : trace::DataCenters();
+}
+
 } // namespace
 
 Result<Ok> checkOptions(const ClusterOptions& options)
@@ -33,7 +41,8 @@ Result<Ok> checkOptions(const ClusterOptions& options)
         return text::badNodeCount(mostNodes);
     if (!areFair(options))
         return text::badTimeouts();
-    return Ok{};
+    const auto centers = checkDataCenters(options.dataCenters, numberedNodes(options.nodes));
+    return centers ? Result<Ok>(Ok{}) : centers.error();
 }
 
 std::vector<NodeId> numberedNodes(std::size_t count)
@@ -68,6 +77,7 @@ trace::Header headerOf(trace::Mode mode, const ClusterOptions& options, std::vec
     header.revisedFrom = options.legacyBehavior ? 0 : 1;
     header.latePackets = options.latePackets;
     header.electionsByHand = options.electionsByHand;
+    header.dataCenters = exactDataCenters(options, header.nodes);
     header.noAbstentions = options.noAbstentions;
     for (const Rule rule : deviationsOf(options.rules))
         header.rulesOff.emplace_back(toString(rule));
@@ -83,6 +93,7 @@ CoreOptions coreOptionsOf(const ClusterOptions& options, const Configuration& bo
     core.diskLatency = options.diskLatency;
     core.latePackets = options.latePackets;
     core.electionsByHand = options.electionsByHand;
+    core.dataCenters = exactDataCenters(options, nodes);
     RaftOptions& raft = core.replica.raft;
     raft.bootstrap = bootstrap;
     for (const NodeId& id : nodes) {

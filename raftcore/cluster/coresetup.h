@@ -26,6 +26,7 @@ struct ClusterOptions : RaftTuning { // timers and limits of all nodes
     bool legacyBehavior = false; // see RaftOptions
     bool latePackets = false;    // packets sent by or to a disk that was wiped since are delivered, not dropped
     bool electionsByHand = false; // at the beginning; see command::ElectionsByHand
+    trace::DataCenters dataCenters{}; // at the beginning; see setDataCenters()
 };
 
 // Whether a cluster can be made of them; the error is for a person.

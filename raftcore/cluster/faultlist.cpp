@@ -118,6 +118,8 @@ LinkConditions FaultList::conditions(const NodeId& from, const NodeId& to) const
 {
     namespace f = trace::fault;
     LinkConditions made = m_base;
+    const std::optional<Duration> distance = m_dataCenters.delayOfLink(from, to);
+    made.delay = distance.value_or(made.delay);
     for (const auto& [id, fault] : m_faults) {
         if (!actsOn(fault, from, to))
             continue;
@@ -126,7 +128,7 @@ LinkConditions FaultList::conditions(const NodeId& from, const NodeId& to) const
                        [&](const f::Burst& of) { made.burst = BurstLoss{of.enterPpm, of.leavePpm, of.ppm}; },
                        [&](const f::Duplicate& of) { made.duplicatePpm = of.ppm; },
                        [&](const f::Delay& of) {
-                           made.delay = of.delay;
+                           made.delay = std::max(of.delay, distance.value_or(of.delay)); // No fault brings data centers closer.
                            made.jitter = of.jitter;
                            made.shape = toNetwork(of.shape);
                        },

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/network/network.h"
+#include "raftcore/trace/datacenters.h"
 #include "raftcore/trace/fault.h"
 
 #include <map>
@@ -16,6 +17,9 @@ public:
 
     FaultList() = default;
     explicit FaultList(LinkConditions base) : m_base(base) {}
+
+    const trace::DataCenters& dataCenters() const { return m_dataCenters; }
+    void setDataCenters(trace::DataCenters centers) { m_dataCenters = std::move(centers); }
 
     trace::FaultId add(trace::Fault fault);
     trace::FaultId reserveId() { return ++m_last; } // for a repeat, which is healed like a fault
@@ -68,6 +72,7 @@ private:
     std::map<trace::FaultId, Time> m_ends;
     trace::FaultId m_last = 0;
     LinkConditions m_base;
+    trace::DataCenters m_dataCenters;
 };
 
 // The directed links that a fault acts on, of a cluster of these nodes: those it cuts or holds, and those whose

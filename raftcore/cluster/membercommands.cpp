@@ -14,6 +14,8 @@ Result<Ok> ClusterCore::addNode(const NodeId& wanted)
     const NodeId id = nameOfNew(wanted, m_nodes);
     if (m_nodes.contains(id))
         return text::nodeExists(id);
+    if (dataCenters().named(id) != nullptr)
+        return text::nameOfDataCenter(id);
     if (const Result<Ok> added = m_world.addServer(id); !added)
         return added;
     m_network.addNode(id);

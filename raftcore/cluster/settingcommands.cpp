@@ -2,6 +2,7 @@
 // Rules, timers and limits, for all nodes or for one. A node that is down or paused gets them when it runs again.
 #include "raftcore/cluster/clustercore.h"
 #include "raftcore/cluster/commands/commandtexts.h"
+#include "raftcore/cluster/datacentercheck.h"
 #include "raftcore/consensus/changedlines.h"
 
 #include <algorithm>
@@ -64,8 +65,22 @@ Result<Ok> ClusterCore::setElectionsByHand(bool on)
     return Ok{};
 }
 
+// Packets in flight keep their time of arrival.
+Result<Ok> ClusterCore::placeNodes(const trace::DataCenters& wanted)
+{
+    const Result<trace::DataCenters> centers = checkDataCenters(wanted, nodeIds());
+    if (!centers)
+        return centers.error();
+    record(NodeId(), trace::AdminGiven{std::string(trace::DataCenters::word), {}, {}, false, {}, *centers});
+    m_faults.setDataCenters(*centers);
+    refreshLinks();
+    return Ok{};
+}
+
 Result<Ok> ClusterCore::tune(const command::Tune& command)
 {
+    if (command.dataCenters)
+        return placeNodes(*command.dataCenters);
     const bool isForAll = command.node.isEmpty();
     if (!isForAll && !m_nodes.contains(command.node))
         return text::unknownNode(command.node);

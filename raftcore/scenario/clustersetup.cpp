@@ -7,6 +7,7 @@
 #include "raftcore/consensus/ruleset.h"
 #include "raftcore/files/errortext.h"
 #include "raftcore/files/limits.h"
+#include "raftcore/trace/datacenterjson.h"
 #include "raftcore/trace/filler.h"
 #include "raftcore/trace/jsonin.h"
 #include "raftcore/trace/jsonout.h"
@@ -65,7 +66,7 @@ public:
         if (!m_object.IsObject())
             return m_lines.error(m_object, {}, ErrorText::tr("“cluster” should be an object"));
         std::vector<std::string_view> names{"nodes", "seed", "rules", "paper", "off", "on", "disks", "maxAppendBytes", "latePackets", "electionsByHand",
-                                            "strictPreVotesFrom", "leader", "nextIndex"};
+                                            "strictPreVotesFrom", "leader", "nextIndex", "dataCenters", "dataCenterDelays"};
         for (const NamedTime& each : timesOf(m_out))
             names.push_back(each.name);
         for (const NamedLimit& each : limitsOf(m_out))
@@ -91,6 +92,8 @@ public:
         readLeader();
         if (m_error)
             return *m_error;
+        if (const auto placed = trace::readDataCenters(m_lines, m_object, m_out.dataCenters); !placed)
+            return placed;
         if (const auto sound = cluster::checkLab(m_out); !sound)
             return m_lines.error(m_object, {}, sound.error().message);
         return Ok{};
@@ -355,6 +358,8 @@ std::string toJson(const LabOptions& given)
         out.member("latePackets", true);
     if (options.electionsByHand)
         out.member("electionsByHand", true);
+    if (!options.dataCenters.isEmpty())
+        trace::writeDataCenters(out, options.dataCenters);
     if (options.strictPreVotesFrom != 1)
         out.member("strictPreVotesFrom", options.strictPreVotesFrom);
     std::vector<Rule> on;

@@ -79,6 +79,7 @@ Result<cluster::LabOptions> optionsOf(const trace::Header& header)
     options.maxAppendBytes = static_cast<std::size_t>(header.maxAppendBytes);
     options.latePackets = header.latePackets;
     options.electionsByHand = header.electionsByHand;
+    options.dataCenters = header.dataCenters;
     options.seed = header.seed;
     deviate(options.rules, header.rulesOff);
     if (header.nodes != cluster::numberedNodes(options.nodes))

@@ -27,7 +27,7 @@ NodeId exactSpelling(const NodeId& who, const ClusterState& state, const Names& 
 {
     if (names.contains(who) || state.node(who) != nullptr || isRole(who) || isGroup(who))
         return who;
-    std::vector<NodeId> known;
+    std::vector<NodeId> known = state.dataCenters.names();
     for (const NodeState& node : state.nodes)
         known.push_back(node.id);
     for (const auto& each : names) {
@@ -131,7 +131,7 @@ std::vector<NodeId> resolveAll(const std::vector<NodeId>& who, const ClusterStat
     };
     for (const NodeId& written : who) {
         const NodeId each = exactSpelling(written, state, names);
-        if (isGroup(each) || (isSide(each) && !names.contains(each))) {
+        if (isGroup(each) || ((isSide(each) || state.dataCenters.named(each) != nullptr) && !names.contains(each))) {
             for (const NodeId& node : nodesMatching(each, state, but))
                 add(node);
         } else if (const auto found = resolve(each, state, names)) {
@@ -158,7 +158,7 @@ Result<cluster::Command> withNodes(cluster::Command command, const ClusterState&
     Replace replace{state, names, {}, {}, repeats};
     for (const NodeId& id : nodesIn(command)) {
         if (const auto found = isGroup(exactSpelling(id, state, names)) ? std::nullopt : resolve(id, state, names))
-            replace.named.push_back(*found);
+            std::ranges::copy(state.dataCenters.nodesOf(*found), std::back_inserter(replace.named));
     }
     cluster::visitNodes(command, replace);
     if (replace.missing)

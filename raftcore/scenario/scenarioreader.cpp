@@ -266,6 +266,7 @@ private:
             most = std::max<std::uint64_t>(most, variant.cluster.nodes);
         for (std::uint64_t k = 1; k <= most; ++k)
             m_nodes.insert(NodeId::numbered(k));
+        meetAdded(cluster::setDataCenters(m_out.cluster.dataCenters));
         for (const cluster::Planned& planned : m_out.cluster.schedule)
             meetAdded(planned.command);
     }
@@ -273,6 +274,10 @@ private:
     {
         if (const auto* add = std::get_if<cluster::command::AddNode>(&command))
             m_nodes.insert(cluster::nameOfNew(add->node, m_nodes));
+        if (const trace::DataCenters* centers = cluster::dataCentersSetBy(command)) {
+            for (const NodeId& name : centers->names())
+                m_names.insert(name);
+        }
     }
 
     // Names that no node, role or earlier step has.

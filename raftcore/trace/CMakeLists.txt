@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(raftcore_trace
   ENGINE
-    binarycodec.cpp chunk.cpp clusterstate.cpp durationtext.cpp event.cpp fault.cpp foldclients.cpp
+    binarycodec.cpp chunk.cpp clusterstate.cpp datacenterjson.cpp datacenters.cpp durationtext.cpp event.cpp fault.cpp foldclients.cpp
     foldlog.cpp foldnode.cpp foldpackets.cpp foldsnapshot.cpp history.cpp json.cpp jsonin.cpp jsonlines.cpp
     jsonout.cpp jsonreader.cpp jsontext.cpp jsonwriter.cpp keyvalues.cpp leadership.cpp quickreader.cpp stepsplitter.cpp store.cpp
   SOURCES

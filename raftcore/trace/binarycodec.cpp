@@ -116,6 +116,10 @@ void BinaryEncoder::put(const T& value)
         put(value.leader);
         if (value.rejoining != 0)
             put(value.rejoining);
+    } else if constexpr (std::is_same_v<T, AdminGiven>) {
+        putFields(value);
+        if (value.what == DataCenters::word)
+            put(value.dataCenters);
     } else if constexpr (std::is_same_v<T, AppendEntries>) {
         AppendEntries head = {value.term, value.leaderId,     value.prevLogIndex, value.prevLogTerm,
                               {},         value.leaderCommit, value.round, value.readmits};
@@ -279,6 +283,11 @@ void BinaryDecoder::take(T& value)
         value.pre = (flags & 1U) != 0;
         value.abstains = (flags & 2U) != 0;
         value.rejoining = (flags & 4U) != 0 ? varint() : 0;
+    } else if constexpr (std::is_same_v<T, AdminGiven>) {
+        takeFields(value);
+        value.dataCenters.reset();
+        if (value.what == DataCenters::word)
+            take(value.dataCenters);
     } else if constexpr (std::is_same_v<T, AppendEntries>) {
         takeFields(value);
         take(value.entries);

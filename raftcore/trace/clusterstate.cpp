@@ -78,7 +78,8 @@ bool holds(const Fault& fault, const NodeId& from, const NodeId& to)
 }
 
 ClusterState::ClusterState(const Header& header)
-    : rulesOff(header.rulesOff), rulesEverOff(header.rulesOff), tuning(header.tuning()), electionsByHand(header.electionsByHand)
+    : rulesOff(header.rulesOff), rulesEverOff(header.rulesOff), tuning(header.tuning()), electionsByHand(header.electionsByHand),
+      dataCenters(header.dataCenters)
 {
     for (const NodeId& id : header.nodes) {
         if (nodes.size() < maxNodes && !node(id)) {
@@ -243,11 +244,33 @@ void Fold::noteTimedFault(const CommandGiven& event)
         m_state.m_timedFault = {std::string(viewOf(*what)), m_state.t, m_state.t + *lasts};
 }
 
+void Fold::noteAction(const CommandGiven& event)
+{
+    std::uint64_t number = 0;
+    if (event.command.find(R"("action":)") != std::string::npos) {
+        const Result<JsonLines> command = JsonLines::parse(event.command);
+        const Json* action = command && command->root().IsObject() ? find(command->root(), "action") : nullptr;
+        number = action != nullptr && action->IsUint64() ? action->GetUint64() : 0;
+    }
+    if (number == 0 || number != m_state.m_action.number || m_state.t != m_state.m_action.at)
+        m_state.m_action = {number, m_event.n, m_state.t};
+}
+
+// A later round belongs to the action of the first. A fault that no command began stands alone.
+std::uint64_t Fold::actionOf(const FaultBegan& event) const
+{
+    for (const ActiveFault& last : m_state.repeating) {
+        if (event.repeat && last.repeat->id == event.repeat->id)
+            return last.action;
+    }
+    return m_state.m_action.first != 0 && m_state.m_action.at == m_state.t ? m_state.m_action.first : m_event.n;
+}
+
 void Fold::on(const FaultBegan& event)
 {
     auto& faults = m_state.faults;
     std::erase_if(faults, [&](const ActiveFault& active) { return active.id == event.id; });
-    ActiveFault began{event.id, event.fault, m_state.t, m_event.n, std::nullopt, event.repeat};
+    ActiveFault began{event.id, event.fault, m_state.t, m_event.n, std::nullopt, event.repeat, actionOf(event)};
     if (const std::optional<Repeat>& repeat = event.repeat) {
         if (repeat->lasts > Duration::zero())
             began.until = m_state.t + repeat->lasts;
@@ -272,6 +295,8 @@ void Fold::on(const FaultHealed& event)
 void Fold::on(const AdminGiven& event)
 {
     m_state.electionsByHand = event.electionsByHand().value_or(m_state.electionsByHand);
+    if (event.dataCenters)
+        m_state.dataCenters = *event.dataCenters;
     if (NodeState* me = known(m_event.node))
         on(*me, event);
 }

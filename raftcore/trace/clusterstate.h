@@ -216,6 +216,7 @@ struct ActiveFault {
     std::uint64_t event = 0;
     std::optional<Time> until{}; // when it ends by itself, if that is known
     std::optional<Repeat> repeat{};
+    std::uint64_t action = 0; // The faults that one action of the user has begun share this number.
 };
 
 struct PendingRequest {
@@ -294,6 +295,7 @@ public:
     std::vector<std::string> rulesOn; // rules that are off by default, and were switched on
     RaftTuning tuning;   // timers and limits as they are now
     bool electionsByHand = false; // Nodes still set their election timers, but the timers do not run.
+    DataCenters dataCenters;
     std::vector<ClientView> clients;   // in the order in which they were first heard of; bounded to 64
     std::vector<SessionView> sessions; // open ones, by id; those that a snapshot brought are not among them
     PacketCounts packets; // of the whole cluster
@@ -336,7 +338,14 @@ private:
         Time from{}, until{};
     };
 
+    struct Action { // that the latest command is part of
+        std::uint64_t number = 0; // as in Command::action
+        std::uint64_t first = 0;  // the event of its first command
+        Time at{};
+    };
+
     TimedFault m_timedFault;
+    Action m_action;
     std::vector<KnownContents> m_contents; // bounded to 32
     Index m_sessionsApplied;   // the sessions are those after this entry
     std::vector<NodeId> m_ids; // of `nodes`, close together for a quick search

@@ -5,6 +5,7 @@
 #include "raftcore/consensus/packetid.h"
 #include "raftcore/consensus/sealed.h"
 #include "raftcore/consensus/tuning.h"
+#include "raftcore/trace/datacenters.h"
 #include "raftcore/trace/fault.h"
 
 #include <utility>
@@ -318,6 +319,8 @@ struct AdminGiven { // a person's command to a node, or to all of them
     std::optional<Configuration> configuration; // change-members: the target
     bool joint = false;                         // change-members
     std::optional<RaftTuning> tuning;           // timeouts
+    // "data-centers", which has no node. fields() leaves it out, so that it is no part of the other events' hashes.
+    std::optional<DataCenters> dataCenters{};
     // The switch "Elections by hand". Its events have no node.
     static AdminGiven ofElections(bool areByHand);
     std::optional<bool> electionsByHand() const; // none: the event is about something else

@@ -91,6 +91,8 @@ private:
     EntryPtr interned(const NodeState& me, Index index, const EntryPtr& entry) const;
 
     void noteTimedFault(const CommandGiven& event);
+    void noteAction(const CommandGiven& event);
+    std::uint64_t actionOf(const FaultBegan& event) const;
 
     void resetVotes(NodeState& me);
     static VoteView* voteAt(NodeState* candidate, const NodeId& voter, Term term, bool pre, bool granted);

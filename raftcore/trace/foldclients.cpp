@@ -58,6 +58,7 @@ ClientView& Fold::clientOf(const std::string& id)
 void Fold::on(const CommandGiven& event)
 {
     noteTimedFault(event);
+    noteAction(event);
     if (event.command.find(R"("do":"client")") == std::string::npos)
         return;
     const Result<JsonLines> command = JsonLines::parse(event.command);

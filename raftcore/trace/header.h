@@ -5,6 +5,7 @@
 #include "raftcore/consensus/initialleader.h"
 #include "raftcore/consensus/rulebook.h"
 #include "raftcore/consensus/tuning.h"
+#include "raftcore/trace/datacenters.h"
 #include "raftcore/trace/known.h"
 
 #include <optional>
@@ -57,6 +58,7 @@ struct Header : RaftTuning {
     InitialLeader leader{};
     // The first event at which a leader confirms what it refuses (see ReplicaOptions::refusesUnconfirmed). 0 = never.
     std::uint64_t trueRefusalsFrom = 1;
+    DataCenters dataCenters{}; // at the beginning; an `admin` event changes them
 
     bool knows(Known fact) const
     {

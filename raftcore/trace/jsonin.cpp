@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/jsonin.h"
 
+#include "raftcore/trace/datacenterjson.h"
 #include "raftcore/trace/jsontext.h"
 
 namespace raft::trace {
@@ -63,6 +64,8 @@ void JsonIn::body(const Json& object, AdminGiven& out)
         members(object, out.configuration.emplace());
     if (find(object, "electionTimeoutMinUs"))
         lenient([&] { members(object, out.tuning.emplace()); });
+    if (out.what == DataCenters::word)
+        readDataCenters(*this, object, out.dataCenters.emplace());
 }
 
 void JsonIn::body(const Json& object, CommandGiven& out)

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: MIT
+#include "raftcore/trace/datacenterjson.h"
 #include "raftcore/trace/jsonout.h"
 
 namespace raft::trace {
@@ -67,6 +68,8 @@ void JsonOut::body(const AdminGiven& event)
     }
     if (event.tuning)
         members(*event.tuning);
+    if (event.dataCenters)
+        writeDataCenters(*this, *event.dataCenters);
 }
 
 void JsonOut::body(const PacketDuplicated& event)

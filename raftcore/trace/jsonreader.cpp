@@ -3,6 +3,7 @@
 
 #include "raftcore/files/errortext.h"
 #include "raftcore/files/limits.h"
+#include "raftcore/trace/datacenterjson.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/jsonin.h"
 #include "raftcore/trace/wordtable.h"
@@ -143,6 +144,7 @@ Result<Header> headerFromJson(std::string_view line)
     }
     in.member(document, "latePackets", header.latePackets);
     in.member(document, "electionsByHand", header.electionsByHand);
+    readDataCenters(in, document, header.dataCenters);
     in.member(document, "noAbstentions", header.noAbstentions);
     in.member(document, "rulesOff", header.rulesOff);
     readKnown(in, document, header);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/trace/blake2b.h"
+#include "raftcore/trace/datacenterjson.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/jsonout.h"
 
@@ -115,6 +116,8 @@ std::string toJsonLine(const Header& header)
         out.member("latePackets", true);
     if (header.electionsByHand)
         out.member("electionsByHand", true);
+    if (!header.dataCenters.isEmpty())
+        writeDataCenters(out, header.dataCenters);
     if (header.noAbstentions)
         out.member("noAbstentions", true);
     if (header.known) {

@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: MIT
 // Everything that stands between the nodes: notices, the labels of sides and the clients' card. They are placed in one
 // pass, the most important first. A card that finds no room moves to a band at the top, which the nodes leave free.
-/* global arrange, byId, freeRoom, html, labels, roomOfDisc, rowAt, svg */
+/* global arrange, byId, cardsOfCenters, centersAt, freeRoom, html, labels, roomOfDisc, rowAt, svg */
 /* exported cardsOf, drawArrows, placeCards */
 "use strict";
 
 /**
  * @typedef {{label: string, look: string, nodes: number[]}} Side
  * @typedef {{what: string, state: string, look: string, node: number, askedAt: number, staysUntil: number}} Asked
- * @typedef {{notices: string[][], sides: Side[], requests: Asked[], isByHand: boolean}} Cards
- * @typedef {{share: number, fill?: () => void, side?: Side}} CardForm One way to show a card, at most so wide a share
- *     of the stage. The last form of a card is that for the band.
+ * @typedef {{notices: string[][], sides: Side[], centers: Centers, requests: Asked[], isByHand: boolean}} Cards
+ * @typedef {{share: number, fill?: () => void, side?: Side, find?: (size: {width: number, height: number},
+ *     places: Place[], area: Box, taken: Box[]) => Box | undefined}} CardForm One way to show a card, at most so wide a
+ *     share of the stage. The last form of a card is that for the band.
  * @typedef {{element: HTMLElement, forms: CardForm[], room?: Box, isInBand?: boolean, hasTriedBand?: boolean}} Card
  */
 
@@ -20,7 +21,8 @@
  * @param {Side[]} sides
  * @returns {Cards}
  */
-function cardsOf({film, frame}, sides) {
+function cardsOf(view, sides) {
+  const {film, frame} = view;
   const [, violation, joint] = rowAt(film.notices, frame);
   const [faults] = rowAt(film.faults, frame);
   const requests = [];
@@ -29,7 +31,7 @@ function cardsOf({film, frame}, sides) {
     requests.push({what: film.texts[what], state: film.texts[state], node, askedAt,
       look: ["waiting", "right", "wrong", "local"][outcome], staysUntil: outcome === 0 ? Infinity : staysUntil});
   }
-  return {requests, isByHand: !byId("elections").hidden,
+  return {requests, isByHand: !byId("elections").hidden, centers: centersAt(view),
     sides: sides.filter(side => side.label),
     notices: Object.entries({violation, joint, faults}).map(([id, text]) => [id, film.texts[text || 0]])};
 }
@@ -51,7 +53,7 @@ function fillClient(requests, hasTitle) {
  * @param {Cards} cards
  * @returns {Card[]}
  */
-function makeCards({notices, sides, requests, isByHand}) {
+function makeCards({notices, sides, centers, requests, isByHand}) {
   const shares = [0.42, 0.33, 0.26, 1].map(share => ({share}));
   const [violation, joint, faults] = notices.map(([id, text]) =>
     ({element: Object.assign(byId(id), {textContent: text}),
@@ -59,14 +61,15 @@ function makeCards({notices, sides, requests, isByHand}) {
   // In the band, the label of a side would name the wrong nodes, so it is left out instead.
   const standings = sides.map(side => ({element: html("p", `standing ${side.look}`, side.label), hasTriedBand: true,
     forms: [0.5, 0.25, 0.2, 1].map(share => ({share, side}))}));
-  byId("standings").replaceChildren(...standings.map(card => card.element));
+  const ofCenters = cardsOfCenters(centers);
+  byId("standings").replaceChildren(...[...standings, ...ofCenters].map(card => card.element));
   fillClient([], false);
   /** @type {(hasTitle: boolean) => CardForm} */
   const client = hasTitle => ({share: 1, fill: () => fillClient(requests, hasTitle)});
   const clients = requests.length > 0 ? [client(true), client(false), client(false)] : [];
   // The labels of the sides and the links show most faults too, so their list takes no room from the nodes.
   const elections = {element: byId("elections"), forms: isByHand ? [{share: 1}, {share: 1}] : []};
-  return [elections, violation, joint, ...standings, {element: byId("client"), forms: clients},
+  return [elections, violation, joint, ...standings, {element: byId("client"), forms: clients}, ...ofCenters,
     {...faults, hasTriedBand: true}].filter(card => card.forms.length > 0);
 }
 
@@ -114,7 +117,8 @@ function placeCards(contents, order, stage) {
       (room.y + room.height / 2 - top) / height - 0.5) < 0.5;
     return cards.filter(card => !card.isInBand).find(card => {
       card.forms.slice(0, -1).some(form => {
-        const {side} = form;
+        const {side, find} = form;
+        if (find) return (card.room = find(sizeOf(card, form), ring.places, area, taken));
         /** @type {(axis: "x" | "y") => number} */
         const middle = axis => side ? side.nodes.reduce((sum, i) => sum + points[i][axis], 0) / side.nodes.length : 0;
         card.room = freeRoom(sizeOf(card, form), {x: middle("x"), y: middle("y")}, area, taken,

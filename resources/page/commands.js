@@ -107,6 +107,25 @@ function showMenu(items, opener) {
 }
 
 /**
+ * Takes a number in the field's unit, or with another unit of the same kind: "1.5s".
+ * @param {Field} field
+ * @param {HTMLElement} caption
+ */
+function amountInput({unit, factor, value, least, most}, caption) {
+  const sizes = new Map(Object.entries({"": factor, [unit]: factor,
+    ...unit === "ms" ? {"us": 1, "µs": 1, "s": 1e6, "sec": 1e6, "min": 6e7} : {}}));
+  const input = Object.assign(html("input", ""), {required: true, value: String(Number(value) / factor)});
+  const read = () => {
+    const [, digits = "?", word] = /^\s*(\d*[.,]?\d+)\s*(\S*)\s*$/.exec(input.value.toLowerCase()) || [];
+    const isGrouped = /^[1-9]\d{0,2},\d{3}$/.test(digits) && document.documentElement.lang !== "de";
+    return Math.round(Number(digits.replace(",", isGrouped ? "" : ".")) * (sizes.get(word) || NaN));
+  };
+  input.oninput = () =>
+    input.setCustomValidity(read() >= least && read() <= most ? "" : `${least / factor} … ${most / factor} ${unit}`);
+  return {element: html("label", "field", caption, input), read: () => String(read())};
+}
+
+/**
  * @param {Field} field
  * @param {string[]} nodes
  * @returns {{element: HTMLElement, read: () => string}}
@@ -125,13 +144,13 @@ function inputFor(field, nodes) {
     const select = html("select", "", ...options);
     return {element: html("label", "field", caption, select), read: () => select.value};
   }
+  if (field.unit) return amountInput(field, caption);
   const isNumber = typeof field.value === "number";
   const input = html("input", "");
   Object.assign(input, {type: field.type, required: true}, isNumber ?
-    {value: Number(field.value) / field.factor, min: field.least / field.factor, max: field.most / field.factor,
-      step: field.factor > 1 ? "any" : 1} : {value: field.value, maxLength: 200});
+    {value: field.value, min: field.least, max: field.most} : {value: field.value, maxLength: 200});
   return {element: html("label", "field", caption, input),
-    read: () => isNumber ? String(Math.round(input.valueAsNumber * field.factor)) : input.value};
+    read: () => isNumber ? String(input.valueAsNumber) : input.value};
 }
 
 /**

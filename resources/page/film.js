@@ -39,6 +39,8 @@
  * @property {Track} faults description, and then the two ends of each cut link
  * @property {Track} sides the number of nodes and their places, and then for each side of a partition its label,
  *     1 for a majority, its size and its nodes
+ * @property {Track} centers the number of frames of data centers; for each its name, title, verdict, brief verdict,
+ *     tone and number of nodes; and then for each pair its two frames and its delay without and with their names
  * @property {Track} notices the index at which a property was violated or else 0, and the notices about that
  *     violation and about joint consensus
  * @property {Track} client for each request its words, its state, its outcome (0 while it waits, 1 if it succeeded, 2
@@ -121,7 +123,7 @@ function unpack(base64) {
 function extend(before, piece) {
   /** @type {Film} */
   const film = before || {...piece, times: [], events: [], texts: [], nodes: [], packets: [], summary: [], faults: [],
-    sides: [], notices: [], client: [], sentences: [], steps: [], requests: []};
+    sides: [], centers: [], notices: [], client: [], sentences: [], steps: [], requests: []};
   film.end = piece.end;
   if (!piece.times) return film;
   piece.times.forEach((time, i) => {
@@ -138,7 +140,7 @@ function extend(before, piece) {
     return track;
   };
   for (const name of /** @type {const} */ (["packets", "summary", "faults", "sides", "notices", "client", "sentences",
-    "steps"]))
+    "steps", "centers"]))
     append(film[name], piece[name]);
   for (const row of piece.requests) film.requests.push(row);
   film.open = append([], piece.open);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Draws the cluster: nodes, the sides of a partition and links.
 /* global RADIUS, cardsOf, drawArrows, drawLabel, drawMessages, drawNews, filledBy, html, labelOf, labels, placeCards,
-   rowAt, termClass */
+   drawCenters, rowAt, termClass */
 /* exported Picture, legendOfRoles */
 "use strict";
 
@@ -237,7 +237,8 @@ class Picture {
     this.taken = [...rooms, ...this.points.map((point, i) => filledBy(this.labels[i], point.room, ring.type))];
     this.arrows = client ? drawArrows(cards.requests, client, this.points, this.taken) : [];
     for (const layer of [this.still, this.moving]) layer.setAttribute("viewBox", box);
-    this.still.replaceChildren(drawSides(view, this.points), drawLinks(view, this.points), ...drawn);
+    this.still.replaceChildren(drawCenters(cards.centers, ring.places), drawSides(view, this.points),
+      drawLinks(view, this.points), ...drawn);
   }
 
   /**

@@ -68,14 +68,14 @@ private Q_SLOTS:
         QTest::addColumn<double>("zoom");
         QTest::addColumn<double>("target"); // milliseconds
         const QSize usual(1280, 800), large(2560, 1440);
-        const int ring = static_cast<int>(Arrangement::Ring), grid = static_cast<int>(Arrangement::Grid), boxes = static_cast<int>(Arrangement::Datacentres);
+        const int ring = static_cast<int>(Arrangement::Ring), grid = static_cast<int>(Arrangement::Grid);
         QTest::newRow("5 nodes, 8 messages in slow motion") << 5U << 8U << usual << ring << 1.0 << 2.0;
         QTest::newRow("5 nodes, 100 messages") << 5U << 100U << usual << ring << 1.0 << 2.0;
         QTest::newRow("15 nodes, 500 messages") << 15U << 500U << usual << ring << 1.0 << 5.0;
         QTest::newRow("50 nodes, 2,000 messages") << 50U << 2'000U << usual << ring << 1.0 << 8.0;
         QTest::newRow("50 nodes, 2,000 messages, 2560x1440") << 50U << 2'000U << large << ring << 1.0 << 14.0;
         QTest::newRow("the same in a grid") << 50U << 2'000U << large << grid << 1.0 << 14.0;
-        QTest::newRow("the same in datacentres") << 50U << 2'000U << large << boxes << 1.0 << 14.0;
+        QTest::newRow("the same in data centers") << 50U << 2'000U << large << ring << 1.0 << 14.0;
         QTest::newRow("the same from near") << 50U << 2'000U << large << ring << 4.0 << 14.0;
     }
     void aFrame()
@@ -86,7 +86,12 @@ private Q_SLOTS:
         QFETCH(int, arrangement);
         QFETCH(double, zoom);
         QFETCH(double, target);
-        const ClusterState state = crowded(nodes, packets);
+        ClusterState state = crowded(nodes, packets);
+        if (QByteArray(QTest::currentDataTag()).endsWith("data centers")) {
+            state.dataCenters.all = {{NodeId("east")}, {NodeId("south")}, {NodeId("west")}};
+            for (std::size_t i = 0; i < nodes; ++i)
+                state.dataCenters.all[i % 3].nodes.push_back(state.nodes[i].id);
+        }
         ClusterPainter painter{ui::Theme(ui::ThemeKind::Dark)};
         QImage image(size, QImage::Format_RGB32);
         Look look;

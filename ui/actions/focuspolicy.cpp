@@ -76,6 +76,10 @@ void FocusPolicy::noteClick(const QWidget& receiver, const QMouseEvent& click)
     if (!governs(&receiver))
         return;
     m_focusedByMouse = true;
+    const QLineEdit* editor = editorOf(receiver);
+    const auto* number = qobject_cast<const QAbstractSpinBox*>(&receiver);
+    m_isInNumber =
+        number != nullptr ? number->buttonSymbols() == QAbstractSpinBox::NoButtons : editor != nullptr;
     // Labels and most buttons take no focus, so a text field would keep it.
     if (governs(focus) && editorOf(*focus) && !CommandPalette::owns(focus)
         && focus->window() == receiver.window()
@@ -103,8 +107,7 @@ bool FocusPolicy::leavesToShortcuts(const QWidget& focus, const QKeyEvent& key) 
     const bool isSpace = key.key() == Qt::Key_Space;
     const QLineEdit* editor = editorOf(focus);
     if (qobject_cast<const QAbstractSpinBox*>(&focus))
-        return editor && !editor->isModified()
-            && (isSpace || (key.key() >= Qt::Key_A && key.key() <= Qt::Key_Z));
+        return !m_isInNumber && (isSpace || (key.key() >= Qt::Key_A && key.key() <= Qt::Key_Z));
     if (editor)
         return isSpace && editor->text().isEmpty();
     const bool isPrintable = key.key() < Qt::Key_Escape;
@@ -129,6 +132,7 @@ bool FocusPolicy::filterKey(QWidget& receiver, QKeyEvent& key)
 
     auto* number = qobject_cast<QAbstractSpinBox*>(focus);
     const bool isNumber = number != nullptr;
+    m_isInNumber = isNumber;
     if (isNumber && number->text() == number->specialValueText())
         number->selectAll(); // Digits cannot be typed into a word such as "never".
     if (key.key() == Qt::Key_Escape) {

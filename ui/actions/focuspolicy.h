@@ -34,6 +34,7 @@ private:
 
     QPointer<QWidget> m_home;
     bool m_focusedByMouse = false;
+    bool m_isInNumber = false; // The text of a spin box was clicked or typed into, and not only its arrows.
     bool m_lastInputWasKey = false;
     const QKeyEvent* m_delivering = nullptr;
 };

@@ -47,6 +47,18 @@ QStringList PaletteArguments::nodes() const
     return all;
 }
 
+void PaletteArguments::restoreShorthands(bool withSelectors)
+{
+    for (const Shorthand& each : std::as_const(shorthands)) {
+        const auto side = std::ranges::find_if(
+            sides, [&](const QStringList& named) { return !std::ranges::search(named, each.nodes).empty(); });
+        if (side == sides.end() || (each.isSelector && !withSelectors))
+            continue;
+        const auto place = std::ranges::search(*side, each.nodes);
+        side->insert(side->erase(place.begin(), place.end()), each.word);
+    }
+}
+
 PaletteCatalog PaletteCatalog::of(ActionRegistry& registry)
 {
     PaletteCatalog catalog;
@@ -61,7 +73,7 @@ PaletteCatalog PaletteCatalog::of(ActionRegistry& registry)
         command.id = id;
         command.title = registry.title(id).remove(QLatin1Char('&'));
         command.description = registry.description(id);
-        command.category = menus.value(spec.category);
+        command.category = spec.inMenus ? menus.value(spec.category) : QString();
         command.icon = spec.shownIcon();
         command.shortcut = registry.shortcutText(id);
         if (!spec.englishTitle.isEmpty() && spec.englishTitle != command.title)

@@ -15,6 +15,12 @@ class ActionRegistry;
 
 // What a query says besides the name of a command.
 struct PaletteArguments {
+    struct Shorthand { // a word that stands for nodes: a data center, or a selector such as "leader"
+        QString word;
+        QStringList nodes;
+        bool isSelector = false;
+    };
+
     // "s1 s2 | s3" has two sides. In "to s2", the first is empty and means all nodes.
     QList<QStringList> sides;
     bool oneWay = false;    // from the first side to the second: "s1 -> s2", "to s2 from s1"
@@ -23,8 +29,10 @@ struct PaletteArguments {
     QString lasts, every;   // "for 200ms every 1s"
     std::optional<bool> on; // "enable", "off"
     QString text;           // what PaletteCommand::textPattern captured
+    QList<Shorthand> shorthands;
 
-    QStringList nodes() const; // of all sides, each node once
+    QStringList nodes() const;                  // of all sides, each node once
+    void restoreShorthands(bool withSelectors); // puts their words in the place of their nodes
 };
 
 // A command with its arguments filled in.
@@ -51,7 +59,10 @@ struct PaletteCommand {
     QStringList defaults;      // one for each value that it takes; the first gives the unit
     bool asksForValue = false; // Return proposes the defaults instead of running with them
     bool isTimed = false;      // takes "for" and "every"
-    bool isSwitch = false;     // takes "on" and "off"
+    // It gets a data center by its name. If it repeats, it also gets selectors, which choose again in each round.
+    bool takesShorthands = false;
+    bool alwaysRepeats = false;
+    bool isSwitch = false; // takes "on" and "off"
     bool checked = false;
     bool harmful = false;
     bool switchesRule = false;
@@ -67,6 +78,7 @@ struct PaletteCommand {
 struct PaletteCatalog {
     std::vector<PaletteCommand> commands;
     QList<QStringList> synonyms;
+    QStringList groups; // the names of data centers, which `select` knows too
     // The nodes that a lower-case word such as "leader" stands for now; nothing if the word is not a selector.
     std::function<std::optional<QStringList>(const QString& word)> select;
 

@@ -87,6 +87,8 @@ PaletteRow PaletteModel::rowOf(const PaletteMatch& match, const QString& typed) 
     const bool usesDefaults = given.values.isEmpty() && given.on.value_or(true) && !lacksNode(match);
     if (usesDefaults)
         given.values = command.defaults;
+    if (command.takesShorthands && given.on.value_or(true))
+        given.restoreShorthands(command.alwaysRepeats || !given.every.isEmpty());
     PaletteOffer offer;
     if (!given.emptySelector.isEmpty())
         offer.reason = tr("No node matches “%1” right now.").arg(given.emptySelector);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/actions/palettequery.h"
 
+#include "ui/theme/amountbox.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -21,28 +23,6 @@ bool isOneOf(const QString& word, const char* list)
     return QString::fromUtf8(list).split(QLatin1Char(' ')).contains(word);
 }
 
-std::optional<QString> unitNamed(const QString& word)
-{
-    static const std::vector<std::pair<const char*, const char*>> units{
-        {"us", "us µs μs microseconds"},
-        {"ms", "ms msec millis millisecond milliseconds 毫秒"},
-        {"s", "s sec secs second seconds sekunden 秒"},
-        {"min", "min minute minutes"},
-        {"h", "h hour hours"},
-        {"%", "% percent prozent"},
-        {"/s", "/s"},
-        {"x", "x ×"},
-        {"B", "b"},
-        {"KiB", "kb kib"},
-        {"MiB", "mb mib"},
-        {"GiB", "gb gib"}};
-    for (const auto& [unit, names] : units) {
-        if (isOneOf(word, names))
-            return QString::fromLatin1(unit);
-    }
-    return std::nullopt;
-}
-
 bool isTimeUnit(const QString& unit)
 {
     return isOneOf(unit, "us ms s min h");
@@ -58,6 +38,11 @@ std::optional<bool> switchNamed(const QString& word)
             "aus ausschalten deaktivieren 关闭 禁用"))
         return false;
     return std::nullopt;
+}
+
+QString selectorNamed(const QString& word)
+{
+    return isOneOf(word, "follower random") ? word + QStringLiteral("-1") : word;
 }
 
 bool pointsBack(const QString& word)
@@ -180,7 +165,7 @@ PaletteQuery::PaletteQuery(const QString& text, const QStringList& nodes, const 
         return std::nullopt;
     };
     static const QRegularExpression thousands(QStringLiteral(R"(^[1-9]\d*\K,(?=\d{3}$))"));
-    const QStringList parts = partsOfQuery(text, nodes);
+    const QStringList parts = partsOfQuery(text, nodes + catalog.groups);
     for (qsizetype at = 0; at < parts.size(); ++at) {
         Token token{parts[at]};
         token.text.remove(thousands).replace(QLatin1Char(','), QLatin1Char('.'));
@@ -191,11 +176,16 @@ PaletteQuery::PaletteQuery(const QString& text, const QStringList& nodes, const 
             token.isName = true;
         } else if (!isNumber) {
             token.on = switchNamed(token.text);
-            token.nodes = catalog.select ? catalog.select(token.text) : std::nullopt;
+            token.nodes = catalog.select ? catalog.select(selectorNamed(token.text)) : std::nullopt;
+            const qsizetype group = catalog.groups.indexOf(QRegularExpression(
+                QRegularExpression::escape(token.text), QRegularExpression::CaseInsensitiveOption));
+            token.shorthand = {group >= 0 ? catalog.groups[group] : selectorNamed(token.text),
+                               token.nodes.value_or(QStringList()), group < 0};
             const QStringList counts = QStringLiteral("1 one 2 two 3 three 4 four").split(u' ');
             const qsizetype count = counts.indexOf(parts.value(at - 1));
             if (token.nodes && token.text == u"followers" && count >= 0) { // "kill two followers"
                 token.nodes = token.nodes->mid(0, count / 2 + 1);
+                token.shorthand = {};
                 m_tokens.pop_back();
             }
         } else if (const auto unit = unitNamed(parts.value(at + 1))) {
@@ -277,6 +267,8 @@ PaletteQuery::Reading PaletteQuery::read(const PaletteCommand& command, unsigned
                 ends << end;
             }
             arguments.sides.last() += *token.nodes;
+            if (!token.shorthand.nodes.isEmpty())
+                arguments.shorthands << token.shorthand;
             if (token.nodes->isEmpty())
                 arguments.emptySelector = token.text;
             const int selectorScore = token.text == u"all" ? allNodesScore : ambiguousScore;

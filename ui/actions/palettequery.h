@@ -29,6 +29,7 @@ private:
         bool isName = false; // of a node, so it cannot be a word
         std::optional<bool> on = {};
         std::optional<QString> unit = {}; // of a number; empty if it has none
+        PaletteArguments::Shorthand shorthand = {};
     };
 
     bool takeNumber(std::size_t at, const PaletteCommand& command, PaletteArguments& arguments) const;

@@ -15,6 +15,7 @@ raftarium_library(ui_cluster
     clusterview.cpp
     clusterview.h
     explain.cpp
+    frames.cpp
     freeroom.cpp
     grids.cpp
     knownplaces.cpp
@@ -25,6 +26,7 @@ raftarium_library(ui_cluster
     legend.h
     lineparting.cpp
     lineparting.h
+    linkmenu.cpp
     logmarkpainting.cpp
     logmarks.cpp
     motion.cpp
@@ -48,4 +50,4 @@ raftarium_library(ui_cluster
     traffic.h
     trafficpainting.cpp
     wordpainting.cpp
-  LINK ui_accessible ui_session ui_theme raftcore_narration ui_actions ui_rules Qt6::Widgets)
+  LINK ui_accessible ui_session ui_theme raftcore_narration ui_actions ui_faults ui_rules Qt6::Widgets)

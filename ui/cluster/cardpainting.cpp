@@ -3,6 +3,7 @@
 #include "ui/cluster/cards.h"
 #include "ui/cluster/clients.h"
 #include "ui/cluster/clusterpainter.h"
+#include "ui/cluster/frames.h"
 #include "ui/cluster/ruler.h"
 #include "ui/cluster/sides.h"
 
@@ -58,9 +59,47 @@ void ClusterPainter::drawPlate(QPainter& painter, const Words& words, double sca
 }
 
 // They lie above the clients' lines and the trails of messages, which cannot always go around them.
+void ClusterPainter::drawFrame(QPainter& painter, const FrameShape& frame, const Picture& picture) const
+{
+    if (frame.label.name.isEmpty())
+        return;
+    painter.setPen(QPen(m_theme.color(ColorRole::Outline, 0.7), 1.2));
+    painter.setBrush(m_theme.color(ColorRole::Accent, m_theme.isDark() ? 0.06 : 0.045));
+    painter.drawPath(regionOf(frame, picture));
+}
+
+void ClusterPainter::drawFrameTitle(QPainter& painter, const FrameShape& frame, double scale)
+{
+    using Tone = scene::DataCenterLabel::Tone;
+    if (frame.room.isNull())
+        return;
+    const ColorRole color = frame.label.tone == Tone::Safe ? ColorRole::Good
+        : frame.label.tone == Tone::Fatal                  ? ColorRole::Fault
+                                                           : ColorRole::TextMuted;
+    const QString title = frame.label.title;
+    const QString key =
+        title + u'\n' + frame.verdict + QString::number(static_cast<int>(color)) + QString::number(scale);
+    stamp(painter, key, frame.room.adjusted(-1, -1, 1, 1), [&](QPainter& on) {
+        const QRectF inside = frame.room.marginsRemoved(cardRim);
+        on.setPen(QPen(m_theme.color(color), 1.2));
+        on.setBrush(m_theme.color(ColorRole::Raised));
+        on.drawRoundedRect(frame.room, 5 * scale, 5 * scale);
+        on.setFont(fontOf(FontRole::Small, scale));
+        on.drawText(inside, Qt::AlignBottom | Qt::TextDontClip, frame.verdict);
+        on.setFont(fontOf(FontRole::SmallStrong, scale));
+        on.setPen(m_theme.color(ColorRole::Text));
+        on.drawText(inside, (frame.verdict.isEmpty() ? Qt::AlignCenter : Qt::AlignTop) | Qt::TextDontClip,
+                    on.fontMetrics().elidedText(title, Qt::ElideMiddle, qCeil(inside.width())));
+    });
+}
+
 void ClusterPainter::drawCards(QPainter& painter, const Picture& picture)
 {
     using enum ColorRole;
+    for (const FrameShape& frame : picture.frames)
+        drawFrameTitle(painter, frame, picture.cardScale);
+    for (const PairShape& pair : picture.pairs)
+        drawPlate(painter, {pair.words, pair.room, FontRole::Small}, picture.cardScale, Outline, Canvas);
     for (const SideShape& side : picture.sides)
         drawPlate(painter, {side.label, side.labelRoom, FontRole::SmallStrong}, picture.cardScale,
                   colorOf(side), side.hasMajority ? GoodSoft : FaultSoft);

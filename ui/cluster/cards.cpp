@@ -2,9 +2,11 @@
 #include "ui/cluster/cards.h"
 
 #include "ui/cluster/clients.h"
+#include "ui/cluster/frames.h"
 #include "ui/cluster/freeroom.h"
 #include "ui/cluster/ruler.h"
 
+#include <QCoreApplication>
 #include <QPainterPath>
 
 #include <algorithm>
@@ -88,9 +90,14 @@ Cards::Cards(const Picture& picture, const Look& look)
     , m_avoidsRing(picture.arrangement == Arrangement::Ring && look.layout.camera.isFit())
 {
     addNotices(picture, false);
-    addSides(picture);
+    // Frames come after all cards that could move to the band, so they cost the nodes no room. They tell what sides do.
+    if (picture.frames.empty())
+        addSides(picture);
     addClient(picture);
     addNotices(picture, true);
+    addFrames(picture);
+    if (!picture.frames.empty())
+        addSides(picture);
 }
 
 // `share` of the picture's width is the most that it may take.
@@ -128,6 +135,41 @@ void Cards::addSides(const Picture& picture)
         for (const double share : {0.5, 0.25, 0.16})
             card.forms.push_back(formOf(side.label, FontRole::SmallStrong, share, Nearness::AtItsSide));
         m_cards.push_back(std::move(card));
+    }
+}
+
+void Cards::addFrames(const Picture& picture)
+{
+    constexpr double maxShare = 0.4; // of the picture's width, for a long title
+    for (std::size_t i = 0; i < picture.frames.size(); ++i) {
+        const scene::DataCenterLabel& label = picture.frames[i].label;
+        const QSizeF title = sizeOfWords(label.title, FontRole::SmallStrong, m_scale);
+        const auto formWith = [&](const QString& verdict, Nearness nearness) {
+            const QSizeF below =
+                verdict.isEmpty() ? QSizeF(0, 0) : sizeOfWords(verdict, FontRole::Small, m_scale);
+            const double width = std::max(std::min(title.width(), m_area.width() * maxShare), below.width());
+            return Form{QSizeF(width + 2, title.height() + below.height()).grownBy(cardRim), nearness,
+                        verdict};
+        };
+        m_cards.push_back({.owner = Owner::Frame,
+                           .number = i,
+                           .forms = {formWith(label.verdict, Nearness::InItsFrame),
+                                     formWith(label.briefVerdict, Nearness::InItsFrame),
+                                     formWith(label.briefVerdict, Nearness::AtItsFrame),
+                                     formWith({}, Nearness::AtItsFrame)}});
+    }
+    const std::size_t first = m_cards.size();
+    for (std::size_t i = 0; i < picture.pairs.size(); ++i) {
+        const scene::PairLabel& label = picture.pairs[i].label;
+        const QString oneWay =
+            QCoreApplication::translate("ui::ClusterPainter", "%1 one way", "a delay").arg(label.delay);
+        const bool areNeighbors = !bordersBetween(picture.pairs[i], picture).empty();
+        m_cards.insert(areNeighbors ? m_cards.begin() + static_cast<std::ptrdiff_t>(first) : m_cards.end(),
+                       {.owner = Owner::Pair,
+                        .number = i,
+                        .forms = {formOf(oneWay, FontRole::Small, 1, Nearness::OnItsBorder),
+                                  formOf(label.delay, FontRole::Small, 1, Nearness::OnItsBorder),
+                                  formOf(label.withNames, FontRole::Small, 1, Nearness::Anywhere)}});
     }
 }
 
@@ -179,9 +221,50 @@ void Cards::moveToBand(Card& card)
     }
 }
 
+// A title stands at the edge of the picture, behind the nodes of its frame. Where that is full, it may stand among them.
+QRectF Cards::roomInFrame(const FrameShape& frame, const Form& form, const Picture& picture,
+                          const std::vector<QRectF>& taken) const
+{
+    const auto has = [&](QPointF point) { return frame.sector.containsPoint(point, Qt::OddEvenFill); };
+    const auto isSuitable = [&](const QRectF& room) {
+        if (form.nearness == Nearness::AtItsFrame)
+            return has(room.center());
+        return std::ranges::all_of(QPolygonF(room), has) && (!m_avoidsRing || !isInRing(room, picture));
+    };
+    std::vector<QPointF> wishes{m_area.topLeft(), m_area.topRight(), m_area.bottomLeft(),
+                                m_area.bottomRight()};
+    std::erase_if(wishes, std::not_fn(has));
+    const QPointF node = picture.node(frame.label.nodes[frame.label.nodes.size() / 2])->center;
+    wishes.insert(wishes.end(), {2 * node - picture.middle, (node + picture.middle) / 2});
+    for (const QPointF wish : wishes) {
+        if (const QRectF room = freeRoom(form.size, wish, m_area, taken, isSuitable); !room.isNull())
+            return room;
+    }
+    return {};
+}
+
+// Outside of the ring first, where no message flies.
+QRectF Cards::roomOnBorder(const PairShape& pair, const Form& form, const Picture& picture,
+                           const std::vector<QRectF>& taken) const
+{
+    for (const double share : {1.2, 1.35, 1.5, 1.05, 0.9, 1.75, 2.0, 0.7, 0.5, 0.3}) {
+        for (const QLineF& border : bordersBetween(pair, picture)) {
+            const QPointF wish = border.pointAt(share);
+            if (const QRectF room = freeRoom(form.size, wish, m_area, taken);
+                room.adjusted(6, 3, -6, -3).contains(wish) && !room.isNull())
+                return room;
+        }
+    }
+    return {};
+}
+
 QRectF Cards::roomFor(const Card& card, const Form& form, const Picture& picture,
                       const std::vector<QRectF>& taken) const
 {
+    if (card.owner == Owner::Frame)
+        return roomInFrame(picture.frames[card.number], form, picture, taken);
+    if (form.nearness == Nearness::OnItsBorder)
+        return roomOnBorder(picture.pairs[card.number], form, picture, taken);
     if (card.owner != Owner::Side) {
         return freeRoom(form.size, m_area.topLeft(), m_area, taken,
                         [&](const QRectF& room) { return !m_avoidsRing || !isInRing(room, picture); });
@@ -204,8 +287,6 @@ bool Cards::place(const Picture& picture)
         if (picture.isInView(node.center, node.radius + node.room.width()))
             taken.insert(taken.end(), {roomOfDisc(node.center, node.radius), node.room});
     }
-    for (const BoxShape& box : picture.boxes)
-        taken.emplace_back(box.rect.topLeft(), QSizeF(box.rect.width(), titleHeight(m_scale)));
     for (const Card& card : m_cards) {
         if (card.isInBand)
             taken.push_back(card.room);
@@ -237,6 +318,14 @@ void Cards::putInto(Picture& picture) const
         case Owner::Side:
             picture.sides[card.number].labelRoom = card.room;
             break;
+        case Owner::Frame:
+            picture.frames[card.number].verdict = card.form.words;
+            picture.frames[card.number].room = card.room;
+            break;
+        case Owner::Pair:
+            picture.pairs[card.number].words = card.form.words;
+            picture.pairs[card.number].room = card.room;
+            break;
         case Owner::Client:
             picture.clientName = card.form.words;
             putCard(picture, card.room, card.form.rows);
@@ -245,12 +334,16 @@ void Cards::putInto(Picture& picture) const
     }
 }
 
-void addRoomsOfSidesAndNotices(std::vector<QRectF>& taken, const Picture& picture)
+void addRoomsOfCards(std::vector<QRectF>& taken, const Picture& picture)
 {
     for (const SideShape& side : picture.sides)
         taken.push_back(side.labelRoom);
     for (const Notice& notice : picture.notices)
         taken.push_back(notice.room);
+    for (const FrameShape& frame : picture.frames)
+        taken.push_back(frame.room);
+    for (const PairShape& pair : picture.pairs)
+        taken.push_back(pair.room);
 }
 
 void placeWhyLink(Picture& picture, QSizeF size)
@@ -260,7 +353,7 @@ void placeWhyLink(Picture& picture, QSizeF size)
     std::vector<QRectF> taken{picture.client};
     for (const NodeShape& node : picture.nodes)
         taken.insert(taken.end(), {roomOfDisc(node.center, node.radius), picture.wordsOf(node)});
-    addRoomsOfSidesAndNotices(taken, picture);
+    addRoomsOfCards(taken, picture);
     const QRectF area = areaForCards(picture);
     picture.whyLink = freeRoom(size, area.topRight(), area, taken);
 }

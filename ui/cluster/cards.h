@@ -24,8 +24,15 @@ public:
     void putInto(Picture& picture) const;
 
 private:
-    enum class Owner : std::uint8_t { Notice, Side, Client };
-    enum class Nearness : std::uint8_t { Anywhere, AtItsSide, BesideItsLinks };
+    enum class Owner : std::uint8_t { Notice, Side, Client, Frame, Pair };
+    enum class Nearness : std::uint8_t {
+        Anywhere,
+        AtItsSide,
+        BesideItsLinks,
+        InItsFrame,
+        AtItsFrame,
+        OnItsBorder
+    };
     struct Form { // one way to show a card
         QSizeF size;
         Nearness nearness = Nearness::Anywhere;
@@ -34,7 +41,7 @@ private:
     };
     struct Card {
         Owner owner = Owner::Notice;
-        std::size_t number = 0;       // among the notices or the sides
+        std::size_t number = 0;       // among those of its owner's kind
         std::vector<Form> forms;      // the best first
         std::optional<Form> inBand{}; // A card without this form is left out where it has no room.
         bool isInBand = false;
@@ -46,9 +53,14 @@ private:
     void addNotices(const Picture& picture, bool areNeutral);
     void addSides(const Picture& picture);
     void addClient(const Picture& picture);
+    void addFrames(const Picture& picture);
     void moveToBand(Card& card);
     [[nodiscard]] QRectF roomFor(const Card& card, const Form& form, const Picture& picture,
                                  const std::vector<QRectF>& taken) const;
+    [[nodiscard]] QRectF roomInFrame(const FrameShape& frame, const Form& form, const Picture& picture,
+                                     const std::vector<QRectF>& taken) const;
+    [[nodiscard]] QRectF roomOnBorder(const PairShape& pair, const Form& form, const Picture& picture,
+                                      const std::vector<QRectF>& taken) const;
 
     QRectF m_area;
     double m_scale;
@@ -56,7 +68,7 @@ private:
     std::vector<Card> m_cards;
 };
 
-void addRoomsOfSidesAndNotices(std::vector<QRectF>& taken, const Picture& picture);
+void addRoomsOfCards(std::vector<QRectF>& taken, const Picture& picture);
 
 // The link comes and goes with the selection, so it moves no card and no node. It takes the room that is really left.
 void placeWhyLink(Picture& picture, QSizeF size);

@@ -32,7 +32,7 @@ std::vector<QRectF> wordsIn(const Picture& picture)
     std::vector<QRectF> words;
     for (const NodeShape& node : picture.nodes)
         words.insert(words.end(), {picture.wordsOf(node), picture.crownOf(node)});
-    addRoomsOfSidesAndNotices(words, picture);
+    addRoomsOfCards(words, picture);
     std::erase_if(words, [](const QRectF& room) { return room.isNull(); });
     return words;
 }

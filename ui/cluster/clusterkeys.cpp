@@ -4,6 +4,8 @@
 
 #include "raftcore/analysis/narration/text.h"
 #include "ui/actions/actionregistry.h"
+#include "ui/cluster/frames.h"
+#include "ui/cluster/linkmenu.h"
 #include "ui/session/session.h"
 #include "ui/theme/plaintext.h"
 
@@ -22,7 +24,7 @@ namespace {
 const QStringList& nodeMenu()
 {
     static const QStringList ids{QStringLiteral("node.append"),  QStringLiteral("cluster/read"), QString(),
-                                 QStringLiteral("node.kill"),    QStringLiteral("node.start"),
+                                 QStringLiteral("node.kill"),    QStringLiteral("node.start"), QStringLiteral("node.reboot"),
                                  QStringLiteral("node.pause"),   QStringLiteral("node.resume"),
                                  QStringLiteral("node.timeOut"), QString(),
                                  QStringLiteral("node.isolate"), QStringLiteral("node.deaf"),
@@ -70,6 +72,8 @@ void ClusterView::contextMenuEvent(QContextMenuEvent* event)
     QPoint global = event->globalPos();
     if (event->reason() == QContextMenuEvent::Mouse) {
         subject = m_picture.subjectAt(event->pos());
+        if ((subject == Subject() || !explainFrame(event->pos()).isEmpty()) && showFrameMenu(event->pos(), global))
+            return;
     } else if (const auto node = m_session.selectedNode()) {
         if (const picture::NodeShape* shape = m_picture.node(*node))
             global = mapToGlobal(shape->center.toPoint());
@@ -89,13 +93,37 @@ void ClusterView::contextMenuEvent(QContextMenuEvent* event)
     } else {
         QMenu* menu = m_actions.createContextMenu({QStringLiteral("cluster.append"), QStringLiteral("cluster/read"), QStringLiteral("cluster.killLeader"), QString(),
                                                    QStringLiteral("faults.partition"), QStringLiteral("faults.healAll"), QString(),
-                                                   QStringLiteral("members.addNode"), QStringLiteral("members.abortTransfer"), QString(),
+                                                   QStringLiteral("members.addNode"), QStringLiteral("cluster.dataCenters"), QStringLiteral("members.abortTransfer"), QString(),
                                                    QStringLiteral("run.togglePlay"), QStringLiteral("run.step"), QString(),
                                                    QStringLiteral("view.why"), QStringLiteral("view/arrangement"), QStringLiteral("view.fit")},
                                                   ActionTarget{}, this);
         menu->setAttribute(Qt::WA_DeleteOnClose);
         menu->popup(global);
     }
+}
+
+// Frames fill the whole picture, so their menu also has the most common commands for the cluster.
+bool ClusterView::showFrameMenu(QPointF point, QPoint global)
+{
+    const picture::PairShape* pair = picture::pairAt(m_picture, point);
+    const picture::FrameShape* frame = picture::frameAt(m_picture, point);
+    if (!pair && (!frame || frame->label.name.isEmpty()))
+        return false;
+    QString ids = pair ? QStringLiteral("cluster.dataCenters |")
+                       : QStringLiteral("node.kill node.start node.reboot node.pause node.resume | node.isolate node.deaf node.mute node.slowDisk node/faults | "
+                                        "node.transfer node.append | cluster.appendStream faults.healAll view.why cluster.dataCenters");
+    const QString name = pair ? QString() : QString(text::of(frame->label.name));
+    QMenu* menu = m_actions.createContextMenu(ids.remove(u'|').split(u' '), ActionTarget{name, name}, this);
+    for (QAction* entry : menu->actions()) {
+        if (entry->objectName().startsWith(u"node.")) // Its key would act on the selected node instead.
+            entry->setText(entry->text().section(u'\t', 0, 0));
+    }
+    if (pair)
+        addLinkFaults(*menu, m_session, m_picture.frames[pair->label.one].label.name, m_picture.frames[pair->label.other].label.name);
+    m_actions.prune(menu);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->popup(global);
+    return true;
 }
 
 void ClusterView::addWhy(QMenu* menu, const Subject& subject)
@@ -151,6 +179,8 @@ void ClusterView::showLinkMenu(const LinkRef& link, QPoint global)
             give(command::CutLink{link.from, link.to, !cut}));
     connect(addEntry(menu, held ? tr("Release %1 → %2").arg(from, to) : tr("Hold %1 → %2").arg(from, to), m_actions, "links.hold"), &QAction::triggered, this,
             give(command::HoldLink{link.from, link.to, !held}));
+    menu->addSeparator();
+    addLinkFaults(*menu, m_session, link.from, link.to);
     addWhy(menu, link);
     m_actions.prune(menu);
     menu->popup(global);

@@ -4,6 +4,7 @@
 
 #include "raftcore/analysis/narration/text.h"
 #include "ui/actions/actionregistry.h"
+#include "ui/cluster/frames.h"
 #include "ui/cluster/lineparting.h"
 #include "ui/session/session.h"
 
@@ -83,7 +84,7 @@ void ClusterView::mouseMoveEvent(QMouseEvent* event)
     case Gesture::PressedNode:
         if (distanceOf(m_pointer, m_pressedAt) <= slop)
             break;
-        m_gesture = event->modifiers().testFlag(Qt::ShiftModifier) ? Gesture::Move : Gesture::Link;
+        m_gesture = event->modifiers().testFlag(Qt::ShiftModifier) ? (m_picture.frames.empty() ? Gesture::Move : Gesture::Relocate) : Gesture::Link;
         m_layoutBefore = m_layout;
         if (m_gesture == Gesture::Move && m_layout.arrangement != picture::Arrangement::Free)
             keepPlaces();
@@ -101,6 +102,7 @@ void ClusterView::mouseMoveEvent(QMouseEvent* event)
         break;
     }
     case Gesture::Pan: look(m_layout.camera.moved(m_pointer - before, size())); break;
+    case Gesture::Relocate:
     case Gesture::KeyMove: break;
     case Gesture::Line:
         if (m_line.isEmpty() || distanceOf(m_line.last(), m_pointer) > 3)
@@ -123,7 +125,11 @@ void ClusterView::mouseReleaseEvent(QMouseEvent* event)
     const Gesture gesture = std::exchange(m_gesture, Gesture::None);
     if (gesture == Gesture::Pan)
         unsetCursor();
-    if (gesture == Gesture::Link)
+    if (const picture::FrameShape* frame = frameToEnter(gesture, event->position())) {
+        raft::trace::DataCenters centers = m_session.state().dataCenters;
+        centers.move(m_gestureNode, frame->label.name);
+        m_session.submit(raft::cluster::setDataCenters(std::move(centers)));
+    } else if (gesture == Gesture::Link)
         finishLink(event->position());
     else if (gesture == Gesture::PressedRing && isPlayedByMoves(m_session))
         m_session.select(NodeRef{m_gestureNode});
@@ -151,6 +157,16 @@ void ClusterView::finishLine()
         m_session.submit(command::Inflict{raft::trace::fault::Partition{"free", groups}});
     else if (!groups.empty())
         Q_EMIT m_session.commandRefused(tr("All nodes are on one side of this line. To partition the cluster, draw it between nodes."));
+}
+
+// A drag that ends on another node cuts their link instead, unless Shift was held.
+const picture::FrameShape* ClusterView::frameToEnter(Gesture gesture, QPointF point) const
+{
+    const auto isHit = [&](const picture::NodeShape& node) { return m_picture.isOnBody(node, point) || m_picture.wordsOf(node).contains(point); };
+    if (gesture != Gesture::Relocate && (gesture != Gesture::Link || std::ranges::any_of(m_picture.nodes, isHit)))
+        return nullptr;
+    const picture::FrameShape* frame = picture::frameAt(m_picture, point);
+    return frame && std::ranges::count(frame->label.nodes, m_gestureNode) == 0 ? frame : nullptr;
 }
 
 // From node to node: cuts that direction, or mends it if it is cut.

@@ -2,9 +2,9 @@
 #include "ui/cluster/clusterpainter.h"
 
 #include "raftcore/analysis/narration/text.h"
+#include "ui/cluster/frames.h"
 #include "ui/cluster/ruler.h"
 
-#include <QCoreApplication>
 #include <QPainter>
 #include <QPainterPath>
 
@@ -35,10 +35,6 @@ std::vector<QRectF> clearingsOf(const Picture& picture)
     }
     return clearings;
 }
-
-struct Tr {
-    Q_DECLARE_TR_FUNCTIONS(ui::ClusterPainter)
-};
 
 } // namespace
 
@@ -149,8 +145,8 @@ void ClusterPainter::keepLayer(const Picture& picture, double ratio)
         now.links.emplace_back(link.start, link.end, link.cut, link.held, link.impaired);
     now.sides = picture.sides;
     now.clearings = clearingsOf(picture);
-    for (const BoxShape& box : picture.boxes)
-        now.boxes.emplace_back(box.rect, box.name);
+    for (const FrameShape& frame : picture.frames)
+        now.frames.push_back(frame.sector);
     if (m_resting == now)
         return;
     m_resting = std::move(now);
@@ -165,8 +161,8 @@ void ClusterPainter::keepLayer(const Picture& picture, double ratio)
 void ClusterPainter::drawLayer(QPainter& painter, const Picture& picture)
 {
     drawGround(painter, picture.size);
-    for (const BoxShape& box : picture.boxes)
-        drawBox(painter, box);
+    for (const FrameShape& frame : picture.frames)
+        drawFrame(painter, frame, picture);
     if (!picture.sides.empty()) {
         QPainterPath open;
         open.addRect(QRectF(QPointF(), picture.size));
@@ -188,8 +184,6 @@ void ClusterPainter::drawLayer(QPainter& painter, const Picture& picture)
         if ((link.cut || link.held || link.impaired) && !link.walled)
             drawLink(painter, link, mixed(m_theme.color(ColorRole::Fault), m_theme.color(ColorRole::Canvas), 0.4), 1.2);
     }
-    for (const BoxShape& box : picture.boxes)
-        drawBoxName(painter, box);
 }
 
 void ClusterPainter::drawGround(QPainter& painter, QSizeF size) const
@@ -199,24 +193,6 @@ void ClusterPainter::drawGround(QPainter& painter, QSizeF size) const
     gradient.setColorAt(0, m_theme.color(ColorRole::Canvas));
     gradient.setColorAt(1, m_theme.color(ColorRole::CanvasEdge));
     painter.fillRect(area, gradient);
-}
-
-// A datacentre: a faint plate, and its name above what crosses it.
-void ClusterPainter::drawBox(QPainter& painter, const BoxShape& box) const
-{
-    const double corner = m_theme.size(SizeRole::RadiusLarge);
-    painter.setPen(QPen(m_theme.color(ColorRole::Border), 1.2));
-    painter.setBrush(m_theme.color(ColorRole::Raised, m_theme.isDark() ? 0.34 : 0.5));
-    painter.drawRoundedRect(box.rect, corner, corner);
-}
-
-void ClusterPainter::drawBoxName(QPainter& painter, const BoxShape& box) const
-{
-    painter.setFont(m_theme.font(FontRole::SmallStrong));
-    painter.setPen(m_theme.color(ColorRole::TextMuted));
-    const QRectF title = QRectF(box.rect.topLeft(), QSizeF(box.rect.width(), titleHeight(m_theme.scale()))).adjusted(12, 3, -12, 0);
-    const QString name = box.name.empty() ? Tr::tr("Data center %1").arg(box.number) : text::plain(box.name);
-    drawWords(painter, title, Qt::AlignVCenter | Qt::AlignLeft, painter.fontMetrics().elidedText(name, Qt::ElideRight, static_cast<int>(title.width())));
 }
 
 // Which may be one that rests unseen, in a large cluster.
@@ -308,7 +284,12 @@ void ClusterPainter::drawDrag(QPainter& painter, const Picture& picture, const H
         if (const NodeShape* from = picture.node(*highlight.crownFrom))
             drawCrownAt(painter, highlight.dragTo + QPointF(0, from->radius * 0.2), from->radius, m_theme.termColor(from->term.value()), true);
     }
-    if (highlight.dragFrom) {
+    if (highlight.dropOn) {
+        painter.setPen(QPen(m_theme.color(ColorRole::Accent), 2));
+        painter.setBrush(m_theme.color(ColorRole::Accent, 0.1));
+        painter.drawPath(regionOf(*highlight.dropOn, picture));
+        painter.drawEllipse(highlight.dragTo, picture.radius, picture.radius);
+    } else if (highlight.dragFrom) {
         if (const NodeShape* from = picture.node(*highlight.dragFrom)) {
             painter.setPen(QPen(m_theme.color(ColorRole::Fault), 2.4, Qt::DashLine, Qt::RoundCap));
             painter.drawLine(from->center, highlight.dragTo);

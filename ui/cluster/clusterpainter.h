@@ -26,6 +26,7 @@ struct Highlight {
     std::optional<raft::NodeId> crownFrom; // the crown being dragged, to dragTo
     std::optional<raft::NodeId> dragFrom; // a link being cut or mended …
     QPointF dragTo;                       // … up to here
+    const FrameShape* dropOn = nullptr;   // or that node being moved into this data center
 };
 
 struct PacketLabel { // the name of a message, or why it was lost
@@ -69,7 +70,7 @@ private:
         std::vector<std::tuple<QPointF, QPointF, bool, bool, bool>> links;
         std::vector<SideShape> sides;
         std::vector<QRectF> clearings; // crowns and words, which the sides avoid
-        std::vector<std::pair<QRectF, std::string>> boxes;
+        std::vector<QPolygonF> frames;
         friend bool operator==(const Resting&, const Resting&) = default;
     };
 
@@ -106,8 +107,8 @@ private:
     void stampWords(QPainter& painter, QRectF room, const QString& words, FontRole font, ColorRole color);
     void drawLogMarks(QPainter& painter, const NodeShape& node, const Picture& picture);
     void drawGround(QPainter& painter, QSizeF size) const;
-    void drawBox(QPainter& painter, const BoxShape& box) const;
-    void drawBoxName(QPainter& painter, const BoxShape& box) const;
+    void drawFrame(QPainter& painter, const FrameShape& frame, const Picture& picture) const;
+    void drawFrameTitle(QPainter& painter, const FrameShape& frame, double scale);
     void drawChosenLink(QPainter& painter, const Picture& picture, const LinkRef& ref) const;
     void keepRibbons(const Picture& picture);
     void drawRibbons(QPainter& painter, const Picture& picture) const;

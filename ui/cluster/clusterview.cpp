@@ -172,14 +172,6 @@ void ClusterView::setArrangement(Arrangement arrangement)
     travel();
 }
 
-void ClusterView::setDatacentres(std::vector<picture::Datacentre> datacentres)
-{
-    rebuild();
-    m_layout.datacentres = std::move(datacentres);
-    m_layout.arrangement = Arrangement::Datacentres;
-    travel();
-}
-
 void ClusterView::resetPlaces()
 {
     rebuild();
@@ -257,7 +249,7 @@ void ClusterView::load(const QSettings& settings)
 {
     m_known.load(settings);
     const int arrangement = settings.value(settingArrangement).toInt();
-    if (arrangement >= 0 && arrangement <= static_cast<int>(Arrangement::Free))
+    if (arrangement == static_cast<int>(Arrangement::Grid) || arrangement == static_cast<int>(Arrangement::Free))
         setArrangement(static_cast<Arrangement>(arrangement));
 }
 
@@ -296,12 +288,12 @@ void ClusterView::onFrame()
 
 picture::Picture ClusterView::rebuild()
 {
-    // Somebody joins, or a partition has made other datacentres: the rest makes room.
-    Standing now{m_session.state().nodes.size(), {}};
-    if (m_layout.arrangement == Arrangement::Datacentres)
-        now.datacentres = picture::datacentresOf(m_session.state(), m_layout.datacentres);
-    else if (m_layout.arrangement != Arrangement::Free)
-        now.places = placesFor(sidesOf(m_session.state()), now.nodes, m_layout.arrangement == Arrangement::Ring);
+    // A node joins, or goes to another side or data center: the rest makes room.
+    Standing now{m_session.state().nodes.size(), !m_session.state().dataCenters.isEmpty()};
+    if (now.hasDataCenters && !m_standing.hasDataCenters) // Only the ring shows them.
+        m_layout.arrangement = Arrangement::Ring;
+    if (m_layout.arrangement != Arrangement::Free)
+        now.places = placesFor(m_session.state(), sidesOf(m_session.state()), m_layout.arrangement == Arrangement::Ring);
     const bool regroups = now.nodes == m_standing.nodes && now.places.size() == m_standing.places.size() && now.places != m_standing.places;
     const bool isOther = now != std::exchange(m_standing, now);
     if (isOther && !m_original && !m_picture.nodes.empty() && (regroups || m_travel.state() != QAbstractAnimation::Running))
@@ -359,6 +351,7 @@ picture::Look ClusterView::lookAt(QSizeF size, const Theme& theme) const
     if (m_session.isOpen())
         look.news = m_news.at(*m_session.trace(), m_session.state().n, look.playhead, source.m_session.isRunning() ? source.m_session.shownRate() : 0);
     look.layout = source.m_layout;
+    look.usualDelay = m_session.header().delay;
     return look;
 }
 
@@ -386,14 +379,12 @@ void ClusterView::paintEvent(QPaintEvent* event)
     }
     highlight.paused = !(m_original ? m_original->m_session : m_session).isRunning();
     highlight.drawnLine = m_line;
-    if (m_gesture == Gesture::Crown) {
+    if (m_gesture == Gesture::Crown)
         highlight.crownFrom = m_gestureNode;
-        highlight.dragTo = m_pointer;
-    }
-    if (m_gesture == Gesture::Link) {
+    if (m_gesture == Gesture::Link)
         highlight.dragFrom = m_gestureNode;
-        highlight.dragTo = m_pointer;
-    }
+    highlight.dragTo = m_pointer;
+    highlight.dropOn = frameToEnter(m_gesture, m_pointer);
     QPainter painter(this);
     m_painter.paintParts(painter, isMotion ? event->region() : QRegion(event->rect()), m_picture, highlight, devicePixelRatioF());
     if (m_overlay)
@@ -402,6 +393,8 @@ void ClusterView::paintEvent(QPaintEvent* event)
         paintNothing(painter);
     if (m_gesture == Gesture::KeyMove)
         paintHint(painter, tr("Move %1 with the arrow keys. Return confirms, Escape cancels.").arg(text::of(m_gestureNode)));
+    if (highlight.dropOn)
+        paintHint(painter, tr("Move %1 to: %2", "a node, a data center").arg(text::of(m_gestureNode), highlight.dropOn->label.title));
     m_focusFrame.paint(painter, rect(), m_themes.theme());
 }
 

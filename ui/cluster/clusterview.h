@@ -37,7 +37,7 @@ public:
     void setAwaitsProgram(bool awaits); // whose cluster will be shown
     const picture::Layout& layoutOfNodes() const { return m_layout; }
     void setArrangement(picture::Arrangement arrangement);
-    void setDatacentres(std::vector<picture::Datacentre> datacentres); // and shows them; none = as the state says
+    picture::KnownPlaces& knownPlaces() { return m_known; }
     void resetPlaces(); // back to the ring, all of it in view
     // What a person did to the places of nodes, the newest first: to be taken back and done again.
     std::uint64_t movedAt() const { return m_moves.empty() ? 0 : m_moves.back().events; } // so long the trace was then
@@ -107,10 +107,10 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    enum class Gesture : std::uint8_t { None, PressedNode, PressedRing, PressedCrown, Crown, Link, Move, Line, Pan, KeyMove };
+    enum class Gesture : std::uint8_t { None, PressedNode, PressedRing, PressedCrown, Crown, Link, Move, Relocate, Line, Pan, KeyMove };
     struct Standing { // what places follow from, beside the layout
         std::size_t nodes = 0;
-        std::vector<picture::Datacentre> datacentres;
+        bool hasDataCenters = false;
         std::vector<std::size_t> places{};
         friend bool operator==(const Standing&, const Standing&) = default;
     };
@@ -140,10 +140,13 @@ private:
     void hoverRing(const raft::NodeId& node);
     void finishLine();
     void finishLink(QPointF point);
+    const picture::FrameShape* frameToEnter(Gesture gesture, QPointF point) const; // for the dragged node; null if it stays
     void finishCrown(QPointF point);
     void addWhy(QMenu* menu, const Subject& subject);
     void showPacketMenu(const PacketRef& packet, QPoint global);
     void showLinkMenu(const LinkRef& link, QPoint global);
+    bool showFrameMenu(QPointF point, QPoint global); // false if there is no data center
+    QString explainFrame(QPointF point) const;
     QString explainMark(QPointF point) const; // one that cannot be selected; empty if there is none
     QString explainPacket(const raft::PacketId& id) const;
     QString explainLink(const LinkRef& link) const;

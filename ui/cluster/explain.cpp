@@ -5,6 +5,7 @@
 #include "ui/cluster/clusterview.h"
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/text.h"
+#include "ui/cluster/frames.h"
 #include "ui/rules/rulesets.h"
 #include "ui/session/standing.h"
 #include "ui/session/session.h"
@@ -30,8 +31,26 @@ QString ClusterView::explain(const Subject& subject) const
                       subject);
 }
 
+// A frame's title also lists its delays, because the picture may have no room for those of many data centers.
+QString ClusterView::explainFrame(QPointF point) const
+{
+    if (const picture::PairShape* pair = picture::pairAt(m_picture, point))
+        return pair->label.about;
+    const picture::FrameShape* frame = picture::frameAt(m_picture, point);
+    if (!frame || !frame->room.contains(point))
+        return {};
+    QStringList lines{scene::aboutFrame(frame->label)};
+    for (const picture::PairShape& pair : m_picture.pairs) {
+        if (&m_picture.frames[pair.label.one] == frame || &m_picture.frames[pair.label.other] == frame)
+            lines << pair.label.about;
+    }
+    return lines.join(u'\n');
+}
+
 QString ClusterView::explainMark(QPointF point) const
 {
+    if (QString words = explainFrame(point); !words.isEmpty())
+        return words;
     for (const picture::NodeShape& node : m_picture.nodes) {
         for (std::size_t i = 0; i < node.overwritten.size(); ++i) {
             if (!node.overwritten[i].rect.contains(point))

@@ -45,10 +45,11 @@ KnownPlaces::Nodes nodesIn(const QJsonValue& names)
 
 void KnownPlaces::keep(const Nodes& nodes, const Layout& layout)
 {
+    const Groups groups = groupsOf(nodes);
     std::erase_if(m_all, [&nodes](const Known& known) { return known.nodes == nodes; });
-    if (nodes.empty() || (layout.datacentres.empty() && layout.moved.empty()))
+    if (nodes.empty() || (groups.empty() && layout.moved.empty()))
         return;
-    m_all.insert(m_all.begin(), {nodes, layout.datacentres, layout.moved});
+    m_all.insert(m_all.begin(), {nodes, groups, layout.moved});
     if (m_all.size() > mostKept)
         m_all.pop_back();
 }
@@ -56,12 +57,23 @@ void KnownPlaces::keep(const Nodes& nodes, const Layout& layout)
 void KnownPlaces::takeUp(const Nodes& nodes, Layout& layout) const
 {
     const auto found = std::find_if(m_all.begin(), m_all.end(), [&nodes](const Known& known) { return known.nodes == nodes; });
-    layout.datacentres = found == m_all.end() ? std::vector<Datacentre>() : found->datacentres;
     layout.moved.clear();
     if (found != m_all.end()) {
         for (const auto& [node, share] : found->moved)
             layout.move(node, share); // which keeps it inside of the picture
     }
+}
+
+KnownPlaces::Groups KnownPlaces::groupsOf(const Nodes& nodes) const
+{
+    const auto found = std::ranges::find(m_all, nodes, &Known::nodes);
+    return found != m_all.end() ? found->groups : Groups();
+}
+
+void KnownPlaces::forgetGroups(const Nodes& nodes)
+{
+    if (const auto found = std::ranges::find(m_all, nodes, &Known::nodes); found != m_all.end())
+        found->groups.clear();
 }
 
 void KnownPlaces::load(const QSettings& settings)
@@ -70,7 +82,7 @@ void KnownPlaces::load(const QSettings& settings)
     for (const QJsonValue& each : QJsonDocument::fromJson(settings.value(settingPlaces()).toByteArray()).array()) {
         Known known{nodesIn(each[QLatin1String("nodes")]), {}, {}};
         for (const QJsonValue& datacentre : each[QLatin1String("datacentres")].toArray())
-            known.datacentres.push_back({datacentre[QLatin1String("name")].toString().toStdString(), nodesIn(datacentre[QLatin1String("nodes")])});
+            known.groups.push_back({datacentre[QLatin1String("name")].toString(), nodesIn(datacentre[QLatin1String("nodes")])});
         const QJsonObject moved = each[QLatin1String("moved")].toObject();
         for (auto place = moved.begin(); place != moved.end(); ++place) {
             if (const auto node = NodeId::parse(place.key().toStdString()))
@@ -86,8 +98,8 @@ void KnownPlaces::save(QSettings& settings) const
     QJsonArray all;
     for (const Known& known : m_all) {
         QJsonArray datacentres;
-        for (const Datacentre& datacentre : known.datacentres)
-            datacentres.append(QJsonObject{{QStringLiteral("name"), QString::fromStdString(datacentre.name)}, {QStringLiteral("nodes"), written(datacentre.nodes)}});
+        for (const auto& [name, nodes] : known.groups)
+            datacentres.append(QJsonObject{{QStringLiteral("name"), name}, {QStringLiteral("nodes"), written(nodes)}});
         QJsonObject moved;
         for (const auto& [node, share] : known.moved)
             moved.insert(text::of(node), QJsonArray{share.x(), share.y()});

@@ -15,50 +15,6 @@ constexpr std::size_t mostLabelledOnRing = 15; // beyond it there is no room for
 constexpr double largestNearby = 104;          // however near one looks
 constexpr double contentsFrom = 50;            // a node's radius at which one has come near
 
-bool contains(const std::vector<NodeId>& nodes, const NodeId& node)
-{
-    return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
-}
-
-// The sides of the newest partition that puts every node on one side only.
-std::vector<Datacentre> groupsOf(const ClusterState& state)
-{
-    for (auto active = state.faults.rbegin(); active != state.faults.rend(); ++active) {
-        const auto* partition = std::get_if<raft::trace::fault::Partition>(&active->fault);
-        if (!partition || partition->groups.size() < 2)
-            continue;
-        std::size_t members = 0;
-        std::vector<Datacentre> sides;
-        for (const auto& group : partition->groups) {
-            members += group.size();
-            sides.push_back({{}, group});
-        }
-        if (members <= state.nodes.size()) // else somebody is a bridge
-            return sides;
-    }
-    return {};
-}
-
-std::vector<Datacentre> thirdsOf(const ClusterState& state)
-{
-    const std::size_t count = std::min<std::size_t>(state.nodes.size() < 5 ? 2U : 3U, state.nodes.size());
-    std::vector<Datacentre> all(count);
-    for (std::size_t i = 0; i < state.nodes.size(); ++i)
-        all[i * count / state.nodes.size()].nodes.push_back(state.nodes[i].id);
-    return all;
-}
-
-std::vector<std::vector<std::size_t>> placesOf(const ClusterState& state, const std::vector<Datacentre>& datacentres)
-{
-    std::vector<std::vector<std::size_t>> groups(datacentres.size());
-    for (std::size_t i = 0; i < state.nodes.size(); ++i) {
-        const auto found = std::find_if(datacentres.begin(), datacentres.end(), [&](const Datacentre& d) { return contains(d.nodes, state.nodes[i].id); });
-        if (found != datacentres.end())
-            groups[static_cast<std::size_t>(found - datacentres.begin())].push_back(i);
-    }
-    return groups;
-}
-
 double distanceTo(const QRectF& rect, QPointF point)
 {
     const double x = std::max({rect.left() - point.x(), 0.0, point.x() - rect.right()});
@@ -129,13 +85,11 @@ void fitWords(Placement& placement, QSizeF size, double scale, bool isFree, bool
     }
 }
 
-Placement unzoomed(const ClusterState& state, const Layout& layout, const std::vector<Datacentre>& datacentres, QSizeF size, double scale, bool areLogsInView)
+Placement unzoomed(const ClusterState& state, const Layout& layout, QSizeF size, double scale, bool areLogsInView)
 {
     const std::size_t nodes = state.nodes.size();
     if (layout.arrangement == Arrangement::Grid)
         return placeInGrid(nodes, size, scale);
-    if (layout.arrangement == Arrangement::Datacentres && !datacentres.empty())
-        return placeInBoxes(placesOf(state, datacentres), size, scale);
     Placement placement = placeOnRing(nodes, size, scale, nodes <= mostLabelledOnRing, areLogsInView);
     if (layout.arrangement == Arrangement::Free) {
         for (std::size_t i = 0; i < nodes; ++i) {
@@ -160,26 +114,6 @@ void Layout::move(const NodeId& node, QPointF share)
         found->second = inside;
 }
 
-std::vector<Datacentre> datacentresOf(const ClusterState& state, const std::vector<Datacentre>& named)
-{
-    if (state.nodes.empty())
-        return {};
-    std::vector<Datacentre> all = named.empty() ? groupsOf(state) : named;
-    if (all.empty())
-        return thirdsOf(state);
-    Datacentre rest;
-    for (const auto& node : state.nodes) {
-        if (std::none_of(all.begin(), all.end(), [&node](const Datacentre& d) { return contains(d.nodes, node.id); }))
-            rest.nodes.push_back(node.id);
-    }
-    if (!rest.nodes.empty())
-        all.push_back(std::move(rest));
-    std::erase_if(all, [&state](const Datacentre& d) {
-        return std::none_of(d.nodes.begin(), d.nodes.end(), [&state](const NodeId& id) { return state.node(id) != nullptr; });
-    });
-    return all;
-}
-
 QRectF wordsOf(QPointF center, double r, LabelSide side, const Letters& letters)
 {
     const double width = letters.labelWidth, block = letters.block();
@@ -194,16 +128,14 @@ QRectF wordsOf(QPointF center, double r, LabelSide side, const Letters& letters)
     return {};
 }
 
-Placement place(const ClusterState& state, const Layout& layout, const std::vector<Datacentre>& datacentres, QSizeF size, double scale, bool areLogsInView)
+Placement place(const ClusterState& state, const Layout& layout, QSizeF size, double scale, bool areLogsInView)
 {
-    Placement placement = unzoomed(state, layout, datacentres, size, scale, areLogsInView);
+    Placement placement = unzoomed(state, layout, size, scale, areLogsInView);
     const Camera& camera = layout.camera;
     if (camera.isFit() && layout.arrangement != Arrangement::Free)
         return placement;
     for (QPointF& center : placement.centers)
         center = camera.toView(center, size);
-    for (QRectF& box : placement.boxes)
-        box = QRectF(camera.toView(box.topLeft(), size), camera.toView(box.bottomRight(), size));
     placement.middle = camera.toView(placement.middle, size);
     placement.radius = std::min(placement.radius * camera.zoom, std::max(placement.radius, largestNearby * std::sqrt(scale)));
     fitWords(placement, size, scale, layout.arrangement == Arrangement::Free, camera.isFit());

@@ -14,7 +14,6 @@ namespace ui::picture {
 // every size: in the window, in files and in films.
 struct Layout {
     Arrangement arrangement = Arrangement::Ring;
-    std::vector<Datacentre> datacentres;                  // as named; else they follow from the state
     std::vector<std::pair<raft::NodeId, QPointF>> moved;  // for Free: places as shares of the picture
     Camera camera;
 
@@ -22,12 +21,8 @@ struct Layout {
     friend bool operator==(const Layout&, const Layout&) = default;
 };
 
-// The named ones, with everybody else in one more; else the sides of the newest partition; else three alike. Each node
-// stands in one of them.
-std::vector<Datacentre> datacentresOf(const raft::trace::ClusterState& state, const std::vector<Datacentre>& named);
-
 // Where the nodes of the state stand in the view, with as many words as have room there.
-Placement place(const raft::trace::ClusterState& state, const Layout& layout, const std::vector<Datacentre>& datacentres, QSizeF size, double scale,
+Placement place(const raft::trace::ClusterState& state, const Layout& layout, QSizeF size, double scale,
                 bool areLogsInView);
 
 // The room for all of a node's words.

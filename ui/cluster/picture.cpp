@@ -7,6 +7,7 @@
 #include "raftcore/trace/import/importer.h"
 #include "ui/cluster/cards.h"
 #include "ui/cluster/clients.h"
+#include "ui/cluster/frames.h"
 #include "ui/cluster/logmarks.h"
 #include "ui/cluster/sides.h"
 #include "ui/cluster/smalllog.h"
@@ -323,20 +324,18 @@ void addNotices(Picture& picture, const ClusterState& state, const Look& look)
 }
 
 // The nodes leave a band at the top free, unless the user has chosen their places or the view.
-Placement placeNodes(const ClusterState& state, const Look& look, const std::vector<Datacentre>& datacentres, const std::vector<Side>& sides, double band)
+Placement placeNodes(const ClusterState& state, const Look& look, const std::vector<Side>& sides, double band)
 {
     const Arrangement arrangement = look.layout.arrangement;
     const QPointF down(0, look.layout.camera.isFit() && arrangement != Arrangement::Free ? band : 0);
-    Placement placement = place(state, look.layout, datacentres, look.size - QSizeF(0, down.y()), look.scale, look.areLogsInView);
+    Placement placement = place(state, look.layout, look.size - QSizeF(0, down.y()), look.scale, look.areLogsInView);
     for (QPointF& center : placement.centers)
         center += down;
-    for (QRectF& box : placement.boxes)
-        box.translate(down);
     placement.middle += down;
-    if (!sides.empty() && (arrangement == Arrangement::Ring || arrangement == Arrangement::Grid)) {
+    if ((!sides.empty() || !state.dataCenters.isEmpty()) && (arrangement == Arrangement::Ring || arrangement == Arrangement::Grid)) {
         const Placement usual = placement;
         placement.shifts.resize(state.nodes.size());
-        for (std::size_t i = 0; const std::size_t at : placesFor(sides, state.nodes.size(), arrangement == Arrangement::Ring)) {
+        for (std::size_t i = 0; const std::size_t at : placesFor(state, sides, arrangement == Arrangement::Ring)) {
             placement.centers[i] = usual.centers[at];
             placement.shifts[i] = usual.shiftOf(at);
             placement.sides[i++] = usual.sides[at];
@@ -354,8 +353,6 @@ void putNodes(Picture& picture, const Placement& placement, const Look& look)
     picture.contents = placement.contents;
     picture.typeScale = placement.scale;
     picture.notes = placement.notes;
-    for (std::size_t i = 0; i < picture.boxes.size(); ++i)
-        picture.boxes[i].rect = placement.boxes[i];
     for (std::size_t i = 0; i < picture.nodes.size(); ++i) {
         NodeShape& shape = picture.nodes[i];
         shape.center = placement.centers[i];
@@ -396,23 +393,22 @@ Picture build(const ClusterState& state, const Look& look)
     picture.arrangement = look.layout.arrangement;
     if (const NodeState* leader = state.leader(); leader && leader->transfer && leader->transfer->isUnderWay())
         picture.transfer = TransferMark{leader->id, leader->transfer->to, leader->transfer->what == TransferChanged::What::TimeoutNow};
-    const std::vector<Datacentre> datacentres =
-        look.layout.arrangement == Arrangement::Datacentres ? datacentresOf(state, look.layout.datacentres) : std::vector<Datacentre>();
-    for (std::size_t i = 0; i < datacentres.size(); ++i)
-        picture.boxes.push_back({datacentres[i].name, i + 1, datacentres[i].nodes, {}});
     const std::vector<Side> sides = sidesOf(state);
     addNodes(picture, state, look);
     addNotices(picture, state, look);
     addSides(picture, state, sides);
+    addFrames(picture, state, look);
     addRequests(picture, state, look);
 
-    Placement placement = placeNodes(state, look, datacentres, sides, 0);
+    Placement placement = placeNodes(state, look, sides, 0);
     picture.cardScale = placement.scale;
     putNodes(picture, placement, look);
+    outlineFrames(picture);
     Cards cards(picture, look);
     while (!cards.place(picture)) {
-        placement = placeNodes(state, look, datacentres, sides, cards.band());
+        placement = placeNodes(state, look, sides, cards.band());
         putNodes(picture, placement, look);
+        outlineFrames(picture);
     }
     cards.putInto(picture);
     if (look.way < 1) { // The cards already stand where they will stay.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include "raftcore/analysis/narration/datacenterwords.h"
 #include "raftcore/consensus/packetid.h"
 #include "raftcore/analysis/narration/lognews.h"
 #include "raftcore/analysis/narration/scene.h"
@@ -9,6 +10,7 @@
 #include "ui/cluster/layout.h"
 #include "ui/theme/theme.h"
 
+#include <QLineF>
 #include <QPointF>
 #include <QPolygonF>
 #include <QRectF>
@@ -193,12 +195,20 @@ struct RequestShape { // one row of that card
     friend bool operator==(const RequestShape&, const RequestShape&) = default;
 };
 
-struct BoxShape { // a datacentre
-    std::string name;     // as a person gave it; empty: by its number
-    std::size_t number = 1;
-    std::vector<raft::NodeId> nodes;
-    QRectF rect;
-    friend bool operator==(const BoxShape&, const BoxShape&) = default;
+struct FrameShape { // A data center is a sector of the picture around its nodes.
+    scene::DataCenterLabel label;
+    QPolygonF sector{}; // It reaches beyond the picture.
+    QLineF border{};    // with the next frame clockwise, from the middle of the ring to its rim
+    QString verdict{};  // the one of the label that has room
+    QRectF room{};      // of the title and the verdict; null if they have none
+    friend bool operator==(const FrameShape&, const FrameShape&) = default;
+};
+
+struct PairShape { // the delay between two data centers
+    scene::PairLabel label;
+    QString words{};
+    QRectF room{};
+    friend bool operator==(const PairShape&, const PairShape&) = default;
 };
 
 struct TransferMark { // leadership that is being handed over
@@ -248,7 +258,8 @@ struct Picture {
     QRectF client;      // the clients' card; null where there is none
     QString clientName; // its title; empty where it has no room for one
     std::vector<RequestShape> requests;
-    std::vector<BoxShape> boxes;
+    std::vector<FrameShape> frames;
+    std::vector<PairShape> pairs;
     Arrangement arrangement = Arrangement::Ring;
     std::optional<TransferMark> transfer;
     std::vector<Notice> notices;
@@ -284,6 +295,7 @@ struct Look {
     std::optional<QStringList> wordedBadges; // … in these words, if the caller keeps them
     QSizeF whyLink;              // of a widget that needs room in the picture
     Layout layout;
+    raft::Duration usualDelay{}; // between data centers that have no delay of their own
     // What passes in one frame of the window, while the cluster's time runs: packets that fly no longer than a few of
     // them become flows. 0: nothing moves, and each can be seen.
     raft::Duration frame{};

@@ -27,14 +27,7 @@ inline constexpr double noteHeight = 14;
 // Where a node's name and log stand: outside of the ring, where no message flies.
 enum class LabelSide : std::uint8_t { Below, Above, Left, Right, BelowLeft, BelowRight };
 
-enum class Arrangement : std::uint8_t { Ring, Grid, Datacentres, Free };
-
-// Nodes that stand together. Without a name it is called by its number.
-struct Datacentre {
-    std::string name;
-    std::vector<raft::NodeId> nodes;
-    friend bool operator==(const Datacentre&, const Datacentre&) = default;
-};
+enum class Arrangement : std::uint8_t { Ring = 0, Grid = 1, Free = 3 }; // The settings store these numbers.
 
 // How much is told beside a node, from much to nothing.
 enum class Lettering : std::uint8_t { Contents, Large, Full, Short, None };
@@ -70,7 +63,6 @@ struct Placement : Letters {
     double shiftOf(std::size_t i) const { return i < shifts.size() ? shifts[i] : 0; }
     QPointF middle;    // of the ring
     double radius = 0; // of a node
-    std::vector<QRectF> boxes; // of the datacentres, in their order; the title stands inside, at the top
 };
 
 QRectF wordsAt(const Placement& placement, std::size_t i); // the room for a node's name, log and notes
@@ -81,9 +73,5 @@ Placement placeOnRing(std::size_t nodes, QSizeF size, double scale, bool labelle
 
 // In rows, from the left, each with its words below.
 Placement placeInGrid(std::size_t nodes, QSizeF size, double scale);
-
-// Each group in a box of its own; `groups` holds places in the list of nodes, each exactly once.
-Placement placeInBoxes(const std::vector<std::vector<std::size_t>>& groups, QSizeF size, double scale);
-double titleHeight(double scale); // of a box
 
 } // namespace ui::picture

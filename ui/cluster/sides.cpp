@@ -86,13 +86,10 @@ void outlineSides(Picture& picture)
         QList<QPointF> others;
         for (const NodeShape& node : picture.nodes)
             (std::ranges::count(shape.nodes, node.id) > 0 ? shape.centers : others).append(node.center);
-        const auto box = std::ranges::find_if(picture.boxes, [&](const BoxShape& each) {
-            return std::ranges::is_permutation(each.nodes, shape.nodes);
-        });
-        shape.hull = box != picture.boxes.end() ? QPolygonF(box->rect) : hullOf(shape.centers, shape.reach);
+        shape.hull = hullOf(shape.centers, shape.reach);
         const QPolygonF near = hullOf(shape.centers, shape.reach + picture.radius * 0.8);
         const auto isInside = [&near](QPointF center) { return near.containsPoint(center, Qt::OddEvenFill); };
-        if (box == picture.boxes.end() && std::ranges::any_of(others, isInside))
+        if (std::ranges::any_of(others, isInside))
             std::ranges::copy_if(others, std::back_inserter(shape.strangers), isInside);
     }
 }

@@ -106,7 +106,7 @@ std::vector<QRectF> takenByNodes(const Picture& picture)
         taken.push_back(picture.wordsOf(node));
         taken.push_back(picture.crownOf(node) | node.flag());
     }
-    addRoomsOfSidesAndNotices(taken, picture);
+    addRoomsOfCards(taken, picture);
     taken.insert(taken.end(), {picture.client, picture.whyLink});
     return taken;
 }

@@ -5,8 +5,8 @@ raftarium_library(ui_dialogs COLD
     aboutdialog.h
     bookmarksdialog.cpp
     bookmarksdialog.h
-    datacentresdialog.cpp
-    datacentresdialog.h
+    clusterlayouts.cpp
+    datacentersdialog.cpp
     formarea.h
     harmdialog.cpp
     harmdialog.h

@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: MIT
 #include "ui/dialogs/newclusterdialog.h"
 
+#include "raftcore/analysis/narration/datacenterwords.h"
+#include "ui/dialogs/clusterlayouts.h"
+#include "ui/dialogs/datacentersdialog.h"
 #include "ui/dialogs/formarea.h"
 #include "ui/dialogs/limitsdialog.h"
 #include "ui/dialogs/rulesdialog.h"
 #include "ui/rules/rulesetbox.h"
 #include "ui/rules/rulesets.h"
+#include "ui/theme/amountbox.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"
@@ -33,23 +37,18 @@ namespace ui {
 
 namespace {
 
-raft::Duration milliseconds(int ms)
+AmountBox* timeBox(int leastMs, int mostMs, QWidget* parent)
 {
-    return raft::Duration(std::int64_t{ms} * 1'000);
-}
-
-int asMs(raft::Duration duration)
-{
-    return static_cast<int>(duration.count() / 1'000);
+    return new AmountBox(AmountBox::Unit::Milliseconds, leastMs, mostMs, parent);
 }
 
 } // namespace
 
 NewClusterDialog::NewClusterDialog(const raft::cluster::LiveOptions& former, ThemeManager& themes, QWidget* parent)
     : SpokenDialog(parent), m_former(former), m_themes(themes), m_live(new QRadioButton(this)), m_lab(new QRadioButton(this)),
-      m_kindRemark(new QStackedWidget(this)), m_nodes(new QSpinBox(this)), m_preset(new QComboBox(this)),
-      m_electionMin(new QSpinBox(this)), m_electionMax(new QSpinBox(this)), m_heartbeat(new QSpinBox(this)), m_delay(new QSpinBox(this)),
-      m_jitter(new QSpinBox(this)), m_diskLatency(new QSpinBox(this)), m_ruleSet(new RuleSetBox(this)), m_rules(new QPushButton(this)),
+      m_kindRemark(new QStackedWidget(this)), m_nodes(new QSpinBox(this)), m_preset(new QComboBox(this)), m_centersNow(new QLabel(this)),
+      m_electionMin(timeBox(1, 60'000, this)), m_electionMax(timeBox(1, 60'000, this)), m_heartbeat(timeBox(1, 30'000, this)), m_delay(timeBox(0, 10'000, this)),
+      m_jitter(timeBox(0, 10'000, this)), m_diskLatency(timeBox(0, 10'000, this)), m_ruleSet(new RuleSetBox(this)), m_rules(new QPushButton(this)),
       m_limitsNow(new QLabel(this)), m_limits(new QPushButton(this)), m_seed(new QLineEdit(QStringLiteral("1"), this)),
       m_dice(new QPushButton(this)), m_keep(new QCheckBox(this)), m_byHand(new QCheckBox(this)),
       m_directory(new QLineEdit(this)), m_choose(new QPushButton(this)), m_seedRow(new QWidget(this)), m_diskRow(new QWidget(this)),
@@ -58,19 +57,10 @@ NewClusterDialog::NewClusterDialog(const raft::cluster::LiveOptions& former, The
 {
     m_nodes->setRange(1, 50);
     m_nodes->setValue(static_cast<int>(former.nodes));
-    for (const Preset preset : {Preset::Teaching, Preset::Lan, Preset::Wan})
-        m_preset->addItem(QString(), static_cast<int>(preset));
-    const auto set = [](QSpinBox* box, int least, int most, raft::Duration value) {
-        box->setRange(least, most);
-        box->setValue(asMs(value));
-        box->setGroupSeparatorShown(true);
-    };
-    set(m_electionMin, 1, 60'000, former.electionTimeoutMin);
-    set(m_electionMax, 1, 60'000, former.electionTimeoutMax);
-    set(m_heartbeat, 1, 30'000, former.heartbeatInterval);
-    set(m_delay, 0, 10'000, former.delay);
-    set(m_jitter, 0, 10'000, former.jitter);
-    set(m_diskLatency, 0, 10'000, former.diskLatency);
+    m_preset->addItems(QStringList(std::ssize(clusterLayouts())));
+    m_centersNow->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    showTimes();
+    showLayout();
     m_directory->setText(former.directory);
     m_byHand->setChecked(former.electionsByHand);
     m_keep->setChecked(!former.directory.isEmpty());
@@ -126,7 +116,15 @@ void NewClusterDialog::fillForm(QFormLayout* form)
     form->addRow(say(new QLabel(this), [] { return tr("Mode"); }), kind);
     form->addRow(QString(), m_kindRemark);
     form->addRow(say(new QLabel(this), [] { return tr("Nodes"); }), m_nodes);
-    form->addRow(say(new QLabel(this), [] { return tr("Timing"); }), m_preset);
+    form->addRow(say(new QLabel(this), [] { return tr("Layout"); }), m_preset);
+    auto* centers = new QHBoxLayout;
+    QPushButton* edit = say(new QPushButton(this), [] { return tr("Choose…"); });
+    say([edit] { edit->setAccessibleName(tr("Data centers")); });
+    connect(edit, &QPushButton::clicked, this, &NewClusterDialog::chooseDataCenters);
+    centers->addWidget(m_centersNow, 1);
+    centers->addWidget(edit);
+    form->addRow(say(new QLabel(this), [] { return tr("Data centers"); }), centers);
+    setTabOrder(m_preset, edit);
     form->addRow(say(new QLabel(this), [] { return tr("Election timeout"); }), election);
     form->addRow(QString(), m_byHand);
     form->addRow(say(new QLabel(this), [] { return tr("Heartbeat interval"); }), m_heartbeat);
@@ -155,9 +153,14 @@ void NewClusterDialog::connectAll()
     connect(m_lab, &QRadioButton::toggled, this, &NewClusterDialog::check);
     connect(m_seed, &QLineEdit::textChanged, this, &NewClusterDialog::check);
     connect(m_dice, &QPushButton::clicked, this, [this] { m_seed->setText(QString::number(QRandomGenerator::global()->bounded(1, 100'000))); });
-    connect(m_preset, &QComboBox::activated, this, [this](int row) { apply(static_cast<Preset>(m_preset->itemData(row).toInt())); });
-    for (QSpinBox* box : {m_nodes, m_electionMin, m_electionMax, m_heartbeat, m_delay, m_jitter, m_diskLatency})
-        connect(box, &QSpinBox::valueChanged, this, &NewClusterDialog::check);
+    connect(m_preset, &QComboBox::activated, this, [this] {
+        chosenLayout()->applyTo(m_former);
+        showTimes();
+        showChosen();
+    });
+    connect(m_nodes, &QSpinBox::valueChanged, this, &NewClusterDialog::showChosen);
+    for (AmountBox* box : {m_electionMin, m_electionMax, m_heartbeat, m_delay, m_jitter, m_diskLatency})
+        connect(box, &AmountBox::valueChanged, this, &NewClusterDialog::check);
     connect(m_ruleSet, &RuleSetBox::chosen, this, [this](raft::RuleSet set) {
         m_former.rules = raft::rulesOf(set);
         showChosen();
@@ -185,9 +188,9 @@ bool NewClusterDialog::isLab() const
 void NewClusterDialog::speak()
 {
     setWindowTitle(tr("New cluster"));
-    m_preset->setItemText(0, tr("Teaching: slow enough to watch"));
-    m_preset->setItemText(1, tr("Fast local network"));
-    m_preset->setItemText(2, tr("Across continents"));
+    for (int row = 0; const ClusterLayout& each : clusterLayouts())
+        m_preset->setItemText(row++, tr(each.title));
+    m_preset->setPlaceholderText(tr("Custom"));
     m_live->setText(tr("Live"));
     m_lab->setText(tr("Lab"));
     m_seed->setAccessibleName(tr("Seed"));
@@ -202,10 +205,8 @@ void NewClusterDialog::speak()
     m_limits->setAccessibleName(tr("Choose limits for flow control and snapshots"));
     showChosen();
     m_buttons->button(QDialogButtonBox::Ok)->setText(tr("Start"));
-    for (QSpinBox* box : {m_electionMin, m_electionMax, m_heartbeat, m_delay, m_jitter, m_diskLatency})
-        box->setSuffix(tr(" ms"));
     m_nodes->setAccessibleName(tr("Nodes"));
-    m_preset->setAccessibleName(tr("Timing"));
+    m_preset->setAccessibleName(tr("Layout"));
     m_electionMin->setAccessibleName(tr("Minimum election timeout"));
     m_electionMax->setAccessibleName(tr("Maximum election timeout"));
     m_heartbeat->setAccessibleName(tr("Heartbeat interval"));
@@ -216,23 +217,43 @@ void NewClusterDialog::speak()
     check();
 }
 
-void NewClusterDialog::apply(Preset preset)
+const ClusterLayout* NewClusterDialog::chosenLayout() const
 {
-    struct Timings {
-        int electionMin, electionMax, heartbeat, delay, jitter, disk;
-    };
-    Timings t{150, 300, 50, 12, 3, 5};
-    switch (preset) {
-    case Preset::Teaching: break;
-    case Preset::Lan: t = {150, 300, 50, 1, 0, 0}; break;
-    case Preset::Wan: t = {1'000, 2'000, 250, 90, 20, 5}; break;
-    }
-    m_electionMin->setValue(t.electionMin);
-    m_electionMax->setValue(t.electionMax);
-    m_heartbeat->setValue(t.heartbeat);
-    m_delay->setValue(t.delay);
-    m_jitter->setValue(t.jitter);
-    m_diskLatency->setValue(t.disk);
+    return m_preset->currentIndex() >= 0 ? &clusterLayouts()[static_cast<std::size_t>(m_preset->currentIndex())] : nullptr;
+}
+
+double NewClusterDialog::leastSpeed() const
+{
+    return chosenLayout() ? chosenLayout()->speed : 0;
+}
+
+void NewClusterDialog::showTimes()
+{
+    m_electionMin->setTime(m_former.electionTimeoutMin);
+    m_electionMax->setTime(m_former.electionTimeoutMax);
+    m_heartbeat->setTime(m_former.heartbeatInterval);
+    m_delay->setTime(m_former.delay);
+    m_jitter->setTime(m_former.jitter);
+    m_diskLatency->setTime(m_former.diskLatency);
+}
+
+void NewClusterDialog::showLayout()
+{
+    m_preset->setCurrentIndex(-1);
+    const auto found = std::ranges::find_if(clusterLayouts(), [own = options()](const ClusterLayout& each) { return each.describes(own); });
+    if (found != clusterLayouts().end())
+        m_preset->setCurrentIndex(static_cast<int>(found - clusterLayouts().begin()));
+}
+
+void NewClusterDialog::chooseDataCenters()
+{
+    const raft::cluster::LiveOptions now = options();
+    DataCentersDialog dialog(raft::cluster::numberedNodes(now.nodes), now.dataCenters, now.delay, m_themes, this);
+    if (dialog.exec() != QDialog::Accepted)
+        return;
+    m_former.dataCenters = dialog.dataCenters();
+    showLayout();
+    showChosen();
 }
 
 QString NewClusterDialog::problem() const
@@ -259,7 +280,7 @@ void NewClusterDialog::check()
     m_lastName->setMinimumWidth(m_keep->sizeHint().width()); // the form would otherwise squeeze it
     const QString wrong = problem();
     QString remark = wrong;
-    if (remark.isEmpty() && m_heartbeat->value() + 2 * (m_delay->value() + m_jitter->value()) >= m_electionMin->value())
+    if (remark.isEmpty() && m_heartbeat->time() + 2 * (options().dataCenters.longestDelay(m_delay->time()) + m_jitter->time()) >= m_electionMin->time())
         remark = tr("The link delay is long for this election timeout. The cluster stays safe, but it may struggle to keep a leader.");
     else if (remark.isEmpty() && m_electionMax->value() == m_electionMin->value())
         remark = tr("With a fixed election timeout, nodes time out together, so split votes are likely.");
@@ -308,18 +329,29 @@ void NewClusterDialog::showChosen()
     limits.electionTimeoutMax = usual.electionTimeoutMax;
     limits.heartbeatInterval = usual.heartbeatInterval;
     m_limitsNow->setText(limits == usual ? tr("Defaults") : tr("Custom"));
+    const raft::trace::DataCenters centers = options().dataCenters;
+    QStringList sizes;
+    for (const raft::trace::DataCenter& center : centers.all)
+        sizes << QString::number(center.nodes.size());
+    m_centersNow->setText(centers.isEmpty() ? tr("None", "no data centers")
+                                            : tr("%1, up to %2 apart", "2+2+1, a delay").arg(sizes.join(u'+'), text::duration(centers.longestDelay({}))));
+    m_centersNow->setToolTip(scene::wordsOf(centers));
+    check();
 }
 
 raft::cluster::LiveOptions NewClusterDialog::options() const
 {
     raft::cluster::LiveOptions options = m_former;
     options.nodes = static_cast<std::size_t>(m_nodes->value());
-    options.electionTimeoutMin = milliseconds(m_electionMin->value());
-    options.electionTimeoutMax = milliseconds(m_electionMax->value());
-    options.heartbeatInterval = milliseconds(m_heartbeat->value());
-    options.delay = milliseconds(m_delay->value());
-    options.jitter = milliseconds(m_jitter->value());
-    options.diskLatency = milliseconds(m_diskLatency->value());
+    if (const ClusterLayout* chosen = chosenLayout()) // Its data centers follow the number of nodes.
+        chosen->applyTo(options);
+    options.dataCenters.keepOnly(raft::cluster::numberedNodes(options.nodes));
+    options.electionTimeoutMin = m_electionMin->time();
+    options.electionTimeoutMax = m_electionMax->time();
+    options.heartbeatInterval = m_heartbeat->time();
+    options.delay = m_delay->time();
+    options.jitter = m_jitter->time();
+    options.diskLatency = m_diskLatency->time();
     options.directory = m_keep->isChecked() ? m_directory->text().trimmed() : QString();
     options.startPaused = false;
     options.electionsByHand = m_byHand->isChecked();
@@ -337,6 +369,7 @@ raft::cluster::LabOptions NewClusterDialog::labOptions() const
     lab.jitter = live.jitter;
     lab.diskLatency = live.diskLatency;
     lab.electionsByHand = live.electionsByHand;
+    lab.dataCenters = live.dataCenters;
     lab.rules = live.rules;
     lab.seed = m_seed->text().toULongLong();
     return lab;

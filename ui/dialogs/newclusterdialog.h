@@ -19,8 +19,10 @@ class QStackedWidget;
 
 namespace ui {
 
+class AmountBox;
 class RuleSetBox;
 class ThemeManager;
+struct ClusterLayout;
 
 // Live or Lab, how many nodes, which timings, which network, where the disks are or which seed. Says at once what does
 // not fit together.
@@ -35,12 +37,14 @@ public:
     bool isLab() const;
     raft::cluster::LiveOptions options() const;
     raft::cluster::LabOptions labOptions() const; // the same timers, limits, network and rules, with the seed
+    double leastSpeed() const; // that suits the timers of the layout
     QString problem() const; // why it cannot be started like this; empty when it can
 
 private:
-    enum class Preset : std::uint8_t { Teaching, Lan, Wan };
-
-    void apply(Preset preset);
+    const ClusterLayout* chosenLayout() const; // null if the user has made their own
+    void showTimes();
+    void showLayout();
+    void chooseDataCenters();
     void fillForm(QFormLayout* form);
     void connectAll();
     void speak();
@@ -50,19 +54,20 @@ private:
     void chooseLimits();
     void showChosen();
 
-    raft::cluster::LiveOptions m_former; // with the rules and limits that are chosen here
+    raft::cluster::LiveOptions m_former; // with the rules, limits and data centers that are chosen here
     ThemeManager& m_themes;
     QRadioButton* m_live;
     QRadioButton* m_lab;
     QStackedWidget* m_kindRemark;
     QSpinBox* m_nodes;
     QComboBox* m_preset;
-    QSpinBox* m_electionMin;
-    QSpinBox* m_electionMax;
-    QSpinBox* m_heartbeat;
-    QSpinBox* m_delay;
-    QSpinBox* m_jitter;
-    QSpinBox* m_diskLatency;
+    QLabel* m_centersNow;
+    AmountBox* m_electionMin;
+    AmountBox* m_electionMax;
+    AmountBox* m_heartbeat;
+    AmountBox* m_delay;
+    AmountBox* m_jitter;
+    AmountBox* m_diskLatency;
     RuleSetBox* m_ruleSet;
     QPushButton* m_rules;
     QLabel* m_limitsNow;

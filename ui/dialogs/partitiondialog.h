@@ -3,6 +3,7 @@
 
 #include "ui/dialogs/spokendialog.h" // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 
+#include "raftcore/cluster/commands/command.h"
 #include "raftcore/trace/clusterstate.h"
 
 #include <vector>
@@ -15,7 +16,7 @@ namespace ui {
 
 class ThemeManager;
 
-// Puts every node into one of up to four groups; the groups will not hear each other.
+// Puts every node into a group; the groups will not hear each other. It begins with the present sides, if there are any.
 class PartitionDialog : public SpokenDialog {
     Q_OBJECT
 
@@ -23,10 +24,10 @@ public:
     PartitionDialog(const raft::trace::ClusterState& state, ThemeManager& themes, QWidget* parent = nullptr);
 
     raft::trace::fault::Partition partition() const;
+    // They make the groups the sides of the network, also where single cuts part the present ones.
+    std::vector<raft::cluster::Command> commandsFor(const raft::trace::ClusterState& state) const;
 
 private:
-    static constexpr int groupCount = 4;
-
     std::vector<std::vector<raft::NodeId>> groups() const; // those that are not empty
     void check();
 
@@ -34,6 +35,8 @@ private:
     std::vector<raft::NodeId> m_running; // of them
     raft::Configuration m_members; // who votes
     std::vector<QButtonGroup*> m_choices; // one a node
+    int m_groupCount = 4;
+    bool m_isParted = false;
     QLabel* m_remark;
     QDialogButtonBox* m_buttons;
 };

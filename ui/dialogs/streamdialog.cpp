@@ -2,11 +2,11 @@
 #include "ui/dialogs/streamdialog.h"
 
 #include "raftcore/analysis/narration/text.h"
+#include "ui/theme/amountbox.h"
 #include "ui/theme/thememanager.h"
 
 #include <QComboBox>
 #include <QDialogButtonBox>
-#include <QDoubleSpinBox>
 #include <QFormLayout>
 #include <QLabel>
 #include <QPushButton>
@@ -18,10 +18,8 @@
 namespace ui {
 
 StreamDialog::StreamDialog(const raft::trace::ClusterState& state, ThemeManager& themes, QWidget* parent)
-    : SpokenDialog(parent), m_rate(new QDoubleSpinBox(this)), m_node(new QComboBox(this))
+    : SpokenDialog(parent), m_rate(new AmountBox(AmountBox::Unit::PerSecond, 0, 10'000, this)), m_node(new QComboBox(this))
 {
-    m_rate->setRange(0, 10'000);
-    m_rate->setDecimals(1);
     m_rate->setValue(10);
     m_node->addItem(QString(), QString());
     for (const raft::trace::NodeState& node : state.nodes)
@@ -37,7 +35,6 @@ StreamDialog::StreamDialog(const raft::trace::ClusterState& state, ThemeManager&
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, this);
     say([this, set = buttons->button(QDialogButtonBox::Ok)] {
         setWindowTitle(tr("Append a stream"));
-        m_rate->setSuffix(tr(" per second"));
         m_rate->setAccessibleName(tr("Requests per second"));
         m_node->setItemText(0, tr("each node in turn"));
         m_node->setAccessibleName(tr("Target node"));

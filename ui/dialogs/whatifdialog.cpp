@@ -3,6 +3,7 @@
 
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/narration/text.h"
+#include "ui/theme/amountbox.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"
 #include "raftcore/analysis/narration/timing.h"
@@ -14,7 +15,6 @@
 #include <QPushButton>
 #include <QRadioButton>
 #include <QScreen>
-#include <QSpinBox>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -24,11 +24,6 @@ namespace ui {
 namespace {
 
 constexpr int longestMs = 60'000;
-
-raft::Duration entered(const QSpinBox* box)
-{
-    return std::chrono::milliseconds(box->value());
-}
 
 } // namespace
 
@@ -99,7 +94,7 @@ WhatIfDialog::WhatIfDialog(RunFacts facts, ThemeManager& themes, QWidget* parent
     };
     connect(m_rules, &QComboBox::activated, this, [choose] { choose(OfRule); });
     for (const auto& [box, what] : {std::pair(m_least, OfTimeouts), {m_most, OfTimeouts}, {m_heartbeat, OfHeartbeat}, {m_delay, OfDelay}, {m_jitter, OfDelay}})
-        connect(box, &QSpinBox::valueChanged, this, [choose, what = what] { choose(what); });
+        connect(box, &AmountBox::valueChanged, this, [choose, what = what] { choose(what); });
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     say([this] {
@@ -118,12 +113,10 @@ WhatIfDialog::WhatIfDialog(RunFacts facts, ThemeManager& themes, QWidget* parent
     m_rules->setFocus();
 }
 
-QSpinBox* WhatIfDialog::makeBox(raft::Duration now, int least)
+AmountBox* WhatIfDialog::makeBox(raft::Duration now, int least)
 {
-    auto* box = new QSpinBox(this);
-    box->setRange(least, longestMs);
-    box->setSuffix(QStringLiteral(" ms"));
-    box->setValue(static_cast<int>(now.count() / 1'000));
+    auto* box = new AmountBox(AmountBox::Unit::Milliseconds, least, longestMs, this);
+    box->setTime(now);
     return box;
 }
 
@@ -159,9 +152,9 @@ WhatIf WhatIfDialog::difference() const
 {
     switch (chosen()) {
     case OfRule: break;
-    case OfTimeouts: return whatif::Timeouts{entered(m_least), entered(m_most)};
-    case OfHeartbeat: return whatif::Heartbeat{entered(m_heartbeat)};
-    case OfDelay: return whatif::Delay{entered(m_delay), entered(m_jitter)};
+    case OfTimeouts: return whatif::Timeouts{m_least->time(), m_most->time()};
+    case OfHeartbeat: return whatif::Heartbeat{m_heartbeat->time()};
+    case OfDelay: return whatif::Delay{m_delay->time(), m_jitter->time()};
     }
     const auto rule = static_cast<raft::Rule>(m_rules->currentData().toInt());
     return whatif::Rule{rule, !m_facts.rules.isOn(rule)};

@@ -12,10 +12,10 @@ class QComboBox;
 class QLabel;
 class QPushButton;
 class QRadioButton;
-class QSpinBox;
 
 namespace ui {
 
+class AmountBox;
 class ThemeManager;
 
 // The one thing in which a run differs from another.
@@ -62,7 +62,7 @@ public:
 private:
     enum What : std::uint8_t { OfRule, OfTimeouts, OfHeartbeat, OfDelay };
 
-    QSpinBox* makeBox(raft::Duration now, int least);
+    AmountBox* makeBox(raft::Duration now, int least);
     QRadioButton* makeChoice(What what, std::function<QString()> words);
     What chosen() const;
     void fillRules();
@@ -72,7 +72,7 @@ private:
     std::vector<QRadioButton*> m_choices; // by What
     QComboBox* m_rules;
     QLabel* m_about;
-    QSpinBox *m_least, *m_most, *m_heartbeat, *m_delay, *m_jitter;
+    AmountBox *m_least, *m_most, *m_heartbeat, *m_delay, *m_jitter;
     QPushButton* m_run = nullptr;
 };
 

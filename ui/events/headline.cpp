@@ -503,11 +503,12 @@ QString Headline::background(const Event& event) const
                 }
                 return QString();
             },
-            [](const FaultBegan& e) {
+            [&](const FaultBegan& e) {
                 if (std::holds_alternative<fault::Partition>(e.fault))
                     return tr("Only a group with a majority of the voters can elect a leader and commit.");
                 const auto* cut = std::get_if<fault::Cut>(&e.fault);
-                return cut && !cut->from.empty() && !cut->to.empty() ? tr("Packets in this direction are dropped. The opposite direction is a separate link.") : QString();
+                const bool isOneWay = cut && !cut->from.empty() && !cut->to.empty() && cut->from != cut->to && !state.isCut(cut->to.front(), cut->from.back());
+                return isOneWay ? tr("Packets in this direction are dropped. The opposite direction is a separate link.") : QString();
             },
             [](const FaultHealed&) { return QString(); },
             [](const raft::TransferChanged& e) {

@@ -165,7 +165,7 @@ void FilmScene::readHeadline(std::uint64_t last)
 // Nodes glide to their sides of a partition and back, as in the window.
 picture::Picture FilmScene::pictureOf(const raft::trace::ClusterState& state, double seconds)
 {
-    const auto places = placesFor(sidesOf(state), state.nodes.size(), m_look.layout.arrangement == picture::Arrangement::Ring);
+    const auto places = placesFor(state, sidesOf(state), m_look.layout.arrangement == picture::Arrangement::Ring);
     if (std::exchange(m_places, places) != places && !m_shown.nodes.empty()) {
         m_look.before.clear();
         for (const picture::NodeShape& node : m_shown.nodes)

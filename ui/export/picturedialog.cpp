@@ -3,6 +3,7 @@
 
 #include "ui/dialogs/formarea.h"
 #include "ui/export/spanbox.h"
+#include "ui/theme/amountbox.h"
 #include "ui/theme/thememanager.h"
 
 #include <QComboBox>
@@ -13,7 +14,6 @@
 #include <QPushButton>
 #include <QScreen>
 #include <QSignalBlocker>
-#include <QSpinBox>
 #include <QVBoxLayout>
 
 #include <array>
@@ -69,8 +69,8 @@ PictureDialog::PictureDialog(std::vector<Motif> motifs, ThemeManager& themes, QW
     , m_what(new QComboBox(this))
     , m_format(new QComboBox(this))
     , m_size(new QComboBox(this))
-    , m_width(new QSpinBox(this))
-    , m_height(new QSpinBox(this))
+    , m_width(new AmountBox(AmountBox::Unit::Pixels, smallest, largest, this))
+    , m_height(new AmountBox(AmountBox::Unit::Pixels, smallest, largest, this))
     , m_resolution(new QComboBox(this))
     , m_resolutionLabel(new QLabel(this))
     , m_theme(new QComboBox(this))
@@ -88,10 +88,8 @@ PictureDialog::PictureDialog(std::vector<Motif> motifs, ThemeManager& themes, QW
         m_resolution->addItem(QString());
     m_resolution->setCurrentIndex(2);
     m_theme->addItems({QString(), QString()});
-    for (QSpinBox* box : {m_width, m_height}) {
-        box->setRange(smallest, largest);
+    for (QDoubleSpinBox* box : {m_width, m_height})
         giveRoom(box);
-    }
     auto* edges = new QHBoxLayout;
     edges->addWidget(m_width);
     edges->addWidget(new QLabel(QStringLiteral("×"), this));
@@ -145,8 +143,8 @@ PictureDialog::PictureDialog(std::vector<Motif> motifs, ThemeManager& themes, QW
     takeSize();
     connect(m_what, &QComboBox::currentIndexChanged, this, &PictureDialog::takeSize);
     connect(m_size, &QComboBox::currentIndexChanged, this, &PictureDialog::takeSize);
-    for (QSpinBox* box : {m_width, m_height})
-        connect(box, &QSpinBox::valueChanged, this, &PictureDialog::sizeEdited);
+    for (QDoubleSpinBox* box : {m_width, m_height})
+        connect(box, &QDoubleSpinBox::valueChanged, this, &PictureDialog::sizeEdited);
     for (QComboBox* box : {m_format, m_resolution, m_theme})
         connect(box, &QComboBox::currentIndexChanged, this, &PictureDialog::showPreview);
     takeRoom();

@@ -11,7 +11,7 @@
 class QComboBox;
 class QDialogButtonBox;
 class QLabel;
-class QSpinBox;
+class QDoubleSpinBox;
 
 namespace ui {
 
@@ -53,8 +53,8 @@ private:
     QComboBox* m_what;
     QComboBox* m_format;
     QComboBox* m_size;
-    QSpinBox* m_width;
-    QSpinBox* m_height;
+    QDoubleSpinBox* m_width;
+    QDoubleSpinBox* m_height;
     QComboBox* m_resolution;
     QLabel* m_resolutionLabel;
     QComboBox* m_theme;

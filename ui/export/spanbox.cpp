@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: MIT
 #include "ui/export/spanbox.h"
 
+#include "ui/theme/amountbox.h"
+
 #include <QComboBox>
-#include <QDoubleSpinBox>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QSignalBlocker>
@@ -34,13 +35,12 @@ SpanBox::SpanBox(Time edge, Time playhead, QWidget* parent)
     , m_edge(edge)
     , m_playhead(std::clamp(playhead, Time{}, edge))
     , m_which(new QComboBox(this))
-    , m_from(new QDoubleSpinBox(this))
-    , m_to(new QDoubleSpinBox(this))
+    , m_from(new AmountBox(AmountBox::Unit::Seconds, 0, 0, this))
+    , m_to(new AmountBox(AmountBox::Unit::Seconds, 0, 0, this))
     , m_dash(new QLabel(QStringLiteral("–"), this))
 {
     m_which->addItems({QString(), QString(), QString(), QString()});
     for (QDoubleSpinBox* box : {m_from, m_to}) {
-        box->setDecimals(3);
         box->setSingleStep(0.1);
         box->setRange(0, std::ceil(seconds(edge) * 1'000) / 1'000);
         connect(box, &QDoubleSpinBox::valueChanged, this, [this] {
@@ -72,8 +72,6 @@ void SpanBox::retranslate()
     m_which->setAccessibleName(tr("Range to export"));
     m_from->setAccessibleName(tr("From, in seconds of cluster time"));
     m_to->setAccessibleName(tr("To, in seconds of cluster time"));
-    m_from->setSuffix(tr(" s", "seconds"));
-    m_to->setSuffix(tr(" s", "seconds"));
     giveRoom(m_from);
     giveRoom(m_to);
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/export/transcript.h"
 
+#include "raftcore/analysis/narration/datacenterwords.h"
 #include "raftcore/files/terminaltext.h"
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/narration/streamnarrator.h"
@@ -79,6 +80,8 @@ raft::Result<std::uint64_t> Transcript::write(QIODevice& out, const TraceStore& 
     facts << (header.mode == Mode::Live ? tr("A live cluster") : header.mode == Mode::Lab ? tr("The Lab, seed %1").arg(header.seed) : tr("Imported from another program"));
     facts << tr("nodes: %1").arg(text::nodes(header.nodes));
     facts << tr("link delay: %1 ± %2").arg(text::duration(header.delay), text::duration(header.jitter));
+    if (!header.dataCenters.isEmpty())
+        facts << tr("data centers: %1").arg(scene::wordsOf(header.dataCenters));
     QStringList off, changed;
     for (const std::string& name : header.rulesOff) {
         const auto rule = raft::ruleFromString(name);

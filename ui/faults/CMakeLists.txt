@@ -3,6 +3,7 @@ raftarium_library(ui_faults COLD
   SOURCES
     activefaults.cpp
     activefaults.h
+    activegroups.cpp
     failures.cpp
     failures.h
     faultform.cpp

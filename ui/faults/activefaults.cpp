@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/faults/activefaults.h"
 
-#include "raftcore/analysis/narration/commandtext.h"
-#include "raftcore/analysis/narration/narrator.h"
-#include "raftcore/analysis/narration/text.h"
 #include "ui/actions/obstacles.h"
+#include "ui/faults/activegroups.h"
 #include "ui/session/session.h"
 #include "ui/theme/fittingarea.h"
 #include "ui/theme/flowlayout.h"
@@ -26,7 +24,6 @@
 namespace ui {
 
 namespace command = raft::cluster::command;
-namespace fault = raft::trace::fault;
 
 namespace {
 
@@ -45,22 +42,6 @@ QString noFaultsText(const Session& session)
         return ActiveFaults::tr("There are no active faults.");
     return ActiveFaults::tr("None. To inject faults into a recording, fork it with %1.")
         .arg(keyText(Qt::CTRL | Qt::Key_B));
-}
-
-// A repeating fault keeps its place between rounds, so that it can be clicked.
-std::vector<raft::trace::ActiveFault> faultsToList(const raft::trace::ClusterState& state)
-{
-    std::vector<raft::trace::ActiveFault> listed = state.repeating;
-    for (raft::trace::ActiveFault& active : listed)
-        active.id = active.repeat->id;
-    std::ranges::stable_sort(listed, {}, &raft::trace::ActiveFault::id);
-    for (raft::trace::ActiveFault& active : faults::wrongNow(state)) {
-        if (active.repeat && std::ranges::count(listed, active.repeat->id, &raft::trace::ActiveFault::id) > 0)
-            continue;
-        active.repeat.reset();
-        listed.push_back(std::move(active));
-    }
-    return listed;
 }
 
 } // namespace
@@ -116,11 +97,13 @@ void ActiveFaults::rebuild()
 
 void ActiveFaults::refresh()
 {
-    const std::vector<raft::trace::ActiveFault> listed = faultsToList(m_session.state());
+    const std::vector<FaultGroup> listed = faults::activeGroups(m_session.state());
     decltype(m_shownFaults) now;
     now.reserve(listed.size());
-    for (const raft::trace::ActiveFault& active : listed)
-        now.emplace_back(active.id, active.fault);
+    for (const FaultGroup& group : listed) {
+        now.emplace_back(group.size(), faults::wordsOf(group, m_session.state()));
+        std::ranges::transform(group, now.back().first.begin(), &raft::trace::ActiveFault::id);
+    }
     m_none->setText(noFaultsText(m_session));
     std::vector<faults::Failure> failures = faults::failuresIn(m_session.state());
     QLayout* buttons = m_buttons->layout();
@@ -146,33 +129,16 @@ void ActiveFaults::refresh()
         item->widget()->deleteLater();
         delete item;
     }
-    for (const raft::trace::ActiveFault& active : listed)
-        addFault(active);
+    for (std::size_t k = 0; k < listed.size(); ++k) {
+        const QString& words = m_shownFaults[k].second;
+        addButton(words, tr("%1\nClick to heal it.").arg(words), tr("Heal: %1").arg(words),
+                  [this, commands = faults::commandsToHeal(listed[k])] { m_session.submitAll(commands); });
+    }
     for (const faults::Failure& failure : m_shownFailures)
         addButton(failure.words, tr("%1\nClick to restart it.").arg(failure.words),
                   tr("Restart: %1").arg(failure.words),
                   [this, node = failure.node] { m_session.submit(command::StartNode{node}); });
     breakWords();
-}
-
-void ActiveFaults::addFault(const raft::trace::ActiveFault& active)
-{
-    QString words = Narrator::fault(active.fault);
-    if (active.repeat)
-        words = QStringLiteral("%1 (%2)").arg(words, repeatText(*active.repeat));
-    else if (active.until)
-        words =
-            tr("%1 (until %2)", "a fault, the time at which it ends").arg(words, text::clock(*active.until));
-    addButton(words, tr("%1\nClick to heal it.").arg(words), tr("Heal: %1").arg(words), [this, active] {
-        const auto* down = std::get_if<fault::Down>(&active.fault);
-        const auto* paused = std::get_if<fault::Pause>(&active.fault);
-        if (down != nullptr && !active.repeat)
-            m_session.submit(command::StartNode{down->node});
-        else if (paused != nullptr && !active.repeat)
-            m_session.submit(command::ResumeNode{paused->node});
-        else
-            m_session.submit(command::Heal{active.id});
-    });
 }
 
 void ActiveFaults::addButton(const QString& words, const QString& help, const QString& name,

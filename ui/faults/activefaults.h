@@ -17,7 +17,7 @@ class FittingArea;
 class Session;
 class ThemeManager;
 
-// One button for each active fault, which heals it. The list is as high as its buttons, but leaves a third of its
+// One button for the faults of each action, which heals them. The list is as high as its buttons, but leaves a third of its
 // parent to the link matrix above it. Beyond that, it scrolls.
 class ActiveFaults : public QWidget {
     Q_OBJECT
@@ -36,7 +36,6 @@ protected:
 private:
     void rebuild();
     void refresh();
-    void addFault(const raft::trace::ActiveFault& active);
     void addButton(const QString& words, const QString& help, const QString& name,
                    std::function<void()> heal);
     void breakWords();
@@ -47,7 +46,7 @@ private:
     QLabel* m_none;
     QWidget* m_buttons;
     FittingArea* m_area = nullptr;
-    std::vector<std::pair<raft::trace::FaultId, raft::trace::Fault>> m_shownFaults;
+    std::vector<std::pair<std::vector<raft::trace::FaultId>, QString>> m_shownFaults; // one for each button
     std::vector<faults::Failure> m_shownFailures;
 };
 

@@ -4,6 +4,7 @@
 #include "raftcore/analysis/narration/text.h"
 #include "ui/actions/obstacles.h"
 #include "ui/session/session.h"
+#include "ui/theme/amountbox.h"
 #include "ui/theme/thememanager.h"
 
 #include <QAbstractItemView>
@@ -13,11 +14,7 @@
 #include <QGridLayout>
 #include <QLabel>
 #include <QPushButton>
-#include <QRegularExpression>
-#include <QSpinBox>
 #include <QVBoxLayout>
-
-#include <cmath>
 
 namespace ui {
 
@@ -29,34 +26,19 @@ namespace {
 
 constexpr std::uint64_t hour = 3'600'000'000; // microseconds
 
-// Milliseconds, which can also be typed as seconds: "1.5s".
-class DurationBox final : public QDoubleSpinBox {
-public:
-    using QDoubleSpinBox::QDoubleSpinBox;
-
-    QValidator::State validate(QString& typed, int& position) const override
-    {
-        const QRegularExpressionMatch parts = partsOf(typed);
-        if (!parts.hasMatch())
-            return QDoubleSpinBox::validate(typed, position);
-        const double amount = valueFromText(typed);
-        return amount >= minimum() && amount <= maximum() ? QValidator::Acceptable : QValidator::Intermediate;
-    }
-    double valueFromText(const QString& typed) const override
-    {
-        const QRegularExpressionMatch parts = partsOf(typed);
-        if (!parts.hasMatch())
-            return QDoubleSpinBox::valueFromText(typed);
-        return std::round(parts.captured(1).replace(u',', u'.').toDouble() * (parts.captured(2) == u"s" ? 1'000 : 1));
-    }
-
-private:
-    QRegularExpressionMatch partsOf(QString typed) const
-    {
-        static const QRegularExpression pattern(QStringLiteral(R"(^(\d+[.,]?\d{0,2}) ?(s|ms?)?$)"));
-        return pattern.match(typed.remove(suffix()).trimmed());
-    }
-};
+// "Cut link, both ways" cuts all links among the nodes that it names. A data center must keep those inside it.
+std::vector<raft::cluster::Command> sparingInnerLinks(const raft::cluster::Command& given, const raft::trace::DataCenters& centers)
+{
+    using raft::cluster::command::Inflict, raft::trace::fault::Cut;
+    const auto* inflict = std::get_if<Inflict>(&given);
+    const auto* cut = inflict ? std::get_if<Cut>(&inflict->fault) : nullptr;
+    if (!cut || cut->from.size() != 2 || cut->from != cut->to || (!centers.named(cut->from[0]) && !centers.named(cut->from[1])))
+        return {given};
+    Inflict there = *inflict, back = *inflict;
+    there.fault = Cut{{cut->from[0]}, {cut->from[1]}};
+    back.fault = Cut{{cut->from[1]}, {cut->from[0]}};
+    return {there, back};
+}
 
 // The open list shows its entries in full, however narrow the box is.
 void widenList(const QComboBox& box)
@@ -87,7 +69,7 @@ FaultForm::FaultForm(Session& session, ThemeManager& themes, QWidget* parent)
     layout->addWidget(m_meaning);
     layout->addWidget(m_questions);
     connect(m_kind, &QComboBox::currentIndexChanged, this, &FaultForm::showKind);
-    connect(m_add, &QPushButton::clicked, this, [this] { m_session.submit(currentCommand()); });
+    connect(m_add, &QPushButton::clicked, this, [this] { m_session.submitAll(sparingInnerLinks(currentCommand(), m_session.state().dataCenters)); });
     connect(&m_session, &Session::policyChanged, this, &FaultForm::showObstacle);
     connect(&m_themes, &ThemeManager::changed, this, &FaultForm::showKindAnew);
     retranslate();
@@ -178,7 +160,7 @@ FaultForm::Row FaultForm::makeEnd(const Field& field)
 
 FaultForm::Row FaultForm::makeRow(const Field& field)
 {
-    constexpr int shareUnit = 10'000, timeUnit = 1'000; // percent, milliseconds
+    constexpr double shareUnit = 10'000, timeUnit = 1'000; // percent, milliseconds
     switch (field.kind) {
     case Field::Kind::End:
     case Field::Kind::Node:
@@ -188,24 +170,20 @@ FaultForm::Row FaultForm::makeRow(const Field& field)
         box->addItems(field.choices);
         return {box, [box] { return Answer{static_cast<std::uint64_t>(std::max(0, box->currentIndex())), Party::Listed, {}}; }};
     }
-    case Field::Kind::Count: {
-        auto* spin = new QSpinBox(m_questions);
-        spin->setRange(static_cast<int>(field.least), static_cast<int>(field.most));
-        spin->setSpecialValueText(field.zero);
-        spin->setValue(static_cast<int>(field.standard));
-        return {spin, [spin] { return Answer{static_cast<std::uint64_t>(spin->value()), Party::Listed, {}}; }};
-    }
+    case Field::Kind::Count:
+    case Field::Kind::Rate:
     case Field::Kind::Share:
     case Field::Kind::Time: {
-        const bool isShare = field.kind == Field::Kind::Share;
-        const double unit = isShare ? shareUnit : timeUnit;
-        auto* spin = isShare ? new QDoubleSpinBox(m_questions) : new DurationBox(m_questions);
-        spin->setDecimals(isShare ? 1 : 0);
-        spin->setRange(static_cast<double>(field.least) / unit, static_cast<double>(field.most) / unit);
-        spin->setSuffix(isShare ? tr("%") : tr(" ms"));
+        using enum AmountBox::Unit;
+        const auto [shown, unit] = field.kind == Field::Kind::Share ? std::pair(Percent, shareUnit)
+            : field.kind == Field::Kind::Time                       ? std::pair(Milliseconds, timeUnit)
+                                                                    : std::pair(field.kind == Field::Kind::Rate ? PerSecond : None, 1.0);
+        auto* spin = new AmountBox(shown, static_cast<double>(field.least) / unit, static_cast<double>(field.most) / unit, m_questions);
+        if (field.kind == Field::Kind::Rate)
+            spin->setDecimals(0);
         spin->setSpecialValueText(field.zero);
         spin->setValue(static_cast<double>(field.standard) / unit);
-        return {spin, [spin, unit] { return Answer{static_cast<std::uint64_t>(spin->value() * unit + 0.5), Party::Listed, {}}; }};
+        return {spin, [spin, unit = unit] { return Answer{static_cast<std::uint64_t>(spin->value() * unit + 0.5), Party::Listed, {}}; }};
     }
     }
     return {};
@@ -277,6 +255,7 @@ void FaultForm::refresh()
     showObstacle();
     std::vector<raft::NodeId> nodes;
     if (m_session.isOpen()) {
+        nodes = m_session.state().dataCenters.names();
         for (const raft::trace::NodeState& node : m_session.state().nodes)
             nodes.push_back(node.id);
     }

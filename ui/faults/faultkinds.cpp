@@ -54,6 +54,8 @@ Field fieldFor(const Parameter& parameter)
     } else if (kind == Kind::Time || kind == Kind::SignedTime) {
         field.kind = Field::Kind::Time;
         field.most = 60 * million;
+    } else if (kind == Kind::PacketRate) {
+        field.kind = Field::Kind::Rate;
     } else if (parameter.choices) {
         field.kind = Field::Kind::Choice;
         if (kind == Kind::Words)

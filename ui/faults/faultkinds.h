@@ -17,6 +17,7 @@ struct Field {
         Share,  // of a million; shown in percent
         Time,   // microseconds; shown in milliseconds
         Count,
+        Rate,   // per second
         Choice, // the place in `choices`
         End,    // nodes, or who they are
         Node    // like End, but only one node

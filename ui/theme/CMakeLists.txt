@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(ui_theme COLD
   SOURCES
+    amountbox.cpp
     fittingarea.cpp
     flowlayout.cpp
     focusframe.cpp

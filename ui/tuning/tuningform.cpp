@@ -8,7 +8,6 @@
 #include <QEvent>
 #include <QLabel>
 #include <QLineEdit>
-#include <QSpinBox>
 #include <QVBoxLayout>
 
 namespace ui {
@@ -43,19 +42,17 @@ void TuningForm::addTimers()
 void TuningForm::addLimits()
 {
     QVBoxLayout* flow = addGroup([] { return tr("FLOW CONTROL"); });
-    constexpr std::uint64_t kib = 1024;
-    const auto none = [] { return QString(); };
-    const auto kibibytes = [] { return tr(" KiB"); };
-    addNumber(flow, &RaftTuning::maxInflightMessages, 1, 1, 10'000, [] { return tr("Messages in flight"); }, none, [] { return tr("The maximum number of unacknowledged AppendEntries messages per follower."); });
-    addNumber(flow, &RaftTuning::maxInflightBytes, kib, 1, 1 << 20, [] { return tr("Bytes in flight"); }, kibibytes, [] { return tr("The maximum total size of unacknowledged entries per follower."); });
-    addNumber(flow, &RaftTuning::maxUncommittedBytes, kib, 1, 1 << 24, [] { return tr("Uncommitted bytes"); }, kibibytes, [] { return tr("The leader rejects new entries when its uncommitted entries exceed this size."); });
-    addNumber(flow, &RaftTuning::maxPendingReads, 1, 1, 1'000'000, [] { return tr("Pending reads"); }, none, [] { return tr("The maximum number of reads that can wait while the leader confirms its leadership."); });
+    using enum AmountBox::Unit;
+    addNumber(flow, &RaftTuning::maxInflightMessages, None, 1, 10'000, [] { return tr("Messages in flight"); }, [] { return tr("The maximum number of unacknowledged AppendEntries messages per follower."); });
+    addNumber(flow, &RaftTuning::maxInflightBytes, Kibibytes, 1, 1 << 20, [] { return tr("Bytes in flight"); }, [] { return tr("The maximum total size of unacknowledged entries per follower."); });
+    addNumber(flow, &RaftTuning::maxUncommittedBytes, Kibibytes, 1, 1 << 24, [] { return tr("Uncommitted bytes"); }, [] { return tr("The leader rejects new entries when its uncommitted entries exceed this size."); });
+    addNumber(flow, &RaftTuning::maxPendingReads, None, 1, 1'000'000, [] { return tr("Pending reads"); }, [] { return tr("The maximum number of reads that can wait while the leader confirms its leadership."); });
     spaceBelow();
     QVBoxLayout* snapshots = addGroup([] { return tr("SNAPSHOTS"); });
-    addNumber(snapshots, &RaftTuning::snapshotEntries, 1, 0, 100'000'000, [] { return tr("Entry threshold"); }, none, [] { return tr("A node takes a snapshot (%1) each time it has applied this many entries. 0 turns this threshold off.").arg(text::citation(raft::cite::paper("7"))); });
-    addNumber(snapshots, &RaftTuning::snapshotBytes, kib, 0, 1 << 24, [] { return tr("Size threshold"); }, kibibytes, [] { return tr("A node takes a snapshot (%1) each time it has applied this much data. 0 turns this threshold off.").arg(text::citation(raft::cite::paper("7"))); });
-    addNumber(snapshots, &RaftTuning::keptEntries, 1, 0, 10'000'000, [] { return tr("Entries kept"); }, none, [] { return tr("Log compaction keeps this many entries, so a follower that is slightly behind needs no snapshot."); });
-    addNumber(snapshots, &RaftTuning::maxInflightChunks, 1, 1, 10'000, [] { return tr("Chunks in flight"); }, none, [] { return tr("The maximum number of unacknowledged snapshot chunks per follower."); });
+    addNumber(snapshots, &RaftTuning::snapshotEntries, None, 0, 100'000'000, [] { return tr("Entry threshold"); }, [] { return tr("A node takes a snapshot (%1) each time it has applied this many entries. 0 turns this threshold off.").arg(text::citation(raft::cite::paper("7"))); });
+    addNumber(snapshots, &RaftTuning::snapshotBytes, Kibibytes, 0, 1 << 24, [] { return tr("Size threshold"); }, [] { return tr("A node takes a snapshot (%1) each time it has applied this much data. 0 turns this threshold off.").arg(text::citation(raft::cite::paper("7"))); });
+    addNumber(snapshots, &RaftTuning::keptEntries, None, 0, 10'000'000, [] { return tr("Entries kept"); }, [] { return tr("Log compaction keeps this many entries, so a follower that is slightly behind needs no snapshot."); });
+    addNumber(snapshots, &RaftTuning::maxInflightChunks, None, 1, 10'000, [] { return tr("Chunks in flight"); }, [] { return tr("The maximum number of unacknowledged snapshot chunks per follower."); });
 }
 
 void TuningForm::spaceBelow()
@@ -82,31 +79,28 @@ void TuningForm::addTime(QVBoxLayout* form, raft::Duration RaftTuning::*member, 
     Field field;
     field.name = std::move(name);
     field.hint = std::move(hint);
-    field.unit = [] { return tr(" ms"); };
-    field.read = [member](const RaftTuning& tuning) { return static_cast<std::uint64_t>(std::max<std::int64_t>(0, (tuning.*member).count() / 1'000)); };
-    field.write = [member](RaftTuning& tuning, std::uint64_t value) { tuning.*member = raft::Duration(static_cast<std::int64_t>(value) * 1'000); };
-    addField(form, std::move(field), 1, 60'000);
+    field.read = [member](const RaftTuning& tuning) { return static_cast<double>((tuning.*member).count()) / 1'000; };
+    field.write = [member](RaftTuning& tuning, double value) { tuning.*member = raft::Duration(qRound64(value * 1'000)); };
+    addField(form, std::move(field), AmountBox::Unit::Milliseconds, 1, 60'000);
 }
 
-void TuningForm::addNumber(QVBoxLayout* form, std::uint64_t RaftTuning::*member, std::uint64_t unit, int least, int most,
-                            std::function<QString()> name, std::function<QString()> unitName, std::function<QString()> hint)
+void TuningForm::addNumber(QVBoxLayout* form, std::uint64_t RaftTuning::*member, AmountBox::Unit unit, int least, int most,
+                            std::function<QString()> name, std::function<QString()> hint)
 {
     Field field;
     field.name = std::move(name);
     field.hint = std::move(hint);
-    field.unit = std::move(unitName);
-    field.read = [member, unit](const RaftTuning& tuning) { return (tuning.*member) / unit; };
-    field.write = [member, unit](RaftTuning& tuning, std::uint64_t value) { tuning.*member = value * unit; };
-    addField(form, std::move(field), least, most);
+    const double size = unit == AmountBox::Unit::Kibibytes ? 1024 : 1;
+    field.read = [member, size](const RaftTuning& tuning) { return static_cast<double>(tuning.*member) / size; };
+    field.write = [member, size](RaftTuning& tuning, double value) { tuning.*member = static_cast<std::uint64_t>(qRound64(value * size)); };
+    addField(form, std::move(field), unit, least, most);
 }
 
-void TuningForm::addField(QVBoxLayout* form, Field field, int least, int most)
+void TuningForm::addField(QVBoxLayout* form, Field field, AmountBox::Unit unit, int least, int most)
 {
     field.label = new QLabel(this);
-    field.box = new QSpinBox(this);
-    field.box->setRange(least, most);
+    field.box = new AmountBox(unit, least, most, this);
     field.box->setKeyboardTracking(false); // only what was entered, not each digit on the way
-    field.box->setGroupSeparatorShown(true);
     field.box->setFixedWidth(static_cast<int>(m_themes.theme().scaled(104)));
     field.label->setBuddy(field.box);
     field.label->setWordWrap(true);
@@ -114,7 +108,7 @@ void TuningForm::addField(QVBoxLayout* form, Field field, int least, int most)
     row->addWidget(field.label, 1);
     row->addWidget(field.box);
     form->addLayout(row);
-    connect(field.box, &QSpinBox::valueChanged, this, [this] {
+    connect(field.box, &AmountBox::valueChanged, this, [this] {
         if (!m_settling)
             Q_EMIT edited();
     });
@@ -124,8 +118,8 @@ void TuningForm::addField(QVBoxLayout* form, Field field, int least, int most)
 RaftTuning TuningForm::entered(RaftTuning tuning) const
 {
     for (const Field& field : m_fields) {
-        const auto value = static_cast<std::uint64_t>(field.box->value());
-        if (value != field.read(tuning)) // else what the box rounds stays as it is
+        const double value = field.box->value();
+        if (qRound64(value * 1'000) != qRound64(field.read(tuning) * 1'000)) // else what the box rounds stays as it is
             field.write(tuning, value);
     }
     return tuning;
@@ -138,7 +132,7 @@ void TuningForm::setTuning(const RaftTuning& tuning)
         const auto* line = field.box->findChild<QLineEdit*>();
         const bool isWriting = field.box->hasFocus() && line && line->isModified();
         if (!isWriting)
-            field.box->setValue(static_cast<int>(std::min<std::uint64_t>(field.read(tuning), static_cast<std::uint64_t>(field.box->maximum()))));
+            field.box->setValue(field.read(tuning));
     }
     m_settling = false;
 }
@@ -166,7 +160,6 @@ void TuningForm::retranslate()
         field.box->setToolTip(field.hint());
         field.box->setAccessibleName(field.name());
         field.box->setAccessibleDescription(field.hint());
-        field.box->setSuffix(field.unit());
     }
 }
 

@@ -4,12 +4,12 @@
 #include <QWidget> // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 
 #include "raftcore/consensus/tuning.h"
+#include "ui/theme/amountbox.h"
 
 #include <functional>
 #include <vector>
 
 class QLabel;
-class QSpinBox;
 class QVBoxLayout;
 
 namespace ui {
@@ -40,10 +40,10 @@ protected:
 private:
     struct Field {
         QLabel* label = nullptr;
-        QSpinBox* box = nullptr;
-        std::function<QString()> name, hint, unit;
-        std::function<std::uint64_t(const raft::RaftTuning&)> read; // in the unit of the box
-        std::function<void(raft::RaftTuning&, std::uint64_t)> write;
+        AmountBox* box = nullptr;
+        std::function<QString()> name, hint;
+        std::function<double(const raft::RaftTuning&)> read; // in the unit of the box
+        std::function<void(raft::RaftTuning&, double)> write;
     };
 
     void addTimers();
@@ -51,9 +51,9 @@ private:
     void spaceBelow();
     QVBoxLayout* addGroup(std::function<QString()> title);
     void addTime(QVBoxLayout* form, raft::Duration raft::RaftTuning::*member, std::function<QString()> name, std::function<QString()> hint);
-    void addNumber(QVBoxLayout* form, std::uint64_t raft::RaftTuning::*member, std::uint64_t unit, int least, int most, std::function<QString()> name,
-                   std::function<QString()> unitName, std::function<QString()> hint);
-    void addField(QVBoxLayout* form, Field field, int least, int most);
+    void addNumber(QVBoxLayout* form, std::uint64_t raft::RaftTuning::*member, AmountBox::Unit unit, int least, int most, std::function<QString()> name,
+                   std::function<QString()> hint);
+    void addField(QVBoxLayout* form, Field field, AmountBox::Unit unit, int least, int most);
     void retranslate();
 
     ThemeManager& m_themes;

@@ -10,12 +10,17 @@
 #include "app/window/runs/runcontroller.h"
 #include "raftcore/analysis/narration/scene.h"
 #include "raftcore/analysis/narration/text.h"
+#include "ui/cluster/clusterview.h"
+#include "ui/dialogs/datacentersdialog.h"
 #include "ui/dialogs/partitiondialog.h"
 #include "ui/dialogs/streamdialog.h"
 #include "ui/rules/rulesets.h"
 #include "ui/session/session.h"
+#include "ui/theme/amountbox.h"
+#include "ui/theme/plaintext.h"
 
-#include <QInputDialog>
+#include <QDialogButtonBox>
+#include <QFormLayout>
 #include <QMainWindow>
 
 namespace app {
@@ -54,25 +59,47 @@ void showExperiments(const WindowContext& context)
     dialog->activateWindow();
 }
 
+void chooseDataCenters(const WindowContext& context)
+{
+    ui::Session& session = context.session;
+    std::vector<raft::NodeId> nodes;
+    for (const raft::trace::NodeState& node : session.state().nodes)
+        nodes.push_back(node.id);
+    ui::DataCentersDialog dialog(nodes, session.state().dataCenters, session.header().delay, context.themes, &context.window);
+    const raft::trace::DataCenters shown = session.state().dataCenters.isEmpty() ? raft::trace::DataCenters() : dialog.dataCenters();
+    if (dialog.exec() != QDialog::Accepted || dialog.dataCenters() == shown)
+        return;
+    context.picture.knownPlaces().forgetGroups(session.header().nodes);
+    session.submit(raft::cluster::setDataCenters(dialog.dataCenters()));
+}
+
 } // namespace
 
 void choosePartition(const WindowContext& context)
 {
     ui::PartitionDialog dialog(context.session.state(), context.themes, &context.window);
     if (dialog.exec() == QDialog::Accepted)
-        context.session.submit(command::Inflict{raft::trace::Fault(dialog.partition())});
+        context.session.submitAll(dialog.commandsFor(context.session.state()));
 }
 
 // The timer that runs goes on; the one that it sets next is the pinned one.
 void choosePin(const WindowContext& context, const raft::NodeId& node)
 {
-    const int proposed = static_cast<int>(context.session.state().tuning.electionTimeoutMin.count() / 1'000);
-    constexpr int longest = 600'000;
-    bool isMeant = false;
-    const int ms = QInputDialog::getInt(&context.window, Tr::tr("Next election timeout"), Tr::tr("Next election timeout of %1, in milliseconds:").arg(ui::text::of(node)),
-                                        std::max(1, proposed), 1, longest, 10, &isMeant);
-    if (isMeant)
-        context.session.submit(command::PinTimeout{node, std::chrono::milliseconds(ms), true});
+    constexpr int longestMs = 600'000;
+    QDialog dialog(&context.window);
+    dialog.setWindowTitle(Tr::tr("Next election timeout"));
+    auto* box = new ui::AmountBox(ui::AmountBox::Unit::Milliseconds, 1, longestMs);
+    box->setTime(context.session.state().tuning.electionTimeoutMin);
+    box->setSingleStep(10);
+    box->selectAll();
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel);
+    QObject::connect(buttons, &QDialogButtonBox::accepted, &dialog, &QDialog::accept);
+    QObject::connect(buttons, &QDialogButtonBox::rejected, &dialog, &QDialog::reject);
+    auto* form = new QFormLayout(&dialog);
+    form->addRow(ui::withoutMnemonic(Tr::tr("Next election timeout of %1").arg(ui::text::of(node))), box);
+    form->addRow(buttons);
+    if (dialog.exec() == QDialog::Accepted)
+        context.session.submit(command::PinTimeout{node, box->time(), true});
 }
 
 void declareClusterActions(const WindowContext& context, RunController& runs, const WindowDeeds& deeds)
@@ -83,6 +110,11 @@ void declareClusterActions(const WindowContext& context, RunController& runs, co
         .words(QT_TRANSLATE_NOOP("app::actions", "New cluster…"), QT_TRANSLATE_NOOP("app::actions", "Starts a cluster with the size and timing that you choose."))
         .keys({QKeySequence::New})
         .does([&] { runs.newCluster(); });
+    menu.action("cluster.dataCenters", "world")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Data centers…"), QT_TRANSLATE_NOOP("app::actions", "Puts the nodes into data centers, and sets the delays between them."))
+        .keys({QKeySequence(Qt::CTRL | Qt::Key_3)})
+        .unless(needsSupport(session, raft::cluster::setDataCenters({})))
+        .does([&context] { chooseDataCenters(context); });
     menu.action("cluster.experiments", "chart-line")
         .words(QT_TRANSLATE_NOOP("app::actions", "Experiments…"), QT_TRANSLATE_NOOP("app::actions", "Varies one setting over many Lab runs and plots the results, as in the paper's Figure 16."))
         .keys({QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_E)})

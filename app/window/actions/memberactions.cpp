@@ -95,14 +95,23 @@ std::optional<QString> cannotCancelChange(const ClusterState& state)
                                                                     : Tr::tr("No membership change is in progress.");
 }
 
+// Of a data center, this is the leader if it is there, or else the first node that can take over.
+raft::NodeId successorFor(const QVariant& target, const ui::Session& session)
+{
+    const raft::trace::ClusterState& state = session.state();
+    return std::ranges::max(state.dataCenters.nodesOf(nodeOf(target)), {}, [&](const raft::NodeId& id) {
+        return std::pair(state.leader() && state.leader()->id == id, !cannotLead(state, id));
+    });
+}
+
 } // namespace
 
 void declareMemberActions(ui::ActionRegistry& registry, ui::Session& session)
 {
     const VerbMenu nodeMenu{registry, session, "node"}, clusterMenu{registry, session, "cluster"};
     nodeMenu.action("transfer")
-        .unlessFor([&session](const QVariant& target) { return cannotLead(session.state(), nodeOf(target)); })
-        .doesTo([&session](const QVariant& target) { session.submit(command::Transfer{nodeOf(target)}); });
+        .unlessFor([&session](const QVariant& target) { return cannotLead(session.state(), successorFor(target, session)); })
+        .doesTo([&session](const QVariant& target) { session.submit(command::Transfer{successorFor(target, session)}); });
     const auto addMove = [&](ui::members::Group group, const char* id, const char* icon, const char* title, const char* titleFor, const char* description) {
         ActionBuilder(registry, QStringLiteral("node"), id, icon)
             .words(title, description)

@@ -58,7 +58,7 @@ constexpr MenuLayout menuLayouts[] = {
      "faults | node cluster/members cluster/rules cluster.electionsByHand"},
     {"cluster/rules", nullptr, "* | cluster.findHarm"},
     {"cluster/members", QT_TRANSLATE_NOOP("app::actions", "Members"),
-     "members.addNode members.abortChange members.abortTransfer | cluster.forceRecovery"},
+     "members.addNode cluster.dataCenters members.abortChange members.abortTransfer | cluster.forceRecovery"},
 };
 
 void declareFileActions(const WindowContext& context)

@@ -49,6 +49,14 @@ void declareNodeActions(ui::ActionRegistry& registry, ui::Session& session, cons
         .unlessFor([&session](const QVariant& target) { return obstacleAtNode(session, target, Verb::Needs::Up); })
         .doesTo([run = deeds.appendAt](const QVariant& target) { run(nodeOf(target)); });
     VerbMenu{registry, session, "node"}.addAll(VerbPlace::Menu::NodeProcess);
+    menu.action("node.reboot", "refresh")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Kill and restart"), QT_TRANSLATE_NOOP("app::actions", "Restarts a running node at once. It keeps only what is on its disk."))
+        .titleFor(QT_TRANSLATE_NOOP("app::actions", "Kill and restart %1"))
+        .harmful()
+        .unless(needsSupport(session, command::KillNode{}))
+        .unless(needsSupport(session, command::StartNode{}))
+        .unlessFor([&session](const QVariant& target) { return obstacleAtNode(session, target, Verb::Needs::Up); })
+        .doesTo([&session](const QVariant& target) { session.submitAll({command::KillNode{nodeOf(target)}, command::StartNode{nodeOf(target)}}); });
     declareNodeFaultActions(registry, session, deeds);
     menu.action("node.inspect", "zoom-in")
         .words(QT_TRANSLATE_NOOP("app::actions", "Inspect"), QT_TRANSLATE_NOOP("app::actions", "Shows the node's full state in the Inspector."))

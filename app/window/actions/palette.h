@@ -35,7 +35,7 @@ struct PaletteSection {
     ui::PaletteCommand& add(const QString& id, const QString& title, const QString& description) const;
 };
 
-void addFaultCommands(ui::PaletteCatalog& catalog, ui::Session& session, ui::ActionRegistry& registry);
+void addFaultCommands(ui::PaletteCatalog& catalog, ui::Session& session);
 void addSettingCommands(ui::PaletteCatalog& catalog, ui::Session& session);
 void addReadCommands(ui::PaletteCatalog& catalog, ui::Session& session);
 void addVocabulary(ui::PaletteCatalog& catalog);

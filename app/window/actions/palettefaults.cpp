@@ -3,7 +3,6 @@
 #include "app/window/actions/palette.h"
 #include "app/window/actions/verbactions.h"
 #include "app/window/common/tr.h"
-#include "ui/actions/actionregistry.h"
 #include "ui/session/session.h"
 
 #include <algorithm>
@@ -42,18 +41,22 @@ std::vector<Direction> directionsOf(const PaletteArguments& given)
     return directions;
 }
 
-// Whether the fault singles this node out. A fault on all links does not.
-bool isAimedAt(const Fault& active, const NodeId& node)
+// Whether the fault singles out one of these nodes, or all of them together. A fault on all links does not.
+bool isAimedAt(const Fault& active, const NodeList& nodes)
 {
-    const NodeList alone{node};
+    const auto isNamed = [&](const NodeId& node) { return std::ranges::count(nodes, node) > 0; };
+    const auto isWithin = [&](const NodeList& list) {
+        return !list.empty() && std::ranges::all_of(list, isNamed);
+    };
     return visitSealed(
         [&](const auto& kind) {
             if constexpr (requires { kind.from; })
-                return kind.from == alone || kind.to == alone;
+                return isWithin(kind.from) || isWithin(kind.to)
+                    || (kind.from == kind.to && std::ranges::any_of(kind.from, isNamed));
             else if constexpr (requires { kind.groups; })
-                return std::find(kind.groups.begin(), kind.groups.end(), alone) != kind.groups.end();
+                return std::ranges::any_of(kind.groups, isWithin);
             else
-                return kind.node == node;
+                return isNamed(kind.node);
         },
         active);
 }
@@ -80,11 +83,8 @@ bool concernsEachSide(const Fault& active, const PaletteArguments& given)
     if (given.oneWay)
         return std::ranges::any_of(directionsOf(given),
                                    [&active](const Direction& link) { return runsAlong(active, link); });
-    return std::all_of(given.sides.begin(), given.sides.end(), [&active](const QStringList& side) {
-        const NodeList nodes = nodesNamed(side);
-        return std::any_of(nodes.begin(), nodes.end(),
-                           [&active](const NodeId& node) { return isAimedAt(active, node); });
-    });
+    return std::all_of(given.sides.begin(), given.sides.end(),
+                       [&active](const QStringList& side) { return isAimedAt(active, nodesNamed(side)); });
 }
 
 // Heals the faults of one kind, or of every kind, that are aimed at a node of each side.
@@ -95,7 +95,7 @@ Result<Commands> healing(const ClusterState& state, const PaletteArguments& give
     for (const auto* list : {&state.faults, &state.repeating}) {
         for (const raft::trace::ActiveFault& active : *list) {
             if ((!kind.empty() && whatOf(active.fault) != kind) || !concernsEachSide(active.fault, given)
-                || !seen.insert(active.id).second)
+                || !seen.insert(active.repeat ? active.repeat->id : active.id).second)
                 continue;
             commands.emplace_back(command::Heal{active.repeat ? active.repeat->id : active.id});
         }
@@ -137,7 +137,7 @@ Result<Commands> injecting(const ui::Session& session, const PaletteArguments& g
 void makeFaultCommand(PaletteCommand& entry, ui::Session& session, MakeCommands make,
                       const char* titleFor = nullptr)
 {
-    entry.harmful = entry.isTimed = entry.isSwitch = true;
+    entry.harmful = entry.isTimed = entry.takesShorthands = entry.isSwitch = true;
     entry.offer = [submit = submitting(session, std::move(make)), titleFor,
                    title = entry.title](const PaletteArguments& given) {
         ui::PaletteOffer offer = submit(given);
@@ -168,7 +168,7 @@ MakeCommands onEachNode(const ui::Session& session, const Verb& verb)
 void allowDuration(PaletteCommand& entry, ui::Session& session, const Verb& verb)
 {
     const auto timed = submitting(session, onEachNode(session, verb));
-    entry.isTimed = true;
+    entry.isTimed = entry.takesShorthands = true;
     entry.offer = [plain = entry.offer, timed](const PaletteArguments& given) {
         ui::PaletteOffer offer = plain(given);
         if (offer.reason.isEmpty() && !(given.lasts + given.every).isEmpty()) {
@@ -184,10 +184,13 @@ void allowDuration(PaletteCommand& entry, ui::Session& session, const Verb& verb
 fault::Delay delayOn(const ui::Session& session, const Direction& link)
 {
     fault::Delay now{link.from, link.to, session.header().delay, session.header().jitter};
+    const auto isSame = [&](const NodeList& nodes, const NodeList& names) {
+        return nodes == (names.size() == 1 ? nodesMeantBy(names.front(), session) : names);
+    };
     for (const Direction& scope : {Direction{}, link}) {
         for (const raft::trace::ActiveFault& active : session.state().faults) {
             const auto* delay = std::get_if<fault::Delay>(&active.fault);
-            if (delay && delay->from == scope.from && delay->to == scope.to)
+            if (delay && isSame(delay->from, scope.from) && isSame(delay->to, scope.to))
                 now = {link.from, link.to, delay->delay, delay->jitter, delay->shape};
         }
     }
@@ -229,6 +232,7 @@ void addLinkFault(const PaletteSection& section, ui::Session& session, const Ver
     entry.phrases << QString::fromUtf8(verb.texts.title) << QString::fromUtf8(verb.name)
                   << QString::fromUtf8(verb.name) + QStringLiteral(" link");
     entry.unavailable = needsSupport(session, verb.suggestion());
+    entry.alwaysRepeats = verb.name == "flap";
     entry.asksForValue = verb.amount() != nullptr;
     entry.nodes = entry.asksForValue ? PaletteCommand::Nodes::Links : PaletteCommand::Nodes::TwoSides;
     if (entry.asksForValue)
@@ -274,23 +278,25 @@ void allowGroups(PaletteCommand& entry, ui::Session& session)
 {
     const auto dialog = entry.offer;
     entry.nodes = PaletteCommand::Nodes::Groups;
-    makeFaultCommand(entry, session,
-                     [&session](const PaletteArguments& given, const Amounts&) -> Result<Commands> {
-                         fault::Partition partition{"free", {}};
-                         for (const QStringList& side : given.sides)
-                             partition.groups.push_back(nodesNamed(side));
-                         const NodeList named = nodesNamed(given.nodes());
-                         NodeList rest;
-                         for (const raft::trace::NodeState& node : session.state().nodes) {
-                             if (std::find(named.begin(), named.end(), node.id) == named.end())
-                                 rest.push_back(node.id);
-                         }
-                         if (!rest.empty())
-                             partition.groups.push_back(rest);
-                         if (partition.groups.size() < 2 && given.on.value_or(true))
-                             return refusal(Tr::tr("A partition needs two groups, as in “S1 S2 | S3”."));
-                         return injecting(session, given, {command::Inflict{partition}});
-                     });
+    makeFaultCommand(
+        entry, session, [&session](const PaletteArguments& given, const Amounts&) -> Result<Commands> {
+            fault::Partition partition{"free", {}};
+            for (const QStringList& side : given.sides)
+                partition.groups.push_back(nodesNamed(side));
+            NodeList named;
+            for (const NodeId& name : nodesNamed(given.nodes()))
+                std::ranges::copy(nodesMeantBy(name, session), std::back_inserter(named));
+            NodeList rest;
+            for (const raft::trace::NodeState& node : session.state().nodes) {
+                if (std::find(named.begin(), named.end(), node.id) == named.end())
+                    rest.push_back(node.id);
+            }
+            if (!rest.empty())
+                partition.groups.push_back(given.every.isEmpty() ? rest : NodeList{NodeId("others")});
+            if (partition.groups.size() < 2 && given.on.value_or(true))
+                return refusal(Tr::tr("A partition needs two groups, as in “S1 S2 | S3”."));
+            return injecting(session, given, {command::Inflict{partition}});
+        });
     entry.offer = [dialog, direct = entry.offer](const PaletteArguments& given) {
         return given.sides.isEmpty() && given.lasts.isEmpty() && given.on.value_or(true) ? dialog({})
                                                                                          : direct(given);
@@ -299,9 +305,11 @@ void allowGroups(PaletteCommand& entry, ui::Session& session)
 
 } // namespace
 
-void addFaultCommands(ui::PaletteCatalog& catalog, ui::Session& session, ui::ActionRegistry& registry)
+void addFaultCommands(ui::PaletteCatalog& catalog, ui::Session& session)
 {
-    const QString category = registry.categoryTitle(QStringLiteral("faults"));
+    const QString category = Tr::tr("Faults panel"); // No menu has these commands.
+    for (const char* id : {"node.start", "node.reboot", "node.resume", "node.transfer", "node.append"})
+        catalog.find(QString::fromLatin1(id))->takesShorthands = true;
     for (const Verb& verb : raft::cluster::verbsAndVariants()) {
         if (placeOf(verb).menu == VerbPlace::Menu::LinkPalette)
             addLinkFault({catalog, category, "network"}, session, verb);

@@ -211,6 +211,7 @@ void addRequests(const PaletteSection& section, ui::Session& session)
         R"(^(?i:(?<verb>append|write|propose) (?:(?:(?:at|to|on|the|node) )*(?<node>[^\s:]+):? )??)?)"
         R"((set \S+ \S+|del \S+|cas \S+ \S+ \S+)$)");
     write.nodes = PaletteCommand::Nodes::Optional;
+    write.takesShorthands = true;
     write.bias = afterAllOthers;
     write.offer = submitting(session, [](const PaletteArguments& given, const Amounts&) {
         return appending(given, {given.text.toStdString()});
@@ -253,7 +254,7 @@ void addSettingCommands(ui::PaletteCatalog& catalog, ui::Session& session)
         addRule({catalog, Tr::tr("Rules"), "shield-check"}, session, info.rule);
     addTimers({catalog, Tr::tr("Timers"), "clock"}, session);
     addLimits({catalog, Tr::tr("Limits"), "adjustments"}, session);
-    addSpeed({catalog, catalog.find(QStringLiteral("run.faster"))->category, "player-track-next"}, session);
+    addSpeed({catalog, Tr::tr("Play bar"), "player-track-next"}, session);
     addRequests({catalog, Tr::tr("Clients"), "send"}, session);
 }
 

@@ -2,6 +2,7 @@
 // Puts the palette's catalog together, and adds the commands that need the window: lessons, panels and appearance.
 #include "app/window/actions/actions.h"
 #include "app/window/actions/palette.h"
+#include "app/window/actions/verbactions.h"
 #include "app/window/common/actionbuilder.h"
 #include "app/window/common/languages.h"
 #include "app/window/common/tr.h"
@@ -39,19 +40,15 @@ std::function<ui::PaletteOffer(const PaletteArguments&)> running(const std::func
 }
 
 // Selectors are resolved here, so that the palette can show which nodes it is about to act on.
-std::optional<QStringList> nodesSelectedBy(QString word, const ui::Session& session)
+std::optional<QStringList> nodesSelectedBy(const QString& word, const ui::Session& session)
 {
-    if (word == u"follower" || word == u"random")
-        word += QStringLiteral("-1");
-    const raft::NodeId selector = nodeOf(word);
-    if (word == u"up" || word == u"others"
-        || !raft::cluster::isSelector(selector)) // here these two are ordinary words
+    const raft::NodeId name = nodeOf(word);
+    const bool isOrdinaryWord = word == u"up" || word == u"others";
+    if (isOrdinaryWord
+        || (!raft::cluster::isSelector(name) && session.state().dataCenters.named(name) == nullptr))
         return std::nullopt;
-    raft::cluster::SelectorContext context = raft::cluster::selectorContextOf(session.state());
-    context.seed = session.header().seed;
-    context.now = session.playhead();
     QStringList names;
-    for (const raft::NodeId& node : raft::cluster::nodesMatching(selector, {}, context))
+    for (const raft::NodeId& node : nodesMeantBy(name, session))
         names << ui::text::of(node);
     return names;
 }
@@ -180,10 +177,12 @@ void makePalette(const WindowContext& context, Languages& languages, LessonContr
     palette->model()->setExtension([&, editPacketRule,
                                     lessons = LessonsByLanguage()](PaletteCatalog& catalog) mutable {
         catalog.select = [&context](const QString& word) { return nodesSelectedBy(word, context.session); };
+        for (const raft::NodeId& name : context.session.state().dataCenters.names())
+            catalog.groups << ui::text::of(name);
         joinActionsOnNodes(catalog, context.session);
         replaceToggles(catalog, context.session, context.actions);
-        addFaultCommands(catalog, context.session, context.actions);
-        PaletteSection{catalog, context.actions.categoryTitle(QStringLiteral("faults")), "filter"}
+        addFaultCommands(catalog, context.session);
+        PaletteSection{catalog, Tr::tr("Faults panel"), "filter"}
             .add("network.rule", QT_TRANSLATE_NOOP("app::actions", "Add packet rule…"),
                  QT_TRANSLATE_NOOP(
                      "app::actions",
@@ -191,8 +190,7 @@ void makePalette(const WindowContext& context, Languages& languages, LessonContr
             .offer = running(editPacketRule);
         addSettingCommands(catalog, context.session);
         addReadCommands(catalog, context.session);
-        addAppearance({catalog, context.actions.categoryTitle(QStringLiteral("view")), "palette"},
-                      context.themes, languages);
+        addAppearance({catalog, Tr::tr("Preferences"), "palette"}, context.themes, languages);
         std::vector<PaletteCommand>& known = lessons[languages.preference()];
         if (known.empty())
             known = lessonCommands(controller);

@@ -4,6 +4,7 @@
 #include "app/window/common/tr.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/cluster/commands/commandfields.h"
+#include "raftcore/cluster/packets/selectors.h"
 #include "ui/actions/obstacles.h"
 #include "ui/session/session.h"
 
@@ -14,10 +15,45 @@ namespace app {
 using raft::NodeId;
 using raft::cluster::Command;
 
+namespace {
+
+std::optional<QString> obstacleAtOneNode(const raft::trace::NodeState* node, Verb::Needs needs)
+{
+    using Needs = Verb::Needs;
+    if (!node)
+        return Tr::tr("Select a node first.");
+    const QString name = ui::text::of(node->id);
+    if (needs == Needs::Down)
+        return node->up ? std::optional(Tr::tr("%1 is already up.").arg(name)) : std::nullopt;
+    if (needs == Needs::Paused)
+        return node->up && node->paused ? std::nullopt : std::optional(Tr::tr("%1 is not paused.").arg(name));
+    if (!node->up)
+        return Tr::tr("%1 is down.").arg(name);
+    if (needs != Needs::Up && node->paused)
+        return Tr::tr("%1 is paused.").arg(name);
+    if (needs == Needs::ElectionTimer && node->role == raft::Role::Leader)
+        return Tr::tr("%1 is the leader, so it has no election timer.").arg(name);
+    if (needs == Needs::ElectionTimer && node->role == raft::Role::Learner)
+        return Tr::tr("%1 is not a voter, so it cannot start an election.").arg(name);
+    return std::nullopt;
+}
+
+} // namespace
+
+std::vector<NodeId> nodesMeantBy(const NodeId& name, const ui::Session& session)
+{
+    if (session.state().node(name) != nullptr)
+        return {name};
+    raft::cluster::SelectorContext context = raft::cluster::selectorContextOf(session.state());
+    context.seed = session.header().seed;
+    context.now = session.playhead();
+    return raft::cluster::nodesMatching(name, {}, context);
+}
+
 Command aimedAt(const NodeId& node, const Verb& verb, Command given, const ui::Session& session)
 {
     const auto spellOut = [&](std::vector<NodeId>& list) {
-        if (std::erase(list, NodeId("others")) == 0)
+        if (session.state().node(node) == nullptr || std::erase(list, NodeId("others")) == 0)
             return;
         for (const raft::trace::NodeState& other : session.state().nodes) {
             if (other.id != node)
@@ -54,35 +90,30 @@ std::optional<QString> obstacleAtNode(const ui::Session& session, const QVariant
     using Needs = Verb::Needs;
     if (needs == Needs::Nothing || needs == Needs::SimulatedDisk)
         return std::nullopt;
-    const raft::trace::NodeState* node = session.state().node(nodeOf(target));
-    if (!node)
-        return Tr::tr("Select a node first.");
-    const QString name = ui::text::of(node->id);
-    if (needs == Needs::Down)
-        return node->up ? std::optional(Tr::tr("%1 is already up.").arg(name)) : std::nullopt;
-    if (needs == Needs::Paused)
-        return node->up && node->paused ? std::nullopt : std::optional(Tr::tr("%1 is not paused.").arg(name));
-    if (!node->up)
-        return Tr::tr("%1 is down.").arg(name);
-    if (needs != Needs::Up && node->paused)
-        return Tr::tr("%1 is paused.").arg(name);
-    if (needs == Needs::ElectionTimer && node->role == raft::Role::Leader)
-        return Tr::tr("%1 is the leader, so it has no election timer.").arg(name);
-    if (needs == Needs::ElectionTimer && node->role == raft::Role::Learner)
-        return Tr::tr("%1 is not a voter, so it cannot start an election.").arg(name);
-    return std::nullopt;
+    // A command for several nodes acts on those that it can.
+    std::optional<QString> reason = obstacleAtOneNode(nullptr, needs);
+    for (const NodeId& node : nodesMeantBy(nodeOf(target), session))
+        reason = reason ? obstacleAtOneNode(session.state().node(node), needs) : reason;
+    return reason;
 }
 
 std::optional<QString> obstacleToCommand(const ui::Session& session, const Command& given)
 {
     if (auto reason = ui::missingSupport(session, given))
         return reason;
-    const auto* inflict = std::get_if<raft::cluster::command::Inflict>(&given);
-    for (const raft::trace::ActiveFault& active : session.state().faults) {
-        if (inflict && active.fault == inflict->fault)
-            return Tr::tr("This fault is already active.");
-    }
-    return std::nullopt;
+    using raft::cluster::command::Inflict;
+    const raft::trace::ClusterState& state = session.state();
+    if (!std::holds_alternative<Inflict>(given) || state.faults.empty())
+        return std::nullopt;
+    const auto isActive = [&](const Command& each) {
+        return std::ranges::count(state.faults, std::get<Inflict>(each).fault,
+                                  &raft::trace::ActiveFault::fault)
+            > 0;
+    };
+    const auto resolved = withNodesChosen(given, raft::cluster::selectorContextOf(state));
+    return resolved && std::ranges::all_of(*resolved, isActive)
+        ? std::optional(Tr::tr("This fault is already active."))
+        : std::nullopt;
 }
 
 ActionBuilder VerbMenu::action(std::string_view name) const

@@ -19,7 +19,10 @@ struct VerbMenu {
     void addAll(VerbPlace::Menu menu) const;
 };
 
-// Fills in the node of a verb that acts on one node, and spells out "others".
+// The nodes that a data center or a selector stands for now. A node stands for itself.
+std::vector<raft::NodeId> nodesMeantBy(const raft::NodeId& name, const ui::Session& session);
+// Fills in the node of a verb that acts on one node, and spells out "others". For a data center or a selector, the
+// cluster does that.
 raft::cluster::Command aimedAt(const raft::NodeId& node, const Verb& verb, raft::cluster::Command given,
                                const ui::Session& session);
 QString suggestedAmount(const Verb& verb); // "40ms"; empty if it takes no amount

@@ -60,6 +60,10 @@ constexpr std::pair<const char*, const char*> phrasesById[] = {
      "new, create|reset|restart|fresh|start cluster, start over|again, cluster size, number|count node, "
      "seed, lab, new lab|run|simulation, reset, live udp, 3|5|7|three|five|seven node, new 3|5|7 node "
      "cluster, restart|reset simulation, random seed"},
+    {"cluster.dataCenters",
+     "datacenter|datacentre|region|zone|site|continent|topology, data centre, add|edit|new region|zone|site, "
+     "availability zone, multi region"},
+    {"node.reboot", "bounce, power cycle, restart running"},
     {"cluster.fromLogs",
      "position, paste|enter|type|edit log, set up position|log, exam question, can occur, who can win"},
     {"cluster.findHarm",

@@ -5,7 +5,6 @@
 #include "app/window/common/tr.h"
 #include "app/window/common/windowcontext.h"
 #include "ui/cluster/clusterview.h"
-#include "ui/dialogs/datacentresdialog.h"
 #include "ui/session/session.h"
 
 #include <QMainWindow>
@@ -38,20 +37,6 @@ void declareFilters(const WindowContext& context)
     add("view.snapshots", [] { return Tr::tr("Snapshots"); }, &ui::picture::Show::snapshots);
 }
 
-void nameDatacentres(const WindowContext& context)
-{
-    ui::DatacentresDialog::Places now;
-    for (const ui::picture::Datacentre& each : ui::picture::datacentresOf(context.session.state(), context.picture.layoutOfNodes().datacentres))
-        now.emplace_back(each.name, each.nodes);
-    ui::DatacentresDialog dialog(context.session.state(), now, context.themes, &context.window);
-    if (dialog.exec() != QDialog::Accepted)
-        return;
-    std::vector<ui::picture::Datacentre> named;
-    for (const auto& [name, nodes] : dialog.places())
-        named.push_back({name, nodes});
-    context.picture.setDatacentres(std::move(named));
-}
-
 void declareArrangements(const WindowContext& context)
 {
     const ActionMenu menu(context.actions, "view/arrangement", QT_TRANSLATE_NOOP("app::actions", "Arrangement"));
@@ -62,17 +47,12 @@ void declareArrangements(const WindowContext& context)
             .checkedIf([&context, arrangement] { return context.picture.layoutOfNodes().arrangement == arrangement; })
             .does([&context, arrangement] { context.picture.setArrangement(arrangement); });
     };
-    add("view.ring", "topology-star-3", Qt::Key_1, QT_TRANSLATE_NOOP("app::actions", "Ring"), QT_TRANSLATE_NOOP("app::actions", "Arranges the nodes in a circle."), Arrangement::Ring);
+    add("view.ring", "topology-star-3", Qt::Key_1, QT_TRANSLATE_NOOP("app::actions", "Ring"), QT_TRANSLATE_NOOP("app::actions", "Arranges the nodes in a circle, and shows their data centers."), Arrangement::Ring);
     add("view.grid", "grid-dots", Qt::Key_2, QT_TRANSLATE_NOOP("app::actions", "Grid"), QT_TRANSLATE_NOOP("app::actions", "Arranges the nodes in rows, which suits large clusters."), Arrangement::Grid);
-    add("view.datacentres", "server", Qt::Key_3, QT_TRANSLATE_NOOP("app::actions", "Data centers"), QT_TRANSLATE_NOOP("app::actions", "Groups the nodes by data center, or by their side of a partition."), Arrangement::Datacentres);
     add("view.free", "route", Qt::Key_4, QT_TRANSLATE_NOOP("app::actions", "Free"), QT_TRANSLATE_NOOP("app::actions", "Keeps the nodes where you put them. Hold Shift and drag to move one."), Arrangement::Free);
-    menu.action("view.nameDatacentres", "world")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Edit data centers…"), QT_TRANSLATE_NOOP("app::actions", "Names the data centers and assigns nodes to them."))
-        .separated()
-        .unless([&context]() -> std::optional<QString> { return context.session.isOpen() ? std::nullopt : std::optional(Tr::tr("No cluster is open.")); })
-        .does([&context] { nameDatacentres(context); });
     menu.action("view.resetPlaces", "refresh")
         .words(QT_TRANSLATE_NOOP("app::actions", "Reset node positions"), QT_TRANSLATE_NOOP("app::actions", "Puts all nodes back on the ring."))
+        .separated()
         .does([&context] { context.picture.resetPlaces(); });
 }
 

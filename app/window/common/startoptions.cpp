@@ -3,6 +3,7 @@
 
 #include "app/support/commandline.h"
 #include "app/support/console.h"
+#include "app/support/datacenteroptions.h"
 #include "app/support/keyfile.h"
 #include "app/support/outsideoptions.h"
 #include "app/support/windowusage.h"
@@ -63,7 +64,7 @@ Result<raft::Ok> readOutside(const CommandLine& line, StartOptions& start)
         }
         return raft::Ok{};
     }
-    QStringList others = QStringLiteral("tap exec lab rules rate paused data listen key-file scenario variant").split(u' ');
+    QStringList others = QStringLiteral("tap exec lab rules rate paused data listen key-file scenario variant data-center").split(u' ');
     if (isExam)
         others << QStringLiteral("etcd nodes play until-failure max-runs requests").split(u' ');
     for (const QString& name : std::as_const(others)) {
@@ -131,6 +132,10 @@ Result<StartOptions> parseStartOptions(const QStringList& arguments)
     if (parser.isSet(QStringLiteral("rules")) && !options.rules)
         return error(StartTr::tr("--rules: expected basic, figure-2 or production"));
     options.lab.nodes = options.cluster.nodes;
+    const auto centers = readDataCenters(parser, options.cluster.nodes);
+    if (!centers)
+        return centers.error();
+    options.lab.dataCenters = options.cluster.dataCenters = *centers;
     options.lab.seed = parser.isSet(QStringLiteral("seed")) ? options.cluster.seed : 1;
     options.cluster.startPaused = parser.isSet(QStringLiteral("paused"));
     options.cluster.directory = parser.value(QStringLiteral("data"));
@@ -184,7 +189,7 @@ Result<StartOptions> parseStartOptions(const QStringList& arguments)
     const bool isStory = parser.isSet(QStringLiteral("scenario"));
     if (isStory && !files.isEmpty())
         return error(StartTr::tr("Open either a scenario or a recording, not both."));
-    for (const char* name : {"lab", "nodes", "seed", "rules", "rate", "paused", "data", "listen"}) {
+    for (const char* name : {"lab", "nodes", "seed", "rules", "rate", "paused", "data", "listen", "data-center"}) {
         if ((isStory || !files.isEmpty()) && parser.isSet(QString::fromLatin1(name)))
             return error(StartTr::tr("--%1: applies only to a new cluster, not to a scenario or a recording").arg(QString::fromLatin1(name)));
     }

@@ -6,9 +6,11 @@
 #include "app/window/common/startoptions.h"
 #include "app/window/document/undo.h"
 #include "app/window/tour/tourbar.h"
+#include "raftcore/cluster/datacentercheck.h"
 #include "raftcore/storage/clusterdirectory.h"
 #include "raftcore/teaching/page/runlink.h"
 #include "ui/cluster/clusterview.h"
+#include "ui/dialogs/clusterlayouts.h"
 #include "ui/dialogs/newclusterdialog.h"
 #include "ui/rules/rulespanel.h"
 #include "ui/session/session.h"
@@ -73,6 +75,12 @@ void RunController::start(const StartOptions& options, TourBar& tour)
     live.rules = lab.rules = raft::rulesOf(m_ruleSet);
     if (options.rules || !options.choosesSeed)
         live.keptEntries = lab.keptEntries = 0; // A snapshot replaces all its entries, as in the paper.
+    if (live.dataCenters.isEmpty() && live.directory.isEmpty()) {
+        const std::vector<raft::NodeId> nodes = raft::cluster::numberedNodes(live.nodes);
+        const ui::NamedGroups groups = m_context.picture.knownPlaces().groupsOf(nodes);
+        if (const auto centers = raft::cluster::checkDataCenters(ui::dataCentersOf(groups, nodes), nodes))
+            live.dataCenters = lab.dataCenters = *centers;
+    }
     if (options.isLab) {
         startLab(lab, {live.rate, live.startPaused, {}});
         return;
@@ -220,6 +228,9 @@ void RunController::askForCluster(const raft::cluster::LiveOptions& proposed,
         isDone = dialog.isLab() ? startLab(dialog.labOptions(), {}) : startLive(live, Chosen::All, askAgain);
         if (const auto set = raft::ruleSetOf(live.rules); set && isDone)
             rememberRuleSet(*set);
+        if (isDone && m_context.session.hasCluster()
+            && m_context.session.cluster()->clock().rate < dialog.leastSpeed())
+            m_context.session.submit(raft::cluster::command::SetRate{dialog.leastSpeed()});
     }
 }
 

@@ -2,11 +2,13 @@
 #include "app/window/scenarios/scenariopictures.h"
 
 #include "app/window/scenarios/scenariocatalog.h"
+#include "raftcore/analysis/narration/sides.h"
 #include "raftcore/teaching/course/authoring.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/runner.h"
 #include "raftcore/trace/history.h"
 #include "ui/cluster/clusterpainter.h"
+#include "ui/cluster/frames.h"
 #include "ui/theme/thememanager.h"
 
 #include <QGuiApplication>
@@ -87,8 +89,9 @@ ui::picture::Picture cardOf(const ClusterState& state, ui::picture::Look look)
 {
     const double n = static_cast<double>(state.nodes.size());
     look.layout.arrangement = ui::picture::Arrangement::Free;
+    const std::vector<std::size_t> places = ui::placesFor(state, {}, true);
     for (std::size_t i = 0; i < state.nodes.size(); ++i) {
-        const double angle = 2 * std::numbers::pi * static_cast<double>(i) / n - std::numbers::pi / 2;
+        const double angle = 2 * std::numbers::pi * static_cast<double>(places[i]) / n - std::numbers::pi / 2;
         look.layout.moved.emplace_back(state.nodes[i].id, QPointF(0.5 + 0.32 * std::cos(angle), 0.57 + 0.26 * std::sin(angle)));
     }
     ui::picture::Picture picture = ui::picture::build(state, look);
@@ -106,6 +109,8 @@ ui::picture::Picture cardOf(const ClusterState& state, ui::picture::Look look)
     picture.labelled = false;
     for (ui::picture::NodeShape& node : picture.nodes)
         node.label = ui::picture::nameOf(node, picture, look.scale);
+    addFrames(picture, state, look);
+    outlineFrames(picture);
     return picture;
 }
 

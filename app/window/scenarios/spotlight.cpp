@@ -63,6 +63,10 @@ void hideMajorities(Picture& picture)
             node.words.isTroubled = false;
         }
     }
+    for (ui::picture::FrameShape& frame : picture.frames) {
+        frame.label = {frame.label.name, frame.label.nodes, frame.label.title};
+        frame.verdict.clear();
+    }
     for (ui::picture::SideShape& side : picture.sides) {
         side.label.clear();
         side.hasMajority = false;

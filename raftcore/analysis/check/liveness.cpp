@@ -47,7 +47,8 @@ trace::Violated asViolation(const LivenessFinding& finding)
 }
 
 LivenessMonitor::LivenessMonitor(const trace::Header& header, LivenessAllowance allowance)
-    : m_tuning(header.tuning()), m_delay(header.delay + header.jitter + allowance.delay),
+    : m_tuning(header.tuning()), m_spread(header.jitter + allowance.delay),
+      m_delay(header.dataCenters.longestDelay(header.delay) + m_spread),
       m_diskLatency(header.diskLatency + allowance.diskLatency)
 {
     for (const NodeId& id : header.nodes)
@@ -409,6 +410,8 @@ void LivenessMonitor::update(const trace::Event& event)
             [&](const trace::AdminGiven& admin) {
                 if (admin.tuning && admin.what != "node-timeouts")
                     m_tuning = *admin.tuning;
+                if (admin.dataCenters) // Packets in flight keep the delay that they had.
+                    m_delay = std::max(m_delay, admin.dataCenters->longestDelay({}) + m_spread);
                 somethingHappens();
             },
             [&](const trace::RuleSwitched&) { somethingHappens(); },

@@ -110,6 +110,7 @@ private:
     Duration commandTime() const;
 
     RaftTuning m_tuning;
+    Duration m_spread{}; // what a packet may take beyond its link's delay
     Duration m_delay{}, m_diskLatency{};
     std::unordered_map<NodeId, Node> m_nodes;
     std::set<NodeId> m_healthy;

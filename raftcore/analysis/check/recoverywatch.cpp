@@ -29,7 +29,8 @@ bool leavesTheWorldAlone(std::string_view word)
 } // namespace
 
 RecoveryWatch::RecoveryWatch(const trace::Header& header)
-    : m_liveness(header), m_tuning(header.tuning()), m_delay(header.delay + header.jitter), m_diskLatency(header.diskLatency),
+    : m_liveness(header), m_tuning(header.tuning()), m_jitter(header.jitter),
+      m_delay(header.dataCenters.longestDelay(header.delay) + m_jitter), m_diskLatency(header.diskLatency),
       m_electionsByHand(header.electionsByHand), m_isLive(header.mode == trace::Mode::Live), m_canJudge(header.knows(trace::Known::Faults) && header.knows(trace::Known::Timers))
 {
 }
@@ -107,6 +108,8 @@ void RecoveryWatch::follow(const trace::Event& event)
                    },
                    [&](const trace::AdminGiven& admin) {
                        m_electionsByHand = admin.electionsByHand().value_or(m_electionsByHand);
+                       if (admin.dataCenters)
+                           m_delay = std::max(m_delay, admin.dataCenters->longestDelay({}) + m_jitter);
                        const bool isOwn = admin.what == "node-timeouts";
                        if (isOwn && admin.tuning)
                            m_ownTimers.insert(event.node);

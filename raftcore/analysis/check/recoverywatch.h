@@ -39,7 +39,7 @@ private:
     StandstillWatch m_standstill;
     std::set<NodeId> m_ownTimers; // nodes whose timers differ from the cluster's
     RaftTuning m_tuning;
-    Duration m_delay{}, m_diskLatency{};
+    Duration m_jitter{}, m_delay{}, m_diskLatency{};
     bool m_electionsByHand = false; // Then progress depends on the user, and none is demanded.
     bool m_isLive = false;
     bool m_canJudge = true; // the trace records faults and timers

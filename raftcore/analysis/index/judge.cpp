@@ -129,14 +129,16 @@ Judge::Judge(const ClusterState& state, Duration usualVote)
                           state.electionsByHand ? Duration::max() : tuning.electionTimeoutMin - usualVote};
           })
     , m_faults(state, state.t)
+    , m_dataCenters(&state.dataCenters)
 { }
 
 Judge Judge::among(std::vector<NodeId> nodes) const
 {
-    return {[all = m_nodes, nodes = std::move(nodes)](const NodeId& id) {
-                return std::ranges::count(nodes, id) > 0 ? all(id) : Node();
-            },
-            m_faults};
+    Judge fewer = *this;
+    fewer.m_nodes = [all = m_nodes, nodes = std::move(nodes)](const NodeId& id) {
+        return std::ranges::count(nodes, id) > 0 ? all(id) : Node();
+    };
+    return fewer;
 }
 
 // ------------------------------------------------------------ one node
@@ -202,11 +204,12 @@ Duration Judge::addedDelay(const NodeId& from, const NodeId& to, MessageKind kin
     const LinkEffect link = m_faults.effectOn(from, to, kind);
     if (link.rate != nullptr || newestFaultOn<fault::SlowNode>(m_faults, from) != nullptr)
         return unbounded;
-    Duration sum{};
+    Duration sum =
+        m_dataCenters != nullptr ? m_dataCenters->delayOfLink(from, to).value_or(Duration()) : Duration();
+    if (link.delay != nullptr)
+        sum = std::max(sum, link.delay->delay) + link.delay->jitter;
     if (const Fault* slow = newestFaultOn<fault::SlowDisk>(m_faults, from))
         sum += std::get<fault::SlowDisk>(*slow).latency;
-    if (link.delay != nullptr)
-        sum += link.delay->delay + link.delay->jitter;
     if (link.offset != nullptr)
         sum += link.offset->delay;
     if (link.reorder != nullptr)
@@ -377,6 +380,44 @@ bool Judge::canWinItsElection(const NodeState& node) const
             && (voter.term < node.currentTerm || (voter.term == node.currentTerm && isFree));
     };
     return count(node.id, node.configuration, mayVote).isEnough();
+}
+
+Ruling::Verdict Judge::survivesLossOf(const std::vector<NodeId>& lost, const ClusterState& state) const
+{
+    std::vector<NodeId> left;
+    for (const NodeState& node : state.nodes) {
+        if (node.up && std::ranges::count(lost, node.id) == 0)
+            left.push_back(node.id);
+    }
+    const Judge rest = among(left);
+    Ruling::Verdict best = Ruling::No;
+    for (const NodeId& id : left)
+        best = std::min(best, rest.canCommit(*state.node(id)).verdict);
+    const auto isLeft = [&](const NodeId& id) { return std::ranges::count(left, id) > 0; };
+    for (const NodeId& id : left) {
+        const NodeState& node = *state.node(id);
+        if (best == Ruling::Yes || !count(id, node.configuration, isLeft).isEnough())
+            continue;
+        // The winner's term is newer than any that a voter has now.
+        Judge later = rest;
+        later.m_nodes = [&](const NodeId& asked) {
+            Node found = rest.m_nodes(asked);
+            found.term = asked == id ? state.highestTerm.next() : found.term;
+            return found;
+        };
+        Ruling::Verdict verdict = rest.canWin(node).verdict;
+        if (verdict < best)
+            verdict = std::max(verdict, later.canCommit(id, node.configuration).verdict);
+        // A leader that cannot commit keeps its followers from an election, unless CheckQuorum ends that.
+        const auto holdsItBack = [&](const NodeId& other) {
+            const NodeState& leader = *state.node(other);
+            return leader.role == Role::Leader && rest.hears(id, leader).counts()
+                && !(m_nodes(other).rules.isOn(Rule::CheckQuorum) && !rest.reachesMajority(leader));
+        };
+        best = std::min(
+            best, std::ranges::any_of(left, holdsItBack) ? std::max(verdict, Ruling::ByChance) : verdict);
+    }
+    return best;
 }
 
 } // namespace raft::index

@@ -111,6 +111,10 @@ public:
     // A candidate that has lost stays a candidate until its next timeout, so its role alone says nothing.
     [[nodiscard]] bool canWinItsElection(const trace::NodeState& node) const;
 
+    // Whether the other nodes go on committing if these go down: under a present leader, or one that they can elect.
+    [[nodiscard]] Ruling::Verdict survivesLossOf(const std::vector<NodeId>& lost,
+                                                 const trace::ClusterState& state) const;
+
     // Counts by the node's own rules: copies for a leader, and votes for any other node. Of a joint configuration, this
     // is the half that does worse.
     [[nodiscard]] VoterCount count(const NodeId& node, const Configuration& configuration,
@@ -131,6 +135,7 @@ private:
 
     Nodes m_nodes;
     LinkFaults m_faults;
+    const trace::DataCenters* m_dataCenters = nullptr; // Only elections need them.
 };
 
 inline bool canCommit(const trace::ClusterState& state, const trace::NodeState& node)

@@ -77,7 +77,7 @@ void ServiceWatch::takeChange(const Event& event)
     else if (admin->tuning)
         m_limit = admin->tuning->electionTimeoutMax;
 
-    if (admin->tuning)
+    if (admin->tuning || admin->dataCenters)
         m_tracker.changed(Kind::Settings);
     else if (admin->what == "transfer")
         m_tracker.changed(Kind::Transfer);

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/narration/commandtext.h"
 
+#include "raftcore/analysis/narration/datacenterwords.h"
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/narration/settings.h"
 #include "raftcore/analysis/narration/text.h"
+#include "raftcore/trace/datacenterjson.h"
 #include "raftcore/trace/jsonin.h"
 #include "raftcore/trace/jsonlines.h"
 
@@ -61,6 +63,13 @@ public:
     {
         const auto began = m_run ? faultsOf(*m_run)(value<trace::FaultId>("id"), m_n) : std::nullopt;
         return began ? std::optional(began->fault) : std::nullopt;
+    }
+    trace::DataCenters dataCenters() const
+    {
+        trace::JsonIn in;
+        trace::DataCenters centers;
+        readDataCenters(in, m_object, centers);
+        return centers;
     }
     // Whom a client asks, where somebody was named.
     Text at(const Text& words) const { return node().isEmpty() ? words : Narrator::tr("%1 at %2", "what you do, at a node").arg(words, name()); }
@@ -204,6 +213,7 @@ const std::map<std::string_view, Sentence> sentences{
      }},
     {"elections-by-hand", [](const Given& x) { return x.isOn() ? Narrator::tr("turn on elections by hand", "you …") : Narrator::tr("turn off elections by hand", "you …"); }},
     {"tune", tuning},
+    {trace::DataCenters::word, [](const Given& x) { return scene::deedOf(x.dataCenters()); }},
     {"rule", switching},
     {"move", moving},
     {"note", [](const Given& x) { return Narrator::tr("note: %1").arg(text::plain(x.value<std::string>("text"))); }},

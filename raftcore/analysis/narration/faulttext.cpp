@@ -20,6 +20,11 @@ Text listed(const std::vector<NodeId>& nodes)
     return Text::join(names, ", ");
 }
 
+bool isBothWays(const std::vector<NodeId>& from, const std::vector<NodeId>& to)
+{
+    return from.size() == 2 && from == to;
+}
+
 Text links(const std::vector<NodeId>& from, const std::vector<NodeId>& to)
 {
     if (from.empty() && to.empty())
@@ -28,6 +33,8 @@ Text links(const std::vector<NodeId>& from, const std::vector<NodeId>& to)
         return Narrator::tr("on the links to %1").arg(text::nodes(to));
     if (to.empty())
         return Narrator::tr("on the links from %1").arg(text::nodes(from));
+    if (isBothWays(from, to))
+        return Narrator::tr("between %1 and %2", "on the links …").arg(nameOrRole(from[0]), nameOrRole(from[1]));
     return Narrator::tr("on %1 → %2", "links from … to …").arg(listed(from), listed(to));
 }
 
@@ -110,6 +117,8 @@ Text packetRule(const trace::fault::PacketRule& rule)
 
 Text nameOrRole(const NodeId& node)
 {
+    if (node.view() == "all")
+        return Narrator::tr("every node");
     const std::optional<trace::Party> role = trace::partyFromString(node.view());
     return role && *role != trace::Party::Listed ? party(*role, {}) : text::of(node);
 }
@@ -146,6 +155,8 @@ Text Narrator::fault(const trace::Fault& fault)
     return visitSealed(
         Overloaded{
             [](const f::Cut& x) {
+                if (isBothWays(x.from, x.to))
+                    return tr("%1 ↔ %2 cut", "a link in both directions").arg(nameOrRole(x.from[0]), nameOrRole(x.from[1]));
                 return x.from.empty() || x.to.empty() ? tr("all packets dropped %1").arg(links(x.from, x.to)) : tr("%1 → %2 cut", "links from … to …").arg(listed(x.from), listed(x.to));
             },
             [](const f::Hold& x) { return tr("packets held %1").arg(links(x.from, x.to)); },
@@ -211,6 +222,8 @@ Text Narrator::deed(const trace::Fault& fault)
     return visitSealed(
         Overloaded{
             [](const f::Cut& x) {
+                if (isBothWays(x.from, x.to))
+                    return tr("cut the link between %1 and %2", "you …").arg(nameOrRole(x.from[0]), nameOrRole(x.from[1]));
                 return x.from.empty() || x.to.empty() ? tr("drop all packets %1", "you …").arg(links(x.from, x.to))
                                                       : tr("cut %1 → %2", "you …; links from … to …").arg(listed(x.from), listed(x.to));
             },
@@ -274,6 +287,8 @@ Text Narrator::mending(const trace::Fault& fault)
     return visitSealed(
         Overloaded{
             [](const f::Cut& x) {
+                if (isBothWays(x.from, x.to))
+                    return tr("restore the link between %1 and %2", "you …").arg(nameOrRole(x.from[0]), nameOrRole(x.from[1]));
                 return x.from.empty() || x.to.empty() ? tr("restore traffic %1", "you …").arg(links(x.from, x.to))
                                                       : tr("restore %1 → %2", "you …; links from … to …").arg(listed(x.from), listed(x.to));
             },

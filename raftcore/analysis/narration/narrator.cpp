@@ -51,7 +51,7 @@ Category categoryOfCommand(std::string_view what)
 {
     if (what == "transfer" || what == "abort-transfer" || what == "forget-leader")
         return Category::Elections;
-    if (what == "change-members" || what == "abort-change" || what == "added")
+    if (what == "change-members" || what == "abort-change" || what == "added" || what == raft::trace::DataCenters::word)
         return Category::Members;
     return what == "snapshot" ? Category::Snapshots : Category::Faults;
 }

@@ -2,6 +2,7 @@
 #include "raftcore/analysis/narration/sides.h"
 
 #include "raftcore/analysis/index/judge.h"
+#include "raftcore/analysis/narration/datacenterwords.h"
 
 #include <algorithm>
 #include <map>
@@ -208,6 +209,20 @@ std::vector<std::size_t> placesFor(const std::vector<Side>& sides, std::size_t n
         }
     }
     return best;
+}
+
+std::vector<std::size_t> placesFor(const raft::trace::ClusterState& state, const std::vector<Side>& sides,
+                                   bool isRing)
+{
+    if (!isRing || state.dataCenters.isEmpty())
+        return placesFor(sides, state.nodes.size(), isRing);
+    std::vector<std::size_t> places(state.nodes.size());
+    std::size_t next = 0;
+    for (const raft::trace::DataCenter& frame : scene::framesOf(state)) {
+        for (const raft::NodeId& id : frame.nodes)
+            places[static_cast<std::size_t>(state.node(id) - state.nodes.data())] = next++;
+    }
+    return places;
 }
 
 Standing standingOf(const Side& side, const ClusterState& state)

@@ -2,6 +2,7 @@
 #include "raftcore/analysis/narration/teller.h"
 
 #include "raftcore/analysis/narration/commandtext.h"
+#include "raftcore/analysis/narration/datacenterwords.h"
 #include "raftcore/analysis/narration/useraction.h"
 #include "raftcore/trace/observe/messages.h"
 #include "raftcore/analysis/narration/violationtext.h"
@@ -176,6 +177,10 @@ Text Teller::operator()(const AdminGiven& e)
     if (const std::optional<bool> areByHand = e.electionsByHand()) {
         m_story.subject = tr("you");
         return *areByHand ? tr("turn on elections by hand", "you …") : tr("turn off elections by hand", "you …");
+    }
+    if (e.dataCenters) {
+        m_story.subject = tr("you");
+        return scene::deedOf(*e.dataCenters);
     }
     if (e.what == "campaign")
         return tr("has its election timer triggered manually");

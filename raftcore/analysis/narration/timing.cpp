@@ -21,11 +21,11 @@ struct Tr {
 Duration slowestAnswer(const raft::trace::ClusterState& state, const raft::trace::Header& header)
 {
     namespace fault = raft::trace::fault;
-    Duration network = header.delay + header.jitter, more{}, node{};
+    Duration network = state.dataCenters.longestDelay(header.delay) + header.jitter, more{}, node{};
     for (const raft::trace::ActiveFault& active : state.faults) {
         if (const auto* delay = std::get_if<fault::Delay>(&active.fault)) {
             const bool everywhere = delay->from.empty() && delay->to.empty(); // then it replaces the cluster's own
-            const Duration here = delay->delay + delay->jitter;
+            const Duration here = (everywhere ? state.dataCenters.longestDelay(delay->delay) : delay->delay) + delay->jitter;
             network = everywhere ? here : std::max(network, here);
         } else if (const auto* offset = std::get_if<fault::Offset>(&active.fault)) {
             more = std::max(more, offset->delay);

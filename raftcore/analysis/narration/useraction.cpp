@@ -3,12 +3,14 @@
 
 #include "raftcore/analysis/index/runindex.h"
 #include "raftcore/analysis/narration/commandtext.h"
+#include "raftcore/analysis/narration/faultgroups.h"
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/scene.h"
 #include "raftcore/trace/jsonin.h"
 #include "raftcore/trace/jsonlines.h"
 
 #include <algorithm>
+#include <set>
 
 namespace ui {
 
@@ -19,6 +21,7 @@ struct RecordedCommand {
     std::string json;
     std::uint64_t action = 0;
     std::size_t healedFaults = 0;
+    std::set<raft::NodeId> struckNodes{};
 
     template <class T>
     T field(std::string_view name, T usual = {}) const
@@ -30,24 +33,53 @@ struct RecordedCommand {
     }
 };
 
-struct LinkChange {
-    raft::NodeId from, to;
-    bool cuts = true;
-    bool operator==(const LinkChange&) const = default;
-};
-
-std::optional<LinkChange> linkChangeOf(const RecordedCommand& given)
+// The fault that a command begins or ends on some links.
+std::optional<raft::trace::Fault> linkFaultOf(const RecordedCommand& given)
 {
     const auto verb = given.field<std::string>("do");
     if (verb == "cut-link")
-        return LinkChange{given.field<raft::NodeId>("from"), given.field<raft::NodeId>("to"),
-                          given.field("on", true)};
-    const auto injected = given.field<raft::trace::Fault>("fault");
-    const auto* cut = std::get_if<raft::trace::fault::Cut>(&injected);
-    const bool isTimed = given.field<raft::Duration>("lastsUs") != raft::Duration::zero();
-    if (verb != "inflict" || cut == nullptr || cut->from.size() != 1 || cut->to.size() != 1 || isTimed)
-        return std::nullopt;
-    return LinkChange{cut->from.front(), cut->to.front()};
+        return raft::trace::fault::Cut{{given.field<raft::NodeId>("from")},
+                                       {given.field<raft::NodeId>("to")}};
+    return verb == "inflict" ? std::optional(given.field<raft::trace::Fault>("fault")) : std::nullopt;
+}
+
+raft::trace::Repeat timingOf(const RecordedCommand& given)
+{
+    return {0, given.field<raft::Duration>("lastsUs"), given.field<raft::Duration>("everyUs"), 0,
+            given.field<std::uint64_t>("times")};
+}
+
+// "cut the link between S1 and S2". Empty unless the commands do the same to both directions of a link.
+Text wordsForBothDirections(const RecordedCommand& one, const RecordedCommand& other)
+{
+    const auto there = linkFaultOf(one), back = linkFaultOf(other);
+    const auto both = there && back ? inBothDirections(*there, *back) : std::nullopt;
+    if (!both || timingOf(one) != timingOf(other) || one.field("on", true) != other.field("on", true))
+        return {};
+    const Text words = one.field("on", true) ? Narrator::deed(*both) : Narrator::mending(*both);
+    return timingOf(one) == raft::trace::Repeat() ? words
+                                                  : Text("%1 (%2)").arg(words, repeatText(timingOf(one)));
+}
+
+// "kill S1, S2 and S3". Empty unless the commands begin or end the same fault, each on another node.
+Text wordsForEachNode(std::span<const RecordedCommand> commands)
+{
+    constexpr std::array<std::string_view, 5> verbs{"kill", "start", "pause-node", "resume-node", "inflict"};
+    const bool isFault = commands.front().field<std::string>("do") == "inflict";
+    const std::string_view key = isFault ? R"("target":")" : R"("node":")";
+    std::vector<raft::NodeId> nodes;
+    std::string pattern; // the command, with a placeholder for its node
+    for (const RecordedCommand& given : commands) {
+        const std::size_t at = given.json.find(key);
+        if (at == std::string::npos || std::ranges::count(verbs, given.field<std::string>("do")) == 0)
+            return {};
+        const std::size_t from = at + key.size(), length = given.json.find('"', from) - from;
+        nodes.emplace_back(given.json.substr(from, length));
+        const std::string own = std::string(given.json).replace(from, length, "%1");
+        if (std::exchange(pattern, own) != own && nodes.size() > 1)
+            return {};
+    }
+    return deedOf(pattern).arg(text::nodesInShort(nodes));
 }
 
 Text wordsOfAction(std::span<const RecordedCommand> commands, const raft::trace::TraceStore& run)
@@ -59,12 +91,11 @@ Text wordsOfAction(std::span<const RecordedCommand> commands, const raft::trace:
                               : Narrator::tr("choose the rule set “%1” for %2", "you …")
                                     .arg(scene::titleOf(*set), text::of(node));
     }
-    if (const auto link = commands.size() == 2 ? linkChangeOf(first) : std::nullopt;
-        link && linkChangeOf(commands.back()) == LinkChange{link->to, link->from, link->cuts}) {
-        return (link->cuts ? Narrator::tr("cut the link between %1 and %2", "you …")
-                           : Narrator::tr("restore the link between %1 and %2", "you …"))
-            .arg(nameOrRole(link->from), nameOrRole(link->to));
-    }
+    if (Text words = commands.size() == 2 ? wordsForBothDirections(first, commands.back()) : Text();
+        !words.isEmpty())
+        return words;
+    if (Text words = commands.size() > 1 ? wordsForEachNode(commands) : Text(); !words.isEmpty())
+        return words;
     constexpr std::size_t maxListed = 3; // More would not fit under the picture or in a menu.
     const std::size_t listed = commands.size() <= maxListed ? commands.size() : 1;
     Text words = deedOf(first.json, &run, first.event);
@@ -95,6 +126,10 @@ std::optional<UserAction> userActionAt(const raft::trace::TraceStore& run, std::
                         return false;
                     if (std::holds_alternative<raft::trace::FaultHealed>(event.body) && !commands.empty())
                         ++commands.back().healedFaults;
+                    const auto* began = std::get_if<raft::trace::FaultBegan>(&event.body);
+                    if (const auto node = began != nullptr ? targetOf(began->fault) : std::nullopt;
+                        node && !commands.empty())
+                        commands.back().struckNodes.insert(*node);
                     const auto* given = std::get_if<raft::trace::CommandGiven>(&event.body);
                     if (given == nullptr)
                         return true;
@@ -115,7 +150,7 @@ std::optional<UserAction> userActionAt(const raft::trace::TraceStore& run, std::
                       commands.back().event,
                       asked.t,
                       wordsOfAction(commands, run),
-                      commands.size() > 1 || first.healedFaults > 1
+                      commands.size() > 1 || first.healedFaults > 1 || first.struckNodes.size() > 1
                           || !first.field<std::string>("ruleSet").empty(),
                       first.field<std::string>("ruleSet")};
 }

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(raftcore_why COLD
   ENGINE
-    account.cpp advice.cpp aftermath.cpp blame.cpp campaign.cpp causes.cpp claim.cpp commits.cpp commitstatus.cpp contrast.cpp draft.cpp
+    account.cpp advice.cpp aftermath.cpp blame.cpp campaign.cpp causes.cpp claim.cpp commits.cpp commitstatus.cpp contrast.cpp distance.cpp draft.cpp
     ending.cpp entries.cpp events.cpp evidence.cpp fates.cpp faults.cpp faultwords.cpp finding.cpp leader.cpp measure.cpp
     memberchange.cpp nodes.cpp noleader.cpp outages.cpp outagewords.cpp outlook.cpp predictions.cpp programruns.cpp proof.cpp prospects.cpp questions.cpp
     recovery.cpp replication.cpp requests.cpp span.cpp start.cpp symptom.cpp unseating.cpp

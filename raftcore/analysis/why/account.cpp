@@ -113,6 +113,7 @@ void answerAboutNode(Draft& draft, Ask ask, const NodeState& node)
                                                                     {Ask::Warning, answerWarning},
                                                                     {Ask::TwoLeaders, answerTwoLeaders},
                                                                     {Ask::MemberChange, answerMemberChange},
+                                                                    {Ask::RoundTrip, answerRoundTrip},
                                                                     {Ask::NotApplied, answerNotApplied}};
     if (ask == Ask::CommitsNothing)
         answerNotCommitted(draft, node, awaitedBy(draft.state, node));

@@ -48,7 +48,8 @@ enum class Ask : std::uint8_t {
     Winners,          // who can win an election?
     Fate,             // what becomes of this entry?
     LostOffice,       // why did the leader that this event elected lose its office?
-    FailedElection    // why did the election that this event began have no winner?
+    FailedElection,   // why did the election that this event began have no winner?
+    RoundTrip         // which round trip does a commit of this leader wait for?
 };
 
 // A range of time, both ends included: a chart's spike.

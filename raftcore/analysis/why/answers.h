@@ -15,6 +15,7 @@ void answerFault(Draft& draft, const raft::trace::ActiveFault& fault);
 bool isWarning(const raft::trace::ActiveFault& fault,
                const raft::NodeId& node); // It gives a running node a warning sign.
 void answerWarning(Draft& draft, const raft::trace::NodeState& node);
+void answerRoundTrip(Draft& draft, const raft::trace::NodeState& leader);
 void answerLink(Draft& draft, const LinkRef& link);
 
 void tellRuleAndTrigger(Draft& draft, const raft::trace::Event& event);

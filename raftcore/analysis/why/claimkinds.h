@@ -72,6 +72,20 @@ inline const Fact<Nodes> votersAre{{RAFT_TRANSLATE_NOOP("ui::why", "The only vot
                                     RAFT_TRANSLATE_NOOP("ui::why", "The voters are %1.")},
                                    Plain,
                                    cite::paper("6")};
+inline const Prediction<NodeId, Nodes, Duration> waitsForRoundTrip{
+    RAFT_TRANSLATE_NOOP(
+        "ui::why", "Each commit of %1 waits for a round trip as far as %2: %3, plus the time of the disk."),
+    Plain, cite::paper("5.3")};
+inline const Prediction<NodeId> needsNoRoundTrip{
+    RAFT_TRANSLATE_NOOP("ui::why", "%1 needs no other node to commit, so it waits only for its own disk.")};
+inline const Fact<Nodes, NodeId> standsIn{{RAFT_TRANSLATE_NOOP("ui::why", "%1 is in the data center %2."),
+                                           RAFT_TRANSLATE_NOOP("ui::why", "%1 are in the data center %2.")}};
+inline const Prediction<Nodes, NodeId> notWaitedFor{
+    {RAFT_TRANSLATE_NOOP("ui::why", "%1 is farther from %2, and a commit does not need it."),
+     RAFT_TRANSLATE_NOOP("ui::why", "%1 are farther from %2, and a commit does not need them.")},
+    Helps};
+inline const Prediction<NodeId, NodeId, Duration> roundTripFrom{
+    RAFT_TRANSLATE_NOOP("ui::why", "With %1 in %2 as the leader, the round trip would be %3.")};
 inline const Fact<> jointConsensus{
     RAFT_TRANSLATE_NOOP("ui::why", "Joint consensus needs a majority of both the old and the new voters."),
     Plain, cite::paper("6"), Rule::JointConsensus};

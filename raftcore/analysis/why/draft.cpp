@@ -57,7 +57,11 @@ Text limitOfChangedLines()
 
 } // namespace
 
-Draft::Draft(const Evidence& of) : evidence(of), state(of.state), judge(of.state, usualVoteTime(of)) { }
+Draft::Draft(const Evidence& of)
+    : evidence(of)
+    , state(of.state)
+    , judge(of.state, localVoteTime(of.store.header()))
+{ }
 
 void Draft::say(Claim claim, Faults restates)
 {

@@ -307,16 +307,21 @@ bool wasOn(const Evidence& evidence, Rule rule, const trace::Event& at)
     return switched ? switched->on : std::ranges::count(evidence.store.header().rulesOff, toString(rule)) == 0;
 }
 
+Duration localVoteTime(const Header& header)
+{
+    return 2 * (header.delay + header.jitter + header.diskLatency);
+}
+
 Duration usualVoteTime(const Evidence& evidence)
 {
     const Header& header = evidence.store.header();
-    return 2 * (header.delay + header.jitter + header.diskLatency);
+    return 2 * (evidence.state.dataCenters.longestDelay(header.delay) + header.jitter + header.diskLatency);
 }
 
 Duration usualReplicationTime(const Evidence& evidence)
 {
     const Header& header = evidence.store.header();
-    return 3 * (header.delay + header.jitter + header.diskLatency) + evidence.state.tuning.heartbeatInterval / 2;
+    return 3 * (evidence.state.dataCenters.longestDelay(header.delay) + header.jitter + header.diskLatency) + evidence.state.tuning.heartbeatInterval / 2;
 }
 
 Duration usualTimeout(const Evidence& evidence)

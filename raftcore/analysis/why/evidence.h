@@ -142,6 +142,7 @@ bool wasOn(const Evidence& evidence, raft::Rule rule, const raft::trace::Event& 
 // A generous bound on how long a healthy follower takes to acknowledge an entry.
 raft::Duration usualReplicationTime(const Evidence& evidence);
 raft::Duration usualVoteTime(const Evidence& evidence); // at most, with both disk writes
+raft::Duration localVoteTime(const raft::trace::Header& header); // the same within one data center
 // An election timeout, but not one that is so long that it is never meant to expire.
 raft::Duration usualTimeout(const Evidence& evidence);
 

@@ -45,6 +45,8 @@ Text cutClause(const fault::Cut& cut)
     if (cut.from.empty() || cut.to.empty())
         return cut.to.empty() ? Tr::tr("the links from %1 are cut").arg(nodesInRows(cut.from))
                               : Tr::tr("the links to %1 are cut").arg(nodesInRows(cut.to));
+    if (cut.from == cut.to)
+        return Tr::tr("the links between %1 are cut", "S1 and S2").arg(nodesInRows(cut.from));
     return (cut.from.size() + cut.to.size() == 2 ? Tr::tr("the link from %1 to %2 is cut")
                                                  : Tr::tr("the links from %1 to %2 are cut"))
         .arg(nodesInRows(cut.from), nodesInRows(cut.to));
@@ -110,6 +112,8 @@ Text onItsLinks(const Text& name, const Fault& what)
                 constexpr std::size_t maxListed = 2;
                 const bool hasFrom = !kind.from.empty() && kind.from.size() <= maxListed;
                 const bool hasTo = !kind.to.empty() && kind.to.size() <= maxListed;
+                if (hasFrom && kind.from == kind.to)
+                    return Tr::tr("%1 between %2", "a fault, S1 and S2").arg(name, nodesInRows(kind.from));
                 if (hasFrom && hasTo)
                     return Tr::tr("%1 from %2 to %3", "a fault, nodes, nodes")
                         .arg(name, nodesInRows(kind.from), nodesInRows(kind.to));

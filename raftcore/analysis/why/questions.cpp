@@ -211,6 +211,8 @@ void askOfCluster(const Evidence& evidence, std::vector<Question>& list)
     for (std::size_t i = 0; isOurs && i < std::min(mostFaults, state.faults.size()); ++i)
         list.push_back(aboutFault(state.faults[state.faults.size() - 1 - i]));
     list.insert(isNews ? list.begin() + at : list.end(), make(Ask::Leads, NodeRef{leader->id}, Tr::tr("Why is %1 the leader?").arg(text::of(leader->id))));
+    if (isOurs && !state.dataCenters.isEmpty() && raft::index::canCommit(state, *leader))
+        list.insert(state.faults.empty() ? list.begin() + at : list.end(), make(Ask::RoundTrip, NodeRef{leader->id}, Tr::tr("Which round trip does a commit wait for?")));
     askOfOutages(evidence, *leader, at, list);
     if (isStreamFlowing(state, *leader))
         list.push_back(aboutCommit(state, *leader));

@@ -5,6 +5,7 @@
 #include "raftcore/consensus/sealed.h"
 #include "raftcore/consensus/tuning.h"
 #include "raftcore/consensus/types.h"
+#include "raftcore/trace/datacenters.h"
 #include "raftcore/trace/fault.h"
 
 #include <string>
@@ -15,7 +16,7 @@ namespace raft::cluster {
 
 // What a person, a script or the chaos engine can ask of a cluster. A command that cannot be carried out is
 // answered through Cluster::commandRefused; what it did comes back as events of the trace.
-// A node can be named in any letter case, or by a selector such as "leader" (raftcore/cluster/packets/selectors.h).
+// A node can be named in any letter case, by its data center, or by a selector such as "leader" (raftcore/cluster/packets/selectors.h).
 namespace command {
 
 // Processes. Starting what is up, or killing what is down, is refused.
@@ -122,6 +123,7 @@ struct Tune {                           // timers and limits
     RaftTuning tuning;
     NodeId node{};                      // empty = all nodes
     std::vector<std::string> only{};    // the fields to set, as RaftTuning::fields() names them; empty = all
+    std::optional<trace::DataCenters> dataCenters{}; // see setDataCenters()
 };
 struct SetRule {
     Rule rule = Rule::NoOpAtTermStart;
@@ -179,6 +181,10 @@ struct Command : std::variant<
     // and undone as a whole. A command with 0 is an action by itself.
     std::uint64_t action = 0;
 };
+
+// The command that replaces the cluster's data centers. It is a Tune that sets no timer or limit.
+Command setDataCenters(trace::DataCenters centers);
+const trace::DataCenters* dataCentersSetBy(const Command& command); // null for any other command
 
 // Gives the commands that number, unless they are sure to be recorded as a single command.
 std::vector<Command> asOneAction(std::vector<Command> commands, std::uint64_t number);

@@ -6,6 +6,7 @@
 #include "raftcore/cluster/commands/verbs.h"
 #include "raftcore/files/errortext.h"
 #include "raftcore/files/input.h"
+#include "raftcore/trace/datacenterjson.h"
 #include "raftcore/trace/jsonin.h"
 #include "raftcore/trace/jsonout.h"
 #include "raftcore/trace/wordtable.h"
@@ -54,6 +55,8 @@ void writeCommand(trace::JsonOut& out, Command given)
         };
         std::visit(write, shape.fields[k].pointer);
     }
+    if (const trace::DataCenters* centers = dataCentersSetBy(given))
+        trace::writeDataCenters(out, *centers);
     if (given.action != 0)
         out.member("action", given.action);
 }
@@ -167,11 +170,25 @@ Result<Ok> readFields(const JsonLines& lines, const Json& object, const CommandS
     return lines.only(*trace::find(object, "tuning"), names);
 }
 
+Result<Command> dataCentersFromJson(const JsonLines& lines, const Json& object, std::vector<std::string_view> names, std::uint64_t action)
+{
+    names.insert(names.end(), {"do", "action", "dataCenters", "dataCenterDelays"});
+    trace::DataCenters centers;
+    Result<Ok> read = lines.only(object, names);
+    if (read)
+        read = trace::readDataCenters(lines, object, centers);
+    if (!read)
+        return read.error();
+    Command command = setDataCenters(std::move(centers));
+    command.action = action;
+    return command;
+}
+
 bool isFaultVerb(const Verb& verb) { return verb.option.name != nullptr && verb.isFault(); }
 
 std::string unknownCommand(const std::string& word)
 {
-    std::vector<std::string> words;
+    std::vector<std::string> words{std::string(trace::DataCenters::word)};
     for (const Command& blank : blankCommands())
         words.emplace_back(wordOf(blank));
     for (const Verb& verb : verbsAndVariants()) {
@@ -217,7 +234,7 @@ std::string_view wordOf(const Command& command)
             all.push_back(shapeOf(blank).word);
         return all;
     }();
-    return words[command.index()];
+    return dataCentersSetBy(command) != nullptr ? trace::DataCenters::word : words[command.index()];
 }
 
 std::string toJson(const Command& command)
@@ -263,6 +280,8 @@ Result<Command> commandFromJson(const JsonLines& lines, const Json& object, cons
     in.lenient([&] { in.member(object, "action", action); });
     if (!in.isFine())
         return lines.error(in);
+    if (word == trace::DataCenters::word)
+        return dataCentersFromJson(lines, object, known, action);
     const auto blank = std::find_if(blankCommands().begin(), blankCommands().end(), [&](const Command& each) { return wordOf(each) == word; });
     const Verb* verb = blank == blankCommands().end() ? findVerbOrVariant(word) : nullptr;
     if (blank == blankCommands().end() && (verb == nullptr || !isFaultVerb(*verb)))

@@ -78,6 +78,8 @@ CommandShape describe(command::TakeSnapshot& c) { return {"snapshot", 1, {{"node
 CommandShape describe(command::ForgetLeader& c) { return {"forget-leader", 1, {{"node", &c.node}}}; }
 CommandShape describe(command::Tune& c)
 {
+    if (c.dataCenters)
+        return {trace::DataCenters::word};
     return {"tune", 1, {{"tuning", &c.tuning}, {"node", &c.node}, {"only", &c.only}}};
 }
 CommandShape describe(command::SetRule& c)

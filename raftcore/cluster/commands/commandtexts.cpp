@@ -16,6 +16,10 @@ Error unknownNode(const NodeId& node)
 {
     return error(translate("Cluster", "There is no node %1 in this cluster.").arg(name(node)));
 }
+Error nameOfDataCenter(const NodeId& node)
+{
+    return error(translate("Cluster", "%1 is a data center, so it cannot be the name of a new node.").arg(name(node)));
+}
 Error nodeDoesNotLead(const NodeId& node)
 {
     return error(translate("Cluster", "%1 is not a leader.").arg(name(node)));

@@ -10,6 +10,7 @@ namespace raft::cluster::text {
 Error unknownNode(const NodeId& node);
 Error nodeIsUp(const NodeId& node);
 Error nodeExists(const NodeId& node);
+Error nameOfDataCenter(const NodeId& node);
 Error nodeIsStarting(const NodeId& node);
 Error nodeIsDown(const NodeId& node);
 Error nodeIsPaused(const NodeId& node);

@@ -141,6 +141,8 @@ Verb::Table Verb::commands()
         {.name = "tune", .group = Administration, .texts = {RAFT_TR_NOOP("Change timers and limits")},
          .manual = "They have the names of their options. Without node=, all nodes change.",
          .option = {"tune", "heartbeat=30ms election=1s-2s@2s"}, .parameters = {{"tuning", Kind::Tuning}, eachNode}},
+        {.name = trace::DataCenters::word, .group = Administration, .texts = {RAFT_TR_NOOP("Change the data centers")},
+         .preset = []() -> Command { return setDataCenters({}); }},
         {.name = "rule", .group = Administration, .texts = {RAFT_TR_NOOP("Turn a rule on or off")},
          .manual = "Without node=, all nodes change.", .option = {"rule", "preVote=off@2s", "needs =on or =off"},
          .parameters = {{"rule", Kind::Rule},

@@ -2,6 +2,7 @@
 #include "raftcore/cluster/lab/reenactor.h"
 
 #include "raftcore/cluster/commands/commandtexts.h"
+#include "raftcore/cluster/datacentercheck.h"
 #include "raftcore/cluster/lab/ledworld.h"
 #include "raftcore/cluster/lab/replaytexts.h"
 #include "raftcore/consensus/changedlines.h"
@@ -40,6 +41,7 @@ LabOptions labOptionsOf(const trace::Header& header)
     options.legacyBehavior = header.revisedFrom != 1;
     options.latePackets = header.latePackets;
     options.electionsByHand = header.electionsByHand;
+    options.dataCenters = header.dataCenters;
     deviate(options.rules, header.rulesOff);
     return options;
 }
@@ -66,6 +68,8 @@ Result<Ok> checkHeader(const trace::Header& header)
     if (!areFair(header) || header.delay < Duration::zero() || header.jitter < Duration::zero() ||
         header.diskLatency < Duration::zero())
         return text::badTimeouts();
+    if (const auto centers = checkDataCenters(header.dataCenters, header.nodes); !centers)
+        return centers.error();
     for (const std::string& name : header.rulesOff) {
         if (!ruleFromString(name))
             return text::replayOfUnknownRule(name);

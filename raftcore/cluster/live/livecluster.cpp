@@ -3,6 +3,7 @@
 
 #include "raftcore/cluster/breakpointdesk.h"
 #include "raftcore/cluster/commands/commandtexts.h"
+#include "raftcore/cluster/datacentercheck.h"
 #include "raftcore/cluster/live/liveengine.h"
 #include "raftcore/cluster/live/livesettings.h"
 #include "raftcore/platform/process.h"
@@ -106,6 +107,12 @@ Result<std::unique_ptr<LiveCluster>> LiveCluster::create(LiveOptions options,
         QJsonObject settings = impl->directory->manifest().settings;
         keepSettings(options, options.rules, settings);
         keepElectionsByHand(options.electionsByHand, settings);
+        if (options.dataCenters.isEmpty())
+            options.dataCenters = dataCentersOf(settings);
+        const auto centers = checkDataCenters(options.dataCenters, nodes);
+        if (!centers)
+            return centers.error();
+        keepDataCenters(*centers, settings);
         if (settings != impl->directory->manifest().settings) { // a rule more is off
             if (const auto kept = impl->directory->update(nodes, std::move(settings)); !kept)
                 return kept.error();

@@ -222,6 +222,7 @@ void LiveEngine::keep()
     keepSettings(m_core.tuning(), m_core.rules(), settings);
     keepNodeSettings(m_core, settings);
     keepElectionsByHand(m_core.areElectionsByHand(), settings);
+    keepDataCenters(m_core.dataCenters(), settings);
     if (!m_core.allowsAbstentions())
         keepNoAbstentions(settings);
     if (const auto kept = m_parts.directory->update(manifest.nodes, std::move(settings)); !kept)

@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/cluster/live/livesettings.h"
 
+#include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/consensus/changedlines.h"
+#include "raftcore/trace/datacenterjson.h"
+#include "raftcore/trace/jsonlines.h"
 
 #include <QJsonArray>
+#include <QJsonDocument>
 
 namespace raft::cluster {
 
@@ -53,6 +57,21 @@ void keepElectionsByHand(bool on, QJsonObject& settings)
         settings[electionsByHandKey] = true;
     else
         settings.remove(electionsByHandKey);
+}
+
+void keepDataCenters(const trace::DataCenters& centers, QJsonObject& settings)
+{
+    const QJsonDocument written = QJsonDocument::fromJson(QByteArray::fromStdString(toJson(setDataCenters(centers))));
+    forEachField(centers, [&](std::string_view name, const auto& list) {
+        settings.insert(textOf(name), list.empty() ? QJsonValue(QJsonValue::Undefined) : written[textOf(name)]);
+    });
+}
+
+trace::DataCenters dataCentersOf(const QJsonObject& settings)
+{
+    trace::DataCenters centers;
+    const auto lines = trace::JsonLines::parse(QJsonDocument(settings).toJson().toStdString());
+    return lines && readDataCenters(*lines, lines->root(), centers) ? centers : trace::DataCenters();
 }
 
 QJsonObject settingsOf(const RaftTuning& tuning, const RuleBook& rules, const std::vector<NodeId>& founders)
@@ -126,7 +145,7 @@ void takeSettings(const QJsonObject& settings, ClusterOptions& options)
         if (const QJsonValue kept = rules.value(textOf(info.name)); kept.isBool())
             found.rules.set(info.rule, kept.toBool());
     }
-    if (checkOptions(found))
+    if (areFair(found))
         options = found;
     options.noAbstentions = settings.value(noAbstentionsKey).toBool();
     options.electionsByHand = settings.value(electionsByHandKey).toBool(options.electionsByHand);

@@ -13,6 +13,8 @@ QJsonObject settingsOf(const RaftTuning& tuning, const RuleBook& rules, const st
 void keepSettings(const RaftTuning& tuning, const RuleBook& rules, QJsonObject& settings); // the founders stay
 void keepNoAbstentions(QJsonObject& settings); // see RaftOptions::mayAbstain
 void keepElectionsByHand(bool on, QJsonObject& settings);
+void keepDataCenters(const trace::DataCenters& centers, QJsonObject& settings);
+trace::DataCenters dataCentersOf(const QJsonObject& settings); // none if they cannot be read
 
 // The rules and timers that single nodes have of their own, and the commands that give them back.
 void keepNodeSettings(const ClusterCore& core, QJsonObject& settings);

@@ -111,9 +111,10 @@ Result<Ok> resolveLists(const std::vector<std::vector<NodeId>*>& lists, bool are
     const Pass isRole = [](std::string_view name) { return name != "others" && !name.starts_with(randomPrefix); };
     const Pass isRandom = [](std::string_view name) { return name.starts_with(randomPrefix); };
     const Pass isRest = [](std::string_view name) { return name == "others"; };
+    const auto standsForNodes = [&context](const NodeId& name) { return isSelector(name) || context.dataCenters.named(name) != nullptr; };
     for (const Pass pass : {isRole, isRandom, isRest}) {
         for (std::size_t k = 0; k < lists.size(); ++k) {
-            if (!areLinkEnds && std::none_of(lists[k]->begin(), lists[k]->end(), isSelector))
+            if (!areLinkEnds && std::none_of(lists[k]->begin(), lists[k]->end(), standsForNodes))
                 continue;
             std::vector<NodeId> named;
             for (std::size_t other = 0; other < (areLinkEnds && pass == isRandom ? k : lists.size()); ++other)
@@ -132,18 +133,32 @@ bool takesOneNode(const Command& given)
         std::holds_alternative<command::RetryRequest>(given) || std::holds_alternative<command::ForceRecovery>(given);
 }
 
-// Isolating "followers" also cuts them off from each other. The nodes that are left form one group.
+// Isolating "followers" also cuts them off from each other, but a data center stays connected inside. The nodes that are left form one group.
 Result<Ok> isolateEach(trace::fault::Partition& partition, const SelectorContext& context)
 {
     std::vector<NodeId> isolated = partition.groups.front();
     if (const Result<Ok> done = resolveLists({&isolated}, false, context); !done)
         return done;
-    partition.groups.clear();
-    for (const NodeId& node : isolated)
+    const std::vector<NodeId> asked = std::exchange(partition.groups, {}).front();
+    std::vector<NodeId> alone = isolated;
+    for (const NodeId& name : asked) {
+        if (const trace::DataCenter* center = context.dataCenters.named(name))
+            alone = allExcept(alone, partition.groups.emplace_back(center->nodes));
+    }
+    for (const NodeId& node : alone)
         partition.groups.push_back({node});
     if (std::vector<NodeId> rest = allExcept(context.nodes, isolated); !rest.empty())
         partition.groups.push_back(std::move(rest));
     return Ok{};
+}
+
+// Where a command takes one node, a data center stands for its first node that is up. A transfer prefers a follower.
+NodeId oneNodeOf(const trace::DataCenter& center, const Command& given, const SelectorContext& context)
+{
+    const bool wantsFollower = std::holds_alternative<command::Transfer>(given);
+    return std::ranges::max(center.nodes, {}, [&](const NodeId& node) {
+        return std::pair(wantsFollower && isIn(context.followers, node), isIn(context.up, node));
+    });
 }
 
 } // namespace
@@ -172,6 +187,7 @@ void SelectorContext::addRunning(const NodeId& node, Role role)
 SelectorContext selectorContextOf(const trace::ClusterState& state)
 {
     SelectorContext context;
+    context.dataCenters = state.dataCenters;
     for (const trace::NodeState& node : state.nodes) {
         context.nodes.push_back(node.id);
         if (node.up)
@@ -213,7 +229,7 @@ std::vector<NodeId> nodesMatching(const NodeId& name, const std::vector<NodeId>&
         return nth(context.followers, *place);
     if (const auto count = countOf(word, randomPrefix))
         return drawNodes(*count, named, context);
-    return {name};
+    return context.dataCenters.nodesOf(name);
 }
 
 NodeId exactName(const NodeId& name, const std::vector<NodeId>& nodes)
@@ -239,6 +255,13 @@ Command withExactNames(Command given, const std::vector<NodeId>& nodes)
     return given;
 }
 
+Command withExactNames(Command given, const std::vector<NodeId>& nodes, const trace::DataCenters& centers)
+{
+    std::vector<NodeId> known = centers.names();
+    known.insert(known.end(), nodes.begin(), nodes.end());
+    return withExactNames(std::move(given), known);
+}
+
 Result<std::vector<Command>> withNodesChosen(Command given, const SelectorContext& context)
 {
     auto* inflict = std::get_if<command::Inflict>(&given);
@@ -249,8 +272,10 @@ Result<std::vector<Command>> withNodesChosen(Command given, const SelectorContex
     }
     NodePlaces places(given);
     std::vector<std::vector<NodeId>> choices; // for each field that takes one node
-    for (const NodeId* name : places.singles)
-        choices.push_back({*name});
+    for (const NodeId* name : places.singles) {
+        const trace::DataCenter* center = takesOneNode(given) ? context.dataCenters.named(*name) : nullptr;
+        choices.push_back({center != nullptr ? oneNodeOf(*center, given, context) : *name});
+    }
     places.groups(choices);
     if (const Result<Ok> done = resolveLists(places.lists, inflict != nullptr && partition == nullptr, context); !done)
         return done.error();

@@ -17,13 +17,14 @@ namespace raft::cluster {
 //   minority, majority              the sides of the latest partition
 //   random-2                        this many nodes, drawn from the seed
 //   all, up, others                 "others" are the nodes that the command does not name otherwise
-// A node that has such a name takes precedence.
+// A node that has such a name takes precedence. The name of a data center also stands for nodes, but only its cluster knows it.
 bool isSelector(const NodeId& name);
 bool isRoleSelector(const NodeId& name); // "leader", "candidate" or "follower-2", in lower case
 
 // The node or selector that `name` stands for if letter case is ignored; `name` itself if none or several do.
 NodeId exactName(const NodeId& name, const std::vector<NodeId>& nodes);
 Command withExactNames(Command given, const std::vector<NodeId>& nodes);
+Command withExactNames(Command given, const std::vector<NodeId>& nodes, const trace::DataCenters& centers);
 
 struct SelectorContext {
     std::vector<NodeId> nodes;
@@ -33,6 +34,7 @@ struct SelectorContext {
     std::vector<NodeId> up{}, followers{}, candidates{};
     // In a scenario's steps and conditions, "followers" leaves out candidates, learners and nodes that are down.
     bool isScenario = false;
+    trace::DataCenters dataCenters{};
 
     void addRunning(const NodeId& node, Role role);
 };

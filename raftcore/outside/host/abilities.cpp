@@ -71,7 +71,8 @@ QString Program::unsupported(const Options& options, const cluster::Command& com
         return whyNoRestart(options);
     if (holdsAny<ResumeNode>(command))
         return whyNoPause(options);
-    if (holdsAny<Heal, HealSame, HealAll, CutLink, HoldLink, Note, GiveUp>(command))
+    if (holdsAny<Heal, HealSame, HealAll, CutLink, HoldLink, Note, GiveUp>(command)
+        || cluster::dataCentersSetBy(command) != nullptr)
         return {};
     if (holdsAny<ReplayPacket>(command))
         return whyNot(options, trace::PacketDeed::Duplicate);

@@ -72,7 +72,8 @@ bool Run::conclude()
 bool Run::isDisturbed() const
 {
     const trace::Header& header = m_recorder.store()->header();
-    return !m_cluster.faults().all().empty() || header.delay + header.jitter > Duration::zero();
+    return !m_cluster.faults().all().empty()
+        || m_cluster.dataCenters().longestDelay(header.delay) + header.jitter > Duration::zero();
 }
 
 } // namespace raft::outside

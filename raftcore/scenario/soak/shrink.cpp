@@ -159,6 +159,7 @@ private:
         for (std::size_t nodes = 1; nodes < m_best.lab.nodes && !m_isOver; ++nodes) {
             Case candidate = m_best;
             candidate.lab.nodes = nodes;
+            candidate.lab.dataCenters.keepOnly(cluster::numberedNodes(nodes));
             std::erase_if(candidate.operations, [&](const Operation& each) { return namesNodeBeyond(each, nodes, m_best.lab.nodes); });
             if (isTaken(std::move(candidate)))
                 return true;

@@ -2,6 +2,8 @@
 #include "raftcore/teaching/page/film.h"
 
 #include "raftcore/analysis/index/judge.h"
+#include "raftcore/analysis/narration/datacenterwords.h"
+#include "raftcore/analysis/narration/faultgroups.h"
 #include "raftcore/analysis/narration/keymoments.h"
 #include "raftcore/analysis/narration/labels.h"
 #include "raftcore/analysis/narration/lognews.h"
@@ -347,6 +349,7 @@ private:
                               {"summary", m_summary.take()},
                               {"faults", m_faults.take()},
                               {"sides", m_sides.take()},
+                              {"centers", m_centers.take()},
                               {"notices", m_notices.take()},
                               {"client", m_client.take()},
                               {"sentences", m_sentences.take()},
@@ -365,7 +368,10 @@ private:
     {
         return knows(fact) ? whole(value) : -1;
     }
-    [[nodiscard]] Duration usualDelay() const { return std::max(m_run.header().delay, Duration(1'000)); }
+    [[nodiscard]] Duration usualDelay() const
+    {
+        return std::max(m_run.header().dataCenters.longestDelay(m_run.header().delay), Duration(1'000));
+    }
     [[nodiscard]] Duration replyStays() const { return 8 * usualDelay(); }
     [[nodiscard]] std::int64_t placeOf(const NodeId& id) const
     {
@@ -524,8 +530,8 @@ private:
     void shootFaults()
     {
         TextList faults;
-        for (const trace::ActiveFault& active : m_state.faults)
-            faults.push_back(Narrator::fault(active.fault));
+        for (const ui::FaultGroup& group : ui::groupedByAction(m_state.faults))
+            faults.push_back(ui::wordsOfFaults(group, m_state.dataCenters));
         Row cuts{textOf(Text::join(faults, " · "))};
         const index::LinkFaults links(m_state, m_now);
         for (const NodeState& from : m_state.nodes) {
@@ -536,7 +542,7 @@ private:
         }
         m_faults.set(frame(), cuts);
         const std::vector<ui::Side> sides = ui::sidesOf(m_state);
-        const std::vector<std::size_t> places = ui::placesFor(sides, m_state.nodes.size(), true);
+        const std::vector<std::size_t> places = ui::placesFor(m_state, sides, true);
         Row row{std::ssize(places)};
         std::ranges::transform(places, std::back_inserter(row), whole);
         for (const ui::Side& side : sides) {
@@ -545,6 +551,21 @@ private:
             std::ranges::transform(side, std::back_inserter(row), whole);
         }
         m_sides.set(frame(), row);
+        shootDataCenters();
+    }
+
+    void shootDataCenters()
+    {
+        const std::vector<ui::scene::DataCenterLabel> labels = ui::scene::labelsOfFrames(m_state);
+        Row row{std::ssize(labels)};
+        for (const ui::scene::DataCenterLabel& label : labels)
+            row.insert(row.end(),
+                       {textOf(ui::text::of(label.name)), textOf(label.title), textOf(label.verdict),
+                        textOf(label.briefVerdict), static_cast<int>(label.tone), std::ssize(label.nodes)});
+        for (const ui::scene::PairLabel& pair : ui::scene::labelsOfPairs(m_state, m_run.header().delay))
+            row.insert(row.end(),
+                       {whole(pair.one), whole(pair.other), textOf(pair.delay), textOf(pair.withNames)});
+        m_centers.set(frame(), row);
     }
 
     void shootClient()
@@ -648,7 +669,7 @@ private:
     bool m_awaitsCommit = false; // in the last frame
     bool m_concernsAll = true;   // what has happened since the last frame
     bool m_hasClientNews = true;
-    Track m_summary, m_faults, m_sides, m_notices, m_client, m_packets, m_sentences, m_steps;
+    Track m_summary, m_faults, m_sides, m_centers, m_notices, m_client, m_packets, m_sentences, m_steps;
     Row m_step; // the one that has begun, until it has its frame
     ui::StepSpan m_stepSpan;
     std::set<std::int64_t> m_requests; // the descriptions of the AppendEntries whose overlays the page has

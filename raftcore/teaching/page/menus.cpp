@@ -56,6 +56,22 @@ std::vector<MenuItem> nodeMenu(const trace::NodeState& node, const trace::Cluste
     return items;
 }
 
+std::vector<MenuItem> dataCenterMenu(const NodeId& name, const trace::ClusterState& state)
+{
+    std::vector<MenuItem> items;
+    for (const char* word : {"start", "kill", "isolate", "pause-node", "resume-node"}) {
+        const Verb& verb = *cluster::findVerbOrVariant(word);
+        const auto applies = [&](const NodeId& id) {
+            return state.node(id) != nullptr && isPossible(verb.needs, *state.node(id));
+        };
+        if (std::ranges::none_of(state.dataCenters.nodesOf(name), applies))
+            continue;
+        items.push_back({Verb::tr(verb.texts.titleFor).arg(ui::text::of(name)), verb.blank()});
+        verb.parameters.begin()->setNodes(items.back().command, {name});
+    }
+    return items;
+}
+
 std::vector<MenuItem> packetMenu(const trace::PacketState& packet)
 {
     using What = command::HandlePacket::What;
@@ -148,7 +164,7 @@ std::vector<MenuItem> menuFor(const ui::Subject& subject, const trace::ClusterSt
 {
     if (const auto* ref = std::get_if<ui::NodeRef>(&subject))
         return state.node(ref->node) != nullptr ? nodeMenu(*state.node(ref->node), state)
-                                                : std::vector<MenuItem>();
+                                                : dataCenterMenu(ref->node, state);
     if (const auto* ref = std::get_if<ui::PacketRef>(&subject))
         return state.inFlight.contains(ref->packet) ? packetMenu(state.inFlight.at(ref->packet))
                                                     : std::vector<MenuItem>();

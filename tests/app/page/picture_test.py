@@ -34,7 +34,7 @@ function meetsSide(label, side, margin) {
 let sideLabels = 0;
 function misplacedLabels() {
   const sides = [...stage.querySelectorAll(".side")];
-  return [...stage.querySelectorAll(".standing")].filter((label, own) => label.style.visibility !== "hidden" &&
+  return [...stage.querySelectorAll(".standing:not(.center, .distance)")].filter((label, own) => label.style.visibility !== "hidden" &&
     ++sideLabels && sides.some((side, i) => meetsSide(label, side, i === own ? 4 : -2) !== (i === own)))
     .map(label => `${label.textContent} does not touch its side alone`);
 }
@@ -42,7 +42,8 @@ function problemsOfPicture() {
   const edges = stage.getBoundingClientRect();
   const parts = [...stage.querySelectorAll(PARTS)].filter(each => getComputedStyle(each).visibility === "visible")
     .map(boxOf).filter(box => box.right > box.left);
-  const lost = [...stage.querySelectorAll(`p:not(:empty, .standing, #faults${innerWidth < 500 ? ", #client" : ""})`)]
+  const lost = [...stage.querySelectorAll(`p:not(:empty, .standing, #faults${innerWidth < 500 ? ", #client" : ""}),
+    .center`)]
     .filter(each => each.style.visibility === "hidden");
   const tiny = [...stage.querySelectorAll(".label .cell > rect")]
     .some(each => each.getBoundingClientRect().height < 12);
@@ -112,6 +113,16 @@ class Pictures(CourseTest):
         self.assertEqual(len(starts), 3)
         for row, start in zip(rows, starts):
             self.assertAlmostEqual(start, row["y"] + row["height"] / 2, delta=3)
+
+    def test_a_frame_tells_its_verdict_and_has_a_menu(self):
+        self.open(self.course, "lesson=32-data-centers&step=1")
+        self.assertEqual(self.texts(".center"), ["east", "west"])  # The verdicts would answer the question.
+        self.follow("lesson=32-data-centers&step=10")
+        self.assertEqual(len(self.texts(".center.right")), 3)
+        self.assertEqual(sorted(self.texts(".distance")), ["20 ms", "50 ms", "50 ms"])
+        self.find('.center[data-node="west"]').click()
+        self.choose("Kill west")
+        self.wait(lambda: len(self.texts(".center.wrong")) == 2)
 
     def test_the_cluster_has_about_half_of_a_phones_width(self):
         self.open(self.course)

@@ -27,3 +27,21 @@ def scene_inject_faults(studio):
     studio.take("panel-charts", (0, 418, 1280, 292))
     studio.key("z")
     studio.take("faults-analyze")
+
+
+def scene_lose_a_data_center(studio):
+    studio.start("--lab", "--rate", 1)
+    studio.key("ctrl+n")
+    studio.focus("^New cluster")
+    studio.key("Tab", "Tab", "End", "Return")
+    studio.focus()
+    studio.desktop.do("mousemove", 700, 15)
+    studio.desktop.do("key", "alt+2")
+    give(studio, "stream 10/s")
+    time.sleep(10)
+    give(studio, "transfer america")
+    time.sleep(8)
+    give(studio, "kill america")
+    time.sleep(16)
+    studio.key("space")
+    studio.take("faults-data-centers")

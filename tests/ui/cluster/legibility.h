@@ -96,6 +96,10 @@ inline std::vector<Part> partsOf(const ui::picture::Picture& picture, QStringLis
     };
     for (const ui::picture::Notice& notice : picture.notices)
         addCard(notice.words, notice.room);
+    for (const ui::picture::FrameShape& frame : picture.frames)
+        addCard(frame.label.title, frame.room);
+    for (const ui::picture::PairShape& pair : picture.pairs)
+        addCard(pair.words, pair.room);
     for (const ui::picture::SideShape& side : picture.sides) {
         parts.push_back({"the label " + side.label, side.labelRoom});
         for (const ui::picture::SideShape& other : picture.sides) {

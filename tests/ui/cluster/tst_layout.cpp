@@ -2,6 +2,7 @@
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
 #include "tests/support/testclass.h"
+#include "ui/cluster/frames.h"
 #include "ui/cluster/knownplaces.h"
 #include "ui/cluster/picture.h"
 #include "ui/cluster/sides.h"
@@ -77,7 +78,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<int>("arrangement");
         QTest::addColumn<unsigned>("nodes");
-        for (const Arrangement arrangement : {Arrangement::Ring, Arrangement::Grid, Arrangement::Datacentres}) {
+        for (const Arrangement arrangement : {Arrangement::Ring, Arrangement::Grid}) {
             for (const unsigned n : {3U, 4U, 5U, 6U, 7U, 8U, 9U, 11U, 15U, 16U, 23U, 37U, 50U})
                 QTest::addRow("%d, %u nodes", static_cast<int>(arrangement), n) << static_cast<int>(arrangement) << n;
         }
@@ -147,22 +148,34 @@ private Q_SLOTS:
         QVERIFY(build(cluster(50), lookAt({1100, 750}, Arrangement::Grid)).labelled);
     }
 
-    void nodesOfADatacentreStandInItsBox()
+    void dataCentersFrameTheirNodesWhichKeepTheirSize()
     {
-        Look look = lookAt({1100, 750}, Arrangement::Datacentres);
-        look.layout.datacentres = {{"Oslo", {nameOf(2), nameOf(5)}}, {"Rome", {nameOf(1)}}};
-        const Picture picture = build(cluster(7), look);
-        QCOMPARE(picture.boxes.size(), std::size_t(3)); // everybody else has one, too
-        QCOMPARE(picture.boxes[0].name, std::string("Oslo"));
-        std::size_t housed = 0;
-        for (std::size_t i = 0; i < picture.boxes.size(); ++i) {
-            for (const NodeId& id : picture.boxes[i].nodes) {
-                ++housed;
-                for (std::size_t k = 0; k < picture.boxes.size(); ++k)
-                    QCOMPARE(picture.boxes[k].rect.contains(picture.node(id)->center), i == k);
+        for (const QSizeF size : {QSizeF(480, 360), QSizeF(720, 420), QSizeF(1100, 750)}) {
+            for (const unsigned nodes : {3U, 4U, 5U, 7U, 9U, 30U}) {
+                for (const unsigned count : {1U, 2U, 3U}) {
+                    ClusterState state = cluster(nodes);
+                    for (NodeState& node : state.nodes)
+                        node.up = true;
+                    const Picture plain = build(state, lookAt(size));
+                    for (unsigned i = 0; i < count; ++i)
+                        state.dataCenters.all.push_back({NodeId("site-" + std::to_string(i))});
+                    for (unsigned i = 0; i < nodes; ++i)
+                        state.dataCenters.all[i % count].nodes.push_back(nameOf(i + 1));
+                    const Picture picture = build(state, lookAt(size));
+                    const QByteArray where = QString("%1 nodes in %2 at %3").arg(nodes).arg(count).arg(size.width()).toUtf8();
+                    QCOMPARE(picture.radius, plain.radius);
+                    QCOMPARE(picture.frames.size(), count);
+                    for (const FrameShape& frame : picture.frames) {
+                        QVERIFY2(!frame.room.isNull() && !frame.verdict.isEmpty(), where);
+                        const QPainterPath region = regionOf(frame, picture);
+                        for (const NodeShape& node : picture.nodes)
+                            QVERIFY2(region.contains(node.center) == (state.dataCenters.of(node.id)->name == frame.label.name), where);
+                    }
+                    for (const PairShape& pair : picture.pairs)
+                        QVERIFY2(!pair.room.isNull(), where);
+                }
             }
         }
-        QCOMPARE(housed, std::size_t(7));
     }
 
     void whereNodesStandIsKnownAgainForTheSameNodes()
@@ -171,7 +184,6 @@ private Q_SLOTS:
         const QString file = directory.filePath(QStringLiteral("places.ini"));
         const KnownPlaces::Nodes five = cluster(5).members()->voters, seven = cluster(7).members()->voters;
         Layout said;
-        said.datacentres = {{"Oslo \"1\", Å", {nameOf(1), nameOf(2)}}, {"", {nameOf(3)}}};
         said.move(nameOf(4), {0.25, 0.75});
         {
             KnownPlaces known;
@@ -184,7 +196,6 @@ private Q_SLOTS:
         known.load(QSettings(file, QSettings::IniFormat));
         Layout layout;
         known.takeUp(five, layout);
-        QCOMPARE(layout.datacentres, said.datacentres);
         QCOMPARE(layout.moved, said.moved);
         known.takeUp(seven, layout); // others begin anew
         QCOMPARE(layout, Layout());
@@ -204,28 +215,15 @@ private Q_SLOTS:
             known.load(settings);
             Layout layout;
             known.takeUp(five, layout);
-            QVERIFY(layout.datacentres.empty());
+            QVERIFY(known.groupsOf(five).empty());
             for (const auto& [node, share] : layout.moved)
                 QVERIFY(QRectF(0, 0, 1, 1).contains(share));
         }
     }
 
-    void datacentresFollowFromAPartition()
-    {
-        ClusterState state = cluster(5);
-        const std::vector<std::vector<NodeId>> sides{{nameOf(1), nameOf(4)}, {nameOf(2), nameOf(3), nameOf(5)}};
-        QVERIFY(datacentresOf(state, {}).front().nodes != sides.front());
-        partition(state, sides);
-        const auto datacentres = datacentresOf(state, {});
-        QCOMPARE(datacentres.size(), std::size_t(2));
-        QCOMPARE(datacentres[0].nodes, sides[0]);
-        QCOMPARE(datacentres[1].nodes, sides[1]);
-        QCOMPARE(datacentresOf(state, {{"all", state.node(nameOf(1)) ? sides[0] : sides[1]}}).front().name, std::string("all")); // a name goes first
-    }
-
     void aSideCoversItsNodesAndNoOthersWhereverTheyStand()
     {
-        for (const Arrangement arrangement : {Arrangement::Ring, Arrangement::Grid, Arrangement::Datacentres, Arrangement::Free}) {
+        for (const Arrangement arrangement : {Arrangement::Ring, Arrangement::Grid, Arrangement::Free}) {
             for (const unsigned nodes : {5U, 9U, 12U, 30U}) {
                 for (const unsigned modulus : {2U, 3U}) {
                     ClusterState state = cluster(nodes);
@@ -234,7 +232,7 @@ private Q_SLOTS:
                         groups[i % 5 % modulus].push_back(nameOf(i));
                     partition(state, groups);
                     Look look = lookAt({1100, 750}, arrangement);
-                    look.layout.datacentres = {{"a", {nameOf(1), nameOf(2), nameOf(3)}}}; // the partition goes through it
+                    state.dataCenters.all.resize(modulus - 2, {NodeId("a"), {nameOf(1), nameOf(2), nameOf(3)}}); // the partition goes through it
                     const Picture picture = build(state, look);
                     QCOMPARE(picture.sides.size(), modulus);
                     for (const SideShape& side : picture.sides) {

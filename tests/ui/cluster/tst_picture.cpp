@@ -241,7 +241,7 @@ private Q_SLOTS:
                     groups[bit / 5].push_back(state.nodes[bit % 5].id);
             }
             state.faults.push_back({1, fault::Partition{"free", groups}, Time(), 1});
-            for (const Arrangement arrangement : {Arrangement::Ring, Arrangement::Grid, Arrangement::Datacentres}) {
+            for (const Arrangement arrangement : {Arrangement::Ring, Arrangement::Grid}) {
                 Look look = lookAt({900, 540});
                 look.layout.arrangement = arrangement;
                 const Picture picture = build(state, look);

@@ -7,7 +7,7 @@
 #include "tests/support/testclass.h"
 #include "ui/dialogs/aboutdialog.h"
 #include "ui/dialogs/bookmarksdialog.h"
-#include "ui/dialogs/datacentresdialog.h"
+#include "ui/dialogs/datacentersdialog.h"
 #include "ui/dialogs/newclusterdialog.h"
 #include "ui/dialogs/partitiondialog.h"
 #include "ui/dialogs/preferencesdialog.h"
@@ -23,7 +23,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QRadioButton>
-#include <QSpinBox>
+#include <QDoubleSpinBox>
 #include <QTableWidget>
 #include <QTextBrowser>
 #include <QTreeView>
@@ -175,7 +175,7 @@ private Q_SLOTS:
         ui::NewClusterDialog dialog({}, themes);
         QAbstractButton* start = dialog.findChild<QDialogButtonBox*>()->button(QDialogButtonBox::Ok);
         QVERIFY(start->isEnabled());
-        for (QSpinBox* box : dialog.findChildren<QSpinBox*>()) {
+        for (QDoubleSpinBox* box : dialog.findChildren<QDoubleSpinBox*>()) {
             if (box->value() == 150)
                 box->setValue(900); // the shortest election timeout, now above the longest
         }
@@ -241,20 +241,22 @@ private Q_SLOTS:
         QCOMPARE(dialog.stream().perSecond, 25.0);
     }
 
-    void namesOfDatacentresCanBeForgotten()
+    void dataCentersKeepTheirDelaysAndCanBeRemoved()
     {
         ui::ThemeManager themes;
         const raft::trace::History history(raft::test::syntheticElection());
         const raft::trace::ClusterState state(history.store().header());
-        ui::DatacentresDialog dialog(state, {{"Oslo", {state.nodes[0].id}}}, themes);
-        QCOMPARE(dialog.places().front().first, std::string("Oslo"));
+        const raft::NodeId oslo("Oslo"), other("dc1");
+        const raft::trace::DataCenters present{{{oslo, {state.nodes[0].id}}, {other, {state.nodes[2].id}, "São Paulo"}}, {{raft::Duration(90'500), {oslo, other}}}};
+        ui::DataCentersDialog dialog(history.store().header().nodes, present, {}, themes);
+        QCOMPARE(dialog.dataCenters(), present);
         const auto* buttons = dialog.findChild<QDialogButtonBox*>();
         for (QAbstractButton* button : buttons->buttons()) {
             if (buttons->buttonRole(button) == QDialogButtonBox::ResetRole)
                 button->click();
         }
         QCOMPARE(dialog.result(), static_cast<int>(QDialog::Accepted));
-        QVERIFY(dialog.places().empty());
+        QVERIFY(dialog.dataCenters().isEmpty());
     }
 
     void nothingIsCutAtTwiceTheSize()

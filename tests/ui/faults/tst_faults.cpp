@@ -142,25 +142,6 @@ private Q_SLOTS:
         QCOMPARE(wrongNow(state).size(), std::size_t(2));
     }
 
-    void durationsCanBeTypedOverAWordAndWithAUnit()
-    {
-        Stage stage(raft::test::syntheticElection());
-        ui::FaultForm form(stage.session, stage.themes);
-        const ui::FocusPolicy policy(form, form);
-        form.show();
-        QList<QDoubleSpinBox*> boxes = form.findChildren<QDoubleSpinBox*>();
-        boxes.removeIf([](const QWidget* each) { return each->accessibleName() != u"Ends after"; });
-        QDoubleSpinBox* box = boxes.last();
-        for (const auto& [typed, value] : {std::pair("200", 200.0), {"1s", 1'000.0}, {"1.5 s", 1'500.0}, {"30ms", 30.0}}) {
-            box->setValue(0);
-            box->setFocus(Qt::MouseFocusReason);
-            box->findChild<QLineEdit*>()->setCursorPosition(2);
-            QTest::keyClicks(box, QString::fromLatin1(typed));
-            QTest::keyClick(box, Qt::Key_Return);
-            QCOMPARE(box->value(), value);
-        }
-    }
-
     void theFormRepeatsEveryKindOfFault()
     {
         Header lab = raft::test::syntheticElection()->header();

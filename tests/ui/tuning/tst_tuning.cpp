@@ -10,7 +10,7 @@
 #include "ui/tuning/tuningpanel.h"
 
 #include <QComboBox>
-#include <QSpinBox>
+#include <QDoubleSpinBox>
 
 namespace tst_tuning {
 
@@ -49,7 +49,7 @@ private Q_SLOTS:
         session.open(cluster, cluster->trace());
         ui::TuningPanel panel(session, themes);
         auto* target = panel.findChild<QComboBox*>();
-        QSpinBox* heartbeat = panel.findChildren<QSpinBox*>().at(2);
+        QDoubleSpinBox* heartbeat = panel.findChildren<QDoubleSpinBox*>().at(2);
         target->setCurrentText(QStringLiteral("S2"));
         heartbeat->setValue(20);
         const auto* given = cluster->last<cluster::command::Tune>();
@@ -69,7 +69,7 @@ private Q_SLOTS:
         auto cluster = std::make_shared<ui::test::FakeCluster>(test::syntheticElection());
         session.open(cluster, cluster->trace());
         ui::TuningPanel panel(session, themes);
-        const QList<QSpinBox*> boxes = panel.findChildren<QSpinBox*>();
+        const QList<QDoubleSpinBox*> boxes = panel.findChildren<QDoubleSpinBox*>();
         QVERIFY(boxes.size() >= 3);
         QCOMPARE(boxes.at(0)->value(), 150); // as the cluster has it
         QCOMPARE(boxes.at(2)->value(), 50);

@@ -72,7 +72,9 @@ class FocusTest : public QObject {
             QVERIFY2(m_picture->hasFocus(), name.constData());
 
             const auto* line = qobject_cast<QLineEdit*>(control);
-            const bool isForTyping = line && !line->text().isEmpty();
+            const auto* number = qobject_cast<QAbstractSpinBox*>(control);
+            const bool isForTyping = (line && !line->text().isEmpty())
+                || (number && number->buttonSymbols() == QAbstractSpinBox::NoButtons);
             click(control);
             QVERIFY2(triggers(Qt::Key_Space, "run.togglePlay") != isForTyping, name.constData());
             m_lab->window.session().follow();
@@ -155,7 +157,7 @@ private Q_SLOTS:
 
     void escapeDiscardsANumberAndReturnAppliesIt()
     {
-        auto* box = m_lab->showPanel(QStringLiteral("tuning"))->findChild<QSpinBox*>();
+        auto* box = m_lab->showPanel(QStringLiteral("tuning"))->findChild<QDoubleSpinBox*>();
         for (const Qt::Key key : {Qt::Key_Escape, Qt::Key_Return}) {
             click(box);
             box->selectAll();

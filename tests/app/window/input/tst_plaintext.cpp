@@ -156,7 +156,7 @@ private Q_SLOTS:
 
     void namesOfBranchesAndDataCenters()
     {
-        fillDialogOf("view.nameDatacentres");
+        fillDialogOf("cluster.dataCenters");
         m_lab->window.actions().trigger(QStringLiteral("time.fork"));
         QVERIFY(LabWindow::eventually([this] { return m_lab->window.keeper().branches().size() == 2; }));
         fillDialogOf("time.renameBranch");

@@ -301,6 +301,7 @@ Verifiers::Verifiers()
     addOutageFacts();
     addPredictions();
     addFates();
+    addDistances();
     addExperiments();
 }
 

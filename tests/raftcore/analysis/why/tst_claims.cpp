@@ -19,6 +19,9 @@ using ui::why::Account, ui::why::Symptom, whyruns::claimsOf;
 namespace {
 
 #define NETWORK "--seed 1 --delay 12ms --jitter 3ms --disk-latency 5ms "
+#define SITES                                                                                                \
+    "--delay 1ms --disk-latency 2ms --data-center a=S1+S2 --data-center b=S3+S4 --data-center c=S5 "         \
+    "--data-center-delay 30ms --data-center-delay 10ms,between=a+b "
 
 struct Run {
     const char* options; // of `raftarium-cli lab`
@@ -28,6 +31,10 @@ struct Run {
 // Each has a kind of claim that few seeds have.
 // clang-format off
 constexpr Run rareRuns[] = {
+    {SITES, 500},
+    {SITES "--kill a@400ms", 600},
+    {SITES "--link-delay 20ms@300ms --offset 5ms,to=S1@300ms", 600},
+    {"--nodes 1 --data-center a=S1", 100},
     {NETWORK "--nodes 3 --disk-rot S1@200ms --kill S1@300ms --restart S1@350ms --disk-full leader@390ms", 400},
     {NETWORK "--nodes 3 --wipe S1@300ms --wipe S2@300ms --heal-at 400ms", 800},
     {NETWORK "--nodes 3 --wipe S1@300ms --wipe S2@300ms --heal-at 400ms --force-recovery 800ms", 801},

@@ -85,6 +85,7 @@ private:
     void addOutageFacts();
     void addPredictions();
     void addFates();
+    void addDistances();
     void addExperiments();
 };
 

@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/analysis/narration/datacenterwords.h"
+
+#include "raftcore/analysis/index/judge.h"
+#include "raftcore/analysis/narration/narrator.h"
+
+#include <algorithm>
+#include <set>
+
+namespace ui::scene {
+
+using raft::index::Judge, raft::index::Ruling;
+using raft::trace::ClusterState, raft::trace::DataCenter, raft::trace::DataCenters;
+
+namespace {
+
+// A data center is lost if none of its nodes runs, or if none of them reaches another one and they have no majority.
+bool isLost(const DataCenter& center, const ClusterState& state, const Judge& judge)
+{
+    const auto runs = [&](const raft::NodeId& id) { return state.node(id)->up && !state.node(id)->paused; };
+    return std::ranges::none_of(center.nodes, [&](const raft::NodeId& id) {
+        const auto isLinked = [&](const raft::trace::NodeState& other) {
+            return !center.has(other.id) && judge.links().effectOn(id, other.id).stoppedBy == nullptr;
+        };
+        return runs(id)
+            && (std::ranges::any_of(state.nodes, isLinked) || judge.reachesMajority(*state.node(id)));
+    });
+}
+
+void addVerdict(DataCenterLabel& label, Ruling::Verdict without, bool isLostNow, bool isStopped)
+{
+    using enum DataCenterLabel::Tone;
+    const auto say = [&label](DataCenterLabel::Tone tone, const Text& verdict, const Text& brief) {
+        std::tie(label.tone, label.verdict, label.briefVerdict) = std::tie(tone, verdict, brief);
+    };
+    const Text lost = Narrator::tr("lost", "a data center");
+    if (isStopped && isLostNow)
+        say(Fatal, Narrator::tr("lost: the cluster has stopped"), lost);
+    else if (isStopped)
+        say(Neutral, Narrator::tr("the cluster has stopped"), Narrator::tr("no commits"));
+    else if (isLostNow)
+        say(Neutral, without == Ruling::Yes ? Narrator::tr("lost: the others can go on") : lost, lost);
+    else if (without == Ruling::Yes)
+        say(Safe, Narrator::tr("the cluster survives its loss"),
+            Narrator::tr("can be lost", "a data center"));
+    else if (without == Ruling::No)
+        say(Fatal, Narrator::tr("its loss stops the cluster"), Narrator::tr("essential", "a data center"));
+    else
+        say(Neutral, Narrator::tr("its loss may stop the cluster"),
+            Narrator::tr("may be essential", "a data center"));
+}
+
+Text titleOfCenter(const DataCenter& center)
+{
+    constexpr std::size_t longestLabel = 40;
+    if (center.name.isEmpty())
+        return Narrator::tr("No data center");
+    return center.label.empty()
+        ? text::of(center.name)
+        : Text("%1 (%2)").arg(text::plain(center.label, longestLabel), text::of(center.name));
+}
+
+} // namespace
+
+std::vector<DataCenter> framesOf(const ClusterState& state)
+{
+    if (state.dataCenters.isEmpty())
+        return {};
+    // A recording may list a node twice, or one that it does not have. Each node gets exactly one frame.
+    std::vector<DataCenter> frames = state.dataCenters.all;
+    frames.emplace_back();
+    for (DataCenter& frame : frames)
+        frame.nodes.clear();
+    for (const raft::trace::NodeState& node : state.nodes) {
+        const DataCenter* home = state.dataCenters.of(node.id);
+        (home != nullptr ? *(frames.begin() + (home - state.dataCenters.all.data())) : frames.back())
+            .nodes.push_back(node.id);
+    }
+    std::erase_if(frames, [](const DataCenter& frame) { return frame.nodes.empty(); });
+    return frames;
+}
+
+std::vector<DataCenterLabel> labelsOfFrames(const ClusterState& state)
+{
+    std::vector<DataCenterLabel> labels;
+    if (state.dataCenters.isEmpty())
+        return labels;
+    const Judge judge(state);
+    const bool isStopped = judge.survivesLossOf({}, state) == Ruling::No;
+    const bool isStarting = isStopped && state.faults.empty() && state.highestTerm.isZero();
+    for (const DataCenter& frame : framesOf(state)) {
+        labels.push_back({frame.name, frame.nodes, titleOfCenter(frame)});
+        if (!frame.name.isEmpty() && !isStarting)
+            addVerdict(labels.back(), isStopped ? Ruling::No : judge.survivesLossOf(frame.nodes, state),
+                       isLost(frame, state, judge), isStopped);
+    }
+    return labels;
+}
+
+Text aboutFrame(const DataCenterLabel& label)
+{
+    if (label.name.isEmpty())
+        return Narrator::tr("These nodes are in no data center, so all their links have the usual delay.");
+    const Text nodes = Narrator::tr("The data center %1 has %2.").arg(label.title, text::nodes(label.nodes));
+    return label.verdict.isEmpty()
+        ? nodes
+        : text::twoSentences(nodes,
+                             Narrator::tr("With the present voters and faults: %1.").arg(label.verdict));
+}
+
+std::vector<PairLabel> labelsOfPairs(const ClusterState& state, raft::Duration usualDelay)
+{
+    const std::vector<DataCenter> frames = framesOf(state);
+    std::vector<PairLabel> labels;
+    for (std::size_t other = 0; other < frames.size() && !frames[other].name.isEmpty(); ++other) {
+        for (std::size_t one = 0; one < other; ++one) {
+            const Text delay = text::duration(
+                state.dataCenters.delayBetween(frames[one], frames[other]).value_or(usualDelay));
+            labels.push_back(
+                {one, other, delay,
+                 Text("%1 ↔ %2: %3").arg(text::of(frames[one].name), text::of(frames[other].name), delay),
+                 Narrator::tr("Between %1 and %2, a packet takes %3 one way.")
+                     .arg(text::of(frames[one].name), text::of(frames[other].name), delay)});
+        }
+    }
+    return labels;
+}
+
+Text wordsOf(const DataCenters& centers)
+{
+    TextList parts;
+    std::set<raft::Duration> delays;
+    for (const DataCenter& center : centers.all) {
+        parts.push_back(Text("%1 (%2)").arg(text::of(center.name), text::nodesInShort(center.nodes)));
+        for (const DataCenter& other : centers.all) {
+            if (const auto delay = centers.delayBetween(center, other))
+                delays.insert(*delay);
+        }
+    }
+    if (delays.empty())
+        return Text::list(parts);
+    return (delays.size() == 1 ? Narrator::tr("%1, %2 apart", "data centers, a delay")
+                               : Narrator::tr("%1, up to %2 apart", "data centers, a delay"))
+        .arg(Text::list(parts), text::duration(*delays.rbegin()));
+}
+
+Text deedOf(const DataCenters& centers)
+{
+    return centers.isEmpty() ? Narrator::tr("remove the data centers", "you …")
+                             : Narrator::tr("set the data centers: %1", "you …").arg(wordsOf(centers));
+}
+
+} // namespace ui::scene

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/analysis/narration/faultgroups.h"
+
+#include "raftcore/analysis/narration/narrator.h"
+
+#include <algorithm>
+
+namespace ui {
+
+using raft::NodeId;
+using raft::trace::Fault;
+
+namespace {
+
+using NodeList = std::vector<NodeId>;
+
+// The lists of senders and receivers of a fault of links; null for any other fault.
+std::pair<NodeList*, NodeList*> endsOf(Fault& fault)
+{
+    return visitSealed(
+        []([[maybe_unused]] auto& kind) -> std::pair<NodeList*, NodeList*> {
+            if constexpr (requires { kind.from; })
+                return {&kind.from, &kind.to};
+            else
+                return {};
+        },
+        fault);
+}
+
+Fault withTarget(Fault fault, const NodeId& node)
+{
+    visitSealed(
+        [&]([[maybe_unused]] auto& kind) {
+            if constexpr (requires { kind.node; })
+                kind.node = node;
+        },
+        fault);
+    return fault;
+}
+
+void nameDataCenters(Fault& fault, const raft::trace::DataCenters& centers)
+{
+    if (const auto [from, to] = endsOf(fault); from != nullptr && *from != *to) {
+        *from = centers.inShort(*from);
+        *to = centers.inShort(*to);
+    } else if (auto* partition = std::get_if<raft::trace::fault::Partition>(&fault)) {
+        for (NodeList& group : partition->groups)
+            group = centers.inShort(group);
+    }
+}
+
+} // namespace
+
+std::optional<Fault> inBothDirections(const Fault& one, const Fault& other)
+{
+    Fault both = one;
+    const auto [from, to] = endsOf(both);
+    if (from == nullptr || from->size() != 1 || to->size() != 1)
+        return std::nullopt;
+    std::swap(*from, *to);
+    if (both != other)
+        return std::nullopt;
+    to->push_back(from->front());
+    *from = *to;
+    return both;
+}
+
+std::vector<FaultGroup> groupedByAction(const std::vector<raft::trace::ActiveFault>& faults)
+{
+    std::vector<FaultGroup> groups;
+    for (const raft::trace::ActiveFault& active : faults) {
+        const auto group = std::ranges::find_if(groups, [&](const FaultGroup& each) {
+            return active.action != 0 && each.front().action == active.action;
+        });
+        (group != groups.end() ? *group : groups.emplace_back()).push_back(active);
+    }
+    return groups;
+}
+
+Text wordsOfFaults(const FaultGroup& group, const raft::trace::DataCenters& centers)
+{
+    std::vector<Fault> faults(group.size());
+    std::ranges::transform(group, faults.begin(), &raft::trace::ActiveFault::fault);
+    NodeList targets;
+    for (Fault& fault : faults) {
+        nameDataCenters(fault, centers);
+        if (const auto node = targetOf(fault); node && withTarget(faults.front(), *node) == fault)
+            targets.push_back(*node);
+    }
+    const Fault& first = faults.front();
+    if (faults.size() == 1)
+        return Narrator::fault(first);
+    if (targets.size() == faults.size()) {
+        if (const NodeList names = centers.inShort(targets); names.size() == 1)
+            return Narrator::fault(withTarget(first, names.front()));
+        return Narrator::tr("%1, and the same goes for %2", "a fault, nodes")
+            .arg(Narrator::fault(first), text::nodesInShort(std::span(targets).subspan(1)));
+    }
+    if (faults.size() > 2)
+        return Narrator::tr("%1, and %2 more faults", "two or more")
+            .arg(Narrator::fault(first), faults.size() - 1);
+    const std::optional<Fault> both = inBothDirections(first, faults.back());
+    return both ? Narrator::fault(*both)
+                : Text("%1; %2").arg(Narrator::fault(first), Narrator::fault(faults.back()));
+}
+
+} // namespace ui

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: MIT
+#include "ui/faults/activegroups.h"
+
+#include "raftcore/analysis/narration/commandtext.h"
+#include "ui/faults/activefaults.h"
+
+#include <algorithm>
+#include <set>
+
+namespace ui::faults {
+
+using raft::trace::ActiveFault;
+
+std::vector<FaultGroup> activeGroups(const raft::trace::ClusterState& state)
+{
+    std::vector<ActiveFault> listed = state.repeating;
+    for (ActiveFault& active : listed)
+        active.id = active.repeat->id;
+    std::ranges::stable_sort(listed, {}, &ActiveFault::id);
+    for (ActiveFault& active : wrongNow(state)) {
+        if (active.repeat && std::ranges::count(listed, active.repeat->id, &ActiveFault::id) > 0)
+            continue;
+        active.repeat.reset();
+        listed.push_back(std::move(active));
+    }
+    return groupedByAction(listed);
+}
+
+QString wordsOf(const FaultGroup& group, const raft::trace::ClusterState& state)
+{
+    const QString words = wordsOfFaults(group, state.dataCenters);
+    const ActiveFault& first = group.front();
+    if (first.repeat)
+        return QStringLiteral("%1 (%2)").arg(words, repeatText(*first.repeat));
+    return first.until ? ActiveFaults::tr("%1 (until %2)", "a fault, the time at which it ends")
+                             .arg(words, text::clock(*first.until))
+                       : words;
+}
+
+std::vector<raft::cluster::Command> commandsToHeal(const FaultGroup& group)
+{
+    namespace command = raft::cluster::command;
+    std::vector<raft::cluster::Command> commands;
+    std::set<raft::trace::FaultId> seen;
+    for (const ActiveFault& active : group) {
+        const auto* down = std::get_if<raft::trace::fault::Down>(&active.fault);
+        const auto* paused = std::get_if<raft::trace::fault::Pause>(&active.fault);
+        if (down != nullptr && !active.repeat)
+            commands.emplace_back(command::StartNode{down->node});
+        else if (paused != nullptr && !active.repeat)
+            commands.emplace_back(command::ResumeNode{paused->node});
+        else if (seen.insert(active.id).second)
+            commands.emplace_back(command::Heal{active.id});
+    }
+    return commands;
+}
+
+} // namespace ui::faults
