@@ -76,10 +76,11 @@ void FocusPolicy::noteClick(const QWidget& receiver, const QMouseEvent& click)
     if (!governs(&receiver))
         return;
     m_focusedByMouse = true;
-    const QLineEdit* editor = editorOf(receiver);
-    const auto* number = qobject_cast<const QAbstractSpinBox*>(&receiver);
-    m_isInNumber =
-        number != nullptr ? number->buttonSymbols() == QAbstractSpinBox::NoButtons : editor != nullptr;
+    const auto* number = qobject_cast<const QAbstractSpinBox*>(focus);
+    const QLineEdit* editor = number != nullptr ? editorOf(*number) : nullptr;
+    m_isInNumber = editor != nullptr
+        && (number->buttonSymbols() == QAbstractSpinBox::NoButtons
+            || editor->mapFromGlobal(click.globalPosition()).x() < editor->width());
     // Labels and most buttons take no focus, so a text field would keep it.
     if (governs(focus) && editorOf(*focus) && !CommandPalette::owns(focus)
         && focus->window() == receiver.window()

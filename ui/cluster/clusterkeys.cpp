@@ -24,7 +24,7 @@ namespace {
 const QStringList& nodeMenu()
 {
     static const QStringList ids{QStringLiteral("node.append"),  QStringLiteral("cluster/read"), QString(),
-                                 QStringLiteral("node.kill"),    QStringLiteral("node.start"), QStringLiteral("node.reboot"),
+                                 QStringLiteral("node.kill"),    QStringLiteral("node.start"), QStringLiteral("node.bounce"),
                                  QStringLiteral("node.pause"),   QStringLiteral("node.resume"),
                                  QStringLiteral("node.timeOut"), QString(),
                                  QStringLiteral("node.isolate"), QStringLiteral("node.deaf"),
@@ -110,7 +110,7 @@ bool ClusterView::showFrameMenu(QPointF point, QPoint global)
     if (!pair && (!frame || frame->label.name.isEmpty()))
         return false;
     QString ids = pair ? QStringLiteral("cluster.dataCenters |")
-                       : QStringLiteral("node.kill node.start node.reboot node.pause node.resume | node.isolate node.deaf node.mute node.slowDisk node/faults | "
+                       : QStringLiteral("node.kill node.start node.bounce node.pause node.resume | node.isolate node.deaf node.mute node.slowDisk node/faults | "
                                         "node.transfer node.append | cluster.appendStream faults.healAll view.why cluster.dataCenters");
     const QString name = pair ? QString() : QString(text::of(frame->label.name));
     QMenu* menu = m_actions.createContextMenu(ids.remove(u'|').split(u' '), ActionTarget{name, name}, this);

@@ -49,7 +49,7 @@ void declareNodeActions(ui::ActionRegistry& registry, ui::Session& session, cons
         .unlessFor([&session](const QVariant& target) { return obstacleAtNode(session, target, Verb::Needs::Up); })
         .doesTo([run = deeds.appendAt](const QVariant& target) { run(nodeOf(target)); });
     VerbMenu{registry, session, "node"}.addAll(VerbPlace::Menu::NodeProcess);
-    menu.action("node.reboot", "refresh")
+    menu.action("node.bounce", "refresh")
         .words(QT_TRANSLATE_NOOP("app::actions", "Kill and restart"), QT_TRANSLATE_NOOP("app::actions", "Restarts a running node at once. It keeps only what is on its disk."))
         .titleFor(QT_TRANSLATE_NOOP("app::actions", "Kill and restart %1"))
         .harmful()

@@ -308,7 +308,7 @@ void allowGroups(PaletteCommand& entry, ui::Session& session)
 void addFaultCommands(ui::PaletteCatalog& catalog, ui::Session& session)
 {
     const QString category = Tr::tr("Faults panel"); // No menu has these commands.
-    for (const char* id : {"node.start", "node.reboot", "node.resume", "node.transfer", "node.append"})
+    for (const char* id : {"node.start", "node.bounce", "node.resume", "node.transfer", "node.append"})
         catalog.find(QString::fromLatin1(id))->takesShorthands = true;
     for (const Verb& verb : raft::cluster::verbsAndVariants()) {
         if (placeOf(verb).menu == VerbPlace::Menu::LinkPalette)

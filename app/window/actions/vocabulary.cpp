@@ -63,7 +63,7 @@ constexpr std::pair<const char*, const char*> phrasesById[] = {
     {"cluster.dataCenters",
      "datacenter|datacentre|region|zone|site|continent|topology, data centre, add|edit|new region|zone|site, "
      "availability zone, multi region"},
-    {"node.reboot", "bounce, power cycle, restart running"},
+    {"node.bounce", "bounce, power cycle, restart running"},
     {"cluster.fromLogs",
      "position, paste|enter|type|edit log, set up position|log, exam question, can occur, who can win"},
     {"cluster.findHarm",

@@ -30,18 +30,15 @@ def scene_inject_faults(studio):
 
 
 def scene_lose_a_data_center(studio):
-    studio.start("--lab", "--rate", 1)
-    studio.key("ctrl+n")
-    studio.focus("^New cluster")
-    studio.key("Tab", "Tab", "End", "Return")
-    studio.focus()
+    places = ("america=S1+S2", "europe=S3+S4", "asia=S5")
+    delays = ("110ms", "40ms,between=america+europe", "80ms,between=america+asia")
+    studio.start("--lab", "--rate", 1, "--paused", *(f"--data-center={each}" for each in places),
+                 *(f"--data-center-delay={each}" for each in delays))
     studio.desktop.do("mousemove", 700, 15)
-    studio.desktop.do("key", "alt+2")
-    give(studio, "stream 10/s")
-    time.sleep(10)
-    give(studio, "transfer america")
-    time.sleep(8)
-    give(studio, "kill america")
-    time.sleep(16)
+    studio.key("alt+2")
+    give(studio, "election timeout 1-2s", "heartbeat 250ms", "stream 10/s", "play")
+    time.sleep(4)
+    give(studio, "kill europe")
+    time.sleep(6)
     studio.key("space")
     studio.take("faults-data-centers")

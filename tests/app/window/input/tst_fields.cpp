@@ -120,7 +120,8 @@ private Q_SLOTS:
         bool isDone = false;
         QTimer::singleShot(0, this, [&] {
             auto* dialog = qobject_cast<QDialog*>(QApplication::activeModalWidget());
-            if (dialog != nullptr && QTest::qWaitForWindowActive(dialog)) {
+            if (dialog != nullptr
+                && LabWindow::eventually([&] { return QApplication::activeWindow() == dialog; })) {
                 tryFieldsOf(*dialog);
                 typeInto(dynamic_cast<ui::AmountBox&>(*dialog->findChild<QDoubleSpinBox*>()), "soon",
                          Qt::Key_Return);

@@ -72,9 +72,8 @@ class FocusTest : public QObject {
             QVERIFY2(m_picture->hasFocus(), name.constData());
 
             const auto* line = qobject_cast<QLineEdit*>(control);
-            const auto* number = qobject_cast<QAbstractSpinBox*>(control);
-            const bool isForTyping = (line && !line->text().isEmpty())
-                || (number && number->buttonSymbols() == QAbstractSpinBox::NoButtons);
+            const bool isForTyping =
+                (line && !line->text().isEmpty()) || qobject_cast<QAbstractSpinBox*>(control);
             click(control);
             QVERIFY2(triggers(Qt::Key_Space, "run.togglePlay") != isForTyping, name.constData());
             m_lab->window.session().follow();

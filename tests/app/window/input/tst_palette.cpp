@@ -201,12 +201,14 @@ private Q_SLOTS:
             for (const auto& [phrase, links] : phrases) {
                 const QString query = QString::fromUtf8(verb.name) + u' ' + phrase;
                 const ui::PaletteRow row = first(query);
+                const bool followsRole = verb.name == "flap" && query.contains("leader");
+                const QString shown = followsRole ? QString(links).replace("S3", "leader") : links;
                 // A node's own action may say the same: "Cut links to S2".
                 const bool isOfNode =
                     row.id == (QString(links).startsWith(u"all") ? u"node.deaf" : u"node.mute")
                     && QString(links).contains(u"all") && verb.name == "cut";
                 if (!isOfNode
-                    && (row.id != app::placeOf(verb).id.c_str() || !row.title.contains(links) || row.isGuess))
+                    && (row.id != app::placeOf(verb).id.c_str() || !row.title.contains(shown) || row.isGuess))
                     misses << query + " finds " + row.title;
             }
         }

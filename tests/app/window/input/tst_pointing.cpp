@@ -109,8 +109,8 @@ private Q_SLOTS:
              "US-west-2 cut off from the rest"},
             {"flap s1 s5", "cut the link between S1 and S5 (for 500 ms every 1 s)",
              "S1 ↔ S5 cut (for 500 ms every 1 s)"},
-            {"fsync all 8s", "slow the disk of S1, S2, S3, S4 and S5 to 8 s per write",
-             "the disk of S1 takes 8 s per write, and the same goes for S2, S3, S4 and S5"},
+            {"fsync all 8s", "slow the disk of S1, S2, S3, S4, S5 to 8 s per write",
+             "the disk of S1 takes 8 s per write, and the same goes for S2, S3, S4, S5"},
             {"isolate leader for 1s every 5s", "cut the leader off from the rest (for 1 s every 5 s)",
              "S3 cut off from the rest (for 1 s every 5 s)"},
             {"kill leader for 1s every 5s", "kill the leader (for 1 s every 5 s)",
@@ -233,7 +233,7 @@ private Q_SLOTS:
             window.start(*app::parseStartOptions({"raftarium", "--lab", "--paused"}));
             QVERIFY(LabWindow::eventually([&] { return window.session().isOpen(); }));
             const raft::trace::DataCenters centers = window.session().header().dataCenters;
-            QCOMPARE(QString(ui::scene::wordsOf(centers)), "Oslo (S1 and S4), dc1 (S2) and dc2 (S3 and S5)");
+            QCOMPARE(QString(ui::scene::wordsOf(centers)), "Oslo (S1, S4), dc1 (S2), dc2 (S3, S5)");
             QCOMPARE(centers.all[1].label, "北京");
             window.close();
         }

@@ -81,7 +81,7 @@ private Q_SLOTS:
         QTest::newRow("--cut east->west@900ms") << "east → West cut" << 4;
         QTest::newRow("--loss 5%,from=east,to=east@900ms") << "5% packet loss between S1 and S2" << 0;
         QTest::newRow("--disk-slow all=8s@900ms")
-            << "the disk of S1 takes 8 s per write, and the same goes for S2, S3, S4 and S5" << 0;
+            << "the disk of S1 takes 8 s per write, and the same goes for S2, S3, S4, S5" << 0;
     }
 
     void aNameStandsForItsNodes()
