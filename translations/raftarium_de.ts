@@ -8628,8 +8628,8 @@ Exit-Code: 0 = jede Datei hat eine Zeile, 2 = ungültige Argumente oder Übung, 
         <translation>Ein Pfad oder „-“ für die Standardein- oder -ausgabe. Eine Ausgabe darf nicht zugleich Eingabe oder eine weitere Ausgabe sein.</translation>
     </message>
     <message>
-        <source>A name such as S2, in any letter case, or a selector: leader, candidate, follower-N, followers, minority, majority, random-N, up, all or others. A command goes to every matching node, and fails only if all refuse it. Client commands, --transfer and --force-recovery need exactly one match.</source>
-        <translation>Ein Name wie S2, groß oder klein geschrieben, oder ein Selektor: leader, candidate, follower-N, followers, minority, majority, random-N, up, all oder others. Ein Befehl geht an alle passenden Knoten und scheitert nur, wenn alle ihn ablehnen. Client-Befehle, --transfer und --force-recovery brauchen genau einen Treffer.</translation>
+        <source>A node such as S2 or a data center, in any letter case, or a selector: leader, candidate, follower-N, followers, minority, majority, random-N, up, all or others. A command goes to every matching node, and fails only if all refuse it. Client commands, --transfer and --force-recovery need exactly one match.</source>
+        <translation>Ein Knoten wie S2 oder ein Rechenzentrum, groß oder klein geschrieben, oder ein Selektor: leader, candidate, follower-N, followers, minority, majority, random-N, up, all oder others. Ein Befehl geht an alle passenden Knoten und scheitert nur, wenn alle ihn ablehnen. Client-Befehle, --transfer und --force-recovery brauchen genau einen Treffer.</translation>
     </message>
     <message>
         <source>Names or selectors, joined by plus signs: S1+S2.</source>
@@ -15395,6 +15395,10 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>Delay between %1 and %2</source>
         <translation>Verzögerung zwischen %1 und %2</translation>
+    </message>
+    <message>
+        <source>Two data centers have the same name.</source>
+        <translation>Zwei Rechenzentren haben denselben Namen.</translation>
     </message>
 </context>
 <context>

@@ -8615,8 +8615,8 @@ Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, a missin
         <translation>路径，或用“-”表示标准输入或输出。输出不能与输入或其他输出相同。</translation>
     </message>
     <message>
-        <source>A name such as S2, in any letter case, or a selector: leader, candidate, follower-N, followers, minority, majority, random-N, up, all or others. A command goes to every matching node, and fails only if all refuse it. Client commands, --transfer and --force-recovery need exactly one match.</source>
-        <translation>名称（如 S2，不区分大小写）或选择器：leader、candidate、follower-N、followers、minority、majority、random-N、up、all 或 others。命令会发给所有匹配的节点，全部拒绝才算失败。客户端命令、--transfer 和 --force-recovery 要求恰好匹配一个节点。</translation>
+        <source>A node such as S2 or a data center, in any letter case, or a selector: leader, candidate, follower-N, followers, minority, majority, random-N, up, all or others. A command goes to every matching node, and fails only if all refuse it. Client commands, --transfer and --force-recovery need exactly one match.</source>
+        <translation>节点（如 S2）或数据中心的名称（不区分大小写），或选择器：leader、candidate、follower-N、followers、minority、majority、random-N、up、all 或 others。命令会发给所有匹配的节点，全部拒绝才算失败。客户端命令、--transfer 和 --force-recovery 要求恰好匹配一个节点。</translation>
     </message>
     <message>
         <source>Names or selectors, joined by plus signs: S1+S2.</source>
@@ -15364,6 +15364,10 @@ index %1 and term %2</source>
     <message>
         <source>Delay between %1 and %2</source>
         <translation>%1 与 %2 之间的延迟</translation>
+    </message>
+    <message>
+        <source>Two data centers have the same name.</source>
+        <translation>两个数据中心的名称相同。</translation>
     </message>
 </context>
 <context>

@@ -53,13 +53,14 @@ raft::trace::Fault withoutSelectors(raft::trace::Fault fault, const std::set<Nod
     return fault;
 }
 
-Result<raft::Ok> checkNodeName(const NodeId& id, const std::vector<NodeId>& known)
+Result<raft::Ok> checkNodeName(const NodeId& id, const std::vector<NodeId>& known, const std::set<NodeId>& dataCenters)
 {
     if (std::find(known.begin(), known.end(), id) != known.end())
         return raft::Ok{};
+    std::vector<std::string> names{"leader", "candidate", "follower-1", "followers", "minority", "majority", "random-1", "others"};
+    std::ranges::transform(dataCenters, std::back_inserter(names), &NodeId::toString);
     if (!raft::cluster::isSelector(id))
-        return raft::Error{raft::withSuggestion(raft::cluster::text::unknownNode(id).message, id.view(),
-                                                {"leader", "candidate", "follower-1", "followers", "minority", "majority", "random-1", "others"})};
+        return raft::Error{raft::withSuggestion(raft::cluster::text::unknownNode(id).message, id.view(), names)};
     const QString name = QString::fromStdString(id.toString());
     if (name.startsWith(u"follower-") && name.section(u'-', 1).toULongLong() > known.size())
         return error(Tr::tr("“%1” can never match a node in a cluster of %2.").arg(name).arg(known.size()));
@@ -102,7 +103,7 @@ Result<raft::Ok> checkCommands(const std::vector<Timed>& schedule, const std::ve
         const auto* inflict = std::get_if<raft::cluster::command::Inflict>(&commands[k]);
         const bool isOfLinks = inflict != nullptr && !raft::trace::targetOf(inflict->fault);
         for (const NodeId& id : raft::scenario::nodesIn(commands[k])) {
-            if (const auto possible = checkNodeName(id, known); !possible)
+            if (const auto possible = checkNodeName(id, known, centerNames); !possible)
                 return possible.error();
         }
         if (!isOfLinks)

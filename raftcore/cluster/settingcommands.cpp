@@ -11,6 +11,24 @@ namespace raft::cluster {
 
 namespace {
 
+bool isNamedIn(const trace::Fault& fault, const NodeId& name)
+{
+    const auto has = [&](const std::vector<NodeId>& list) { return std::ranges::count(list, name) > 0; };
+    return visitSealed(
+        [&](const auto& of) {
+            if constexpr (requires {
+                              of.from;
+                              of.to;
+                          })
+                return has(of.from) || has(of.to);
+            else if constexpr (requires { of.groups; })
+                return std::ranges::any_of(of.groups, has);
+            else
+                return trace::targetOf(fault) == name;
+        },
+        fault);
+}
+
 Result<RaftTuning> tunedBy(const command::Tune& given, RaftTuning tuning)
 {
     std::set<std::string> unknown(given.only.begin(), given.only.end());
@@ -72,8 +90,15 @@ Result<Ok> ClusterCore::placeNodes(const trace::DataCenters& wanted)
     if (!centers)
         return centers.error();
     record(NodeId(), trace::AdminGiven{std::string(trace::DataCenters::word), {}, {}, false, {}, *centers});
+    std::vector<NodeId> gone = dataCenters().names();
+    std::erase_if(gone, [&](const NodeId& name) { return centers->named(name) != nullptr; });
     m_faults.setDataCenters(*centers);
     refreshLinks();
+    for (const auto& each : std::map(m_repeats)) { // Their next rounds would find no nodes.
+        if (std::ranges::any_of(gone,
+                                [&](const NodeId& name) { return isNamedIn(each.second.asked.fault, name); }))
+            (void)healAndStop(each.first);
+    }
     return Ok{};
 }
 

@@ -4,6 +4,7 @@ raftarium_library(ui_actions COLD
     actionbutton.cpp
     actionmenus.cpp
     actionregistry.cpp
+    activegroups.cpp
     commandpalette.cpp
     focuspolicy.cpp
     fuzzymatch.cpp
@@ -14,4 +15,4 @@ raftarium_library(ui_actions COLD
     palettequery.cpp
     palettesearch.cpp
     shortcutoverview.cpp
-  LINK ui_session ui_theme raftcore_cluster Qt6::Widgets)
+  LINK ui_session ui_theme raftcore_cluster raftcore_narration Qt6::Widgets)

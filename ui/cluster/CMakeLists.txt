@@ -50,4 +50,4 @@ raftarium_library(ui_cluster
     traffic.h
     trafficpainting.cpp
     wordpainting.cpp
-  LINK ui_accessible ui_session ui_theme raftcore_narration ui_actions ui_faults ui_rules Qt6::Widgets)
+  LINK ui_accessible ui_session ui_theme raftcore_narration ui_actions ui_rules Qt6::Widgets)

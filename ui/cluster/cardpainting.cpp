@@ -63,8 +63,8 @@ void ClusterPainter::drawFrame(QPainter& painter, const FrameShape& frame, const
 {
     if (frame.label.name.isEmpty())
         return;
-    painter.setPen(QPen(m_theme.color(ColorRole::Outline, 0.7), 1.2));
-    painter.setBrush(m_theme.color(ColorRole::Accent, m_theme.isDark() ? 0.06 : 0.045));
+    painter.setPen(QPen(m_theme.color(ColorRole::Outline), 1.2));
+    painter.setBrush(m_theme.color(ColorRole::Accent, m_theme.isDark() ? 0.09 : 0.045));
     painter.drawPath(regionOf(frame, picture));
 }
 

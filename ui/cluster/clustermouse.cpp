@@ -162,7 +162,7 @@ void ClusterView::finishLine()
 // A drag that ends on another node cuts their link instead, unless Shift was held.
 const picture::FrameShape* ClusterView::frameToEnter(Gesture gesture, QPointF point) const
 {
-    const auto isHit = [&](const picture::NodeShape& node) { return m_picture.isOnBody(node, point) || m_picture.wordsOf(node).contains(point); };
+    const auto isHit = [&](const picture::NodeShape& node) { return m_picture.isOnBody(node, point); };
     if (gesture != Gesture::Relocate && (gesture != Gesture::Link || std::ranges::any_of(m_picture.nodes, isHit)))
         return nullptr;
     const picture::FrameShape* frame = picture::frameAt(m_picture, point);

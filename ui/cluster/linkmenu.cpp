@@ -3,9 +3,9 @@
 
 #include "raftcore/cluster/commands/verbs.h"
 #include "raftcore/cluster/faultlist.h"
+#include "ui/actions/activegroups.h"
 #include "ui/actions/obstacles.h"
 #include "ui/cluster/clusterview.h"
-#include "ui/faults/activegroups.h"
 #include "ui/session/session.h"
 #include "ui/theme/plaintext.h"
 

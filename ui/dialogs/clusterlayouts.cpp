@@ -62,11 +62,12 @@ DataCenters dataCentersOf(const NamedGroups& groups, const std::vector<NodeId>& 
     DataCenters centers;
     for (const auto& [typed, members] : groups) {
         const std::string words = typed.trimmed().toStdString();
+        const std::string name = typed.simplified().replace(u' ', u'-').toStdString();
         const bool isName =
-            raft::cluster::isDataCenterName(words, nodes) && centers.named(NodeId(words)) == nullptr;
+            raft::cluster::isDataCenterName(name, nodes) && centers.named(NodeId(name)) == nullptr;
         if (!members.empty())
             centers.all.push_back(
-                {isName ? NodeId(words) : NodeId(), members, isName ? std::string() : words});
+                {isName ? NodeId(name) : NodeId(), members, isName ? std::string() : words});
     }
     int number = 0;
     for (raft::trace::DataCenter& center : centers.all) {

@@ -34,6 +34,7 @@ DataCentersDialog::DataCentersDialog(std::vector<NodeId> nodes, const DataCenter
                                      raft::Duration usualDelay, ThemeManager& themes, QWidget* parent)
     : SpokenDialog(parent)
     , m_nodes(std::move(nodes))
+    , m_problem(new QLabel(this))
 {
     constexpr std::chrono::milliseconds proposedDelay{20}; // The default timers still suit it.
     const DataCenters shown = present.isEmpty()
@@ -59,6 +60,7 @@ DataCentersDialog::DataCentersDialog(std::vector<NodeId> nodes, const DataCenter
     remark->setWordWrap(true);
     setKind(remark, "muted");
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, this);
+    m_ok = buttons->button(QDialogButtonBox::Ok);
     QPushButton* remove =
         say(buttons->addButton(QString(), QDialogButtonBox::ResetRole), [] { return tr("Remove all"); });
     remove->setEnabled(!present.isEmpty());
@@ -73,12 +75,13 @@ DataCentersDialog::DataCentersDialog(std::vector<NodeId> nodes, const DataCenter
     layout->setContentsMargins(20, 16, 20, 16);
     layout->addWidget(area, 1);
     layout->addWidget(remark);
+    layout->addWidget(m_problem);
     layout->addWidget(buttons);
     say([this] {
         setWindowTitle(tr("Data centers"));
         refresh();
     });
-    const QSize whole = content->minimumSizeHint() / themes.theme().scale() + QSize(64, 124);
+    const QSize whole = content->minimumSizeHint() / themes.theme().scale() + QSize(64, 148);
     takeRoom({whole.width(), std::min(640, whole.height())}, themes.theme());
 }
 
@@ -167,13 +170,18 @@ void DataCentersDialog::refresh()
         return m_names[column]->text().isEmpty() ? m_names[column]->placeholderText()
                                                  : m_names[column]->text();
     };
+    m_problem->clear();
     for (const auto& [columns, box] : m_delays) {
         const auto [one, other] = columns;
         box->setEnabled(!nodesIn(one).empty() && !nodesIn(other).empty());
         box->setAccessibleName(tr("Delay between %1 and %2").arg(nameOf(one), nameOf(other)));
         box->setToolTip(box->accessibleName());
         m_delayRows[one]->setText(nameOf(one) + QStringLiteral(" ↔"));
+        if (box->isEnabled()
+            && nameOf(one).simplified().compare(nameOf(other).simplified(), Qt::CaseInsensitive) == 0)
+            m_problem->setText(tr("Two data centers have the same name."));
     }
+    m_ok->setEnabled(m_problem->text().isEmpty());
 }
 
 DataCenters DataCentersDialog::dataCenters() const

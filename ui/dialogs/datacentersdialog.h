@@ -38,6 +38,8 @@ private:
     void refresh();
 
     std::vector<raft::NodeId> m_nodes;
+    QLabel* m_problem;
+    QWidget* m_ok = nullptr;
     QList<QLineEdit*> m_names;
     QList<QButtonGroup*> m_choices; // for each node; the id after the last column stands for no data center
     QList<QLabel*> m_delayRows;

@@ -229,12 +229,12 @@ double NewClusterDialog::leastSpeed() const
 
 void NewClusterDialog::showTimes()
 {
-    m_electionMin->setTime(m_former.electionTimeoutMin);
-    m_electionMax->setTime(m_former.electionTimeoutMax);
-    m_heartbeat->setTime(m_former.heartbeatInterval);
-    m_delay->setTime(m_former.delay);
-    m_jitter->setTime(m_former.jitter);
-    m_diskLatency->setTime(m_former.diskLatency);
+    for (const auto& [box, time] : {std::pair(m_electionMin, m_former.electionTimeoutMin), {m_electionMax, m_former.electionTimeoutMax},
+                                    {m_heartbeat, m_former.heartbeatInterval}, {m_delay, m_former.delay}, {m_jitter, m_former.jitter},
+                                    {m_diskLatency, m_former.diskLatency}}) {
+        const QSignalBlocker quiet(box); // Half of a layout may be invalid, and a disabled Start loses the focus.
+        box->setTime(time);
+    }
 }
 
 void NewClusterDialog::showLayout()

@@ -37,6 +37,7 @@ PartitionDialog::PartitionDialog(const raft::trace::ClusterState& state, ThemeMa
     // The leader and its neighbors are proposed as the minority, which is the partition that shows the most.
     const std::size_t count = state.nodes.size(), minority = std::max<std::size_t>(1, (count - 1) / 2);
     const std::size_t first = leader ? static_cast<std::size_t>(leader - state.nodes.data()) : 0;
+    const raft::trace::DataCenter* site = leader ? state.dataCenters.of(leader->id) : nullptr; // Its nodes are the neighbors.
     for (std::size_t i = 0; i < state.nodes.size(); ++i) {
         const raft::trace::NodeState& node = state.nodes[i];
         const int row = static_cast<int>(i) + 1;
@@ -44,6 +45,9 @@ PartitionDialog::PartitionDialog(const raft::trace::ClusterState& state, ThemeMa
         auto* label = say(new QLabel(content), [name, leads = leader == &node] { return leads ? tr("%1 (leader)").arg(name) : name; });
         label->setFont(themes.theme().font(FontRole::BodyStrong));
         grid->addWidget(label, row, 0);
+        const raft::trace::DataCenter* home = state.dataCenters.of(node.id);
+        if (home)
+            grid->addWidget(new QLabel(text::of(home->name), content), row, m_groupCount + 1);
         auto* choice = new QButtonGroup(this);
         for (int group = 0; group < m_groupCount; ++group) {
             auto* button = new QRadioButton(content);
@@ -52,7 +56,7 @@ PartitionDialog::PartitionDialog(const raft::trace::ClusterState& state, ThemeMa
             grid->addWidget(button, row, group + 1, Qt::AlignCenter);
         }
         const auto side = std::ranges::find_if(sides, [i](const Side& each) { return std::ranges::count(each, i) > 0; });
-        const int proposed = (i + count - first) % count < minority ? 0 : 1;
+        const int proposed = (site && site->nodes.size() < count ? home == site : (i + count - first) % count < minority) ? 0 : 1;
         choice->button(m_isParted && side != sides.end() ? static_cast<int>(side - sides.begin()) : proposed)->setChecked(true);
         connect(choice, &QButtonGroup::idToggled, this, &PartitionDialog::check);
         m_nodes.push_back(node.id);

@@ -3,7 +3,6 @@ raftarium_library(ui_faults COLD
   SOURCES
     activefaults.cpp
     activefaults.h
-    activegroups.cpp
     failures.cpp
     failures.h
     faultform.cpp

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "ui/faults/activefaults.h"
 
+#include "ui/actions/activegroups.h"
 #include "ui/actions/obstacles.h"
-#include "ui/faults/activegroups.h"
 #include "ui/session/session.h"
 #include "ui/theme/fittingarea.h"
 #include "ui/theme/flowlayout.h"

@@ -16,15 +16,4 @@ std::vector<Failure> failuresIn(const raft::trace::ClusterState& state)
     return failures;
 }
 
-std::vector<raft::trace::ActiveFault> wrongNow(const raft::trace::ClusterState& state)
-{
-    std::vector<raft::trace::ActiveFault> wrong = state.faults;
-    const raft::Configuration* members = state.members();
-    std::erase_if(wrong, [members](const raft::trace::ActiveFault& active) {
-        const auto* down = std::get_if<raft::trace::fault::Down>(&active.fault);
-        return down && members && !members->isMember(down->node);
-    });
-    return wrong;
-}
-
 } // namespace ui::faults

@@ -18,7 +18,4 @@ struct Failure {
 
 std::vector<Failure> failuresIn(const raft::trace::ClusterState& state);
 
-// The faults that act, without the servers that are down and belong to the cluster no more: nobody misses them.
-std::vector<raft::trace::ActiveFault> wrongNow(const raft::trace::ClusterState& state);
-
 } // namespace ui::faults

@@ -56,7 +56,8 @@ Topic valuesTopic()
               Tr::tr("A path, or “-” for standard input or output. An output cannot also be an input or "
                      "another output.")},
              {QStringLiteral("NODE"),
-              Tr::tr("A name such as S2, in any letter case, or a selector: leader, candidate, follower-N, "
+              Tr::tr("A node such as S2 or a data center, in any letter case, or a selector: leader, "
+                     "candidate, follower-N, "
                      "followers, minority, majority, random-N, up, all or others. A command goes to every "
                      "matching node, and fails only if all refuse it. Client commands, --transfer and "
                      "--force-recovery need exactly one match.")},

@@ -3,7 +3,7 @@
 
 #include "app/window/actions/verbactions.h"
 #include "app/window/common/tr.h"
-#include "ui/faults/failures.h"
+#include "ui/actions/activegroups.h"
 #include "ui/faults/failures.h"
 #include "ui/faults/presets.h"
 #include "ui/packets/packetsmodel.h"

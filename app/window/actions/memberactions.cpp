@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/actions/actions.h"
 
+#include "app/window/actions/palette.h"
 #include "app/window/actions/verbactions.h"
 #include "app/window/common/tr.h"
 #include "raftcore/analysis/narration/text.h"
@@ -105,6 +106,27 @@ raft::NodeId successorFor(const QVariant& target, const ui::Session& session)
 }
 
 } // namespace
+
+// A leader refuses a second change while the first is in progress, so "remove east" must be one change.
+void joinMemberChanges(ui::PaletteCatalog& catalog, ui::Session& session)
+{
+    using enum ui::members::Group;
+    for (const auto& each : {std::pair("node.makeVoter", Voters), {"node.makeLearner", Learners}, {"node.remove", Outside}}) {
+        ui::PaletteCommand& entry = *catalog.find(QString::fromLatin1(each.first));
+        entry.offer = [&session, group = each.second, singly = entry.offer](const ui::PaletteArguments& given) {
+            ui::PaletteOffer offer = singly(given);
+            if (!offer.reason.isEmpty() || given.nodes().size() < 2)
+                return offer;
+            const raft::Configuration& now = *session.state().members();
+            Draft draft = Draft::of(now);
+            for (const QString& node : given.nodes())
+                draft.move(nodeOf(node), group);
+            offer.reason = ui::members::obstacle(draft, session.state()).value_or(QString());
+            offer.run = [&session, change = draft.command(ui::members::votersChanged(draft, now) > 1)] { session.submit(change); };
+            return offer;
+        };
+    }
+}
 
 void declareMemberActions(ui::ActionRegistry& registry, ui::Session& session)
 {

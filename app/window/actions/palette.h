@@ -35,6 +35,7 @@ struct PaletteSection {
     ui::PaletteCommand& add(const QString& id, const QString& title, const QString& description) const;
 };
 
+void joinMemberChanges(ui::PaletteCatalog& catalog, ui::Session& session);
 void addFaultCommands(ui::PaletteCatalog& catalog, ui::Session& session);
 void addSettingCommands(ui::PaletteCatalog& catalog, ui::Session& session);
 void addReadCommands(ui::PaletteCatalog& catalog, ui::Session& session);

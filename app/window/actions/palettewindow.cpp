@@ -182,6 +182,7 @@ void makePalette(const WindowContext& context, Languages& languages, LessonContr
         joinActionsOnNodes(catalog, context.session);
         replaceToggles(catalog, context.session, context.actions);
         addFaultCommands(catalog, context.session);
+        joinMemberChanges(catalog, context.session);
         PaletteSection{catalog, Tr::tr("Faults panel"), "filter"}
             .add("network.rule", QT_TRANSLATE_NOOP("app::actions", "Add packet rule…"),
                  QT_TRANSLATE_NOOP(

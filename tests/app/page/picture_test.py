@@ -34,7 +34,8 @@ function meetsSide(label, side, margin) {
 let sideLabels = 0;
 function misplacedLabels() {
   const sides = [...stage.querySelectorAll(".side")];
-  return [...stage.querySelectorAll(".standing:not(.center, .distance)")].filter((label, own) => label.style.visibility !== "hidden" &&
+  return [...stage.querySelectorAll(".standing:not(.center, .distance)")].filter((label, own) =>
+      label.style.visibility !== "hidden" &&
     ++sideLabels && sides.some((side, i) => meetsSide(label, side, i === own ? 4 : -2) !== (i === own)))
     .map(label => `${label.textContent} does not touch its side alone`);
 }
@@ -43,7 +44,7 @@ function problemsOfPicture() {
   const parts = [...stage.querySelectorAll(PARTS)].filter(each => getComputedStyle(each).visibility === "visible")
     .map(boxOf).filter(box => box.right > box.left);
   const lost = [...stage.querySelectorAll(`p:not(:empty, .standing, #faults${innerWidth < 500 ? ", #client" : ""}),
-    .center`)]
+    .center[data-node]`)]
     .filter(each => each.style.visibility === "hidden");
   const tiny = [...stage.querySelectorAll(".label .cell > rect")]
     .some(each => each.getBoundingClientRect().height < 12);

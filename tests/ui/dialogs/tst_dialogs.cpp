@@ -251,6 +251,10 @@ private Q_SLOTS:
         ui::DataCentersDialog dialog(history.store().header().nodes, present, {}, themes);
         QCOMPARE(dialog.dataCenters(), present);
         const auto* buttons = dialog.findChild<QDialogButtonBox*>();
+        dialog.findChild<QLineEdit*>()->setText("são paulo ");
+        QVERIFY(!buttons->button(QDialogButtonBox::Ok)->isEnabled());
+        dialog.findChild<QLineEdit*>()->setText("New York");
+        QVERIFY(buttons->button(QDialogButtonBox::Ok)->isEnabled() && dialog.dataCenters().named(raft::NodeId("New-York")));
         for (QAbstractButton* button : buttons->buttons()) {
             if (buttons->buttonRole(button) == QDialogButtonBox::ResetRole)
                 button->click();

@@ -6,6 +6,7 @@
 #include "tests/support/tracebuilder.h"
 #include "tests/ui/session/fakecluster.h"
 #include "ui/actions/actionregistry.h"
+#include "ui/actions/activegroups.h"
 #include "ui/actions/focuspolicy.h"
 #include "ui/faults/failures.h"
 #include "ui/faults/activefaults.h"

@@ -74,6 +74,7 @@ class FocusTest : public QObject {
             const auto* line = qobject_cast<QLineEdit*>(control);
             const bool isForTyping =
                 (line && !line->text().isEmpty()) || qobject_cast<QAbstractSpinBox*>(control);
+            QTest::qWait(0); // The window finishes with the focus of Tab before a user can click.
             click(control);
             QVERIFY2(triggers(Qt::Key_Space, "run.togglePlay") != isForTyping, name.constData());
             m_lab->window.session().follow();

@@ -128,6 +128,14 @@ private Q_SLOTS:
         QVERIFY(m_lab->state().faults.empty());
     }
 
+    void aDataCenterLeavesInOneChange()
+    {
+        enter("remove east");
+        const auto& change = m_lab->state().leader()->change;
+        QVERIFY(change && change->target
+                && change->target->voters == (std::vector{NodeId("S3"), NodeId("S4"), NodeId("S5")}));
+    }
+
     void theFormCutsBothWaysAndSaysSo()
     {
         auto* form = m_panel->findChild<ui::FaultForm*>();
@@ -146,6 +154,8 @@ private Q_SLOTS:
     void menusActOnWhatWasClicked()
     {
         const ui::picture::Picture& picture = m_view->shownPicture();
+        QCOMPARE(choose(picture.frames[2].room.center(), "Transfer leadership to north"),
+                 "transfer leadership to S5");
         QCOMPARE(choose(picture.frames[0].room.center(), "Kill east"), "kill east");
         QCOMPARE(QString(picture.frames[1].label.verdict), "its loss stops the cluster");
         QCOMPARE(choose(picture.frames[0].room.center(), "Restart east"), "restart east");

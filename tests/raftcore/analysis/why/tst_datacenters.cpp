@@ -98,6 +98,21 @@ private Q_SLOTS:
         QTEST(cut, "cutLinks");
     }
 
+    void aRepeatingFaultEndsWithItsDataCenter()
+    {
+        for (const QString fault : {"--kill %1", "--isolate %1", "--cut S1->%1", "--partition %1|others"}) {
+            for (const QString name : {"NORTH", "west"}) {
+                const auto lab = threeSites(fault.arg(name) + ",for=200ms,every=400ms@500ms");
+                DataCenters fewer = lab->core().dataCenters();
+                fewer.move(s5, NodeId("east"));
+                QVERIFY(lab->give(cluster::setDataCenters(fewer)));
+                lab->runUntil(1400ms);
+                QCOMPARE(endOf(lab->trace()).repeating.empty(), name == "NORTH");
+                QCOMPARE(endOf(lab->trace()).faults.empty(), name == "NORTH");
+            }
+        }
+    }
+
     void theyAreRecordedReplayedAndLinked()
     {
         const auto lab = threeSites("--append 20/s --transfer east@300ms --kill east@600ms");

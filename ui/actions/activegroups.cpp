@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: MIT
-#include "ui/faults/activegroups.h"
+#include "ui/actions/activegroups.h"
 
 #include "raftcore/analysis/narration/commandtext.h"
-#include "ui/faults/activefaults.h"
+
+#include <QCoreApplication>
 
 #include <algorithm>
 #include <set>
@@ -10,6 +11,17 @@
 namespace ui::faults {
 
 using raft::trace::ActiveFault;
+
+std::vector<ActiveFault> wrongNow(const raft::trace::ClusterState& state)
+{
+    std::vector<ActiveFault> wrong = state.faults;
+    const raft::Configuration* members = state.members();
+    std::erase_if(wrong, [members](const ActiveFault& active) {
+        const auto* down = std::get_if<raft::trace::fault::Down>(&active.fault);
+        return down != nullptr && members != nullptr && !members->isMember(down->node);
+    });
+    return wrong;
+}
 
 std::vector<FaultGroup> activeGroups(const raft::trace::ClusterState& state)
 {
@@ -32,7 +44,8 @@ QString wordsOf(const FaultGroup& group, const raft::trace::ClusterState& state)
     const ActiveFault& first = group.front();
     if (first.repeat)
         return QStringLiteral("%1 (%2)").arg(words, repeatText(*first.repeat));
-    return first.until ? ActiveFaults::tr("%1 (until %2)", "a fault, the time at which it ends")
+    return first.until ? QCoreApplication::translate("ui::ActiveFaults", "%1 (until %2)",
+                                                     "a fault, the time at which it ends")
                              .arg(words, text::clock(*first.until))
                        : words;
 }
