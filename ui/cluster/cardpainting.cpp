@@ -58,7 +58,6 @@ void ClusterPainter::drawPlate(QPainter& painter, const Words& words, double sca
     });
 }
 
-// They lie above the clients' lines and the trails of messages, which cannot always go around them.
 void ClusterPainter::drawFrame(QPainter& painter, const FrameShape& frame, const Picture& picture) const
 {
     if (frame.label.name.isEmpty())
@@ -93,6 +92,7 @@ void ClusterPainter::drawFrameTitle(QPainter& painter, const FrameShape& frame, 
     });
 }
 
+// They lie above the clients' lines and the trails of messages, which cannot always go around them.
 void ClusterPainter::drawCards(QPainter& painter, const Picture& picture)
 {
     using enum ColorRole;

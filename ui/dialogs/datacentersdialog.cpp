@@ -28,12 +28,18 @@ const DataCenter* inColumn(const DataCenters& centers, int column)
     return column < std::ssize(centers.all) ? &centers.all[static_cast<std::size_t>(column)] : nullptr;
 }
 
+QString textInField(const DataCenter& center)
+{
+    return center.label.empty() ? text::of(center.name) : text::plain(center.label);
+}
+
 } // namespace
 
 DataCentersDialog::DataCentersDialog(std::vector<NodeId> nodes, const DataCenters& present,
                                      raft::Duration usualDelay, ThemeManager& themes, QWidget* parent)
     : SpokenDialog(parent)
     , m_nodes(std::move(nodes))
+    , m_present(present)
     , m_problem(new QLabel(this))
 {
     constexpr std::chrono::milliseconds proposedDelay{20}; // The default timers still suit it.
@@ -94,7 +100,7 @@ void DataCentersDialog::addNames(QGridLayout& grid, const DataCenters& shown, co
     for (int column = 0; column < columns; ++column) {
         auto* name = m_names.emplace_back(new QLineEdit);
         if (const DataCenter* center = inColumn(shown, column))
-            name->setText(center->label.empty() ? text::of(center->name) : text::plain(center->label));
+            name->setText(textInField(*center));
         name->setMaxLength(longestLabel);
         name->setMinimumWidth(theme.pixels(SizeRole::Control) * 4);
         say([name, column] {
@@ -187,9 +193,20 @@ void DataCentersDialog::refresh()
 DataCenters DataCentersDialog::dataCenters() const
 {
     NamedGroups groups;
-    for (int column = 0; column < m_names.size(); ++column)
+    std::map<NodeId, std::string> labels; // Under a label that was not edited, the name stays too.
+    for (int column = 0; column < m_names.size(); ++column) {
         groups.emplace_back(m_names[column]->text(), nodesIn(column));
+        const DataCenter* was = inColumn(m_present, column);
+        if (was != nullptr && textInField(*was) == m_names[column]->text()) {
+            groups.back().first = text::of(was->name);
+            labels[was->name] = was->label;
+        }
+    }
     DataCenters centers = dataCentersOf(groups, m_nodes);
+    for (DataCenter& center : centers.all) {
+        if (center.label.empty())
+            center.label = labels[center.name];
+    }
     for (const auto& [columns, box] : m_delays) {
         const std::vector<NodeId> one = nodesIn(columns.first), other = nodesIn(columns.second);
         if (!one.empty() && !other.empty())

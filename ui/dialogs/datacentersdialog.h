@@ -38,6 +38,7 @@ private:
     void refresh();
 
     std::vector<raft::NodeId> m_nodes;
+    raft::trace::DataCenters m_present;
     QLabel* m_problem;
     QWidget* m_ok = nullptr;
     QList<QLineEdit*> m_names;

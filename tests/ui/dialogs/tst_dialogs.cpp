@@ -246,7 +246,7 @@ private Q_SLOTS:
         ui::ThemeManager themes;
         const raft::trace::History history(raft::test::syntheticElection());
         const raft::trace::ClusterState state(history.store().header());
-        const raft::NodeId oslo("Oslo"), other("dc1");
+        const raft::NodeId oslo("Oslo"), other("south");
         const raft::trace::DataCenters present{{{oslo, {state.nodes[0].id}}, {other, {state.nodes[2].id}, "São Paulo"}}, {{raft::Duration(90'500), {oslo, other}}}};
         ui::DataCentersDialog dialog(history.store().header().nodes, present, {}, themes);
         QCOMPARE(dialog.dataCenters(), present);
