@@ -69,10 +69,9 @@ private Q_SLOTS:
              [&] { session.submitAll({command::CutLink{one, two}, command::CutLink{two, one}}); }},
             {"You choose the rule set “Production”", [&] { app->run("cluster.rules.production"); }},
             {"You heal all faults", [&] { app->run("faults.healAll"); }},
-            {"You pause S1 and pause S2",
+            {"You pause S1, S2",
              [&] { session.submitAll({command::PauseNode{one}, command::PauseNode{two}}); }},
-            {"You kill S1 and give 4 more commands",
-             [&] { session.submit(command::KillNode{NodeId("all")}); }}};
+            {"You kill S1, S2, S3, S4, S5", [&] { session.submit(command::KillNode{NodeId("all")}); }}};
         std::vector<std::uint64_t> before;
         for (const auto& [words, act] : actions) {
             before.push_back(session.trace()->size());
