@@ -69,7 +69,8 @@ class PointingTest : public QObject {
             entry = *found;
             menu = QMenu::menuInAction(entry);
         }
-        entry->trigger();
+        if (entry != nullptr)
+            entry->trigger();
         top->close();
         return settle();
     }
