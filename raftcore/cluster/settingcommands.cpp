@@ -2,6 +2,7 @@
 // Rules, timers and limits, for all nodes or for one. A node that is down or paused gets them when it runs again.
 #include "raftcore/cluster/clustercore.h"
 #include "raftcore/cluster/commands/commandtexts.h"
+#include "raftcore/cluster/commands/nodefields.h"
 #include "raftcore/cluster/datacentercheck.h"
 #include "raftcore/consensus/changedlines.h"
 
@@ -10,24 +11,6 @@
 namespace raft::cluster {
 
 namespace {
-
-bool isNamedIn(const trace::Fault& fault, const NodeId& name)
-{
-    const auto has = [&](const std::vector<NodeId>& list) { return std::ranges::count(list, name) > 0; };
-    return visitSealed(
-        [&](const auto& of) {
-            if constexpr (requires {
-                              of.from;
-                              of.to;
-                          })
-                return has(of.from) || has(of.to);
-            else if constexpr (requires { of.groups; })
-                return std::ranges::any_of(of.groups, has);
-            else
-                return trace::targetOf(fault) == name;
-        },
-        fault);
-}
 
 Result<RaftTuning> tunedBy(const command::Tune& given, RaftTuning tuning)
 {
@@ -95,8 +78,7 @@ Result<Ok> ClusterCore::placeNodes(const trace::DataCenters& wanted)
     m_faults.setDataCenters(*centers);
     refreshLinks();
     for (const auto& each : std::map(m_repeats)) { // Their next rounds would find no nodes.
-        if (std::ranges::any_of(gone,
-                                [&](const NodeId& name) { return isNamedIn(each.second.asked.fault, name); }))
+        if (std::ranges::find_first_of(gone, nodesNamedIn(each.second.asked)) != gone.end())
             (void)healAndStop(each.first);
     }
     return Ok{};

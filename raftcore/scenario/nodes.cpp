@@ -37,21 +37,6 @@ NodeId exactSpelling(const NodeId& who, const ClusterState& state, const Names& 
     return cluster::exactName(who, known);
 }
 
-struct Collect {
-    std::vector<NodeId> found;
-    void one(NodeId& id)
-    {
-        if (!id.isEmpty())
-            found.push_back(id);
-    }
-    void several(std::vector<NodeId>& ids) { found.insert(found.end(), ids.begin(), ids.end()); }
-    void groups(std::vector<std::vector<NodeId>>& groups)
-    {
-        for (auto& group : groups)
-            several(group);
-    }
-};
-
 struct Replace {
     const ClusterState& state;
     const Names& names;
@@ -143,10 +128,7 @@ std::vector<NodeId> resolveAll(const std::vector<NodeId>& who, const ClusterStat
 
 std::vector<NodeId> nodesIn(const cluster::Command& command)
 {
-    Collect collect;
-    cluster::Command copy = command;
-    cluster::visitNodes(copy, collect);
-    return collect.found;
+    return cluster::nodesNamedIn(command);
 }
 
 Result<cluster::Command> withNodes(cluster::Command command, const ClusterState& state, const Names& names)

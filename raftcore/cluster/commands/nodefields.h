@@ -19,4 +19,27 @@ void visitNodes(Command& given, Visitor& visitor)
     }
 }
 
+// Selectors and data centers are listed by their names.
+inline std::vector<NodeId> nodesNamedIn(Command given)
+{
+    struct Collect {
+        std::vector<NodeId> found;
+        void one(NodeId& id)
+        {
+            if (!id.isEmpty())
+                found.push_back(id);
+        }
+        void several(std::vector<NodeId>& ids) { found.insert(found.end(), ids.begin(), ids.end()); }
+        void groups(std::vector<std::vector<NodeId>>& groups)
+        {
+            for (auto& group : groups)
+                several(group);
+        }
+    };
+
+    Collect collect;
+    visitNodes(given, collect);
+    return collect.found;
+}
+
 } // namespace raft::cluster
