@@ -33,7 +33,7 @@ bool followsLeader(const Command& given)
     return (stream != nullptr && stream->node.view() == "leader") || (client != nullptr && client->node.view() == "leader");
 }
 
-// "kill east" is recorded as it was given, so that it is told, undone and left out of a changed run as a whole.
+// "kill east" is recorded as it was given, so that it is described, undone and left out of a changed run as a whole.
 bool strikesDataCenter(const Command& given, const trace::DataCenters& centers)
 {
     const auto isCenter = [&centers](const NodeId& name) { return centers.named(name) != nullptr; };

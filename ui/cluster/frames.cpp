@@ -116,7 +116,7 @@ std::vector<QLineF> bordersBetween(const PairShape& pair, const Picture& picture
 
 const FrameShape* frameAt(const Picture& picture, QPointF point)
 {
-    // A title that has no room in its own frame stands in another.
+    // A title that has no room in its own frame reaches into another.
     auto found = std::ranges::find_if(picture.frames,
                                       [&](const FrameShape& each) { return each.room.contains(point); });
     if (found == picture.frames.end())

@@ -24,7 +24,7 @@ const std::vector<ClusterLayout>& clusterLayouts();
 // Shares the nodes out evenly and in their order. The first data centers get those that are left over.
 raft::trace::DataCenters sharedOut(raft::trace::DataCenters places, const std::vector<raft::NodeId>& nodes);
 
-// Makes data centers of groups that the user has named. A text that cannot stand in commands, such as "São Paulo",
+// Makes data centers of groups that the user has named. A text that commands cannot use, such as "São Paulo",
 // becomes the label, and the name is then dc1, dc2 and so on. Groups without nodes are left out.
 using NamedGroups = std::vector<std::pair<QString, std::vector<raft::NodeId>>>;
 raft::trace::DataCenters dataCentersOf(const NamedGroups& groups, const std::vector<raft::NodeId>& nodes);
