@@ -2122,6 +2122,39 @@
     </message>
 </context>
 <context>
+    <name>app::ExperimentController</name>
+    <message>
+        <source>Another program&apos;s run cannot be repeated, because its code and timers are not recorded.</source>
+        <translation>Der Lauf eines anderen Programms lässt sich nicht wiederholen, weil sein Code und seine Timer nicht aufgezeichnet sind.</translation>
+    </message>
+    <message>
+        <source>Answer the question first.</source>
+        <translation>Beantworten Sie zuerst die Frage.</translation>
+    </message>
+    <message>
+        <source>There has been no outage.</source>
+        <translation>Es gab keinen Ausfall.</translation>
+    </message>
+    <message>
+        <source>Close the lesson editor first, because your lesson is made from the run that is shown.</source>
+        <translation>Schließen Sie zuerst den Lektionseditor, denn Ihre Lektion entsteht aus dem angezeigten Lauf.</translation>
+    </message>
+    <message>
+        <source>Repetition %1</source>
+        <translation>Wiederholung %1</translation>
+    </message>
+    <message>
+        <source>%1 is shown. Your own run waits for you.</source>
+        <comment>a repetition</comment>
+        <translation>Sie sehen %1. Ihr eigener Lauf wartet.</translation>
+    </message>
+    <message>
+        <source>Applied to the cluster. %1: %2.</source>
+        <comment>a setting, its value</comment>
+        <translation>Auf den Cluster angewendet. %1: %2.</translation>
+    </message>
+</context>
+<context>
     <name>app::ExperimentsDialog</name>
     <message>
         <source>Experiments</source>
@@ -2264,6 +2297,30 @@
     <message>
         <source>Tables (*.csv)</source>
         <translation>Tabellen (*.csv)</translation>
+    </message>
+    <message>
+        <source>Was that luck?</source>
+        <translation>War das Zufall?</translation>
+    </message>
+    <message>
+        <source>Example: %1</source>
+        <translation>Beispiel: %1</translation>
+    </message>
+    <message>
+        <source>Repeats the incident behind an outage of your run, with other random numbers.</source>
+        <translation>Wiederholt den Vorfall hinter einem Ausfall Ihres Laufs mit anderen Zufallszahlen.</translation>
+    </message>
+    <message>
+        <source>Reading your run…</source>
+        <translation>Ihr Lauf wird gelesen…</translation>
+    </message>
+    <message>
+        <source>Cause an outage, for example by killing the leader. Then press Run.</source>
+        <translation>Verursachen Sie einen Ausfall, etwa indem Sie den Leader abstürzen lassen. Klicken Sie dann auf „Ausführen“.</translation>
+    </message>
+    <message>
+        <source>This table lists repetitions, but it does not hold their run. Open that run, and ask “Was that luck?” again.</source>
+        <translation>Diese Tabelle listet Wiederholungen auf, enthält aber nicht deren Lauf. Öffnen Sie den Lauf, und fragen Sie erneut „War das Zufall?“.</translation>
     </message>
 </context>
 <context>
@@ -3259,6 +3316,56 @@
     <message>
         <source>Rules</source>
         <translation>Regeln</translation>
+    </message>
+</context>
+<context>
+    <name>app::OddsForm</name>
+    <message>
+        <source>Vary one setting</source>
+        <translation>Eine Einstellung variieren</translation>
+    </message>
+    <message>
+        <source>Timeouts to compare (ms)</source>
+        <translation>Timeouts zum Vergleich (ms)</translation>
+    </message>
+    <message>
+        <source>Nothing</source>
+        <translation>Keine</translation>
+    </message>
+    <message>
+        <source>Election timeout</source>
+        <translation>Wahl-Timeout</translation>
+    </message>
+</context>
+<context>
+    <name>app::OddsPane</name>
+    <message>
+        <source>No results yet.</source>
+        <translation>Noch keine Ergebnisse.</translation>
+    </message>
+    <message>
+        <source>Click a bar to watch one of its runs.</source>
+        <translation>Ein Klick auf einen Balken zeigt einen seiner Läufe.</translation>
+    </message>
+    <message>
+        <source>Watch the worst</source>
+        <translation>Schlimmsten Fall ansehen</translation>
+    </message>
+    <message>
+        <source>Outages of the repetitions</source>
+        <translation>Ausfälle der Wiederholungen</translation>
+    </message>
+    <message>
+        <source>Values of the setting</source>
+        <translation>Werte der Einstellung</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Anwenden</translation>
+    </message>
+    <message>
+        <source>Apply %1 to the cluster</source>
+        <translation>%1 auf den Cluster anwenden</translation>
     </message>
 </context>
 <context>
@@ -5764,6 +5871,14 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>Arranges the nodes in a circle, and shows their data centers.</source>
         <translation>Ordnet die Knoten im Kreis an und zeigt ihre Rechenzentren.</translation>
     </message>
+    <message>
+        <source>Was that luck?</source>
+        <translation>War das Zufall?</translation>
+    </message>
+    <message>
+        <source>Repeats the incident behind an outage a thousand times, and compares other timeouts and rules.</source>
+        <translation>Wiederholt den Vorfall hinter einem Ausfall tausendmal und vergleicht andere Timeouts und Regeln.</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -7890,10 +8005,6 @@ Ein Ordner steht für die Logs darin, - für die Standardeingabe. Werden zu weni
         <translation>Geschrieben in %1</translation>
     </message>
     <message>
-        <source>expected one of these experiments:</source>
-        <translation>erwartet wird eines dieser Experimente:</translation>
-    </message>
-    <message>
         <source>“%1” is not a group of this experiment</source>
         <translation>„%1“ ist keine Gruppe dieses Experiments</translation>
     </message>
@@ -7924,6 +8035,14 @@ Ein Ordner steht für die Logs darin, - für die Standardeingabe. Werden zu weni
     <message>
         <source>Measuring</source>
         <translation>Messen</translation>
+    </message>
+    <message>
+        <source>expected a recording, or one of these experiments:</source>
+        <translation>erwartet wird eine Aufzeichnung oder eines dieser Experimente:</translation>
+    </message>
+    <message>
+        <source>--%1 needs a recording in place of “%2”</source>
+        <translation>--%1 braucht eine Aufzeichnung anstelle von „%2“</translation>
     </message>
 </context>
 <context>
@@ -8904,10 +9023,6 @@ Exit-Code: 0 = jede Datei hat eine Zeile, 2 = ungültige Argumente oder Übung, 
         <translation>„%1“ bezeichnet kein Paket: erwartet wird etwas wie %2</translation>
     </message>
     <message>
-        <source>The same arguments give the same results.</source>
-        <translation>Gleiche Argumente liefern gleiche Ergebnisse.</translation>
-    </message>
-    <message>
         <source>“%1” measures %2.</source>
         <translation>„%1“ misst: %2.</translation>
     </message>
@@ -8920,16 +9035,8 @@ Exit-Code: 0 = jede Datei hat eine Zeile, 2 = ungültige Argumente oder Übung, 
         <translation>Der Seed für alle Zufallsentscheidungen.</translation>
     </message>
     <message>
-        <source>Run only this group, such as 150-200. Can be repeated.</source>
-        <translation>Nur diese Gruppe ausführen, etwa 150-200. Mehrfach möglich.</translation>
-    </message>
-    <message>
         <source>Write all measurements to this file. “-” is standard output.</source>
         <translation>Alle Messwerte in diese Datei schreiben. „-“ ist die Standardausgabe.</translation>
-    </message>
-    <message>
-        <source>Vary one setting over many runs in the Lab.</source>
-        <translation>Eine Einstellung über viele Läufe im Labor variieren.</translation>
     </message>
     <message>
         <source>Options</source>
@@ -9652,6 +9759,52 @@ Exit-Code: 0 = beantwortet, 2 = ungültige Argumente, 3 = die Aufzeichnung ist n
     <message>
         <source>Requests that failed without an outage: %1 of %2</source>
         <translation>Ohne Ausfall gescheiterte Anfragen: %1 von %2</translation>
+    </message>
+    <message>
+        <source>For a recording, it repeats the incident behind an outage with other random numbers, and tells how long such an outage takes and who wins. The same arguments give the same results.
+There are also four examples.</source>
+        <translation>Für eine Aufzeichnung wiederholt der Befehl den Vorfall hinter einem Ausfall mit anderen Zufallszahlen und sagt, wie lange ein solcher Ausfall dauert und wer gewinnt. Dieselben Argumente ergeben dieselben Ergebnisse.
+Außerdem gibt es vier Beispiele.</translation>
+    </message>
+    <message>
+        <source>Repeat the outage that is nearest to this time, instead of the longest.</source>
+        <translation>Statt des längsten Ausfalls den wiederholen, der dieser Zeit am nächsten liegt.</translation>
+    </message>
+    <message>
+        <source>Compare the values of one setting: election-timeout=150-300ms,1-2s or a rule, as in preVote=on,off.</source>
+        <translation>Die Werte einer Einstellung vergleichen: election-timeout=150-300ms,1-2s oder eine Regel wie preVote=on,off.</translation>
+    </message>
+    <message>
+        <source>Run only this group of an example, such as 150-200. Can be repeated.</source>
+        <translation>Nur diese Gruppe eines Beispiels ausführen, etwa 150-200. Auch mehrfach möglich.</translation>
+    </message>
+    <message>
+        <source>Repeat an incident many times, or vary one setting.</source>
+        <translation>Einen Vorfall oft wiederholen oder eine Einstellung variieren.</translation>
+    </message>
+    <message>
+        <source>--only is for the examples; choose the values for a recording with --vary</source>
+        <translation>--only gilt für die Beispiele; wählen Sie die Werte für eine Aufzeichnung mit --vary</translation>
+    </message>
+    <message>
+        <source>--vary: only one setting can be varied at a time</source>
+        <translation>--vary: Es lässt sich nur eine Einstellung zugleich variieren</translation>
+    </message>
+    <message>
+        <source>this run has no outage to repeat</source>
+        <translation>dieser Lauf hat keinen Ausfall, der sich wiederholen ließe</translation>
+    </message>
+    <message>
+        <source>the outages of this run are unknown</source>
+        <translation>die Ausfälle dieses Laufs sind unbekannt</translation>
+    </message>
+    <message>
+        <source>Repeating</source>
+        <translation>Wiederholen</translation>
+    </message>
+    <message>
+        <source>interrupted</source>
+        <translation>unterbrochen</translation>
     </message>
 </context>
 <context>
@@ -12506,6 +12659,339 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>With three nodes, this is unsafe.</source>
         <translation>Mit drei Knoten ist das unsicher.</translation>
+    </message>
+</context>
+<context>
+    <name>raft::odds</name>
+    <message>
+        <source>a command for a single packet</source>
+        <translation>einen Befehl für ein einzelnes Paket</translation>
+    </message>
+    <message>
+        <source>a move of Break it</source>
+        <translation>einen Zug aus „Machen Sie es kaputt“</translation>
+    </message>
+    <message>
+        <source>a forced recovery</source>
+        <translation>eine erzwungene Wiederherstellung</translation>
+    </message>
+    <message>
+        <source>the retry of a single request</source>
+        <translation>das erneute Senden einer einzelnen Anfrage</translation>
+    </message>
+    <message>
+        <source>a write that expects a certain index</source>
+        <translation>einen Schreibzugriff, der einen bestimmten Index erwartet</translation>
+    </message>
+    <message>
+        <source>the earlier writes of a disk that is rolled back</source>
+        <translation>die früheren Schreibvorgänge einer zurückgesetzten Festplatte</translation>
+    </message>
+    <message>
+        <source>nodes with other names than S1, S2, and so on</source>
+        <translation>Knoten mit anderen Namen als S1, S2 und so weiter</translation>
+    </message>
+    <message>
+        <source>an election that was already under way</source>
+        <translation>eine bereits laufende Wahl</translation>
+    </message>
+    <message>
+        <source>a membership change that was already under way</source>
+        <translation>eine bereits laufende Mitgliedschaftsänderung</translation>
+    </message>
+    <message>
+        <source>a leadership transfer that was already under way</source>
+        <translation>eine bereits laufende Leader-Übergabe</translation>
+    </message>
+    <message>
+        <source>how many packets an older packet rule has left</source>
+        <translation>die Restzahl der Pakete einer älteren Paketregel</translation>
+    </message>
+    <message>
+        <source>election timeouts of more than %1</source>
+        <translation>Wahl-Timeouts von mehr als %1</translation>
+    </message>
+    <message>
+        <source>There is no figure for this outage, because a repetition cannot carry over %1.</source>
+        <translation>Für diesen Ausfall gibt es keine Zahlen, denn eine Wiederholung kann Folgendes nicht übernehmen: %1.</translation>
+    </message>
+    <message>
+        <source>the code and the timers of another program</source>
+        <translation>den Code und die Timer eines anderen Programms</translation>
+    </message>
+    <message>
+        <source>faults whose commands are not recorded</source>
+        <translation>Störungen, deren Befehle nicht aufgezeichnet sind</translation>
+    </message>
+    <message>
+        <source>That leader did not last, which led to the outage at %1.</source>
+        <translation>Dieser Leader hielt sich nicht, was zum Ausfall bei %1 führte.</translation>
+    </message>
+    <message>
+        <source>%1%</source>
+        <comment>a share</comment>
+        <translation>%1 %</translation>
+    </message>
+    <message>
+        <source>Yours has lasted %1 so far.</source>
+        <translation>Ihr Ausfall dauert bisher %1.</translation>
+    </message>
+    <message>
+        <source>Yours took %1, and so does every repetition.</source>
+        <translation>Ihr Ausfall dauerte %1, wie auch jede Wiederholung.</translation>
+    </message>
+    <message>
+        <source>Yours took %1, shorter than %2 of 100.</source>
+        <translation>Ihr Ausfall dauerte %1, kürzer als %2 von 100.</translation>
+    </message>
+    <message>
+        <source>Yours took %1, longer than %2 of 100.</source>
+        <translation>Ihr Ausfall dauerte %1, länger als %2 von 100.</translation>
+    </message>
+    <message>
+        <source>At %1: %2</source>
+        <comment>a time, an outage</comment>
+        <translation>Bei %1: %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln nodes</source>
+        <translation>
+            <numerusform>%Ln Knoten</numerusform>
+            <numerusform>%Ln Knoten</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the leader %1</source>
+        <translation>der Leader %1</translation>
+    </message>
+    <message>
+        <source>the same rules</source>
+        <translation>dieselben Regeln</translation>
+    </message>
+    <message>
+        <source>elections by hand</source>
+        <translation>Wahlen von Hand</translation>
+    </message>
+    <message>
+        <source>timeouts of %1</source>
+        <translation>Timeouts von %1</translation>
+    </message>
+    <message>
+        <source>the nodes&apos; own timeouts and rules</source>
+        <translation>die eigenen Timeouts und Regeln der Knoten</translation>
+    </message>
+    <message>
+        <source>links of %1 ± %2</source>
+        <translation>Verbindungen mit %1 ± %2</translation>
+    </message>
+    <message>
+        <source>data centers up to %1 apart</source>
+        <translation>Rechenzentren mit bis zu %1 Abstand</translation>
+    </message>
+    <message>
+        <source>disk writes of %1</source>
+        <translation>Schreibvorgänge von %1</translation>
+    </message>
+    <message>
+        <source>a load of %1/s</source>
+        <comment>writes</comment>
+        <translation>eine Last von %1/s</translation>
+    </message>
+    <message>
+        <source>no load</source>
+        <translation>keine Last</translation>
+    </message>
+    <message>
+        <source>Repeated with other random numbers: %1.</source>
+        <translation>Mit anderen Zufallszahlen wiederholt: %1.</translation>
+    </message>
+    <message>
+        <source>The delays were measured in your live run.</source>
+        <translation>Die Verzögerungen wurden in Ihrem Live-Lauf gemessen.</translation>
+    </message>
+    <message>
+        <source>Earlier faults: %1.</source>
+        <translation>Frühere Störungen: %1.</translation>
+    </message>
+    <message>
+        <source>; </source>
+        <comment>between clauses</comment>
+        <translation>; </translation>
+    </message>
+    <message numerus="yes">
+        <source>It repeats %Ln more commands from shortly before or during the outage.</source>
+        <translation>
+            <numerusform>Dazu kommt %Ln weiterer Befehl von kurz vor oder während des Ausfalls.</numerusform>
+            <numerusform>Dazu kommen %Ln weitere Befehle von kurz vor oder während des Ausfalls.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No new fault led to this outage, so each run waits up to %1 for one of its own.</source>
+        <translation>Keine neue Störung führte zu diesem Ausfall, also wartet jeder Lauf bis zu %1 auf einen eigenen.</translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <translation>%1: %2.</translation>
+    </message>
+    <message>
+        <source>Half take at most %1, and %2 have a split vote.</source>
+        <translation>Die Hälfte dauert höchstens %1, und %2 haben ein Patt.</translation>
+    </message>
+    <message>
+        <source>Half take at most %1, and none has a split vote.</source>
+        <translation>Die Hälfte dauert höchstens %1, und kein Lauf hat ein Patt.</translation>
+    </message>
+    <message>
+        <source>%1 have a split vote.</source>
+        <comment>a share</comment>
+        <translation>%1 haben ein Patt.</translation>
+    </message>
+    <message>
+        <source>%1 have no outage.</source>
+        <comment>a share</comment>
+        <translation>%1 haben keinen Ausfall.</translation>
+    </message>
+    <message>
+        <source>No repetition recovers within %1.</source>
+        <translation>Keine Wiederholung erholt sich innerhalb von %1.</translation>
+    </message>
+    <message>
+        <source>%1 do not recover within %2.</source>
+        <comment>a share</comment>
+        <translation>%1 erholen sich nicht innerhalb von %2.</translation>
+    </message>
+    <message>
+        <source>%1 in %2</source>
+        <comment>a node wins in a share of the runs</comment>
+        <translation>%1 in %2</translation>
+    </message>
+    <message>
+        <source>Who wins: %1.</source>
+        <translation>Wer gewinnt: %1.</translation>
+    </message>
+    <message>
+        <source>%1 could win, but never did.</source>
+        <translation>Für %1 wäre ein Sieg möglich, kam aber nie vor.</translation>
+    </message>
+    <message>
+        <source>Who never wins: %1</source>
+        <translation>Wer nie gewinnt: %1</translation>
+    </message>
+    <message>
+        <source>In %1, the outage ends without an election.</source>
+        <comment>a share</comment>
+        <translation>In %1 endet der Ausfall ohne Wahl.</translation>
+    </message>
+    <message>
+        <source>In %1, the winner is deposed at once, and another outage follows.</source>
+        <comment>a share</comment>
+        <translation>In %1 wird der Sieger sofort abgesetzt, und ein weiterer Ausfall folgt.</translation>
+    </message>
+    <message>
+        <source>%1 lost their leader even before the incident, and were started again.</source>
+        <comment>a share</comment>
+        <translation>%1 verloren ihren Leader schon vor dem Vorfall und wurden neu gestartet.</translation>
+    </message>
+    <message>
+        <source>Election timeout</source>
+        <translation>Wahl-Timeout</translation>
+    </message>
+    <message>
+        <source>Rule</source>
+        <translation>Regel</translation>
+    </message>
+    <message>
+        <source>Median</source>
+        <translation>Median</translation>
+    </message>
+    <message>
+        <source>99%</source>
+        <comment>percentile</comment>
+        <translation>99 %</translation>
+    </message>
+    <message>
+        <source>Split votes</source>
+        <translation>Patts</translation>
+    </message>
+    <message>
+        <source>Unfinished</source>
+        <translation>Ohne Ende</translation>
+    </message>
+    <message>
+        <source>Price</source>
+        <translation>Preis</translation>
+    </message>
+    <message>
+        <source>%1 (yours)</source>
+        <comment>a value</comment>
+        <translation>%1 (Ihr Wert)</translation>
+    </message>
+    <message>
+        <source>%1 s/min</source>
+        <translation>%1 s/min</translation>
+    </message>
+    <message>
+        <source>The price is the time without commits on this network when the incident does not happen.</source>
+        <translation>Der Preis ist die Zeit ohne Commits in diesem Netz, wenn der Vorfall ausbleibt.</translation>
+    </message>
+    <message>
+        <source>the snapshot that %1 needs</source>
+        <translation>den Snapshot, den %1 braucht</translation>
+    </message>
+    <message>
+        <source>the recovery of %1 from its lost disk</source>
+        <translation>die Wiederherstellung von %1 nach dem Verlust seiner Festplatte</translation>
+    </message>
+    <message>
+        <source>the conflicting commits of %1</source>
+        <translation>die widersprüchlichen Commits von %1</translation>
+    </message>
+    <message>
+        <source>%1 as the leader of an older term</source>
+        <translation>%1 als Leader eines älteren Terms</translation>
+    </message>
+    <message>
+        <source>the outdated members that %1 knows</source>
+        <translation>die veraltete Mitgliederliste von %1</translation>
+    </message>
+    <message>
+        <source>%1 is not a range of timeouts. Write the shortest and the longest, such as 150-300ms.</source>
+        <translation>%1 ist kein Bereich von Timeouts. Nennen Sie das kürzeste und das längste, etwa 150-300ms.</translation>
+    </message>
+    <message>
+        <source>An election timeout can be at most %1 here.</source>
+        <translation>Ein Wahl-Timeout darf hier höchstens %1 betragen.</translation>
+    </message>
+    <message>
+        <source>A rule is “on” or “off”, and not %1.</source>
+        <translation>Eine Regel ist „on“ oder „off“, nicht %1.</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <comment>a range</comment>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>on</source>
+        <comment>a rule</comment>
+        <translation>an</translation>
+    </message>
+    <message>
+        <source>off</source>
+        <comment>a rule</comment>
+        <translation>aus</translation>
+    </message>
+    <message>
+        <source>%1 is neither %2 nor a rule</source>
+        <translation>%1 ist weder %2 noch eine Regel</translation>
+    </message>
+    <message>
+        <source>Give 1 to %1 values, with commas between them.</source>
+        <translation>Nennen Sie 1 bis %1 Werte, durch Kommas getrennt.</translation>
+    </message>
+    <message>
+        <source>The timeout %1 must be longer than the heartbeat interval of %2.</source>
+        <translation>Das Timeout %1 muss länger sein als das Heartbeat-Intervall von %2.</translation>
     </message>
 </context>
 <context>
@@ -15791,6 +16277,10 @@ hat Index %1 und Term %2</translation>
         <source>Click to see who voted for whom.</source>
         <translation>Ein Klick zeigt, wer für wen gestimmt hat.</translation>
     </message>
+    <message>
+        <source>Was that luck?</source>
+        <translation>War das Zufall?</translation>
+    </message>
 </context>
 <context>
     <name>ui::EventsView</name>
@@ -16177,6 +16667,67 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>There is no leader. Click a node&apos;s ring to start its election.</source>
         <translation>Es gibt keinen Leader. Klicken Sie auf den Ring eines Knotens, damit er eine Wahl beginnt.</translation>
+    </message>
+    <message>
+        <source>Back to results</source>
+        <translation>Zu den Ergebnissen</translation>
+    </message>
+    <message>
+        <source>Was that luck?</source>
+        <translation>War das Zufall?</translation>
+    </message>
+</context>
+<context>
+    <name>ui::HistogramView</name>
+    <message>
+        <source>no election</source>
+        <translation>keine Wahl</translation>
+    </message>
+    <message>
+        <source>%1 or more terms</source>
+        <translation>%1 oder mehr Terms</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n terms</source>
+        <translation>
+            <numerusform>%n Term</numerusform>
+            <numerusform>%n Terms</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no outage</source>
+        <translation>kein Ausfall</translation>
+    </message>
+    <message>
+        <source>unfinished</source>
+        <translation>ohne Ende</translation>
+    </message>
+    <message>
+        <source>%1–%2 ms</source>
+        <comment>from, to</comment>
+        <translation>%1–%2 ms</translation>
+    </message>
+    <message>
+        <source>%1: %L2 of %L3 runs</source>
+        <translation>%1: %L2 von %L3 Läufen</translation>
+    </message>
+    <message>
+        <source>%1: %L2</source>
+        <comment>a number of terms, and of runs</comment>
+        <translation>%1: %L2</translation>
+    </message>
+    <message>
+        <source>Runs</source>
+        <translation>Läufe</translation>
+    </message>
+    <message>
+        <source>Time without commits (ms)</source>
+        <translation>Zeit ohne Commits (ms)</translation>
+    </message>
+    <message>
+        <source>yours: %1</source>
+        <comment>an outage&apos;s length</comment>
+        <translation>Ihr Ausfall: %1</translation>
     </message>
 </context>
 <context>

@@ -234,6 +234,23 @@
     </message>
 </context>
 <context>
+    <name>raft::odds</name>
+    <message numerus="yes">
+        <source>%Ln nodes</source>
+        <translation>
+            <numerusform>%Ln node</numerusform>
+            <numerusform>%Ln nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>It repeats %Ln more commands from shortly before or during the outage.</source>
+        <translation>
+            <numerusform>It repeats %Ln more command from shortly before or during the outage.</numerusform>
+            <numerusform>It repeats %Ln more commands from shortly before or during the outage.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ui::ChartsView</name>
     <message numerus="yes">
         <source>%1, and %n more</source>
@@ -278,6 +295,16 @@
         <translation>
             <numerusform>%n node</numerusform>
             <numerusform>%n nodes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ui::HistogramView</name>
+    <message numerus="yes">
+        <source>%n terms</source>
+        <translation>
+            <numerusform>%n term</numerusform>
+            <numerusform>%n terms</numerusform>
         </translation>
     </message>
 </context>

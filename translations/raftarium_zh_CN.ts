@@ -2119,6 +2119,39 @@
     </message>
 </context>
 <context>
+    <name>app::ExperimentController</name>
+    <message>
+        <source>Another program&apos;s run cannot be repeated, because its code and timers are not recorded.</source>
+        <translation>无法重复其他程序的运行，因为没有记录它的代码和定时器。</translation>
+    </message>
+    <message>
+        <source>Answer the question first.</source>
+        <translation>请先回答问题。</translation>
+    </message>
+    <message>
+        <source>There has been no outage.</source>
+        <translation>尚未发生中断。</translation>
+    </message>
+    <message>
+        <source>Close the lesson editor first, because your lesson is made from the run that is shown.</source>
+        <translation>请先关闭课程编辑器，因为你的课程取自当前显示的运行。</translation>
+    </message>
+    <message>
+        <source>Repetition %1</source>
+        <translation>第 %1 次重复</translation>
+    </message>
+    <message>
+        <source>%1 is shown. Your own run waits for you.</source>
+        <comment>a repetition</comment>
+        <translation>正在显示%1。你自己的运行已暂停等候。</translation>
+    </message>
+    <message>
+        <source>Applied to the cluster. %1: %2.</source>
+        <comment>a setting, its value</comment>
+        <translation>已应用到集群。%1：%2。</translation>
+    </message>
+</context>
+<context>
     <name>app::ExperimentsDialog</name>
     <message>
         <source>Experiments</source>
@@ -2260,6 +2293,30 @@
     <message>
         <source>Tables (*.csv)</source>
         <translation>表格 (*.csv)</translation>
+    </message>
+    <message>
+        <source>Was that luck?</source>
+        <translation>这是运气吗？</translation>
+    </message>
+    <message>
+        <source>Example: %1</source>
+        <translation>示例：%1</translation>
+    </message>
+    <message>
+        <source>Repeats the incident behind an outage of your run, with other random numbers.</source>
+        <translation>用不同的随机数，重复你的运行中引发某次中断的事故。</translation>
+    </message>
+    <message>
+        <source>Reading your run…</source>
+        <translation>正在读取你的运行…</translation>
+    </message>
+    <message>
+        <source>Cause an outage, for example by killing the leader. Then press Run.</source>
+        <translation>先制造一次中断，例如终止领导者，然后点击“运行”。</translation>
+    </message>
+    <message>
+        <source>This table lists repetitions, but it does not hold their run. Open that run, and ask “Was that luck?” again.</source>
+        <translation>此表列出了各次重复，但不包含原来的运行。请打开该运行，再问一次“这是运气吗？”。</translation>
     </message>
 </context>
 <context>
@@ -3252,6 +3309,56 @@
     <message>
         <source>Rules</source>
         <translation>规则</translation>
+    </message>
+</context>
+<context>
+    <name>app::OddsForm</name>
+    <message>
+        <source>Vary one setting</source>
+        <translation>改变一项设置</translation>
+    </message>
+    <message>
+        <source>Timeouts to compare (ms)</source>
+        <translation>要比较的超时（ms）</translation>
+    </message>
+    <message>
+        <source>Nothing</source>
+        <translation>不改变</translation>
+    </message>
+    <message>
+        <source>Election timeout</source>
+        <translation>选举超时</translation>
+    </message>
+</context>
+<context>
+    <name>app::OddsPane</name>
+    <message>
+        <source>No results yet.</source>
+        <translation>尚无结果。</translation>
+    </message>
+    <message>
+        <source>Click a bar to watch one of its runs.</source>
+        <translation>点击柱条，观看其中的一次运行。</translation>
+    </message>
+    <message>
+        <source>Watch the worst</source>
+        <translation>观看最坏情况</translation>
+    </message>
+    <message>
+        <source>Outages of the repetitions</source>
+        <translation>各次重复的中断</translation>
+    </message>
+    <message>
+        <source>Values of the setting</source>
+        <translation>设置的取值</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>应用</translation>
+    </message>
+    <message>
+        <source>Apply %1 to the cluster</source>
+        <translation>将 %1 应用到集群</translation>
     </message>
 </context>
 <context>
@@ -5756,6 +5863,14 @@ The file may have been moved or changed since the import.</source>
         <source>Arranges the nodes in a circle, and shows their data centers.</source>
         <translation>把节点排成一圈，并显示它们的数据中心。</translation>
     </message>
+    <message>
+        <source>Was that luck?</source>
+        <translation>这是运气吗？</translation>
+    </message>
+    <message>
+        <source>Repeats the incident behind an outage a thousand times, and compares other timeouts and rules.</source>
+        <translation>将引发中断的事故重复一千次，并比较其他超时和规则。</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -7882,10 +7997,6 @@ A folder stands for the logs in it, and - is standard input. The exit code is 3 
         <translation>已写入 %1</translation>
     </message>
     <message>
-        <source>expected one of these experiments:</source>
-        <translation>应为以下实验之一：</translation>
-    </message>
-    <message>
         <source>“%1” is not a group of this experiment</source>
         <translation>“%1”不是此实验中的组</translation>
     </message>
@@ -7916,6 +8027,14 @@ A folder stands for the logs in it, and - is standard input. The exit code is 3 
     <message>
         <source>Measuring</source>
         <translation>正在测量</translation>
+    </message>
+    <message>
+        <source>expected a recording, or one of these experiments:</source>
+        <translation>需要一份记录，或以下实验之一：</translation>
+    </message>
+    <message>
+        <source>--%1 needs a recording in place of “%2”</source>
+        <translation>--%1 需要一份记录，而不是“%2”</translation>
     </message>
 </context>
 <context>
@@ -8891,10 +9010,6 @@ Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, a missin
         <translation>“%1”未指定数据包：应类似 %2</translation>
     </message>
     <message>
-        <source>The same arguments give the same results.</source>
-        <translation>参数相同，结果就相同。</translation>
-    </message>
-    <message>
         <source>“%1” measures %2.</source>
         <translation>“%1”测量%2。</translation>
     </message>
@@ -8907,16 +9022,8 @@ Exit code: 0 = every file got a row, 2 = invalid arguments or exercise, a missin
         <translation>所有随机选择所用的种子。</translation>
     </message>
     <message>
-        <source>Run only this group, such as 150-200. Can be repeated.</source>
-        <translation>只运行此组，如 150-200。可多次使用。</translation>
-    </message>
-    <message>
         <source>Write all measurements to this file. “-” is standard output.</source>
         <translation>将所有测量值写入此文件。“-”表示标准输出。</translation>
-    </message>
-    <message>
-        <source>Vary one setting over many runs in the Lab.</source>
-        <translation>在实验室中改变一项设置并多次运行。</translation>
     </message>
     <message>
         <source>Options</source>
@@ -9638,6 +9745,52 @@ Exit code: 0 = answered, 2 = invalid arguments, 3 = the recording cannot be read
     <message>
         <source>Requests that failed without an outage: %1 of %2</source>
         <translation>未遇到中断却失败的请求：%1 个，共 %2 个</translation>
+    </message>
+    <message>
+        <source>For a recording, it repeats the incident behind an outage with other random numbers, and tells how long such an outage takes and who wins. The same arguments give the same results.
+There are also four examples.</source>
+        <translation>对于一份记录，用不同的随机数重复引发中断的事故，给出这种中断持续多久、谁会当选。参数相同，结果就相同。
+另有四个示例。</translation>
+    </message>
+    <message>
+        <source>Repeat the outage that is nearest to this time, instead of the longest.</source>
+        <translation>重复最接近此时刻的中断，而不是最长的中断。</translation>
+    </message>
+    <message>
+        <source>Compare the values of one setting: election-timeout=150-300ms,1-2s or a rule, as in preVote=on,off.</source>
+        <translation>比较一项设置的多个取值：election-timeout=150-300ms,1-2s，或一条规则，如 preVote=on,off。</translation>
+    </message>
+    <message>
+        <source>Run only this group of an example, such as 150-200. Can be repeated.</source>
+        <translation>只运行示例中的这一组，例如 150-200。可多次使用。</translation>
+    </message>
+    <message>
+        <source>Repeat an incident many times, or vary one setting.</source>
+        <translation>多次重复一起事故，或改变一项设置。</translation>
+    </message>
+    <message>
+        <source>--only is for the examples; choose the values for a recording with --vary</source>
+        <translation>--only 仅用于示例；对于记录，请用 --vary 选择取值</translation>
+    </message>
+    <message>
+        <source>--vary: only one setting can be varied at a time</source>
+        <translation>--vary：一次只能改变一项设置</translation>
+    </message>
+    <message>
+        <source>this run has no outage to repeat</source>
+        <translation>此运行没有可重复的中断</translation>
+    </message>
+    <message>
+        <source>the outages of this run are unknown</source>
+        <translation>此运行的中断情况未知</translation>
+    </message>
+    <message>
+        <source>Repeating</source>
+        <translation>正在重复</translation>
+    </message>
+    <message>
+        <source>interrupted</source>
+        <translation>已中止</translation>
     </message>
 </context>
 <context>
@@ -12478,6 +12631,337 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>With three nodes, this is unsafe.</source>
         <translation>在三个节点上，这是不安全的。</translation>
+    </message>
+</context>
+<context>
+    <name>raft::odds</name>
+    <message>
+        <source>a command for a single packet</source>
+        <translation>针对单个数据包的命令</translation>
+    </message>
+    <message>
+        <source>a move of Break it</source>
+        <translation>“破坏它”中的一步</translation>
+    </message>
+    <message>
+        <source>a forced recovery</source>
+        <translation>强制恢复</translation>
+    </message>
+    <message>
+        <source>the retry of a single request</source>
+        <translation>单个请求的重试</translation>
+    </message>
+    <message>
+        <source>a write that expects a certain index</source>
+        <translation>要求特定索引的写入</translation>
+    </message>
+    <message>
+        <source>the earlier writes of a disk that is rolled back</source>
+        <translation>被回滚磁盘的早先写入</translation>
+    </message>
+    <message>
+        <source>nodes with other names than S1, S2, and so on</source>
+        <translation>名称不是 S1、S2 等的节点</translation>
+    </message>
+    <message>
+        <source>an election that was already under way</source>
+        <translation>已在进行的选举</translation>
+    </message>
+    <message>
+        <source>a membership change that was already under way</source>
+        <translation>已在进行的成员变更</translation>
+    </message>
+    <message>
+        <source>a leadership transfer that was already under way</source>
+        <translation>已在进行的领导权转移</translation>
+    </message>
+    <message>
+        <source>how many packets an older packet rule has left</source>
+        <translation>较早的数据包规则的剩余次数</translation>
+    </message>
+    <message>
+        <source>election timeouts of more than %1</source>
+        <translation>超过 %1 的选举超时</translation>
+    </message>
+    <message>
+        <source>There is no figure for this outage, because a repetition cannot carry over %1.</source>
+        <translation>无法给出此次中断的数据，因为重复运行无法沿用：%1。</translation>
+    </message>
+    <message>
+        <source>the code and the timers of another program</source>
+        <translation>其他程序的代码和定时器</translation>
+    </message>
+    <message>
+        <source>faults whose commands are not recorded</source>
+        <translation>未记录命令的故障</translation>
+    </message>
+    <message>
+        <source>That leader did not last, which led to the outage at %1.</source>
+        <translation>该领导者很快下台，因此在 %1 再次中断。</translation>
+    </message>
+    <message>
+        <source>%1%</source>
+        <comment>a share</comment>
+        <translation>%1%</translation>
+    </message>
+    <message>
+        <source>Yours has lasted %1 so far.</source>
+        <translation>你的中断已持续 %1。</translation>
+    </message>
+    <message>
+        <source>Yours took %1, and so does every repetition.</source>
+        <translation>你的中断持续了 %1，每次重复也都如此。</translation>
+    </message>
+    <message>
+        <source>Yours took %1, shorter than %2 of 100.</source>
+        <translation>你的中断持续了 %1，短于 100 次中的 %2 次。</translation>
+    </message>
+    <message>
+        <source>Yours took %1, longer than %2 of 100.</source>
+        <translation>你的中断持续了 %1，长于 100 次中的 %2 次。</translation>
+    </message>
+    <message>
+        <source>At %1: %2</source>
+        <comment>a time, an outage</comment>
+        <translation>在 %1：%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln nodes</source>
+        <translation>
+            <numerusform>%Ln 个节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the leader %1</source>
+        <translation>领导者 %1</translation>
+    </message>
+    <message>
+        <source>the same rules</source>
+        <translation>相同的规则</translation>
+    </message>
+    <message>
+        <source>elections by hand</source>
+        <translation>手动选举</translation>
+    </message>
+    <message>
+        <source>timeouts of %1</source>
+        <translation>超时 %1</translation>
+    </message>
+    <message>
+        <source>the nodes&apos; own timeouts and rules</source>
+        <translation>各节点自己的超时和规则</translation>
+    </message>
+    <message>
+        <source>links of %1 ± %2</source>
+        <translation>链路延迟 %1 ± %2</translation>
+    </message>
+    <message>
+        <source>data centers up to %1 apart</source>
+        <translation>相距至多 %1 的数据中心</translation>
+    </message>
+    <message>
+        <source>disk writes of %1</source>
+        <translation>写盘耗时 %1</translation>
+    </message>
+    <message>
+        <source>a load of %1/s</source>
+        <comment>writes</comment>
+        <translation>负载 %1/s</translation>
+    </message>
+    <message>
+        <source>no load</source>
+        <translation>无负载</translation>
+    </message>
+    <message>
+        <source>Repeated with other random numbers: %1.</source>
+        <translation>用不同的随机数重复：%1。</translation>
+    </message>
+    <message>
+        <source>The delays were measured in your live run.</source>
+        <translation>这些延迟测自你的实时运行。</translation>
+    </message>
+    <message>
+        <source>Earlier faults: %1.</source>
+        <translation>此前的故障：%1。</translation>
+    </message>
+    <message>
+        <source>; </source>
+        <comment>between clauses</comment>
+        <translation>；</translation>
+    </message>
+    <message numerus="yes">
+        <source>It repeats %Ln more commands from shortly before or during the outage.</source>
+        <translation>
+            <numerusform>还会重复中断前不久或中断期间的另外 %Ln 条命令。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No new fault led to this outage, so each run waits up to %1 for one of its own.</source>
+        <translation>此次中断并非由新故障引起，所以每次运行最多等待 %1，看是否自行出现中断。</translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <translation>%1：%2。</translation>
+    </message>
+    <message>
+        <source>Half take at most %1, and %2 have a split vote.</source>
+        <translation>一半不超过 %1，%2 出现选票瓜分。</translation>
+    </message>
+    <message>
+        <source>Half take at most %1, and none has a split vote.</source>
+        <translation>一半不超过 %1，均未出现选票瓜分。</translation>
+    </message>
+    <message>
+        <source>%1 have a split vote.</source>
+        <comment>a share</comment>
+        <translation>%1 出现选票瓜分。</translation>
+    </message>
+    <message>
+        <source>%1 have no outage.</source>
+        <comment>a share</comment>
+        <translation>%1 没有中断。</translation>
+    </message>
+    <message>
+        <source>No repetition recovers within %1.</source>
+        <translation>没有一次重复在 %1 内恢复。</translation>
+    </message>
+    <message>
+        <source>%1 do not recover within %2.</source>
+        <comment>a share</comment>
+        <translation>%1 未在 %2 内恢复。</translation>
+    </message>
+    <message>
+        <source>%1 in %2</source>
+        <comment>a node wins in a share of the runs</comment>
+        <translation>%1 占 %2</translation>
+    </message>
+    <message>
+        <source>Who wins: %1.</source>
+        <translation>谁当选：%1。</translation>
+    </message>
+    <message>
+        <source>%1 could win, but never did.</source>
+        <translation>%1 有可能当选，但从未当选。</translation>
+    </message>
+    <message>
+        <source>Who never wins: %1</source>
+        <translation>谁从未当选：%1</translation>
+    </message>
+    <message>
+        <source>In %1, the outage ends without an election.</source>
+        <comment>a share</comment>
+        <translation>%1 的中断未经选举就结束了。</translation>
+    </message>
+    <message>
+        <source>In %1, the winner is deposed at once, and another outage follows.</source>
+        <comment>a share</comment>
+        <translation>%1 的当选者随即下台，接着再次中断。</translation>
+    </message>
+    <message>
+        <source>%1 lost their leader even before the incident, and were started again.</source>
+        <comment>a share</comment>
+        <translation>%1 在事故之前就失去了领导者，已重新开始。</translation>
+    </message>
+    <message>
+        <source>Election timeout</source>
+        <translation>选举超时</translation>
+    </message>
+    <message>
+        <source>Rule</source>
+        <translation>规则</translation>
+    </message>
+    <message>
+        <source>Median</source>
+        <translation>中位数</translation>
+    </message>
+    <message>
+        <source>99%</source>
+        <comment>percentile</comment>
+        <translation>99%</translation>
+    </message>
+    <message>
+        <source>Split votes</source>
+        <translation>选票瓜分</translation>
+    </message>
+    <message>
+        <source>Unfinished</source>
+        <translation>未恢复</translation>
+    </message>
+    <message>
+        <source>Price</source>
+        <translation>代价</translation>
+    </message>
+    <message>
+        <source>%1 (yours)</source>
+        <comment>a value</comment>
+        <translation>%1（你的）</translation>
+    </message>
+    <message>
+        <source>%1 s/min</source>
+        <translation>%1 s/min</translation>
+    </message>
+    <message>
+        <source>The price is the time without commits on this network when the incident does not happen.</source>
+        <translation>代价是指不发生该事故时，在此网络上没有提交的时间。</translation>
+    </message>
+    <message>
+        <source>the snapshot that %1 needs</source>
+        <translation>%1 所需的快照</translation>
+    </message>
+    <message>
+        <source>the recovery of %1 from its lost disk</source>
+        <translation>%1 丢失磁盘后的恢复过程</translation>
+    </message>
+    <message>
+        <source>the conflicting commits of %1</source>
+        <translation>%1 上相互冲突的提交</translation>
+    </message>
+    <message>
+        <source>%1 as the leader of an older term</source>
+        <translation>仍是旧任期领导者的 %1</translation>
+    </message>
+    <message>
+        <source>the outdated members that %1 knows</source>
+        <translation>%1 所知的过时成员</translation>
+    </message>
+    <message>
+        <source>%1 is not a range of timeouts. Write the shortest and the longest, such as 150-300ms.</source>
+        <translation>%1 不是超时范围。请写出最短和最长值，例如 150-300ms。</translation>
+    </message>
+    <message>
+        <source>An election timeout can be at most %1 here.</source>
+        <translation>此处的选举超时最长为 %1。</translation>
+    </message>
+    <message>
+        <source>A rule is “on” or “off”, and not %1.</source>
+        <translation>规则只能是“on”或“off”，不能是 %1。</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <comment>a range</comment>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>on</source>
+        <comment>a rule</comment>
+        <translation>开</translation>
+    </message>
+    <message>
+        <source>off</source>
+        <comment>a rule</comment>
+        <translation>关</translation>
+    </message>
+    <message>
+        <source>%1 is neither %2 nor a rule</source>
+        <translation>%1 既不是 %2，也不是规则</translation>
+    </message>
+    <message>
+        <source>Give 1 to %1 values, with commas between them.</source>
+        <translation>请给出 1 至 %1 个值，用逗号分隔。</translation>
+    </message>
+    <message>
+        <source>The timeout %1 must be longer than the heartbeat interval of %2.</source>
+        <translation>超时 %1 必须长于心跳间隔 %2。</translation>
     </message>
 </context>
 <context>
@@ -15759,6 +16243,10 @@ index %1 and term %2</source>
         <source>Click to see who voted for whom.</source>
         <translation>点击查看谁投票给了谁。</translation>
     </message>
+    <message>
+        <source>Was that luck?</source>
+        <translation>这是运气吗？</translation>
+    </message>
 </context>
 <context>
     <name>ui::EventsView</name>
@@ -16144,6 +16632,66 @@ index %1 and term %2</source>
     <message>
         <source>There is no leader. Click a node&apos;s ring to start its election.</source>
         <translation>当前没有领导者。点击某个节点的环，让它发起选举。</translation>
+    </message>
+    <message>
+        <source>Back to results</source>
+        <translation>返回结果</translation>
+    </message>
+    <message>
+        <source>Was that luck?</source>
+        <translation>这是运气吗？</translation>
+    </message>
+</context>
+<context>
+    <name>ui::HistogramView</name>
+    <message>
+        <source>no election</source>
+        <translation>无选举</translation>
+    </message>
+    <message>
+        <source>%1 or more terms</source>
+        <translation>%1 个或更多任期</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n terms</source>
+        <translation>
+            <numerusform>%n 个任期</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no outage</source>
+        <translation>无中断</translation>
+    </message>
+    <message>
+        <source>unfinished</source>
+        <translation>未恢复</translation>
+    </message>
+    <message>
+        <source>%1–%2 ms</source>
+        <comment>from, to</comment>
+        <translation>%1–%2 ms</translation>
+    </message>
+    <message>
+        <source>%1: %L2 of %L3 runs</source>
+        <translation>%1：%L3 次运行中的 %L2 次</translation>
+    </message>
+    <message>
+        <source>%1: %L2</source>
+        <comment>a number of terms, and of runs</comment>
+        <translation>%1：%L2</translation>
+    </message>
+    <message>
+        <source>Runs</source>
+        <translation>运行次数</translation>
+    </message>
+    <message>
+        <source>Time without commits (ms)</source>
+        <translation>没有提交的时间（ms）</translation>
+    </message>
+    <message>
+        <source>yours: %1</source>
+        <comment>an outage&apos;s length</comment>
+        <translation>你的：%1</translation>
     </message>
 </context>
 <context>

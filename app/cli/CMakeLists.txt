@@ -12,6 +12,8 @@ raftarium_library(app_cli COLD
     exportcommand.h
     experimentcommand.cpp
     experimentcommand.h
+    oddscommand.cpp
+    oddscommand.h
     help/completion.cpp help/helpcommand.cpp help/manpage.cpp help/topics.cpp
     mergecommand.cpp
     positioncommand.cpp
@@ -49,7 +51,7 @@ raftarium_library(app_cli COLD
     whycommand.cpp whycommand.h
     whytext.cpp whytext.h
     tr.h
-  LINK app_support raftcore_narration raftcore_diagnosis raftcore_harm raftcore_soak raftcore_scenario raftcore_cluster raftcore_check raftcore_export raftcore_trace Qt6::Core)
+  LINK app_support raftcore_narration raftcore_diagnosis raftcore_harm raftcore_odds raftcore_soak raftcore_scenario raftcore_cluster raftcore_check raftcore_export raftcore_trace Qt6::Core)
 raftarium_program(raftarium-cli
   SOURCES
     main.cpp

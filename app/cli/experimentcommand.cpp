@@ -3,16 +3,19 @@
 
 #include "app/cli/commandfiles.h"
 #include "app/cli/interrupt.h"
+#include "app/cli/oddscommand.h"
 #include "app/cli/runoptions.h"
 #include "app/cli/tr.h"
 #include "app/support/progress.h"
 #include "raftcore/cluster/commands/nearestname.h"
 #include "raftcore/files/limits.h"
 #include "raftcore/files/output.h"
+#include "raftcore/scenario/odds/odds.h"
 #include "raftcore/scenario/soak/experimentfile.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
+#include <QFileInfo>
 
 #include <algorithm>
 #include <thread>
@@ -30,17 +33,13 @@ struct ExperimentTr {
     Q_DECLARE_TR_FUNCTIONS(cli::experiment)
 };
 
-struct ExperimentArguments {
-    const soak::Experiment* experiment = nullptr;
+struct ExperimentArguments : ExperimentOptions {
+    const soak::Experiment* experiment = nullptr; // null for a recording
     std::vector<std::string> groups;
-    std::uint64_t trials = 0, seed = 1, jobs = 1;
-    QString csv;
-    bool force = false;
 };
 
-Result<ExperimentArguments> parseExperiment(const QStringList& arguments)
+Result<ExperimentArguments> parseExperiment(app::CommandLine& parser, const QStringList& arguments)
 {
-    app::CommandLine parser(experimentUsage());
     if (const auto read = parser.read(arguments); !read)
         return read.error();
     QString list;
@@ -48,20 +47,28 @@ Result<ExperimentArguments> parseExperiment(const QStringList& arguments)
         list += QStringLiteral("\n  %1: %2").arg(QString::fromUtf8(each.name), QString::fromUtf8(each.about));
     const QStringList names = parser.positionalArguments();
     if (names.size() != 1)
-        return error(ExperimentTr::tr("expected one of these experiments:") + list);
+        return error(ExperimentTr::tr("expected a recording, or one of these experiments:") + list);
     ExperimentArguments result;
     result.experiment = soak::findExperiment(names.constFirst().toStdString());
-    if (result.experiment == nullptr)
+    const bool isRecording = result.experiment == nullptr && (names[0] == u"-" || names[0].contains(u'.') || QFileInfo::exists(names[0]));
+    if (result.experiment == nullptr && !isRecording)
         return error(app::withSuggestion(ExperimentTr::tr("there is no experiment “%1”.").arg(names[0]), names[0], experimentUsage().choices)
                      + QLatin1Char(' ') + ExperimentTr::tr("Choose one of:") + list);
     result.force = isForced(parser);
-    result.trials = result.experiment->trials;
+    result.trials = isRecording ? raft::odds::usualTrials : result.experiment->trials;
     result.jobs = std::max(1U, std::thread::hardware_concurrency());
-    const std::vector<std::string> known = result.experiment->groups();
+    result.csv = parser.value(QStringLiteral("csv"));
     OptionReader reader(parser);
     reader.read(QStringLiteral("trials"), result.trials, [](const QString& text) { return parseNumber(text, 1, raft::files::limit::experimentTrials); });
     reader.read(QStringLiteral("seed"), result.seed, [](const QString& text) { return parseNumber(text, 0, (std::uint64_t{1} << 53U) - 1); });
     reader.read(QStringLiteral("jobs"), result.jobs, [](const QString& text) { return parseNumber(text, 1, 256); });
+    if (isRecording)
+        return reader.problem() ? Result<ExperimentArguments>(*reader.problem()) : result;
+    for (const char* option : {"at", "vary", "json"}) {
+        if (parser.isSet(QLatin1String(option)))
+            return error(ExperimentTr::tr("--%1 needs a recording in place of “%2”").arg(QLatin1String(option), names[0]));
+    }
+    const std::vector<std::string> known = result.experiment->groups();
     reader.read(QStringLiteral("only"), result.groups, [&](const QString& text) -> Result<std::vector<std::string>> {
         std::vector<std::string> groups = result.groups;
         if (std::find(known.begin(), known.end(), text.toStdString()) == known.end())
@@ -71,7 +78,6 @@ Result<ExperimentArguments> parseExperiment(const QStringList& arguments)
     });
     if (reader.problem())
         return *reader.problem();
-    result.csv = parser.value(QStringLiteral("csv"));
     return result;
 }
 
@@ -85,27 +91,31 @@ QString inTable(std::optional<double> value)
 Usage experimentUsage()
 {
     QStringList names;
-    QString details = Tr::tr("The same arguments give the same results.");
+    QString details = Tr::tr("For a recording, it repeats the incident behind an outage with other random numbers, and tells how long such an outage takes "
+                             "and who wins. The same arguments give the same results.\nThere are also four examples.");
     for (const soak::Experiment& each : soak::experiments()) {
         names << QString::fromUtf8(each.name);
         details += u' ' + Tr::tr("“%1” measures %2.").arg(names.constLast(), QString::fromUtf8(each.about));
     }
     const std::vector<app::Option> options{
+        {QStringLiteral("at"), QStringLiteral("TIME"), Tr::tr("Repeat the outage that is nearest to this time, instead of the longest.")},
+        {QStringLiteral("vary"), QStringLiteral("NAME=A,B"), Tr::tr("Compare the values of one setting: election-timeout=150-300ms,1-2s or a rule, as in preVote=on,off.")},
         {QStringLiteral("trials"), QStringLiteral("N"), Tr::tr("The number of runs per group.")},
         {QStringLiteral("seed"), QStringLiteral("N"), Tr::tr("The seed for all random choices."),
          QStringLiteral("1")},
         {QStringLiteral("only"), QStringLiteral("GROUP"),
-         Tr::tr("Run only this group, such as 150-200. Can be repeated.")},
+         Tr::tr("Run only this group of an example, such as 150-200. Can be repeated.")},
         jobsOption(),
         {QStringLiteral("csv"), QStringLiteral("FILE"),
          Tr::tr("Write all measurements to this file. “-” is standard output.")},
+        {QStringLiteral("json"), {}, Tr::tr("Print one JSON object.")},
         forceOption()};
     return {QStringLiteral("raftarium-cli experiment"),
-            QStringLiteral("NAME"),
-            Tr::tr("Vary one setting over many runs in the Lab."),
+            QStringLiteral("FILE|NAME"),
+            Tr::tr("Repeat an incident many times, or vary one setting."),
             details,
             {{Tr::tr("Options"), options}},
-            {QStringLiteral("raftarium-cli experiment elections --trials 10"),
+            {QStringLiteral("raftarium-cli experiment run.raftlog --vary preVote=on,off --trials 20"),
              QStringLiteral("raftarium-cli experiment elections --only 150-200 --trials 100"),
              QStringLiteral("raftarium-cli experiment latency --trials 2 --csv latency.csv")},
             names};
@@ -113,11 +123,14 @@ Usage experimentUsage()
 
 int runExperiment(const QStringList& arguments)
 {
-    const auto parsed = parseExperiment(arguments);
+    app::CommandLine line(experimentUsage());
+    const auto parsed = parseExperiment(line, arguments);
     if (!parsed) {
         Terminal::problem(QString::fromStdString(parsed.error().message));
         return 2;
     }
+    if (parsed->experiment == nullptr)
+        return repeatIncident(line.positionalArguments().constFirst(), line, *parsed);
     CommandFiles files(parsed->force);
     if (!parsed->csv.isEmpty())
         files.addOutput(parsed->csv.toStdString());

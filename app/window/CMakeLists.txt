@@ -46,6 +46,8 @@ raftarium_library(app_window COLD
     experiments/experimentrunner.cpp experiments/experimentrunner.h
     experiments/experimentsdialog.cpp experiments/experimentsdialog.h
     experiments/experimentwords.cpp experiments/experimentwords.h
+    experiments/oddsform.cpp experiments/oddsform.h
+    experiments/oddspane.cpp experiments/oddspane.h
 
     tour/tour.cpp tour/tour.h
     tour/tourbar.cpp tour/tourbar.h
@@ -79,6 +81,7 @@ raftarium_library(app_window COLD
 
     runs/bookmarkcontroller.cpp runs/bookmarkcontroller.h
     runs/branchcontroller.cpp runs/branchcontroller.h
+    runs/experimentcontroller.cpp runs/experimentcontroller.h
     runs/exporter.cpp runs/exporter.h
     runs/exportfilm.cpp
     runs/fileopener.cpp runs/fileopener.h
@@ -118,6 +121,6 @@ raftarium_library(app_window COLD
     ui_logs ui_machines ui_manual ui_members ui_packets ui_position ui_rules ui_scenarios ui_session ui_spacetime ui_theme
     ui_timeline ui_tuning ui_why
     raftcore_course raftcore_export raftcore_import raftcore_index raftcore_jobs raftcore_narration raftcore_outside
-    raftcore_harm raftcore_page raftcore_saved raftcore_scenario raftcore_soak raftcore_cluster Qt6::Widgets)
+    raftcore_harm raftcore_page raftcore_saved raftcore_scenario raftcore_odds raftcore_soak raftcore_cluster Qt6::Widgets)
 # The languages are objects that no call pulls in: in a library between they would be left out.
 raftarium_program(raftarium SOURCES main.cpp LINK app_window raftarium_translations)

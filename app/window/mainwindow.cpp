@@ -12,6 +12,7 @@
 #include "app/window/layout/workspaces.h"
 #include "app/window/runs/bookmarkcontroller.h"
 #include "app/window/runs/branchcontroller.h"
+#include "app/window/runs/experimentcontroller.h"
 #include "app/window/runs/exporter.h"
 #include "app/window/runs/fileopener.h"
 #include "app/window/runs/outsidecontroller.h"
@@ -29,6 +30,8 @@
 #include "ui/charts/chartsview.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/cluster/legend.h"
+#include "ui/events/eventlist.h"
+#include "ui/events/eventsview.h"
 #include "ui/events/headline.h"
 #include "ui/inspector/inspectorview.h"
 #include "ui/logs/logsview.h"
@@ -112,6 +115,8 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     });
     m_branches->setLessons(m_lessons.get());
     m_exporter->setLessons(m_lessons.get());
+    m_experiments = std::make_unique<ExperimentController>(m_context, *m_lessons, *m_headline);
+    connect(&findChild<ui::EventsView*>()->list(), &ui::EventList::repetitionsWanted, m_experiments.get(), &ExperimentController::askAbout);
     m_outside = std::make_unique<OutsideController>(m_context, *m_lessons);
     m_opener = std::make_unique<FileOpener>(m_context, *m_lessons, *m_branches);
     connect(m_opener.get(), &FileOpener::recordingShown, findChild<ui::InspectorView*>(), &ui::InspectorView::addSourceFolder);

@@ -27,6 +27,7 @@ namespace app {
 
 class BookmarkController;
 class BranchController;
+class ExperimentController;
 class Exporter;
 class FileOpener;
 class LessonController;
@@ -96,6 +97,7 @@ private:
     std::unique_ptr<BranchController> m_branches;
     std::unique_ptr<BookmarkController> m_bookmarks;
     std::unique_ptr<LessonController> m_lessons;
+    std::unique_ptr<ExperimentController> m_experiments;
     std::unique_ptr<OutsideController> m_outside;
     std::unique_ptr<FileOpener> m_opener;
     std::unique_ptr<TourController> m_tour;

@@ -270,7 +270,7 @@ void MainWindow::showInstantMenu(QPoint global)
 {
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    for (const char* id : {"time.longestOutage", "time.replayOutage", "time.fork", "time.bookmark", "run.playBackwards", "run.toEnd"})
+    for (const char* id : {"time.longestOutage", "time.replayOutage", "time.luck", "time.fork", "time.bookmark", "run.playBackwards", "run.toEnd"})
         menu->addAction(m_actions.action(QString::fromLatin1(id)));
     menu->popup(global);
 }

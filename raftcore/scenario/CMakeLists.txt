@@ -17,5 +17,6 @@ file(GLOB_RECURSE scenario_files CONFIGURE_DEPENDS
   ${resources}/scenarios/*.json ${resources}/exercises/*.json ${resources}/course/*.json ${resources}/earlier/*.json
   ${resources}/exam/*.json)
 qt_add_resources(raftcore_scenario scenarios PREFIX / BASE ${resources} FILES ${scenario_files})
+add_subdirectory(odds)
 add_subdirectory(saved)
 add_subdirectory(soak)

@@ -72,11 +72,11 @@ _raftarium_cli()
         *) words=('two leaders at once' 'a violation' 'violates election safety' 'violates liveness' 'a split vote' 'three split votes' 'no leader for 3s' 'term 20' 'an election' '5 elections' 'an overwritten entry' '5 overwritten entries' 'an unknown outcome' '5 unknown outcomes' 'an installed snapshot' '5 installed snapshots' 'a joint configuration' '5 joint configurations' 'a lost quorum' '5 lost quorums' 'a duplicate' '5 duplicates' 'a crash' '5 crashes') ;;
         esac ;;
     'experiment '*)
-        options+=' --trials --seed --only --jobs --csv --force'
+        options+=' --at --vary --trials --seed --only --jobs --csv --json --force'
         case $previous in
-        --trials|--seed|--only|--jobs) ;;
+        --at|--vary|--trials|--seed|--only|--jobs) ;;
         --csv) paths=default ;;
-        *) words=(elections latency throughput flapping) ;;
+        *) words=(elections latency throughput flapping) paths=default ;;
         esac ;;
     'exam '*)
         options+=' --only --part --list --items --jobs --seed --ours --off --disks --first-node --field --json --junit --gradescope --recordings --force'

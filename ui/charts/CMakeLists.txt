@@ -22,6 +22,10 @@ raftarium_library(ui_charts COLD
     curveschart.h
     curvespane.cpp
     curvespane.h
+    histogram.cpp
+    histogram.h
+    histogramview.cpp
+    histogramview.h
     latencyplot.cpp
     leaderplot.cpp
     nodesplot.cpp
@@ -30,4 +34,4 @@ raftarium_library(ui_charts COLD
     requestdots.h
     requestplot.cpp
     trafficplot.cpp
-  LINK ui_session ui_theme raftcore_narration Qt6::Widgets Qt6::Charts)
+  LINK ui_accessible ui_session ui_theme raftcore_narration Qt6::Widgets Qt6::Charts)

@@ -8,7 +8,6 @@
 
 #include <QLabel>
 #include <QPainter>
-#include <QPixmap>
 #include <QVBoxLayout>
 
 namespace ui {
@@ -113,15 +112,6 @@ std::vector<CurvesChart*> CurvesPane::shownCharts() const
             shown.push_back(part.chart);
     }
     return shown;
-}
-
-QPixmap CurvesPane::picture(double ratio)
-{
-    QPixmap pixmap((QSizeF(size()) * ratio).toSize());
-    pixmap.setDevicePixelRatio(ratio);
-    pixmap.fill(m_themes.theme().color(ColorRole::Surface));
-    render(&pixmap);
-    return pixmap;
 }
 
 void CurvesPane::paintEvent(QPaintEvent*)

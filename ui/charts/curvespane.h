@@ -8,7 +8,6 @@
 #include <vector>
 
 class QLabel;
-class QPixmap;
 class QVBoxLayout;
 
 namespace ui {
@@ -17,8 +16,7 @@ class ChartLegend;
 class CurvesChart;
 class ThemeManager;
 
-// Charts of curves below each other, with a heading, their legends, and what is said while there is nothing to show. A picture of all
-// that can be had.
+// Charts of curves below each other, with a heading, their legends, and what is said while there is nothing to show.
 class CurvesPane : public QWidget {
     Q_OBJECT
 
@@ -30,7 +28,6 @@ public:
     void setEmptyText(const QString& text); // not empty: stands instead of the charts
     void setChosen(const QString& curve);
     std::vector<CurvesChart*> shownCharts() const;
-    QPixmap picture(double ratio);
 
 Q_SIGNALS:
     void chosen(const QString& curve); // by hand

@@ -429,6 +429,7 @@ void EventList::contextMenuEvent(QContextMenuEvent* event)
     menu->addAction(tr("Go to this event"), this, [this, n] { goTo(n); });
     if (const raft::index::Outage* outage = m_index.outageOf(n)) {
         menu->addAction(tr("Replay outage"), this, [this, outage = *outage] { replayOutage(m_session, outage); });
+        menu->addAction(tr("Was that luck?"), this, [this, outage = *outage] { Q_EMIT repetitionsWanted(outage); });
         menu->addAction(tr("Ask why"), this, [this, from = outage->from, to = outage->until.value_or(m_session.liveEdge())] { Q_EMIT whyOfPeriodWanted(from, to); });
     } else {
         menu->addAction(tr("Ask why"), this, [this, n] { Q_EMIT whyWanted(EventRef{n}); });

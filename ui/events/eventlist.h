@@ -44,6 +44,7 @@ public:
 Q_SIGNALS:
     void rowsChanged(); // their number, or how far the search has come
     void whyWanted(const ui::Subject& subject);
+    void repetitionsWanted(const raft::index::Outage& outage);
     void whyOfPeriodWanted(raft::Time from, raft::Time to);
     void sourceRequested(raft::trace::SourceLine line);
 

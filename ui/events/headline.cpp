@@ -23,6 +23,7 @@
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
+#include <QPushButton>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -79,7 +80,7 @@ Headline::Headline(Session& session, ThemeManager& themes, QWidget* parent)
           }
           return {};
       }, [this] { return m_session.trace().get(); }),
-      m_sentence(new QLabel(this)), m_background(new QLabel(this)), m_section(new QLabel(this))
+      m_sentence(new QLabel(this)), m_background(new QLabel(this)), m_section(new QLabel(this)), m_button(new QPushButton(this))
 {
     setObjectName(QStringLiteral("headline"));
     setAttribute(Qt::WA_StyledBackground);
@@ -101,6 +102,9 @@ Headline::Headline(Session& session, ThemeManager& themes, QWidget* parent)
     layout->addStretch();
     if (parent)
         parent->installEventFilter(this); // how high it wants to be depends on the room that there is
+    m_button->setFocusPolicy(Qt::TabFocus); // After a click, Space still plays and pauses.
+    m_button->hide();
+    connect(m_button, &QPushButton::clicked, this, &Headline::offerTaken);
     m_reading.setSingleShot(true);
     connect(&m_reading, &QTimer::timeout, this, &Headline::refresh);
     connect(&m_session, &Session::refreshed, this, &Headline::refresh);
@@ -310,6 +314,12 @@ void Headline::setAwaitsProgram(bool awaits)
         return;
     m_force = true;
     refresh();
+}
+
+void Headline::setOffer(Offer offer)
+{
+    if (std::exchange(m_offer, offer) != offer)
+        fit();
 }
 
 void Headline::setGivesHints(bool gives)
@@ -565,7 +575,13 @@ bool Headline::eventFilter(QObject* watched, QEvent* event)
 void Headline::fit()
 {
     const Theme& theme = m_themes.theme();
-    const QMargins margins = layout()->contentsMargins();
+    QMargins margins = layout()->contentsMargins();
+    m_button->setText(m_offer == Offer::Return ? tr("Back to results") : tr("Was that luck?"));
+    m_button->adjustSize();
+    m_button->move(width() - margins.left() - m_button->width(), margins.top());
+    m_button->setVisible(m_offer != Offer::None);
+    margins.setRight(margins.left() + (m_offer != Offer::None ? m_button->width() + theme.pixels(SizeRole::Gap) : 0));
+    layout()->setContentsMargins(margins);
     const int wide = width() - margins.left() - margins.right();
     const int high = height() - margins.top() - margins.bottom();
     const int sectionWidth = m_section->text().isEmpty() ? 0 : m_section->sizeHint().width() + layout()->spacing();

@@ -10,6 +10,7 @@
 #include <optional>
 
 class QLabel;
+class QPushButton;
 
 namespace ui {
 
@@ -33,12 +34,17 @@ public:
     bool lingers() const { return m_lingers; }
     void setAwaitsProgram(bool awaits); // whose cluster will be shown
     void setGivesHints(bool gives);     // False while something else says what to do next.
+    enum class Offer : std::uint8_t { None, Repeat, Return }; // a button beside the words: to an outage's repetitions, or back from one
+    void setOffer(Offer offer);
     static QString aboutRead(raft::ReadMode mode);
 
     // Always the same, whatever is told, so that the picture above does not jump; less only where there is no room.
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return {200, m_leastHeight}; }
     bool hasHeightForWidth() const override { return false; } // though its labels wrap
+
+Q_SIGNALS:
+    void offerTaken();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -81,6 +87,8 @@ private:
     QLabel* m_sentence;
     QLabel* m_background;
     QLabel* m_section;
+    QPushButton* m_button;
+    Offer m_offer = Offer::None;
     std::uint64_t m_shown = 0;
     raft::Time m_shownAt{};
     bool m_isDated = false;

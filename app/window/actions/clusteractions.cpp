@@ -6,7 +6,6 @@
 #include "app/window/common/actionbuilder.h"
 #include "app/window/common/tr.h"
 #include "app/window/document/clusterkeeper.h"
-#include "app/window/experiments/experimentsdialog.h"
 #include "app/window/runs/runcontroller.h"
 #include "raftcore/analysis/narration/scene.h"
 #include "raftcore/analysis/narration/text.h"
@@ -47,16 +46,6 @@ void chooseStream(const WindowContext& context)
     ui::StreamDialog dialog(context.session.state(), context.themes, &context.window);
     if (dialog.exec() == QDialog::Accepted)
         context.session.submit(dialog.stream());
-}
-
-void showExperiments(const WindowContext& context)
-{
-    auto* dialog = context.window.findChild<ExperimentsDialog*>(); // It keeps what it has measured.
-    if (!dialog)
-        dialog = new ExperimentsDialog(context.themes, &context.window);
-    dialog->show();
-    dialog->raise();
-    dialog->activateWindow();
 }
 
 void chooseDataCenters(const WindowContext& context)
@@ -115,10 +104,6 @@ void declareClusterActions(const WindowContext& context, RunController& runs, co
         .keys({QKeySequence(Qt::CTRL | Qt::Key_3)})
         .unless(needsSupport(session, raft::cluster::setDataCenters({})))
         .does([&context] { chooseDataCenters(context); });
-    menu.action("cluster.experiments", "chart-line")
-        .words(QT_TRANSLATE_NOOP("app::actions", "Experiments…"), QT_TRANSLATE_NOOP("app::actions", "Varies one setting over many Lab runs and plots the results, as in the paper's Figure 16."))
-        .keys({QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_E)})
-        .does([&] { showExperiments(context); });
     menu.action("cluster.open", "folder-open")
         .words(QT_TRANSLATE_NOOP("app::actions", "Open…"), QT_TRANSLATE_NOOP("app::actions", "Opens a saved run, recordings, other programs' logs, a lesson, an exercise or a submission."))
         .keys({QKeySequence::Open})

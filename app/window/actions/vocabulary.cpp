@@ -150,6 +150,7 @@ constexpr std::pair<const char*, const char*> phrasesById[] = {
     {"view.zoomOut", "zoom out"},
     {"view.workspace.faults", "faults workspace"},
     {"time.fork", "fork|branch, new|create branch, fork run|timeline"},
+    {"time.luck", "odds|probability|histogram|distribution|failover time|repeat election"},
     {"time.whatIf", "whatif|counterfactual"},
     {"time.compare", "compare|diff, compare|diff runs|branches"},
     {"time.bookmark", "bookmark|mark"},

@@ -3,11 +3,14 @@
 
 #include "app/window/common/filedialogs.h"
 #include "app/window/experiments/experimentwords.h"
+#include "app/window/experiments/oddspane.h"
 #include "raftcore/files/input.h"
 #include "raftcore/files/output.h"
+#include "raftcore/scenario/odds/oddswords.h"
 #include "raftcore/scenario/soak/experimentfile.h"
 #include "ui/charts/curvespane.h"
 #include "ui/export/outputdevice.h"
+#include "ui/theme/fittingarea.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"
 
@@ -37,7 +40,7 @@ namespace soak = raft::soak;
 
 namespace {
 
-constexpr int progressMs = 250;
+constexpr int progressMs = 100;
 constexpr int mostRuns = 100'000;
 enum TableColumn { Name, Median, Worst, Mean, Missing, Columns };
 
@@ -55,16 +58,19 @@ Qt::Alignment alignmentOf(int column)
 
 ExperimentsDialog::ExperimentsDialog(ui::ThemeManager& themes, QWidget* parent)
     : SpokenDialog(parent), m_themes(themes), m_which(new QComboBox(this)), m_about(new QLabel(this)), m_count(new QLabel(this)),
-      m_runs(new QSpinBox(this)), m_seedLine(new QLineEdit(QStringLiteral("1"), this)), m_run(new QPushButton(this)), m_open(new QPushButton(this)),
+      m_form(new OddsForm(this)), m_runs(new QSpinBox(this)), m_seedLine(new QLineEdit(QStringLiteral("1"), this)), m_run(new QPushButton(this)), m_open(new QPushButton(this)),
       m_save(new QPushButton(this)), m_picture(new QPushButton(this)), m_progress(new QProgressBar(this)), m_table(new QTableWidget(0, Columns, this)),
-      m_pane(new ui::CurvesPane(themes, this))
+      m_pane(new ui::CurvesPane(themes, this)), m_odds(new OddsPane(themes, this))
 {
+    m_which->addItem(QString());
     for (const soak::Experiment& each : soak::experiments())
         m_which->addItem(QString(), plain(each.name));
+    m_which->setCurrentIndex(1);
     auto* columns = new QHBoxLayout;
     columns->setSpacing(16);
     columns->addLayout(makeControls());
     columns->addWidget(m_pane, 1);
+    columns->addWidget(m_odds, 1);
     auto* rows = new QVBoxLayout(this);
     rows->setContentsMargins(16, 14, 16, 14);
     rows->setSpacing(12);
@@ -72,16 +78,18 @@ ExperimentsDialog::ExperimentsDialog(ui::ThemeManager& themes, QWidget* parent)
     makeButtons(rows);
 
     connect(m_which, &QComboBox::currentIndexChanged, this, [this] {
-        m_runs->setValue(static_cast<int>(chosen().trials));
+        m_runs->setValue(static_cast<int>(isOfIncident() ? raft::odds::usualTrials : chosen().trials));
         showChosen();
     });
+    connect(m_form, &OddsForm::runWanted, this, &ExperimentsDialog::run);
+    connect(m_form, &OddsForm::done, this, [this] { finish(true); });
     connect(m_run, &QPushButton::clicked, this, [this] { isRunning() ? cancel() : run(); });
     connect(&m_runner, &ExperimentRunner::done, this, [this] { finish(true); });
     connect(&m_look, &QTimer::timeout, this, [this] {
         QElapsedTimer took;
         took.start();
-        showProgress();
         showNumbers();
+        showProgress();
         constexpr int share = 5; // of the time, at most: very many numbers are looked at less often
         m_look.start(std::max(progressMs, share * static_cast<int>(took.elapsed())));
     });
@@ -99,8 +107,10 @@ ExperimentsDialog::ExperimentsDialog(ui::ThemeManager& themes, QWidget* parent)
     });
     say([this] {
         setWindowTitle(tr("Experiments"));
-        for (int i = 0; i < m_which->count(); ++i)
-            m_which->setItemText(i, wordsOf(soak::experiments()[static_cast<std::size_t>(i)]).title);
+        m_which->setItemText(0, tr("Was that luck?"));
+        for (int i = 1; i < m_which->count(); ++i)
+            m_which->setItemText(i, tr("Example: %1").arg(wordsOf(soak::experiments()[static_cast<std::size_t>(i - 1)]).title));
+        m_form->retranslate();
         m_which->setAccessibleName(tr("Experiment"));
         m_runs->setAccessibleName(tr("Runs per group"));
         m_seedLine->setAccessibleName(tr("Seed"));
@@ -145,15 +155,21 @@ QVBoxLayout* ExperimentsDialog::makeControls()
     auto* column = new QVBoxLayout;
     column->setSpacing(10);
     const int wide = static_cast<int>(theme.scaled(360));
-    for (QWidget* each : {static_cast<QWidget*>(m_which), static_cast<QWidget*>(m_about), static_cast<QWidget*>(m_table)})
+    auto* about = new QWidget;
+    (new QVBoxLayout(about))->addWidget(m_about);
+    about->layout()->setContentsMargins({});
+    auto* area = new ui::FittingArea(about, this);
+    for (QWidget* each : std::initializer_list<QWidget*>{m_which, area, m_form, m_table})
         each->setFixedWidth(wide);
     column->addWidget(m_which);
-    column->addWidget(m_about);
+    column->addWidget(area);
+    column->addWidget(m_form);
     column->addLayout(form);
     column->addWidget(m_run);
     column->addWidget(m_progress);
     column->addWidget(m_count);
     column->addWidget(m_table, 1);
+    column->addStretch();
     return column;
 }
 
@@ -178,9 +194,19 @@ void ExperimentsDialog::makeButtons(QVBoxLayout* rows)
 
 // ------------------------------------------------------------ which
 
+bool ExperimentsDialog::isOfIncident() const
+{
+    return m_which->currentIndex() == 0;
+}
+
+QString ExperimentsDialog::fileName() const
+{
+    return isOfIncident() ? QStringLiteral("outages") : plain(chosen().name);
+}
+
 const soak::Experiment& ExperimentsDialog::chosen() const
 {
-    return soak::experiments()[static_cast<std::size_t>(std::max(0, m_which->currentIndex()))];
+    return soak::experiments()[static_cast<std::size_t>(std::max(0, m_which->currentIndex() - 1))];
 }
 
 void ExperimentsDialog::choose(const std::string& experiment)
@@ -188,16 +214,41 @@ void ExperimentsDialog::choose(const std::string& experiment)
     m_which->setCurrentIndex(m_which->findData(QString::fromStdString(experiment)));
 }
 
+void ExperimentsDialog::chooseIncident()
+{
+    if (!isOfIncident())
+        cancel();
+    m_which->setCurrentIndex(0);
+}
+
+void ExperimentsDialog::repeat(const OddsForm::ReadIncident& read)
+{
+    chooseIncident();
+    m_form->setIncident(read);
+    showChosen();
+}
+
+void ExperimentsDialog::forgetIncident()
+{
+    m_form->setIncident({});
+    if (isOfIncident())
+        finish(false);
+}
+
 void ExperimentsDialog::showChosen()
 {
+    for (QWidget* each : std::initializer_list<QWidget*>{m_table, m_pane})
+        each->setVisible(!isOfIncident());
+    for (QWidget* each : std::initializer_list<QWidget*>{m_form, m_odds})
+        each->setVisible(isOfIncident());
     const ExperimentWords words = wordsOf(chosen());
     m_about->setText(words.about);
     m_table->setHorizontalHeaderLabels({words.group, tr("Median"), words.worst, tr("Mean"), tr("Timed out")});
     for (int column = 0; column < Columns; ++column)
         m_table->horizontalHeaderItem(column)->setTextAlignment(alignmentOf(column));
     m_table->horizontalHeaderItem(Missing)->setToolTip(tr("Runs that reached the time limit without a result. They count as the largest values."));
-    showProgress();
     showNumbers();
+    showProgress();
 }
 
 // ------------------------------------------------------------ runs
@@ -207,11 +258,18 @@ void ExperimentsDialog::run()
     const soak::Experiment& experiment = chosen();
     m_seed = m_seedLine->text().toULongLong();
     m_trials = static_cast<std::uint64_t>(m_runs->value());
-    m_results.erase(std::string(experiment.name));
-    m_runner.begin({&experiment, m_seed, m_trials, ExperimentRunner::usualJobs()});
-    m_look.start(progressMs);
-    showProgress();
+    if (!isOfIncident()) {
+        m_results.erase(std::string(experiment.name));
+        m_runner.begin({&experiment, m_seed, m_trials, ExperimentRunner::usualJobs()});
+    } else if (m_form->incident() != nullptr) {
+        m_odds->showMessage({});
+        m_form->run(m_trials, m_seed);
+    } else {
+        Q_EMIT incidentWanted();
+    }
+    isRunning() ? m_look.start(progressMs) : m_look.stop();
     showNumbers();
+    showProgress();
 }
 
 void ExperimentsDialog::cancel()
@@ -219,6 +277,7 @@ void ExperimentsDialog::cancel()
     if (!isRunning())
         return;
     m_runner.cancel();
+    m_form->cancel();
     finish(false);
 }
 
@@ -228,9 +287,10 @@ void ExperimentsDialog::finish(bool isWhole)
     const QString each = tr("%Ln run(s) each", nullptr, static_cast<int>(m_trials));
     const QString from = isWhole ? tr("%1, seed %2", "1,000 runs each").arg(each).arg(m_seed)
                                  : tr("%1, seed %2, canceled", "1,000 runs each").arg(each).arg(m_seed);
-    m_results[std::string(chosen().name)] = {m_runner.soFar(), from};
-    showProgress();
+    if (!isOfIncident())
+        m_results[std::string(chosen().name)] = {m_runner.soFar(), from};
     showNumbers();
+    showProgress();
 }
 
 void ExperimentsDialog::reject()
@@ -244,12 +304,19 @@ void ExperimentsDialog::showProgress()
     const bool runs = isRunning();
     constexpr int steps = 1'000;
     m_progress->setRange(0, steps);
-    m_progress->setValue(runs ? static_cast<int>(m_runner.share() * steps) : 0);
+    auto all = static_cast<double>(m_trials * chosen().groups().size());
+    double share = m_runner.share();
+    if (isOfIncident()) {
+        all = m_form->experiment() ? static_cast<double>(m_form->experiment()->total()) : 0;
+        share = 0;
+        for (const raft::odds::Group& group : m_odds->groups())
+            share += static_cast<double>(group.trials.size()) / all;
+    }
+    m_progress->setValue(runs ? static_cast<int>(share * steps) : 0);
     m_progress->setVisible(runs);
-    m_count->setVisible(runs);
-    const auto all = static_cast<double>(m_trials * chosen().groups().size());
+    m_count->setVisible(isOfIncident() ? all > 0 : runs);
     const QLocale locale;
-    m_count->setText(tr("%1 of %2 runs").arg(locale.toString(m_runner.share() * all, 'f', 0), locale.toString(all, 'f', 0)));
+    m_count->setText(tr("%1 of %2 runs").arg(locale.toString(share * all, 'f', 0), locale.toString(all, 'f', 0)));
     m_run->setText(runs ? tr("Cancel") : tr("Run"));
     for (QWidget* each : {static_cast<QWidget*>(m_which), static_cast<QWidget*>(m_runs), static_cast<QWidget*>(m_seedLine), static_cast<QWidget*>(m_open)})
         each->setEnabled(!runs);
@@ -257,8 +324,25 @@ void ExperimentsDialog::showProgress()
 
 // ------------------------------------------------------------ numbers
 
+void ExperimentsDialog::showOdds()
+{
+    const raft::odds::Incident* incident = m_form->incident();
+    m_about->setText(incident != nullptr ? QString(ownOutageWords(*incident) + "\n\n" + setupWords(*incident))
+                                         : tr("Repeats the incident behind an outage of your run, with other random numbers."));
+    if (m_form->experiment())
+        m_odds->showResults(m_form->experiment());
+    else if (!m_form->problem().isEmpty())
+        m_odds->showMessage(m_form->problem());
+    else
+        m_odds->showMessage(isRunning() ? tr("Reading your run…") : tr("Cause an outage, for example by killing the leader. Then press Run."));
+    m_save->setEnabled(!m_odds->groups().empty() && !isRunning());
+    m_picture->setEnabled(!m_odds->groups().empty());
+}
+
 void ExperimentsDialog::showNumbers()
 {
+    if (isOfIncident())
+        return showOdds();
     const auto found = m_results.find(chosen().name);
     const bool isThere = isRunning() || found != m_results.end();
     const std::vector<soak::Group> groups = isRunning() ? m_runner.soFar() : isThere ? found->second.groups : std::vector<soak::Group>();
@@ -316,6 +400,10 @@ bool ExperimentsDialog::openNumbers(const QString& path)
         return false;
     }
     auto measured = soak::fromCsv(*text);
+    if (!measured && QString::fromStdString(*text).contains(u"outage_ms", Qt::CaseInsensitive)) {
+        complain(title, tr("This table lists repetitions, but it does not hold their run. Open that run, and ask “Was that luck?” again."));
+        return false;
+    }
     if (!measured) {
         complain(title, tr("%1, %2", "a file, what is wrong in which line").arg(path, QString::fromStdString(measured.error().message)));
         return false;
@@ -330,9 +418,9 @@ bool ExperimentsDialog::openNumbers(const QString& path)
 bool ExperimentsDialog::saveNumbers(const QString& path)
 {
     const auto found = m_results.find(chosen().name);
-    if (found == m_results.end())
+    if (isOfIncident() ? m_odds->groups().empty() : found == m_results.end())
         return false;
-    const auto saved = raft::files::writeFile(path.toStdString(), soak::toCsv(chosen(), found->second.groups));
+    const auto saved = raft::files::writeFile(path.toStdString(), isOfIncident() ? toCsv(m_odds->groups()) : soak::toCsv(chosen(), found->second.groups));
     if (!saved)
         complain(tr("The results were not saved"), QString::fromStdString(saved.error().message));
     return bool(saved);
@@ -341,8 +429,13 @@ bool ExperimentsDialog::saveNumbers(const QString& path)
 bool ExperimentsDialog::savePicture(const QString& path)
 {
     constexpr double ratio = 2; // for print and beamers
+    QWidget* pane = isOfIncident() ? static_cast<QWidget*>(m_odds) : m_pane;
+    QPixmap picture((QSizeF(pane->size()) * ratio).toSize());
+    picture.setDevicePixelRatio(ratio);
+    picture.fill(m_themes.theme().color(ui::ColorRole::Surface));
+    pane->render(&picture);
     const auto saved = ui::exports::saveThroughDevice(path, [&](QIODevice& file) -> raft::Result<raft::Ok> {
-        if (!m_pane->picture(ratio).save(&file, "PNG"))
+        if (!picture.save(&file, "PNG"))
             return raft::Error{tr("There is not enough memory for this picture.").toStdString()};
         return raft::Ok{};
     });
@@ -360,14 +453,14 @@ void ExperimentsDialog::askOpen()
 
 void ExperimentsDialog::askSave()
 {
-    const QString path = askSavePath(this, tr("Save results"), plain(chosen().name) + QStringLiteral(".csv"), tr("Tables (*.csv)"), {QStringLiteral(".csv")});
+    const QString path = askSavePath(this, tr("Save results"), fileName() + QStringLiteral(".csv"), tr("Tables (*.csv)"), {QStringLiteral(".csv")});
     if (!path.isEmpty())
         saveNumbers(path);
 }
 
 void ExperimentsDialog::askPicture()
 {
-    const QString path = askSavePath(this, tr("Save picture"), plain(chosen().name) + QStringLiteral(".png"), tr("Pictures (*.png)"), {QStringLiteral(".png")});
+    const QString path = askSavePath(this, tr("Save picture"), fileName() + QStringLiteral(".png"), tr("Pictures (*.png)"), {QStringLiteral(".png")});
     if (!path.isEmpty())
         savePicture(path);
 }

@@ -4,6 +4,7 @@
 #include "ui/dialogs/spokendialog.h" // Qt first: its moc of 6.4 needs that to read the standard headers behind it
 
 #include "app/window/experiments/experimentrunner.h"
+#include "app/window/experiments/oddsform.h"
 
 #include <QTimer>
 
@@ -26,8 +27,11 @@ class ThemeManager;
 
 namespace app {
 
+class OddsPane;
+
 // Many runs that differ in one thing, and the curves of what they come to: chooses an experiment, runs it in the background, shows
-// curves and figures as they come, saves and opens the numbers. The cluster in the window is not touched.
+// curves and figures as they come, saves and opens the numbers. Its first choice repeats an incident of the user's run,
+// and the others are fixed examples. It does not touch the cluster in the window.
 class ExperimentsDialog : public ui::SpokenDialog {
     Q_OBJECT
 
@@ -36,15 +40,22 @@ public:
     ~ExperimentsDialog() override;
 
     void choose(const std::string& experiment);
+    void repeat(const OddsForm::ReadIncident& read); // chooses that incident, and runs
+    void chooseIncident(); // the one that it has
+    void forgetIncident();
+    OddsPane& odds() const { return *m_odds; }
     void run(); // what is chosen
     void cancel(); // what has come so far stays
-    bool isRunning() const { return m_runner.isBusy(); }
+    bool isRunning() const { return m_runner.isBusy() || m_form->isBusy(); }
     // What is shown of the chosen experiment; the error is told too.
     bool openNumbers(const QString& path);
     bool saveNumbers(const QString& path);
     bool savePicture(const QString& path);
 
     void reject() override;
+
+Q_SIGNALS:
+    void incidentWanted(); // It has none, and the user wants to repeat one.
 
 private:
     struct Result { // of one experiment
@@ -54,7 +65,10 @@ private:
 
     QVBoxLayout* makeControls();
     void makeButtons(QVBoxLayout* rows);
-    const raft::soak::Experiment& chosen() const;
+    bool isOfIncident() const;
+    const raft::soak::Experiment& chosen() const; // otherwise
+    QString fileName() const;
+    void showOdds();
     void showChosen();   // another experiment
     void showNumbers();  // its curves and figures
     void showProgress();
@@ -72,12 +86,14 @@ private:
     QTimer m_look; // while it runs
     QComboBox* m_which;
     QLabel *m_about, *m_count;
+    OddsForm* m_form;
     QSpinBox* m_runs;
     QLineEdit* m_seedLine;
     QPushButton *m_run, *m_open, *m_save, *m_picture;
     QProgressBar* m_progress;
     QTableWidget* m_table;
     ui::CurvesPane* m_pane;
+    OddsPane* m_odds;
 };
 
 } // namespace app

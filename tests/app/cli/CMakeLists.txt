@@ -6,6 +6,8 @@ add_test(NAME app_cli_why COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE
 add_test(NAME app_cli_position COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/position_test.py $<TARGET_FILE:raftarium-cli>)
 add_test(NAME app_cli_export COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/export_test.py $<TARGET_FILE:raftarium-cli>)
 add_test(NAME app_cli_break COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/break_test.py $<TARGET_FILE:raftarium-cli>)
+add_test(NAME app_cli_experiment COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/experiment_test.py $<TARGET_FILE:raftarium-cli>)
+test_needs(app_cli_experiment raftarium-cli)
 test_needs(app_cli_break raftarium-cli)
 test_needs(app_cli_export raftarium-cli)
 test_needs(app_cli_position raftarium-cli)

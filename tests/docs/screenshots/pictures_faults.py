@@ -29,6 +29,16 @@ def scene_inject_faults(studio):
     studio.take("faults-analyze")
 
 
+def scene_was_that_luck(studio):
+    studio.shell("raftarium-cli lab --for 9s --delay 75ms --jitter 10ms --disk-latency 5ms --append 20/s "
+                 "--kill-leader-at 4s --quiet --trace slow.raftlog")
+    studio.start("slow.raftlog")
+    studio.key("z", "alt+z")
+    studio.focus("Experiments")
+    studio.settle(60)
+    studio.take("faults-luck")
+
+
 def scene_lose_a_data_center(studio):
     places = ("america=S1+S2", "europe=S3+S4", "asia=S5")
     delays = ("110ms", "40ms,between=america+europe", "80ms,between=america+asia")

@@ -106,9 +106,9 @@ QString Chooser::draw(Kind kind, User& user, const Oracle& oracle)
 
 QString Chooser::enabledAction(ui::ActionRegistry& actions, const QString& pattern)
 {
-    // The first three take many seconds, the manual has links to the web, and scripts need the English labels.
+    // The first four take many seconds, the manual has links to the web, and scripts need the English labels.
     static const QRegularExpression avoided(
-        u"cluster.(exportFilm|experiments)|lessons.exportCourse|help.manual|view.preferences"_s);
+        u"cluster.(exportFilm|experiments)|time.luck|lessons.exportCourse|help.manual|view.preferences"_s);
     QStringList ids = actions.ids().filter(QRegularExpression(QRegularExpression::anchoredPattern(pattern)));
     const QList<ui::ActionTarget> targets = actions.targets();
     while (!ids.isEmpty()) {

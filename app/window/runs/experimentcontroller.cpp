@@ -1,0 +1,221 @@
+// SPDX-License-Identifier: MIT
+#include "app/window/runs/experimentcontroller.h"
+
+#include "app/window/common/actionbuilder.h"
+#include "app/window/common/complaint.h"
+#include "app/window/document/clusterkeeper.h"
+#include "app/window/document/comparison.h"
+#include "app/window/experiments/experimentsdialog.h"
+#include "app/window/experiments/oddspane.h"
+#include "app/window/runs/whatif.h"
+#include "app/window/scenarios/lessoncontroller.h"
+#include "raftcore/analysis/why/aftermath.h"
+#include "raftcore/scenario/odds/oddswords.h"
+#include "ui/actions/actionregistry.h"
+#include "ui/events/headline.h"
+#include "ui/session/outagetravel.h"
+#include "ui/session/session.h"
+
+#include <QMainWindow>
+#include <QMessageBox>
+
+#include <algorithm>
+
+namespace app {
+
+namespace odds = raft::odds;
+
+ExperimentController::ExperimentController(const WindowContext& context, LessonController& lessons,
+                                           ui::Headline& headline)
+    : m_context(context)
+    , m_lessons(lessons)
+    , m_headline(headline)
+    , m_forker(&context.window)
+{
+    declareActions();
+    connect(&headline, &ui::Headline::offerTaken, this,
+            [this] { m_context.actions.trigger(QStringLiteral("time.luck")); });
+    connect(&context.session, &ui::Session::refreshed, this, &ExperimentController::refreshOffer);
+    connect(&context.session, &ui::Session::opened, this, &ExperimentController::refreshOffer);
+    connect(&context.keeper, &ClusterKeeper::edited, this,
+            [this] { // The user has made the repetition a run of their own.
+                if (isVisiting())
+                    m_visit.reset();
+            });
+    connect(&context.keeper, &ClusterKeeper::closed, this, [this] {
+        m_forker.giveUp();
+        m_visit.reset();
+        m_own = {};
+        if (m_dialog != nullptr)
+            m_dialog->forgetIncident();
+    });
+}
+
+void ExperimentController::declareActions()
+{
+    ActionBuilder(m_context.actions, QStringLiteral("run"), "cluster.experiments", "chart-line")
+        .words(
+            QT_TRANSLATE_NOOP("app::actions", "Experiments…"),
+            QT_TRANSLATE_NOOP(
+                "app::actions",
+                "Varies one setting over many Lab runs and plots the results, as in the paper's Figure 16."))
+        .keys({QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_E)})
+        .does([this] { showDialog(); });
+    ActionBuilder(m_context.actions, QStringLiteral("run/back"), "time.luck", "dice")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Was that luck?"),
+               QT_TRANSLATE_NOOP("app::actions",
+                                 "Repeats the incident behind an outage a thousand times, and compares other "
+                                 "timeouts and rules."))
+        .keys({QKeySequence(Qt::ALT | Qt::Key_Z)})
+        .unless([this] { return isVisiting() ? std::nullopt : whyNotAsk(); })
+        .does([this] {
+            askAbout(isVisiting() ? raft::index::Outage() : *ui::nearestOutage(m_context.session));
+        });
+}
+
+void ExperimentController::showDialog()
+{
+    if (m_dialog == nullptr) {
+        m_dialog = new ExperimentsDialog(m_context.themes, &m_context.window);
+        connect(&m_dialog->odds(), &OddsPane::watchWanted, this, &ExperimentController::watch);
+        connect(&m_dialog->odds(), &OddsPane::applyWanted, this, &ExperimentController::apply);
+        connect(m_dialog, &ExperimentsDialog::incidentWanted, this, [this] {
+            m_outageEnded = 0;
+            if (const auto why = whyNotAsk())
+                QMessageBox::information(m_dialog, m_dialog->windowTitle(), *why);
+            else
+                askAbout(*ui::nearestOutage(m_context.session));
+        });
+    }
+    m_dialog->show();
+    m_dialog->raise();
+    m_dialog->activateWindow();
+}
+
+std::optional<QString> ExperimentController::whyNotAsk() const
+{
+    const ui::Session& session = m_context.session;
+    if (session.isOpen() && !session.header().knows(raft::trace::Known::Inputs))
+        return tr("Another program's run cannot be repeated, because its code and timers are not recorded.");
+    if (m_lessons.hasOpenQuestion())
+        return tr("Answer the question first.");
+    if (ui::nearestOutage(session) == nullptr)
+        return tr("There has been no outage.");
+    return std::nullopt;
+}
+
+bool ExperimentController::isVisiting() const
+{
+    return m_visit && m_context.session.isOpen() && m_visit->place.trace.lock() == m_context.session.trace();
+}
+
+void ExperimentController::refreshOffer()
+{
+    const ui::Session& session = m_context.session;
+    if (isVisiting())
+        return m_headline.setOffer(ui::Headline::Offer::Return);
+    const bool mayAsk = !whyNotAsk();
+    const auto aftermath =
+        mayAsk ? ui::why::aftermathAt(session.index(), session.state(), session.playhead()) : std::nullopt;
+    const bool tellsOutage =
+        (aftermath && aftermath->outage != nullptr) || (mayAsk && ui::chosenOutage(session) != nullptr);
+    m_headline.setOffer(tellsOutage ? ui::Headline::Offer::Repeat : ui::Headline::Offer::None);
+}
+
+void ExperimentController::askAbout(const raft::index::Outage& outage)
+{
+    const ui::Session& session = m_context.session;
+    const bool isAnswered = isVisiting()
+        || (m_own.trace.lock() == session.trace() && outage.until && outage.ended == m_outageEnded);
+    if (isVisiting())
+        returnToOwnRun();
+    else if (const auto why = whyNotAsk())
+        return m_context.warn(*why);
+    showDialog();
+    if (isAnswered)
+        return m_dialog->chooseIncident();
+    m_own = {m_context.keeper.branches().current(), session.trace()};
+    m_outageEnded = outage.ended;
+    m_dialog->repeat([history = std::make_shared<raft::trace::History>(session.siblingHistory()),
+                      run = session.index(), outage] { return odds::incidentOf(*history, run, outage); });
+}
+
+void ExperimentController::watch(const odds::Incident& incident, const odds::Trial& trial)
+{
+    if (m_lessons.isDraft(m_context.keeper.branches().current())) {
+        QMessageBox::information(
+            m_dialog, m_dialog->windowTitle(),
+            tr("Close the lesson editor first, because your lesson is made from the run that is shown."));
+        return;
+    }
+    const odds::Repetition repetition = repetitionOf(incident, trial.seed);
+    const raft::Duration length = trial.length.value_or(raft::Duration());
+    const raft::index::Outage period{incident.hasTrigger ? std::min(trial.from, repetition.incidentAt)
+                                                         : trial.from,
+                                     length > raft::Duration() ? trial.from + length : trial.stoppedAt};
+    const RunPlan plan{repetition.options, repetition.options.schedule};
+    m_forker.fork(
+        madeOf(plan, trial.stoppedAt),
+        [this, period, name = tr("Repetition %1").arg(trial.number)](raft::Result<Forked> forked) {
+            if (!forked)
+                return complain(m_dialog, Deed::RunAgain, forked.error());
+            ui::Session& session = m_context.session;
+            ClusterKeeper& keeper = m_context.keeper;
+            returnToOwnRun();
+            m_context.comparison.end();
+            Visit visit{
+                {0, forked->lab->trace()}, session.playhead(), session.isFollowing(), session.isRunning()};
+            keeper.withoutEdits([&] {
+                visit.place.branch = keeper.addBeside(std::move(forked->lab), std::move(forked->history),
+                                                      session.rate(), name);
+            });
+            m_visit = visit;
+            m_dialog->hide(); // It covers the picture on a small screen.
+            keeper.showBranch(visit.place.branch);
+            ui::replayOutage(session, period);
+            m_context.window.activateWindow();
+            m_context.say(tr("%1 is shown. Your own run waits for you.", "a repetition").arg(name));
+        });
+}
+
+void ExperimentController::returnToOwnRun()
+{
+    ui::Session& session = m_context.session;
+    ClusterKeeper& keeper = m_context.keeper;
+    const bool restores = isVisiting();
+    const std::optional<Visit> visit = std::exchange(m_visit, std::nullopt);
+    if (keeper.branches().current() != m_own.branch && !m_lessons.returnTo(m_own.branch)) {
+        keeper.showBranch(m_own.branch);
+        if (visit && restores) {
+            visit->wasFollowing ? session.follow() : session.seek(visit->playhead);
+            visit->wasRunning ? session.play() : session.pause();
+            m_context.say({});
+        }
+    }
+    const ui::branches::Branch* shown = visit ? keeper.branches().find(visit->place.branch) : nullptr;
+    if (visit && shown != nullptr && shown->trace == visit->place.trace.lock()
+        && std::ranges::count(keeper.branches().all(), shown->id, &ui::branches::Branch::parent) == 0)
+        keeper.withoutEdits([&keeper, id = shown->id] { keeper.removeBranch(id); });
+}
+
+void ExperimentController::apply(const odds::Value& value)
+{
+    const std::optional<raft::cluster::Command> command = value.command();
+    if (!command)
+        return;
+    returnToOwnRun();
+    if (const auto why = needsSupport(m_context.session, *command)()) {
+        QMessageBox::information(m_dialog, m_dialog->windowTitle(), *why);
+        return;
+    }
+    m_dialog->reject();
+    m_context.say(tr("Applied to the cluster. %1: %2.", "a setting, its value")
+                      .arg(QString(settingWords(value)), QString(value.words())));
+    if (!m_context.session.isPlanned()) // A lesson forks where it stands.
+        m_context.session.follow();
+    m_context.session.submit(*command);
+}
+
+} // namespace app
+
+#include "moc_experimentcontroller.cpp" // NOLINT(bugprone-suspicious-include)

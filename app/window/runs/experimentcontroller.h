@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "app/window/common/windowcontext.h"
+#include "app/window/document/forker.h"
+#include "ui/branches/branchtree.h"
+
+namespace raft::index {
+struct Outage;
+} // namespace raft::index
+namespace raft::odds {
+struct Incident;
+struct Trial;
+struct Value;
+} // namespace raft::odds
+namespace ui {
+class Headline;
+} // namespace ui
+
+namespace app {
+
+class ExperimentsDialog;
+class LessonController;
+
+// Connects the experiments' dialog with the run: hands it an outage, shows its repetitions, and applies a value.
+class ExperimentController : public QObject {
+    Q_OBJECT
+
+public:
+    ExperimentController(const WindowContext& context, LessonController& lessons, ui::Headline& headline);
+
+    void askAbout(const raft::index::Outage& outage); // of the branch that is shown
+
+private:
+    // Another run may reuse the number of a branch, and Undo gives a branch another trace.
+    struct Place {
+        ui::branches::BranchId branch = 0;
+        std::weak_ptr<const raft::trace::TraceStore> trace{};
+    };
+    struct Visit { // to a repetition
+        Place place;
+        raft::Time playhead{}; // These describe the user's own run.
+        bool wasFollowing = false, wasRunning = false;
+    };
+
+    void declareActions();
+    void showDialog();
+    [[nodiscard]] std::optional<QString> whyNotAsk() const;
+    [[nodiscard]] bool isVisiting() const;
+    void refreshOffer();
+    void watch(const raft::odds::Incident& incident, const raft::odds::Trial& trial);
+    void returnToOwnRun();
+    void apply(const raft::odds::Value& value);
+
+    const WindowContext& m_context;
+    LessonController& m_lessons;
+    ui::Headline& m_headline;
+    ExperimentsDialog* m_dialog = nullptr; // It is made when it is first needed, and keeps its results.
+    Place m_own;                           // that the dialog's incident is from
+    std::uint64_t m_outageEnded = 0;       // the last event of its outage, or 0
+    std::optional<Visit> m_visit;
+    Forker m_forker;
+};
+
+} // namespace app

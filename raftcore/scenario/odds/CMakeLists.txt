@@ -1,0 +1,12 @@
+# SPDX-License-Identifier: MIT
+raftarium_library(raftcore_odds COLD
+  SOURCES
+    commandhistory.cpp commandhistory.h
+    incident.cpp incident.h
+    measureddelays.cpp measureddelays.h
+    odds.cpp odds.h
+    oddswords.cpp oddswords.h
+    repetition.cpp repetition.h
+    startingdisks.cpp startingdisks.h
+    variation.cpp variation.h
+  LINK raftcore_why raftcore_narration raftcore_index raftcore_cluster Qt6::Core)

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/analysis/index/runindex.h"
+#include "raftcore/cluster/lab/lab.h"
+#include "raftcore/text/text.h"
+#include "raftcore/trace/history.h"
+
+// Repeats the incident behind an outage with other random numbers (docs/lab.md).
+//
+// A repetition is a short, fresh run. A fork would not do: its followers keep the timeouts that they have drawn, so the
+// same node would always win, and its cost would grow with the age of the run.
+namespace raft::odds {
+
+struct Tr {
+    RAFT_TR_CONTEXT(raft::odds)
+};
+
+// CheckQuorum deposes a leader within two election timeouts, and a node that is stirred up does so within two more.
+inline constexpr int timeoutsUntilOutage = 4;
+// Each repetition simulates several timeouts with all their heartbeats.
+inline constexpr Duration longestTimeout = std::chrono::minutes(1);
+
+struct Step {
+    // From the incident, so it is negative during the lead-in. Without a time, the command restores something older:
+    // it is given as soon as the nodes are up, and the `lasts` of its fault counts from the start of the lead-in.
+    std::optional<Duration> at;
+    cluster::Command command;
+    bool isOfIncident = false; // It is left out if the incident does not happen.
+};
+
+// All that a repetition needs of the user's run. It does not refer to that run.
+struct Incident {
+    cluster::LabOptions options;                // with the disks and the leader at the start of the lead-in
+    std::vector<cluster::Command> nodeSettings; // They are given before the nodes start.
+    std::vector<cluster::command::AppendStream> streams;
+    std::vector<Step> steps;
+    Duration leadIn{};  // the time before the incident whose commands are repeated too
+    Duration hop{};     // one message and one write, at the slowest node
+    Duration horizon{}; // after the incident, until which a repair is still to come
+
+    Time at{};               // in the user's run
+    bool hasTrigger = false; // Otherwise the outage came by itself, and `at` is its beginning.
+    RaftTuning tuning;       // These two are the cluster's when the outage began.
+    RuleBook rules;
+    index::Outage outage; // the user's own
+    Duration length{};    // of that outage, so far
+    bool hasMeasuredDelays = false;
+    Text story;                       // of the user's outage
+    std::map<NodeId, Text> obstacles; // of every node: why it cannot win, or nothing
+};
+
+// `run` is the full index of the history's trace, and has the outage. The error names what cannot be carried over.
+Result<Incident> incidentOf(trace::History& history, const index::RunIndex& run, const index::Outage& outage);
+
+Error cannotCarryOver(const Text& what);
+trace::Fault* faultIn(cluster::Command& command); // that it begins or heals, or null
+
+} // namespace raft::odds

@@ -1,0 +1,225 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/scenario/odds/oddswords.h"
+
+#include "raftcore/analysis/narration/rules.h"
+#include "raftcore/analysis/why/evidence.h"
+
+#include <algorithm>
+
+namespace raft::odds {
+
+using ui::text::duration, ui::why::addSentence;
+
+namespace {
+
+// A share is never rounded to none or to all.
+Text shareOf(std::size_t count, const Group& group)
+{
+    const double percent = 100 * static_cast<double>(count) / static_cast<double>(group.trials.size());
+    int decimals = 0;
+    for (double rest = std::min(percent, 100 - percent); rest > 0 && rest < 0.95; ++decimals)
+        rest *= 10;
+    return Tr::tr("%1%", "a share").arg(Text::shortDecimal(percent, decimals));
+}
+
+Text ownRank(const Incident& incident, const Group& group)
+{
+    const Text length = duration(incident.length);
+    const std::size_t shorter =
+        group.count([&](const Trial& trial) { return trial.length && *trial.length < incident.length; });
+    const std::size_t longer =
+        group.count([&](const Trial& trial) { return !trial.length || *trial.length > incident.length; });
+    if (!incident.outage.until)
+        return Tr::tr("Yours has lasted %1 so far.").arg(length);
+    if (shorter + longer == 0)
+        return Tr::tr("Yours took %1, and so does every repetition.").arg(length);
+    if (shorter < longer)
+        return Tr::tr("Yours took %1, shorter than %2 of 100.")
+            .arg(length, 100 * longer / group.trials.size());
+    return Tr::tr("Yours took %1, longer than %2 of 100.").arg(length, 100 * shorter / group.trials.size());
+}
+
+// What a repetition has besides the incident itself.
+struct Background {
+    explicit Background(const Incident& incident)
+        : delay(incident.options.delay)
+        , jitter(incident.options.jitter)
+    {
+        for (const cluster::command::AppendStream& stream : incident.streams)
+            rates[stream.client] = stream.perSecond;
+        for (const Step& step : incident.steps) {
+            const auto* stream = std::get_if<cluster::command::AppendStream>(&step.command);
+            const std::optional<trace::Fault> begun = faultBegunBy(step.command);
+            if (stream != nullptr && step.at <= Duration())
+                rates[stream->client] = stream->perSecond;
+            else if (begun && !step.isOfIncident)
+                add(*begun);
+            else if (step.at && *step.at != Duration())
+                ++otherCommands;
+        }
+    }
+
+    void add(const trace::Fault& fault)
+    {
+        if (const auto* slow = std::get_if<trace::fault::Delay>(&fault);
+            slow != nullptr && slow->from.empty() && slow->to.empty())
+            std::tie(delay, jitter) = std::pair(slow->delay, slow->jitter);
+        else if (const Text words = ui::Narrator::fault(fault); std::ranges::count(faults, words) == 0)
+            faults.push_back(words);
+    }
+
+    Duration delay, jitter;
+    std::map<std::string, double> rates;
+    TextList faults;
+    int otherCommands = 0;
+};
+
+} // namespace
+
+Text ownOutageWords(const Incident& incident)
+{
+    return Tr::tr("At %1: %2", "a time, an outage")
+        .arg(ui::text::clock(incident.outage.from), incident.story);
+}
+
+Text setupWords(const Incident& incident)
+{
+    const cluster::LabOptions& options = incident.options;
+    const Background background(incident);
+    const Value timeout{std::pair(incident.tuning.electionTimeoutMin, incident.tuning.electionTimeoutMax)};
+    TextList parts{Tr::tr("%Ln nodes", nullptr, static_cast<int>(options.nodes)),
+                   Tr::tr("the leader %1").arg(ui::text::of(options.leader.node)), Tr::tr("the same rules"),
+                   options.electionsByHand ? Tr::tr("elections by hand")
+                                           : Tr::tr("timeouts of %1").arg(timeout.words())};
+    if (!incident.nodeSettings.empty())
+        parts.push_back(Tr::tr("the nodes' own timeouts and rules"));
+    parts.push_back(Tr::tr("links of %1 ± %2").arg(duration(background.delay), duration(background.jitter)));
+    if (!options.dataCenters.isEmpty())
+        parts.push_back(Tr::tr("data centers up to %1 apart")
+                            .arg(duration(options.dataCenters.longestDelay(options.delay))));
+    parts.push_back(Tr::tr("disk writes of %1").arg(duration(options.diskLatency)));
+    double rate = 0;
+    for (const auto& [client, perSecond] : background.rates)
+        rate += perSecond;
+    parts.push_back(rate > 0 ? Tr::tr("a load of %1/s", "writes").arg(Text::shortDecimal(rate, 3))
+                             : Tr::tr("no load"));
+
+    Text words = Tr::tr("Repeated with other random numbers: %1.").arg(Text::list(parts));
+    if (incident.hasMeasuredDelays)
+        addSentence(words, Tr::tr("The delays were measured in your live run."));
+    if (!background.faults.empty())
+        addSentence(words,
+                    Tr::tr("Earlier faults: %1.")
+                        .arg(Text::join(background.faults, Tr::tr("; ", "between clauses"))));
+    if (background.otherCommands > 0)
+        addSentence(words,
+                    Tr::tr("It repeats %Ln more commands from shortly before or during the outage.", nullptr,
+                           background.otherCommands));
+    if (!incident.hasTrigger)
+        addSentence(words,
+                    Tr::tr("No new fault led to this outage, so each run waits up to %1 for one of its own.")
+                        .arg(duration(watchTime(incident))));
+    return words;
+}
+
+Text verdictWords(const Incident& incident, const Group& group)
+{
+    Text words = group.value.isOwnIn(incident)
+        ? ownRank(incident, group)
+        : Tr::tr("%1: %2.").arg(settingWords(group.value), group.value.words());
+    const Text limit = duration(timeLimit(withValue(incident, group.value)));
+    const std::size_t splits = group.count(&Trial::hasSplitVote);
+    const std::size_t spared = group.count([](const Trial& trial) { return trial.length == Duration(); });
+    const Duration median = group.percentile(50).value_or(Duration());
+    if (median > Duration())
+        addSentence(words,
+                    splits > 0
+                        ? Tr::tr("Half take at most %1, and %2 have a split vote.")
+                              .arg(duration(median), shareOf(splits, group))
+                        : Tr::tr("Half take at most %1, and none has a split vote.").arg(duration(median)));
+    else if (splits > 0)
+        addSentence(words, Tr::tr("%1 have a split vote.", "a share").arg(shareOf(splits, group)));
+    if (spared > 0)
+        addSentence(words, Tr::tr("%1 have no outage.", "a share").arg(shareOf(spared, group)));
+    if (group.unfinished() == group.trials.size())
+        addSentence(words, Tr::tr("No repetition recovers within %1.").arg(limit));
+    else if (group.unfinished() > 0)
+        addSentence(
+            words,
+            Tr::tr("%1 do not recover within %2.", "a share").arg(shareOf(group.unfinished(), group), limit));
+    return words;
+}
+
+TextList detailWords(const Incident& incident, const Group& group)
+{
+    TextList lines, winners, unlucky;
+    Text reasons;
+    for (const auto& [node, obstacle] : incident.obstacles) {
+        if (const std::size_t wins = group.winsOf(node); wins > 0)
+            winners.push_back(Tr::tr("%1 in %2", "a node wins in a share of the runs")
+                                  .arg(ui::text::of(node), shareOf(wins, group)));
+        else if (obstacle.isEmpty())
+            unlucky.push_back(ui::text::of(node));
+        else if (!reasons.contains(obstacle))
+            addSentence(reasons, obstacle);
+    }
+    if (!winners.empty())
+        lines.push_back(Tr::tr("Who wins: %1.").arg(Text::list(winners)));
+    if (!winners.empty() && !unlucky.empty())
+        addSentence(reasons, Tr::tr("%1 could win, but never did.").arg(Text::list(unlucky)));
+    if (!reasons.isEmpty() && (!winners.empty() || unlucky.empty()))
+        lines.push_back(Tr::tr("Who never wins: %1").arg(reasons));
+    if (const std::size_t kept = group.count(
+            [](const Trial& trial) { return trial.length > Duration() && trial.winner.isEmpty(); });
+        kept > 0)
+        lines.push_back(
+            Tr::tr("In %1, the outage ends without an election.", "a share").arg(shareOf(kept, group)));
+    if (const std::size_t deposed = group.count(&Trial::losesWinner); deposed > 0)
+        lines.push_back(Tr::tr("In %1, the winner is deposed at once, and another outage follows.", "a share")
+                            .arg(shareOf(deposed, group)));
+    if (const std::size_t disturbed = group.count(&Trial::wasDisturbed); disturbed > 0)
+        lines.push_back(
+            Tr::tr("%1 lost their leader even before the incident, and were started again.", "a share")
+                .arg(shareOf(disturbed, group)));
+    return lines;
+}
+
+Text settingWords(const Value& value)
+{
+    return value.rule ? ui::rules::title(value.rule->first) : Tr::tr("Election timeout");
+}
+
+TextList columnTitles(const Value& value)
+{
+    return {value.rule ? Tr::tr("Rule") : settingWords(value),
+            Tr::tr("Median"),
+            Tr::tr("99%", "percentile"),
+            Tr::tr("Split votes"),
+            Tr::tr("Unfinished"),
+            Tr::tr("Price")};
+}
+
+TextList rowOf(const Incident& incident, const Group& group)
+{
+    const auto lengthAt = [&](std::size_t percent) {
+        const std::optional<Duration> length = group.percentile(percent);
+        return length ? duration(*length) : "> " + duration(timeLimit(withValue(incident, group.value)));
+    };
+    const std::optional<Duration> price = group.quietLossPerMinute();
+    return {group.value.isOwnIn(incident) ? Tr::tr("%1 (yours)", "a value").arg(group.value.words())
+                                          : group.value.words(),
+            lengthAt(50),
+            lengthAt(99),
+            shareOf(group.count(&Trial::hasSplitVote), group),
+            shareOf(group.unfinished(), group),
+            price
+                ? Tr::tr("%1 s/min").arg(Text::shortDecimal(std::chrono::duration<double>(*price).count(), 2))
+                : Text()};
+}
+
+Text priceWords()
+{
+    return Tr::tr("The price is the time without commits on this network when the incident does not happen.");
+}
+
+} // namespace raft::odds

@@ -1,0 +1,185 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/scenario/odds/variation.h"
+
+#include "raftcore/analysis/narration/text.h"
+#include "raftcore/cluster/commands/nearestname.h"
+#include "raftcore/trace/durationtext.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace raft::odds {
+
+namespace {
+
+Error valueError(const Text& sentence)
+{
+    return {sentence.toStdString()};
+}
+
+QString withoutSpelling(std::string_view name)
+{
+    return QString::fromUtf8(name).trimmed().toLower().remove(u'-').remove(u'_');
+}
+
+// "150ms-300ms", "1-2 s" or "150–300". The first end may share the unit of the second, which is ms by default.
+Result<Value> timeoutFromText(const QString& text)
+{
+    static const QRegularExpression range(
+        QStringLiteral(R"(^(?:([\d.]+)\s*(\p{L}*)\s*[-–]\s*)?([\d.]+)\s*(\p{L}*)$)"));
+    const QRegularExpressionMatch match = range.match(text.toLower());
+    const QString unit = match.capturedLength(4) > 0 ? match.captured(4) : QStringLiteral("ms");
+    const auto read = [&](int at) {
+        return trace::durationFromText(
+            QString(match.captured(at) + (match.capturedLength(at + 1) > 0 ? match.captured(at + 1) : unit))
+                .toStdString());
+    };
+    const std::optional<Duration> most = read(3);
+    const std::optional<Duration> least = match.capturedLength(1) > 0 ? read(1) : most;
+    if (!least || !most || *least > *most)
+        return valueError(
+            Tr::tr("%1 is not a range of timeouts. Write the shortest and the longest, such as 150-300ms.")
+                .arg(ui::text::data(text.toStdString())));
+    if (*most > longestTimeout)
+        return valueError(
+            Tr::tr("An election timeout can be at most %1 here.").arg(ui::text::duration(longestTimeout)));
+    return Value{.timeout = std::pair(*least, *most)};
+}
+
+Result<Value> switchFromText(Rule rule, const QString& text)
+{
+    const QString word = text.toLower();
+    if (word != u"on" && word != u"off")
+        return valueError(
+            Tr::tr("A rule is “on” or “off”, and not %1.").arg(ui::text::data(text.toStdString())));
+    return Value{.rule = std::pair(rule, word == u"on")};
+}
+
+void overrule(cluster::Command& given, const Value& value)
+{
+    if (auto* tune = std::get_if<cluster::command::Tune>(&given); tune != nullptr && value.timeout)
+        std::tie(tune->tuning.electionTimeoutMin, tune->tuning.electionTimeoutMax) = *value.timeout;
+    if (auto* set = std::get_if<cluster::command::SetRule>(&given);
+        set != nullptr && value.rule && set->rule == value.rule->first)
+        set->on = value.rule->second;
+}
+
+bool isSlowerThanHeartbeat(const Incident& incident, const Value& value)
+{
+    return !value.timeout || value.timeout->first > incident.tuning.heartbeatInterval;
+}
+
+} // namespace
+
+std::string Value::name() const
+{
+    if (timeout)
+        return trace::toText(timeout->first) + '-' + trace::toText(timeout->second);
+    if (rule)
+        return rule->second ? "on" : "off";
+    return "recorded";
+}
+
+std::string Value::inMilliseconds() const
+{
+    const auto number = [](Duration end) {
+        return QString::number(std::chrono::duration<double, std::milli>(end).count(), 'g', 8).toStdString();
+    };
+    return timeout ? number(timeout->first) + "–" + number(timeout->second) : std::string();
+}
+
+Text Value::words() const
+{
+    if (timeout)
+        return Tr::tr("%1 ms", "a range").arg(inMilliseconds());
+    if (rule)
+        return rule->second ? Tr::tr("on", "a rule") : Tr::tr("off", "a rule");
+    return {};
+}
+
+bool Value::isOwnIn(const Incident& incident) const
+{
+    if (timeout)
+        return *timeout == std::pair(incident.tuning.electionTimeoutMin, incident.tuning.electionTimeoutMax);
+    return !rule || incident.rules.isOn(rule->first) == rule->second;
+}
+
+std::optional<cluster::Command> Value::command() const
+{
+    if (rule)
+        return cluster::Command(cluster::command::SetRule{rule->first, rule->second});
+    if (!timeout)
+        return std::nullopt;
+    cluster::Command tune = cluster::command::Tune{{}, {}, {"electionTimeoutMinUs", "electionTimeoutMaxUs"}};
+    overrule(tune, *this);
+    return tune;
+}
+
+Result<std::vector<Value>> valuesFromText(std::string_view setting, std::string_view list)
+{
+    std::optional<Rule> rule;
+    std::vector<std::string> known{std::string(timeoutSetting)};
+    for (const RuleInfo& info : allRules()) {
+        known.emplace_back(info.name);
+        if (withoutSpelling(info.name) == withoutSpelling(setting))
+            rule = info.rule;
+    }
+    if (!rule && withoutSpelling(setting) != withoutSpelling(timeoutSetting)
+        && withoutSpelling(setting) != u"timeout")
+        return Error{withSuggestion(
+            Tr::tr("%1 is neither %2 nor a rule").arg(ui::text::data(setting), timeoutSetting).toStdString(),
+            std::string(setting), known)};
+    std::vector<Value> values;
+    static const QRegularExpression separator(QStringLiteral(R"(\s*[,;，]\s*)"));
+    for (const QString& part : QString::fromUtf8(list).trimmed().split(separator, Qt::SkipEmptyParts)) {
+        const Result<Value> value = rule ? switchFromText(*rule, part) : timeoutFromText(part);
+        if (!value)
+            return value.error();
+        if (std::ranges::count(values, *value) == 0)
+            values.push_back(*value);
+    }
+    if (values.empty() || values.size() > maxValues)
+        return valueError(Tr::tr("Give 1 to %1 values, with commas between them.").arg(maxValues));
+    return values;
+}
+
+Result<Ok> checkValues(const Incident& incident, const std::vector<Value>& values)
+{
+    for (const Value& value : values) {
+        if (!isSlowerThanHeartbeat(incident, value))
+            return valueError(Tr::tr("The timeout %1 must be longer than the heartbeat interval of %2.")
+                                  .arg(value.words(), ui::text::duration(incident.tuning.heartbeatInterval)));
+    }
+    return Ok{};
+}
+
+std::vector<Value> usualTimeouts(const Incident& incident)
+{
+    std::vector<Value> values;
+    for (const int halves : {1, 2, 4, 6, 8}) {
+        const std::pair range(incident.tuning.electionTimeoutMin * halves / 2,
+                              incident.tuning.electionTimeoutMax * halves / 2);
+        if (const Value value{range};
+            isSlowerThanHeartbeat(incident, value) && range.second <= longestTimeout)
+            values.push_back(value);
+    }
+    return values;
+}
+
+Incident withValue(Incident incident, const Value& value)
+{
+    if (value.timeout) {
+        std::tie(incident.tuning.electionTimeoutMin, incident.tuning.electionTimeoutMax) = *value.timeout;
+        static_cast<RaftTuning&>(incident.options) = incident.tuning;
+    }
+    if (value.rule)
+        incident.options.rules.set(value.rule->first, value.rule->second);
+    for (cluster::Command& each : incident.nodeSettings)
+        overrule(each, value);
+    for (Step& step : incident.steps)
+        overrule(step.command, value);
+    return incident;
+}
+
+} // namespace raft::odds

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include "raftcore/scenario/odds/incident.h"
+
+namespace raft::odds {
+
+// One value of the setting that is varied. With neither member, the run's own settings hold.
+struct Value {
+    std::optional<std::pair<Duration, Duration>> timeout{};
+    std::optional<std::pair<Rule, bool>> rule{};
+
+    [[nodiscard]] std::string name() const;           // for tables and JSON: "150ms-300ms", "on", "recorded"
+    [[nodiscard]] std::string inMilliseconds() const; // of a timeout, as valuesFromText() reads it: "150–300"
+    [[nodiscard]] Text words() const;                 // "150–300 ms"
+    [[nodiscard]] bool isOwnIn(const Incident& incident) const;
+    [[nodiscard]] std::optional<cluster::Command> command() const; // that gives it to all nodes
+    friend bool operator==(const Value&, const Value&) = default;
+};
+
+inline constexpr std::string_view timeoutSetting = "election-timeout";
+inline constexpr std::size_t maxValues = 12;
+
+// Reads a list such as "150-300, 1s-2s" for the election timeout, or "on,off" for a rule.
+Result<std::vector<Value>> valuesFromText(std::string_view setting, std::string_view list);
+Result<Ok> checkValues(const Incident& incident, const std::vector<Value>& values);
+std::vector<Value> usualTimeouts(const Incident& incident); // its own, and some multiples
+
+// The value holds for all nodes throughout, whatever the user's commands had set.
+Incident withValue(Incident incident, const Value& value);
+
+} // namespace raft::odds

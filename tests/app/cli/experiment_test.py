@@ -1,0 +1,64 @@
+# SPDX-License-Identifier: MIT
+"""raftarium-cli experiment RECORDING. usage: experiment_test.py PROGRAM"""
+import csv
+import json
+import sys
+import unittest
+
+from commandcase import CommandCase
+
+
+class ExperimentTest(CommandCase):
+    def record(self, arguments="lab --for 6s --delay 12ms --kill leader,for=1s@1s --kill all,for=1s@3s"):
+        self.call(*arguments.split(), "--quiet", "--trace", "run.raftlog")
+
+    def repeat(self, arguments=""):
+        done = self.call("experiment", "run.raftlog", "--json", "--trials", "50", *arguments.split())
+        return json.loads(done.stdout)
+
+    def test_it_repeats_the_longest_outage_or_the_nearest(self):
+        self.record()
+        self.assertGreater(self.repeat()["groups"][0]["p50Us"], 1_000_000)
+        for time, begins in (("900ms", 1), ("1.1s", 1), ("3s", 3), ("5s", 3)):
+            self.assertEqual(self.repeat(f"--at {time}")["outage"]["fromUs"], begins * 1_000_000)
+
+    def test_json_and_csv_agree_for_any_number_of_jobs(self):
+        self.record()
+        varied = "--at 1s --vary election-timeout=150ms-300ms,300-600"
+        answer = self.repeat(f"{varied} --jobs 1 --csv out.csv")
+        self.assertEqual(answer, self.repeat(f"{varied} --jobs 7"))
+        self.assertNotEqual(answer, self.repeat(f"{varied} --seed 2"))
+        self.assertEqual([group["value"] for group in answer["groups"]], ["150ms-300ms", "300ms-600ms"])
+        table = list(csv.DictReader((self.folder / "out.csv").read_text().splitlines()))
+        for group in answer["groups"]:
+            rows = [row for row in table if row["value"] == group["value"]]
+            lengths = sorted(round(float(row["outage_ms"]) * 1000) for row in rows)
+            self.assertEqual((group["trials"], group["unfinished"], group["p50Us"], group["p99Us"]),
+                             (len(rows), 0, lengths[24], lengths[49]))
+            self.assertEqual(group["splitVotes"], sum(int(row["split_vote"]) for row in rows))
+            winners = [row["winner"] for row in rows]
+            self.assertEqual(group["winners"], {f"S{k}": winners.count(f"S{k}") for k in range(1, 6)})
+
+    def test_a_percentile_among_the_unfinished_is_null(self):
+        self.record("lab --for 2s --kill followers@1s")
+        group = self.repeat()["groups"][0]
+        self.assertEqual((group["unfinished"], group["p50Us"], sum(group["winners"].values())), (50, None, 0))
+
+    def test_a_live_run_uses_its_measured_delays(self):
+        self.record("live --for 3s --append 20/s --kill all,for=100ms@2s")
+        self.assertIn("were measured", self.repeat("--at 2s")["repeated"])
+
+    def test_mistakes_are_named(self):
+        self.record()
+        for arguments, words in (("run.raftlog --vary prevot=on", "preVote"), ("run.raftlog --at 1min", "ends at"),
+                                 ("run.raftlog --vary election-timeout=10-20", "heartbeat"),
+                                 ("run.raftlog --vary preVote", "values"), ("run.raftlog --only on", "--vary"),
+                                 ("run.raftlog --csv run.raftlog", "run.raftlog"), ("latency --at 1s", "recording")):
+            self.assertIn(words, self.call("experiment", *arguments.split(), code=2).stderr)
+        self.call("experiment", "missing.raftlog", code=3)
+        self.record("lab --for 1s")
+        self.assertIn("no outage", self.call("experiment", "run.raftlog", code=2).stderr)
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1])
