@@ -250,11 +250,17 @@ private:
     void readEntry(const Json& disk, const Json& json, Restored& out)
     {
         Term term;
-        std::optional<std::string> data;
+        Entry own;
         if (json.IsObject()) {
             trace::JsonIn in;
             in.required(json, "term", term);
-            in.member(json, "data", data.emplace());
+            in.member(json, "data", own.data);
+            if (trace::find(json, "type"))
+                in.member(json, "type", own.type);
+            if (trace::find(json, "client")) {
+                in.member(json, "client", own.client);
+                in.member(json, "serial", own.serial);
+            }
             if (!in.isFine() && !m_error)
                 m_error = m_lines.error(in);
         } else if (json.IsUint64() && json.GetUint64() < Term::limit) {
@@ -262,13 +268,10 @@ private:
         }
         if (term.isZero() || term < out.log.lastTerm())
             return fail("log", ErrorText::tr("should contain terms that are at least 1 and never decrease"), &disk);
-        EntryPtr entry = plainEntry(term, out.log.lastIndex().next());
-        if (data) {
-            Entry own = *entry;
-            own.data = *data;
-            entry = std::make_shared<const Entry>(std::move(own));
-        }
-        out.log.append(std::move(entry));
+        if (own.type == EntryType::Session || (own.type == EntryType::Configuration && !decodeConfiguration(own.data)))
+            return fail("type", ErrorText::tr("should be command, noop, or configuration with the members as its data"), &json);
+        own.term = term;
+        out.log.append(json.IsObject() ? std::make_shared<const Entry>(std::move(own)) : plainEntry(term, out.log.lastIndex().next()));
     }
 
     const JsonLines& m_lines;
@@ -312,6 +315,12 @@ void writeDisks(Out& out, Writer& writer, const LabOptions& options)
             writer.StartObject();
             out.member("term", entry.term);
             out.member("data", entry.data);
+            if (entry.type != EntryType::Command)
+                out.member("type", entry.type);
+            if (!entry.client.empty()) {
+                out.member("client", entry.client);
+                out.member("serial", entry.serial);
+            }
             writer.EndObject();
         }
         writer.EndArray();
