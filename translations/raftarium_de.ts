@@ -2153,6 +2153,10 @@
         <comment>a setting, its value</comment>
         <translation>Auf den Cluster angewendet. %1: %2.</translation>
     </message>
+    <message>
+        <source>Stopped recording to %1.</source>
+        <translation>Die Aufzeichnung in %1 wurde beendet.</translation>
+    </message>
 </context>
 <context>
     <name>app::ExperimentsDialog</name>
@@ -12313,6 +12317,10 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <source>each item of “%1” needs a “delay” such as &quot;35ms&quot;</source>
         <translation>jedes Element von „%1“ braucht ein „delay“ wie &quot;35ms&quot;</translation>
     </message>
+    <message>
+        <source>should be command, noop, or configuration with the members as its data</source>
+        <translation>sollte command, noop oder configuration mit den Mitgliedern als data sein</translation>
+    </message>
 </context>
 <context>
     <name>raft::harm</name>
@@ -12810,10 +12818,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>Die Verzögerungen wurden in Ihrem Live-Lauf gemessen.</translation>
     </message>
     <message>
-        <source>Earlier faults: %1.</source>
-        <translation>Frühere Störungen: %1.</translation>
-    </message>
-    <message>
         <source>; </source>
         <comment>between clauses</comment>
         <translation>; </translation>
@@ -12924,7 +12928,7 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>%1 (yours)</source>
         <comment>a value</comment>
-        <translation>%1 (Ihr Wert)</translation>
+        <translation>%1 (bisher)</translation>
     </message>
     <message>
         <source>%1 s/min</source>
@@ -12992,6 +12996,23 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>The timeout %1 must be longer than the heartbeat interval of %2.</source>
         <translation>Das Timeout %1 muss länger sein als das Heartbeat-Intervall von %2.</translation>
+    </message>
+    <message>
+        <source>%1, every %2</source>
+        <comment>a fault that repeats</comment>
+        <translation>%1, alle %2</translation>
+    </message>
+    <message>
+        <source>links of %1</source>
+        <translation>Verbindungen mit %1</translation>
+    </message>
+    <message>
+        <source>Active faults: %1.</source>
+        <translation>Aktive Störungen: %1.</translation>
+    </message>
+    <message>
+        <source>no outage</source>
+        <translation>kein Ausfall</translation>
     </message>
 </context>
 <context>

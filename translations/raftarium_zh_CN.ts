@@ -2150,6 +2150,10 @@
         <comment>a setting, its value</comment>
         <translation>已应用到集群。%1：%2。</translation>
     </message>
+    <message>
+        <source>Stopped recording to %1.</source>
+        <translation>已停止记录到 %1。</translation>
+    </message>
 </context>
 <context>
     <name>app::ExperimentsDialog</name>
@@ -12288,6 +12292,10 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <source>each item of “%1” needs a “delay” such as &quot;35ms&quot;</source>
         <translation>“%1”的每一项都需要“delay”，例如 &quot;35ms&quot;</translation>
     </message>
+    <message>
+        <source>should be command, noop, or configuration with the members as its data</source>
+        <translation>应为 command、noop，或以成员作为 data 的 configuration</translation>
+    </message>
 </context>
 <context>
     <name>raft::harm</name>
@@ -12781,10 +12789,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>这些延迟测自你的实时运行。</translation>
     </message>
     <message>
-        <source>Earlier faults: %1.</source>
-        <translation>此前的故障：%1。</translation>
-    </message>
-    <message>
         <source>; </source>
         <comment>between clauses</comment>
         <translation>；</translation>
@@ -12962,6 +12966,23 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>The timeout %1 must be longer than the heartbeat interval of %2.</source>
         <translation>超时 %1 必须长于心跳间隔 %2。</translation>
+    </message>
+    <message>
+        <source>%1, every %2</source>
+        <comment>a fault that repeats</comment>
+        <translation>%1，每 %2 一次</translation>
+    </message>
+    <message>
+        <source>links of %1</source>
+        <translation>链路延迟 %1</translation>
+    </message>
+    <message>
+        <source>Active faults: %1.</source>
+        <translation>当前故障：%1。</translation>
+    </message>
+    <message>
+        <source>no outage</source>
+        <translation>无中断</translation>
     </message>
 </context>
 <context>

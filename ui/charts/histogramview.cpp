@@ -5,6 +5,7 @@
 #include "ui/theme/thememanager.h"
 
 #include <QKeyEvent>
+#include <QLocale>
 #include <QPainter>
 #include <QToolTip>
 
@@ -220,8 +221,8 @@ void HistogramView::paintEvent(QPaintEvent* /*event*/)
 
 bool HistogramView::event(QEvent* event)
 {
-    if (const auto* focus = dynamic_cast<QFocusEvent*>(event))
-        m_focusFrame.take(*focus);
+    if (event->type() == QEvent::FocusIn || event->type() == QEvent::FocusOut)
+        m_focusFrame.take(*static_cast<QFocusEvent*>(event));
     if (event->type() == QEvent::Leave)
         selectItem(-1);
     return QWidget::event(event);

@@ -43,6 +43,7 @@ public:
     void repeat(const OddsForm::ReadIncident& read); // chooses that incident, and runs
     void chooseIncident(); // the one that it has
     void forgetIncident();
+    bool isOfIncident() const;
     OddsPane& odds() const { return *m_odds; }
     void run(); // what is chosen
     void cancel(); // what has come so far stays
@@ -65,8 +66,7 @@ private:
 
     QVBoxLayout* makeControls();
     void makeButtons(QVBoxLayout* rows);
-    bool isOfIncident() const;
-    const raft::soak::Experiment& chosen() const; // otherwise
+    const raft::soak::Experiment& chosen() const; // unless isOfIncident()
     QString fileName() const;
     void showOdds();
     void showChosen();   // another experiment

@@ -26,10 +26,10 @@ OddsForm::OddsForm(QWidget* parent)
     , m_setting(new QComboBox(this))
     , m_timeouts(new QLineEdit(this))
 {
-    m_setting->addItem({});
-    m_setting->addItem({}, QString::fromUtf8(odds::timeoutSetting));
+    m_setting->addItem(QString());
+    m_setting->addItem(QString(), QString::fromUtf8(odds::timeoutSetting));
     for (const raft::RuleInfo& info : raft::allRules())
-        m_setting->addItem({}, QString::fromUtf8(info.name));
+        m_setting->addItem(QString(), QString::fromUtf8(info.name));
     m_setting->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     auto* form = new QVBoxLayout(this);
     form->setContentsMargins({});

@@ -19,6 +19,17 @@ namespace app {
 
 namespace odds = raft::odds;
 
+void setUpGroupTable(QTableWidget& table)
+{
+    table.setSelectionBehavior(QAbstractItemView::SelectRows);
+    table.setSelectionMode(QAbstractItemView::SingleSelection);
+    table.setEditTriggers(QAbstractItemView::NoEditTriggers);
+    table.setShowGrid(false);
+    table.setTabKeyNavigation(false);
+    table.verticalHeader()->hide();
+    table.horizontalHeader()->setHighlightSections(false);
+}
+
 OddsPane::OddsPane(ui::ThemeManager& themes, QWidget* parent)
     : QFrame(parent)
     , m_message(new QLabel(this))
@@ -60,6 +71,7 @@ OddsPane::OddsPane(ui::ThemeManager& themes, QWidget* parent)
     rows->addWidget(new ui::FittingArea(details));
     rows->addLayout(last);
     auto* outer = new QVBoxLayout(this);
+    outer->setContentsMargins({});
     outer->addWidget(m_message);
     outer->addWidget(m_results);
 
@@ -70,13 +82,7 @@ OddsPane::OddsPane(ui::ThemeManager& themes, QWidget* parent)
 
 void OddsPane::makeTable()
 {
-    m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
-    m_table->setSelectionMode(QAbstractItemView::SingleSelection);
-    m_table->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    m_table->setShowGrid(false);
-    m_table->setTabKeyNavigation(false);
-    m_table->verticalHeader()->hide();
-    m_table->horizontalHeader()->setHighlightSections(false);
+    setUpGroupTable(*m_table);
     m_table->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_table->horizontalHeader()->setStretchLastSection(true);
     connect(m_table, &QTableWidget::currentCellChanged, this, &OddsPane::showSelected);
@@ -132,16 +138,20 @@ void OddsPane::fillTable()
         }
         auto* apply = qobject_cast<QPushButton*>(m_table->cellWidget(row, buttons));
         if (apply == nullptr) {
-            apply = new QPushButton;
+            apply = new QPushButton(tr("Apply"));
             ui::setKind(apply, "link");
             apply->setAutoDefault(false);
             connect(apply, &QPushButton::clicked, this,
                     [this, row] { Q_EMIT applyWanted(m_groups.at(static_cast<std::size_t>(row)).value); });
             m_table->setCellWidget(row, buttons, apply);
+
             if (row == 0 || group.value.isOwnIn(m_experiment->incident()))
                 m_table->selectRow(row);
         }
         apply->setText(tr("Apply"));
+        m_table->setItem(row, buttons, new QTableWidgetItem);
+        m_table->item(row, buttons)->setSizeHint(apply->sizeHint());
+        m_table->resizeRowToContents(row); // The cell's padding lies around the button.
         apply->setAccessibleName(tr("Apply %1 to the cluster").arg(QString(group.value.words())));
     }
     m_table->setFixedHeight(m_table->horizontalHeader()->sizeHint().height() + 2 * m_table->frameWidth()

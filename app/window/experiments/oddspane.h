@@ -17,6 +17,8 @@ class ThemeManager;
 
 namespace app {
 
+void setUpGroupTable(QTableWidget& table); // of any experiment: read-only, and one row can be selected
+
 // The answer to "Was that luck?": a sentence, the histogram and the winners. If a setting is varied, a table compares
 // its values, and the rest is about the selected row.
 class OddsPane : public QFrame {

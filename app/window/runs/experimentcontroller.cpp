@@ -60,7 +60,11 @@ void ExperimentController::declareActions()
                 "app::actions",
                 "Varies one setting over many Lab runs and plots the results, as in the paper's Figure 16."))
         .keys({QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_E)})
-        .does([this] { showDialog(); });
+        .does([this] {
+            showDialog();
+            if (m_dialog->isOfIncident() && !whyNotAsk() && m_own.trace.lock() == m_context.session.trace())
+                askAbout(*ui::nearestOutage(m_context.session)); // There may be a newer one.
+        });
     ActionBuilder(m_context.actions, QStringLiteral("run/back"), "time.luck", "dice")
         .words(QT_TRANSLATE_NOOP("app::actions", "Was that luck?"),
                QT_TRANSLATE_NOOP("app::actions",
@@ -80,7 +84,6 @@ void ExperimentController::showDialog()
         connect(&m_dialog->odds(), &OddsPane::watchWanted, this, &ExperimentController::watch);
         connect(&m_dialog->odds(), &OddsPane::applyWanted, this, &ExperimentController::apply);
         connect(m_dialog, &ExperimentsDialog::incidentWanted, this, [this] {
-            m_outageEnded = 0;
             if (const auto why = whyNotAsk())
                 QMessageBox::information(m_dialog, m_dialog->windowTitle(), *why);
             else
@@ -126,7 +129,8 @@ void ExperimentController::askAbout(const raft::index::Outage& outage)
 {
     const ui::Session& session = m_context.session;
     const bool isAnswered = isVisiting()
-        || (m_own.trace.lock() == session.trace() && outage.until && outage.ended == m_outageEnded);
+        || (m_own.trace.lock() == session.trace() && outage.until && outage.ended == m_outageEnded
+            && !m_dialog->odds().groups().empty());
     if (isVisiting())
         returnToOwnRun();
     else if (const auto why = whyNotAsk())
@@ -171,10 +175,13 @@ void ExperimentController::watch(const odds::Incident& incident, const odds::Tri
             });
             m_visit = visit;
             m_dialog->hide(); // It covers the picture on a small screen.
+            const QString recorded = keeper.recordingPath();
             keeper.showBranch(visit.place.branch);
             ui::replayOutage(session, period);
             m_context.window.activateWindow();
-            m_context.say(tr("%1 is shown. Your own run waits for you.", "a repetition").arg(name));
+            m_context.say(recorded.isEmpty()
+                              ? tr("%1 is shown. Your own run waits for you.", "a repetition").arg(name)
+                              : tr("Stopped recording to %1.").arg(recorded));
         });
 }
 

@@ -29,8 +29,9 @@ CommandHistory::CommandHistory(const trace::TraceStore& run, std::uint64_t last)
             take(event, *healed);
         else if (std::holds_alternative<RandomDrawn>(event.body))
             m_draws[event.node].push_back(event.n);
-        else if (std::holds_alternative<trace::Started>(event.body))
-            m_lastStart = event.t;
+        else if (index::EventClass{event.body.index()}
+                     .is<trace::Started, trace::PacketDelivered, trace::WriteDurable>())
+            m_lastInput = event.t;
         return true;
     });
 }
@@ -47,8 +48,8 @@ void CommandHistory::add(const trace::Event& event, cluster::Command command, tr
 {
     const bool isOfLatest = m_latest.at == event.t;
     command.action = isOfLatest ? m_latest.command.action : 0;
-    m_commands.push_back(
-        {isOfLatest ? m_latest.n : event.n, event.t, std::move(command), repeat, m_lastStart == event.t});
+    m_commands.push_back({isOfLatest ? m_latest.n : event.n, event.t, std::move(command), repeat,
+                          std::exchange(m_lastInput, std::nullopt) == event.t});
 }
 
 void CommandHistory::take(const trace::Event& event, const trace::CommandGiven& given)

@@ -14,7 +14,7 @@ public:
         Time at{};
         cluster::Command command;
         trace::FaultId repeat = 0; // if it is a round of a fault that repeats
-        bool followsStart = false; // A node came up before it at this instant.
+        bool followsInput = false; // A node had an input at this instant, after the previous command.
     };
     struct Repeating {
         cluster::command::Inflict asked;
@@ -41,7 +41,7 @@ private:
     std::map<trace::FaultId, trace::Fault> m_faults;
     std::map<NodeId, std::vector<std::uint64_t>> m_draws;
     Given m_latest; // the latest command as it was recorded
-    std::optional<Time> m_lastStart;
+    std::optional<Time> m_lastInput;
 };
 
 } // namespace raft::odds

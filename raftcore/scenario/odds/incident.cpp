@@ -52,6 +52,10 @@ Text unrepeatablePartOf(const Moments& moments)
     const trace::NodeState* leader = state.leader();
     if (leader == nullptr || !ui::why::leadsItsTerm(*leader))
         return Tr::tr("an election that was already under way");
+    if (std::ranges::any_of(state.nodes, [leader](const trace::NodeState& node) {
+            return std::max(node.log.lastTerm(), node.disk.log.lastTerm()) > leader->currentTerm;
+        }))
+        return Tr::tr("%1 as the leader of an older term").arg(ui::text::of(leader->id));
     if (leader->configuration.isJoint() || (leader->change && leader->change->isUnderWay()))
         return Tr::tr("a membership change that was already under way");
     if (leader->transfer && leader->transfer->isUnderWay())
@@ -142,7 +146,9 @@ public:
         if (const Result<Ok> sound = checkLab(m_made.options); !sound)
             return sound.error();
         useMeasuredDelays();
-        m_made.hop = slowestHop(m_made.options, m_at.start);
+        m_made.hop =
+            std::max(slowestHop(m_made.options, m_at.start), slowestHop(m_made.options, m_at.before));
+        findCutOff();
         findHorizon();
         findObstacles();
         return std::move(m_made);
@@ -242,6 +248,8 @@ private:
 
     void copyFaults()
     {
+        for (const trace::ActiveFault& active : m_at.before.faults)
+            m_made.faults.push_back(active.fault);
         const Time start = m_made.at - m_made.leadIn;
         for (const trace::ActiveFault& active : m_at.start.faults) {
             const Duration lasts = active.until ? std::max(*active.until - start, Duration(1)) : Duration();
@@ -261,10 +269,9 @@ private:
         std::map<std::string, command::ConfigureClient> clients;
         for (const CommandHistory::Given& each : m_given.commands()) {
             if (each.n > m_at.start.n) {
-                // A planned command comes first at its instant, when a node that it has restarted is not up yet.
                 if (each.repeat == 0 || each.at <= m_made.at)
-                    m_made.steps.push_back({each.at - m_made.at + Duration(each.followsStart ? 1 : 0),
-                                            each.command, each.n > m_at.before.n});
+                    m_made.steps.push_back(
+                        {each.at - m_made.at, each.command, each.n > m_at.before.n, each.followsInput});
             } else if (const auto* stream = std::get_if<command::AppendStream>(&each.command)) {
                 streams[stream->client] = *stream;
             } else if (const auto* client = std::get_if<command::ConfigureClient>(&each.command)) {
@@ -318,9 +325,30 @@ private:
         m_made.options.delay += measured.extraPerPacket;
         for (trace::DataCenterDelay& each : m_made.options.dataCenters.delays)
             each.delay += measured.extraPerPacket;
-        for (Step& step : m_made.steps) {
-            if (auto* delay = std::get_if<fault::Delay>(faultIn(step.command)))
+        const auto lengthen = [&measured](trace::Fault* what) {
+            if (auto* delay = std::get_if<fault::Delay>(what))
                 delay->delay += measured.extraPerPacket;
+        };
+        for (Step& step : m_made.steps)
+            lengthen(faultIn(step.command));
+        for (trace::Fault& each : m_made.faults)
+            lengthen(&each);
+    }
+
+    void findCutOff()
+    {
+        const trace::NodeState& leader = *m_at.start.leader();
+        const index::Judge judge(m_at.start);
+        for (const trace::NodeState& node : m_at.start.nodes) {
+            const index::NodeObstacle ruling = judge.acknowledges(node.id, leader.id);
+            if (!ui::why::isRunning(&node) || (ruling.isInTouch() && leader.configuration.isMember(node.id)))
+                continue;
+            const auto cause = std::ranges::find_if(m_at.start.faults, [&](const trace::ActiveFault& active) {
+                return ruling.fault != nullptr && active.fault == *ruling.fault;
+            });
+            const Time since = cause != m_at.start.faults.end() ? cause->since : leader.roleSince;
+            m_made.cutOff.push_back(node.id);
+            m_made.cutOffFor = std::max(m_made.cutOffFor, m_made.at - m_made.leadIn - since);
         }
     }
 

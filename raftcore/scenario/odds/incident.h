@@ -27,6 +27,8 @@ struct Step {
     std::optional<Duration> at;
     cluster::Command command;
     bool isOfIncident = false; // It is left out if the incident does not happen.
+    bool followsInput =
+        false; // It comes last at its instant, as after a step or a restart. Otherwise it comes first.
 };
 
 // All that a repetition needs of the user's run. It does not refer to that run.
@@ -38,13 +40,17 @@ struct Incident {
     Duration leadIn{};  // the time before the incident whose commands are repeated too
     Duration hop{};     // one message and one write, at the slowest node
     Duration horizon{}; // after the incident, until which a repair is still to come
+    // These nodes run, but are out of touch with the leader. The warm-up gives them time to campaign.
+    std::vector<NodeId> cutOff;
+    Duration cutOffFor{};
 
     Time at{};               // in the user's run
     bool hasTrigger = false; // Otherwise the outage came by itself, and `at` is its beginning.
     RaftTuning tuning;       // These two are the cluster's when the outage began.
     RuleBook rules;
-    index::Outage outage; // the user's own
-    Duration length{};    // of that outage, so far
+    std::vector<trace::Fault> faults; // that were active just before the incident
+    index::Outage outage;             // the user's own
+    Duration length{};                // of that outage, so far
     bool hasMeasuredDelays = false;
     Text story;                       // of the user's outage
     std::map<NodeId, Text> obstacles; // of every node: why it cannot win, or nothing

@@ -45,15 +45,18 @@ struct Background {
         : delay(incident.options.delay)
         , jitter(incident.options.jitter)
     {
+        for (const trace::Fault& each : incident.faults)
+            add(each);
         for (const cluster::command::AppendStream& stream : incident.streams)
             rates[stream.client] = stream.perSecond;
         for (const Step& step : incident.steps) {
             const auto* stream = std::get_if<cluster::command::AppendStream>(&step.command);
-            const std::optional<trace::Fault> begun = faultBegunBy(step.command);
+            const auto* inflict = std::get_if<cluster::command::Inflict>(&step.command);
             if (stream != nullptr && step.at <= Duration())
                 rates[stream->client] = stream->perSecond;
-            else if (begun && !step.isOfIncident)
-                add(*begun);
+            else if (inflict != nullptr && inflict->every > Duration())
+                faults.push_back(Tr::tr("%1, every %2", "a fault that repeats")
+                                     .arg(ui::Narrator::fault(inflict->fault), duration(inflict->every)));
             else if (step.at && *step.at != Duration())
                 ++otherCommands;
         }
@@ -93,7 +96,10 @@ Text setupWords(const Incident& incident)
                                            : Tr::tr("timeouts of %1").arg(timeout.words())};
     if (!incident.nodeSettings.empty())
         parts.push_back(Tr::tr("the nodes' own timeouts and rules"));
-    parts.push_back(Tr::tr("links of %1 ± %2").arg(duration(background.delay), duration(background.jitter)));
+    parts.push_back(
+        background.jitter > Duration()
+            ? Tr::tr("links of %1 ± %2").arg(duration(background.delay), duration(background.jitter))
+            : Tr::tr("links of %1").arg(duration(background.delay)));
     if (!options.dataCenters.isEmpty())
         parts.push_back(Tr::tr("data centers up to %1 apart")
                             .arg(duration(options.dataCenters.longestDelay(options.delay))));
@@ -108,9 +114,9 @@ Text setupWords(const Incident& incident)
     if (incident.hasMeasuredDelays)
         addSentence(words, Tr::tr("The delays were measured in your live run."));
     if (!background.faults.empty())
-        addSentence(words,
-                    Tr::tr("Earlier faults: %1.")
-                        .arg(Text::join(background.faults, Tr::tr("; ", "between clauses"))));
+        addSentence(
+            words,
+            Tr::tr("Active faults: %1.").arg(Text::join(background.faults, Tr::tr("; ", "between clauses"))));
     if (background.otherCommands > 0)
         addSentence(words,
                     Tr::tr("It repeats %Ln more commands from shortly before or during the outage.", nullptr,
@@ -124,14 +130,18 @@ Text setupWords(const Incident& incident)
 
 Text verdictWords(const Incident& incident, const Group& group)
 {
-    Text words = group.value.isOwnIn(incident)
-        ? ownRank(incident, group)
+    Text words = group.value == Value()
+        ? Text()
         : Tr::tr("%1: %2.").arg(settingWords(group.value), group.value.words());
+    if (group.value.isOwnIn(incident))
+        addSentence(words, ownRank(incident, group));
     const Text limit = duration(timeLimit(withValue(incident, group.value)));
     const std::size_t splits = group.count(&Trial::hasSplitVote);
     const std::size_t spared = group.count([](const Trial& trial) { return trial.length == Duration(); });
     const Duration median = group.percentile(50).value_or(Duration());
-    if (median > Duration())
+    const bool isFixed =
+        median == incident.length && group.trials.front().length == group.trials.back().length;
+    if (median > Duration() && !(isFixed && group.value.isOwnIn(incident)))
         addSentence(words,
                     splits > 0
                         ? Tr::tr("Half take at most %1, and %2 have a split vote.")
@@ -203,6 +213,8 @@ TextList rowOf(const Incident& incident, const Group& group)
 {
     const auto lengthAt = [&](std::size_t percent) {
         const std::optional<Duration> length = group.percentile(percent);
+        if (length == Duration())
+            return Tr::tr("no outage");
         return length ? duration(*length) : "> " + duration(timeLimit(withValue(incident, group.value)));
     };
     const std::optional<Duration> price = group.quietLossPerMinute();

@@ -16,10 +16,12 @@ namespace {
 // last attempt loses it too, these settings keep no leader, and that run counts.
 constexpr std::uint64_t maxAttempts = 8;
 constexpr int timeoutsWithoutTrigger = 10;
+constexpr int timeoutsOfCampaigning = 3; // After that, a node that is cut off only counts up its term.
 // Even if two of three elections fail, only one repetition in 100,000 needs more terms.
 constexpr int timeoutsOfPatience = 30;
 constexpr Duration leastPatience = std::chrono::seconds(10);
 constexpr std::uint64_t seedLimit = std::uint64_t{1} << 53U; // JSON holds smaller numbers exactly.
+constexpr std::uint64_t afterAllSteps = seedLimit / 2;
 
 Duration roundUp(Duration length, Duration unit)
 {
@@ -152,12 +154,14 @@ Repetition repetitionOf(const Incident& incident, std::uint64_t seed)
         return Duration(static_cast<std::int64_t>(
             coinBelow(drawCoin(seed, CoinStream::Trial, 0, ++n), static_cast<std::uint64_t>(whole.count()))));
     };
-    // No follower may time out before it has heard of the leader.
-    const Time known = Time(1) + incident.hop;
+    const Time known = Time(1) + incident.hop; // The followers have heard of the leader.
     // A write takes three hops until it is committed, and after a heartbeat the timers run as they usually do.
     const Time warm = known + std::max(3 * incident.hop, options.heartbeatInterval + incident.hop);
     // Where the incident falls between two heartbeats, two checks of the quorum and two writes is luck too.
-    const Time start = warm + partOf(roundUp(options.electionTimeoutMin, options.heartbeatInterval));
+    const Duration period = roundUp(options.electionTimeoutMin, options.heartbeatInterval);
+    const Duration campaigning =
+        std::min(incident.cutOffFor, timeoutsOfCampaigning * options.electionTimeoutMax);
+    const Time start = std::max(warm, campaigning - period / 2) + partOf(period);
     const Time incidentAt = start + incident.leadIn;
 
     for (const cluster::Command& each : incident.nodeSettings)
@@ -165,7 +169,8 @@ Repetition repetitionOf(const Incident& incident, std::uint64_t seed)
     for (const Step& step : incident.steps) {
         cluster::Command given = planned(step.command, incidentAt - incident.at);
         if (step.at) {
-            options.schedule.push_back({incidentAt + *step.at, std::move(given), {}});
+            options.schedule.push_back({incidentAt + *step.at, std::move(given),
+                                        step.followsInput ? std::optional(afterAllSteps) : std::nullopt});
             continue;
         }
         if (auto* inflict = std::get_if<command::Inflict>(&given);
@@ -181,7 +186,7 @@ Repetition repetitionOf(const Incident& incident, std::uint64_t seed)
         options.schedule.push_back(
             {warm, command::SetRule{Rule::CheckQuorum, true, options.leader.node}, {}});
     }
-    if (!std::exchange(options.electionsByHand, true))
+    if (known >= options.electionTimeoutMin && !std::exchange(options.electionsByHand, true))
         options.schedule.push_back({known, command::ElectionsByHand{false}, {}});
     for (const command::AppendStream& stream : incident.streams) {
         const Time first =
@@ -193,6 +198,7 @@ Repetition repetitionOf(const Incident& incident, std::uint64_t seed)
         if (std::ranges::none_of(options.schedule, replacesIt))
             options.schedule.push_back({first, stream, {}});
     }
+    std::ranges::stable_sort(options.schedule, {}, &cluster::Planned::at);
     return {std::move(options), incidentAt};
 }
 

@@ -35,11 +35,16 @@ EntryPtr entryOf(Term term, EntryType type, std::string data = {})
     return std::make_shared<const Entry>(std::move(entry));
 }
 
-// The sessions of the user's run do not exist in a repetition.
-EntryPtr withoutSession(Entry entry)
+// The clients and sessions of the user's run do not exist in a repetition. The entry keeps about its size.
+EntryPtr inherited(Entry entry, Index at)
 {
     if (entry.type == EntryType::Session)
         return entryOf(entry.term, EntryType::NoOp);
+    if (!entry.client.empty()) {
+        entry.client = "before";
+        entry.serial = at.value();
+    }
+    entry.more = 0;
     entry.session = {};
     entry.acknowledged = 0;
     return std::make_shared<const Entry>(std::move(entry));
@@ -83,13 +88,12 @@ private:
     {
         const auto isInTouch = [&id](const trace::ClusterState& state) {
             const NodeState* leader = state.leader();
-            const bool serves = leader != nullptr && index::canCommit(state, *leader);
+            const NodeState* node = state.node(id);
             const index::Judge judge(state);
-            return serves ? judge.acknowledges(id, leader->id).obstacle <= index::Obstacle::LostDisk
-                          : state.node(id) != nullptr
-                    && (state.node(id)->hasLostDisk()
-                        || (judge.acknowledges(id, id).isInTouch()
-                            && judge.reachesMajority(*state.node(id))));
+            if (leader != nullptr && index::canCommit(state, *leader))
+                return judge.acknowledges(id, leader->id).obstacle <= index::Obstacle::LostDisk;
+            return node != nullptr && node->up && !node->paused
+                && (node->hasLostDisk() || judge.reachesMajority(*node));
         };
         return isInTouch(m_moments->start) || isInTouch(m_moments->before) || isInTouch(m_moments->end);
     }
@@ -192,7 +196,7 @@ private:
             disk.log.append(entryWith(hasChanged ? m_leader->configuration : m_oldMembers,
                                       leaders.termAt(m_cut).value_or(Term())));
         for (Index at = m_cut.next(); at <= common || own.contains(at); at = at.next())
-            disk.log.append(withoutSession(*(at <= common ? leaders : own).at(at)));
+            disk.log.append(inherited(*(at <= common ? leaders : own).at(at), at));
         // The leader appends a no-op when the repetition starts. That must not put a node behind that cannot get it.
         const bool getsNoOp = m_judge.acknowledges(node.id, m_leader->id).counts() || &node == m_leader;
         if (!getsNoOp && common == leaders.lastIndex()

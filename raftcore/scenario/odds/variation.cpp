@@ -157,9 +157,9 @@ Result<Ok> checkValues(const Incident& incident, const std::vector<Value>& value
 std::vector<Value> usualTimeouts(const Incident& incident)
 {
     std::vector<Value> values;
-    for (const int halves : {1, 2, 4, 6, 8}) {
-        const std::pair range(incident.tuning.electionTimeoutMin * halves / 2,
-                              incident.tuning.electionTimeoutMax * halves / 2);
+    for (const auto& [least, most] : {std::pair(1, 1), {2, 2}, {2, 4}, {4, 4}, {8, 8}}) {
+        const std::pair range(incident.tuning.electionTimeoutMin * least / 2,
+                              incident.tuning.electionTimeoutMax * most / 2);
         if (const Value value{range};
             isSlowerThanHeartbeat(incident, value) && range.second <= longestTimeout)
             values.push_back(value);
@@ -169,6 +169,15 @@ std::vector<Value> usualTimeouts(const Incident& incident)
 
 Incident withValue(Incident incident, const Value& value)
 {
+    // A node that is cut off owes its term to the user's settings. With PreVote, for example, it would not have risen.
+    const Term leaders = incident.options.disks[incident.options.leader.node].currentTerm;
+    for (const NodeId& id : incident.cutOff) {
+        if (Restored& disk = incident.options.disks.at(id);
+            disk.currentTerm > leaders && !value.isOwnIn(incident)) {
+            disk.currentTerm = leaders;
+            disk.votedFor = incident.options.leader.node;
+        }
+    }
     if (value.timeout) {
         std::tie(incident.tuning.electionTimeoutMin, incident.tuning.electionTimeoutMax) = *value.timeout;
         static_cast<RaftTuning&>(incident.options) = incident.tuning;

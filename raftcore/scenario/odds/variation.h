@@ -24,7 +24,8 @@ inline constexpr std::size_t maxValues = 12;
 // Reads a list such as "150-300, 1s-2s" for the election timeout, or "on,off" for a rule.
 Result<std::vector<Value>> valuesFromText(std::string_view setting, std::string_view list);
 Result<Ok> checkValues(const Incident& incident, const std::vector<Value>& values);
-std::vector<Value> usualTimeouts(const Incident& incident); // its own, and some multiples
+std::vector<Value> usualTimeouts(
+    const Incident& incident); // its own range, and shorter, wider and longer ones
 
 // The value holds for all nodes throughout, whatever the user's commands had set.
 Incident withValue(Incident incident, const Value& value);

@@ -36,7 +36,7 @@ def scene_was_that_luck(studio):
     studio.key("z", "alt+z")
     studio.focus("Experiments")
     studio.settle(60)
-    studio.take("faults-luck")
+    studio.take("faults-luck", (110, 10, 1040, 660))
 
 
 def scene_lose_a_data_center(studio):

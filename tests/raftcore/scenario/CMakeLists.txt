@@ -7,5 +7,5 @@ raftarium_test(scenariofeatures_test SOURCES scenariofeatures_test.cpp LINK raft
 raftarium_test(savedrun_test SOURCES savedrun_test.cpp LINK raftcore_saved NEEDS raftarium-cli)
 raftarium_test(electionsbyhand_test SOURCES electionsbyhand_test.cpp LINK raftcore_scenario)
 raftarium_test(harm_test SOURCES harm_test.cpp LINK raftcore_course raftcore_harm TIMEOUT 600)
-raftarium_test(odds_test SOURCES odds_test.cpp LINK raftcore_odds raftcore_soak TIMEOUT 480)
+raftarium_test(odds_test SOURCES odds_test.cpp LINK raftcore_odds raftcore_page raftcore_soak TIMEOUT 480)
 add_subdirectory(soak)

@@ -9,6 +9,8 @@
 #include "raftcore/scenario/odds/measureddelays.h"
 #include "raftcore/scenario/odds/oddswords.h"
 #include "raftcore/scenario/soak/run.h"
+#include "raftcore/teaching/page/runlink.h"
+#include "raftcore/trace/json.h"
 #include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 
@@ -80,6 +82,27 @@ std::uint64_t eventsUntilIncident(const Incident& incident)
     return lab.trace()->size();
 }
 
+// The first event that differs in the run of a link to this one, if any.
+std::string differenceOfLink(const Lab& lab)
+{
+    page::LinkedRun run{lab.options(), lab.now()};
+    run.options.schedule = lab.schedule();
+    const auto link = page::linkTo(run);
+    if (!link) // It would be too long.
+        return {};
+    const auto read = page::runOfLink(*link);
+    if (!read)
+        return read.error().message;
+    Lab linked(read->options);
+    linked.runUntil(lab.now());
+    trace::Event own, other;
+    for (std::uint64_t n = 1; linked.trace()->hash() != lab.trace()->hash(); ++n) {
+        if (!lab.trace()->read(n, own) || !linked.trace()->read(n, other) || own != other)
+            return toJsonLine(own) + toJsonLine(other);
+    }
+    return {};
+}
+
 // The dissertation's §9.2.
 double splitVoteRate(int nodes, int running, double latency)
 {
@@ -146,7 +169,7 @@ std::pair<Run, Time> randomIncident(std::uint64_t seed)
         run.at(at, command::Inflict{fault::CrashAt{s1, trace::CrashPoint::AfterAppendDurable}});
         break;
     default:
-        run.options.rules = RuleBook::paper();
+        run.options.rules = rulesOf(below(2) == 0 ? RuleSet::Basic : RuleSet::Figure2);
         run.at(1s, isolate(s2, at - 1s));
     }
     return {run, at};
@@ -234,7 +257,8 @@ private Q_SLOTS:
         int opened = 0, refused = 0;
         const auto seeds = static_cast<std::uint64_t>(
             std::max(12, qEnvironmentVariableIntValue("RAFTARIUM_ODDS_SEEDS") / 50));
-        for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+        constexpr std::uint64_t first = 30; // In seed 39, a leader of a much older term resumes.
+        for (std::uint64_t seed = first; seed < first + seeds; ++seed) {
             LabOptions like;
             like.rules = rulesOf(allRuleSets.at(seed % allRuleSets.size()));
             soak::Case chaos = soak::caseOf(seed, like, 8s);
@@ -259,7 +283,10 @@ private Q_SLOTS:
                 lab.runUntil(trial.stoppedAt);
                 const index::RunIndex shown = ui::indexOf(*lab.trace());
                 QVERIFY2(shown.timeline().violations().empty(), place.constData());
-                QCOMPARE(replayStore(*lab.trace()).reason, std::string());
+                const std::string reason = replayStore(*lab.trace()).reason;
+                QVERIFY2(reason.empty(), (place + reason.c_str()).constData());
+                const std::string difference = differenceOfLink(lab);
+                QVERIFY2(difference.empty(), difference.c_str());
                 const index::Outage* found = outageAt(shown.timeline().outages(), trial.from);
                 QVERIFY2((found == nullptr) == (trial.length == Duration()), place.constData());
                 QVERIFY2(
@@ -387,6 +414,34 @@ private Q_SLOTS:
         QCOMPARE(
             repeat(run.at(2s, command::KillLeader{}).incidentAt(2s), 10).front().count(&Trial::wasDisturbed),
             0U);
+    }
+
+    // S3 times out at the very instant at which it has heard of term 2, so it campaigns for term 3.
+    void aRunWithoutChanceIsRepeatedExactly()
+    {
+        Run run(0);
+        run.options.rules = rulesOf(RuleSet::Basic);
+        run.options.electionsByHand = true;
+        run.options.jitter = run.options.diskLatency = {};
+        run.at(1s, command::KillLeader{})
+            .at(1100ms, command::TimeOutNode{s2})
+            .at(1101ms, command::KillNode{s2});
+        run.options.schedule.push_back({1112ms, command::TimeOutNode{s3}, UINT32_MAX});
+        const auto incident = run.incidentAt(1s);
+        QCOMPARE(verdictWords(*incident, repeat(incident, 20).front()).toStdString(),
+                 "Yours took 136 ms, and so does every repetition.");
+    }
+
+    void aNodeThatIsCutOffCampaignsByTheVariedSetting()
+    {
+        Run run(0);
+        run.options.rules = rulesOf(RuleSet::Basic);
+        const auto incident = run.at(1s, isolate(s2, 2s)).incidentAt(3s);
+        const auto groups =
+            repeat(incident, 30, {{.rule = std::pair(Rule::PreVote, true)}, {std::pair(4s, 5s)}, {}});
+        QVERIFY(groups[0].percentile(100) == 0s && groups[1].percentile(100) == 0s);
+        QVERIFY(groups[2].percentile(50) > 0s
+                && groups[2].percentile(50) < 25ms); // It is a candidate, and wins at once.
     }
 
     void theSentenceRanksTheOwnOutage()

@@ -63,7 +63,7 @@ class LuckTest : public QObject {
     bool varyTimeout()
     {
         QTest::keyClick(view<app::OddsForm>().findChild<QComboBox*>(), Qt::Key_Down);
-        return finishes();
+        return finishes() && dialog().odds().groups().size() > 1;
     }
     bool watchBar(int item)
     {
@@ -159,6 +159,15 @@ private Q_SLOTS:
         QVERIFY(!dialog().isRunning() && says("Cause an outage") && !offer().isVisible());
     }
 
+    void theMenuLeadsToTheNewerOutage()
+    {
+        QVERIFY(ask());
+        session().submit(command::KillLeader{});
+        m_shown->window.keeper().lab()->runTo(5s);
+        QTRY_VERIFY_WITH_TIMEOUT(session().playhead() == 5s, patienceMs);
+        QVERIFY(m_shown->run("cluster.experiments") && finishes() && says("At 3.000 s"));
+    }
+
     void thereIsNoFigureIfSomethingCannotBeCarriedOver()
     {
         QVERIFY(ask(command::Inflict{trace::fault::RollBack{NodeId("leader")}}));
@@ -170,7 +179,7 @@ private Q_SLOTS:
         for (const char* language : {"de", "zh_CN", "en"}) {
             m_shown.reset();
             QVERIFY(ask(command::KillLeader{}, language) && varyTimeout());
-            dialog().resize(1000, 640);
+            dialog().setGeometry(2, 2, 1000, 640);
             ShownWindow::settle();
             QCOMPARE(dialog().size(), QSize(1000, 640));
             QCOMPARE(clippedtext::findIn(dialog()).join(u'\n'), QString());
