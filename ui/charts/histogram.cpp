@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: MIT
 #include "ui/charts/histogram.h"
 
+#include "ui/charts/chartpoints.h"
+
 #include <algorithm>
+#include <cmath>
 
 namespace ui::charts {
 
@@ -9,12 +12,7 @@ using raft::Duration;
 
 std::int64_t roundStep(std::int64_t atLeast)
 {
-    for (std::int64_t power = 1;; power *= 10) {
-        for (const int digit : {1, 2, 5}) {
-            if (digit * power >= atLeast)
-                return digit * power;
-        }
-    }
+    return std::llround(niceStep(std::max(1.0, static_cast<double>(atLeast))));
 }
 
 Histogram histogramOf(const std::vector<Histogram::Run>& runs, std::optional<Duration> own)

@@ -9,4 +9,4 @@ raftarium_library(raftcore_odds COLD
     repetition.cpp repetition.h
     startingdisks.cpp startingdisks.h
     variation.cpp variation.h
-  LINK raftcore_why raftcore_narration raftcore_index raftcore_cluster Qt6::Core)
+  LINK raftcore_scenario raftcore_why raftcore_narration raftcore_index raftcore_cluster Qt6::Core)

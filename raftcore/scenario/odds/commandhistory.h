@@ -18,7 +18,6 @@ public:
     };
     struct Repeating {
         cluster::command::Inflict asked;
-        std::uint64_t n = 0;
         Time first{};
         Time stopped = Time::max();
     };

@@ -5,6 +5,7 @@
 #include "raftcore/analysis/why/outagewords.h"
 #include "raftcore/analysis/why/predictions.h"
 #include "raftcore/cluster/packets/packetrules.h"
+#include "raftcore/scenario/keptrun.h"
 #include "raftcore/scenario/odds/commandhistory.h"
 #include "raftcore/scenario/odds/measureddelays.h"
 #include "raftcore/scenario/odds/startingdisks.h"
@@ -24,8 +25,7 @@ constexpr int timeoutsOfLeadIn = 2;
 // The numbers of packets, requests, entries and writes are different in each run.
 Text unrepeatablePartOf(const cluster::Command& given)
 {
-    if (std::holds_alternative<command::HandlePacket>(given)
-        || std::holds_alternative<command::ReplayPacket>(given))
+    if (scenario::isOfOnePacket(given))
         return Tr::tr("a command for a single packet");
     if (std::holds_alternative<command::Move>(given))
         return Tr::tr("a move of Break it");

@@ -3,6 +3,7 @@
 
 #include "raftcore/analysis/index/judge.h"
 #include "raftcore/analysis/narration/text.h"
+#include "raftcore/analysis/why/evidence.h"
 
 #include <algorithm>
 
@@ -92,8 +93,7 @@ private:
             const index::Judge judge(state);
             if (leader != nullptr && index::canCommit(state, *leader))
                 return judge.acknowledges(id, leader->id).obstacle <= index::Obstacle::LostDisk;
-            return node != nullptr && node->up && !node->paused
-                && (node->hasLostDisk() || judge.reachesMajority(*node));
+            return ui::why::isRunning(node) && (node->hasLostDisk() || judge.reachesMajority(*node));
         };
         return isInTouch(m_moments->start) || isInTouch(m_moments->before) || isInTouch(m_moments->end);
     }
@@ -115,8 +115,7 @@ private:
             return Tr::tr("the recovery of %1 from its lost disk").arg(name);
         if (m_judge.acknowledges(node.id, m_leader->id).obstacle == index::Obstacle::OtherCommits)
             return Tr::tr("the conflicting commits of %1").arg(name);
-        if (node.up && node.role == Role::Leader && &node != m_leader
-            && !m_judge.reaches(m_leader->id, node.id))
+        if (ui::why::leads(&node) && &node != m_leader && !m_judge.reaches(m_leader->id, node.id))
             return Tr::tr("%1 as the leader of an older term").arg(name);
         // A node that has missed its own removal still campaigns (dissertation §4.2.3).
         if (!node.configuration.voters.empty() && node.configuration != m_leader->configuration) {
