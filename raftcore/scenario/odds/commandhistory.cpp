@@ -69,7 +69,7 @@ void CommandHistory::take(const trace::Event& event, const trace::FaultBegan& be
     m_faults.emplace(began.id, began.fault);
     const auto* asked = m_latest.at == event.t ? std::get_if<command::Inflict>(&m_latest.command) : nullptr;
     const trace::FaultId repeat = began.repeat ? began.repeat->id : 0;
-    if (repeat != 0 && asked != nullptr)
+    if (repeat != 0 && asked != nullptr && asked->every > Duration())
         m_repeats.try_emplace(repeat, Repeating{*asked, event.t});
     if (const auto known = m_repeats.find(repeat); known != m_repeats.end())
         asked = &known->second.asked;
