@@ -1746,6 +1746,14 @@
         <source>Reading %1…</source>
         <translation>%1 wird gelesen…</translation>
     </message>
+    <message>
+        <source>This needs the moves of a challenge, or of “Can this go wrong?”.</source>
+        <translation>Dazu braucht es die Züge einer Herausforderung oder die von „Kann das schiefgehen?“.</translation>
+    </message>
+    <message>
+        <source>With the true rule</source>
+        <translation>Mit der echten Regel</translation>
+    </message>
 </context>
 <context>
     <name>app::ChallengePlayer</name>
@@ -1760,6 +1768,14 @@
     <message>
         <source>Looking for a way…</source>
         <translation>Ein Weg wird gesucht …</translation>
+    </message>
+    <message>
+        <source>Compare with the true rule</source>
+        <translation>Mit der echten Regel vergleichen</translation>
+    </message>
+    <message>
+        <source>Stop comparing</source>
+        <translation>Vergleich beenden</translation>
     </message>
 </context>
 <context>
@@ -2535,12 +2551,8 @@
         <translation>Nicht gesucht</translation>
     </message>
     <message>
-        <source>Show me</source>
-        <translation>Zeigen</translation>
-    </message>
-    <message>
-        <source>Open the lesson</source>
-        <translation>Lektion öffnen</translation>
+        <source>No cluster is running.</source>
+        <translation>Es läuft kein Cluster.</translation>
     </message>
 </context>
 <context>
@@ -2719,6 +2731,10 @@
     <message>
         <source>Return to the lesson</source>
         <translation>Zurück zur Lektion</translation>
+    </message>
+    <message>
+        <source>Compare with the true rule</source>
+        <translation>Mit der echten Regel vergleichen</translation>
     </message>
 </context>
 <context>
@@ -5883,6 +5899,22 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>Repeats the incident behind an outage a thousand times, and compares other timeouts and rules.</source>
         <translation>Wiederholt den Vorfall hinter einem Ausfall tausendmal und vergleicht andere Timeouts und Regeln.</translation>
     </message>
+    <message>
+        <source>Compare with the true rule</source>
+        <translation>Mit der echten Regel vergleichen</translation>
+    </message>
+    <message>
+        <source>Shows the same moves of Break it under Raft as it is written, side by side.</source>
+        <translation>Zeigt daneben dieselben Züge mit unverändertem Raft.</translation>
+    </message>
+    <message>
+        <source>Change a line…</source>
+        <translation>Eine Zeile ändern…</translation>
+    </message>
+    <message>
+        <source>Replaces a line of Raft with another, such as how many votes win an election.</source>
+        <translation>Ersetzt eine Zeile von Raft durch eine andere, etwa die Zahl der Stimmen für einen Wahlsieg.</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -6930,30 +6962,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Beantworten Sie zuerst die Frage, damit die Prüfungen die Lösung nicht verraten.</translation>
     </message>
     <message>
-        <source>Whose log gets a vote</source>
-        <translation>Wessen Log eine Stimme bekommt</translation>
-    </message>
-    <message>
-        <source>Votes to win</source>
-        <translation>Stimmen zum Sieg</translation>
-    </message>
-    <message>
-        <source>Copies to commit</source>
-        <translation>Kopien zum Commit</translation>
-    </message>
-    <message>
-        <source>Which entries are committed by counting</source>
-        <translation>Welche Einträge durch Zählen committet werden</translation>
-    </message>
-    <message>
-        <source>When votedFor is cleared</source>
-        <translation>Wann votedFor gelöscht wird</translation>
-    </message>
-    <message>
-        <source>matchIndex after a success</source>
-        <translation>matchIndex nach einem Erfolg</translation>
-    </message>
-    <message>
         <source>Can this go wrong?</source>
         <translation>Kann das schiefgehen?</translation>
     </message>
@@ -6972,10 +6980,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>The search uses the rule set Basic, with these changes.</source>
         <translation>Die Suche verwendet den Regelsatz „Basis“ mit diesen Änderungen.</translation>
-    </message>
-    <message>
-        <source>Open the lesson</source>
-        <translation>Lektion öffnen</translation>
     </message>
     <message>
         <source>Prediction</source>
@@ -9810,6 +9814,10 @@ Außerdem gibt es vier Beispiele.</translation>
         <source>interrupted</source>
         <translation>unterbrochen</translation>
     </message>
+    <message>
+        <source>This shows the unsafe run:</source>
+        <translation>So sehen Sie den unsicheren Lauf:</translation>
+    </message>
 </context>
 <context>
     <name>cli::scenario</name>
@@ -12321,6 +12329,10 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <source>should be command, noop, or configuration with the members as its data</source>
         <translation>sollte command, noop oder configuration mit den Mitgliedern als data sein</translation>
     </message>
+    <message>
+        <source>“%1” and “%2” change the same line; choose one</source>
+        <translation>„%1“ und „%2“ ändern dieselbe Zeile; wählen Sie eines davon</translation>
+    </message>
 </context>
 <context>
     <name>raft::harm</name>
@@ -12343,10 +12355,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>a challenge needs the timers and delays that docs/break-it.md lists</source>
         <translation>eine Herausforderung braucht die Timer und Verzögerungen, die docs/break-it.md nennt</translation>
-    </message>
-    <message>
-        <source>You are the network. Choose a node, what happens to it, and who hears of it.</source>
-        <translation>Sie sind das Netzwerk. Wählen Sie einen Knoten, was ihm passiert und wer davon hört.</translation>
     </message>
     <message>
         <source>Move %1: %2</source>
@@ -12386,10 +12394,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>%1 leads term %2 without the entry that was committed at index %3.</source>
         <translation>%1 führt Term %2 ohne den Eintrag, der an Index %3 committet wurde.</translation>
-    </message>
-    <message>
-        <source>%1 has deleted the entry that was committed at index %2.</source>
-        <translation>%1 hat den Eintrag gelöscht, der an Index %2 committet wurde.</translation>
     </message>
     <message>
         <source>A leader does not stand for election.</source>
@@ -12552,10 +12556,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>Beeinträchtigt</translation>
     </message>
     <message>
-        <source>The moves of the search cannot show this, but the lesson about “%1” does.</source>
-        <translation>Die Züge der Suche können das nicht zeigen, wohl aber die Lektion zu „%1“.</translation>
-    </message>
-    <message>
         <source>No line of Figure 2 is changed, so the paper&apos;s argument holds (§5.4.3).</source>
         <translation>Keine Zeile von Abbildung 2 ist geändert, also gilt das Argument des Papers (§5.4.3).</translation>
     </message>
@@ -12582,14 +12582,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>The search found neither harm nor a stall. That alone is no proof.</source>
         <translation>Die Suche hat weder Schaden noch ein Stocken gefunden. Das allein ist kein Beweis.</translation>
-    </message>
-    <message>
-        <source>The search found no harm.</source>
-        <translation>Die Suche hat keinen Schaden gefunden.</translation>
-    </message>
-    <message>
-        <source>The lesson about “%1” shows a cluster in which this does go wrong.</source>
-        <translation>Die Lektion zu „%1“ zeigt einen Cluster, in dem das doch schiefgeht.</translation>
     </message>
     <message>
         <source>%1&apos;s heartbeat of term %2, after index %3</source>
@@ -12653,10 +12645,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>Mit der echten Regel wären die Terms im Log von %1 nach Zug %2 „%3“.</translation>
     </message>
     <message>
-        <source>It follows the shortest run of three nodes, so there may be a shorter one.</source>
-        <translation>Er folgt dem kürzesten Lauf mit drei Knoten, es kann also einen kürzeren geben.</translation>
-    </message>
-    <message>
         <source>Nodes: %1. It tried the runs of up to %2 moves, or %3 with crashes, or %4 with late messages.</source>
         <translation>Knoten: %1. Probiert wurden die Läufe mit bis zu %2 Zügen, mit Abstürzen bis %3 und mit späten Nachrichten bis %4.</translation>
     </message>
@@ -12665,8 +12653,154 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>Die Quoren überlappen sich: Mit %2 von %1 zum Gewinnen und %3 von %1 zum Committen hat jede Wahl mit jeder anderen Wahl und mit jedem Commit einen Knoten gemeinsam. Mehr braucht das Argument des Papers nicht (§5.4.3).</translation>
     </message>
     <message>
-        <source>With three nodes, this is unsafe.</source>
-        <translation>Mit drei Knoten ist das unsicher.</translation>
+        <source>You are the network. Click a node in the picture, and then the nodes that hear it.</source>
+        <translation>Sie sind das Netz. Klicken Sie im Bild auf einen Knoten und dann auf die, die ihn hören.</translation>
+    </message>
+    <message>
+        <source>What follows: %1</source>
+        <translation>Was folgt: %1</translation>
+    </message>
+    <message>
+        <source>The client&apos;s write “%1” was accepted, and now a read from %2 does not find it.</source>
+        <translation>Der Schreibzugriff „%1“ des Clients wurde angenommen, und nun findet ihn ein Lesezugriff bei %2 nicht.</translation>
+    </message>
+    <message>
+        <source>A read from %1 now misses a write that was committed.</source>
+        <translation>Ein Lesezugriff bei %1 verfehlt nun einen committeten Schreibzugriff.</translation>
+    </message>
+    <message>
+        <source>“%1” and “%2” change the same line; choose one</source>
+        <translation>„%1“ und „%2“ ändern dieselbe Zeile; wählen Sie eines davon</translation>
+    </message>
+    <message>
+        <source>%1 and %2 both lead term %3.</source>
+        <translation>%1 und %2 sind beide Leader von Term %3.</translation>
+    </message>
+    <message>
+        <source>%1 has deleted the entry that was committed at index %2, and those that lack it can elect a leader.</source>
+        <translation>%1 hat den an Index %2 committeten Eintrag gelöscht, und die Knoten ohne ihn können einen Leader wählen.</translation>
+    </message>
+    <message>
+        <source>The client reads from %1.</source>
+        <translation>Der Client liest bei %1.</translation>
+    </message>
+    <message>
+        <source>A single node exchanges no votes and no entries, so “%1” makes no difference.</source>
+        <translation>Ein einzelner Knoten tauscht weder Stimmen noch Einträge aus, deshalb spielt „%1“ keine Rolle.</translation>
+    </message>
+    <message>
+        <source>The moves of the search cannot show this. The lesson about “%1” does, in a cluster of its own.</source>
+        <translation>Die Züge der Suche können das nicht zeigen. Die Lektion zu „%1“ zeigt es in einem eigenen Cluster.</translation>
+    </message>
+    <message>
+        <source>For your case, we have neither a run to harm nor an argument against one.</source>
+        <translation>Für Ihren Fall kennen wir weder einen Lauf mit Schaden noch ein Argument dagegen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>With %n nodes, “%1” alone is unsafe.</source>
+        <translation>
+            <numerusform>Mit %n Knoten ist „%1“ allein unsicher.</numerusform>
+            <numerusform>Mit %n Knoten ist „%1“ allein unsicher.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>With %n nodes, turning off “%1” alone is unsafe.</source>
+        <translation>
+            <numerusform>Mit %n Knoten ist es unsicher, allein „%1“ abzuschalten.</numerusform>
+            <numerusform>Mit %n Knoten ist es unsicher, allein „%1“ abzuschalten.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Undecided</source>
+        <translation>Ungeklärt</translation>
+    </message>
+    <message>
+        <source>It has this problem in any case: %1</source>
+        <translation>Dieses Problem besteht in jedem Fall: %1</translation>
+    </message>
+    <message>
+        <source>The search for harm found none, as far as it went.</source>
+        <translation>Soweit die Suche reichte, fand sie keinen Schaden.</translation>
+    </message>
+    <message>
+        <source>A message that is ignored does no more harm than a message that is lost.</source>
+        <translation>Eine ignorierte Nachricht schadet nicht mehr als eine verlorene.</translation>
+    </message>
+    <message>
+        <source>Safety does not depend on “%1”.</source>
+        <translation>Die Sicherheit hängt nicht von „%1“ ab.</translation>
+    </message>
+    <message>
+        <source>It follows the run of a simpler case, so there may be a shorter one.</source>
+        <translation>Er folgt dem Lauf eines einfacheren Falls, deshalb kann es einen kürzeren geben.</translation>
+    </message>
+    <message>
+        <source>“%1” is off too: %2</source>
+        <translation>Auch „%1“ ist aus: %2</translation>
+    </message>
+    <message>
+        <source>Show the unsafe run</source>
+        <translation>Unsicheren Lauf zeigen</translation>
+    </message>
+    <message>
+        <source>Show me</source>
+        <translation>Zeigen</translation>
+    </message>
+    <message>
+        <source>Open the lesson</source>
+        <translation>Lektion öffnen</translation>
+    </message>
+    <message>
+        <source>That uses the changed line.</source>
+        <translation>Das nutzt die geänderte Zeile aus.</translation>
+    </message>
+    <message>
+        <source>The result: %1</source>
+        <translation>Das Ergebnis: %1</translation>
+    </message>
+    <message>
+        <source>That gives their logs the same last term.</source>
+        <translation>Damit enden ihre Logs im selben Term.</translation>
+    </message>
+    <message>
+        <source>A crash can then make %1 forget a promise.</source>
+        <translation>Nach einem Absturz kann %1 dann eine Zusage vergessen haben.</translation>
+    </message>
+    <message>
+        <source>%1 then forgets all that is not on its disk.</source>
+        <translation>%1 vergisst dann alles, was nicht auf seiner Platte liegt.</translation>
+    </message>
+    <message>
+        <source>%1 then has an entry that is not committed, so the logs differ.</source>
+        <translation>%1 hat dann einen nicht committeten Eintrag, sodass sich die Logs unterscheiden.</translation>
+    </message>
+    <message>
+        <source>That passes on a term or entries that a later move needs.</source>
+        <translation>Das gibt einen Term oder Einträge weiter, die ein späterer Zug braucht.</translation>
+    </message>
+    <message>
+        <source>%1 does not win yet, but the later moves need it in term %2.</source>
+        <translation>%1 gewinnt noch nicht, muss aber für die späteren Züge in Term %2 sein.</translation>
+    </message>
+    <message>
+        <source>That is the first leader of term %1, and %2 can still become the second.</source>
+        <translation>Das ist der erste Leader von Term %1, und %2 kann noch der zweite werden.</translation>
+    </message>
+    <message>
+        <source>%1 then leads term %2, and only a leader can add entries.</source>
+        <translation>%1 führt dann Term %2, und nur ein Leader kann Einträge anhängen.</translation>
+    </message>
+    <message>
+        <source>That commits entry %1. Your aim is that %2 goes on without it.</source>
+        <translation>Das committet Eintrag %1. Ihr Ziel ist, dass %2 ohne ihn weitermacht.</translation>
+    </message>
+    <message>
+        <source>That write is never accepted, so nothing is lost.</source>
+        <translation>Dieser Schreibzugriff wird nie angenommen, also geht nichts verloren.</translation>
+    </message>
+    <message>
+        <source>The read finds the write.</source>
+        <translation>Der Lesezugriff findet den geschriebenen Wert.</translation>
     </message>
 </context>
 <context>
@@ -14745,6 +14879,21 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
     </message>
 </context>
 <context>
+    <name>ui::ChangeLineDialog</name>
+    <message>
+        <source>Can this go wrong?</source>
+        <translation>Kann das schiefgehen?</translation>
+    </message>
+    <message>
+        <source>Change a line</source>
+        <translation>Eine Zeile ändern</translation>
+    </message>
+    <message>
+        <source>As written</source>
+        <translation>Wie im Original</translation>
+    </message>
+</context>
+<context>
     <name>ui::ChartCanvas</name>
     <message>
         <source>%1 s</source>
@@ -15505,6 +15654,18 @@ hat Index %1 und Term %2</translation>
         <comment>a delay</comment>
         <translation>%1 je Richtung</translation>
     </message>
+    <message>
+        <source>accepted, then lost</source>
+        <translation>angenommen, dann verloren</translation>
+    </message>
+    <message>
+        <source>votedFor empty</source>
+        <translation>votedFor leer</translation>
+    </message>
+    <message>
+        <source>accepted, not found</source>
+        <translation>angenommen, nicht gefunden</translation>
+    </message>
 </context>
 <context>
     <name>ui::ClusterView</name>
@@ -16138,6 +16299,10 @@ hat Index %1 und Term %2</translation>
         <source>a rejection takes account of every entry committed before it</source>
         <translation>eine Ablehnung berücksichtigt jeden zuvor committeten Eintrag</translation>
     </message>
+    <message>
+        <source>every election includes a node that has each committed entry</source>
+        <translation>an jeder Wahl ist für jeden committeten Eintrag ein Knoten beteiligt, der ihn hat</translation>
+    </message>
 </context>
 <context>
     <name>ui::DiagramLegend</name>
@@ -16474,16 +16639,16 @@ hat Index %1 und Term %2</translation>
         </translation>
     </message>
     <message>
-        <source>No line is changed. To change one, click it in Raft on a page.</source>
-        <translation>Keine Zeile ist geändert. Klicken Sie dazu in „Raft auf einer Seite“ auf eine Zeile.</translation>
-    </message>
-    <message>
         <source>The search uses the rule set Basic, with these changes.</source>
         <translation>Die Suche verwendet den Regelsatz „Basis“ mit diesen Änderungen.</translation>
     </message>
     <message>
         <source>Searching…</source>
         <translation>Suche läuft …</translation>
+    </message>
+    <message>
+        <source>No line is changed. To change one, choose “Change a line…” in the menu Rule set.</source>
+        <translation>Keine Zeile ist geändert. Wählen Sie dazu „Eine Zeile ändern…“ im Menü Regelsatz.</translation>
     </message>
 </context>
 <context>
@@ -18667,10 +18832,6 @@ hat Index %1 und Term %2</translation>
         <translation>erreicht das Ende seines Heartbeat-Intervalls</translation>
     </message>
     <message>
-        <source>checks whether a majority has replied within the election timeout</source>
-        <translation>prüft, ob innerhalb des Wahl-Timeouts eine Mehrheit geantwortet hat</translation>
-    </message>
-    <message>
         <source>times out waiting for the leadership transfer</source>
         <translation>erreicht den Timeout der Leader-Übergabe</translation>
     </message>
@@ -19745,6 +19906,19 @@ hat Index %1 und Term %2</translation>
         <comment>a link in both directions</comment>
         <translation>%1 ↔ %2 getrennt</translation>
     </message>
+    <message>
+        <source>let %1 serve a read and reach %2</source>
+        <comment>you …</comment>
+        <translation>lassen %1 einen Lesezugriff bedienen und %2 erreichen</translation>
+    </message>
+    <message>
+        <source>checks whether enough voters have replied within the election timeout</source>
+        <translation>prüft, ob innerhalb des Wahl-Timeouts genug Voter geantwortet haben</translation>
+    </message>
+    <message>
+        <source>stays the leader in term %1, although %2</source>
+        <translation>bleibt in Term %1 Leader, statt zurückzutreten: %2</translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
@@ -20735,10 +20909,6 @@ hat Index %1 und Term %2</translation>
         <translation>%1 steht aus: Ein neuer Leader hat den Eintrag %3 im Log von %2 überschrieben.</translation>
     </message>
     <message>
-        <source>%1 is pending: the leader %2 must hear from a majority first.</source>
-        <translation>%1 steht aus: Der Leader %2 muss erst von einer Mehrheit hören.</translation>
-    </message>
-    <message>
         <source>%1 is pending: %2 will forward it when it hears from a leader.</source>
         <translation>%1 steht aus: %2 leitet die Anfrage weiter, sobald sich ein Leader meldet.</translation>
     </message>
@@ -20753,6 +20923,10 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>%1 is pending: %2 has not replied yet.</source>
         <translation>%1 steht aus: %2 hat noch nicht geantwortet.</translation>
+    </message>
+    <message>
+        <source>%1 is pending: the leader %2 must hear from enough voters first.</source>
+        <translation>%1 steht aus: Der Leader %2 muss erst von genug Votern hören.</translation>
     </message>
 </context>
 <context>
@@ -22853,10 +23027,6 @@ ab %2</translation>
         <translation>Follower werden</translation>
     </message>
     <message>
-        <source>accept without a change, because committed entries always match</source>
-        <translation>ohne Änderung annehmen, denn committete Einträge stimmen immer überein</translation>
-    </message>
-    <message>
         <source>the new entry&apos;s term is %1</source>
         <translation>der neue Eintrag hat Term %1</translation>
     </message>
@@ -22996,6 +23166,14 @@ ab %2</translation>
     <message>
         <source>entry %1 is stored on %2, which is enough</source>
         <translation>Eintrag %1 liegt auf %2, das genügt</translation>
+    </message>
+    <message>
+        <source>keep the committed entry and accept, although they differ; a follower of Figure 2 would overwrite it</source>
+        <translation>den committeten Eintrag behalten und trotz des Unterschieds annehmen; ein Follower nach Abbildung 2 würde ihn überschreiben</translation>
+    </message>
+    <message>
+        <source>accept without a change, because the request begins among the committed entries</source>
+        <translation>ohne Änderung annehmen, denn die Anfrage beginnt bei den committeten Einträgen</translation>
     </message>
 </context>
 <context>
@@ -24165,6 +24343,10 @@ ab %2</translation>
         <source>stopped: elections by hand</source>
         <translation>angehalten: Wahlen von Hand</translation>
     </message>
+    <message>
+        <source>stopped: only moves count</source>
+        <translation>angehalten: nur Züge zählen</translation>
+    </message>
 </context>
 <context>
     <name>ui::machines</name>
@@ -24665,6 +24847,10 @@ ab %2</translation>
         <source>this leader uses no hint</source>
         <translation>dieser Leader nutzt keinen Hinweis</translation>
     </message>
+    <message>
+        <source>Ask me is about Raft as it is written, so it asks nothing while a line is changed.</source>
+        <translation>„Frag mich“ gilt dem unveränderten Raft und fragt deshalb nichts, solange eine Zeile geändert ist.</translation>
+    </message>
 </context>
 <context>
     <name>ui::reasons</name>
@@ -24699,10 +24885,6 @@ ab %2</translation>
     <message>
         <source>it has enough votes (got %1, needed %2)</source>
         <translation>er hat genug Stimmen (erhalten: %1, nötig: %2)</translation>
-    </message>
-    <message>
-        <source>%1 of %2 voters denied its request, so it cannot get a majority</source>
-        <translation>nach Absagen von %1 der %2 Voter ist keine Mehrheit mehr möglich</translation>
     </message>
     <message>
         <source>%1 is already the leader of term %2</source>
@@ -24997,10 +25179,6 @@ ab %2</translation>
         <translation>seine Lease ist vor %1 abgelaufen, es kann also einen neuen Leader geben</translation>
     </message>
     <message>
-        <source>the leader stepped down before a majority confirmed the read (the term is now %1)</source>
-        <translation>der Leader trat zurück, bevor eine Mehrheit den Lesezugriff bestätigte (jetzt Term %1)</translation>
-    </message>
-    <message>
         <source>the outcome was unknown, so the client retries with the same serial number (attempt %1)</source>
         <translation>das Ergebnis war unbekannt, daher wiederholt der Client mit derselben Seriennummer (Versuch %1)</translation>
     </message>
@@ -25079,6 +25257,14 @@ ab %2</translation>
     <message>
         <source>both logs are empty</source>
         <translation>beide Logs sind leer</translation>
+    </message>
+    <message>
+        <source>%1 of %2 voters denied its request, so it cannot win</source>
+        <translation>nach Absagen von %1 der %2 Voter ist kein Sieg mehr möglich</translation>
+    </message>
+    <message>
+        <source>the leader stepped down before enough voters confirmed the read (the term is now %1)</source>
+        <translation>der Leader trat zurück, bevor genug Voter den Lesezugriff bestätigten (jetzt Term %1)</translation>
     </message>
 </context>
 <context>
@@ -25352,10 +25538,6 @@ ab %2</translation>
         <translation>Mehrere Voter auf einmal zu ändern, erfordert je eine Mehrheit der alten und der neuen Voter.</translation>
     </message>
     <message>
-        <source>The old and the new voters can form separate majorities and elect two leaders in the same term.</source>
-        <translation>Alte und neue Voter können getrennte Mehrheiten bilden und im selben Term zwei Leader wählen.</translation>
-    </message>
-    <message>
         <source>One change at a time</source>
         <translation>Nur eine Änderung auf einmal</translation>
     </message>
@@ -25596,10 +25778,6 @@ ab %2</translation>
         <translation>Ein Kandidat zählt jede Stimme, die ankommt, auch eine zweite Kopie.</translation>
     </message>
     <message>
-        <source>A node replies before its term and vote are on its disk.</source>
-        <translation>Ein Knoten antwortet, bevor Term und Stimme auf seiner Festplatte sind.</translation>
-    </message>
-    <message>
         <source>A follower acknowledges entries before they are on its disk.</source>
         <translation>Ein Follower bestätigt Einträge, bevor sie auf seiner Festplatte sind.</translation>
     </message>
@@ -25622,10 +25800,6 @@ ab %2</translation>
     <message>
         <source>A follower acknowledges its whole log, not only the entries of the request.</source>
         <translation>Ein Follower bestätigt sein ganzes Log, nicht nur die Einträge der Anfrage.</translation>
-    </message>
-    <message>
-        <source>A leader commits any entry that a majority stores, even one from an earlier term.</source>
-        <translation>Ein Leader committet jeden Eintrag, den eine Mehrheit speichert, auch einen aus einem früheren Term.</translation>
     </message>
     <message>
         <source>A node takes a reply from an earlier term as if it were from the current one.</source>
@@ -25709,6 +25883,70 @@ ab %2</translation>
     <message>
         <source>A node votes for a log whose last term is at least that of its own log. Length does not count.</source>
         <translation>Ein Knoten stimmt für ein Log, dessen letzter Term mindestens so hoch ist wie der seines eigenen Logs. Die Länge zählt nicht.</translation>
+    </message>
+    <message>
+        <source>Stay leader in a higher term</source>
+        <translation>In höherem Term Leader bleiben</translation>
+    </message>
+    <message>
+        <source>A leader that sees a higher term adopts it, and stays the leader.</source>
+        <translation>Ein Leader, der einen höheren Term sieht, übernimmt ihn und bleibt Leader.</translation>
+    </message>
+    <message>
+        <source>Accept AppendEntries of older terms</source>
+        <translation>AppendEntries älterer Terms annehmen</translation>
+    </message>
+    <message>
+        <source>A follower accepts an AppendEntries even if its term is older than currentTerm.</source>
+        <translation>Ein Follower nimmt ein AppendEntries auch an, wenn dessen Term älter als currentTerm ist.</translation>
+    </message>
+    <message>
+        <source>A node asks for votes, or grants one, before its term and vote are on its disk.</source>
+        <translation>Ein Knoten bittet um Stimmen oder gibt seine, bevor Term und Stimme auf seiner Platte liegen.</translation>
+    </message>
+    <message>
+        <source>A follower rejects an AppendEntries whose term is older than currentTerm.</source>
+        <translation>Ein Follower lehnt ein AppendEntries ab, dessen Term älter als currentTerm ist.</translation>
+    </message>
+    <message>
+        <source>Whose log gets a vote</source>
+        <translation>Wessen Log eine Stimme bekommt</translation>
+    </message>
+    <message>
+        <source>Votes to win</source>
+        <translation>Stimmen zum Sieg</translation>
+    </message>
+    <message>
+        <source>Copies to commit</source>
+        <translation>Kopien zum Commit</translation>
+    </message>
+    <message>
+        <source>Which entries are committed by counting</source>
+        <translation>Welche Einträge durch Zählen committet werden</translation>
+    </message>
+    <message>
+        <source>When votedFor is cleared</source>
+        <translation>Wann votedFor gelöscht wird</translation>
+    </message>
+    <message>
+        <source>matchIndex after a success</source>
+        <translation>matchIndex nach einem Erfolg</translation>
+    </message>
+    <message>
+        <source>A leader sees a higher term</source>
+        <translation>Ein Leader sieht einen höheren Term</translation>
+    </message>
+    <message>
+        <source>AppendEntries of an older term</source>
+        <translation>AppendEntries eines älteren Terms</translation>
+    </message>
+    <message>
+        <source>The old and the new voters can form separate majorities and commit different entries at one index.</source>
+        <translation>Die alten und die neuen Voter können getrennte Mehrheiten bilden und an einem Index verschiedene Einträge committen.</translation>
+    </message>
+    <message>
+        <source>A leader commits any entry that has enough copies, even one from an earlier term.</source>
+        <translation>Ein Leader committet jeden Eintrag mit genug Kopien, auch einen aus einem früheren Term.</translation>
     </message>
 </context>
 <context>
@@ -25872,6 +26110,10 @@ ab %2</translation>
     <message>
         <source>Late message</source>
         <translation>Späte Nachricht</translation>
+    </message>
+    <message>
+        <source>Choose the node that acts.</source>
+        <translation>Wählen Sie den Knoten, der handelt.</translation>
     </message>
 </context>
 <context>
@@ -29341,10 +29583,6 @@ ab %2</translation>
         <translation>%1 haben Einträge committet, die dem Leader %2 fehlen.</translation>
     </message>
     <message>
-        <source>A line of Raft is changed, so Why tells only what has happened. “Can this go wrong?” looks ahead.</source>
-        <translation>Eine Zeile von Raft ist geändert, deshalb sagt „Warum“ nur, was geschehen ist. „Kann das schiefgehen?“ schaut voraus.</translation>
-    </message>
-    <message>
         <source>Entries are not judged, because a line of Raft is or was changed.</source>
         <translation>Einträge werden nicht beurteilt, weil eine Zeile von Raft geändert ist oder war.</translation>
     </message>
@@ -29383,10 +29621,6 @@ ab %2</translation>
     <message>
         <source>the leader counts the reply to a request from an earlier term. Drop a reply unless its request&apos;s term is still currentTerm.</source>
         <translation>Der Leader zählt die Antwort auf eine Anfrage aus einem früheren Term. Verwerfen Sie eine Antwort, wenn der Term ihrer Anfrage nicht mehr currentTerm ist.</translation>
-    </message>
-    <message>
-        <source>the leader kept a working majority</source>
-        <translation>Der Leader behielt eine arbeitsfähige Mehrheit</translation>
     </message>
     <message>
         <source>%1 sends lost entries again, and needs only a majority</source>
@@ -29553,10 +29787,6 @@ ab %2</translation>
     <message>
         <source>the leader stayed, but writes had to wait</source>
         <translation>Der Leader blieb, aber Schreibzugriffe mussten warten</translation>
-    </message>
-    <message>
-        <source>no leader had a working majority</source>
-        <translation>Kein Leader hatte eine arbeitsfähige Mehrheit</translation>
     </message>
     <message>
         <source>; </source>
@@ -29746,6 +29976,85 @@ ab %2</translation>
     <message>
         <source>Each commit of %1 waits for a round trip as far as %2: %3, plus the time of the disk.</source>
         <translation>Jeder Commit von %1 wartet auf einen Roundtrip bis zu %2: %3, dazu die Zeit der Festplatte.</translation>
+    </message>
+    <message>
+        <source>the leader kept enough working voters</source>
+        <translation>Der Leader behielt genug arbeitsfähige Voter</translation>
+    </message>
+    <message>
+        <source>With this change, Why tells only what has happened. “Can this go wrong?” looks ahead.</source>
+        <translation>Mit dieser Änderung sagt „Warum“ nur, was geschehen ist. „Kann das schiefgehen?“ schaut voraus.</translation>
+    </message>
+    <message>
+        <source>no leader had enough working voters</source>
+        <translation>Kein Leader hatte genug arbeitsfähige Voter</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 split the vote of term %2, so none of them got %n votes.</source>
+        <translation>
+            <numerusform>%1 teilten sich die Stimmen von Term %2, sodass keiner %n Stimme bekam.</numerusform>
+            <numerusform>%1 teilten sich die Stimmen von Term %2, sodass keiner %n Stimmen bekam.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The votes of term %2 are split between %1, and none of them has %n votes.</source>
+        <translation>
+            <numerusform>Die Stimmen von Term %2 verteilen sich auf %1, und keiner hat %n Stimme.</numerusform>
+            <numerusform>Die Stimmen von Term %2 verteilen sich auf %1, und keiner hat %n Stimmen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 cannot get %n votes, because of %2.</source>
+        <translation>
+            <numerusform>Für %1 ist %n Stimme unerreichbar, bedingt durch %2.</numerusform>
+            <numerusform>Für %1 sind %n Stimmen unerreichbar, bedingt durch %2.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The cluster has no leader that %n voters follow.</source>
+        <translation>
+            <numerusform>Der Cluster hat keinen Leader, dem %n Voter folgt.</numerusform>
+            <numerusform>Der Cluster hat keinen Leader, dem %n Voter folgen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Since %2, a leader has stepped down %1 times because it did not hear from %n voters in time, itself included.</source>
+        <translation>
+            <numerusform>Seit %2 trat %1-mal ein Leader zurück, weil er nicht rechtzeitig von %n Voter hörte, ihn selbst mitgezählt.</numerusform>
+            <numerusform>Seit %2 trat %1-mal ein Leader zurück, weil er nicht rechtzeitig von %n Votern hörte, ihn selbst mitgezählt.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Unless it hears from %n voters, itself included, %1 steps down by %2.</source>
+        <translation>
+            <numerusform>Hört %1 nicht von %n Voter, ihn selbst mitgezählt, tritt er bis %2 zurück.</numerusform>
+            <numerusform>Hört %1 nicht von %n Votern, ihn selbst mitgezählt, tritt er bis %2 zurück.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 may still commit entry %2: at least %n voters have either acknowledged it or not seen a later term.</source>
+        <translation>
+            <numerusform>%1 kann Eintrag %2 noch committen: Mindestens %n Voter hat ihn bestätigt oder keinen späteren Term gesehen.</numerusform>
+            <numerusform>%1 kann Eintrag %2 noch committen: Mindestens %n Voter haben ihn bestätigt oder keinen späteren Term gesehen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Entry %1 has at least %n copies, but that alone does not make such an entry safe (Figure 8).</source>
+        <translation>
+            <numerusform>Eintrag %1 hat mindestens %n Kopie, doch das allein macht einen solchen Eintrag nicht sicher (Abbildung 8).</numerusform>
+            <numerusform>Eintrag %1 hat mindestens %n Kopien, doch das allein macht einen solchen Eintrag nicht sicher (Abbildung 8).</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 committed entry %2 at %3, because it was from its own term and needed %n copies (%4).</source>
+        <translation>
+            <numerusform>%1 committete Eintrag %2 bei %3, denn er stammte aus dem eigenen Term und brauchte %n Kopie (%4).</numerusform>
+            <numerusform>%1 committete Eintrag %2 bei %3, denn er stammte aus dem eigenen Term und brauchte %n Kopien (%4).</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Changed line “%1”: %2</source>
+        <translation>Geänderte Zeile „%1“: %2</translation>
     </message>
 </context>
 </TS>

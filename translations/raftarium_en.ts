@@ -232,6 +232,20 @@
             <numerusform>The run has %n nodes.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>With %n nodes, “%1” alone is unsafe.</source>
+        <translation>
+            <numerusform>With %n node, “%1” alone is unsafe.</numerusform>
+            <numerusform>With %n nodes, “%1” alone is unsafe.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>With %n nodes, turning off “%1” alone is unsafe.</source>
+        <translation>
+            <numerusform>With %n node, turning off “%1” alone is unsafe.</numerusform>
+            <numerusform>With %n nodes, turning off “%1” alone is unsafe.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>raft::odds</name>
@@ -752,6 +766,69 @@
         <translation>
             <numerusform>Since then, %Ln request has failed.</numerusform>
             <numerusform>Since then, %Ln requests have failed.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 split the vote of term %2, so none of them got %n votes.</source>
+        <translation>
+            <numerusform>%1 split the vote of term %2, so none of them got %n vote.</numerusform>
+            <numerusform>%1 split the vote of term %2, so none of them got %n votes.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The votes of term %2 are split between %1, and none of them has %n votes.</source>
+        <translation>
+            <numerusform>The votes of term %2 are split between %1, and none of them has %n vote.</numerusform>
+            <numerusform>The votes of term %2 are split between %1, and none of them has %n votes.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 cannot get %n votes, because of %2.</source>
+        <translation>
+            <numerusform>%1 cannot get %n vote, because of %2.</numerusform>
+            <numerusform>%1 cannot get %n votes, because of %2.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The cluster has no leader that %n voters follow.</source>
+        <translation>
+            <numerusform>The cluster has no leader that %n voter follows.</numerusform>
+            <numerusform>The cluster has no leader that %n voters follow.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Since %2, a leader has stepped down %1 times because it did not hear from %n voters in time, itself included.</source>
+        <translation>
+            <numerusform>Since %2, a leader has stepped down %1 times because it did not hear from %n voter in time, itself included.</numerusform>
+            <numerusform>Since %2, a leader has stepped down %1 times because it did not hear from %n voters in time, itself included.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Unless it hears from %n voters, itself included, %1 steps down by %2.</source>
+        <translation>
+            <numerusform>Unless it hears from %n voter, itself included, %1 steps down by %2.</numerusform>
+            <numerusform>Unless it hears from %n voters, itself included, %1 steps down by %2.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 may still commit entry %2: at least %n voters have either acknowledged it or not seen a later term.</source>
+        <translation>
+            <numerusform>%1 may still commit entry %2: at least %n voter has either acknowledged it or not seen a later term.</numerusform>
+            <numerusform>%1 may still commit entry %2: at least %n voters have either acknowledged it or not seen a later term.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Entry %1 has at least %n copies, but that alone does not make such an entry safe (Figure 8).</source>
+        <translation>
+            <numerusform>Entry %1 has at least %n copy, but that alone does not make such an entry safe (Figure 8).</numerusform>
+            <numerusform>Entry %1 has at least %n copies, but that alone does not make such an entry safe (Figure 8).</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 committed entry %2 at %3, because it was from its own term and needed %n copies (%4).</source>
+        <translation>
+            <numerusform>%1 committed entry %2 at %3, because it was from its own term and needed %n copy (%4).</numerusform>
+            <numerusform>%1 committed entry %2 at %3, because it was from its own term and needed %n copies (%4).</numerusform>
         </translation>
     </message>
 </context>

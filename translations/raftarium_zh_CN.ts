@@ -1743,6 +1743,14 @@
         <source>Reading %1…</source>
         <translation>正在读取 %1…</translation>
     </message>
+    <message>
+        <source>This needs the moves of a challenge, or of “Can this go wrong?”.</source>
+        <translation>这需要某个挑战或“这会出错吗？”中的步骤。</translation>
+    </message>
+    <message>
+        <source>With the true rule</source>
+        <translation>按真正的规则</translation>
+    </message>
 </context>
 <context>
     <name>app::ChallengePlayer</name>
@@ -1757,6 +1765,14 @@
     <message>
         <source>Looking for a way…</source>
         <translation>正在寻找办法…</translation>
+    </message>
+    <message>
+        <source>Compare with the true rule</source>
+        <translation>与真正的规则对比</translation>
+    </message>
+    <message>
+        <source>Stop comparing</source>
+        <translation>停止对比</translation>
     </message>
 </context>
 <context>
@@ -2531,12 +2547,8 @@
         <translation>未搜索</translation>
     </message>
     <message>
-        <source>Show me</source>
-        <translation>演示给我看</translation>
-    </message>
-    <message>
-        <source>Open the lesson</source>
-        <translation>打开课程</translation>
+        <source>No cluster is running.</source>
+        <translation>没有正在运行的集群。</translation>
     </message>
 </context>
 <context>
@@ -2714,6 +2726,10 @@
     <message>
         <source>Return to the lesson</source>
         <translation>返回课程</translation>
+    </message>
+    <message>
+        <source>Compare with the true rule</source>
+        <translation>与真正的规则对比</translation>
     </message>
 </context>
 <context>
@@ -5875,6 +5891,22 @@ The file may have been moved or changed since the import.</source>
         <source>Repeats the incident behind an outage a thousand times, and compares other timeouts and rules.</source>
         <translation>将引发中断的事故重复一千次，并比较其他超时和规则。</translation>
     </message>
+    <message>
+        <source>Compare with the true rule</source>
+        <translation>与真正的规则对比</translation>
+    </message>
+    <message>
+        <source>Shows the same moves of Break it under Raft as it is written, side by side.</source>
+        <translation>并排显示同样的步骤在未改动的 Raft 中的结果。</translation>
+    </message>
+    <message>
+        <source>Change a line…</source>
+        <translation>改动一行…</translation>
+    </message>
+    <message>
+        <source>Replaces a line of Raft with another, such as how many votes win an election.</source>
+        <translation>替换 Raft 的某一行，例如赢得选举所需的票数。</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -6922,30 +6954,6 @@ The file may have been moved or changed since the import.</source>
         <translation>请先回答问题，以免检查过程透露答案。</translation>
     </message>
     <message>
-        <source>Whose log gets a vote</source>
-        <translation>什么样的日志能得到选票</translation>
-    </message>
-    <message>
-        <source>Votes to win</source>
-        <translation>获胜所需票数</translation>
-    </message>
-    <message>
-        <source>Copies to commit</source>
-        <translation>提交所需副本数</translation>
-    </message>
-    <message>
-        <source>Which entries are committed by counting</source>
-        <translation>哪些条目靠计数提交</translation>
-    </message>
-    <message>
-        <source>When votedFor is cleared</source>
-        <translation>何时清除 votedFor</translation>
-    </message>
-    <message>
-        <source>matchIndex after a success</source>
-        <translation>成功之后的 matchIndex</translation>
-    </message>
-    <message>
         <source>Can this go wrong?</source>
         <translation>这会出错吗？</translation>
     </message>
@@ -6964,10 +6972,6 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>The search uses the rule set Basic, with these changes.</source>
         <translation>搜索使用“基础”规则集，并加上这些改动。</translation>
-    </message>
-    <message>
-        <source>Open the lesson</source>
-        <translation>打开课程</translation>
     </message>
     <message>
         <source>Prediction</source>
@@ -9796,6 +9800,10 @@ There are also four examples.</source>
         <source>interrupted</source>
         <translation>已中止</translation>
     </message>
+    <message>
+        <source>This shows the unsafe run:</source>
+        <translation>以下命令显示那次不安全的运行：</translation>
+    </message>
 </context>
 <context>
     <name>cli::scenario</name>
@@ -12296,6 +12304,10 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <source>should be command, noop, or configuration with the members as its data</source>
         <translation>应为 command、noop，或以成员作为 data 的 configuration</translation>
     </message>
+    <message>
+        <source>“%1” and “%2” change the same line; choose one</source>
+        <translation>“%1”和“%2”改动的是同一行；请只选一个</translation>
+    </message>
 </context>
 <context>
     <name>raft::harm</name>
@@ -12318,10 +12330,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>a challenge needs the timers and delays that docs/break-it.md lists</source>
         <translation>挑战需要使用 docs/break-it.md 列出的定时器和延迟</translation>
-    </message>
-    <message>
-        <source>You are the network. Choose a node, what happens to it, and who hears of it.</source>
-        <translation>你就是网络。选一个节点，决定它发生什么、谁能收到消息。</translation>
     </message>
     <message>
         <source>Move %1: %2</source>
@@ -12360,10 +12368,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>%1 leads term %2 without the entry that was committed at index %3.</source>
         <translation>%1 成了任期 %2 的领导者，却没有索引 %3 上已提交的条目。</translation>
-    </message>
-    <message>
-        <source>%1 has deleted the entry that was committed at index %2.</source>
-        <translation>%1 删除了索引 %2 上已提交的条目。</translation>
     </message>
     <message>
         <source>A leader does not stand for election.</source>
@@ -12524,10 +12528,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>性能受损</translation>
     </message>
     <message>
-        <source>The moves of the search cannot show this, but the lesson about “%1” does.</source>
-        <translation>搜索所用的走步无法演示这一点，但关于“%1”的课程可以。</translation>
-    </message>
-    <message>
         <source>No line of Figure 2 is changed, so the paper&apos;s argument holds (§5.4.3).</source>
         <translation>图 2 没有任何一行被改动，所以论文的论证成立（§5.4.3）。</translation>
     </message>
@@ -12554,14 +12554,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>The search found neither harm nor a stall. That alone is no proof.</source>
         <translation>搜索既没有发现损害，也没有发现停滞。但这本身并不是证明。</translation>
-    </message>
-    <message>
-        <source>The search found no harm.</source>
-        <translation>搜索没有发现损害。</translation>
-    </message>
-    <message>
-        <source>The lesson about “%1” shows a cluster in which this does go wrong.</source>
-        <translation>关于“%1”的课程演示了一个确实会出错的集群。</translation>
     </message>
     <message>
         <source>%1&apos;s heartbeat of term %2, after index %3</source>
@@ -12625,10 +12617,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>按真正的规则，第 %2 步之后 %1 日志中的任期会是“%3”。</translation>
     </message>
     <message>
-        <source>It follows the shortest run of three nodes, so there may be a shorter one.</source>
-        <translation>它仿照三个节点时最短的运行，因此可能还有更短的。</translation>
-    </message>
-    <message>
         <source>Nodes: %1. It tried the runs of up to %2 moves, or %3 with crashes, or %4 with late messages.</source>
         <translation>节点数：%1。尝试了最多 %2 步的运行；含崩溃的最多 %3 步，含迟到消息的最多 %4 步。</translation>
     </message>
@@ -12637,8 +12625,152 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>法定人数相互重叠：%1 个节点中 %2 个即可当选、%3 个即可提交，因此每次选举都与其他任何选举、任何提交有共同的节点。论文的论证只需要这一点（§5.4.3）。</translation>
     </message>
     <message>
-        <source>With three nodes, this is unsafe.</source>
-        <translation>在三个节点上，这是不安全的。</translation>
+        <source>You are the network. Click a node in the picture, and then the nodes that hear it.</source>
+        <translation>你就是网络。先在图中点击一个节点，再点击能收到它消息的节点。</translation>
+    </message>
+    <message>
+        <source>What follows: %1</source>
+        <translation>接下来：%1</translation>
+    </message>
+    <message>
+        <source>The client&apos;s write “%1” was accepted, and now a read from %2 does not find it.</source>
+        <translation>客户端的写入“%1”已被接受，现在从 %2 读取却找不到它。</translation>
+    </message>
+    <message>
+        <source>A read from %1 now misses a write that was committed.</source>
+        <translation>现在从 %1 读取会漏掉一次已提交的写入。</translation>
+    </message>
+    <message>
+        <source>“%1” and “%2” change the same line; choose one</source>
+        <translation>“%1”和“%2”改动的是同一行；请只选一个</translation>
+    </message>
+    <message>
+        <source>%1 and %2 both lead term %3.</source>
+        <translation>%1 和 %2 都是任期 %3 的领导者。</translation>
+    </message>
+    <message>
+        <source>%1 has deleted the entry that was committed at index %2, and those that lack it can elect a leader.</source>
+        <translation>%1 删除了在索引 %2 处已提交的条目，而缺少它的节点足以选出领导者。</translation>
+    </message>
+    <message>
+        <source>The client reads from %1.</source>
+        <translation>客户端从 %1 读取。</translation>
+    </message>
+    <message>
+        <source>A single node exchanges no votes and no entries, so “%1” makes no difference.</source>
+        <translation>单个节点不交换选票和条目，所以“%1”没有影响。</translation>
+    </message>
+    <message>
+        <source>The moves of the search cannot show this. The lesson about “%1” does, in a cluster of its own.</source>
+        <translation>搜索的步骤无法展示这一点。关于“%1”的课程用它自己的集群作了展示。</translation>
+    </message>
+    <message>
+        <source>For your case, we have neither a run to harm nor an argument against one.</source>
+        <translation>对于你的情况，我们既没有找到造成损害的运行，也无法论证它不存在。</translation>
+    </message>
+    <message numerus="yes">
+        <source>With %n nodes, “%1” alone is unsafe.</source>
+        <translation>
+            <numerusform>有 %n 个节点时，仅“%1”就不安全。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>With %n nodes, turning off “%1” alone is unsafe.</source>
+        <translation>
+            <numerusform>有 %n 个节点时，仅关闭“%1”就不安全。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Undecided</source>
+        <translation>未能判定</translation>
+    </message>
+    <message>
+        <source>It has this problem in any case: %1</source>
+        <translation>无论如何都存在这个问题：%1</translation>
+    </message>
+    <message>
+        <source>The search for harm found none, as far as it went.</source>
+        <translation>在搜索所及的范围内没有发现损害。</translation>
+    </message>
+    <message>
+        <source>A message that is ignored does no more harm than a message that is lost.</source>
+        <translation>被忽略的消息不会比丢失的消息造成更多损害。</translation>
+    </message>
+    <message>
+        <source>Safety does not depend on “%1”.</source>
+        <translation>安全性不依赖于“%1”。</translation>
+    </message>
+    <message>
+        <source>It follows the run of a simpler case, so there may be a shorter one.</source>
+        <translation>它沿用了更简单情况下的运行，因此可能还有更短的。</translation>
+    </message>
+    <message>
+        <source>“%1” is off too: %2</source>
+        <translation>“%1”也已关闭：%2</translation>
+    </message>
+    <message>
+        <source>Show the unsafe run</source>
+        <translation>显示不安全的运行</translation>
+    </message>
+    <message>
+        <source>Show me</source>
+        <translation>演示给我看</translation>
+    </message>
+    <message>
+        <source>Open the lesson</source>
+        <translation>打开课程</translation>
+    </message>
+    <message>
+        <source>That uses the changed line.</source>
+        <translation>这一步利用了被改动的那一行。</translation>
+    </message>
+    <message>
+        <source>The result: %1</source>
+        <translation>结果：%1</translation>
+    </message>
+    <message>
+        <source>That gives their logs the same last term.</source>
+        <translation>这让它们的日志以同一任期结尾。</translation>
+    </message>
+    <message>
+        <source>A crash can then make %1 forget a promise.</source>
+        <translation>这样一次崩溃就能让 %1 忘记自己的承诺。</translation>
+    </message>
+    <message>
+        <source>%1 then forgets all that is not on its disk.</source>
+        <translation>这样 %1 会忘记所有尚未写入磁盘的内容。</translation>
+    </message>
+    <message>
+        <source>%1 then has an entry that is not committed, so the logs differ.</source>
+        <translation>这样 %1 就有一个未提交的条目，各日志因此不同。</translation>
+    </message>
+    <message>
+        <source>That passes on a term or entries that a later move needs.</source>
+        <translation>这会传递后续步骤所需的任期或条目。</translation>
+    </message>
+    <message>
+        <source>%1 does not win yet, but the later moves need it in term %2.</source>
+        <translation>%1 还不会获胜，但后续步骤需要它处于任期 %2。</translation>
+    </message>
+    <message>
+        <source>That is the first leader of term %1, and %2 can still become the second.</source>
+        <translation>这是任期 %1 的第一个领导者，而 %2 还能成为第二个。</translation>
+    </message>
+    <message>
+        <source>%1 then leads term %2, and only a leader can add entries.</source>
+        <translation>这样 %1 就领导任期 %2，而只有领导者才能追加条目。</translation>
+    </message>
+    <message>
+        <source>That commits entry %1. Your aim is that %2 goes on without it.</source>
+        <translation>这会提交条目 %1。你的目标是让 %2 在没有它的情况下继续。</translation>
+    </message>
+    <message>
+        <source>That write is never accepted, so nothing is lost.</source>
+        <translation>这次写入从未被接受，所以没有任何丢失。</translation>
+    </message>
+    <message>
+        <source>The read finds the write.</source>
+        <translation>读取找到了这次写入。</translation>
     </message>
 </context>
 <context>
@@ -14715,6 +14847,21 @@ forked from %2 at %3, ends at %4</source>
     </message>
 </context>
 <context>
+    <name>ui::ChangeLineDialog</name>
+    <message>
+        <source>Can this go wrong?</source>
+        <translation>这会出错吗？</translation>
+    </message>
+    <message>
+        <source>Change a line</source>
+        <translation>改动一行</translation>
+    </message>
+    <message>
+        <source>As written</source>
+        <translation>保持原样</translation>
+    </message>
+</context>
+<context>
     <name>ui::ChartCanvas</name>
     <message>
         <source>%1 s</source>
@@ -15472,6 +15619,18 @@ index %1 and term %2</source>
         <comment>a delay</comment>
         <translation>单程 %1</translation>
     </message>
+    <message>
+        <source>accepted, then lost</source>
+        <translation>已接受，后丢失</translation>
+    </message>
+    <message>
+        <source>votedFor empty</source>
+        <translation>votedFor 为空</translation>
+    </message>
+    <message>
+        <source>accepted, not found</source>
+        <translation>已接受，却找不到</translation>
+    </message>
 </context>
 <context>
     <name>ui::ClusterView</name>
@@ -16105,6 +16264,10 @@ index %1 and term %2</source>
         <source>a rejection takes account of every entry committed before it</source>
         <translation>拒绝请求时须考虑此前已提交的所有条目</translation>
     </message>
+    <message>
+        <source>every election includes a node that has each committed entry</source>
+        <translation>对每个已提交的条目，每次选举都有存有它的节点参与</translation>
+    </message>
 </context>
 <context>
     <name>ui::DiagramLegend</name>
@@ -16439,16 +16602,16 @@ index %1 and term %2</source>
         </translation>
     </message>
     <message>
-        <source>No line is changed. To change one, click it in Raft on a page.</source>
-        <translation>还没有改动任何一行。要改动，请在“一页看懂 Raft”中点击那一行。</translation>
-    </message>
-    <message>
         <source>The search uses the rule set Basic, with these changes.</source>
         <translation>搜索使用“基础”规则集，并加上这些改动。</translation>
     </message>
     <message>
         <source>Searching…</source>
         <translation>正在搜索…</translation>
+    </message>
+    <message>
+        <source>No line is changed. To change one, choose “Change a line…” in the menu Rule set.</source>
+        <translation>没有改动任何一行。要改动，请在“规则集”菜单中选择“改动一行…”。</translation>
     </message>
 </context>
 <context>
@@ -18611,10 +18774,6 @@ index %1 and term %2</source>
         <translation>到了发送心跳的时间</translation>
     </message>
     <message>
-        <source>checks whether a majority has replied within the election timeout</source>
-        <translation>检查多数派是否在选举超时内作出了响应</translation>
-    </message>
-    <message>
         <source>times out waiting for the leadership transfer</source>
         <translation>等待领导权转移超时</translation>
     </message>
@@ -19699,6 +19858,19 @@ index %1 and term %2</source>
         <comment>a link in both directions</comment>
         <translation>%1 ↔ %2 已切断</translation>
     </message>
+    <message>
+        <source>let %1 serve a read and reach %2</source>
+        <comment>you …</comment>
+        <translation>让 %1 处理一次读取并联系到 %2</translation>
+    </message>
+    <message>
+        <source>checks whether enough voters have replied within the election timeout</source>
+        <translation>检查是否有足够的投票成员在选举超时内作出了响应</translation>
+    </message>
+    <message>
+        <source>stays the leader in term %1, although %2</source>
+        <translation>在任期 %1 仍是领导者，尽管 %2</translation>
+    </message>
 </context>
 <context>
     <name>ui::NewClusterDialog</name>
@@ -20688,10 +20860,6 @@ index %1 and term %2</source>
         <translation>%1 等待中：它曾是 %2 日志中的条目 %3，但已被新领导者覆盖。</translation>
     </message>
     <message>
-        <source>%1 is pending: the leader %2 must hear from a majority first.</source>
-        <translation>%1 等待中：领导者 %2 必须先收到多数派的响应。</translation>
-    </message>
-    <message>
         <source>%1 is pending: %2 will forward it when it hears from a leader.</source>
         <translation>%1 等待中：%2 收到领导者的消息后会转发它。</translation>
     </message>
@@ -20706,6 +20874,10 @@ index %1 and term %2</source>
     <message>
         <source>%1 is pending: %2 has not replied yet.</source>
         <translation>%1 等待中：%2 尚未响应。</translation>
+    </message>
+    <message>
+        <source>%1 is pending: the leader %2 must hear from enough voters first.</source>
+        <translation>%1 等待中：领导者 %2 必须先收到足够多投票成员的响应。</translation>
     </message>
 </context>
 <context>
@@ -22796,10 +22968,6 @@ since %2</source>
         <translation>成为跟随者</translation>
     </message>
     <message>
-        <source>accept without a change, because committed entries always match</source>
-        <translation>接受但不做改动，因为已提交的条目总是一致的</translation>
-    </message>
-    <message>
         <source>the new entry&apos;s term is %1</source>
         <translation>新条目的任期为 %1</translation>
     </message>
@@ -22939,6 +23107,14 @@ since %2</source>
     <message>
         <source>entry %1 is stored on %2, which is enough</source>
         <translation>条目 %1 已存储在 %2 上，这已足够</translation>
+    </message>
+    <message>
+        <source>keep the committed entry and accept, although they differ; a follower of Figure 2 would overwrite it</source>
+        <translation>尽管两者不同，仍保留已提交的条目并接受；图 2 中的跟随者会覆盖它</translation>
+    </message>
+    <message>
+        <source>accept without a change, because the request begins among the committed entries</source>
+        <translation>接受但不做改动，因为请求起始于已提交的条目之中</translation>
     </message>
 </context>
 <context>
@@ -24101,6 +24277,10 @@ since %2</source>
         <source>stopped: elections by hand</source>
         <translation>已停止：手动选举</translation>
     </message>
+    <message>
+        <source>stopped: only moves count</source>
+        <translation>已停止：只按步骤进行</translation>
+    </message>
 </context>
 <context>
     <name>ui::machines</name>
@@ -24599,6 +24779,10 @@ since %2</source>
         <source>this leader uses no hint</source>
         <translation>这个领导者不使用提示</translation>
     </message>
+    <message>
+        <source>Ask me is about Raft as it is written, so it asks nothing while a line is changed.</source>
+        <translation>“考考我”针对未改动的 Raft，所以有一行被改动时不会提问。</translation>
+    </message>
 </context>
 <context>
     <name>ui::reasons</name>
@@ -24633,10 +24817,6 @@ since %2</source>
     <message>
         <source>it has enough votes (got %1, needed %2)</source>
         <translation>票数已足够（得 %1 票，需 %2 票）</translation>
-    </message>
-    <message>
-        <source>%1 of %2 voters denied its request, so it cannot get a majority</source>
-        <translation>%2 个投票成员中有 %1 个拒绝了请求，它已无法过半</translation>
     </message>
     <message>
         <source>%1 is already the leader of term %2</source>
@@ -24911,10 +25091,6 @@ since %2</source>
         <translation>其租约已在 %1 前到期，可能已有新领导者</translation>
     </message>
     <message>
-        <source>the leader stepped down before a majority confirmed the read (the term is now %1)</source>
-        <translation>领导者在多数派确认读取前已退位（现为任期 %1）</translation>
-    </message>
-    <message>
         <source>the outcome was unknown, so the client retries with the same serial number (attempt %1)</source>
         <translation>结果未知，因此客户端以相同的序列号重试（第 %1 次尝试）</translation>
     </message>
@@ -25013,6 +25189,14 @@ since %2</source>
     <message>
         <source>both logs are empty</source>
         <translation>两份日志都是空的</translation>
+    </message>
+    <message>
+        <source>%1 of %2 voters denied its request, so it cannot win</source>
+        <translation>%2 个投票成员中有 %1 个拒绝了请求，它已无法获胜</translation>
+    </message>
+    <message>
+        <source>the leader stepped down before enough voters confirmed the read (the term is now %1)</source>
+        <translation>领导者在足够多的投票成员确认读取前已退位（现为任期 %1）</translation>
     </message>
 </context>
 <context>
@@ -25274,10 +25458,6 @@ since %2</source>
         <translation>同时变更多个投票成员，需要新旧投票成员各自的多数派。</translation>
     </message>
     <message>
-        <source>The old and the new voters can form separate majorities and elect two leaders in the same term.</source>
-        <translation>新旧投票成员可能各自形成多数派，在同一任期选出两个领导者。</translation>
-    </message>
-    <message>
         <source>One change at a time</source>
         <translation>一次只做一个变更</translation>
     </message>
@@ -25530,10 +25710,6 @@ since %2</source>
         <translation>候选者统计每一张到达的选票，即使是重复的。</translation>
     </message>
     <message>
-        <source>A node replies before its term and vote are on its disk.</source>
-        <translation>节点在任期和选票落盘之前就回复。</translation>
-    </message>
-    <message>
         <source>A follower acknowledges entries before they are on its disk.</source>
         <translation>跟随者在条目落盘之前就确认它们。</translation>
     </message>
@@ -25556,10 +25732,6 @@ since %2</source>
     <message>
         <source>A follower acknowledges its whole log, not only the entries of the request.</source>
         <translation>跟随者确认自己的整份日志，而不只是请求中的条目。</translation>
-    </message>
-    <message>
-        <source>A leader commits any entry that a majority stores, even one from an earlier term.</source>
-        <translation>领导者提交任何存于多数派的条目，即使它属于较早的任期。</translation>
     </message>
     <message>
         <source>A node takes a reply from an earlier term as if it were from the current one.</source>
@@ -25641,6 +25813,70 @@ since %2</source>
     <message>
         <source>A node votes for a log whose last term is at least that of its own log. Length does not count.</source>
         <translation>只要日志的最后任期不低于自己日志的最后任期，节点就投票。长度不算。</translation>
+    </message>
+    <message>
+        <source>Stay leader in a higher term</source>
+        <translation>在更高任期中继续担任领导者</translation>
+    </message>
+    <message>
+        <source>A leader that sees a higher term adopts it, and stays the leader.</source>
+        <translation>领导者看到更高的任期时采用该任期，并继续担任领导者。</translation>
+    </message>
+    <message>
+        <source>Accept AppendEntries of older terms</source>
+        <translation>接受较旧任期的 AppendEntries</translation>
+    </message>
+    <message>
+        <source>A follower accepts an AppendEntries even if its term is older than currentTerm.</source>
+        <translation>即使 AppendEntries 的任期比 currentTerm 旧，跟随者也接受它。</translation>
+    </message>
+    <message>
+        <source>A node asks for votes, or grants one, before its term and vote are on its disk.</source>
+        <translation>节点在任期和投票写入磁盘之前就请求选票或投出选票。</translation>
+    </message>
+    <message>
+        <source>A follower rejects an AppendEntries whose term is older than currentTerm.</source>
+        <translation>跟随者拒绝任期比 currentTerm 旧的 AppendEntries。</translation>
+    </message>
+    <message>
+        <source>Whose log gets a vote</source>
+        <translation>什么样的日志能得到选票</translation>
+    </message>
+    <message>
+        <source>Votes to win</source>
+        <translation>获胜所需票数</translation>
+    </message>
+    <message>
+        <source>Copies to commit</source>
+        <translation>提交所需副本数</translation>
+    </message>
+    <message>
+        <source>Which entries are committed by counting</source>
+        <translation>哪些条目靠计数提交</translation>
+    </message>
+    <message>
+        <source>When votedFor is cleared</source>
+        <translation>何时清除 votedFor</translation>
+    </message>
+    <message>
+        <source>matchIndex after a success</source>
+        <translation>成功之后的 matchIndex</translation>
+    </message>
+    <message>
+        <source>A leader sees a higher term</source>
+        <translation>领导者看到更高的任期</translation>
+    </message>
+    <message>
+        <source>AppendEntries of an older term</source>
+        <translation>较旧任期的 AppendEntries</translation>
+    </message>
+    <message>
+        <source>The old and the new voters can form separate majorities and commit different entries at one index.</source>
+        <translation>新旧投票成员可能各自形成多数派，并在同一索引处提交不同的条目。</translation>
+    </message>
+    <message>
+        <source>A leader commits any entry that has enough copies, even one from an earlier term.</source>
+        <translation>只要副本足够，领导者就提交条目，即使它来自较早的任期。</translation>
     </message>
 </context>
 <context>
@@ -25804,6 +26040,10 @@ since %2</source>
     <message>
         <source>Late message</source>
         <translation>迟到的消息</translation>
+    </message>
+    <message>
+        <source>Choose the node that acts.</source>
+        <translation>请选择要行动的节点。</translation>
     </message>
 </context>
 <context>
@@ -29261,10 +29501,6 @@ since %2</source>
         <translation>%1 已提交了领导者 %2 所没有的条目。</translation>
     </message>
     <message>
-        <source>A line of Raft is changed, so Why tells only what has happened. “Can this go wrong?” looks ahead.</source>
-        <translation>Raft 的一行已被改动，所以“为什么”只说明已经发生的事。要预判后果，请用“这会出错吗？”。</translation>
-    </message>
-    <message>
         <source>Entries are not judged, because a line of Raft is or was changed.</source>
         <translation>不对条目作判断，因为 Raft 的某一行现在或曾经被改动。</translation>
     </message>
@@ -29303,10 +29539,6 @@ since %2</source>
     <message>
         <source>the leader counts the reply to a request from an earlier term. Drop a reply unless its request&apos;s term is still currentTerm.</source>
         <translation>领导者计入了对较早任期请求的响应。请求的任期不再是 currentTerm 时，应丢弃它的响应。</translation>
-    </message>
-    <message>
-        <source>the leader kept a working majority</source>
-        <translation>领导者始终拥有可用的多数</translation>
     </message>
     <message>
         <source>%1 sends lost entries again, and needs only a majority</source>
@@ -29469,10 +29701,6 @@ since %2</source>
     <message>
         <source>the leader stayed, but writes had to wait</source>
         <translation>领导者未变，但写请求只能等待</translation>
-    </message>
-    <message>
-        <source>no leader had a working majority</source>
-        <translation>没有领导者拥有可用的多数</translation>
     </message>
     <message>
         <source>; </source>
@@ -29654,6 +29882,76 @@ since %2</source>
     <message>
         <source>Each commit of %1 waits for a round trip as far as %2: %3, plus the time of the disk.</source>
         <translation>%1 的每次提交都要等待远至 %2 的一次往返：%3，另加磁盘时间。</translation>
+    </message>
+    <message>
+        <source>the leader kept enough working voters</source>
+        <translation>领导者始终拥有足够的可用投票成员</translation>
+    </message>
+    <message>
+        <source>With this change, Why tells only what has happened. “Can this go wrong?” looks ahead.</source>
+        <translation>有了这项改动，“为什么”只说明已经发生的事。要预判后果，请用“这会出错吗？”。</translation>
+    </message>
+    <message>
+        <source>no leader had enough working voters</source>
+        <translation>没有领导者拥有足够的可用投票成员</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 split the vote of term %2, so none of them got %n votes.</source>
+        <translation>
+            <numerusform>%1 瓜分了任期 %2 的选票，所以都没有得到 %n 票。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The votes of term %2 are split between %1, and none of them has %n votes.</source>
+        <translation>
+            <numerusform>任期 %2 的选票被 %1 瓜分，它们都没有 %n 票。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 cannot get %n votes, because of %2.</source>
+        <translation>
+            <numerusform>由于%2，%1 无法得到 %n 票。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The cluster has no leader that %n voters follow.</source>
+        <translation>
+            <numerusform>集群中没有得到 %n 个投票成员跟随的领导者。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Since %2, a leader has stepped down %1 times because it did not hear from %n voters in time, itself included.</source>
+        <translation>
+            <numerusform>自 %2 以来，领导者已退位 %1 次，因为没有及时收到 %n 个投票成员（含自己）的响应。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Unless it hears from %n voters, itself included, %1 steps down by %2.</source>
+        <translation>
+            <numerusform>如果收不到 %n 个投票成员（含自己）的响应，%1 最迟在 %2 退位。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 may still commit entry %2: at least %n voters have either acknowledged it or not seen a later term.</source>
+        <translation>
+            <numerusform>%1 仍可能提交条目 %2：至少 %n 个投票成员已确认它，或尚未见到更晚的任期。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Entry %1 has at least %n copies, but that alone does not make such an entry safe (Figure 8).</source>
+        <translation>
+            <numerusform>条目 %1 至少有 %n 个副本，但仅凭这一点并不能保证这样的条目安全（图 8）。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 committed entry %2 at %3, because it was from its own term and needed %n copies (%4).</source>
+        <translation>
+            <numerusform>%1 在 %3 提交了条目 %2，因为它属于自己的任期，且需要 %n 个副本（%4）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Changed line “%1”: %2</source>
+        <translation>改动的一行“%1”：%2</translation>
     </message>
 </context>
 </TS>

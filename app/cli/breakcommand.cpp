@@ -8,7 +8,7 @@
 #include "app/support/commandline.h"
 #include "app/support/console.h"
 #include "raftcore/analysis/narration/rules.h"
-#include "raftcore/consensus/ruleset.h"
+#include "raftcore/consensus/changedlines.h"
 #include "raftcore/scenario/harm/verdict.h"
 #include "raftcore/scenario/library.h"
 
@@ -38,11 +38,23 @@ QJsonArray sentencesJson(const raft::TextList& sentences)
     return all;
 }
 
+// The options with which this command finds the run.
+QStringList optionsOfRun(const raft::scenario::Scenario& run)
+{
+    const raft::Rule rule = raft::harm::deviationsFromBasic(run.cluster.rules).front();
+    return {isChange(rule) ? QStringLiteral("--change") : QStringLiteral("--off"),
+            QString(raft::Text(toString(rule))), QStringLiteral("--nodes"),
+            QString::number(run.cluster.nodes)};
+}
+
 QJsonObject verdictJson(const raft::harm::Verdict& verdict,
                         const std::optional<raft::scenario::Lesson>& lesson)
 {
     return {
         {QStringLiteral("verdict"), QString(raft::Text(toString(verdict.kind)))},
+        {QStringLiteral("undecided"), verdict.isUndecided},
+        {QStringLiteral("unsafeWith"),
+         verdict.otherRun ? QJsonArray::fromStringList(optionsOfRun(*verdict.otherRun)) : QJsonValue()},
         {QStringLiteral("harm"), harmJson(verdict.harm)},
         {QStringLiteral("moves"), sentencesJson(verdict.moves)},
         {QStringLiteral("summary"), QString(verdict.summary)},
@@ -55,7 +67,7 @@ void printVerdict(const raft::RuleBook& rules, const raft::harm::Verdict& verdic
                   const std::optional<raft::scenario::Lesson>& lesson)
 {
     QString text;
-    for (const raft::Rule rule : raft::harm::deviationsFromBasic(rules))
+    for (const raft::Rule rule : deviationsOf(rules))
         text += app::wrapped(ui::rules::instead(rule));
     if (!text.isEmpty())
         text += u'\n';
@@ -68,6 +80,9 @@ void printVerdict(const raft::RuleBook& rules, const raft::harm::Verdict& verdic
     if (lesson)
         text += QStringLiteral("  raftarium-cli scenario run %1 --variant %2\n")
                     .arg(QString::fromStdString(lesson->name), QString::fromStdString(lesson->variant));
+    if (verdict.otherRun)
+        text += app::wrapped(Tr::tr("This shows the unsafe run:"))
+            + QStringLiteral("  raftarium-cli break %1\n").arg(optionsOfRun(*verdict.otherRun).join(u' '));
     print(text);
 }
 
@@ -75,12 +90,12 @@ void printVerdict(const raft::RuleBook& rules, const raft::harm::Verdict& verdic
 int writeScenario(const std::string& path, const raft::harm::Verdict& verdict,
                   const std::optional<raft::scenario::Lesson>& lesson)
 {
-    if (!verdict.run && !lesson) {
+    const std::optional<raft::scenario::Scenario>& found = verdict.run ? verdict.run : verdict.otherRun;
+    if (!found && !lesson) {
         Terminal::problem(Tr::tr("no scenario was written, because there is no run to show"));
         return 1;
     }
-    const raft::Result<raft::scenario::Scenario> run =
-        verdict.run ? *verdict.run : raft::scenario::find(lesson->name);
+    const raft::Result<raft::scenario::Scenario> run = found ? *found : raft::scenario::find(lesson->name);
     const raft::Result<raft::Ok> saved = run ? raft::scenario::save(path, *run) : run.error();
     if (!saved)
         Terminal::problem(QString::fromStdString(saved.error().message));
@@ -124,7 +139,7 @@ int runBreak(const QStringList& arguments)
     app::CommandLine line(breakUsage());
     if (const auto read = line.read(arguments); !read)
         return refuse(read.error());
-    raft::RuleBook rules = raft::rulesOf(raft::RuleSet::Basic);
+    raft::RuleBook rules; // All are on, so that it also tells which of those beyond Basic were named.
     std::uint64_t nodes = 0;
     OptionReader reader(line);
     readDeviations(reader, rules);
@@ -132,7 +147,7 @@ int runBreak(const QStringList& arguments)
                 [](const QString& text) { return parseNumber(text, 1, raft::harm::maxNodes); });
     if (const std::optional<raft::Error>& problem = reader.problem())
         return refuse(*problem);
-    auto finder = raft::harm::HarmFinder::create(rules, static_cast<std::size_t>(nodes));
+    auto finder = raft::harm::HarmFinder::create(deviationsOf(rules), static_cast<std::size_t>(nodes));
     if (!finder)
         return refuse(finder.error());
     const bool isJson = line.isSet(QStringLiteral("json"));

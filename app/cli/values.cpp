@@ -105,8 +105,8 @@ Result<raft::RuleBook> withChange(raft::RuleBook rules, const QString& name)
         return error(ValueTr::tr("there is no change “%1”; the changes are %2").arg(name, changeNames().join(QStringLiteral(", "))));
     if (!isChange(*change))
         return error(ValueTr::tr("“%1” is a rule, not a changed line; use --off").arg(name));
-    for (const raft::Rule other : rules.changes()) {
-        if (other != *change && raft::areOfOneLine(other, *change))
+    for (const raft::Rule other : deviationsOf(rules)) {
+        if (raft::contradict(other, *change))
             return error(ValueTr::tr("“%1” and “%2” change the same line; choose one").arg(QString::fromUtf8(toString(other)), name));
     }
     rules.set(*change, true);

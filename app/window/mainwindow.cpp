@@ -21,6 +21,7 @@
 #include "app/window/scenarios/lessoncontroller.h"
 #include "app/window/tour/tourbar.h"
 #include "app/window/tour/tourcontroller.h"
+#include "raftcore/analysis/narration/scene.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/analysis/position/notation.h"
 #include "raftcore/teaching/page/runlink.h"
@@ -275,8 +276,7 @@ void MainWindow::refreshStatus()
     QStringList parts;
     m_told = {m_session.state().nodes.size(), m_session.state().tuning};
     if (m_session.isOpen()) {
-        const raft::scenario::Scenario* playing = m_lessons->playing();
-        const bool isTimed = !playing || !playing->exercise || !playing->exercise->isChallenge(); // There, only moves count.
+        const bool isTimed = !ui::scene::isPlayedByMoves(m_session.state());
         parts << tr("%n nodes", nullptr, static_cast<int>(m_session.state().nodes.size())) << (isTimed ? timersText(m_session) : QString());
         if (isTimed && header.knows(raft::trace::Known::Disks) && header.knows(raft::trace::Known::Faults))
             parts << tr("link delay %1 ± %2").arg(ui::text::duration(header.delay), ui::text::duration(header.jitter))

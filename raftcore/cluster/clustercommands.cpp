@@ -139,6 +139,7 @@ Result<Ok> ClusterCore::carryOutResolved(const Command& command, bool mayWait)
     crashThoseWhoCame();
     if (!mayWait)
         flushRequests();
+    endMoveAtRest();
     m_given = nullptr;
     return done;
 }

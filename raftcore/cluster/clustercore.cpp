@@ -75,6 +75,7 @@ bool ClusterCore::handle(Item next)
 {
     const bool given = std::visit([this](auto& of) { return handle(of); }, next);
     crashThoseWhoCame();
+    endMoveAtRest();
     assert(m_network.addsUp());
     return given;
 }
@@ -166,6 +167,10 @@ void ClusterCore::packetSent(ServerNode& node, const NodeId& to, Message message
 
 bool ClusterCore::handle(const item::PacketAtNetwork& packet)
 {
+    if (!m_moveReaches.empty() && std::ranges::count(m_moveReaches, packet.to) == 0) {
+        loseUnsent(packet.id, packet.from, packet.to, LossCause::ByHand);
+        return false;
+    }
     Fates fates = std::exchange(m_spareFates, {});
     if (m_network.asksForParties())
         m_network.setParties(parties());

@@ -197,6 +197,8 @@ private:
     Result<Ok> placeNodes(const trace::DataCenters& wanted);
     Result<Ok> checkMove(const command::Move& move);
     Result<Ok> makeMove(const command::Move& move);
+    bool isAtRest() const; // No packet is on its way, and none is about to be sent.
+    void endMoveAtRest();
     void partitionFor(const std::optional<trace::Fault>& wanted);
 
     Result<ServerNode*> find(const NodeId& id);
@@ -283,6 +285,7 @@ private:
     bool m_someCrash = false;                // some node came to the point at which it crashes
     const ServerNode* m_serving = nullptr;   // a slow node, in its turn
     Aside m_aside;
+    std::vector<NodeId> m_moveReaches; // While a move plays, packets to all other nodes are lost.
     Fates m_spareFates;
     const char* m_broken = nullptr; // of the nodes that have stopped
 };

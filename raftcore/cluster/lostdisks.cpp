@@ -68,7 +68,7 @@ void ClusterCore::endLenientPreVotes()
 
 void ClusterCore::endUnconfirmedRefusals()
 {
-    m_options.replica.refusesUnconfirmed = false;
+    m_options.replica.refusesUnconfirmed = m_options.replica.raft.mixesQuorums = false;
     for (const auto& [id, each] : m_nodes) {
         if (each->isUp())
             each->replica->endUnconfirmedRefusals();

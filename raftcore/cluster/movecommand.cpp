@@ -28,6 +28,24 @@ std::optional<trace::Fault> partitionAround(const std::vector<NodeId>& side, con
 
 } // namespace
 
+bool ClusterCore::isAtRest() const
+{
+    const auto isBusy = [this](const auto& each) {
+        const auto& [id, node] = each;
+        const bool isWriting =
+            !node->writes.empty() && m_faults.onNode<trace::fault::StallDisk>(id) == nullptr;
+        return node->isRunning() && (isWriting || !node->requests.empty());
+    };
+    return m_network.totals().sent >= m_packets && m_network.inFlight().empty()
+        && std::ranges::none_of(m_nodes, isBusy);
+}
+
+void ClusterCore::endMoveAtRest()
+{
+    if (!m_moveReaches.empty() && isAtRest())
+        m_moveReaches.clear();
+}
+
 // A refused command is not recorded, so all that can refuse a move is checked before the move has any effect.
 Result<Ok> ClusterCore::checkMove(const command::Move& move)
 {
@@ -40,12 +58,8 @@ Result<Ok> ClusterCore::checkMove(const command::Move& move)
         return found.error();
     if (!found.value()->replica)
         return text::moveNeedsOwnNodes();
-    const auto isBusy = [this](const auto& each) {
-        const auto& [id, node] = each;
-        return !node->isUp()
-            || (!node->writes.empty() && m_faults.onNode<trace::fault::StallDisk>(id) == nullptr);
-    };
-    if (!m_network.inFlight().empty() || nextTime() == now() || std::ranges::any_of(m_nodes, isBusy))
+    if (!isAtRest() || nextTime() == now()
+        || !std::ranges::all_of(m_nodes, [](const auto& each) { return each.second->isUp(); }))
         return text::moveIsPlaying();
     const bool leads = found.value()->role() == Role::Leader;
     if (move.kind == Kind::Election && leads)
@@ -71,9 +85,13 @@ Result<Ok> ClusterCore::makeMove(const command::Move& move)
     if (move.kind == Kind::LateMessage)
         side = {m_world.recall(PacketId{move.packet, 0}).value_or(World::Recalled()).from};
     else if (move.kind == Kind::Restart || move.kind == Kind::StallDisk)
-        side = nodeIds(); // They send nothing, so a partition would only distract.
+        side = nodeIds(); // They send nothing.
     side.push_back(move.node);
-    partitionFor(partitionAround(side, nodeIds()));
+    // The runs of release 0.7.0 have a partition for each move, and all their writes set x.
+    const bool isOldRun = refusesUnconfirmed();
+    partitionFor(isOldRun ? partitionAround(side, nodeIds()) : std::nullopt);
+    if (!isOldRun)
+        m_moveReaches = std::move(side);
 
     const std::array<trace::Fault, 2> stall{trace::fault::StallDisk{move.node},
                                             trace::fault::LoseWrites{move.node}};
@@ -82,8 +100,13 @@ Result<Ok> ClusterCore::makeMove(const command::Move& move)
         return timeOutNode(move.node);
     case Kind::Write: {
         const std::uint64_t serial = client("you").nextSerial;
-        return append({move.node, "you", {"set x " + std::to_string(serial)}, {}, {}});
+        const std::string key = move.key.empty() ? keyOfWrite(isOldRun ? 1 : serial) : move.key;
+        return append({move.node, "you", {"set " + key + " " + std::to_string(serial)}, {}, {}});
     }
+    case Kind::Read:
+        return readState({.node = move.node,
+                          .query = "get " + move.key,
+                          .mode = node.role() == Role::Leader ? ReadMode::ReadIndex : ReadMode::Local});
     case Kind::Heartbeat:
         if (auto& slot = node.timers.at(static_cast<std::size_t>(Timer::Heartbeat)))
             m_queue.cancel(*slot);

@@ -37,8 +37,11 @@ void Raft::appendEntries(Step& step, const NodeId& from, const AppendEntries& re
     }
     if (!areEntriesSound(step, from, request))
         return;
-    hearLeader(step, from, request.term);
-    if (m_options.rules.isOn(Rule::AppendClearsVote) && m_votedFor) {
+    const bool isCurrent = request.term == m_currentTerm;
+    RAFT_ASSERT(isCurrent || m_options.rules.isOn(Rule::AcceptOldTerm));
+    if (isCurrent)
+        hearLeader(step, from, request.term);
+    if (isCurrent && m_options.rules.isOn(Rule::AppendClearsVote) && m_votedFor) {
         m_votedFor.reset();
         m_termOrVoteChanged = true;
     }

@@ -65,7 +65,8 @@ void Raft::checkState()
 
     RAFT_ASSERT(!m_hasForgotten || std::holds_alternative<Follower>(m_role));
     if (std::holds_alternative<Candidate>(m_role) || std::holds_alternative<Leader>(m_role))
-        RAFT_ASSERT(m_votedFor == m_options.id || !m_options.rules.isOn(Rule::OneVoteATerm));
+        RAFT_ASSERT(m_votedFor == m_options.id || !m_options.rules.isOn(Rule::OneVoteATerm)
+                    || m_options.rules.isOn(Rule::LeaderStays));
 }
 
 void Raft::checkLeader(const Leader& leader)

@@ -55,6 +55,8 @@ const std::vector<RuleInfo>& allChanges()
             {Rule::CommitOldIfOnAll, "commitOldIfOnAll", false, "§5.4.2", Harm::Disturbance, 9},
             {Rule::AppendClearsVote, "appendClearsVote", false, "§5.2", Harm::Safety, 12},
             {Rule::MatchIsLastIndex, "matchIsLastIndex", false, "§5.3", Harm::Safety, 15},
+            {Rule::LeaderStays, "leaderStays", false, "§5.1", Harm::Safety, 5},
+            {Rule::AcceptOldTerm, "acceptOldTerm", false, "§5.1", Harm::Safety, 5},
         };
         // Whether a quorum is safe depends on the size of the cluster, so each counts as a risk.
         for (std::size_t i = 0; i < quorumNames.size(); ++i)
@@ -93,6 +95,28 @@ bool areOfOneLine(Rule one, Rule other)
     return firstOfLine(one) == firstOfLine(other);
 }
 
+bool contradict(Rule one, Rule other)
+{
+    const auto [first, last] = std::minmax(one, other);
+    if (first == last || !isChange(last))
+        return false;
+    // These change another handler than the one that their rule is checked in.
+    const bool standsAlone =
+        last == Rule::AppendClearsVote || last == Rule::MatchIsLastIndex || last == Rule::AcceptOldTerm;
+    return areOfOneLine(first, last) || (!standsAlone && first == ruleChangedBy(last));
+}
+
+std::optional<std::pair<Rule, Rule>> contradictionIn(const std::vector<Rule>& deviations)
+{
+    for (const Rule one : deviations) {
+        for (const Rule other : deviations) {
+            if (contradict(one, other))
+                return std::pair(one, other);
+        }
+    }
+    return std::nullopt;
+}
+
 bool isWorthOffering(Rule change, std::size_t voters)
 {
     RuleBook alone;
@@ -104,12 +128,16 @@ bool isWorthOffering(Rule change, std::size_t voters)
 Rule ruleChangedBy(Rule change)
 {
     assert(isChange(change));
-    if (change >= Rule::Votes1)
+    if (isQuorumChange(change))
         return Rule::StrictMajority;
     if (change == Rule::CommitOldIfOnAll)
         return Rule::CommitOwnTermOnly;
     if (change == Rule::AppendClearsVote)
         return Rule::OneVoteATerm;
+    if (change == Rule::LeaderStays)
+        return Rule::StepDownOnHigherTerm;
+    if (change == Rule::AcceptOldTerm)
+        return Rule::IgnoreStaleReplies;
     return change == Rule::MatchIsLastIndex ? Rule::AnswerWhatWasAsked : Rule::ElectionRestriction;
 }
 

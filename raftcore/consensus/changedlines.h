@@ -20,9 +20,17 @@ const RuleInfo& infoOf(Rule rule);
 
 bool isNameOfChange(std::string_view name);
 bool areOfOneLine(Rule one, Rule other);
+// Whether a node cannot follow both of these deviations, as with VoteByIndex while ElectionRestriction is off.
+bool contradict(Rule one, Rule other);
+std::optional<std::pair<Rule, Rule>> contradictionIn(const std::vector<Rule>& deviations);
+constexpr bool isQuorumChange(Rule rule)
+{
+    return rule >= Rule::Votes1;
+}
 // False for a quorum that is more than this many voters, or that is their majority anyway.
 bool isWorthOffering(Rule change, std::size_t voters);
 // The rule that a change puts something else in place of, such as ElectionRestriction for VoteByIndex.
+// The line of AcceptOldTerm has no switch, so it gets the rule about old terms in replies.
 Rule ruleChangedBy(Rule change);
 
 // A deviation is a rule that is turned off, or a change that is turned on. Files list their names as "rulesOff".

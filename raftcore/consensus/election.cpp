@@ -111,7 +111,8 @@ void Raft::requestVote(Step& step, const NodeId& from, const RequestVote& reques
         m_votedFor = from;
         m_termOrVoteChanged = true;
     }
-    armElectionTimer(step);
+    if (!std::holds_alternative<Leader>(m_role) || !m_options.rules.isOn(Rule::LeaderStays))
+        armElectionTimer(step);
     reply(step, from, VoteAccepted{m_currentTerm, false});
 }
 

@@ -139,7 +139,9 @@ void Raft::receive(Step& step, const Receive& input)
             return;
     }
     const bool isStale = term < m_currentTerm && (isRequest(message) || m_options.rules.isOn(Rule::IgnoreStaleReplies));
-    if (isStale)
+    const bool isTakenAnyway = m_options.rules.isOn(Rule::AcceptOldTerm) && std::holds_alternative<Follower>(m_role)
+        && std::holds_alternative<AppendEntries>(message);
+    if (isStale && !isTakenAnyway)
         answerStaleTerm(step, from, message);
     else
         dispatch(step, from, message);
@@ -200,7 +202,7 @@ bool Raft::takeHigherTerm(Step& step, const NodeId& from, const RaftMessage& mes
         return false;
     }
     takeTerm(step, term, why::HigherTerm{from, term, m_currentTerm});
-    return true;
+    return isRequest(message) || !std::holds_alternative<Leader>(m_role); // A leader that stays has asked nothing in this term.
 }
 
 // §5.1: a request of an older term is answered with the own one, so that its sender learns; an answer is dropped.
@@ -296,7 +298,17 @@ void Raft::takeTerm(Step& step, Term term, const Why& why)
     m_votedFor.reset();
     m_termOrVoteChanged = true;
     m_mustDraw = true;
-    becomeFollower(step, std::nullopt, why);
+    if (std::holds_alternative<Leader>(m_role) && m_options.rules.isOn(Rule::LeaderStays))
+        leadHigherTerm(step, why);
+    else
+        becomeFollower(step, std::nullopt, why);
+}
+
+// A changed line. The node keeps what it knows of its followers, but for observers a new leadership begins.
+void Raft::leadHigherTerm(Step& step, const Why& why)
+{
+    std::get<Leader>(m_role).uncommittedBytes = 0; // Only the entries of the current term count.
+    step.out.emplace_back(RoleChanged{Role::Leader, Role::Leader, m_currentTerm, why});
 }
 
 void Raft::becomeFollower(Step& step, std::optional<NodeId> leader, const Why& why)

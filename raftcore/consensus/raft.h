@@ -172,6 +172,9 @@ struct RaftOptions : RaftTuning {
     bool lenientPreVotes = false;
     // One Apply carries all entries of a step. An effect for each would double the memory of a long log at a restart.
     bool appliesInBulk = false;
+    // Acts as release 0.7.0 did, to replay its runs: a leader that needs more copies than a majority, and hears only a
+    // majority, behaves as if the others were recovering their disks.
+    bool mixesQuorums = false;
 };
 
 // What a node finds on its disk when it comes up.
@@ -242,6 +245,7 @@ public:
     void endLegacyRecovery() { m_options.legacyRecovery = false; }
     void endLegacyBehavior() { m_options.legacyBehavior = false; }
     void endStaleRounds() { m_options.repeatsStaleRounds = false; }
+    void endMixedQuorums() { m_options.mixesQuorums = false; }
     void endLenientPreVotes() { m_options.lenientPreVotes = false; }
 
     // The first assertion that failed (assertions.h), or null. With the default rules, no input can cause one.
@@ -312,6 +316,7 @@ private:
     void dispatch(Step& step, const NodeId& from, const RaftMessage& message);
     void timerExpired(Step& step, Timer timer);
     void heartbeat(Step& step);
+    void leadHigherTerm(Step& step, const Why& why);
     void takeTerm(Step& step, Term term, const Why& why);
     void becomeFollower(Step& step, std::optional<NodeId> leader, const Why& why);
     Role passiveRole() const;

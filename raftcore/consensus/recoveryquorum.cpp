@@ -99,6 +99,9 @@ Raft::Recovery Raft::recoveryWithoutMajority()
     };
     if (m_options.legacyRecovery || quorumState(configuration(), isHeard) != QuorumState::Won)
         return Recovery::Impossible;
+    // A changed line may ask for more than a majority, and then no readmission would be enough.
+    if (!m_options.mixesQuorums && quorumState(configuration(), isHeard, needed()) != QuorumState::Won)
+        return Recovery::Impossible;
     for (const NodeId& id : recoveryConfiguration().outgoing) {
         if (id != m_options.id && progressOf(id) == nullptr)
             trackLeaver(id);

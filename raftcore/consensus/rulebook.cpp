@@ -4,6 +4,7 @@
 #include "raftcore/consensus/changedlines.h"
 #include "raftcore/consensus/ruleset.h"
 
+#include <algorithm>
 #include <bit>
 #include <string>
 
@@ -11,12 +12,13 @@ namespace raft {
 
 namespace {
 
-// "PreVote", "pre-vote" and "preVote" all name the same rule.
+// "PreVote", "pre-vote" and "preVote" all name the same rule. But "votes=-1" is not "votes=1".
 std::string foldedName(std::string_view name)
 {
     std::string folded;
     for (const char c : name) {
-        if (c != '-' && c != '_' && c != ' ')
+        const bool joinsWords = (c == '-' || c == '_') && folded.find('=') == std::string::npos;
+        if (!joinsWords && c != ' ')
             folded += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
     }
     return folded;
@@ -127,6 +129,16 @@ std::optional<RuleSet> ruleSetOf(const RuleBook& rules)
             return set;
     }
     return std::nullopt;
+}
+
+RuleSet nearestRuleSet(const RuleBook& rules)
+{
+    const auto distanceTo = [&rules](RuleSet set) {
+        return std::ranges::count_if(allRules(), [&, named = rulesOf(set)](const RuleInfo& info) {
+            return rules.isOn(info.rule) != named.isOn(info.rule);
+        });
+    };
+    return std::ranges::min({RuleSet::Production, RuleSet::Figure2, RuleSet::Basic}, {}, distanceTo); // The first wins a tie.
 }
 
 RuleBook::RuleBook()

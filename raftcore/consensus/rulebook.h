@@ -53,6 +53,8 @@ enum class Rule : std::uint8_t {
     CommitOldIfOnAll,       // a leader also commits an entry of an earlier term once every voter stores it
     AppendClearsVote,       // an AppendEntries of the current term clears votedFor
     MatchIsLastIndex,       // after a success, matchIndex is the end of the leader's log
+    LeaderStays,            // a leader adopts a higher term and stays the leader
+    AcceptOldTerm,          // a follower accepts an AppendEntries of an older term
     Votes1, Votes2, Votes3, Votes4, Votes5, Votes6, Votes7, Votes8, Votes9,          // the number of votes to win
     Copies1, Copies2, Copies3, Copies4, Copies5, Copies6, Copies7, Copies8, Copies9, // the number of copies to commit
 };

@@ -20,5 +20,6 @@ std::string_view toString(RuleSet set);                          // "basic", "fi
 std::optional<RuleSet> ruleSetFromString(std::string_view name); // ignores case, spaces, "-" and "_"
 RuleBook rulesOf(RuleSet set);
 std::optional<RuleSet> ruleSetOf(const RuleBook& rules); // nothing for a custom choice
+RuleSet nearestRuleSet(const RuleBook& rules);           // The fewest switches separate them.
 
 } // namespace raft

@@ -83,7 +83,11 @@ public:
     void endLegacyBehavior() { m_raft.endLegacyBehavior(); }
     void endStaleRounds() { m_raft.endStaleRounds(); }
     void endLenientPreVotes() { m_raft.endLenientPreVotes(); }
-    void endUnconfirmedRefusals() { m_options.refusesUnconfirmed = false; }
+    void endUnconfirmedRefusals() // and what else release 0.7.0 did differently
+    {
+        m_options.refusesUnconfirmed = false;
+        m_raft.endMixedQuorums();
+    }
     // Entries that the leader's log is known to hold. If a snapshot replaces this node's log, they show how much of
     // that log was committed.
     void setLeaderEntries(std::vector<std::pair<Index, Term>> entries) { m_leaderEntries = std::move(entries); }

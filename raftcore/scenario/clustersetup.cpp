@@ -339,6 +339,17 @@ EntryPtr plainEntry(Term term, Index index)
     return std::make_shared<const Entry>(std::move(entry));
 }
 
+Result<Ok> checkDeviations(const JsonLines& lines, const Json& object, const RuleBook& rules)
+{
+    std::vector<Rule> named; // A rule book keeps only the last change of a line.
+    trace::JsonIn().member(object, "on", named);
+    std::erase_if(named, std::not_fn(isChange));
+    std::ranges::copy(deviationsOf(rules), std::back_inserter(named));
+    if (const auto pair = contradictionIn(named))
+        return lines.error(object, {}, ErrorText::tr("“%1” and “%2” change the same line; choose one").arg(toString(pair->first), toString(pair->second)));
+    return Ok{};
+}
+
 Result<Ok> readCluster(const JsonLines& lines, const Json& object, LabOptions& out)
 {
     return ClusterReader(lines, object, out).read();

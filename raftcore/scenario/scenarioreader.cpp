@@ -206,10 +206,16 @@ private:
             out.when = static_cast<When>(choice(json, "when", *when, whenNames));
     }
 
+    Result<Ok> readOptions(const Json& object, cluster::LabOptions& options) const
+    {
+        const Result<Ok> read = scenario::readCluster(m_lines, object, options);
+        return read ? checkDeviations(m_lines, object, options.rules) : read;
+    }
+
     void readCluster(const Json& root)
     {
         if (const Json* cluster = trace::find(root, "cluster"); cluster && !m_error) {
-            if (const auto done = scenario::readCluster(m_lines, *cluster, m_out.cluster); !done)
+            if (const auto done = readOptions(*cluster, m_out.cluster); !done)
                 take(done.error());
         }
         readSchedule(root, "schedule", m_out.cluster.schedule);
@@ -240,7 +246,7 @@ private:
             fail(json, "name", ErrorText::tr("is already used by another variant"));
         variant.cluster = m_out.cluster;
         if (const Json* cluster = trace::find(json, "cluster"); cluster && !m_error) {
-            if (const auto done = scenario::readCluster(m_lines, *cluster, variant.cluster); !done)
+            if (const auto done = readOptions(*cluster, variant.cluster); !done)
                 return take(done.error());
             variant.change = trace::serialized(*cluster);
         }

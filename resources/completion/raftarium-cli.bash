@@ -16,7 +16,7 @@ _raftarium_cli()
         --data) paths=dirnames ;;
         --rules) words=(basic figure-2 production) ;;
         --rule-off|--off) words=(noOpAtTermStart fastBacktracking saveCommitIndex preVote checkQuorum leaderStickiness stepDownOnHigherTerm randomTimeouts oneVoteATerm durableVote electionRestriction countVotersOnce strictMajority timerOnlyForGoodReason logMatchingCheck truncateOnConflictOnly commitWithinMatch answerWhatWasAsked durableEntries ownDiskCounts commitOwnTermOnly ignoreStaleReplies jointConsensus oneChangeAtATime ownTermBeforeChange catchUpFirst removedLeaderStepsDown catchUpBeforeTransfer confirmReads ownTermBeforeReads leaseWithinTimeout sessions snapshotNeedsDisk pipelining etcdShortcuts) ;;
-        --change) words=(voteByIndex voteByTerm voteByEither voteOnlyIfBetter commitOldIfOnAll appendClearsVote matchIsLastIndex 'votes=2' 'copies=2') ;;
+        --change) words=(voteByIndex voteByTerm voteByEither voteOnlyIfBetter commitOldIfOnAll appendClearsVote matchIsLastIndex leaderStays acceptOldTerm 'votes=2' 'copies=2') ;;
         *) current=${current:--} ;;
         esac ;;
     'lab '*)
@@ -26,7 +26,7 @@ _raftarium_cli()
         --schedule|--save-schedule|--trace) paths=default ;;
         --rules) words=(basic figure-2 production) ;;
         --rule-off|--off) words=(noOpAtTermStart fastBacktracking saveCommitIndex preVote checkQuorum leaderStickiness stepDownOnHigherTerm randomTimeouts oneVoteATerm durableVote electionRestriction countVotersOnce strictMajority timerOnlyForGoodReason logMatchingCheck truncateOnConflictOnly commitWithinMatch answerWhatWasAsked durableEntries ownDiskCounts commitOwnTermOnly ignoreStaleReplies jointConsensus oneChangeAtATime ownTermBeforeChange catchUpFirst removedLeaderStepsDown catchUpBeforeTransfer confirmReads ownTermBeforeReads leaseWithinTimeout sessions snapshotNeedsDisk pipelining etcdShortcuts) ;;
-        --change) words=(voteByIndex voteByTerm voteByEither voteOnlyIfBetter commitOldIfOnAll appendClearsVote matchIsLastIndex 'votes=2' 'copies=2') ;;
+        --change) words=(voteByIndex voteByTerm voteByEither voteOnlyIfBetter commitOldIfOnAll appendClearsVote matchIsLastIndex leaderStays acceptOldTerm 'votes=2' 'copies=2') ;;
         *) current=${current:--} ;;
         esac ;;
     'why '*)
@@ -48,7 +48,7 @@ _raftarium_cli()
         --nodes) ;;
         --scenario) paths=default ;;
         --rule-off|--off) words=(noOpAtTermStart fastBacktracking saveCommitIndex preVote checkQuorum leaderStickiness stepDownOnHigherTerm randomTimeouts oneVoteATerm durableVote electionRestriction countVotersOnce strictMajority timerOnlyForGoodReason logMatchingCheck truncateOnConflictOnly commitWithinMatch answerWhatWasAsked durableEntries ownDiskCounts commitOwnTermOnly ignoreStaleReplies jointConsensus oneChangeAtATime ownTermBeforeChange catchUpFirst removedLeaderStepsDown catchUpBeforeTransfer confirmReads ownTermBeforeReads leaseWithinTimeout sessions snapshotNeedsDisk pipelining etcdShortcuts) ;;
-        --change) words=(voteByIndex voteByTerm voteByEither voteOnlyIfBetter commitOldIfOnAll appendClearsVote matchIsLastIndex 'votes=2' 'copies=2') ;;
+        --change) words=(voteByIndex voteByTerm voteByEither voteOnlyIfBetter commitOldIfOnAll appendClearsVote matchIsLastIndex leaderStays acceptOldTerm 'votes=2' 'copies=2') ;;
         *) current=${current:--} ;;
         esac ;;
     'soak '*)
@@ -58,7 +58,7 @@ _raftarium_cli()
         --scenario|--trace) paths=default ;;
         --rules) words=(basic figure-2 production) ;;
         --rule-off|--off) words=(noOpAtTermStart fastBacktracking saveCommitIndex preVote checkQuorum leaderStickiness stepDownOnHigherTerm randomTimeouts oneVoteATerm durableVote electionRestriction countVotersOnce strictMajority timerOnlyForGoodReason logMatchingCheck truncateOnConflictOnly commitWithinMatch answerWhatWasAsked durableEntries ownDiskCounts commitOwnTermOnly ignoreStaleReplies jointConsensus oneChangeAtATime ownTermBeforeChange catchUpFirst removedLeaderStepsDown catchUpBeforeTransfer confirmReads ownTermBeforeReads leaseWithinTimeout sessions snapshotNeedsDisk pipelining etcdShortcuts) ;;
-        --change) words=(voteByIndex voteByTerm voteByEither voteOnlyIfBetter commitOldIfOnAll appendClearsVote matchIsLastIndex 'votes=2' 'copies=2') ;;
+        --change) words=(voteByIndex voteByTerm voteByEither voteOnlyIfBetter commitOldIfOnAll appendClearsVote matchIsLastIndex leaderStays acceptOldTerm 'votes=2' 'copies=2') ;;
         *) current=${current:--} ;;
         esac ;;
     'search '*)
@@ -68,7 +68,7 @@ _raftarium_cli()
         --scenario|--trace) paths=default ;;
         --rules) words=(basic figure-2 production) ;;
         --rule-off|--off) words=(noOpAtTermStart fastBacktracking saveCommitIndex preVote checkQuorum leaderStickiness stepDownOnHigherTerm randomTimeouts oneVoteATerm durableVote electionRestriction countVotersOnce strictMajority timerOnlyForGoodReason logMatchingCheck truncateOnConflictOnly commitWithinMatch answerWhatWasAsked durableEntries ownDiskCounts commitOwnTermOnly ignoreStaleReplies jointConsensus oneChangeAtATime ownTermBeforeChange catchUpFirst removedLeaderStepsDown catchUpBeforeTransfer confirmReads ownTermBeforeReads leaseWithinTimeout sessions snapshotNeedsDisk pipelining etcdShortcuts) ;;
-        --change) words=(voteByIndex voteByTerm voteByEither voteOnlyIfBetter commitOldIfOnAll appendClearsVote matchIsLastIndex 'votes=2' 'copies=2') ;;
+        --change) words=(voteByIndex voteByTerm voteByEither voteOnlyIfBetter commitOldIfOnAll appendClearsVote matchIsLastIndex leaderStays acceptOldTerm 'votes=2' 'copies=2') ;;
         *) words=('two leaders at once' 'a violation' 'violates election safety' 'violates liveness' 'a split vote' 'three split votes' 'no leader for 3s' 'term 20' 'an election' '5 elections' 'an overwritten entry' '5 overwritten entries' 'an unknown outcome' '5 unknown outcomes' 'an installed snapshot' '5 installed snapshots' 'a joint configuration' '5 joint configurations' 'a lost quorum' '5 lost quorums' 'a duplicate' '5 duplicates' 'a crash' '5 crashes') ;;
         esac ;;
     'experiment '*)

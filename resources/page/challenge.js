@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // A challenge of Break it: first the prediction, and then the learner makes the moves.
-/* global COMMANDS, ExercisePanel, button, byId, html, labels, linesPart, searched */
+/* global COMMANDS, ExercisePanel, button, byId, extend, html, labels, linesPart, searched, speedBox */
 /* exported ChallengePanel */
 "use strict";
 
@@ -20,10 +20,14 @@ class ChallengePanel extends ExercisePanel {
    */
   constructor(shown, lesson, exercise, notebook) {
     super(shown, lesson, exercise, notebook);
+    this.playOut(); // The attempt may have been kept in the midst of a move.
+    shown.seek(Infinity);
     /** @type {Standing} */
     this.standing = shown.ask("challenge");
     /** @type {Move} */
     this.move = this.standing.offers[0][0].move;
+    this.hasNode = false; // Until one is chosen, the move is only a placeholder.
+    this.asksWhoHears = false;
     this.hint = "";
     this.isAsking = this.questions.length > 0 && !this.hasPrediction();
     this.pad = Object.assign(html("div", ""), {id: "pad"});
@@ -60,7 +64,7 @@ class ChallengePanel extends ExercisePanel {
     scrollTo(0, 0);
   }
 
-  /** Also returns true when a move has played to its end, because nothing happens between two moves. */
+  /** Returns true when a move has played to its end, because nothing happens between two moves. */
   update() {
     const hasJustSolved = super.update();
     if (hasJustSolved) this.player.selected = {}; // Why then asks about the harm, and not about a node.
@@ -69,10 +73,11 @@ class ChallengePanel extends ExercisePanel {
     if (moves !== this.standing.moves) {
       this.hint = "";
       this.move = {do: "move", what: "election", node: this.move.node};
+      this.hasNode = false;
     }
     this.arrange();
     const {frame, film} = this.player;
-    return hasJustSolved || (this.standing.isBetweenMoves && frame === film.times.length - 1);
+    return this.standing.isBetweenMoves && frame === film.times.length - 1;
   }
 
   arrange() {
@@ -89,21 +94,37 @@ class ChallengePanel extends ExercisePanel {
     this.next.hidden = isAsking || !isSolved;
     buttons.breakIt.disabled = isAsking && !this.hasPrediction();
     buttons.undo.disabled = standing.moves === 0;
+    buttons.play.disabled = standing.isBetweenMoves && !this.hasNode;
     buttons.hint.disabled = !standing.isBetweenMoves;
     this.drawPad();
   }
 
-  /** @param {Move} move */
-  choose(move) {
-    this.move = move;
+  /**
+   * @param {Move} move
+   * @param {boolean} [hasNode]
+   */
+  choose(move, hasNode = true) {
+    Object.assign(this, {move, hasNode});
+    this.player.selected = hasNode ? {node: move.node} : {};
     this.drawPad();
+    this.player.draw(true);
   }
 
-  /** @param {string} node that was chosen here or in the picture */
-  chooseNode(node) {
-    if (node !== this.move.node) this.choose({do: "move", what: "election", node});
-    this.player.selected = {node};
-    this.player.draw(true);
+  /**
+   * The first click chooses the node, and the next ones who hears it. That node again, or none, starts over.
+   * @param {string} [node]
+   */
+  pick(node) {
+    const {move} = this;
+    if (!node || (this.hasNode && node === move.node)) return this.choose({...move, reaches: []}, false);
+    if (!this.asksWhoHears) return this.choose({do: "move", what: "election", node});
+    const names = this.standing.offers.map(([first]) => first.move.node);
+    this.choose({...move, reaches: names.filter(each => (move.reaches || []).includes(each) !== (each === node))});
+  }
+
+  /** @param {View} view */
+  preview(view) {
+    if (this.hasNode && !this.pad.hidden) Object.assign(view, {sender: this.move.node, highlight: this.move.reaches});
   }
 
   /** Its controls are replaced only if they differ, so that a press on one survives the frames of a move. */
@@ -115,7 +136,9 @@ class ChallengePanel extends ExercisePanel {
       possible[0];
     const reaches = chosen.asksWhomItReaches && this.move.reaches || [];
     const move = this.move = {...chosen.move, reaches};
-    const state = JSON.stringify([move, this.standing.offers]);
+    const {hasNode} = this;
+    this.asksWhoHears = hasNode && chosen.asksWhomItReaches;
+    const state = JSON.stringify([hasNode, move, this.standing.offers]);
     if (this.pad.dataset.state === state) return;
     this.pad.dataset.state = state;
 
@@ -133,15 +156,15 @@ class ChallengePanel extends ExercisePanel {
       return group;
     };
     const kinds = offers.filter(offer => !offer.move.packet).map(offer => Object.assign(
-      choice(offer.title, offer === chosen, Boolean(offer.obstacle), () => this.choose({...offer.move, reaches})),
-      {title: offer.obstacle}));
-    const toggled = (/** @type {string} */ name) => names.filter(each => reaches.includes(each) !== (each === name));
+      choice(offer.title, hasNode && offer === chosen, !hasNode || Boolean(offer.obstacle),
+        () => this.choose({...offer.move, reaches})), {title: offer.obstacle}));
     const focus = [...this.pad.querySelectorAll("button, select")].findIndex(each => each === document.activeElement);
     this.pad.replaceChildren(
-      row(labels.padNode, names.map(name => choice(name, name === move.node, false, () => this.chooseNode(name)))),
+      row(labels.padNode, names.map(name => choice(name, hasNode && name === move.node, false,
+        () => this.choose({do: "move", what: "election", node: name})))),
       row(labels.padWhat, [...kinds, this.lateMessages(offers, chosen)]),
       row(labels.padWho, names.map(name => choice(name, reaches.includes(name),
-        !chosen.asksWhomItReaches || name === move.node, () => this.choose({...move, reaches: toggled(name)})))));
+        !this.asksWhoHears || name === move.node, () => this.pick(name)))));
     const focused = this.pad.querySelectorAll("button, select")[focus];
     if (focused instanceof HTMLElement) focused.focus({preventScroll: true});
   }
@@ -156,7 +179,7 @@ class ChallengePanel extends ExercisePanel {
     const select = html("select", chosen.move.packet ? "chosen" : "", new Option(labels.lateMessage),
       ...late.map(offer => new Option(offer.title, "", false, offer === chosen)));
     select.setAttribute("aria-label", labels.lateMessage);
-    select.disabled = late.length === 0;
+    select.disabled = !this.hasNode || late.length === 0;
     select.onchange = () => this.choose((late[select.selectedIndex - 1] || offers[0]).move);
     return select;
   }
@@ -165,11 +188,19 @@ class ChallengePanel extends ExercisePanel {
   play() {
     const {player} = this;
     if (!this.standing.isBetweenMoves) {
-      player.advance(player.time + 1e6); // That is longer than any move.
       player.seekFrame(player.film.times.length - 1);
       return player.pause();
     }
-    if (player.give(this.move) && !this.standing.isBetweenMoves) player.togglePlay();
+    if (player.frame === player.film.times.length - 1) player.seek(Infinity);
+    if (!player.give(this.move)) return;
+    this.playOut();
+    this.keep(true);
+    player.play(() => Number(speedBox.value));
+  }
+
+  /** The engine computes the rest of the move, and the ending after the last one. The playhead stays. */
+  playOut() {
+    extend(this.player.film, this.player.ask("playOut").film);
   }
 
   async findHint() {
@@ -181,7 +212,6 @@ class ChallengePanel extends ExercisePanel {
     const hint = await searched(() => moves === this.standing.moves && this.pad.isConnected);
     if (!hint) return;
     this.hint = hint.words;
-    if (hint.move) this.chooseNode(hint.move.node);
     if (hint.move) this.choose(hint.move);
     this.arrange();
   }

@@ -21,6 +21,8 @@
  *     undo
  *     menu, forms, why {question}, fates, logs, goal   these ask about it
  *     decision {packet}, link, save, handIn {student, answers}
+ *     playOut                                          runs a challenge to the end of its move, and through its ending
+ *     beginQuiz                                        what to say when Ask me is turned on
  *     findHarm {names, nodes}, findHint, search        these begin a search, and the last takes it one slice further
  *     verdictLink, challenge                           the link to a run's verdict; the moves at the playhead
  *     question {until}, answer {answer}, endQuiz       Ask me; the last two return the tally

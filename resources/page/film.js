@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // The data that raftcore/teaching/page writes, and how to look things up in it. The player knows no rule of Raft.
-/* exported countWhile, rowAt, unpack, extend, packetsAt, newsAt, overlayAt, termClass, seconds, filled */
+/* exported isLost, countWhile, rowAt, unpack, extend, packetsAt, newsAt, overlayAt, termClass, seconds, filled */
 "use strict";
 
 /**
@@ -42,7 +42,7 @@
  * @property {Track} centers the number of frames of data centers; for each its name, title, verdict, brief verdict,
  *     tone and number of nodes; and then for each pair its two frames and its delay without and with their names
  * @property {Track} notices the index at which a property was violated or else 0, and the notices about that
- *     violation and about joint consensus
+ *     violation and about joint consensus; and then the node and the index of each entry of a lost write
  * @property {Track} client for each request its words, its state, its outcome (0 while it waits, 1 if it succeeded, 2
  *     if it did not, or 3 for the result of a local read), the node of its arrow, when it was made, and when that
  *     arrow fades
@@ -75,7 +75,7 @@
  * @typedef {{chapters: Lesson[][], opening?: Lesson, headings: Record<string, Heading & {chapters: Heading[]}>}} Course
  *
  * @typedef {{node?: string, to?: string, index?: number, packet?: number}} Subject
- * @typedef {{film: Film, frame: number, time: number, highlight: string[], selected: Subject,
+ * @typedef {{film: Film, frame: number, time: number, highlight: string[], sender?: string, selected: Subject,
  *            shows: (part: string) => boolean, speed?: number, isAsking?: boolean, step?: number[],
  *            onlyLogs?: string[], fates?: Record<string, [number, string, string][]>}} View A still has no speed.
  *     While the lesson asks a question, nothing says who has a majority or can commit.
@@ -233,4 +233,15 @@ function seconds(time) {
  */
 function filled(text, ...values) {
   return text.replace(/%(\d)/g, (_, place) => String(values[place - 1]));
+}
+
+/**
+ * Whether a node still has a write that the cluster has lost.
+ * @param {{film: Film, frame: number}} view
+ * @param {FilmNode} node
+ * @param {number} index
+ */
+function isLost({film, frame}, node, index) {
+  const pairs = rowAt(film.notices, frame).slice(3);
+  return pairs.some((place, i) => i % 2 === 0 && film.nodes[place] === node && pairs[i + 1] === index);
 }

@@ -7,7 +7,7 @@
 /**
  * @typedef {{original: string, instead: string}} Deviation
  * @typedef {{error?: string, kind: string, title: string, summary: string, moves: string[], notes: string[],
- *            file: string, rule: string, lesson: number}} Verdict
+ *            action: string, file: string, rule: string, lesson: number}} Verdict
  *     It has the file of a lesson that plays its moves, or else it may lead to the lesson about a rule.
  * @typedef {{title: string, choices: {id: string, title: string, help: string, isOn: boolean}[]}} ChangeableLine
  */
@@ -101,7 +101,7 @@ async function askWhetherHarm(player) {
   answer.replaceChildren(html("p", "", html("b", verdict.kind, verdict.title), " · ", verdict.summary),
     html("ol", "", ...verdict.moves.map(move => html("li", "", move))),
     ...verdict.notes.map(note => html("p", "why", note)),
-    target ? button(verdict.file ? labels.showMe : labels.openLesson, () => go(target), "primary") : "");
+    target ? button(verdict.action, () => go(target), "primary") : "");
 }
 
 /**

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: MIT
 // The table of all logs, and the marks that show how replication works. They follow ui/logs.
-/* global byId, countWhile, html, labels, newsAt, overlayAt, rowAt, termClass */
+/* global byId, countWhile, html, isLost, labels, newsAt, overlayAt, rowAt, termClass */
 /* exported drawLogs */
 "use strict";
 
@@ -36,6 +36,7 @@ function logRow(view, node, columns) {
       const [, term, contents, words] = rowAt(node.cells.get(index) || [], frame);
       const status = index <= committed ? "committed" : index <= durable ? "uncommitted" : "volatile";
       cell.className = `entry ${status} ${termClass(term)}${isJustCommitted(index) ? " fresh" : ""}`;
+      cell.classList.toggle("lost", isLost(view, node, index));
       cell.textContent = shows("terms") ? String(term || "?") : "";
       cell.title = `${index}: ${film.texts[contents || 0]}\n${labels[index <= committed ? "known" : status]}`;
       if (columns.length <= MAX_COLUMNS_WITH_COMMANDS) cell.dataset.command = film.texts[words || 0];

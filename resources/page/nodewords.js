@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: MIT
 // Draws what stands beside a node: its name and role, its log, and notes such as its vote.
-/* global CELL, HEAD, NOTE, PITCH, labels, newsAt, rowAt, svg, termClass */
+/* global isLost, CELL, HEAD, NOTE, PITCH, labels, newsAt, rowAt, svg, termClass */
 /* exported drawCell, drawLabel, drawNews, filledBy, labelOf, widthOfText */
 "use strict";
 
 /**
- * @typedef {{index: number, term: number, isCommitted: boolean, title?: string, isViolated?: boolean}} Cell
+ * @typedef {{index: number, term: number, isCommitted: boolean, title?: string, isViolated?: boolean,
+ *     isStruck?: boolean}} Cell
  * @typedef {{kind: string, words: string, width: number, index: number}} LogPiece Its width is in cells.
  * @typedef {{side: string, width: number, name: string, status: string, notes: string[][], hasLog: boolean,
  *            pieces: (LogPiece & {x: number, cell?: Cell})[]}} Label
@@ -45,14 +46,15 @@ function fittedText(attributes, text, size, room) {
  * @param {Point} point
  * @param {boolean} showsTerm
  */
-function drawCell({term, isCommitted, title, isViolated}, {x, y}, showsTerm, width = CELL) {
-  const classes = `cell ${termClass(term)}${isCommitted ? " committed" : ""}`;
+function drawCell({term, isCommitted, title, isViolated, isStruck}, {x, y}, showsTerm, width = CELL) {
+  const classes = `cell ${termClass(term)}${isCommitted && !isStruck ? " committed" : ""}`;
   return svg("g", {class: classes, transform: `translate(${x} ${y})`},
     svg("rect", {x: -width / 2, y: -CELL / 2, width, height: CELL, rx: 3}),
     showsTerm ? fittedText({x: title ? (CELL - width) / 2 : 0}, String(term || "?"), 13, CELL - 1) : "",
     title ? fittedText({class: "title", x: CELL / 2 - 2}, title, 12.5, width - CELL) : "",
     isViolated ? svg("rect", {class: "violated", x: -width / 2 - 1.6, y: -CELL / 2 - 1.6, width: width + 3.2,
-      height: CELL + 3.2, rx: 4}) : "");
+      height: CELL + 3.2, rx: 4}) : "",
+    isStruck ? svg("path", {class: "lost", d: `M${-width / 2} ${CELL / 2}l${width} ${-CELL}`}) : "");
 }
 
 /**
@@ -131,7 +133,7 @@ function labelOf(view, node, {side, room}, {type, cells, hasOnlyNames}, areLogsI
     left += width * PITCH;
     return {...each, x: left - width * PITCH / 2 - (PITCH - CELL) / 2, cell: kind !== "entry" ? undefined : {index,
       term: rowAt(node.cells.get(index) || [], frame)[1], isCommitted: index <= rowAt(node.log, frame)[2],
-      title: words, isViolated: index === violated}};
+      title: words, isViolated: index === violated, isStruck: isLost(view, node, index)}};
   });
   const hidesNotes = cells > 0 ? hasRow && newsAt(view, node).overwritten.length > 0 : strip.length > 0;
   return {...label, status: shows("roles") || film.texts[look] === "down" ? film.texts[status] : "", pieces,

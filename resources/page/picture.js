@@ -124,6 +124,20 @@ function drawVotes(marks) {
 }
 
 /**
+ * An arrow to each node that will hear of the move that is being composed.
+ * @param {View} view
+ * @param {Place[]} places
+ */
+function drawPreview({film, sender, highlight}, places) {
+  const [from, ...targets] = [sender, ...highlight].map(name => places[film.nodes.findIndex(n => n.name === name)]);
+  return (from ? targets : []).map(to => {
+    const [dx, dy, gap] = [to.x - from.x, to.y - from.y, 1.4 * from.radius];
+    return svg("path", {class: "preview", d: `M${gap} 0H${Math.hypot(dx, dy) - gap}m-10-6l10 6-10 6`,
+      transform: `translate(${from.x} ${from.y}) rotate(${Math.atan2(dy, dx) * 180 / Math.PI})`});
+  });
+}
+
+/**
  * @param {View} view
  * @param {FilmNode} node
  * @param {Place} place
@@ -238,7 +252,7 @@ class Picture {
     this.arrows = client ? drawArrows(cards.requests, client, this.points, this.taken) : [];
     for (const layer of [this.still, this.moving]) layer.setAttribute("viewBox", box);
     this.still.replaceChildren(drawCenters(cards.centers, ring.places), drawSides(view, this.points),
-      drawLinks(view, this.points), ...drawn);
+      drawLinks(view, this.points), ...drawPreview(view, this.points), ...drawn);
   }
 
   /**

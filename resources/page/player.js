@@ -171,7 +171,8 @@ class Player {
     this.question = Math.min(this.question, 0);
     hideMenu();
     const challenge = this.challenge();
-    if (challenge && subject.node && !subject.to && !subject.index) return challenge.chooseNode(subject.node);
+    if (challenge && !challenge.pad.hidden && !subject.to && !subject.index && !subject.packet)
+      return challenge.pick(subject.node);
     if (engine && opener) {
       const {node, to, index} = subject;
       const takesWrites = node && !to && !index && this.allows("append");
@@ -559,6 +560,8 @@ class Player {
       speed: this.isTurning ? film.style.fastestSlowMotion : this.animation ? Number(speedBox.value) : 0,
       isAsking: this.quiz.isOpen() || (!this.exercise && Boolean(this.hidesAnswer())),
       shows: part => show ? show.includes(part) : part !== "values" || this.isLive || Boolean(this.story.showsValues)};
+    const challenge = this.challenge();
+    if (challenge) challenge.preview(view);
     this.quiz.focus(view);
     const sentences = countWhile(film.sentences, row => row[0] <= frame);
     const hasChanged = isForced || step !== drawn.step || frame !== drawn.frame;

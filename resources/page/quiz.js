@@ -33,7 +33,7 @@ class Quiz {
   toggle() {
     const tally = this.player.ask("endQuiz");
     asksMe = !asksMe;
-    notify(asksMe ? labels.aboutAskMe : tally);
+    notify(asksMe ? this.player.ask("beginQuiz") : tally);
     this.question = undefined;
     this.player.drawStory();
     this.player.draw(true);

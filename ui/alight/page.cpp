@@ -154,6 +154,8 @@ bool isAlternativeTo(Line line, Rule rule)
 {
     if (rule >= Rule::Votes1)
         return line == (rule >= Rule::Copies1 ? Line::CommitOwn : Line::Win);
+    if (rule == Rule::AcceptOldTerm)
+        return line == Line::AppendOld;
     static const raft::RuleBook basic = raft::rulesOf(raft::RuleSet::Basic);
     const Rule ofLine = isChange(rule) ? raft::ruleChangedBy(rule) : rule;
     return (info(line).rule == ofLine || info(line).second == ofLine) && basic.isOn(ofLine);

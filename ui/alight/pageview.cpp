@@ -3,6 +3,7 @@
 
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/narration/text.h"
+#include "raftcore/consensus/changedlines.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 
@@ -296,8 +297,9 @@ bool PageView::isChosen(const Row& choice) const
 void PageView::choose(const Row& choice)
 {
     std::vector<raft::cluster::Command> commands;
-    for (const raft::Rule rule : alight::deviationsAt(*choice.line, m_rules)) {
-        if (rule != choice.rule)
+    for (const raft::Rule rule : deviationsOf(m_rules)) {
+        const bool isOfLine = std::ranges::count(alight::deviationsAt(*choice.line, m_rules), rule) > 0;
+        if ((isOfLine && rule != choice.rule) || (choice.rule && contradict(rule, *choice.rule)))
             commands.emplace_back(raft::cluster::command::SetRule{rule, !isChange(rule)});
     }
     if (choice.rule && !isChosen(choice))
@@ -311,7 +313,10 @@ int PageView::itemAt(QPoint point) const
 {
     const QPointF at = QPointF(point) + QPointF(0, verticalScrollBar()->value());
     for (int i = 0; i < itemCount(); ++i) {
-        if (rowOf(i).rect.contains(at))
+        QRectF target = rowOf(i).rect;
+        if (rowOf(i).kind == Kind::Choice) // Its circle is left of its words.
+            target.setLeft(0);
+        if (target.contains(at))
             return i;
     }
     return -1;

@@ -67,7 +67,7 @@ QString RequestWatch::reason(const Requested& request, const NodeState& asked, c
         return tr("%1 is pending: it was entry %3 in the log of %2, but a new leader overwrote it.").arg(what, node, index);
     if (!isOurs)
         return tr("%1 is pending: %2 has not replied yet.").arg(what, node);
-    return leads ? tr("%1 is pending: the leader %2 must hear from a majority first.").arg(what, node)
+    return leads ? tr("%1 is pending: the leader %2 must hear from enough voters first.").arg(what, node)
                  : tr("%1 is pending: %2 will forward it when it hears from a leader.").arg(what, node);
 }
 

@@ -25,6 +25,7 @@ ColorRole colorOf(const SideShape& side)
 ColorRole colorOf(const RequestShape& request)
 {
     return !request.outcome                           ? ColorRole::Accent
+        : request.showsLoss                           ? ColorRole::Alarm
         : request.mayBeStale                          ? ColorRole::TextMuted
         : request.outcome == raft::trace::Outcome::Ok ? ColorRole::Good
                                                       : ColorRole::Fault;

@@ -154,13 +154,14 @@ void addRequests(Picture& picture, const ClusterState& state, const Look& look)
             continue;
         if (isOfStream)
             asked = &latestNewsOf(*stream, state);
-        const scene::RequestLabel label = scene::labelOf(*asked);
+        const scene::RequestLabel label = scene::labelOf(*asked, state);
         RequestShape& shape = picture.requests.emplace_back();
         shape.what = isOfStream ? Text(stream->id) : label.what;
         shape.where = isOfStream ? Text() : label.where;
         shape.state = label.state;
         shape.event = asked->event;
         shape.mayBeStale = label.mayBeStale;
+        shape.showsLoss = label.showsLoss;
         shape.outcome = asked->response ? std::optional(asked->response->outcome) : std::nullopt;
         shape.isPast = asked->response && asked->changedAt <= freshSince;
         if (!isOfStream && scene::hasArrow(*asked, state))

@@ -53,6 +53,15 @@ void ClusterView::mousePressEvent(QMouseEvent* event)
         setCursor(Qt::ClosedHandCursor);
         return;
     }
+    if (const auto pick = m_picker; pick && event->modifiers() == Qt::NoModifier) {
+        const Subject pressed = m_picture.subjectAt(m_pressedAt);
+        const auto hit = std::ranges::find_if(m_picture.nodes, [&](const picture::NodeShape& each) {
+            return m_picture.isOnBody(each, m_pressedAt) || pressed == Subject(NodeRef{each.id});
+        });
+        if (hit != m_picture.nodes.end())
+            return pick(hit->id);
+        pick({});
+    }
     if (const raft::NodeId owner = m_picture.ringButtonAt(m_pressedAt); !owner.isEmpty()) { // A passing packet must not take the click.
         m_gesture = Gesture::PressedRing;
         m_gestureNode = owner;
@@ -112,12 +121,6 @@ void ClusterView::mouseMoveEvent(QMouseEvent* event)
     update();
 }
 
-// In a challenge, an election is a move, and a click only chooses its node.
-static bool isPlayedByMoves(const Session& session)
-{
-    return !session.unsupported(command::TimeOutNode{}).isEmpty() && session.unsupported(command::Move{}).isEmpty();
-}
-
 void ClusterView::mouseReleaseEvent(QMouseEvent* event)
 {
     if ((event->button() != Qt::LeftButton && m_gesture != Gesture::Pan) || m_gesture == Gesture::KeyMove)
@@ -131,8 +134,6 @@ void ClusterView::mouseReleaseEvent(QMouseEvent* event)
         m_session.submit(raft::cluster::setDataCenters(std::move(centers)));
     } else if (gesture == Gesture::Link)
         finishLink(event->position());
-    else if (gesture == Gesture::PressedRing && isPlayedByMoves(m_session))
-        m_session.select(NodeRef{m_gestureNode});
     else if (gesture == Gesture::PressedRing)
         m_session.submit(command::TimeOutNode{m_gestureNode});
     else if (gesture == Gesture::Crown)
@@ -200,7 +201,9 @@ void ClusterView::finishCrown(QPointF point)
 
 void ClusterView::mouseDoubleClickEvent(QMouseEvent* event)
 {
-    if (event->button() == Qt::LeftButton && m_picture.ringButtonAt(event->position()).isEmpty())
+    if (m_picker)
+        mousePressEvent(event);
+    else if (event->button() == Qt::LeftButton && m_picture.ringButtonAt(event->position()).isEmpty())
         Q_EMIT opened(m_picture.subjectAt(event->position()));
 }
 

@@ -60,6 +60,9 @@ public:
     // For lessons: `edit` changes each picture before it is drawn, and `overlay` draws on top. Either may be empty.
     void setRetouch(std::function<void(picture::Picture&)> edit, std::function<void(QPainter&, const picture::Picture&)> overlay);
 
+    // While it is set, a click on a node calls it instead of selecting the node. A click beside the nodes passes no node.
+    void setNodePicker(std::function<void(const raft::NodeId&)> picker) { m_picker = std::move(picker); }
+
     // For the keyboard: what else can be done with the pointer.
     void beginMoving();              // the chosen node, with the arrow keys
     void selectNextLink(int step);   // of the chosen node
@@ -160,6 +163,7 @@ private:
     picture::ClusterPainter m_painter;
     picture::Picture m_picture;
     mutable scene::NewsReader m_news;
+    std::function<void(const raft::NodeId&)> m_picker;
     std::function<void(picture::Picture&)> m_edit;
     std::function<void(QPainter&, const picture::Picture&)> m_overlay;
     std::optional<std::uint64_t> m_badgesAfter; // the event after which m_badges were worded

@@ -46,6 +46,7 @@ struct Cell { // one entry of the small log under a node
     bool showsTerm = false;
     QString title{};         // of a configuration
     bool isViolated = false; // a property was violated at its index
+    bool isLost = false;     // see scene::LostWrites
     friend bool operator==(const Cell&, const Cell&) = default;
 };
 
@@ -192,6 +193,7 @@ struct RequestShape { // one row of that card
     std::optional<LinkShape> line;                // to the node while it waits, and back for the reply
     bool isPast = false;                          // the reply came a while ago, so its line is faint
     bool mayBeStale = false;
+    bool showsLoss = false;
     friend bool operator==(const RequestShape&, const RequestShape&) = default;
 };
 

@@ -8,6 +8,8 @@ raftarium_library(ui_dialogs COLD
     clusterlayouts.cpp
     datacentersdialog.cpp
     formarea.h
+    changelinedialog.cpp
+    changelinedialog.h
     harmdialog.cpp
     harmdialog.h
     limitsdialog.cpp

@@ -87,8 +87,10 @@ void HarmDialog::showSearch(const std::vector<raft::Rule>& deviations)
 {
     m_lines->setDeviations(deviations);
     m_lines->setVisible(!deviations.empty());
-    m_basis->setText(deviations.empty() ? tr("No line is changed. To change one, click it in Raft on a page.")
-                                        : tr("The search uses the rule set Basic, with these changes."));
+    m_basis->setText(
+        deviations.empty()
+            ? tr("No line is changed. To change one, choose “Change a line…” in the menu Rule set.")
+            : tr("The search uses the rule set Basic, with these changes."));
     showAnswer({tr("Searching…")});
     m_progress->setValue(0);
     m_progress->show();

@@ -322,7 +322,7 @@ void NewClusterDialog::chooseLimits()
 
 void NewClusterDialog::showChosen()
 {
-    m_ruleSet->setRuleSet(rulesets::nearest(m_former.rules), !raft::ruleSetOf(m_former.rules));
+    m_ruleSet->setRuleSet(raft::nearestRuleSet(m_former.rules), !raft::ruleSetOf(m_former.rules));
     raft::RaftTuning limits = m_former; // the timers have fields of their own
     const raft::RaftTuning usual;
     limits.electionTimeoutMin = usual.electionTimeoutMin;

@@ -3,6 +3,7 @@
 
 #include "raftcore/analysis/index/linkeffect.h"
 #include "raftcore/analysis/narration/citationtext.h"
+#include "raftcore/analysis/narration/scene.h"
 #include "raftcore/analysis/narration/violationtext.h"
 #include "raftcore/analysis/narration/labels.h"
 #include "raftcore/analysis/narration/narrator.h"
@@ -81,7 +82,7 @@ Section persistentOf(const NodeState& node)
              {Tr::tr("disk ID"), asText(node.disk.id)}}};
 }
 
-Section volatileOf(const NodeState& node, Time playhead, bool electionsByHand)
+Section volatileOf(const NodeState& node, Time playhead, const ClusterState& state)
 {
     return {Tr::tr("IN MEMORY"),
             {{Tr::tr("currentTerm"), text::of(node.currentTerm)},
@@ -90,8 +91,8 @@ Section volatileOf(const NodeState& node, Time playhead, bool electionsByHand)
              {Tr::tr("lastApplied"), text::of(node.lastApplied)},
              {Tr::tr("last entry"), indexAndTerm(node.log.lastIndex(), node.log.lastTerm())},
              {Tr::tr("leader"), orNobody(node.leader)},
-             {Tr::tr("election timer"), electionsByHand && node.electionTimer ? Tr::tr("stopped: elections by hand") : timerText(node.electionTimer, playhead)},
-             {Tr::tr("heartbeat timer"), timerText(node.heartbeatTimer, playhead)}}};
+             {Tr::tr("election timer"), state.electionsByHand && node.electionTimer ? Tr::tr("stopped: elections by hand") : timerText(node.electionTimer, playhead)},
+             {Tr::tr("heartbeat timer"), scene::isPlayedByMoves(state) && node.heartbeatTimer ? Tr::tr("stopped: only moves count") : timerText(node.heartbeatTimer, playhead)}}};
 }
 
 Section votesOf(const NodeState& node)
@@ -445,7 +446,7 @@ Facts factsOfNode(const NodeState& node, const ClusterState& state, Time playhea
     if (Section own = ownSettingsOf(node, state.tuning); !own.facts.empty())
         facts.sections.push_back(std::move(own));
     if (node.up)
-        facts.sections.push_back(volatileOf(node, playhead, state.electionsByHand));
+        facts.sections.push_back(volatileOf(node, playhead, state));
     facts.sections.push_back(persistentOf(node));
     if (node.up && (node.role == Role::Candidate || node.role == Role::PreCandidate))
         facts.sections.push_back(votesOf(node));

@@ -2,6 +2,7 @@
 #include "ui/logs/logsgeometry.h"
 
 #include "raftcore/analysis/narration/logstrip.h"
+#include "raftcore/analysis/narration/lostwrites.h"
 
 #include <algorithm>
 #include <cmath>
@@ -113,6 +114,7 @@ Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, dou
     const NodeState* const leader = state.leader();
     const NodeState* const compared = comparedWith(state);
     const bool hasEntries = !lastIndexOf(state).isZero();
+    const scene::LostWrites lost(state);
     const bool isLong = lastIndexOf(state).value() > longLog;
     double top = m.headerHeight - scrollY;
     for (const NodeState* each : rowsOf(state)) {
@@ -130,6 +132,7 @@ Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, dou
             layout.rows.push_back(std::move(row));
             continue;
         }
+        const std::vector<Index> lostHere = lost.keptBy(node);
         const Index to = std::min(layout.last, node.log.lastIndex());
         for (Index i = std::max(layout.first, node.log.firstIndex()); i <= to; i = i.next()) {
             CellShape cell;
@@ -137,7 +140,8 @@ Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, dou
             cell.term = node.log.at(i)->term;
             cell.rect = QRectF(leftOf(i, m, scrollX), m.cellTop(row.top), m.cellWidth, m.cell);
             cell.configures = node.log.at(i)->type == EntryType::Configuration;
-            cell.committed = i <= node.commitIndex;
+            cell.isLost = std::ranges::count(lostHere, i) > 0;
+            cell.committed = i <= node.commitIndex && !cell.isLost;
             cell.durable = i <= node.durableIndex;
             // What the other one holds only in a snapshot was committed: nothing to compare.
             cell.differs = compared && compared->id != node.id && i >= compared->log.baseIndex() && compared->log.termAt(i) != cell.term;
@@ -187,7 +191,7 @@ Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, dou
 
 std::vector<CellShape> runsOf(const std::vector<CellShape>& cells)
 {
-    const auto lookOf = [](const CellShape& cell) { return std::tie(cell.term, cell.committed, cell.inferred, cell.durable, cell.configures, cell.differs); };
+    const auto lookOf = [](const CellShape& cell) { return std::tie(cell.term, cell.committed, cell.inferred, cell.durable, cell.configures, cell.differs, cell.isLost); };
     std::vector<CellShape> runs;
     for (const CellShape& cell : cells) {
         if (!runs.empty() && !cell.configures && lookOf(runs.back()) == lookOf(cell))

@@ -56,6 +56,7 @@ struct CellShape {
     bool differs = false; // from what the leader (or the longest committed log) holds at this index
     raft::EntryPtr entry; // where there is room for its words
     raft::position::Fate fate = raft::position::Fate::Undecided; // which has no mark
+    bool isLost = false; // see scene::LostWrites
 };
 
 // In a log of more entries, single cells say little, so neighbors that look alike are drawn as one run.

@@ -327,6 +327,13 @@ void LogsPainter::drawCell(const CellShape& cell) const
         drawBody(cell);
     if (cell.entry)
         drawWords(cell);
+    if (cell.isLost) {
+        const double corner = m_theme.size(SizeRole::RadiusSmall);
+        m_painter.setPen(QPen(m_theme.color(ColorRole::Alarm), 2.2));
+        m_painter.setBrush(Qt::NoBrush);
+        m_painter.drawRoundedRect(cell.rect, corner, corner);
+        m_painter.drawLine(cell.rect.bottomLeft(), cell.rect.topRight());
+    }
 }
 
 void LogsPainter::drawChoice(const CellShape& cell, const raft::NodeId& node) const

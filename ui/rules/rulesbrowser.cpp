@@ -80,7 +80,7 @@ RulesBrowser::RulesBrowser(ThemeManager& themes, QWidget* parent)
         showRule(rule);
         Q_EMIT switchAsked(rule, on);
     });
-    connect(m_allOn, &QPushButton::clicked, this, [this] { Q_EMIT ruleSetAsked(rulesets::nearest(m_model.rules())); });
+    connect(m_allOn, &QPushButton::clicked, this, [this] { Q_EMIT ruleSetAsked(raft::nearestRuleSet(m_model.rules())); });
     connect(m_lesson, &QLabel::linkActivated, this, &RulesBrowser::followLink);
     connect(&m_themes, &ThemeManager::changed, this, &RulesBrowser::dress);
     retranslate();

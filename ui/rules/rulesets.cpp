@@ -60,13 +60,6 @@ std::optional<RuleSet> inUse(const raft::trace::ClusterState& state)
                                                                         : raft::ruleSetOf(state.rules());
 }
 
-RuleSet nearest(const raft::RuleBook& book)
-{
-    constexpr std::array sets{RuleSet::Production, RuleSet::Figure2, RuleSet::Basic}; // the first wins a tie
-    return *std::ranges::min_element(sets, {},
-                                     [&book](RuleSet set) { return differences(book, set).size(); });
-}
-
 QString titleOf(RuleSet set, bool isChanged)
 {
     const QString title = scene::titleOf(set);
@@ -106,7 +99,7 @@ QString ownSettings(const NodeState& node)
 QStringList badges(const raft::trace::ClusterState& state)
 {
     const raft::RuleBook book = state.rules();
-    const RuleSet set = nearest(book);
+    const RuleSet set = raft::nearestRuleSet(book);
     QStringList parts;
     for (const Rule rule : differences(book, set)) {
         if (!isNeeded(rule))

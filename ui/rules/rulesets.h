@@ -14,9 +14,6 @@ QString description(raft::RuleSet set);
 // The rule set that every node follows, if there is one.
 std::optional<raft::RuleSet> inUse(const raft::trace::ClusterState& state);
 
-// The rule set that the fewest switches separate from `book`.
-raft::RuleSet nearest(const raft::RuleBook& book);
-
 // "Basic", or "Basic (changed)" if the rules only come nearest to that set.
 QString titleOf(raft::RuleSet set, bool isChanged);
 

@@ -14,7 +14,7 @@ using raft::RuleInfo;
 
 bool RulesModel::isChanged(raft::Rule rule) const
 {
-    return m_exceptions.contains(rule) || m_rules.isOn(rule) != raft::rulesOf(rulesets::nearest(m_rules)).isOn(rule);
+    return m_exceptions.contains(rule) || m_rules.isOn(rule) != raft::rulesOf(raft::nearestRuleSet(m_rules)).isOn(rule);
 }
 
 QString RulesModel::label(raft::Rule rule) const

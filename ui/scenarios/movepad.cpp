@@ -61,7 +61,7 @@ MovePad::MovePad(QWidget* parent)
     m_play->setObjectName(QStringLiteral("playMove"));
     m_play->setFocusPolicy(Qt::TabFocus);
     setKind(m_play, "primary");
-    connect(m_play, &QPushButton::clicked, this, [this] { Q_EMIT moveWanted(m_move); });
+    connect(m_play, &QPushButton::clicked, this, [this] { Q_EMIT moveWanted(Move(m_move)); });
     auto* last = new QHBoxLayout;
     last->addWidget(m_play);
     last->addWidget(m_sentence, 1);
@@ -93,13 +93,10 @@ void MovePad::makeButtons()
     for (const std::vector<Offer>& ofNode : m_offers) {
         const raft::NodeId id = ofNode.front().move.node;
         m_nodes.push_back(addChoice(m_nodeRow, [this, id] {
-            chooseNode(id);
-            Q_EMIT nodeChosen(id);
+            if (id != m_move.node)
+                m_move = {MoveKind::Election, id};
         }));
-        m_hearers.push_back(addChoice(m_hearerRow, [this, id] {
-            if (std::erase(m_move.reaches, id) == 0)
-                m_move.reaches.insert(std::ranges::upper_bound(m_move.reaches, id), id);
-        }));
+        m_hearers.push_back(addChoice(m_hearerRow, [this, id] { pick(id); }));
     }
     for (const Offer& offer : m_offers.front()) {
         if (!isLateMessage(offer))
@@ -118,7 +115,6 @@ void MovePad::makeButtons()
     });
 }
 
-// The node stays chosen, because it often makes the next move too.
 void MovePad::setOffers(Offers offers, std::function<QString(const Move&)> sentenceOf)
 {
     m_offers = std::move(offers);
@@ -127,12 +123,13 @@ void MovePad::setOffers(Offers offers, std::function<QString(const Move&)> sente
         static_cast<std::size_t>(std::ranges::count_if(m_offers.front(), std::not_fn(isLateMessage)));
     if (m_nodes.size() != m_offers.size() || m_kinds.size() != kinds)
         makeButtons();
-    choose(offersOfNode().front().move);
+    choose({});
 }
 
 void MovePad::setReady(bool isReady)
 {
-    m_play->setEnabled(isReady);
+    m_isReady = isReady;
+    m_play->setEnabled(isReady && !m_move.node.isEmpty());
 }
 
 void MovePad::choose(const Move& move)
@@ -141,10 +138,15 @@ void MovePad::choose(const Move& move)
     refresh();
 }
 
-void MovePad::chooseNode(const raft::NodeId& node)
+void MovePad::pick(const raft::NodeId& node)
 {
-    if (node != m_move.node && !m_offers.empty())
-        choose({MoveKind::Election, node});
+    if (node.isEmpty() || node == m_move.node)
+        m_move = {};
+    else if (!m_asksWhoHears)
+        m_move = {MoveKind::Election, node};
+    else if (std::erase(m_move.reaches, node) == 0)
+        m_move.reaches.insert(std::ranges::upper_bound(m_move.reaches, node), node);
+    refresh();
 }
 
 const std::vector<MovePad::Offer>& MovePad::offersOfNode() const
@@ -164,7 +166,9 @@ void MovePad::refresh()
     if (chosen == offers.end())
         chosen = std::ranges::find_if(offers, isPossible);
     Q_ASSERT(chosen != offers.end()); // A node either leads or can stand for election.
-    m_move = {chosen->move.kind, chosen->move.node,
+    const bool hasNode = !m_move.node.isEmpty();
+    m_asksWhoHears = hasNode && chosen->asksWhomItReaches;
+    m_move = {chosen->move.kind, m_move.node,
               chosen->asksWhomItReaches ? m_move.reaches : std::vector<raft::NodeId>(), chosen->move.packet};
 
     const std::array headings{tr("1. Node"), tr("2. What happens"), tr("3. Who hears of it")};
@@ -178,17 +182,19 @@ void MovePad::refresh()
         m_hearers[i]->setText(name);
         m_hearers[i]->setAccessibleName(tr("%1 hears of it").arg(name));
         m_hearers[i]->setChecked(std::ranges::count(m_move.reaches, id) > 0);
-        m_hearers[i]->setEnabled(chosen->asksWhomItReaches && id != m_move.node);
+        m_hearers[i]->setEnabled(m_asksWhoHears && id != m_move.node);
     }
     for (std::size_t i = 0; i < m_kinds.size(); ++i) {
         m_kinds[i]->setText(offers[i].title);
-        m_kinds[i]->setToolTip(offers[i].obstacle);
-        m_kinds[i]->setEnabled(isPossible(offers[i]));
-        m_kinds[i]->setChecked(&offers[i] == &*chosen);
+        m_kinds[i]->setToolTip(hasNode ? offers[i].obstacle : QString());
+        m_kinds[i]->setEnabled(hasNode && isPossible(offers[i]));
+        m_kinds[i]->setChecked(hasNode && &offers[i] == &*chosen);
     }
     refreshLateMessages();
     m_play->setText(tr("Play the move"));
-    m_sentence->setText(m_sentenceOf(m_move));
+    m_sentence->setText(hasNode ? m_sentenceOf(m_move) : tr("Choose the node that acts."));
+    setReady(m_isReady);
+    Q_EMIT composed();
 }
 
 void MovePad::refreshLateMessages()
@@ -202,7 +208,7 @@ void MovePad::refreshLateMessages()
     }
     m_late->setCurrentIndex(m_late->findData(static_cast<qulonglong>(m_move.packet)));
     m_late->view()->setMinimumWidth(m_late->view()->sizeHintForColumn(0) + m_late->height());
-    m_late->setEnabled(m_late->count() > 0);
+    m_late->setEnabled(!m_move.node.isEmpty() && m_late->count() > 0);
     m_late->setVisible(
         std::ranges::any_of(m_offers, [](const auto& ofNode) { return isLateMessage(ofNode.back()); }));
 }

@@ -33,10 +33,12 @@ public:
     void setOffers(Offers offers, std::function<QString(const Move&)> sentenceOf);
     void setReady(bool isReady); // to play the next move
     void choose(const Move& move);
-    void chooseNode(const raft::NodeId& node);
+    // A click in the picture. The first chooses the node, and the next ones who hears it. That node again, or none, starts over.
+    void pick(const raft::NodeId& node);
+    [[nodiscard]] const Move& composedMove() const { return m_move; } // It has no node until one is chosen.
 
 Q_SIGNALS:
-    void nodeChosen(const raft::NodeId& node);
+    void composed();
     void moveWanted(const raft::cluster::command::Move& move);
 
 private:
@@ -49,6 +51,8 @@ private:
     Offers m_offers;
     std::function<QString(const Move&)> m_sentenceOf;
     Move m_move;
+    bool m_isReady = false;
+    bool m_asksWhoHears = false;
     std::array<QLabel*, 3> m_headings{};
     QWidget *m_nodeRow, *m_kindRow, *m_hearerRow;
     std::vector<QPushButton*> m_nodes, m_kinds, m_hearers;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/session/session.h"
 
+#include "raftcore/analysis/narration/scene.h"
 #include "raftcore/cluster/breakpointdesk.h"
 #include "raftcore/cluster/clock.h"
 #include "raftcore/cluster/lab/labcluster.h"
@@ -189,7 +190,8 @@ Time Session::liveEdge() const
 
 bool Session::isAtLiveEdge() const
 {
-    return m_holds || m_way || expectedEnd() - m_playhead < std::chrono::milliseconds(10);
+    const bool playsMove = m_playing && !m_backwards && scene::isPlayedByMoves(state()); // The Lab is ahead, as on a way.
+    return m_holds || m_way || playsMove || expectedEnd() - m_playhead < std::chrono::milliseconds(10);
 }
 
 raft::Duration Session::clusterTimeFor(std::chrono::milliseconds wall) const

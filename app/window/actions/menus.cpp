@@ -57,7 +57,7 @@ constexpr MenuLayout menuLayouts[] = {
     {"cluster", nullptr,
      "cluster.append cluster.appendStream cluster/read | cluster.killLeader faults.partition faults.healAll "
      "faults | node cluster/members cluster/rules cluster.electionsByHand"},
-    {"cluster/rules", nullptr, "* | cluster.findHarm"},
+    {"cluster/rules", nullptr, "* | cluster.changeLine cluster.findHarm cluster.trueRule"},
     {"cluster/members", QT_TRANSLATE_NOOP("app::actions", "Members"),
      "members.addNode cluster.dataCenters members.abortChange members.abortTransfer | cluster.forceRecovery"},
 };

@@ -143,6 +143,10 @@ void declareTimeActions(const WindowContext& context, BranchController& branches
         .keys({QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_D)})
         .unless([&] { return branches.noWhatIf(); })
         .does([&] { branches.askWhatIf(); });
+    ActionBuilder(context.actions, QStringLiteral("cluster"), "cluster.trueRule", "arrows-left-right")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Compare with the true rule"), QT_TRANSLATE_NOOP("app::actions", "Shows the same moves of Break it under Raft as it is written, side by side."))
+        .unless([&] { return branches.noTrueRule(); })
+        .does([&] { branches.compareWithTrueRule(); });
     declareBranches(menu, context, branches);
     declareOutages({context.actions, "run/back", QT_TRANSLATE_NOOP("app::actions", "Back")}, context.session);
     declareBookmarks({context.actions, "edit/bookmarks", QT_TRANSLATE_NOOP("app::actions", "Bookmarks")}, context.session, bookmarks);

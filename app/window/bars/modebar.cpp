@@ -70,7 +70,7 @@ ModeBar::ModeBar(ui::Session& session, ui::ActionRegistry& actions, QMainWindow&
         if (std::exchange(m_knowsRules, areKnown) != areKnown)
             fit();
         m_rules->setEnabled(!actions.reason(actionFor(raft::RuleSet::Figure2)));
-        m_rules->setRuleSet(ui::rulesets::nearest(session.state().rules()),
+        m_rules->setRuleSet(raft::nearestRuleSet(session.state().rules()),
                             !ui::rulesets::inUse(session.state()));
     };
     connect(&session, &ui::Session::opened, this, refresh);

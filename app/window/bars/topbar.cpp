@@ -162,7 +162,7 @@ void TopBar::refreshMode()
 {
     const bool nothing = !m_session.isOpen();
     const bool recording = !nothing && !m_session.hasCluster();
-    const bool isNow = (m_session.isWaiting() || m_session.isPlanned()) && m_session.isAtLiveEdge(); // at a caption
+    const bool isNow = (m_session.isWaiting() || m_session.isPlanned() || m_session.isRunning()) && m_session.isAtLiveEdge(); // at a caption, or in a move
     const bool past = m_session.hasCluster() && !m_session.isFollowing() && !isNow;
     const bool lab = m_session.isLab();
     const bool isForeign = !m_session.header().knows(raft::trace::Known::Inputs);

@@ -27,7 +27,7 @@ std::optional<ui::UserAction> lastActionIn(const ui::Session& session, const raf
     std::uint64_t last = 0;
     if (lab != nullptr && !lab->isRebuilt()) { // Its schedule tells the user's commands from a lesson's.
         for (const raft::cluster::Planned& each : lab->schedule()) {
-            if (each.byHand && !each.refused)
+            if (each.byHand && !each.refused && !isOfEnding(each.command))
                 last = std::max(last, each.events + 1);
         }
     } else {

@@ -7,9 +7,11 @@
 #include "app/window/document/undo.h"
 #include "app/window/runs/whatif.h"
 #include "app/window/scenarios/lessoncontroller.h"
+#include "raftcore/analysis/narration/scene.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/analysis/why/contrast.h"
 #include "raftcore/cluster/lab/changedrun.h"
+#include "raftcore/scenario/harm/truerule.h"
 #include "ui/cluster/clusterview.h"
 
 #include <QFileInfo>
@@ -350,12 +352,57 @@ void BranchController::compareWithChanged(const Forker::Make& run, const ui::Wha
     });
 }
 
-void BranchController::showExperiment(const ui::why::Experiment& experiment)
+void BranchController::endDemonstration()
 {
     if (m_comparison.isDemonstration()) {
         m_comparison.end();
         endVisit();
     }
+}
+
+BranchId BranchController::beginVisit(Visit visit, Forked forked, const QString& name)
+{
+    Q_EMIT demonstrationBegins();
+    m_keeper.withoutEdits([&] { // The user only looks at this branch, and it goes again.
+        visit.experiment =
+            m_keeper.addBeside(std::move(forked.lab), std::move(forked.history), m_session.rate(), name);
+    });
+    visit.lab = m_keeper.labOf(visit.experiment);
+    m_visit = visit;
+    return visit.experiment;
+}
+
+std::optional<QString> BranchController::noTrueRule() const
+{
+    const auto lab = m_keeper.lab();
+    const bool hasMoves = lab && !lab->isRebuilt() && lab->options().nodes <= raft::harm::maxNodes
+        && ui::scene::isPlayedByMoves(m_session.state());
+    return hasMoves ? std::nullopt
+                    : std::optional(tr("This needs the moves of a challenge, or of “Can this go wrong?”."));
+}
+
+void BranchController::compareWithTrueRule()
+{
+    endDemonstration();
+    m_session.pause();
+    const Visit visit{m_keeper.branches().current(), 0, m_comparison.other(), m_session.playhead(),
+                      m_session.isFollowing()};
+    const auto lab = m_keeper.lab();
+    const raft::harm::TrueRun other = raft::harm::withTrueRule(*lab->trace(), lab->options());
+    lab->runTo(other.end);
+    lab->waitForCommands();
+    make(madeOf({other.options, other.options.schedule}, lab->clock().now), Deed::RunAgain,
+         [this, visit, words = QString(other.words)](Forked forked) {
+             const BranchId branch = beginVisit(visit, std::move(forked), tr("With the true rule"));
+             m_session.seek(m_session.liveEdge()
+                            - raft::Duration(1)); // At the edge itself, it would arrive a frame later.
+             m_comparison.demonstrate(branch, words);
+         });
+}
+
+void BranchController::showExperiment(const ui::why::Experiment& experiment)
+{
+    endDemonstration();
     const bool wasRunning = m_session.isRunning();
     pauseForFork();
     const Visit visit{m_keeper.branches().current(), 0,         m_comparison.other(), m_session.playhead(),
@@ -383,13 +430,7 @@ void BranchController::showExperiment(const ui::why::Experiment& experiment)
     make(run, Deed::RunAgain,
          [this, visit, contrast, event = isAtEvent ? shown.change.last : 0,
           name = QString(experiment.words.capitalized())](Forked forked) {
-             Q_EMIT demonstrationBegins();
-             m_visit = visit;
-             m_keeper.withoutEdits([&] { // The user only looks at this branch, and it goes again.
-                 m_visit->experiment = m_keeper.addBeside(std::move(forked.lab), std::move(forked.history),
-                                                          m_session.rate(), name);
-             });
-             m_visit->lab = m_keeper.labOf(m_visit->experiment);
+             beginVisit(visit, std::move(forked), name);
              m_visit->event = event;
              if (event != 0 && contrast->at == visit.playhead)
                  m_session.seekEvent(event);

@@ -39,6 +39,8 @@ public:
     void toggleComparison();
     void askWhatIf();
     void showExperiment(const ui::why::Experiment& experiment);
+    [[nodiscard]] std::optional<QString> noTrueRule() const;
+    void compareWithTrueRule(); // It repeats the moves of Break it, and shows where both runs end.
     void compareWithRecording();
     void compareWithFile(const QString& path);
 
@@ -58,6 +60,8 @@ private:
         std::uint64_t event = 0; // right after which the playhead stood; 0 if its time says it all
     };
 
+    void endDemonstration();
+    BranchId beginVisit(Visit visit, Forked forked, const QString& name);
     void endVisit();
     void pauseForFork();
     void goOnWithoutFork();

@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/scenarios/challengeplayer.h"
 
+#include "app/window/document/clusterkeeper.h"
+#include "app/window/document/comparison.h"
+#include "app/window/scenarios/spotlight.h"
+#include "raftcore/scenario/harm/ending.h"
+#include "ui/actions/actionregistry.h"
+#include "ui/cluster/clusterview.h"
 #include "ui/scenarios/changedlines.h"
 #include "ui/scenarios/exercisepanel.h"
 #include "ui/scenarios/movepad.h"
@@ -23,79 +29,90 @@ ChallengePlayer::ChallengePlayer(const WindowContext& context, ExercisePanel& pa
     , m_pad(new MovePad(&panel))
     , m_start(panel.addButton([] { return tr("Now break it"); }, [&panel] { panel.showQuestions(false); }))
     , m_hintButton(panel.addButton([] { return tr("Hint"); }, [this] { findHint(); }))
+    , m_compare(panel.addButton([] { return tr("Compare with the true rule"); },
+                                [&context] { context.actions.trigger(QStringLiteral("cluster.trueRule")); }))
+    , m_stopComparing(
+          panel.addButton([] { return tr("Stop comparing"); }, [&context] { context.comparison.end(); }))
 {
     ui::Session& session = context.session;
     panel.addAround(m_lines, m_pad);
     ui::setKind(m_start, "primary");
+    ui::setKind(m_compare, "primary");
     connect(&panel, &ExercisePanel::answered, this, &ChallengePlayer::arrange);
     connect(&panel, &ExercisePanel::questionsToggled, this, &ChallengePlayer::arrange);
-    connect(m_pad, &MovePad::moveWanted, &session, [&session](const Move& move) { session.submit(move); });
-    connect(m_pad, &MovePad::nodeChosen, &session,
-            [&session](const raft::NodeId& node) { session.select(ui::NodeRef{node}); });
-    connect(&session, &ui::Session::selectionChanged, this, [this] {
-        if (const auto node = m_context.session.selectedNode(); node && isOn())
-            m_pad->chooseNode(*node);
-    });
+    connect(m_pad, &MovePad::moveWanted, this, &ChallengePlayer::submit);
+    connect(m_pad, &MovePad::composed, this, &ChallengePlayer::showPreview);
     connect(&session, &ui::Session::submitted, this,
             [this](const std::vector<raft::cluster::Command>& commands) {
-                if (!isOn() || commands.empty() || !std::holds_alternative<Move>(commands.front()))
+                if (!isOn() || commands.empty())
                     return;
-                m_awaitsMove = true;
-                arrange();
-                m_context.session.play();
+                if (std::holds_alternative<Move>(commands.front()))
+                    playOut();
+                else if (std::holds_alternative<raft::cluster::command::Resume>(commands.front()))
+                    stopClock();
             });
-    const auto forgetMove = [this] { m_awaitsMove = false; };
-    connect(&session, &ui::Session::commandRefused, this, forgetMove);
-    connect(&session, &ui::Session::opened, this, forgetMove);
-    connect(&session, &ui::Session::frameChanged, this, &ChallengePlayer::pauseBetweenMoves);
+    connect(&session, &ui::Session::opened, this, [this] { m_playedOut = 0; });
+    connect(&context.comparison, &Comparison::changed, this, &ChallengePlayer::arrange);
+    const auto endStaleComparison = [this] { // After Undo, the other side has other moves.
+        if (isOn() && m_context.comparison.isDemonstration())
+            m_context.comparison.end();
+    };
+    connect(&session, &ui::Session::opened, this, endStaleComparison, Qt::QueuedConnection);
     arrange();
 }
 
-void ChallengePlayer::begin(const raft::scenario::Scenario& exercise)
+void ChallengePlayer::begin(const raft::course::Assignment& assignment)
 {
-    if (!exercise.exercise || !exercise.exercise->isChallenge())
+    if (!assignment.exercise().isChallenge())
         return;
-    m_cluster = exercise.cluster;
+    m_assignment = &assignment;
     m_context.session.setRate(raft::harm::rateOfMoves);
     const ExercisePanel::Answers& answers = m_panel.answers();
-    m_panel.showQuestions(!exercise.exercise->questions.empty() && (answers.empty() || !answers.front()));
+    m_panel.showQuestions(!assignment.exercise().questions.empty() && (answers.empty() || !answers.front()));
 }
 
 void ChallengePlayer::end()
 {
     m_hintSearch.cancel();
-    m_cluster.reset();
+    m_assignment = nullptr;
     m_game.reset();
     arrange();
 }
 
-void ChallengePlayer::follow(bool isOpen)
+void ChallengePlayer::follow(Phase phase)
 {
     if (!isOn())
         return;
-    if (std::exchange(m_isOpen, isOpen) && !isOpen)
-        m_context.session.select({}); // Why then asks about the harm, and not about the last node that moved.
-    std::vector<Move> moves = raft::harm::movesOfRun(*m_context.session.trace(), m_context.session.state().n);
+    ui::Session& session = m_context.session;
+    if (std::exchange(m_phase, phase) == Phase::Open && phase != Phase::Open)
+        session.select({}); // Why then asks about the harm, and not about the last node that moved.
+    std::vector<Move> moves = raft::harm::movesOfRun(*session.trace(), session.state().n);
     if (!m_game || moves != m_moves) {
         m_moves = std::move(moves);
-        m_awaitsMove = false;
         offerMoves();
     }
     arrange();
+    // An attempt that was kept, handed in or forked may end in the midst of a move. The keeper may be changing branches now.
+    const auto catchUp = [this, &session] {
+        if (isOn() && m_phase != Phase::Closed && session.state().n == session.trace()->size()
+            && session.state().n != m_playedOut)
+            playOut();
+    };
+    QMetaObject::invokeMethod(this, catchUp, Qt::QueuedConnection);
 }
 
 void ChallengePlayer::retranslate()
 {
     m_game.reset(); // It has the words of the moves.
-    if (m_cluster)
-        m_lines->setDeviations(raft::harm::deviationsFromBasic(m_cluster->rules));
+    if (isOn())
+        m_lines->setDeviations(raft::harm::deviationsFromBasic(m_assignment->options.rules));
 }
 
 void ChallengePlayer::offerMoves()
 {
     m_hintSearch.cancel();
     m_hint.clear();
-    m_game = raft::harm::gameAfter(m_moves, m_cluster.value_or(raft::cluster::LabOptions()));
+    m_game = raft::harm::gameAfter(m_moves, m_assignment->options);
     MovePad::Offers offers(m_game->model().size());
     for (std::size_t node = 0; node < offers.size(); ++node) {
         for (const raft::harm::Game::Offer& each : m_game->offersAt(node))
@@ -110,8 +127,9 @@ void ChallengePlayer::offerMoves()
 void ChallengePlayer::arrange()
 {
     const bool asks = isOn() && m_panel.areQuestionsShown();
-    const bool plays = isOn() && !asks && m_isOpen;
-    const bool isReady = plays && !m_awaitsMove && raft::harm::isBetweenMoves(m_context.session.state());
+    const bool compares = isOn() && m_context.comparison.isDemonstration();
+    const bool plays = isOn() && !asks && !compares && m_phase == Phase::Open;
+    const bool isReady = plays && raft::harm::isBetweenMoves(m_context.session.state());
     m_lines->setVisible(isOn());
     m_start->setVisible(asks);
     m_start->setEnabled(!m_panel.answers().empty() && m_panel.answers().front().has_value());
@@ -119,6 +137,27 @@ void ChallengePlayer::arrange()
     m_pad->setReady(isReady);
     m_hintButton->setVisible(plays);
     m_hintButton->setEnabled(isReady && !m_hintSearch.isBusy());
+    m_stopComparing->setVisible(compares);
+    m_compare->setVisible(isOn() && !asks && !compares && m_phase == Phase::Solved);
+    if (plays)
+        m_context.picture.setNodePicker(std::bind_front(&MovePad::pick, m_pad));
+    else
+        m_context.picture.setNodePicker({});
+    if (!plays || !m_hasPreview)
+        showPreview();
+}
+
+void ChallengePlayer::showPreview()
+{
+    const Move move = m_pad->isHidden() ? Move() : m_pad->composedMove();
+    if (!std::exchange(m_hasPreview, !move.node.isEmpty()) && move.node.isEmpty())
+        return;
+    Spotlight preview{.highlight = move.reaches, .sender = move.node};
+    if (m_hasPreview) {
+        preview.highlight.push_back(move.node);
+        m_context.session.select(ui::NodeRef{move.node});
+    }
+    preview.showIn(m_context);
 }
 
 QString ChallengePlayer::message() const
@@ -131,26 +170,62 @@ QString ChallengePlayer::message() const
                                  : words + u'\n'; // With two lines at all times, the picture keeps its size.
 }
 
-// Nothing happens between two moves, so the clock does not run there. A replay of the past is not interrupted.
-void ChallengePlayer::pauseBetweenMoves()
+void ChallengePlayer::submit(const Move& move)
 {
     ui::Session& session = m_context.session;
-    if (isOn() && !m_awaitsMove && session.isFollowing() && session.isRunning()
-        && raft::harm::isBetweenMoves(session.state()))
-        session.pause();
+    if (session.state().n
+        == session.trace()->size()) // Only the rest of the previous move is skipped, so it needs no fork.
+        session.follow();
+    session.submit(move);
+}
+
+// The ending goes straight to the Lab, because it is neither a move nor unsaved work.
+void ChallengePlayer::playOut()
+{
+    const auto lab = m_context.keeper.lab();
+    if (!lab)
+        return;
+    const auto give = [&lab](const Move& move) {
+        lab->submit(move);
+        lab->waitForCommands();
+    };
+    const auto runUntil = [&lab](raft::Time time) {
+        lab->runTo(time);
+        lab->waitForCommands();
+    };
+    stopClock();
+    const raft::harm::Stage stage{*lab->trace(), lab->options(), give, runUntil};
+    const std::uint64_t given = stage.run.size();
+    raft::harm::finishMove(stage);
+    if (raft::course::GoalTracker(*m_assignment).statusAt(stage.run, stage.run.size()).isSolved)
+        raft::harm::playEnding(stage);
+    m_playedOut = stage.run.size();
+    if (m_playedOut == m_context.session.state().n)
+        return;
+    m_context.session.seekEvent(given);
+    m_context.session.play();
+    Q_EMIT messageChanged();
+}
+
+void ChallengePlayer::stopClock()
+{
+    if (raft::cluster::Cluster* cluster = m_context.session.cluster()) {
+        cluster->submit(raft::cluster::command::Pause{});
+        cluster->waitForCommands();
+    }
 }
 
 void ChallengePlayer::findHint()
 {
     m_hint = tr("Looking for a way…");
-    m_hintSearch.start([this, moves = m_moves, cluster = m_cluster.value_or(raft::cluster::LabOptions())](
+    m_hintSearch.start([this, moves = m_moves, cluster = m_assignment->options](
                            const raft::Job::Context& job) -> raft::Job::Callback {
         raft::harm::HintFinder finder(raft::harm::gameAfter(moves, cluster));
         while (finder.advance()) {
             if (job.isCanceled())
                 return {};
         }
-        return [this, hint = finder.hint()] {
+        return [this, hint = finder.takeHint()] {
             m_hint = hint.words;
             if (hint.move)
                 m_pad->choose(*hint.move);

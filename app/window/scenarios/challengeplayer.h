@@ -6,6 +6,7 @@
 #include "app/window/common/windowcontext.h"
 #include "raftcore/jobs/job.h"
 #include "raftcore/scenario/harm/challenge.h"
+#include "raftcore/teaching/course/exercise.h"
 
 class QPushButton;
 
@@ -17,19 +18,21 @@ class MovePad;
 
 namespace app {
 
-// What a challenge adds to the panel of an exercise: the changed line, the moves and the hint. It also runs the cluster
-// for just as long as a move takes.
+// What a challenge adds to the panel of an exercise: the changed line, the moves and the hint. The cluster's clock never
+// runs. The Lab computes each move to its end at once, and then the playhead plays it.
 class ChallengePlayer : public QObject {
     Q_OBJECT
 
 public:
+    enum class Phase : std::uint8_t { Open, Solved, Closed }; // Closed: the goal is out of reach in this run
+
     ChallengePlayer(const WindowContext& context, ui::scenarios::ExercisePanel& panel, QObject* parent);
 
-    void begin(const raft::scenario::Scenario& exercise); // It stays hidden unless that is a challenge.
+    // It stays hidden unless that is a challenge. The assignment must last until end().
+    void begin(const raft::course::Assignment& assignment);
     void end();
-    [[nodiscard]] bool isOn() const { return m_cluster.has_value(); }
-    // Shows the moves at the playhead. `isOpen` is false once the goal is reached or out of reach.
-    void follow(bool isOpen);
+    [[nodiscard]] bool isOn() const { return m_assignment != nullptr; }
+    void follow(Phase phase); // shows the moves at the playhead
     void retranslate();
     [[nodiscard]] QString message() const; // the hint, or else what the latest move did
 
@@ -39,19 +42,23 @@ Q_SIGNALS:
 private:
     void offerMoves();
     void arrange();
-    void pauseBetweenMoves();
+    void showPreview();
+    void submit(const raft::harm::Move& move);
+    void playOut();
+    void stopClock();
     void findHint();
 
     const WindowContext& m_context;
     ui::scenarios::ExercisePanel& m_panel;
     ui::scenarios::ChangedLines* m_lines;
     ui::scenarios::MovePad* m_pad;
-    QPushButton *m_start, *m_hintButton;
-    std::optional<raft::cluster::LabOptions> m_cluster;
+    QPushButton *m_start, *m_hintButton, *m_compare, *m_stopComparing;
+    const raft::course::Assignment* m_assignment = nullptr;
     std::vector<raft::harm::Move> m_moves;    // up to the playhead
     std::unique_ptr<raft::harm::Game> m_game; // after those
-    bool m_isOpen = false;
-    bool m_awaitsMove = false; // It was submitted, and the playhead has not reached it yet.
+    Phase m_phase = Phase::Closed;
+    std::uint64_t m_playedOut = 0; // the length of the trace after the latest playOut()
+    bool m_hasPreview = false;     // The picture has one overlay, which lessons use too.
     QString m_hint;
     raft::Job m_hintSearch;
 };

@@ -80,7 +80,7 @@ void ExercisePlayer::begin(raft::course::Assignment assignment, ui::branches::Br
     const std::string& path = m_assignment->scenario.path;
     m_file = path.empty() ? raft::files::Reservation() : raft::files::Reservation::forInput(path);
     m_panel->reset(std::move(answers));
-    m_challenge->begin(m_assignment->scenario);
+    m_challenge->begin(*m_assignment);
     followBranches();
     if (purpose == Purpose::Solution)
         m_context.session.seekEvent(m_assignment->startEvent);
@@ -134,7 +134,7 @@ void ExercisePlayer::noteKept(const raft::course::Submission& attempt)
 {
     m_kept = m_context.keeper.branches().current();
     for (const raft::cluster::Planned& each : m_context.keeper.lab()->schedule()) {
-        if (each.byHand && !each.refused && each.events >= attempt.events)
+        if (each.byHand && !each.refused && each.events >= attempt.events && !isOfEnding(each.command))
             m_kept = 0;
     }
 }
@@ -232,12 +232,15 @@ void ExercisePlayer::evaluate()
         if (m_grade->verdict == raft::course::Verdict::Solved && m_purpose == Purpose::Attempt)
             Q_EMIT completed();
     }
-    if ((m_status.isSolved && !before.isSolved) || (m_status.isOverLimit && !before.isOverLimit))
+    if ((m_status.isSolved && !before.isSolved && !m_challenge->isOn())
+        || (m_status.isOverLimit && !before.isOverLimit))
         session.pause();
     if (m_status.moves != before.moves || m_status.isOverLimit != before.isOverLimit)
         Q_EMIT session.policyChanged();
     lookAhead();
-    m_challenge->follow(isShown() && !m_status.isSolved && !deadEnd());
+    using Phase = ChallengePlayer::Phase;
+    const Phase unsolved = isShown() && !deadEnd() ? Phase::Open : Phase::Closed;
+    m_challenge->follow(m_status.isSolved ? Phase::Solved : unsolved);
     showStatus();
 }
 

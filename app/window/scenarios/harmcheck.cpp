@@ -3,6 +3,7 @@
 
 #include "app/window/common/actionbuilder.h"
 #include "raftcore/analysis/narration/rules.h"
+#include "ui/dialogs/changelinedialog.h"
 #include "ui/dialogs/harmdialog.h"
 #include "ui/session/session.h"
 
@@ -12,6 +13,18 @@ namespace app {
 
 HarmCheck::HarmCheck(const WindowContext& context, QObject* parent) : QObject(parent), m_context(context)
 {
+    ActionBuilder(context.actions, QStringLiteral("cluster"), "cluster.changeLine", "adjustments")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Change a line…"),
+               QT_TRANSLATE_NOOP(
+                   "app::actions",
+                   "Replaces a line of Raft with another, such as how many votes win an election."))
+        .unless([&session = context.session]() -> std::optional<QString> {
+            if (!session.hasCluster())
+                return tr("No cluster is running.");
+            const QString reason = session.unsupported(raft::cluster::command::SetRule{});
+            return reason.isEmpty() ? std::nullopt : std::optional(reason);
+        })
+        .does([this] { chooseLines(); });
     ActionBuilder(context.actions, QStringLiteral("cluster"), "cluster.findHarm", "bug")
         .words(QT_TRANSLATE_NOOP("app::actions", "Can this go wrong?"),
                QT_TRANSLATE_NOOP("app::actions",
@@ -31,6 +44,14 @@ HarmCheck::HarmCheck(const WindowContext& context, QObject* parent) : QObject(pa
     });
 }
 
+void HarmCheck::chooseLines()
+{
+    auto* dialog = new ui::ChangeLineDialog(m_context.session, m_context.themes.theme(), &m_context.window);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &QDialog::accepted, this, &HarmCheck::open);
+    dialog->open();
+}
+
 void HarmCheck::open()
 {
     if (m_dialog == nullptr) {
@@ -40,8 +61,8 @@ void HarmCheck::open()
         connect(&m_context.session, &ui::Session::opened, m_dialog, &QDialog::reject);
         connect(m_dialog, &ui::HarmDialog::playWanted, this, [this] {
             m_dialog->accept();
-            if (m_verdict.run)
-                Q_EMIT runWanted(*m_verdict.run);
+            if (const auto& run = m_verdict.runToShow())
+                Q_EMIT runWanted(*run);
             else if (m_verdict.lesson)
                 Q_EMIT lessonWanted(*m_verdict.lesson);
         });
@@ -63,10 +84,10 @@ void HarmCheck::followRules(bool searchesAnyway)
 
 void HarmCheck::search()
 {
-    m_dialog->showSearch(raft::harm::deviationsFromBasic(m_rules));
+    m_dialog->showSearch(raft::harm::deviationsFromSet(m_rules));
     m_search.start([this, rules = m_rules,
                     nodes = m_dialog->nodes()](const raft::Job::Context& job) -> raft::Job::Callback {
-        auto finder = raft::harm::HarmFinder::create(rules, nodes);
+        auto finder = raft::harm::HarmFinder::create(raft::harm::deviationsFromSet(rules), nodes);
         if (!finder)
             return [this, problem = raft::Text(finder.error().message).capitalized()] {
                 m_dialog->showAnswer({tr("Not searched"), "badge", problem});
@@ -84,14 +105,15 @@ void HarmCheck::showVerdict(raft::harm::Verdict verdict)
 {
     m_verdict = std::move(verdict);
     constexpr std::array kinds{"alarmbadge", "faultbadge", "badge"}; // in the order of Verdict::Kind
-    ui::HarmDialog::Answer answer{m_verdict.title, kinds.at(m_verdict.kind), m_verdict.summary};
+    ui::HarmDialog::Answer answer{
+        m_verdict.title, m_verdict.isUndecided ? "faultbadge" : kinds.at(m_verdict.kind), m_verdict.summary};
     std::ranges::copy(m_verdict.moves, std::back_inserter(answer.moves));
     std::ranges::copy(m_verdict.notes, std::back_inserter(answer.notes));
-    if (m_verdict.run || m_verdict.lesson)
-        answer.action = m_verdict.run ? tr("Show me") : tr("Open the lesson");
+    answer.action = m_verdict.action();
     m_dialog->showAnswer(answer);
 }
 
 } // namespace app
 
 #include "moc_harmcheck.cpp" // NOLINT(bugprone-suspicious-include)
+#include "ui/theme/thememanager.h"

@@ -13,7 +13,8 @@ class HarmDialog;
 
 namespace app {
 
-// "Can this go wrong?": it searches in the background, and again whenever the rules change while its dialog is open.
+// "Change a line…" and "Can this go wrong?". The search runs in the background, and again whenever the rules change
+// while its dialog is open.
 class HarmCheck : public QObject {
     Q_OBJECT
 
@@ -25,6 +26,7 @@ Q_SIGNALS:
     void lessonWanted(raft::Rule rule);
 
 private:
+    void chooseLines();
     void open();
     void followRules(bool searchesAnyway);
     void search();

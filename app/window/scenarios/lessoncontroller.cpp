@@ -14,6 +14,8 @@
 #include "app/window/scenarios/scenariocatalog.h"
 #include "app/window/scenarios/scenariopictures.h"
 #include "app/window/scenarios/syllabus.h"
+#include "raftcore/analysis/narration/scene.h"
+#include "raftcore/scenario/harm/game.h"
 #include "raftcore/scenario/positionlesson.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/cluster/clusterview.h"
@@ -76,11 +78,15 @@ LessonController::LessonController(const WindowContext& context)
     connect(&m_lesson->panel(), &ui::scenarios::StoryPanel::closeWanted, this, &LessonController::close);
     connect(&m_exercise->panel(), &ui::scenarios::LessonBar::closeWanted, this, &LessonController::close);
     connect(&m_editor->panel(), &ui::scenarios::LessonBar::closeWanted, this, &LessonController::close);
-    connect(&m_lesson->panel(), &ui::scenarios::StoryPanel::endingWanted, this,
-            [this](const QString& variant) { // No name stands for other logs to practice with.
-                play(variant.isEmpty() ? freshly(*playing()) : Scenario(*playing()), variant,
-                     Entry::AtParting);
-            });
+    connect(
+        &m_lesson->panel(), &ui::scenarios::StoryPanel::endingWanted, this, [this](const QString& variant) {
+            if (raft::harm::isRunOfVerdict(*playing())) {
+                m_context.actions.trigger(QStringLiteral("cluster.trueRule"));
+                return;
+            }
+            // No name stands for other logs to practice with.
+            play(variant.isEmpty() ? freshly(*playing()) : Scenario(*playing()), variant, Entry::AtParting);
+        });
     connect(&m_lesson->panel(), &ui::scenarios::StoryPanel::questionChanged, this,
             &LessonController::toolbarChanged);
     connect(m_exercise, &ExercisePlayer::commandsChanged, this, &LessonController::toolbarChanged);
@@ -362,6 +368,8 @@ void LessonController::labelNeighbors()
         std::erase_if(endings, [&shown](const auto& variant) { return variant.id == shown; });
         if (playing()->isPractice)
             endings.push_back({{}, tr("Other logs"), {}, {}});
+        if (raft::harm::isRunOfVerdict(*playing()))
+            endings = {{{}, tr("Compare with the true rule"), {}, {}}};
     }
     m_lesson->panel().setEndings(std::move(endings));
     if (isRefuting())
@@ -421,7 +429,21 @@ void LessonController::close()
     if (isGuided())
         Q_EMIT introductionClosed();
     else if (m_context.document.mayEndActivity())
-        m_context.document.setActivity(nullptr);
+        endActivity();
+}
+
+// Without its moves, a cluster of Break it would stand still, so it gets ordinary timers. That is no work of the user's.
+void LessonController::endActivity()
+{
+    m_context.document.setActivity(nullptr);
+    if (!ui::scene::isPlayedByMoves(m_context.session.state()))
+        return;
+    for (const ui::branches::Branch& branch : m_context.keeper.branches().all()) {
+        if (const auto lab = m_context.keeper.labOf(branch.id))
+            lab->submitAction(raft::harm::commandsAfterMoves());
+    }
+    m_context.session.follow();
+    m_context.session.play();
 }
 
 } // namespace app

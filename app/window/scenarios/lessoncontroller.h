@@ -97,6 +97,7 @@ private:
     void showBars();
     void measureLogs();
     void arrangePresenter();
+    void endActivity();
     void labelNeighbors();
     void close();
 

@@ -57,6 +57,12 @@ QuizPlayer::QuizPlayer(const WindowContext& context, const StoryTeller& lesson, 
             dismiss();
     });
 
+    connect(&session, &ui::Session::refreshed, this, [this, &session, hadChanges = false]() mutable {
+        const bool hasChanges = m_quiz && session.state().rules().hasChanges();
+        if (!std::exchange(hadChanges, hasChanges) && hasChanges)
+            m_context.say(ui::quiz::Quiz::hint(session.state().rules()));
+    });
+
     ActionBuilder(context.actions, QStringLiteral("view"), "view.askMe", "help")
         .words(QT_TRANSLATE_NOOP("app::actions", "Ask me"),
                QT_TRANSLATE_NOOP("app::actions",
@@ -78,7 +84,7 @@ QuizPlayer::~QuizPlayer()
 
 void QuizPlayer::setOn(bool isOn)
 {
-    m_context.say(isOn ? ui::quiz::Quiz::hint() : m_quiz->tally());
+    m_context.say(isOn ? ui::quiz::Quiz::hint(m_context.session.state().rules()) : m_quiz->tally());
     m_quiz = isOn ? std::make_optional<ui::quiz::Quiz>() : std::nullopt;
     m_history.reset();
     m_context.session.setStops(isOn ? std::bind_front(&QuizPlayer::findStop, this) : ui::Session::Stops());

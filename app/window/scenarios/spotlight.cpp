@@ -99,6 +99,17 @@ void drawEmphasis(QPainter& painter, const NodeShape& node, bool isHighlighted, 
     painter.drawEllipse(node.center, radius, radius);
 }
 
+void drawArrowBetween(QPainter& painter, const NodeShape& from, const NodeShape& to, const ui::Theme& theme)
+{
+    const QLineF line(from.center, to.center);
+    const double gap = 1.45 * from.radius / std::max(line.length(), 1.0); // It clears the emphasis.
+    const QLineF arrow(line.pointAt(gap), line.pointAt(1 - gap));
+    painter.setPen(QPen(theme.color(ui::ColorRole::Accent), theme.scaled(3), Qt::SolidLine, Qt::RoundCap));
+    painter.drawLine(arrow);
+    for (const double side : {150.0, -150.0})
+        painter.drawLine(QLineF::fromPolar(theme.scaled(13), line.angle() + side).translated(arrow.p2()));
+}
+
 } // namespace
 
 Spotlight Spotlight::of(const raft::scenario::Moment& moment)
@@ -127,6 +138,9 @@ void Spotlight::draw(QPainter& painter, const Picture& picture, const raft::trac
     for (const NodeShape& node : picture.nodes) {
         if (!highlight.empty())
             drawEmphasis(painter, node, std::ranges::count(highlight, node.id) > 0, theme);
+        if (const NodeShape* from = picture.node(sender);
+            from != nullptr && from != &node && std::ranges::count(highlight, node.id) > 0)
+            drawArrowBetween(painter, *from, node, theme);
         if (const auto* own = state.node(node.id); own && parts && parts->contains(QLatin1String("values")))
             drawFirstValue(painter, node, *own->keyValues, theme);
     }

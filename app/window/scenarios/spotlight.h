@@ -29,6 +29,7 @@ struct Spotlight {
     std::optional<QStringList> parts{};    // the only ones that are shown
     std::vector<raft::NodeId> highlight{}; // The other nodes are dimmed.
     bool isAsking = false; // A question is open, so the picture does not say who has a majority.
+    raft::NodeId sender{}; // Arrows lead from it to the other highlighted nodes.
 
     static Spotlight of(const raft::scenario::Moment& moment);
     void edit(ui::picture::Picture& picture) const;

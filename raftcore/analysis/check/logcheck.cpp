@@ -100,8 +100,29 @@ void LogCheck::on(NodeMirror& node, const LogTruncated& truncate)
                         .index = from, .term = node.term, .events = {choice ? choice->event : 0, m_world.n},
                         .numbers = {{"chosenIndex", m_world.chosen.last().value()}}, .scope = from.value()});
     }
+    for (Index index = from; wasChosen && index <= m_world.chosen.last() && !lacksChosen(node, index); index = index.next())
+        node.chosenBeforeTruncation = index;
     node.log.truncateFrom(from);
     node.dirtyFrom = std::min(node.dirtyFrom, from);
+}
+
+bool LogCheck::lacksChosen(const NodeMirror& node, Index index) const
+{
+    const Hash held = node.log.hashAt(index, m_world.chosen);
+    return node.known && (index > node.log.last() || (held != unknownHash && held != m_world.chosen.hashAt(index)));
+}
+
+// The same step may have appended the entry again. Even if not, it can vanish only if those that lack it can elect a leader.
+void LogCheck::endStep(NodeMirror& node)
+{
+    const Index index = std::exchange(node.chosenBeforeTruncation, Index());
+    const auto lacksIt = [&](NodeIndex voter) { return lacksChosen(m_world.nodes[voter], index); };
+    if (index.isZero() || !lacksChosen(node, index) || !isQuorum(node.voters, lacksIt, node.changes.votesToWin()))
+        return;
+    const ChosenLog::Choice* choice = m_world.chosen.choiceOf(index);
+    m_world.report({.property = Property::CommitDurable, .code = "chosen-can-vanish", .nodes = {node.id},
+                    .index = index, .term = node.term, .events = {choice ? choice->event : 0, m_world.n},
+                    .scope = index.value()});
 }
 
 // An entry that was on the disk before this trace began, or that a fault brought back: in memory and on the disk alike.

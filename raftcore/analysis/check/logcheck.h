@@ -13,8 +13,10 @@ public:
     void on(NodeMirror& node, const EntryAppended& append);
     void on(NodeMirror& node, const LogTruncated& truncate);
     void on(NodeMirror& node, const trace::Loaded& loaded);
+    void endStep(NodeMirror& node);
 
 private:
+    bool lacksChosen(const NodeMirror& node, Index index) const;
     void placeAfterLast(NodeMirror& node, Index index);
     void checkTerms(const NodeMirror& node, Index index, const Entry& entry);
     Slot slotFor(NodeMirror& node, const LogMirror& log, Index index, const Entry& entry);

@@ -15,7 +15,7 @@ inline std::optional<RealHarm> realHarmOf(const trace::Violated& violation)
         return RealHarm::TwoLeaders;
     if (code == "leader-lacks-chosen")
         return RealHarm::LeaderLacksEntry;
-    if (code == "chosen-truncated")
+    if (code == "chosen-can-vanish")
         return RealHarm::EntryDeleted;
     if (code == "committed-differs")
         return RealHarm::TwoCommands;

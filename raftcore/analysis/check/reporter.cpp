@@ -25,7 +25,11 @@ void Reporter::report(Breach breach, const Assumptions& assumptions, Time now)
     violated.nodes = std::move(breach.nodes);
     violated.index = breach.index;
     violated.term = breach.term;
-    if (const auto broken = assumptions.excuse(breach.property, breach.code, now, violated.nodes)) {
+    const auto broken = assumptions.excuse(breach.property, breach.code, now, violated.nodes);
+    m_hasConflictingCommits = m_hasConflictingCommits || (breach.property == trace::Property::StateMachineSafety && !broken);
+    // An election by hand can spoil a lease. But after such commits, a wrong read is their doing.
+    const bool isOfRead = breach.property == trace::Property::Linearizable || breach.property == trace::Property::FreshReads;
+    if (broken && !(isOfRead && m_hasConflictingCommits)) {
         violated.assumption = broken->fault;
         breach.events.push_back(broken->event);
     }

@@ -35,6 +35,7 @@ public:
 private:
     std::vector<trace::EventBody>* m_out = nullptr;
     std::unordered_set<std::string> m_said;
+    bool m_hasConflictingCommits = false; // that nothing excuses
     std::uint64_t m_suppressed = 0;
 };
 

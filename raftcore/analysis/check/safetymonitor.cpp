@@ -63,6 +63,8 @@ private:
     template <class Body>
     void handle(const NodeId& id, const Body& body)
     {
+        if constexpr (std::is_same_v<Body, trace::WriteStarted>)
+            log.endStep(world.node(id));
         if constexpr (isOneOf<Body, trace::Stopped, trace::Paused, trace::Resumed, trace::WriteStarted,
                               trace::WriteDurable, trace::DiskChanged>)
             life.on(world.node(id), body);

@@ -78,6 +78,7 @@ struct NodeMirror {
     LogMirror log;
     Index dirtyFrom = noIndex; // the log differs from the last write from here on …
     std::optional<LogMirror> installed; // … and its beginning is a snapshot's, which was not written yet
+    Index chosenBeforeTruncation; // the last chosen entry that it held before this step deleted some; else 0
     Index commitIndex, lastApplied;
     std::uint64_t commitEvent = 0, applyEvent = 0;
     Voters voters;

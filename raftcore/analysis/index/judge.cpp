@@ -58,10 +58,18 @@ bool isBrokenOnPurpose(const ClusterState& state)
     });
 }
 
-bool hasOtherCommits(const NodeState* voter, const NodeState* leader)
+// Raft::isBehindCommit() makes such a voter acknowledge its own commit index, and never more. That lets the leader
+// commit once, if its entry at that index is from its own term.
+Obstacle obstacleOfCommits(const NodeState* voter, const NodeState* leader)
 {
-    return voter != nullptr && leader != nullptr && voter->commitIndex >= leader->log.baseIndex()
-        && leader->log.termAt(voter->commitIndex) != voter->log.termAt(voter->commitIndex);
+    if (voter == nullptr || leader == nullptr || voter->commitIndex < leader->log.baseIndex())
+        return Obstacle::None;
+    const Index kept = voter->commitIndex;
+    if (leader->log.termAt(kept) == voter->log.termAt(kept))
+        return Obstacle::None;
+    const bool isOwnEntry =
+        kept == leader->log.lastIndex().next() || leader->log.termAt(kept) == leader->currentTerm;
+    return isOwnEntry && leader->commitIndex < kept ? Obstacle::KeepsCommits : Obstacle::OtherCommits;
 }
 
 bool needsSnapshot(const NodeId& follower, const NodeState* leader)
@@ -193,8 +201,7 @@ NodeObstacle Judge::acknowledges(const NodeId& node, const NodeId& leader) const
              ? exchange(leader, node, MessageKind::InstallSnapshot, std::nullopt)
              : NodeObstacle{node},
          obstacleOfTerm(node, voter, asker.term),
-         obstacleIf(hasOtherCommits(voter.afterViolation, asker.afterViolation), node,
-                    Obstacle::OtherCommits)});
+         {node, obstacleOfCommits(voter.afterViolation, asker.afterViolation)}});
 }
 
 // How much longer than usual a node may take to store a vote and get a message across. A queue can grow to any length.
@@ -281,7 +288,7 @@ Ruling Judge::decide(const NodeObstacle& own, const Configuration& configuration
             return test(*std::ranges::find(ruling.voters, id, &NodeObstacle::node));
         });
     };
-    const auto isSure = [](const NodeObstacle& voter) { return voter.obstacle == Obstacle::None; };
+    const auto isSure = [](const NodeObstacle& voter) { return voter.obstacle <= Obstacle::KeepsCommits; };
     const auto mayRecover = [](const NodeObstacle& voter) {
         return voter.counts() || voter.obstacle == Obstacle::LostDisk
             || voter.obstacle == Obstacle::OtherCommits;

@@ -12,8 +12,9 @@ namespace raft::index {
 // What keeps a node from doing its part. If several apply, the last of this list counts.
 enum class Obstacle : std::uint8_t {
     None,
-    Slow,  // Its vote may come after the candidate's election timeout.
-    Lossy, // Some of the messages get lost.
+    KeepsCommits, // It has other commits, and acknowledges the leader's entries up to there without storing them.
+    Slow,         // Its vote may come after the candidate's election timeout.
+    Lossy,        // Some of the messages get lost.
     // From here on, the node does not count.
     BetterLog,
     OtherCommits, // It has committed what the leader lacks, so a property is violated.

@@ -40,6 +40,10 @@ constexpr std::array otherLines{
               RAFT_TRANSLATE_NOOP("ui::rules", "A node clears votedFor when it gets an AppendEntries from the current leader.")},
     OtherLine{Rule::MatchIsLastIndex, RAFT_TRANSLATE_NOOP("ui::rules", "matchIndex is the leader's last index"),
               RAFT_TRANSLATE_NOOP("ui::rules", "After a success, the leader sets matchIndex to the end of its own log.")},
+    OtherLine{Rule::LeaderStays, RAFT_TRANSLATE_NOOP("ui::rules", "Stay leader in a higher term"),
+              RAFT_TRANSLATE_NOOP("ui::rules", "A leader that sees a higher term adopts it, and stays the leader.")},
+    OtherLine{Rule::AcceptOldTerm, RAFT_TRANSLATE_NOOP("ui::rules", "Accept AppendEntries of older terms"),
+              RAFT_TRANSLATE_NOOP("ui::rules", "A follower accepts an AppendEntries even if its term is older than currentTerm.")},
     OtherLine{Rule::OneVoteATerm, nullptr,
               RAFT_TRANSLATE_NOOP("ui::rules", "A node may vote for several candidates in one term.")},
     OtherLine{Rule::ElectionRestriction, nullptr,
@@ -49,7 +53,7 @@ constexpr std::array otherLines{
     OtherLine{Rule::CountVotersOnce, nullptr,
               RAFT_TRANSLATE_NOOP("ui::rules", "A candidate counts every vote that arrives, even a second copy.")},
     OtherLine{Rule::DurableVote, nullptr,
-              RAFT_TRANSLATE_NOOP("ui::rules", "A node replies before its term and vote are on its disk.")},
+              RAFT_TRANSLATE_NOOP("ui::rules", "A node asks for votes, or grants one, before its term and vote are on its disk.")},
     OtherLine{Rule::DurableEntries, nullptr,
               RAFT_TRANSLATE_NOOP("ui::rules", "A follower acknowledges entries before they are on its disk.")},
     OtherLine{Rule::OwnDiskCounts, nullptr,
@@ -63,7 +67,7 @@ constexpr std::array otherLines{
     OtherLine{Rule::AnswerWhatWasAsked, nullptr,
               RAFT_TRANSLATE_NOOP("ui::rules", "A follower acknowledges its whole log, not only the entries of the request.")},
     OtherLine{Rule::CommitOwnTermOnly, nullptr,
-              RAFT_TRANSLATE_NOOP("ui::rules", "A leader commits any entry that a majority stores, even one from an earlier term.")},
+              RAFT_TRANSLATE_NOOP("ui::rules", "A leader commits any entry that has enough copies, even one from an earlier term.")},
     OtherLine{Rule::IgnoreStaleReplies, nullptr,
               RAFT_TRANSLATE_NOOP("ui::rules", "A node takes a reply from an earlier term as if it were from the current one.")},
 };
@@ -106,6 +110,8 @@ Text original(Rule deviation)
         return LinesTr::tr("A leader commits an entry of its term once a majority stores it.");
     if (deviation == Rule::AppendClearsVote)
         return LinesTr::tr("A node keeps its vote until its term changes.");
+    if (deviation == Rule::AcceptOldTerm)
+        return LinesTr::tr("A follower rejects an AppendEntries whose term is older than currentTerm.");
     if (deviation == Rule::MatchIsLastIndex)
         return LinesTr::tr("After a success, the leader sets matchIndex to the last entry of that request.");
     return what(isChange(deviation) ? raft::ruleChangedBy(deviation) : deviation);
@@ -122,6 +128,39 @@ Text instead(Rule deviation)
         return LinesTr::tr("A leader commits an entry of its term once it has %n copies, including its own.",
                            nullptr, copies);
     return LinesTr::tr("The rule “%1” is off.").arg(title(deviation));
+}
+
+std::vector<ChangeableLine> changeableLines(const raft::trace::ClusterState& state)
+{
+    const std::array<std::pair<Rule, Text>, 8> titles{{
+        {Rule::VoteByIndex, LinesTr::tr("Whose log gets a vote")},
+        {Rule::Votes1, LinesTr::tr("Votes to win")},
+        {Rule::Copies1, LinesTr::tr("Copies to commit")},
+        {Rule::CommitOldIfOnAll, LinesTr::tr("Which entries are committed by counting")},
+        {Rule::AppendClearsVote, LinesTr::tr("When votedFor is cleared")},
+        {Rule::MatchIsLastIndex, LinesTr::tr("matchIndex after a success")},
+        {Rule::LeaderStays, LinesTr::tr("A leader sees a higher term")},
+        {Rule::AcceptOldTerm, LinesTr::tr("AppendEntries of an older term")},
+    }};
+    const raft::RuleBook book = state.rules();
+    std::vector<ChangeableLine> lines;
+    for (const auto& [first, heading] : titles) {
+        lines.push_back({heading, {}});
+        for (const raft::RuleInfo& each : raft::allChanges()) {
+            if (areOfOneLine(each.rule, first)
+                && (book.isOn(each.rule) || isWorthOffering(each.rule, state.voterCount())))
+                lines.back().changes.push_back(each.rule);
+        }
+    }
+    return lines;
+}
+
+bool hasOwnQuorums(const raft::trace::ClusterState& state)
+{
+    return std::ranges::any_of(state.rulesEverOff, [](const std::string& name) {
+        const std::optional<Rule> rule = raft::ruleFromString(name);
+        return rule && raft::isQuorumChange(*rule);
+    });
 }
 
 Text wordsOfChanging(Rule change, bool on, const raft::NodeId& only)

@@ -161,6 +161,7 @@ Text moving(const Given& x)
     if (what == "late-message")
         return Narrator::tr("send packet %1 again", "you …").arg(x.packet());
     const Text words = what == "election" ? Narrator::tr("let %1 stand for election and reach %2", "you …")
+        : what == "read"                  ? Narrator::tr("let %1 serve a read and reach %2", "you …")
         : what == "write"                 ? Narrator::tr("let %1 take a write and reach %2", "you …")
                                           : Narrator::tr("let %1 send a heartbeat and reach %2", "you …");
     return words.arg(x.name(), text::nodes(x.value<std::vector<NodeId>>("reaches")));

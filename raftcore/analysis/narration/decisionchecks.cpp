@@ -199,7 +199,9 @@ private:
         if (m_step.reason<why::HigherTerm>() == nullptr) {
             const bool isOld = raft::termOf(message) < m_node.currentTerm;
             add(Mark::Passed, terms(), goOn(), line,
-                isOld ? std::optional(Rule::IgnoreStaleReplies) : std::nullopt);
+                isOld && !isAppend ? std::optional(Rule::IgnoreStaleReplies) : std::nullopt);
+            if (isOld && isAppend)
+                noteChange(Rule::AcceptOldTerm);
             return true;
         }
         if (m_step.seen<raft::TermChanged>() == nullptr) {
@@ -207,9 +209,12 @@ private:
                 Rule::StepDownOnHigherTerm);
             return false;
         }
-        const bool stepsDown = m_node.role != Role::Follower && m_node.role != Role::Learner;
+        const bool stays = m_node.role == Role::Leader && m_step.rules.isOn(Rule::LeaderStays);
+        const bool stepsDown = !stays && m_node.role != Role::Follower && m_node.role != Role::Learner;
         add(Mark::Acted, terms(), stepsDown ? tr("adopt the term and step down") : tr("adopt the term"),
             Line::HigherTerm);
+        if (stays)
+            noteChange(Rule::LeaderStays);
         // The higher term is all that a reply can tell: the node is no longer the one that asked.
         return isRequest || std::holds_alternative<raft::TimeoutNow>(message);
     }
@@ -365,6 +370,22 @@ private:
             || !std::ranges::all_of(request.entries, isInLog);
     }
 
+    // Only a broken Raft has such a request. The core skips it too, because it never deletes what it has committed.
+    [[nodiscard]] std::optional<Text> conflictWithCommitted(const raft::AppendEntries& request) const
+    {
+        Index index = request.prevLogIndex;
+        if (index < m_node.commitIndex
+            && m_node.log.termAt(index).value_or(request.prevLogTerm) != request.prevLogTerm)
+            return compared("prevLogIndex", index, "prevLogTerm", request.prevLogTerm);
+        for (const raft::EntryPtr& entry : request.entries) {
+            index = index.next();
+            if (const Term own = m_node.log.termAt(index).value_or(entry->term);
+                index <= m_node.commitIndex && own != entry->term)
+                return both(termAt(index, own), tr("the new entry's term is %1").arg(text::of(entry->term)));
+        }
+        return std::nullopt;
+    }
+
     void handle(const raft::AppendEntries& request)
     {
         const bool isMismatch =
@@ -373,7 +394,7 @@ private:
             return;
         hearLeader();
         if (m_step.rules.isOn(Rule::AppendClearsVote) && m_node.votedFor
-            && m_step.seen<raft::TermChanged>() == nullptr) {
+            && request.term == m_node.currentTerm) {
             add(Mark::Acted, is("votedFor", *m_node.votedFor), tr("clear votedFor"), Line::VoteTaken);
             noteChange(Rule::AppendClearsVote);
         }
@@ -381,10 +402,16 @@ private:
             compared("prevLogIndex", request.prevLogIndex, "prevLogTerm", request.prevLogTerm);
         if (isMismatch)
             return add(Mark::Refused, previous, tr("reject"), Line::AppendMismatch);
+        if (const std::optional<Text> conflict = conflictWithCommitted(request))
+            return add(Mark::Acted, both(*conflict, is("commitIndex", m_node.commitIndex)),
+                       tr("keep the committed entry and accept, although they differ; a follower of Figure 2 "
+                          "would overwrite it"),
+                       std::nullopt);
         if (isBehindCommit(request))
             return add(Mark::Acted,
                        both(is("prevLogIndex", request.prevLogIndex), is("commitIndex", m_node.commitIndex)),
-                       tr("accept without a change, because committed entries always match"), std::nullopt);
+                       tr("accept without a change, because the request begins among the committed entries"),
+                       std::nullopt);
         add(Mark::Passed, previous, goOn(), Line::AppendMismatch, Rule::LogMatchingCheck);
 
         const Index last = request.prevLogIndex + request.entries.size();

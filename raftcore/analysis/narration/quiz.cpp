@@ -91,8 +91,11 @@ Text Quiz::title()
     return QuizTr::tr("Ask me");
 }
 
-Text Quiz::hint()
+Text Quiz::hint(const raft::RuleBook& rules)
 {
+    if (rules.hasChanges())
+        return QuizTr::tr(
+            "Ask me is about Raft as it is written, so it asks nothing while a line is changed.");
     return QuizTr::tr("The run now stops before a node decides something. For harder questions, append, "
                       "partition, and kill the leader.");
 }

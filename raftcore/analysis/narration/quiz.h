@@ -22,7 +22,7 @@ public:
     [[nodiscard]] Text tally() const; // "3 of 5 right. Mistakes: nextIndex (2)"
 
     static Text title();
-    static Text hint(); // when the user turns it on
+    static Text hint(const raft::RuleBook& rules); // when the user turns it on
 
 private:
     [[nodiscard]] bool isWanted(const StepQuestion& question) const;

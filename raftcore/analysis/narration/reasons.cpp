@@ -96,11 +96,11 @@ public:
     }
     Info operator()(const why::ElectionLost& w) const
     {
-        return {say(RAFT_TR_NOOP("%1 of %2 voters denied its request, so it cannot get a majority"),
-                    w.refused, w.voters),
-                {},
-                {},
-                Line::GiveUp};
+        return {
+            say(RAFT_TR_NOOP("%1 of %2 voters denied its request, so it cannot win"), w.refused, w.voters),
+            {},
+            {},
+            Line::GiveUp};
     }
     Info operator()(const why::LeaderFound& w) const
     {
@@ -480,10 +480,11 @@ public:
     }
     Info operator()(const why::LeaderChanged& w) const
     {
-        return {say(RAFT_TR_NOOP(
-                        "the leader stepped down before a majority confirmed the read (the term is now %1)"),
-                    w.term),
-                cite::paper("8"), Rule::ConfirmReads};
+        return {
+            say(RAFT_TR_NOOP(
+                    "the leader stepped down before enough voters confirmed the read (the term is now %1)"),
+                w.term),
+            cite::paper("8"), Rule::ConfirmReads};
     }
     Info operator()(const why::Retried& w) const
     {

@@ -96,7 +96,7 @@ constexpr std::array words{
           RAFT_TRANSLATE_NOOP("ui::rules", "An old vote or acknowledgment can count toward a majority in a later term.")},
     Words{Rule::JointConsensus, RAFT_TRANSLATE_NOOP("ui::rules", "Joint consensus"),
           RAFT_TRANSLATE_NOOP("ui::rules", "Changing several voters at once needs majorities of both the old and the new voters."),
-          RAFT_TRANSLATE_NOOP("ui::rules", "The old and the new voters can form separate majorities and elect two leaders in the same term.")},
+          RAFT_TRANSLATE_NOOP("ui::rules", "The old and the new voters can form separate majorities and commit different entries at one index.")},
     Words{Rule::OneChangeAtATime, RAFT_TRANSLATE_NOOP("ui::rules", "One change at a time"),
           RAFT_TRANSLATE_NOOP("ui::rules", "A leader rejects a membership change until the previous one is committed."),
           RAFT_TRANSLATE_NOOP("ui::rules", "Two changes in a row can create majorities that do not overlap.")},

@@ -23,6 +23,13 @@ Text without(raft::Rule rule); // what goes wrong when it is off: one sentence
 Text titleOfChange(raft::Rule change);
 Text original(raft::Rule deviation);
 Text instead(raft::Rule deviation);
+struct ChangeableLine {
+    Text title;
+    std::vector<raft::Rule> changes; // that are on, or make sense for the cluster's size
+};
+std::vector<ChangeableLine> changeableLines(const raft::trace::ClusterState& state);
+// Whether a changed line has ever put a number in the place of "a majority" in this run.
+bool hasOwnQuorums(const raft::trace::ClusterState& state);
 Text wordsOfChanging(raft::Rule change, bool on, const raft::NodeId& only); // after "you"
 // "Rules off: …", "Changed: …", or both. Of a long list it names only the first, and those of safety come first.
 Text deviations(std::vector<std::string> names, std::size_t maxNamed);

@@ -3,6 +3,7 @@
 
 #include "raftcore/analysis/index/judge.h"
 #include "raftcore/analysis/narration/logstrip.h"
+#include "raftcore/analysis/narration/lostwrites.h"
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/violationtext.h"
 #include "raftcore/consensus/quorumrule.h"
@@ -89,6 +90,10 @@ void addAnswers(NodeLabel& label, const NodeState& node, const ClusterState& sta
 {
     if (node.votedFor && node.votedFor != node.id && !node.leader && label.vote.isEmpty())
         label.vote = SceneTr::tr("voted for %1").arg(text::of(*node.votedFor));
+    if (label.vote.isEmpty() && isPlayedByMoves(state)
+        && !node.currentTerm.isZero()) // The next move depends on it.
+        label.vote = node.votedFor ? SceneTr::tr("voted for %1").arg(text::of(*node.votedFor))
+                                   : SceneTr::tr("votedFor empty");
     const NodeState* denied = nullptr;
     for (const NodeState& candidate : state.nodes) {
         if (!isCampaigning(candidate))
@@ -233,7 +238,7 @@ std::vector<const ClientRequestView*> requestsOf(const ClusterState& state, raft
     for (const raft::trace::ClientView& client : state.clients) {
         const auto latest = std::ranges::max_element(client.history, {}, &ClientRequestView::answerEvent);
         for (const ClientRequestView& asked : client.history) {
-            const bool isFresh = !asked.response || asked.changedAt > freshSince;
+            const bool isFresh = !asked.response || asked.changedAt > freshSince || isPlayedByMoves(state);
             if (&asked == &*latest || &asked == &client.history.back()
                 || (client.id == userClient && isFresh))
                 shown.push_back(&asked);
@@ -242,6 +247,12 @@ std::vector<const ClientRequestView*> requestsOf(const ClusterState& state, raft
     std::ranges::sort(shown, std::greater(), [](const ClientRequestView* asked) {
         return std::pair(asked->request.client == userClient, std::max(asked->event, asked->answerEvent));
     });
+    const LostWrites losses(state);
+    const ClientRequestView* missed = shown.empty() ? nullptr : losses.missedBy(*shown.front());
+    if (const ClientRequestView* lost = missed != nullptr ? missed : losses.first()) {
+        std::erase(shown, lost);
+        shown.insert(shown.begin(), lost);
+    }
     shown.resize(std::min(shown.size(), maxRequestsShown));
     return shown;
 }
@@ -252,7 +263,7 @@ bool hasArrow(const ClientRequestView& asked, const ClusterState& state)
     return node != nullptr && (!asked.response || (node->up && node->roleSince <= asked.changedAt));
 }
 
-RequestLabel labelOf(const raft::trace::ClientRequestView& asked)
+RequestLabel labelOf(const ClientRequestView& asked, const ClusterState& state)
 {
     using raft::trace::Outcome;
     const raft::trace::Requested& request = asked.request;
@@ -268,10 +279,18 @@ RequestLabel labelOf(const raft::trace::ClientRequestView& asked)
         return {what, where, SceneTr::tr("rejected")};
     if (asked.response->outcome == Outcome::Unknown)
         return {what, where, SceneTr::tr("unknown", "the outcome of a request")};
+    const LostWrites lost(state);
+    if (lost.has(asked))
+        return {what, where, SceneTr::tr("accepted, then lost"), false, true};
+    const auto missesIt = [&](const ClientRequestView& read) { return lost.missedBy(read) == &asked; };
+    if (const auto* client = state.client(request.client);
+        client != nullptr && std::ranges::any_of(client->history, missesIt))
+        return {what, where, SceneTr::tr("accepted, not found"), false, true};
+    if (lost.missedBy(asked) != nullptr)
+        return {what, where, "✕ " + SceneTr::tr("no such key"), false, true};
     const bool isRead = request.entries.empty() && !asked.response->result.empty();
-    const Text result = asked.response->result.starts_with("error: no such key")
-        ? SceneTr::tr("no such key")
-        : text::plain(asked.response->result, 10);
+    const Text result =
+        findsNoKey(asked) ? SceneTr::tr("no such key") : text::plain(asked.response->result, 10);
     if (isRead && asked.response->mode == raft::ReadMode::Local)
         return {what, where, SceneTr::tr("%1 (local)", "the result of a read").arg(result), true};
     return {what, where, isRead ? "✓ " + result : SceneTr::tr("accepted")};
@@ -330,9 +349,15 @@ Text aboutTimer()
     return SceneTr::tr("This ring is the election timer. When it runs out, the node starts an election.");
 }
 
+bool isPlayedByMoves(const ClusterState& state)
+{
+    constexpr std::chrono::minutes longerThanAnyGame(1);
+    return state.electionsByHand && state.tuning.heartbeatInterval >= longerThanAnyGame;
+}
+
 bool hasRingButton(const raft::trace::ClusterState& state, const raft::trace::NodeState& node)
 {
-    return state.electionsByHand && node.up && !node.paused && node.electionTimer;
+    return state.electionsByHand && node.up && !node.paused && node.electionTimer && !isPlayedByMoves(state);
 }
 
 Text aboutRingButton()

@@ -44,12 +44,14 @@ struct RequestLabel {
     Text where;              // "→ S2"
     Text state;              // "waiting…"
     bool mayBeStale = false; // The reply is to a local read, so it is not drawn as a success.
+    bool showsLoss = false;  // It is a lost write, or a read that misses one.
 };
-RequestLabel labelOf(const raft::trace::ClientRequestView& asked);
+RequestLabel labelOf(const raft::trace::ClientRequestView& asked, const raft::trace::ClusterState& state);
 
 inline constexpr std::size_t maxRequestsShown = 3;
 // Each client's latest request and latest reply, and the user's other requests that wait or were answered after
 // `freshSince`. The most important come first: the user's own before those of other clients, and then the newest.
+// A lost write stays in view.
 std::vector<const raft::trace::ClientRequestView*> requestsOf(const raft::trace::ClusterState& state,
                                                               raft::Time freshSince);
 // False if the node has stopped or changed its role since it replied, because it would seem to reply now.
@@ -63,6 +65,9 @@ Text removedWord(bool isReplaced);      // for an entry that a log had a moment 
 Text aboutOverwritten(raft::Index index, const raft::Entry& entry);
 Text aboutNextIndex();
 Text aboutTimer();
+
+// In a run of Break it, nothing happens but moves. Its timers are so long that they count as stopped.
+bool isPlayedByMoves(const raft::trace::ClusterState& state);
 
 // While elections are by hand, the ring of a node that could start an election is a button instead of a timer.
 bool hasRingButton(const raft::trace::ClusterState& state, const raft::trace::NodeState& node);

@@ -150,7 +150,7 @@ Text Teller::operator()(const TimerFired& e)
     case Timer::Heartbeat: return tr("reaches the end of its heartbeat interval");
     case Timer::Quorum:
         m_story.citation = cite::dissertation("6.2");
-        return tr("checks whether a majority has replied within the election timeout");
+        return tr("checks whether enough voters have replied within the election timeout");
     case Timer::Transfer:
         m_story.citation = cite::dissertation("3.10");
         return tr("times out waiting for the leadership transfer");
@@ -173,7 +173,9 @@ Text Teller::operator()(const RoleChanged& e)
     case Role::PreCandidate:
         // Its term stays what it is, and it asks for the next one (dissertation §9.6).
         return tr("requests pre-votes for term %1: %2").arg(text::of(e.term.next()), reason());
-    case Role::Leader: return tr("becomes leader of term %1: %2").arg(text::of(e.term), reason());
+    case Role::Leader:
+        return (e.from == Role::Leader && std::holds_alternative<why::HigherTerm>(e.why) ? tr("stays the leader in term %1, although %2")
+                                                                                        : tr("becomes leader of term %1: %2")).arg(text::of(e.term), reason());
     case Role::Follower:
         return e.from == Role::Leader
                    ? tr("steps down: %1").arg(reason())

@@ -3,6 +3,7 @@
 
 #include "raftcore/analysis/index/faultcost.h"
 #include "raftcore/analysis/index/judge.h"
+#include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/why/evidence.h"
 #include "raftcore/analysis/why/faultwords.h"
 #include "raftcore/analysis/why/outagewords.h"
@@ -29,9 +30,9 @@ Text reasonForNoOutage(const FaultSpan& fault, const raft::index::PeriodCost& co
 {
     const NodeState* leader = committerOf(state);
     if (leader == nullptr || !fault.actsAt(state.n))
-        return Tr::tr("the leader kept a working majority");
+        return Tr::tr("the leader kept enough working voters");
     const Text who = text::of(leader->id);
-    if (raft::index::dropsPackets(fault.fault))
+    if (raft::index::dropsPackets(fault.fault) && !rules::hasOwnQuorums(state))
         return Tr::tr("%1 sends lost entries again, and needs only a majority").arg(who);
     const raft::index::VoterCount count = raft::index::Judge(state).canCommit(*leader).count;
     const bool slowsOneNode = std::holds_alternative<fault::SlowDisk>(fault.fault)

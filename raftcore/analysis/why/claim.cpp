@@ -6,6 +6,7 @@
 #include "raftcore/analysis/why/advice.h"
 #include "raftcore/analysis/why/causes.h"
 #include "raftcore/analysis/why/faultwords.h"
+#include "raftcore/analysis/why/ownquorums.h"
 
 #include <algorithm>
 
@@ -96,8 +97,9 @@ Text sentenceOf(const Claim& claim, const Evidence& evidence)
     });
     const auto* nodes = claim.first<Nodes>();
     const ClaimKind::Sentence& source = claim.kind->sentence;
-    const Text form =
-        translate("ui::why", nodes != nullptr && nodes->size() > 1 ? source.several : source.one);
+    Text form = formWithOwnQuorum(claim, evidence);
+    if (form.isEmpty())
+        form = translate("ui::why", nodes != nullptr && nodes->size() > 1 ? source.several : source.one);
     const Text sentence = std::apply([&form](const auto&... each) { return form.arg(each...); }, words);
     // Another program's node may be called "n1".
     const auto opensSentence = [&](const NodeState& node) {

@@ -515,6 +515,7 @@ inline const Fact<At, Narrated> happenedAt{RAFT_TRANSLATE_NOOP("ui::why", "%1: %
 inline const Fact<Narrated, At> trigger{RAFT_TRANSLATE_NOOP("ui::why", "Trigger: %1.")};
 inline const Fact<Rule, Text, At> ruleApplied{RAFT_TRANSLATE_NOOP("ui::why", "Rule “%1”: %2")};
 inline const Fact<Text, At> background{"%1"};
+inline const Fact<Rule, Text> lineIsChanged{RAFT_TRANSLATE_NOOP("ui::why", "Changed line “%1”: %2")};
 inline const Fact<Rule, At> ruleWasOff{RAFT_TRANSLATE_NOOP("ui::why", "The rule “%1” had been turned off."),
                                        Blocks};
 inline const Fact<MessageKind, NodeId, NodeId, At, LossCause> packetLost{

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/why/commits.h"
 
+#include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/why/entries.h"
 
 #include <algorithm>
@@ -126,7 +127,7 @@ Claim commitClaim(const Draft& draft, const trace::Event& event, Index index)
     const Configuration members = configurationAt(evidence, event.node, event.n);
     if (counted->term != leadership->term)
         return says::committedByCounting(event.node, index, {event.n});
-    if (quorum->have < majorityOf(members.voters.size()))
+    if (quorum->have < majorityOf(members.voters.size()) && !rules::hasOwnQuorums(draft.state))
         return says::committedByFew(event.node, index, {event.n}, quorum->nodes);
     if (entry->term != leadership->term)
         return says::committedAlong(event.node, index, {event.n}, quorum->index);

@@ -2,6 +2,7 @@
 #include "raftcore/analysis/why/commitstatus.h"
 
 #include "raftcore/analysis/narration/electionwords.h"
+#include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/why/leader.h"
 
 #include <algorithm>
@@ -94,7 +95,7 @@ Text whyNoLeaderBriefly(const ClusterState& state, const raft::index::Timeline* 
         return Tr::tr("only %1 of %2 running", "voters").arg(running.have, running.voters);
     }
     case Deadlock::NoMajority:
-        return Tr::tr("no majority anywhere");
+        return rules::hasOwnQuorums(state) ? Tr::tr("no node can win") : Tr::tr("no majority anywhere");
     case Deadlock::NoWinner:
         return Tr::tr("no node can win");
     case Deadlock::None:

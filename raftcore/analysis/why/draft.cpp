@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/why/draft.h"
 
+#include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/why/advice.h"
 #include "raftcore/consensus/changedlines.h"
 
@@ -38,21 +39,48 @@ std::uint64_t electionOf(const Evidence& evidence, const NodeId& leader)
     return leadership != nullptr ? leadership->elected : 0;
 }
 
-// The judge's predictions are tested for Raft as it is written, and a sentence about a rule states that rule's true line.
-bool holdsUnderChangedLines(const Claim& claim, const ClusterState& state)
+// The change under which a claim may not hold. The judge's predictions are tested for Raft as it is written and with
+// other quorums, and a sentence about a rule states that rule's true line.
+std::optional<Rule> changeAgainst(const Claim& claim, const ClusterState& state)
 {
-    const auto contradicts = [&claim](Rule change) {
-        return claim.kind->sort == ClaimKind::Prediction || claim.kind->rule == ruleChangedBy(change);
-    };
-    return std::ranges::none_of(state.nodes, [&](const NodeState& node) {
-        return std::ranges::any_of(state.rulesOf(node.id).changes(), contradicts);
-    });
+    const std::optional<Rule> stated =
+        claim.kind == &says::ruleApplied ? *claim.first<Rule>() : claim.kind->rule;
+    for (const Rule change : rules::ofAnyNode(state).changes()) {
+        if (stated == ruleChangedBy(change)
+            || (claim.kind->sort == ClaimKind::Prediction && !isQuorumChange(change)))
+            return change;
+    }
+    return std::nullopt;
+}
+
+// Under Rule::LeaderStays, a leadership may begin without an election, and end without a step down. This is that event,
+// if the claim would take it for either; or else 0.
+std::uint64_t stayMistakenBy(const Claim& claim, const Evidence& evidence)
+{
+    const std::array<const ClaimKind*, 6> kinds{
+        &says::won,        &says::wonAfter, &says::timedOutAndWon, &says::wonWithoutEntry,
+        &says::superseded, &says::ledUntil};
+    if (!evidence.run.knows(Known::Rules) || std::ranges::count(kinds, claim.kind) == 0)
+        return 0;
+    for (const Claim::Value& value : claim.values) {
+        const auto* at = std::get_if<At>(&value);
+        if (const auto role = at != nullptr ? evidence.as<RoleChanged>(at->n) : std::nullopt;
+            role && role->from == role->to)
+            return at->n;
+    }
+    return 0;
+}
+
+// These explain Raft as it is written, mostly in terms of a majority.
+bool isTextbookSentence(const Claim& claim)
+{
+    return claim.kind == &says::background || claim.kind == &says::ruleApplied
+        || claim.kind == &says::jointConsensus;
 }
 
 Text limitOfChangedLines()
 {
-    return Tr::tr(
-        "A line of Raft is changed, so Why tells only what has happened. “Can this go wrong?” looks ahead.");
+    return Tr::tr("With this change, Why tells only what has happened. “Can this go wrong?” looks ahead.");
 }
 
 } // namespace
@@ -65,11 +93,18 @@ Draft::Draft(const Evidence& of)
 
 void Draft::say(Claim claim, Faults restates)
 {
-    if (!holdsUnderChangedLines(claim, state)) {
-        if (std::ranges::count(m_account.limits, limitOfChangedLines()) == 0)
+    if (const std::optional<Rule> change = changeAgainst(claim, state)) {
+        if (claim.kind->sort == ClaimKind::Prediction
+            && std::ranges::count(m_account.limits, limitOfChangedLines()) == 0)
             limit(limitOfChangedLines());
+        say(says::lineIsChanged(*change, rules::instead(*change)));
         return;
     }
+    if (const std::uint64_t stay = stayMistakenBy(claim, evidence); stay != 0)
+        claim = says::happenedAt({stay}, {stay});
+    if (isTextbookSentence(claim)
+        && (rules::hasOwnQuorums(state) || (claim.kind == &says::background && state.rules().hasChanges())))
+        return;
     claim.restates = std::move(restates);
     const auto* count = claim.first<raft::index::VoterCount>();
     const bool countsOneHalf = count != nullptr && count->half != raft::index::VoterCount::Half::Only;

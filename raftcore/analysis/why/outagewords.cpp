@@ -108,7 +108,7 @@ Text phasesOf(const Timeline& timeline, const Outage& outage)
         failed = {};
     TextList phases = failureWords(timeline.leadership(), failed);
     if (!outage.won) {
-        phases.insert(phases.begin(), Tr::tr("no leader had a working majority"));
+        phases.insert(phases.begin(), Tr::tr("no leader had enough working voters"));
         return Text::join(phases, Tr::tr("; ", "between clauses"));
     }
     const TextList waits = waitsOf(timeline, outage, outage.won->at);

@@ -2,6 +2,7 @@
 #include "raftcore/analysis/why/outlook.h"
 
 #include "raftcore/analysis/index/judge.h"
+#include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/why/commitstatus.h"
 #include "raftcore/analysis/why/evidence.h"
 #include "raftcore/trace/leadership.h"
@@ -85,7 +86,8 @@ Text missingMajority(const ClusterState& state)
     case Deadlock::TooFewRunning:
         return Tr::tr("too few voters are running");
     case Deadlock::NoMajority:
-        return Tr::tr("no node can reach a majority");
+        return rules::hasOwnQuorums(state) ? Tr::tr("no node can get enough votes")
+                                           : Tr::tr("no node can reach a majority");
     case Deadlock::NoWinner:
         return Tr::tr("no node can get enough votes");
     case Deadlock::None:

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/why/predictions.h"
+#include "raftcore/analysis/narration/rules.h"
 
 #include <algorithm>
 
@@ -99,6 +100,7 @@ void tellObstacles(Draft& draft, const NodeId& leader, const std::vector<NodeObs
         case Obstacle::IgnoresTerms:
             draft.say(says::ignoresTerms(who));
             break;
+        case Obstacle::KeepsCommits:
         case Obstacle::OtherCommits:
             draft.say(says::committedOthers(who, leader));
             break;
@@ -118,6 +120,8 @@ void tellWhetherItCommits(Draft& draft, const NodeState& leader)
     const Ruling ruling = draft.judge.canCommit(leader);
     if (!ruling.own.counts())
         draft.say((leader.paused ? says::pausedLeader : says::failingLeader)(leader.id));
+    else if (const Nodes keeping = ruling.votersWith(Obstacle::KeepsCommits); !keeping.empty())
+        draft.say(says::committedOthers(keeping, leader.id));
     else if (ruling.verdict == Ruling::ByChance)
         draft.say(says::commitsByChance(leader.id));
     else if (ruling.verdict == Ruling::NotJudged && ruling.votersWith(Obstacle::LostDisk).empty())
@@ -127,9 +131,13 @@ void tellWhetherItCommits(Draft& draft, const NodeState& leader)
     else
         draft.say((ruling.isPossible() ? says::canCommit : says::cannotCommit)(leader.id, ruling.count,
                                                                                ruling.count.needed));
-    if (ruling.isPossible() && ruling.count.needed < majorityOf(ruling.count.voters))
+    if (draft.state.rulesOf(leader.id).copiesToCommit() != 0) {
+        const Rule copies = draft.state.rulesOf(leader.id).changes().back();
+        draft.say(says::lineIsChanged(copies, rules::instead(copies)));
+    } else if (ruling.isPossible() && ruling.count.needed < majorityOf(ruling.count.voters)) {
         draft.say(says::ruleWasOff(Rule::StrictMajority,
                                    {draft.evidence.last(draft.evidence.all<RuleSwitched>())}));
+    }
 }
 
 void tellWhoHears(Draft& draft, const NodeState& leader)

@@ -55,6 +55,18 @@ std::optional<trace::Fault> faultBegunBy(const Command& command)
     return std::nullopt;
 }
 
+bool isOfEnding(const Command& command)
+{
+    const auto* move = std::get_if<command::Move>(&command);
+    return move != nullptr && move->isEnding;
+}
+
+std::string keyOfWrite(std::uint64_t serial)
+{
+    constexpr std::string_view letters = "xyzabcdefgh";
+    return serial >= 1 && serial <= letters.size() ? std::string(letters.substr(static_cast<std::size_t>(serial - 1), 1)) : "k" + std::to_string(serial);
+}
+
 bool isOfTheClock(const Command& command)
 {
     return std::holds_alternative<command::SetRate>(command) || std::holds_alternative<command::Pause>(command)

@@ -136,14 +136,16 @@ struct SetRule {
 struct ElectionsByHand { bool on = true; };
 struct Note { std::string text; };
 
-// A move of Break it (docs/break-it.md): one thing happens at one node, and a partition lets only `reaches` hear of it.
+// A move of Break it (docs/break-it.md): one thing happens at one node, and packets to all but `reaches` are lost.
 // It is refused until the packets of the previous move have ended.
 struct Move {
-    enum class Kind : std::uint8_t { Election, Write, Heartbeat, Restart, StallDisk, LateMessage };
+    enum class Kind : std::uint8_t { Election, Write, Heartbeat, Restart, StallDisk, LateMessage, Read };
     Kind kind = Kind::Election;
     NodeId node{};
     std::vector<NodeId> reaches{};
     std::uint64_t packet = 0; // of LateMessage: one that was sent to this node, which then reaches only its sender
+    std::string key{};        // of Read; a Write without one takes keyOfWrite()
+    bool isEnding = false;    // It plays a harm on, after the player's last move.
     friend bool operator==(const Move&, const Move&) = default;
 };
 
@@ -191,6 +193,10 @@ std::vector<Command> asOneAction(std::vector<Command> commands, std::uint64_t nu
 
 // The fault that a command begins, also for KillNode, KillLeader, PauseNode, CutLink and HoldLink.
 std::optional<trace::Fault> faultBegunBy(const Command& command);
+
+bool isOfEnding(const Command& command); // see Move::isEnding
+// The key to which a move writes the client's serial number. Each write has its own, so that a read can miss it.
+std::string keyOfWrite(std::uint64_t serial);
 
 bool isOfTheClock(const Command& command); // it is for whoever drives the cluster, and leaves no event
 

@@ -22,7 +22,7 @@ namespace {
 
 constexpr std::array<std::string_view, 6> hands{"drop", "deliver-now", "duplicate", "hold", "release", "reorder"};
 constexpr std::array<std::string_view, 7> untils{"input", "delivery", "election", "leader", "commit", "term", "violation"};
-constexpr std::array<std::string_view, 6> moveKinds{"election", "write", "heartbeat", "restart", "stall-disk", "late-message"};
+constexpr std::array<std::string_view, 7> moveKinds{"election", "write", "heartbeat", "restart", "stall-disk", "late-message", "read"};
 
 } // namespace
 

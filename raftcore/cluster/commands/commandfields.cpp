@@ -90,7 +90,8 @@ CommandShape describe(command::ElectionsByHand& c) { return {"elections-by-hand"
 CommandShape describe(command::Note& c) { return {"note", 1, {{"text", &c.text}}}; }
 CommandShape describe(command::Move& c)
 {
-    return {"move", 2, {{"what", &c.kind}, {"node", &c.node}, {"reaches", &c.reaches}, {"packet", &c.packet}}};
+    return {"move", 2, {{"what", &c.kind}, {"node", &c.node}, {"reaches", &c.reaches}, {"packet", &c.packet},
+                        {"key", &c.key}, {"ending", &c.isEnding}}};
 }
 CommandShape describe(command::SetRate& c) { return {"rate", 1, {{"rate", &c.rate}}}; }
 CommandShape describe(command::Pause&) { return {"pause"}; }

@@ -65,7 +65,7 @@ CoreOptions Lab::coreOptions(const LabOptions& options)
     CoreOptions core = coreOptionsOf(options, Configuration::ofVoters(nodes), nodes, codec);
     core.replica.raft.repeatsStaleRounds = options.freshRoundsFrom != 1;
     core.replica.raft.lenientPreVotes = options.strictPreVotesFrom != 1;
-    core.replica.refusesUnconfirmed = options.trueRefusalsFrom != 1;
+    core.replica.refusesUnconfirmed = core.replica.raft.mixesQuorums = options.trueRefusalsFrom != 1;
     core.leader = options.leader;
     if (options.maxAppendBytes != 0)
         core.replica.raft.maxAppendBytes = options.maxAppendBytes;

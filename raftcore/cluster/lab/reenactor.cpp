@@ -131,7 +131,7 @@ Result<std::unique_ptr<Reenactor>> Reenactor::create(const trace::Header& record
     parts.core = coreOptionsOf(parts.options, recorded.configuration, recorded.nodes, codecOf(recorded));
     parts.core.replica.raft.repeatsStaleRounds = recorded.freshRoundsFrom != 1;
     parts.core.replica.raft.lenientPreVotes = recorded.strictPreVotesFrom != 1;
-    parts.core.replica.refusesUnconfirmed = recorded.trueRefusalsFrom != 1;
+    parts.core.replica.refusesUnconfirmed = parts.core.replica.raft.mixesQuorums = recorded.trueRefusalsFrom != 1;
     parts.core.leader = recorded.leader;
     if (recorded.requestTimeout > Duration::zero())
         parts.core.replica.requestTimeout = recorded.requestTimeout;

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(raftcore_harm
   ENGINE
-    challenge.cpp finder.cpp game.cpp model.cpp search.cpp stall.cpp verdict.cpp widen.cpp
+    challenge.cpp ending.cpp finder.cpp game.cpp model.cpp search.cpp stall.cpp truerule.cpp verdict.cpp widen.cpp
   LINK raftcore_scenario raftcore_narration)

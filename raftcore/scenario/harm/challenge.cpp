@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/scenario/harm/challenge.h"
 
-#include "raftcore/cluster/commands/commandcodec.h"
-#include "raftcore/scenario/harm/verdict.h"
+#include "raftcore/scenario/harm/ending.h"
+#include "raftcore/scenario/harm/truerule.h"
 
 #include <algorithm>
 
@@ -14,6 +14,40 @@ namespace {
 constexpr std::uint64_t maxMovesOfChallenge = 40;
 
 constexpr std::uint64_t maxWorkOfHint = 4'000'000; // The learner waits for it.
+
+// What a move of a game that ends in harm is good for. `number` counts from 1.
+Text purposeOfMove(const Game& game, std::size_t number)
+{
+    const Model& model = game.model();
+    const Game::Turn& turn = game.turns().at(number - 1);
+    const Incident harm = game.turns().back().incident.value_or(Incident());
+    const World& before = number > 1 ? game.turns().at(number - 2).after : model.start();
+    const Text node = nameOf(turn.packed.node);
+    const std::uint64_t term = model.nodeAt(turn.after, turn.packed.node).raft.currentTerm().value();
+    if (const Parting parting = whatRaftWouldDo(game); parting.move == number)
+        return twoSentences(HarmTr::tr("That uses the changed line."), parting.words);
+    if (turn.incident)
+        return HarmTr::tr("The result: %1").arg(turn.harm);
+    if (model.committed(turn.after).size() > model.committed(before).size())
+        return model.committed(turn.after).size() >= harm.index && harm.index != 0
+            ? HarmTr::tr("That commits entry %1. Your aim is that %2 goes on without it.")
+                  .arg(harm.index, nameOf(harm.node))
+            : HarmTr::tr("That gives their logs the same last term.");
+    if (turn.move.kind == Kind::StallDisk)
+        return HarmTr::tr("A crash can then make %1 forget a promise.").arg(node);
+    if (turn.move.kind == Kind::Restart)
+        return HarmTr::tr("%1 then forgets all that is not on its disk.").arg(node);
+    if (turn.move.kind == Kind::Write)
+        return HarmTr::tr("%1 then has an entry that is not committed, so the logs differ.").arg(node);
+    if (turn.move.kind != Kind::Election)
+        return HarmTr::tr("That passes on a term or entries that a later move needs.");
+    if (!model.leads(turn.after, turn.packed.node))
+        return HarmTr::tr("%1 does not win yet, but the later moves need it in term %2.").arg(node, term);
+    return harm.harm == check::RealHarm::TwoLeaders && harm.term == term
+        ? HarmTr::tr("That is the first leader of term %1, and %2 can still become the second.")
+              .arg(term, nameOf(harm.node))
+        : HarmTr::tr("%1 then leads term %2, and only a leader can add entries.").arg(node, term);
+}
 
 } // namespace
 
@@ -53,14 +87,7 @@ Result<Ok> checkChallenge(const scenario::Scenario& challenge)
 std::vector<Move> movesOfRun(const trace::TraceStore& run, std::uint64_t n)
 {
     std::vector<Move> moves;
-    run.forEach(1, std::min(n, run.size()), [&moves](const trace::Event& event) {
-        if (const auto* given = std::get_if<trace::CommandGiven>(&event.body)) {
-            const Result<cluster::Command> command = cluster::commandFromTrace(given->command);
-            if (const auto* move = command ? std::get_if<Move>(&*command) : nullptr)
-                moves.push_back(*move);
-        }
-        return true;
-    });
+    std::ranges::transform(timedMovesOf(run, n), std::back_inserter(moves), &TimedMove::move);
     return moves;
 }
 
@@ -87,12 +114,20 @@ bool isBetweenMoves(const trace::ClusterState& state)
 Text wordsOfLastMove(const Game& game, const trace::ClusterState& state)
 {
     if (game.turns().empty())
-        return HarmTr::tr("You are the network. Choose a node, what happens to it, and who hears of it.");
+        return HarmTr::tr(
+            "You are the network. Click a node in the picture, and then the nodes that hear it.");
     const Game::Turn& turn = game.turns().back();
-    if (!turn.harm.isEmpty() && std::ranges::any_of(state.violations, [](const trace::Violated& each) {
-            return check::realHarmOf(each).has_value();
-        }))
-        return twoSentences(turn.harm, whatRaftWouldDo(game));
+    const auto harmful =
+        std::ranges::find_if(game.turns(), [](const Game::Turn& each) { return each.incident.has_value(); });
+    if (harmful != game.turns().end()
+        && std::ranges::any_of(state.violations, [](const trace::Violated& each) {
+               return check::realHarmOf(each).has_value();
+           })) {
+        const Text loss = turn.move.isEnding ? wordsOfLoss(state) : Text();
+        if (turn.move.isEnding && loss.isEmpty())
+            return twoSentences(harmful->harm, HarmTr::tr("What follows: %1").arg(turn.sentence));
+        return twoSentences(twoSentences(harmful->harm, loss), whatRaftWouldDo(game).words);
+    }
     Text move = HarmTr::tr("Move %1: %2").arg(game.turns().size(), turn.sentence);
     if (!isBetweenMoves(state))
         return move;
@@ -121,7 +156,7 @@ bool HintFinder::advance(std::uint64_t work)
     return true;
 }
 
-Hint HintFinder::hint() const
+Hint HintFinder::takeHint()
 {
     const std::optional<Path>& path = m_search.harm();
     if (!path && m_game->turns().empty())
@@ -130,10 +165,13 @@ Hint HintFinder::hint() const
     if (!path)
         return {{},
                 HarmTr::tr("The search finds no short way to harm from here. Undo a move, or start over.")};
-    const Move move = m_game->unpacked(path->front());
-    return {move,
+    const std::size_t number = m_game->turns().size() + 1;
+    m_game->play(*path);
+    const Game::Turn& turn = m_game->turns().at(number - 1);
+    return {turn.move,
             HarmTr::tr("Harm is %n moves away. Try this: %1", nullptr, static_cast<int>(path->size()))
-                .arg(m_game->sentenceOf(move))};
+                    .arg(turn.sentence)
+                + "\n" + purposeOfMove(*m_game, number)};
 }
 
 } // namespace raft::harm

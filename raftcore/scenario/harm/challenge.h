@@ -33,7 +33,7 @@ public:
     explicit HintFinder(std::unique_ptr<Game> game);
 
     bool advance(std::uint64_t work = workOfOneSlice); // false once it has finished
-    [[nodiscard]] Hint hint() const;
+    [[nodiscard]] Hint takeHint();                     // once, after it has finished
 
 private:
     std::unique_ptr<Game> m_game;

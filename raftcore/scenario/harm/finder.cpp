@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/scenario/harm/finder.h"
 
+#include "raftcore/analysis/narration/rules.h"
 #include "raftcore/consensus/changedlines.h"
 #include "raftcore/consensus/ruleset.h"
 #include "raftcore/scenario/harm/stall.h"
@@ -21,6 +22,7 @@ constexpr std::size_t maxChosenNodes = 5;
 constexpr std::uint64_t maxWork = 4'500'000;
 constexpr std::uint64_t maxWorkWithArgument = 1'500'000; // The search then only backs up what we know.
 constexpr std::uint64_t workForShorterRun = 400'000;     // after the first harm
+constexpr std::uint64_t workBeforeWidening = 100'000;    // Most runs are found by then.
 
 // The moves that a deviation needs get most of the work, and so does the smallest cluster, whose runs are the easiest
 // to follow.
@@ -32,14 +34,13 @@ RuleBook playedRules(const std::vector<Rule>& deviations)
     for (const Rule rule : deviations)
         deviate(rules, rule);
     // Under Basic, a heartbeat carries the entries that repair a log, before a follower could commit the wrong ones.
-    rules.set(Rule::Pipelining, !rules.isOn(Rule::CommitWithinMatch));
+    rules.set(Rule::Pipelining,
+              !rules.isOn(Rule::CommitWithinMatch) && std::ranges::count(deviations, Rule::Pipelining) == 0);
     return rules;
 }
 
-std::vector<std::size_t> sizesToSearch(const RuleBook& rules, std::size_t nodes, std::size_t quorum)
+std::vector<std::size_t> sizesToSearch(std::size_t nodes, std::size_t quorum)
 {
-    if (nodes > fewestChosenNodes && quorum == 0 && argumentsFor(rules, nodes).empty())
-        return {fewestChosenNodes, nodes};
     if (nodes != 0)
         return {nodes};
     std::vector<std::size_t> sizes{std::max(fewestChosenNodes, quorum)};
@@ -48,15 +49,36 @@ std::vector<std::size_t> sizesToSearch(const RuleBook& rules, std::size_t nodes,
     return sizes;
 }
 
+// The size at which the search soon finds the harm of this deviation alone; 0 if there is none.
+std::size_t sizeOfHarm(Rule deviation)
+{
+    if (deviation == Rule::CountVotersOnce) // Among three, a single vote is enough anyway.
+        return maxChosenNodes;
+    for (std::size_t size = fewestChosenNodes; movesThatReach(deviation) && size <= maxChosenNodes; ++size) {
+        if (argumentsFor(playedRules({deviation}), size).empty())
+            return size;
+    }
+    return 0;
+}
+
+std::vector<Rule> deviationsFrom(RuleSet set, const RuleBook& rules)
+{
+    std::vector<Rule> deviations = deviationsOf(rules);
+    std::erase_if(deviations,
+                  [usual = rulesOf(set)](Rule rule) { return usual.isOn(rule) == isChange(rule); });
+    return deviations;
+}
+
 } // namespace
 
 std::vector<Rule> deviationsFromBasic(const RuleBook& rules)
 {
-    std::vector<Rule> deviations = deviationsOf(rules);
-    std::erase_if(deviations, [basic = rulesOf(RuleSet::Basic)](Rule rule) {
-        return basic.isOn(rule) == isChange(rule);
-    });
-    return deviations;
+    return deviationsFrom(RuleSet::Basic, rules);
+}
+
+std::vector<Rule> deviationsFromSet(const RuleBook& rules)
+{
+    return deviationsFrom(nearestRuleSet(rules), rules);
 }
 
 std::size_t nodesToSearch(const RuleBook& rules, std::size_t voters)
@@ -65,86 +87,122 @@ std::size_t nodesToSearch(const RuleBook& rules, std::size_t voters)
     return hasQuorum && voters <= maxNodes ? voters : 0;
 }
 
-Result<HarmFinder> HarmFinder::create(const RuleBook& rules, std::size_t nodes)
+Result<HarmFinder> HarmFinder::create(const std::vector<Rule>& deviations, std::size_t nodes)
 {
+    if (const auto pair = contradictionIn(deviations))
+        return Error{HarmTr::tr("“%1” and “%2” change the same line; choose one")
+                         .arg(ui::rules::title(pair->first), ui::rules::title(pair->second))};
+    const RuleBook rules = playedRules(deviations);
     const std::size_t quorum = std::max(rules.votesToWin(), rules.copiesToCommit());
     if (nodes > maxNodes || quorum > maxNodes)
         return Error{HarmTr::tr("the search takes at most %1 nodes").arg(maxNodes)};
     if (nodes != 0 && quorum > nodes)
         return Error{HarmTr::tr("a quorum of %1 needs at least as many nodes").arg(quorum)};
-    const std::vector<std::size_t> sizes = sizesToSearch(rules, nodes, quorum);
 
     HarmFinder finder;
-    const std::vector<Rule> deviations = deviationsFromBasic(rules);
-    finder.m_rules = playedRules(deviations);
+    finder.m_findings = {deviations, sizesToSearch(nodes, quorum), {rules}};
     const auto isBeyondMoves = [](Rule rule) { return !movesThatReach(rule); };
-    if (!deviations.empty() && std::ranges::all_of(deviations, isBeyondMoves))
+    if (nodes != 1 && !deviations.empty() && std::ranges::all_of(deviations, isBeyondMoves))
         return finder;
-    const MoreMoves needed = movesFor(finder.m_rules);
+    const MoreMoves needed = movesFor(rules);
     std::vector<MoreMoves> choices{{}, {.disks = true}, {.lateMessages = true}};
     if (needed.disks && needed.lateMessages)
         choices.push_back(needed);
     finder.m_maxWork = maxWorkWithArgument;
-    for (const std::size_t size : sizes) {
-        Game& game = *finder.m_games.emplace_back(std::make_unique<Game>(size, finder.m_rules));
+    for (const std::size_t size : finder.m_findings.sizes) {
+        Model& model = *finder.m_models.emplace_back(std::make_unique<Model>(size, rules));
         for (const MoreMoves more : choices) {
             const std::uint64_t share =
-                (more == needed ? favoredShare : 1) * (size == sizes.front() ? favoredShare : 1);
-            finder.m_lanes.push_back({&game, more, share, Search(game.model(), game.model().start(), more)});
+                (more == needed ? favoredShare : 1) * (finder.m_models.size() == 1 ? favoredShare : 1);
+            finder.m_lanes.push_back({&model, more, share, Search(model, model.start(), more)});
         }
-        if (argumentsFor(finder.m_rules, size).empty())
+        if (argumentsFor(rules, size).empty())
             finder.m_maxWork = maxWork;
     }
-    finder.m_chosen = nodes != 0 ? finder.m_games.back().get() : nullptr;
+    if (finder.m_maxWork == maxWork)
+        finder.addDonors();
     return finder;
 }
 
-const HarmFinder::Lane* HarmFinder::shortestHarm() const
+void HarmFinder::addDonors()
 {
-    const Lane* best = nullptr;
-    for (const Lane& lane : m_lanes) {
-        if (lane.harm && (best == nullptr || lane.moves() < best->moves()))
-            best = &lane;
+    std::vector<Rule> all = m_findings.deviations;
+    if (std::ranges::any_of(all,
+                            isQuorumChange)) // All quorums that do not overlap fail in one of these two ways.
+        all.insert(all.end(), {Rule::Copies1, Rule::Votes1});
+    for (const Rule rule : all) {
+        const RuleBook alone = playedRules({rule});
+        const std::size_t size = sizeOfHarm(rule);
+        if (size == 0 || (alone == m_findings.run.rules && std::ranges::count(m_findings.sizes, size) > 0))
+            continue;
+        auto game = std::make_unique<Game>(size, alone);
+        Search search = game->searchFromHere();
+        m_donors.push_back({std::move(game), std::move(search)});
     }
-    return best;
+}
+
+std::uint64_t HarmFinder::advanceDonor()
+{
+    auto& [game, search] = m_donors.back();
+    if (const std::uint64_t before = search.work(); !search.isOver() && before < maxWork) {
+        search.expand();
+        return search.work() - before;
+    }
+    game->play(search.harm().value_or(Path()));
+    const RuleBook& alone = game->raftAt(0).rules();
+    if (std::ranges::count(m_findings.deviations, deviationsFromBasic(alone).front()) > 0)
+        m_findings.alone = {alone, game->model().size(), game->moves()};
+    for (const std::size_t size : m_findings.sizes)
+        noteHarm(size, widened(*game, size, m_findings.run.rules), true);
+    m_donors.pop_back();
+    return workOfOneSlice;
 }
 
 // The lane that is furthest behind its share. After the first harm, a lane goes on only while it could find a shorter run.
 HarmFinder::Lane* HarmFinder::nextLane()
 {
-    const Lane* best = shortestHarm();
+    const std::size_t shortest = m_findings.run.moves.size();
     Lane* next = nullptr;
     for (Lane& lane : m_lanes) {
-        if (lane.search.isOver() || (best != nullptr && lane.search.depth() + 1 >= best->moves()))
+        if (lane.search.isOver() || (shortest != 0 && lane.search.depth() + 1 >= shortest))
             continue;
         if (next == nullptr || lane.search.work() * next->share < next->search.work() * lane.share)
             next = &lane;
     }
     std::size_t states = 0;
-    for (const auto& game : m_games)
-        states += game->model().nodeStates();
+    for (const auto& model : m_models)
+        states += model->nodeStates();
     return m_work < m_maxWork && states < maxNodeStates ? next : nullptr;
 }
 
-void HarmFinder::noteHarm(Lane& lane)
+void HarmFinder::noteHarm(std::size_t nodes, std::vector<Move> moves, bool isWidened)
 {
-    lane.harm = lane.search.harm();
-    if (lane.harm && m_chosen != nullptr && lane.game != m_chosen)
-        lane.harm = widened(*lane.harm, lane.game->model(), m_chosen->model());
-    if (lane.harm)
-        m_maxWork = std::min(m_maxWork, m_work + workForShorterRun);
+    FoundRun& run = m_findings.run;
+    if (moves.empty() || (!run.moves.empty() && run.moves.size() <= moves.size()))
+        return;
+    run.nodes = nodes;
+    run.moves = std::move(moves);
+    m_findings.isWidened = isWidened;
+    m_maxWork = std::min(m_maxWork, m_work + workForShorterRun);
 }
 
 bool HarmFinder::advance(std::uint64_t work)
 {
-    for (const std::uint64_t begin = m_work; m_work - begin < work;) {
+    for (std::uint64_t done = 0; done < work;) {
         Lane* lane = nextLane();
+        if (!m_donors.empty() && m_findings.run.moves.empty()
+            && (lane == nullptr || m_work >= workBeforeWidening)) {
+            done += advanceDonor();
+            continue;
+        }
         if (lane == nullptr)
             return false;
         const std::uint64_t before = lane->search.work();
         lane->search.expand();
         m_work += lane->search.work() - before;
-        noteHarm(*lane);
+        done += lane->search.work() - before;
+        if (const std::optional<Path>& path = lane->search.harm())
+            noteHarm(lane->model->size(), movesOfPath(*path, *lane->model), false);
     }
     return true;
 }
@@ -156,36 +214,20 @@ double HarmFinder::progress() const
 
 Findings HarmFinder::takeFindings()
 {
-    Findings findings{m_rules};
-    const auto isAskedFor = [this](const Game* game) { return m_chosen == nullptr || game == m_chosen; };
-    for (const Lane& lane : m_lanes) {
-        if (isAskedFor(lane.game))
-            findings.looked.push_back({lane.game->model().size(), lane.more, lane.search.depth()});
-        else if (lane.search.harm())
-            findings.harmsFewerNodes = true;
-    }
-    const auto record = [&findings](Game& game, const Path& path) {
-        game.play(path);
-        findings.nodes = game.model().size();
-        for (const Game::Turn& turn : game.turns())
-            findings.moves.push_back(turn.move);
-    };
-    if (const Lane* best = shortestHarm()) {
-        findings.harmsFewerNodes = !isAskedFor(best->game);
-        record(m_chosen != nullptr ? *m_chosen : *best->game, best->harm.value_or(Path()));
-        return findings;
-    }
-    for (const auto& game : m_games) {
-        if (std::optional<Stall> stall = isAskedFor(game.get()) ? findStall(game->model()) : std::nullopt) {
-            const Move first = game->unpacked(stall->attempts.front());
-            findings.stalled = first.reaches;
-            findings.stalled.insert(findings.stalled.begin(), first.node);
-            stall->before.insert(stall->before.end(), stall->attempts.begin(), stall->attempts.end());
-            record(*game, stall->before);
-            break;
+    for (const Lane& lane : m_lanes)
+        m_findings.looked.push_back({lane.model->size(), lane.more, lane.search.depth()});
+    for (const auto& model : m_models) {
+        if (std::optional<Stall> stall = m_findings.run.moves.empty() ? findStall(*model) : std::nullopt) {
+            Path path = stall->before;
+            path.insert(path.end(), stall->attempts.begin(), stall->attempts.end());
+            m_findings.run.nodes = model->size();
+            m_findings.run.moves = movesOfPath(path, *model);
+            const Move& first = m_findings.run.moves.at(stall->before.size());
+            m_findings.stalled = first.reaches;
+            m_findings.stalled.insert(m_findings.stalled.begin(), first.node);
         }
     }
-    return findings;
+    return std::move(m_findings);
 }
 
 } // namespace raft::harm

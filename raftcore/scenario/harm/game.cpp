@@ -35,18 +35,20 @@ Text wordsOfPacket(const Model::Packet& packet)
         .arg(from, term);
 }
 
-Text wordsOfIncident(const Incident& incident)
+Text wordsOfIncident(const Incident& incident, const RuleBook& rules)
 {
     const Text node = nameOf(incident.node);
     switch (incident.harm) {
     case check::RealHarm::TwoLeaders:
-        return HarmTr::tr("%1 and %2 have both won term %3.")
+        return (rules.isOn(Rule::LeaderStays) ? HarmTr::tr("%1 and %2 both lead term %3.")
+                                              : HarmTr::tr("%1 and %2 have both won term %3."))
             .arg(nameOf(incident.firstLeader), node, incident.term);
     case check::RealHarm::LeaderLacksEntry:
         return HarmTr::tr("%1 leads term %2 without the entry that was committed at index %3.")
             .arg(node, incident.term, incident.index);
     case check::RealHarm::EntryDeleted:
-        return HarmTr::tr("%1 has deleted the entry that was committed at index %2.")
+        return HarmTr::tr("%1 has deleted the entry that was committed at index %2, and those that lack it "
+                          "can elect a leader.")
             .arg(node, incident.index);
     case check::RealHarm::TwoCommands:
         break;
@@ -54,7 +56,34 @@ Text wordsOfIncident(const Incident& incident)
     return HarmTr::tr("%1 has committed a different command at index %2.").arg(node, incident.index);
 }
 
+// `sent` has the packets so far.
+Move commandFor(const PackedMove& move, const std::vector<Id>& sent)
+{
+    Move command{move.kind, NodeId::numbered(move.node + 1U)};
+    if (move.kind == Kind::LateMessage) {
+        command.packet = static_cast<std::uint64_t>(std::ranges::find(sent, move.packet) - sent.begin()) + 1;
+        return command;
+    }
+    for (std::size_t other = 0; other < maxNodes; ++other) {
+        if (other != move.node && move.reaches(other))
+            command.reaches.push_back(NodeId::numbered(other + 1));
+    }
+    return command;
+}
+
 } // namespace
+
+std::vector<Move> movesOfPath(const Path& path, Model& model)
+{
+    World world = model.start();
+    std::vector<Id> sent;
+    std::vector<Move> moves;
+    for (const PackedMove& move : path) {
+        moves.push_back(commandFor(move, sent));
+        std::ranges::copy(model.play(world, move).sent, std::back_inserter(sent));
+    }
+    return moves;
+}
 
 // The timers are longer than anyone plays, so that no heartbeat and no timeout comes between two moves.
 cluster::LabOptions clusterForMoves(std::size_t nodes, const RuleBook& rules)
@@ -71,8 +100,14 @@ cluster::LabOptions clusterForMoves(std::size_t nodes, const RuleBook& rules)
     return options;
 }
 
-Game::Game(std::size_t nodes, const RuleBook& rules)
-    : m_model(nodes, rules)
+std::vector<cluster::Command> commandsAfterMoves()
+{
+    return {cluster::command::HealAll{}, cluster::command::Tune{RaftTuning()},
+            cluster::command::ElectionsByHand{false}};
+}
+
+Game::Game(std::size_t nodes, const RuleBook& rules, Model::Writes writes)
+    : m_model(nodes, rules, writes)
     , m_more(movesFor(rules))
     , m_world(m_model.start())
 { }
@@ -101,17 +136,7 @@ std::optional<PackedMove> Game::packed(const Move& move) const
 
 Move Game::unpacked(const PackedMove& move) const
 {
-    Move command{move.kind, NodeId::numbered(move.node + 1U)};
-    if (move.kind == Kind::LateMessage) {
-        command.packet =
-            static_cast<std::uint64_t>(std::ranges::find(m_sent, move.packet) - m_sent.begin()) + 1;
-        return command;
-    }
-    for (std::size_t other = 0; other < m_model.size(); ++other) {
-        if (other != move.node && move.reaches(other))
-            command.reaches.push_back(NodeId::numbered(other + 1));
-    }
-    return command;
+    return commandFor(move, m_sent);
 }
 
 bool Game::play(const Move& move)
@@ -126,13 +151,11 @@ bool Game::play(const Move& move)
     Turn turn{move,
               sentenceOf(unpacked(*possible)),
               outcomeOf(*possible, before),
-              {},
-              {},
-              (static_cast<int>(trips) * linkDelay) + (linkDelay / 2)};
-    if (played.incident) {
-        turn.harm = wordsOfIncident(*played.incident);
-        turn.kindOfHarm = played.incident->harm;
-    }
+              played.incident ? wordsOfIncident(*played.incident, raftAt(0).rules()) : Text(),
+              played.incident,
+              (static_cast<int>(trips) * linkDelay) + (linkDelay / 2),
+              *possible,
+              m_world};
     m_turns.push_back(std::move(turn));
     return true;
 }
@@ -143,9 +166,25 @@ void Game::play(const Path& path)
         play(unpacked(move));
 }
 
-Search Game::searchFromHere()
+std::vector<Move> Game::moves() const
 {
-    return {m_model, m_world, m_more, m_sent};
+    std::vector<Move> all;
+    std::ranges::transform(m_turns, std::back_inserter(all), &Turn::move);
+    return all;
+}
+
+Search Game::searchFromHere(std::optional<MoreMoves> more)
+{
+    return {m_model, m_world, more.value_or(m_more), m_sent};
+}
+
+std::optional<Move> Game::lateMoveOf(const Model::Packet& packet) const
+{
+    const auto same = std::ranges::find_if(m_sent, [&](Id id) {
+        const Model::Packet& own = m_model.packet(id);
+        return own.from == packet.from && own.to == packet.to && own.content == packet.content;
+    });
+    return same != m_sent.end() ? std::optional(unpacked(m_model.lateMove(*same))) : std::nullopt;
 }
 
 std::vector<Game::Offer> Game::offersAt(std::size_t node) const
@@ -192,6 +231,8 @@ Text Game::sentenceOf(const Move& move) const
     case Kind::Heartbeat:
         return isAlone ? HarmTr::tr("%1 sends a heartbeat and reaches no other node.").arg(node)
                        : HarmTr::tr("%1 sends a heartbeat and reaches %2.").arg(node, others);
+    case Kind::Read:
+        return HarmTr::tr("The client reads from %1.").arg(node);
     case Kind::Restart:
         return HarmTr::tr("%1 crashes and restarts.").arg(node);
     case Kind::StallDisk:

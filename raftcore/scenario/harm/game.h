@@ -19,6 +19,12 @@ struct HarmTr {
 // A Lab in which nothing happens but moves.
 cluster::LabOptions clusterForMoves(std::size_t nodes, const RuleBook& rules);
 
+// What makes such a Lab an ordinary one.
+std::vector<cluster::Command> commandsAfterMoves();
+
+// The commands for a path from the start of its model.
+std::vector<Move> movesOfPath(const Path& path, Model& model);
+
 // One run of moves in the model, and its words. Its moves are the commands that make the same run in a Lab.
 class Game {
 public:
@@ -27,8 +33,10 @@ public:
         Text sentence; // "S1 stands for election and reaches S2."
         Text outcome;  // "S1 has won term 1." It may be empty.
         Text harm;     // empty if the move did none
-        std::optional<check::RealHarm> kindOfHarm;
+        std::optional<Incident> incident;
         Duration duration{}; // in a Lab, until the next move may follow
+        PackedMove packed{};
+        World after{};
     };
     // What can happen at a node. For all but a late message, the player also chooses whom it reaches.
     struct Offer {
@@ -38,17 +46,21 @@ public:
         bool asksWhomItReaches = false;
     };
 
-    Game(std::size_t nodes, const RuleBook& rules);
+    Game(std::size_t nodes, const RuleBook& rules, Model::Writes writes = Model::Writes::Plain);
 
     bool play(const Move& move); // false if a Lab would refuse it
     void play(const Path& path); // of a search in model()
     [[nodiscard]] const std::vector<Turn>& turns() const { return m_turns; }
+    [[nodiscard]] std::vector<Move> moves() const;
     [[nodiscard]] std::vector<Offer> offersAt(std::size_t node) const;
+    [[nodiscard]] std::optional<Move> lateMoveOf(const Model::Packet& packet) const; // of any model
     [[nodiscard]] Text sentenceOf(const Move& move) const;
 
-    [[nodiscard]] Search searchFromHere();
+    [[nodiscard]] Search searchFromHere(
+        std::optional<MoreMoves> more = {});                   // by default, with those that its rules need
     [[nodiscard]] Move unpacked(const PackedMove& move) const; // of that search, as the next move
 
+    [[nodiscard]] const World& world() const { return m_world; }
     [[nodiscard]] Model& model() { return m_model; }
     [[nodiscard]] const Model& model() const { return m_model; }
     [[nodiscard]] const Raft& raftAt(std::size_t place) const { return m_model.nodeAt(m_world, place).raft; }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/scenario/harm/model.h"
+#include "raftcore/consensus/quorumrule.h"
 
 #include <algorithm>
 #include <cassert>
@@ -32,11 +33,16 @@ std::size_t placeOfNode(const NodeId& id)
     return static_cast<std::size_t>(id.view()[1] - '1');
 }
 
+std::uint32_t signedTermOf(const Entry& entry)
+{
+    return static_cast<std::uint32_t>(entry.term.value() + (entry.serial * harm::Model::signatureUnit));
+}
+
 harm::Terms termsOfLog(const Log& log)
 {
     harm::Terms terms;
     for (Index index(1); index <= log.lastIndex(); index = index.next())
-        terms.push_back(static_cast<std::uint32_t>(log.at(index)->term.value()));
+        terms.push_back(signedTermOf(*log.at(index)));
     return terms;
 }
 
@@ -68,6 +74,8 @@ struct RaftDigest {
                 harm::Hash& about = known.at(placeOfNode(each.peer));
                 about = mixed(about, each.next.value(), each.match.value(), each.state, each.inflight.size());
                 exact = mixed(exact, leader->round, each.matchedIn, each.sentUpTo.value(), each.probeSent);
+                if (!leader->reads.empty())
+                    exact = mixed(exact, leader->reads.size(), each.ackedRound);
                 for (const Inflight& sent : each.inflight)
                     exact = mixed(exact, sent.prev.value(), sent.last.value(), sent.round);
             }
@@ -84,9 +92,15 @@ namespace harm {
 
 namespace {
 
-// The inputs that are no packets. A move of one of the first kinds gives the input with the number of its kind.
+// The inputs that are no packets. Any move but a late message gives the input with the number of its kind.
 constexpr Id writeFinishes = static_cast<Id>(Kind::LateMessage);
-constexpr Id firstPacket = writeFinishes + 1;
+constexpr Id firstPacket = static_cast<Id>(Kind::Read) + 1;
+
+bool takesOffice(const Model::Node& before, const Model::Node& after)
+{
+    return after.raft.role() == Role::Leader
+        && (before.raft.role() != Role::Leader || before.raft.currentTerm() != after.raft.currentTerm());
+}
 
 std::size_t commonLength(const Terms& one, const Terms& other)
 {
@@ -95,7 +109,10 @@ std::size_t commonLength(const Terms& one, const Terms& other)
 
 } // namespace
 
-Model::Model(std::size_t size, const RuleBook& rules) : m_size(size), m_packets(firstPacket)
+Model::Model(std::size_t size, const RuleBook& rules, Writes writes)
+    : m_size(size)
+    , m_writes(writes)
+    , m_packets(firstPacket)
 {
     assert(size >= 1 && size <= maxNodes);
     m_options.rules = rules;
@@ -129,6 +146,7 @@ const Model::Played& Model::play(World& world, const PackedMove& move)
 {
     m_played.incident.reset();
     m_played.sent.clear();
+    m_played.hasAnsweredRead = false;
     m_played.trips = move.kind == Kind::LateMessage ? 1 : 0;
     give(world, move.node, move.kind == Kind::LateMessage ? move.packet : static_cast<Id>(move.kind));
     for (std::size_t delivered = 0;; ++m_played.trips) {
@@ -158,18 +176,24 @@ void Model::give(World& world, std::size_t place, Id input)
         m_played.sent.push_back(packet);
     for (unsigned i = 0; i < step.writes; ++i)
         m_writers.push_back(place);
+    m_played.hasAnsweredRead = m_played.hasAnsweredRead || step.answersRead;
     if (!step.needsCheck)
         return;
     const auto [checked, isNew] = m_checked.try_emplace(mixed(5, world.past, before, step.next));
     if (isNew) {
-        const bool hasWon = leads(world, place) && !m_digests[before].leads;
+        const bool hasWon = takesOffice(m_nodes[before], m_nodes[step.next]);
+        const std::size_t deleted = lastDeleted(world, place, m_nodes[before]);
         const std::optional<Incident> ofLeader = hasWon ? checkLeader(world, place) : std::nullopt;
         const std::optional<Incident> ofLog = checkLog(world, place, m_nodes[before]);
-        checked->second = {world.past, ofLeader ? ofLeader : ofLog};
+        checked->second = {world.past, ofLeader ? ofLeader : ofLog, deleted};
     }
     world.past = checked->second.past;
     if (!m_played.incident)
         m_played.incident = checked->second.incident;
+    if (const std::size_t index = checked->second.deleted;
+        !m_played.incident && index != 0 && canVanish(world, index))
+        m_played.incident = {check::RealHarm::EntryDeleted, place, 0, index,
+                             nodeAt(world, place).raft.currentTerm().value()};
 }
 
 // ------------------------------------------------------------ one node
@@ -190,8 +214,13 @@ Input Model::inputOf(Id input, const Raft& raft) const
         return Receive{NodeId::numbered(m_packets[input].from + 1), m_packets[input].message};
     if (input == writeFinishes)
         return WriteFinished{raft.lastDurable().next()};
-    if (input == static_cast<Id>(Kind::Write))
-        return Propose{{Proposal{1, {ForwardedEntry{}}, {}, {}}}};
+    if (input == static_cast<Id>(Kind::Read))
+        return Read{1};
+    if (input == static_cast<Id>(Kind::Write)) {
+        ForwardedEntry entry;
+        entry.serial = m_writes == Writes::Signed ? placeOfNode(raft.id()) + 1 : 0;
+        return Propose{{Proposal{1, {entry}, {}, {}}}};
+    }
     return TimerExpired{input == static_cast<Id>(Kind::Election) ? Timer::Election : Timer::Heartbeat};
 }
 
@@ -215,10 +244,11 @@ Model::Step Model::computeStep(Id state, std::size_t place, Id input)
         }
         step.needsCheck = step.needsCheck || std::holds_alternative<CommitAdvanced>(effect)
             || std::holds_alternative<LogTruncated>(effect);
+        step.answersRead = step.answersRead || std::holds_alternative<ReadReady>(effect);
     }
     step.sent = static_cast<std::uint16_t>(m_sentInSteps.size() - step.firstSent);
     step.next = idOf(node);
-    step.needsCheck = step.needsCheck || (m_digests[step.next].leads && !m_digests[state].leads);
+    step.needsCheck = step.needsCheck || takesOffice(before, m_nodes[step.next]);
     m_steps[state].insert(std::ranges::lower_bound(m_steps[state], input, {}, &Step::input), step);
     ++m_stepsComputed;
     return step;
@@ -226,7 +256,7 @@ Model::Step Model::computeStep(Id state, std::size_t place, Id input)
 
 // ------------------------------------------------------------ harm
 
-// These two follow the safety monitor, which must confirm what the search finds.
+// These follow the safety monitor, which must confirm what the search finds.
 std::optional<Incident> Model::checkLeader(World& world, std::size_t place)
 {
     const Node& node = nodeAt(world, place);
@@ -251,9 +281,6 @@ std::optional<Incident> Model::checkLog(World& world, std::size_t place, const N
     const Past& known = m_pasts[world.past];
     const std::uint64_t term = node.raft.currentTerm().value();
     const std::size_t held = commonLength(known.committed, node.log);
-    // In a correct Raft too, the leader of an earlier term may overwrite a spare copy.
-    if (held < commonLength(known.committed, before.log) && known.committedIn[held] <= term)
-        return Incident{check::RealHarm::EntryDeleted, place, 0, held + 1, term};
     if (node.raft.commitIndex() == before.raft.commitIndex())
         return std::nullopt;
     const auto commit = static_cast<std::size_t>(node.raft.commitIndex().value());
@@ -266,6 +293,26 @@ std::optional<Incident> Model::checkLog(World& world, std::size_t place, const N
         world.past = idOf(std::move(past));
     }
     return std::nullopt;
+}
+
+std::size_t Model::lastDeleted(const World& world, std::size_t place, const Node& before) const
+{
+    const Node& node = nodeAt(world, place);
+    const Past& known = m_pasts[world.past];
+    const std::size_t held = commonLength(known.committed, node.log);
+    const std::size_t heldBefore = commonLength(known.committed, before.log);
+    // In a correct Raft too, the leader of an earlier term may overwrite a spare copy.
+    return held < heldBefore && known.committedIn[held] <= node.raft.currentTerm().value() ? heldBefore : 0;
+}
+
+// The best log among the nodes that lack the entry gets the votes of all of them.
+bool Model::canVanish(const World& world, std::size_t index) const
+{
+    std::size_t lacking = 0;
+    for (std::size_t place = 0; place < m_size; ++place)
+        lacking += commonLength(committed(world), nodeAt(world, place).log) < index ? 1U : 0U;
+    const std::size_t votes = m_options.rules.votesToWin();
+    return lacking >= (votes != 0 ? fixedQuorum(votes) : majorityOf)(m_size);
 }
 
 // ------------------------------------------------------------ ids and hashes
@@ -305,7 +352,7 @@ Id Model::idOf(std::size_t from, const Send& send)
         content = mixed(content, append->prevLogIndex.value(), append->prevLogTerm.value(),
                         append->leaderCommit.value());
         for (const EntryPtr& entry : append->entries)
-            content = mixed(content, entry->term.value());
+            content = mixed(content, signedTermOf(*entry));
         round = append->round;
     }
     const std::size_t to = placeOfNode(send.to);

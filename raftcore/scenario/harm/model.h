@@ -16,7 +16,7 @@ using Move = cluster::command::Move;
 using Kind = Move::Kind;
 using Id = std::uint32_t; // of a node state, a packet or a past, within one Model
 using Hash = std::uint64_t;
-using Terms = std::vector<std::uint32_t>; // of the entries of a log
+using Terms = std::vector<std::uint32_t>; // of the entries of a log; see Model::Writes
 
 constexpr std::size_t maxNodes = 7; // With each further node, a state has more than twice as many moves.
 
@@ -72,9 +72,14 @@ public:
         std::optional<Incident> incident; // the first
         std::vector<Id> sent;  // in the order in which a Lab numbers them, also those that are lost
         std::size_t trips = 0; // The move takes this many link delays.
+        bool hasAnsweredRead = false;
     };
+    // Up to the first harm, an index and a term tell which entry it is. After it, two leaders may share a term. A model
+    // with signed writes adds the writer to each of the Terms, and therefore merges far fewer worlds.
+    enum class Writes : std::uint8_t { Plain, Signed };
+    static constexpr std::uint32_t signatureUnit = 1U << 24U;
 
-    Model(std::size_t size, const RuleBook& rules);
+    Model(std::size_t size, const RuleBook& rules, Writes writes = Writes::Plain);
 
     [[nodiscard]] std::size_t size() const { return m_size; }
     [[nodiscard]] const World& start() const { return m_start; }
@@ -86,6 +91,7 @@ public:
     {
         return m_digests[world.nodes.at(place)].leads;
     }
+    [[nodiscard]] const Terms& committed(const World& world) const { return m_pasts[world.past].committed; }
     [[nodiscard]] const Packet& packet(Id id) const { return m_packets[id]; }
     [[nodiscard]] PackedMove lateMove(Id packet) const;
 
@@ -112,11 +118,13 @@ private:
         std::uint32_t firstSent = 0; // in m_sentInSteps
         std::uint16_t sent = 0;
         std::uint8_t writes = 0; // that it has begun, and that will finish
-        bool needsCheck = false;
+        bool needsCheck : 1 = false;
+        bool answersRead : 1 = false;
     };
     struct Checked {
         Id past = 0;
         std::optional<Incident> incident;
+        std::size_t deleted = 0; // the last committed entry that the step has removed, if any
     };
 
     void give(World& world, std::size_t place, Id input);
@@ -125,11 +133,14 @@ private:
     [[nodiscard]] Node startedFrom(const Restored& disk, std::size_t place) const;
     std::optional<Incident> checkLeader(World& world, std::size_t place);
     std::optional<Incident> checkLog(World& world, std::size_t place, const Node& before);
+    [[nodiscard]] std::size_t lastDeleted(const World& world, std::size_t place, const Node& before) const;
+    [[nodiscard]] bool canVanish(const World& world, std::size_t index) const;
     Id idOf(Node& node);
     Id idOf(std::size_t from, const Send& send);
     Id idOf(Past past);
 
     std::size_t m_size;
+    Writes m_writes;
     RaftOptions m_options;
     World m_start;
     // These three are indexed by the id of a node state.

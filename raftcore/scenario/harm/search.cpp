@@ -13,6 +13,8 @@ namespace {
 // To compute a step of a node takes about as long as this many moves whose steps are known, and it stores a node state.
 constexpr std::uint64_t workOfNewStep = 12;
 
+constexpr std::uint64_t workForClearerRun = 200'000; // of the same length
+
 constexpr std::size_t manyNodes = 5; // From here on, a move takes twice as long.
 
 } // namespace
@@ -85,17 +87,35 @@ std::vector<PackedMove> Search::movesIn(const Visit& visit) const
 void Search::expand()
 {
     assert(!isOver());
+    const std::size_t depth = m_depth;
+    expandNext();
+    for (const std::uint64_t limit = m_work + workForClearerRun;
+         m_harm && !m_isHarmInView && m_depth == depth && m_work < limit;)
+        expandNext();
+}
+
+void Search::noteHarm(const Visit& visit, const Incident& incident)
+{
+    m_isHarmInView = incident.harm != check::RealHarm::TwoLeaders
+        || (m_model.leads(visit.world, incident.firstLeader) && m_model.leads(visit.world, incident.node));
+    if (m_harm && !m_isHarmInView)
+        return;
+    Path path = pathTo(visit.parent);
+    path.push_back(visit.move);
+    m_harm = std::move(path);
+}
+
+void Search::expandNext()
+{
     const Visit from = m_visits[m_next];
     const std::size_t stepsBefore = m_model.stepsComputed();
     for (const PackedMove& move : movesIn(from)) {
         Visit next{from.world, move.kind == Kind::LateMessage ? 0 : from.kept, static_cast<Id>(m_next), move};
         const Model::Played& played = m_model.play(next.world, move);
-        if (played.incident) {
-            Path path = pathTo(m_next);
-            path.push_back(move);
-            m_harm = std::move(path);
+        if (played.incident && !m_ignoresHarm)
+            noteHarm(next, *played.incident);
+        if (m_isHarmInView)
             return;
-        }
         add(next);
         if (!m_more.lateMessages || next.kept != 0)
             continue;

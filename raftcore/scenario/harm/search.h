@@ -27,7 +27,8 @@ public:
     // `earlier` are the packets that were sent before `start`.
     Search(Model& model, const World& start, MoreMoves more, const std::vector<Id>& earlier = {});
 
-    void expand(); // tries all moves in the next world
+    void ignoreHarm() { m_ignoresHarm = true; } // It then only lists worlds.
+    void expand();                              // tries all moves in the next world
     [[nodiscard]] bool isOver() const { return m_harm || m_next == m_visits.size() || m_depth == maxDepth; }
     [[nodiscard]] const std::optional<Path>& harm() const { return m_harm; }
     [[nodiscard]] std::size_t depth() const { return m_depth; } // All runs of this many moves were tried.
@@ -51,6 +52,8 @@ private:
     };
 
     [[nodiscard]] std::vector<PackedMove> movesIn(const Visit& visit) const;
+    void expandNext();
+    void noteHarm(const Visit& visit, const Incident& incident);
     void add(const Visit& visit);
     Hash& slotOf(Hash hash);
 
@@ -64,6 +67,8 @@ private:
     std::size_t m_depth = 0;
     std::uint64_t m_work = 0;
     std::optional<Path> m_harm;
+    bool m_isHarmInView = false; // Of two leaders of a term, the first may be gone again.
+    bool m_ignoresHarm = false;
 };
 
 } // namespace raft::harm

@@ -4,70 +4,16 @@
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/consensus/changedlines.h"
 #include "raftcore/consensus/quorumrule.h"
+#include "raftcore/scenario/harm/ending.h"
+#include "raftcore/scenario/harm/truerule.h"
+#include "raftcore/scenario/monitorobserver.h"
+#include "raftcore/trace/history.h"
 
 #include <algorithm>
 
 namespace raft::harm {
 
 namespace {
-
-// ------------------------------------------------------------ the true rules
-
-Text wordsOfLostElection(const Game& changed, const Game& real, std::size_t winner)
-{
-    const std::size_t move = real.turns().size();
-    const NodeId id = real.raftAt(winner).id();
-    for (std::size_t node = 0; node < real.model().size(); ++node) {
-        const Raft& voter = real.raftAt(node);
-        // A vote that a changed line has cleared again was for the winner too.
-        const bool hasVoted = changed.raftAt(node).votedFor() == id
-            || changed.raftAt(node).rules().isOn(Rule::AppendClearsVote);
-        if (hasVoted && voter.votedFor() != id
-            && std::ranges::count(real.turns().back().move.reaches, voter.id()) > 0
-            && voter.currentTerm() == changed.raftAt(winner).currentTerm())
-            return HarmTr::tr("With the true rule, %1 would have denied %2 its vote in move %3.")
-                .arg(nameOf(node), nameOf(winner), move);
-    }
-    return HarmTr::tr("With the true rule, %1 would not lead after move %2.").arg(nameOf(winner), move);
-}
-
-Text wordsOfOtherLog(const Game& real, std::size_t node)
-{
-    TextList terms;
-    for (const std::uint32_t term : real.logAt(node))
-        terms.push_back(Text::number(term));
-    return terms.empty()
-        ? HarmTr::tr("With the true rule, the log of %1 would be empty after move %2.")
-              .arg(nameOf(node), real.turns().size())
-        : HarmTr::tr("With the true rule, the terms in the log of %1 would be “%3” after move %2.")
-              .arg(nameOf(node), real.turns().size(), Text::join(terms, " "));
-}
-
-// What a person would see in the real run that the changed one does not have. It is empty if they look the same.
-Text differenceOfGames(const Game& changed, const Game& real, std::size_t move)
-{
-    const std::size_t size = real.model().size();
-    for (std::size_t node = 0; node < size; ++node) {
-        const Raft& one = changed.raftAt(node);
-        const Raft& other = real.raftAt(node);
-        if (one.role() == Role::Leader && other.role() != Role::Leader)
-            return wordsOfLostElection(changed, real, node);
-        if (one.role() != Role::Leader && other.role() == Role::Leader)
-            return HarmTr::tr("With the true rule, %1 would have won in move %2.").arg(nameOf(node), move);
-    }
-    for (std::size_t node = 0; node < size; ++node) {
-        const Index one = changed.raftAt(node).commitIndex();
-        const Index other = real.raftAt(node).commitIndex();
-        if (one != other)
-            return (one > other
-                        ? HarmTr::tr("With the true rule, %1 would not have committed entry %2 in move %3.")
-                        : HarmTr::tr("With the true rule, %1 would have committed entry %2 in move %3."))
-                .arg(nameOf(node), std::min(one, other).next().value(), move);
-        if (changed.logAt(node) != real.logAt(node))
-            return wordsOfOtherLog(real, node);
-    }
-    return {};
-}
 
 // ------------------------------------------------------------ a run
 
@@ -78,27 +24,49 @@ scenario::Step& addStepAfter(scenario::Scenario& lesson, const std::string& cond
     return step;
 }
 
+// Adds the ending to a game, and returns what the client notices.
+Text playToLoss(Game& game, const cluster::LabOptions& options)
+{
+    cluster::Lab lab(options, scenario::monitors());
+    const Stage stage = stageOf(lab);
+    stage.runUntil({});
+    for (const Game::Turn& turn : game.turns()) {
+        stage.give(turn.move);
+        stage.runUntil(lab.now() + turn.duration);
+    }
+    playEnding(stage);
+    for (const TimedMove& each : timedMovesOf(stage.run, stage.run.size())) {
+        if (each.move.isEnding)
+            game.play(each.move);
+    }
+    return wordsOfLoss(trace::History(lab.trace()).stateAfter(stage.run.size()));
+}
+
 // Each caption announces the move that Next plays, so that the learner knows what to watch for.
-scenario::Scenario lessonOfGame(const Game& game, const RuleBook& rules, const Verdict& verdict)
+scenario::Scenario lessonOfGame(Game& game, const RuleBook& rules, const Verdict& verdict)
 {
     scenario::Scenario lesson;
     lesson.title = HarmTr::tr("Can this go wrong? %1", "a verdict").arg(verdict.title);
     lesson.cluster = clusterForMoves(game.model().size(), rules);
     for (const Rule rule : deviationsFromBasic(rules))
         lesson.about = twoSentences(lesson.about, ui::rules::instead(rule));
+    const Text loss = playToLoss(game, lesson.cluster);
     std::string settled = R"({"nodes":"all","up":true})";
     Text outcome;
     for (const Game::Turn& turn : game.turns()) {
         scenario::Step& step = addStepAfter(lesson, settled);
-        step.caption =
-            twoSentences(outcome, HarmTr::tr("Move %1: %2").arg(lesson.steps.size(), turn.sentence));
+        step.caption = twoSentences(outcome,
+                                    turn.move.isEnding
+                                        ? HarmTr::tr("What follows: %1").arg(turn.sentence)
+                                        : HarmTr::tr("Move %1: %2").arg(lesson.steps.size(), turn.sentence));
         step.why = lesson.steps.size() == 1 ? lesson.about : std::string();
         step.highlight = {turn.move.node};
         step.commands.emplace_back(turn.move);
         settled = R"({"after":")" + std::to_string(turn.duration.count()) + R"(us"})";
-        outcome = turn.outcome;
+        outcome = lesson.steps.size() == verdict.moves.size() ? verdict.summary : turn.outcome;
     }
-    addStepAfter(lesson, settled).caption = twoSentences(verdict.summary, verdict.notes.front());
+    addStepAfter(lesson, settled).caption =
+        twoSentences(loss.isEmpty() ? verdict.summary : loss, verdict.notes.front());
     // A stall may still breach a rule on its way, and a scenario that expects no violation would fail for that.
     const std::string_view expected =
         verdict.harm ? R"({"violation":"harm"})" : R"({"violation":"harm","times":0})";
@@ -106,34 +74,44 @@ scenario::Scenario lessonOfGame(const Game& game, const RuleBook& rules, const V
     return lesson;
 }
 
-Verdict verdictOnRun(const Findings& findings)
+Verdict verdictOnRun(const FoundRun& run, const std::vector<NodeId>& stalled)
 {
-    Game game(findings.nodes, findings.rules);
-    Verdict verdict;
-    for (const Move& move : findings.moves) {
+    Game game(run.nodes, run.rules);
+    Verdict verdict{
+        Verdict::Stalls, HarmTr::tr("Stalls"),
+        HarmTr::tr("%1 are a healthy majority, but commit nothing.").arg(ui::text::nodes(stalled))};
+    for (const Move& move : run.moves)
         game.play(move);
-        verdict.moves.push_back(game.turns().back().sentence);
-    }
-    verdict.harm = game.turns().back().kindOfHarm;
-    verdict.kind = verdict.harm ? Verdict::Unsafe : Verdict::Stalls;
-    verdict.title = verdict.harm ? HarmTr::tr("Unsafe") : HarmTr::tr("Stalls");
-    verdict.summary = verdict.harm
-        ? game.turns().back().harm
-        : HarmTr::tr("%1 are a healthy majority, but commit nothing.").arg(ui::text::nodes(findings.stalled));
-    verdict.notes = {whatRaftWouldDo(game)};
-    verdict.run = lessonOfGame(game, findings.rules, verdict);
+    if (const Game::Turn& last = game.turns().back(); last.incident)
+        verdict = {Verdict::Unsafe, HarmTr::tr("Unsafe"), last.harm, last.incident->harm};
+    std::ranges::transform(game.turns(), std::back_inserter(verdict.moves), &Game::Turn::sentence);
+    verdict.notes = {whatRaftWouldDo(game).words};
+    verdict.run = lessonOfGame(game, run.rules, verdict);
     verdict.notes.push_back(
-        findings.rules.isOn(Rule::Pipelining)
-            ? HarmTr::tr("The run has %n nodes, and needs pipelining.", nullptr,
-                         static_cast<int>(findings.nodes))
-            : HarmTr::tr("The run has %n nodes.", nullptr, static_cast<int>(findings.nodes)));
-    if (verdict.harm && findings.harmsFewerNodes)
-        verdict.notes.push_back(
-            HarmTr::tr("It follows the shortest run of three nodes, so there may be a shorter one."));
+        run.rules.isOn(Rule::Pipelining)
+            ? HarmTr::tr("The run has %n nodes, and needs pipelining.", nullptr, static_cast<int>(run.nodes))
+            : HarmTr::tr("The run has %n nodes.", nullptr, static_cast<int>(run.nodes)));
     return verdict;
 }
 
-// ------------------------------------------------------------ no run
+// ------------------------------------------------------------ no run to harm
+
+// A single node has only its disk and its clients, unless its members change.
+bool mattersAmong(std::size_t nodes, Rule rule)
+{
+    using enum Rule;
+    constexpr std::array ofOneNode{
+        NoOpAtTermStart,     DurableVote,  OwnDiskCounts,          JointConsensus,     OneChangeAtATime,
+        OwnTermBeforeChange, CatchUpFirst, RemovedLeaderStepsDown, OwnTermBeforeReads, Sessions,
+        SnapshotNeedsDisk};
+    return nodes > 1 || std::ranges::count(ofOneNode, rule) > 0;
+}
+
+Text wordsOfSingleNode(Rule rule)
+{
+    return HarmTr::tr("A single node exchanges no votes and no entries, so “%1” makes no difference.")
+        .arg(ui::rules::title(rule));
+}
 
 Verdict verdictOfLesson(Rule rule)
 {
@@ -143,8 +121,10 @@ Verdict verdictOfLesson(Rule rule)
         : harm == Harm::Liveness         ? HarmTr::tr("Stalls")
                                          : HarmTr::tr("Degraded");
     verdict.summary = ui::rules::without(rule);
-    verdict.notes = {HarmTr::tr("The moves of the search cannot show this, but the lesson about “%1” does.")
-                         .arg(ui::rules::title(rule))};
+    verdict.notes = {
+        HarmTr::tr(
+            "The moves of the search cannot show this. The lesson about “%1” does, in a cluster of its own.")
+            .arg(ui::rules::title(rule))};
     verdict.lesson = rule;
     return verdict;
 }
@@ -172,20 +152,59 @@ TextList wordsOfLooked(const std::vector<Findings::Looked>& looked)
     return sentences;
 }
 
-// They are about the size of the run. Without a run, they count only if they hold for every size that was searched.
+// They count only if they hold for every size. With a run, those about its size are enough to read.
 TextList argumentsForAll(const Findings& findings)
 {
     TextList all;
-    for (const Findings::Looked& each : findings.looked) {
-        if (findings.nodes != 0 && each.nodes != findings.nodes)
-            continue;
-        const TextList arguments = argumentsFor(findings.rules, each.nodes);
+    for (const std::size_t size : findings.sizes) {
+        const TextList arguments = argumentsFor(findings.run.rules, size);
         if (arguments.empty())
             return {};
-        std::ranges::copy_if(arguments, std::back_inserter(all),
-                             [&all](const Text& one) { return std::ranges::count(all, one) == 0; });
+        if (findings.run.nodes == 0 || findings.run.nodes == size)
+            std::ranges::copy(arguments, std::back_inserter(all));
     }
     return all;
+}
+
+// A milder verdict would reassure, so it comes second.
+void markUndecided(Verdict& verdict, const FoundRun& alone)
+{
+    Text doubt = HarmTr::tr("For your case, we have neither a run to harm nor an argument against one.");
+    if (!alone.moves.empty()) {
+        const Rule rule = deviationsFromBasic(alone.rules).front();
+        const int nodes = static_cast<int>(alone.nodes);
+        const Text known = isChange(rule)
+            ? HarmTr::tr("With %n nodes, “%1” alone is unsafe.", nullptr, nodes)
+            : HarmTr::tr("With %n nodes, turning off “%1” alone is unsafe.", nullptr, nodes);
+        doubt = twoSentences(known.arg(ui::rules::title(rule)), doubt);
+        verdict.otherRun = verdictOnRun(alone, {}).run;
+    }
+    verdict.isUndecided = true;
+    verdict.title = HarmTr::tr("Undecided");
+    verdict.summary = verdict.kind == Verdict::Stalls
+        ? twoSentences(doubt, HarmTr::tr("It has this problem in any case: %1").arg(verdict.summary))
+        : doubt;
+}
+
+// `beyond` is the worst of the rules that are off and that only a lesson can show.
+Verdict verdictWithoutHarm(const Findings& findings, std::optional<Rule> beyond)
+{
+    if (beyond && infoOf(*beyond).harm == Harm::Safety)
+        return verdictOfLesson(*beyond);
+    Verdict verdict{Verdict::NoHarmFound, HarmTr::tr("No harm found"),
+                    HarmTr::tr("The search found neither harm nor a stall. That alone is no proof.")};
+    if (!findings.run.moves.empty())
+        verdict = verdictOnRun(findings.run, findings.stalled);
+    else if (beyond)
+        verdict = verdictOfLesson(*beyond);
+    if (verdict.kind == Verdict::Stalls && !findings.looked.empty())
+        verdict.notes.push_back(HarmTr::tr("The search for harm found none, as far as it went."));
+    std::ranges::copy(wordsOfLooked(findings.looked), std::back_inserter(verdict.notes));
+    const TextList arguments = argumentsForAll(findings);
+    std::ranges::copy(arguments, std::back_inserter(verdict.notes));
+    if (arguments.empty())
+        markUndecided(verdict, findings.alone);
+    return verdict;
 }
 
 } // namespace
@@ -198,13 +217,20 @@ TextList argumentsFor(const RuleBook& rules, std::size_t nodes)
     TextList arguments;
     bool hasOwnQuorums = false;
     for (const Rule rule : deviations) {
-        if (rule == Rule::CommitOldIfOnAll)
+        if (!mattersAmong(nodes, rule))
+            arguments.push_back(wordsOfSingleNode(rule));
+        else if (rule == Rule::StepDownOnHigherTerm)
+            arguments.push_back(
+                HarmTr::tr("A message that is ignored does no more harm than a message that is lost."));
+        else if (!isChange(rule) && infoOf(rule).harm != Harm::Safety)
+            arguments.push_back(HarmTr::tr("Safety does not depend on “%1”.").arg(ui::rules::title(rule)));
+        else if (rule == Rule::CommitOldIfOnAll)
             arguments.push_back(
                 HarmTr::tr("An entry that every node stores is in the log of every later leader (§5.4.2)."));
         else if (rule == Rule::VoteOnlyIfBetter)
             arguments.push_back(
                 HarmTr::tr("A vote that is denied does no more harm than a vote that is lost."));
-        else if (isChange(rule) && ruleChangedBy(rule) == Rule::StrictMajority)
+        else if (isQuorumChange(rule))
             hasOwnQuorums = true;
         else
             return {};
@@ -222,54 +248,39 @@ TextList argumentsFor(const RuleBook& rules, std::size_t nodes)
     return arguments;
 }
 
-Text whatRaftWouldDo(const Game& game)
-{
-    RuleBook rules = game.raftAt(0).rules();
-    Game changed(game.model().size(), rules);
-    for (const Rule rule : deviationsFromBasic(rules))
-        rules.set(rule, !isChange(rule));
-    Game real(game.model().size(), rules);
-    for (const Game::Turn& turn : game.turns()) {
-        changed.play(turn.move);
-        const std::size_t number = changed.turns().size();
-        if (!real.play(turn.move) || real.turns().back().sentence != turn.sentence)
-            return HarmTr::tr("With the true rule, the message of move %1 would not have been sent.")
-                .arg(number);
-        if (Text difference = differenceOfGames(changed, real, number); !difference.isEmpty())
-            return difference;
-    }
-    return HarmTr::tr("With the true rule, their next attempts would succeed.");
-}
-
 Verdict verdictOn(const Findings& findings)
 {
-    if (!findings.moves.empty() && findings.stalled.empty())
-        return verdictOnRun(findings);
-    std::vector<Rule> off = deviationsFromBasic(findings.rules);
-    std::erase_if(off, isChange);
-    std::ranges::stable_sort(off, {}, [](Rule rule) { return infoOf(rule).harm; });
-    const auto beyond = std::ranges::find_if(off, [](Rule rule) { return !movesThatReach(rule); });
-    if (beyond != off.end() && (findings.moves.empty() || infoOf(*beyond).harm == Harm::Safety))
-        return verdictOfLesson(*beyond);
-
-    Verdict verdict = findings.moves.empty() ? Verdict() : verdictOnRun(findings);
-    if (findings.moves.empty()) {
-        verdict.title = HarmTr::tr("No harm found");
-        verdict.summary = HarmTr::tr("The search found neither harm nor a stall. That alone is no proof.");
-        verdict.notes = wordsOfLooked(findings.looked);
-    } else {
-        verdict.notes.push_back(HarmTr::tr("The search found no harm."));
-    }
-    if (findings.harmsFewerNodes)
-        verdict.notes.insert(verdict.notes.begin(), HarmTr::tr("With three nodes, this is unsafe."));
-    std::ranges::copy(argumentsForAll(findings), std::back_inserter(verdict.notes));
-    if (findings.moves.empty() && !off.empty()) {
-        verdict.lesson = off.front();
+    std::vector<Rule> beyond = findings.deviations;
+    std::erase_if(beyond, [](Rule rule) { return movesThatReach(rule).has_value(); });
+    std::ranges::stable_sort(beyond, {}, [](Rule rule) { return infoOf(rule).harm; });
+    const auto matters = std::bind_front(mattersAmong, findings.sizes.back());
+    const auto worst = std::ranges::find_if(beyond, matters);
+    const bool hasHarm = !findings.run.moves.empty() && findings.stalled.empty();
+    Verdict verdict = hasHarm
+        ? verdictOnRun(findings.run, {})
+        : verdictWithoutHarm(findings, worst != beyond.end() ? std::optional(*worst) : std::nullopt);
+    if (findings.isWidened)
         verdict.notes.push_back(
-            HarmTr::tr("The lesson about “%1” shows a cluster in which this does go wrong.")
-                .arg(ui::rules::title(off.front())));
+            HarmTr::tr("It follows the run of a simpler case, so there may be a shorter one."));
+    for (const Rule rule : beyond) {
+        if (rule != verdict.lesson)
+            verdict.notes.push_back(
+                matters(rule)
+                    ? HarmTr::tr("“%1” is off too: %2").arg(ui::rules::title(rule), ui::rules::without(rule))
+                    : wordsOfSingleNode(rule));
+    }
+    for (Text& note : std::exchange(verdict.notes, {})) {
+        if (std::ranges::count(verdict.notes, note) == 0)
+            verdict.notes.push_back(std::move(note));
     }
     return verdict;
+}
+
+Text Verdict::action() const
+{
+    if (runToShow())
+        return otherRun ? HarmTr::tr("Show the unsafe run") : HarmTr::tr("Show me");
+    return lesson ? HarmTr::tr("Open the lesson") : Text();
 }
 
 bool isRunOfVerdict(const scenario::Scenario& lesson)

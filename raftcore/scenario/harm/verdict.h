@@ -18,6 +18,16 @@ struct Verdict {
     TextList notes{}; // what the true rules would have done, arguments, and how far the search looked
     std::optional<scenario::Scenario> run{}; // the moves as a lesson
     std::optional<Rule> lesson{};            // The lesson about this rule shows what the moves do not.
+    // We have neither a run to harm nor an argument against one. `kind` then tells only what the search has found.
+    bool isUndecided = false;
+    std::optional<scenario::Scenario> otherRun{}; // in which one of the deviations alone does harm
+
+    [[nodiscard]] const std::optional<scenario::Scenario>& runToShow() const
+    {
+        return otherRun ? otherRun : run;
+    }
+    [[nodiscard]] Text action()
+        const; // the words of the button that plays it; empty if there is nothing to play
 };
 
 Verdict verdictOn(const Findings& findings);
@@ -26,8 +36,5 @@ std::string_view toString(Verdict::Kind kind);         // "unsafe", "stalls", "n
 
 // Why these rules can do no harm in a cluster of this size. It is empty unless we know that for all their deviations.
 TextList argumentsFor(const RuleBook& rules, std::size_t nodes);
-
-// Which of the game's moves would have ended differently without the deviations, and how.
-Text whatRaftWouldDo(const Game& game);
 
 } // namespace raft::harm

@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "raftcore/scenario/harm/search.h"
+#include "raftcore/scenario/harm/game.h"
 
 namespace raft::harm {
 
-// Turns a run of a small cluster into one of a large cluster that also does harm, if it can. A search among five nodes
-// ends after three or four moves, but Figure 8 takes six.
+// Turns a run that does harm into one that does so with more nodes or further changes. It is empty if that fails.
+// A search among five nodes ends after three or four moves, but Figure 8 takes six.
 //
-// Each extra node joins the team of one of the first nodes, and shares its connections, crashes and late messages.
-// With teams of two, two and one, any two teams are a majority of five, as any two nodes are a majority of three.
-// Four nodes cannot be divided like that, so an extra node may instead join no team, and hear whatever two nodes hear.
-std::optional<Path> widened(const Path& run, const Model& few, Model& many);
+// The same nodes make the same kinds of moves, and win and commit where they did. But any nodes may hear of a move,
+// and share a stalled disk, a crash or a late message.
+std::vector<Move> widened(const Game& run, std::size_t nodes, const RuleBook& rules);
 
 } // namespace raft::harm

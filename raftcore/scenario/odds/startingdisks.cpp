@@ -113,7 +113,8 @@ private:
         if (node.hasLostDisk()
             || (!node.up && node.disk.log.lastIndex().isZero() && wasWiped(node.id, 0, m_moments->start.n)))
             return Tr::tr("the recovery of %1 from its lost disk").arg(name);
-        if (m_judge.acknowledges(node.id, m_leader->id).obstacle == index::Obstacle::OtherCommits)
+        if (const index::Obstacle obstacle = m_judge.acknowledges(node.id, m_leader->id).obstacle;
+            obstacle == index::Obstacle::OtherCommits || obstacle == index::Obstacle::KeepsCommits)
             return Tr::tr("the conflicting commits of %1").arg(name);
         if (ui::why::leads(&node) && &node != m_leader && !m_judge.reaches(m_leader->id, node.id))
             return Tr::tr("%1 as the leader of an older term").arg(name);

@@ -4,7 +4,6 @@
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/consensus/changedlines.h"
-#include "raftcore/consensus/ruleset.h"
 #include "raftcore/scenario/harm/verdict.h"
 
 namespace raft::page {
@@ -18,12 +17,14 @@ Value valueOfMove(const harm::Move& move)
 
 Value valueOfVerdict(const harm::Verdict& verdict)
 {
-    return Value::object({{"kind", toString(verdict.kind)},
+    const std::optional<scenario::Scenario>& run = verdict.runToShow();
+    return Value::object({{"kind", toString(verdict.isUndecided ? harm::Verdict::Stalls : verdict.kind)},
+                          {"action", verdict.action()},
                           {"title", verdict.title},
                           {"summary", verdict.summary},
                           {"moves", verdict.moves},
                           {"notes", verdict.notes},
-                          {"file", verdict.run ? scenario::toJson(*verdict.run) : std::string()},
+                          {"file", run ? scenario::toJson(*run) : std::string()},
                           {"rule", verdict.lesson ? toString(*verdict.lesson) : std::string_view()},
                           {"lesson", verdict.lesson ? infoOf(*verdict.lesson).lesson : 0}});
 }
@@ -32,35 +33,24 @@ Value valueOfVerdict(const harm::Verdict& verdict)
 
 Value changeableLines(const trace::ClusterState& state)
 {
-    const std::array<std::pair<Rule, Text>, 6> titles{{
-        {Rule::VoteByIndex, PageTr::tr("Whose log gets a vote")},
-        {Rule::Votes1, PageTr::tr("Votes to win")},
-        {Rule::Copies1, PageTr::tr("Copies to commit")},
-        {Rule::CommitOldIfOnAll, PageTr::tr("Which entries are committed by counting")},
-        {Rule::AppendClearsVote, PageTr::tr("When votedFor is cleared")},
-        {Rule::MatchIsLastIndex, PageTr::tr("matchIndex after a success")},
-    }};
     const RuleBook rules = state.rules();
     Values lines;
-    for (const auto& [first, title] : titles) {
+    for (const auto& [title, changes] : ui::rules::changeableLines(state)) {
         Values choices;
-        for (const RuleInfo& each : allChanges()) {
-            if (areOfOneLine(each.rule, first)
-                && (rules.isOn(each.rule) || isWorthOffering(each.rule, state.voterCount())))
-                choices.push_back(Value::object({{"id", each.name},
-                                                 {"title", ui::rules::title(each.rule)},
-                                                 {"help", ui::rules::instead(each.rule)},
-                                                 {"isOn", rules.isOn(each.rule)}}));
-        }
+        for (const Rule change : changes)
+            choices.push_back(Value::object({{"id", toString(change)},
+                                             {"title", ui::rules::title(change)},
+                                             {"help", ui::rules::instead(change)},
+                                             {"isOn", rules.isOn(change)}}));
         lines.push_back(Value::object({{"title", title}, {"choices", choices}}));
     }
     return lines;
 }
 
-Value deviationsOfRules(const RuleBook& rules)
+Value linesOfDeviations(const std::vector<Rule>& deviations)
 {
     Values lines;
-    for (const Rule rule : harm::deviationsFromBasic(rules))
+    for (const Rule rule : deviations)
         lines.push_back(
             Value::object({{"original", ui::rules::original(rule)}, {"instead", ui::rules::instead(rule)}}));
     return lines;
@@ -70,7 +60,7 @@ Value linkToVerdict(const trace::ClusterState& state)
 {
     const RuleBook rules = ui::rules::ofAnyNode(state);
     TextList names;
-    for (const Rule rule : harm::deviationsFromBasic(rules))
+    for (const Rule rule : harm::deviationsFromSet(rules))
         names.emplace_back(toString(rule));
     return Value::object({{"break", Text::join(names, ",")},
                           {"size", std::to_string(harm::nodesToSearch(rules, state.voterCount()))}});
@@ -90,28 +80,32 @@ Value movesOfChallenge(const harm::Game& game, const trace::ClusterState& state,
     }
     return Value::object({{"offers", nodes},
                           {"moves", game.turns().size()},
-                          {"score", harm::wordsOfScore(game.turns().size(), par)},
+                          {"score",
+                           harm::wordsOfScore(static_cast<std::uint64_t>(std::ranges::count(
+                                                  game.moves(), false, &harm::Move::isEnding)),
+                                              par)},
                           {"message", harm::wordsOfLastMove(game, state)},
                           {"isBetweenMoves", harm::isBetweenMoves(state)}});
 }
 
 Result<Value> SlicedSearch::findHarm(std::string_view names, std::size_t nodes)
 {
-    RuleBook rules = rulesOf(RuleSet::Basic);
+    std::vector<Rule> deviations;
     while (!names.empty()) {
         const std::string_view name = names.substr(0, names.find(','));
         const std::optional<Rule> rule = ruleFromString(name);
         if (!rule)
             return Error{PageTr::tr("the link is damaged or incomplete")};
-        deviate(rules, *rule);
+        if (std::ranges::count(deviations, *rule) == 0)
+            deviations.push_back(*rule);
         names.remove_prefix(std::min(names.size(), name.size() + 1));
     }
-    Result<harm::HarmFinder> finder = harm::HarmFinder::create(rules, nodes);
+    Result<harm::HarmFinder> finder = harm::HarmFinder::create(deviations, nodes);
     if (!finder)
         return finder.error();
     m_hint.reset();
     m_harm.emplace(std::move(*finder));
-    return Value::object({{"lines", deviationsOfRules(rules)}});
+    return Value::object({{"lines", linesOfDeviations(deviations)}});
 }
 
 void SlicedSearch::findHint(std::unique_ptr<harm::Game> game)
@@ -130,7 +124,7 @@ Value SlicedSearch::advance()
     if (m_harm) {
         result = valueOfVerdict(harm::verdictOn(m_harm->takeFindings()));
     } else if (m_hint) {
-        const harm::Hint hint = m_hint->hint();
+        const harm::Hint hint = m_hint->takeHint();
         result =
             Value::object({{"words", hint.words}, {"move", hint.move ? valueOfMove(*hint.move) : Value()}});
     }

@@ -8,7 +8,7 @@
 namespace raft::page {
 
 Value changeableLines(const trace::ClusterState& state);
-Value deviationsOfRules(const RuleBook& rules); // each with its two lines
+Value linesOfDeviations(const std::vector<Rule>& deviations); // each with its two lines
 Value linkToVerdict(const trace::ClusterState& state);
 Value movesOfChallenge(const harm::Game& game, const trace::ClusterState& state, std::uint64_t par);
 

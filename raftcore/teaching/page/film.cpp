@@ -8,6 +8,7 @@
 #include "raftcore/analysis/narration/labels.h"
 #include "raftcore/analysis/narration/lognews.h"
 #include "raftcore/analysis/narration/logstrip.h"
+#include "raftcore/analysis/narration/lostwrites.h"
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/scene.h"
 #include "raftcore/analysis/narration/sides.h"
@@ -247,7 +248,8 @@ private:
             || is.operator()<FaultBegan, FaultHealed, Started, Stopped, RoleChanged, TermChanged,
                              ConfigurationTaken, trace::Paused, trace::Resumed, trace::RuleSwitched,
                              trace::AdminGiven>();
-        m_hasClientNews = m_hasClientNews || is.operator()<Requested, Responded, Stopped, RoleChanged>();
+        m_hasClientNews = m_hasClientNews
+            || is.operator()<Requested, Responded, Stopped, RoleChanged, Violated, LogTruncated>();
         m_touched.insert(event.node);
     }
 
@@ -302,10 +304,7 @@ private:
         shootCommitStatus();
         if (std::exchange(m_concernsAll, false))
             shootFaults();
-        m_notices.set(frame(),
-                      {whole(ui::scene::violatedIndexOf(m_state).value()),
-                       textOf(ui::scene::violationNotice(m_state)),
-                       textOf(ui::scene::jointNotice(m_state, knows(Known::Progress)))});
+        shootNotices();
         if (std::exchange(m_hasClientNews, false))
             shootClient();
         const NodeState* leader = leaderInForce(m_state);
@@ -568,15 +567,29 @@ private:
         m_centers.set(frame(), row);
     }
 
+    void shootNotices()
+    {
+        Row row{whole(ui::scene::violatedIndexOf(m_state).value()),
+                textOf(ui::scene::violationNotice(m_state)),
+                textOf(ui::scene::jointNotice(m_state, knows(Known::Progress)))};
+        const ui::scene::LostWrites lost(m_state);
+        for (const NodeState& node : m_state.nodes) {
+            for (const Index index : lost.keptBy(node))
+                row.insert(row.end(), {placeOf(node.id), whole(index.value())});
+        }
+        m_notices.set(frame(), row);
+    }
+
     void shootClient()
     {
         Row row;
         for (const trace::ClientRequestView* asked : ui::scene::requestsOf(m_state, m_now - replyStays())) {
-            const ui::scene::RequestLabel label = ui::scene::labelOf(*asked);
+            const ui::scene::RequestLabel label = ui::scene::labelOf(*asked, m_state);
             const auto& reply = asked->response;
             row.insert(row.end(),
                        {textOf(label.what + " " + label.where), textOf(label.state),
                         !reply                                     ? 0
+                            : label.showsLoss                      ? 2
                             : label.mayBeStale                     ? 3
                             : reply->outcome == trace::Outcome::Ok ? 1
                                                                    : 2,

@@ -123,7 +123,9 @@ private:
              {"moves", exercise.moves},
              {"allowed", Text::join(allowed, ", ")},
              {"commands", commands},
-             {"lines", exercise.isChallenge() ? deviationsOfRules(m_lesson.cluster.rules) : Value()},
+             {"lines",
+              exercise.isChallenge() ? linesOfDeviations(harm::deviationsFromBasic(m_lesson.cluster.rules))
+                                     : Value()},
              {"varies", exercise.seedByStudent},
              {"event", assignment.startEvent},
              {"time", assignment.startTime}});

@@ -10,6 +10,7 @@
 #include "raftcore/analysis/why/questions.h"
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/consensus/ruleset.h"
+#include "raftcore/scenario/harm/ending.h"
 #include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/scenario/moves.h"
 #include "raftcore/scenario/positionlesson.h"
@@ -144,11 +145,13 @@ public:
             return Value::object({{"forms", forms([&](const auto& each) { return bool(allows(each, 0)); })},
                                   {"rules", rulesOf(stateAt(request))},
                                   {"lines", changeableLines(stateAt(request))}});
+        if (ask == "beginQuiz")
+            return Value(ui::quiz::Quiz::hint(stateAt(request).rules()));
         if (ask == "verdictLink")
             return linkToVerdict(stateAt(request));
-        if ((ask == "challenge" || ask == "findHint") && m_tracker
+        if ((ask == "challenge" || ask == "findHint" || ask == "playOut") && m_tracker
             && m_run.assignment->exercise().isChallenge())
-            return challenge(request, ask == "findHint");
+            return ask == "playOut" ? playOut() : challenge(request, ask == "findHint");
         if (ask == "why")
             return why(request);
         if (ask == "decision")
@@ -359,7 +362,8 @@ private:
     {
         std::vector<cluster::Planned> given = m_run.lab->schedule();
         std::erase_if(given, [this](const cluster::Planned& each) {
-            return !each.byHand || each.refused || each.events < m_ownFrom;
+            return !each.byHand || each.refused || each.events < m_ownFrom
+                || cluster::isOfEnding(each.command);
         });
         if (m_isLesson || given.empty())
             return Error{PageTr::tr("There is nothing to undo.")};
@@ -519,6 +523,14 @@ private:
                               {"moves", status.moves},
                               {"isSolved", status.isSolved},
                               {"message", message}});
+    }
+
+    Value playOut()
+    {
+        harm::finishMove(harm::stageOf(*m_run.lab));
+        if (m_tracker->statusAt(events(), events().size()).isSolved)
+            harm::playEnding(harm::stageOf(*m_run.lab));
+        return piece();
     }
 
     Value challenge(const Request& request, bool wantsHint)

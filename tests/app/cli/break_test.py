@@ -30,9 +30,28 @@ class BreakTest(CommandCase):
         self.assertEqual((answer["verdict"], answer["moves"]), ("unsafe", []))
         self.call("scenario", "run", answer["lesson"])
 
+    def test_a_rule_beyond_basic_is_not_dropped(self):
+        self.assertEqual(self.ask("--off", "checkQuorum")["lesson"], "22-one-way-link")
+
+    def test_an_undecided_case_offers_the_other_run(self):
+        words = "--off", "oneVoteATerm", "--nodes", "2"
+        answer = self.ask(*words)
+        self.assertEqual((answer["verdict"], answer["undecided"]), ("no-harm-found", True))
+        self.assertEqual(self.ask(*answer["unsafeWith"])["verdict"], "unsafe")
+        self.assertIn("\n\nUndecided: ", self.call("break", *words).stdout)
+
+    def test_a_scenario_with_contradictory_changes_is_refused(self):
+        for cluster, cause in (({"on": ["votes=2", "votes=4"]}, "same line"), ({"on": ["votes=-1"]}, "votes=-1"),
+                               ({"on": ["voteByTerm"], "off": ["electionRestriction"]}, "same line")):
+            lesson = {"scenario": 1, "title": "T", "cluster": cluster, "steps": [{"caption": "C"}]}
+            (self.folder / "s.json").write_text(json.dumps(lesson), encoding="utf-8")
+            self.assertIn(cause, self.call("scenario", "run", "s.json", code=2).stderr)
+
     def test_wrong_arguments_are_named(self):
         for words, cause in ((["--change", "voteByIndx"], "voteByIndex"), (["--change", "votes"], "votes="),
                              (["--change", "votes=0"], "votes="), (["--nodes", "8"], "7"),
+                             (["--change", "votes=-1"], "votes="),
+                             (["--change", "voteByIndex", "--off", "electionRestriction"], "same line"),
                              (["--change", "votes=4", "--nodes", "3"], "quorum of 4"),
                              (["--off", "voteByIndex"], "--change"), (["--change", "oneVoteATerm"], "--off"),
                              (["--change", "voteByIndex", "--change", "voteByTerm"], "voteByTerm")):

@@ -34,7 +34,10 @@ class BreakIt(CourseTest):
     def test_a_challenge_is_played_by_hand_with_undo_and_a_hint(self):
         self.resize(390, 664)
         self.begin("e16-vote-blindly")
-        self.move("S3", "Election", "S1")
+        for node in "S2", "S2", "S3", "S1":
+            self.find(f".node[data-node={node}] .term").click()
+        self.assertEqual(len(self.browser.find_elements("css selector", "path.preview")), 1)
+        self.play()
         self.move("S3", "Write")
         self.find("#challenge-undo").click()
         self.move("S3", "Write", "S1")
@@ -43,7 +46,9 @@ class BreakIt(CourseTest):
         self.find("#challenge-giveHint").click()
         self.wait(lambda: "Try this: S2 stands for election" in self.find("#news").text)
         self.play()
+        self.wait(lambda: "was accepted, and now a read from S2 does not find it" in self.find("#news").text)
         self.assertIn("would have denied S2 its vote in move 4", self.find("#news").text)
+        self.assertTrue(self.browser.find_elements("css selector", ".lost"))
         self.find("#hand-in").click()
         self.find("#student").send_keys("ada\n")
         (self.folder / "ada.json").write_text(self.find("#file-text").get_property("value"), encoding="utf-8")
@@ -69,7 +74,7 @@ class BreakIt(CourseTest):
         self.assertEqual(self.find("#harm ol").text.splitlines(), expected["moves"])
         self.choose("Show me", "#harm")
         self.wait(lambda: "Terms do not count" in self.find("#caption").text)
-        self.open(self.course, "break=voteByIndex&step=6")
+        self.open(self.course, "break=voteByIndex&step=7")
         self.assertIn(expected["notes"][0], self.find("#caption").text)
 
 

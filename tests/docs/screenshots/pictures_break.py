@@ -8,12 +8,21 @@ def scene_challenge(studio):
     studio.click(28, 643)  # the last answer
     studio.click(170, 690)  # Now break it
     for _ in range(2):
+        studio.click(36, 620)  # S1
         studio.click(497, 620)  # S3 hears of it.
         studio.click(75, 656)  # Play the move
         time.sleep(3)
     studio.click(78, 620)  # S2
     studio.click(413, 620)  # S1 hears of it.
     studio.take("break-challenge")
+    studio.click(75, 656)  # S1 has already voted in term 1, so it takes a second election.
+    time.sleep(3)
+    for x, y in (78, 620), (413, 620), (75, 656):
+        studio.click(x, y)
+    time.sleep(8)
+    studio.click(200, 690)  # Compare with the true rule
+    time.sleep(2)
+    studio.take("break-loss")
 
 
 def scene_verdict(studio):

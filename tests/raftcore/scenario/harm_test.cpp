@@ -2,17 +2,24 @@
 // Break it: the search's model against the Lab, the verdicts, and the challenges.
 #include <QtTest>
 
+#include "raftcore/analysis/index/judge.h"
+#include "raftcore/analysis/narration/lostwrites.h"
+#include "raftcore/analysis/narration/rules.h"
+#include "raftcore/analysis/narration/scene.h"
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "raftcore/cluster/lab/replay.h"
 #include "raftcore/consensus/changedlines.h"
 #include "raftcore/consensus/ruleset.h"
 #include "raftcore/scenario/harm/challenge.h"
+#include "raftcore/scenario/harm/ending.h"
 #include "raftcore/scenario/harm/stall.h"
+#include "raftcore/scenario/harm/truerule.h"
 #include "raftcore/scenario/harm/verdict.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/scenario/runner.h"
 #include "raftcore/teaching/course/submission.h"
+#include "raftcore/trace/file.h"
 #include "raftcore/trace/history.h"
 #include "tests/support/testclass.h"
 
@@ -35,7 +42,7 @@ RuleBook basicWith(const QString& deviations)
 
 Verdict verdictFor(const RuleBook& rules, std::size_t nodes = 0)
 {
-    Result<HarmFinder> finder = HarmFinder::create(rules, nodes);
+    Result<HarmFinder> finder = HarmFinder::create(deviationsFromSet(rules), nodes);
     while (finder->advance()) { }
     return verdictOn(finder->takeFindings());
 }
@@ -93,6 +100,26 @@ QString stateOfRaft(const Raft& raft)
     return words;
 }
 
+// The last frame must show an accepted write as lost, and a read that misses it. With the true rule, a read is answered too.
+QString problemOfEnding(const Lab& lab)
+{
+    const auto lossesShown = [](const trace::ClusterState& state) {
+        return std::ranges::count_if(ui::scene::requestsOf(state, state.t), [&](const auto* asked) {
+            return ui::scene::labelOf(*asked, state).showsLoss;
+        });
+    };
+    if (lossesShown(latestState(lab)) < 2)
+        return QStringLiteral("the client does not see the loss: ") + QString(wordsOfLoss(latestState(lab)));
+    const TrueRun other = withTrueRule(*lab.trace(), lab.options());
+    Lab real(other.options, scenario::monitors());
+    real.runUntil(other.end);
+    const trace::ClusterState state = latestState(real);
+    if (state.violationCount > 0 || real.refusals() > 0 || lossesShown(state) > 0)
+        return QStringLiteral("the true rule does harm, or refuses a move");
+    const bool hasRead = !state.answers.empty() && state.answers.back().response.mode.has_value();
+    return hasRead ? QString() : QStringLiteral("the true rule has no read");
+}
+
 class HarmTest : public QObject {
     Q_OBJECT
 
@@ -126,7 +153,7 @@ class HarmTest : public QObject {
             ++m_moves;
             lab->runUntil(lab->now() + game.turns().back().duration);
             const trace::ClusterState& state = history.stateAfter(lab->trace()->size());
-            if (!isBetweenMoves(state))
+            if (!isBetweenMoves(state) || state.isCut(NodeId("S1"), NodeId("S2")))
                 return place + QStringLiteral("it has not ended in time");
             for (std::size_t node = 0; node < nodes; ++node) {
                 const Raft& real = lab->core().node(NodeId::numbered(node + 1))->replica->raft();
@@ -136,18 +163,16 @@ class HarmTest : public QObject {
                         + stateOfRaft(game.raftAt(node));
             }
             const std::set<check::RealHarm> confirmed = harmsIn(state.violations);
-            if (const auto harm = game.turns().back().kindOfHarm) {
+            if (const auto harm = game.turns().back().incident) {
                 ++m_harms;
-                return confirmed.contains(*harm)
+                return confirmed.contains(harm->harm)
                     ? QString()
                     : place + QStringLiteral("the monitor does not confirm the harm");
             }
-            // The monitor also reports an entry that is deleted and appended again in one step, and it tells apart the
-            // entries of a node that has forgotten its term and won it again. The model does neither.
+            // Only the monitor tells apart the entries of a node that has forgotten its term and won it again.
             if (!confirmed.empty())
-                return rules.isOn(Rule::TruncateOnConflictOnly) && rules.isOn(Rule::DurableVote)
-                    ? place + QStringLiteral("the model has missed harm")
-                    : QString();
+                return rules.isOn(Rule::DurableVote) ? place + QStringLiteral("the model has missed harm")
+                                                     : QString();
         }
         return {};
     }
@@ -169,28 +194,15 @@ private Q_SLOTS:
     void unsafeRunsAreConfirmedAndNeedTheDeviation_data()
     {
         QTest::addColumn<int>("moves");
-        for (const auto& [name, moves] :
-             std::initializer_list<std::pair<const char*, int>>{{"oneVoteATerm", 2},
-                                                                {"strictMajority", 2},
-                                                                {"electionRestriction", 3},
-                                                                {"commitWithinMatch", 5},
-                                                                {"logMatchingCheck", 6},
-                                                                {"commitOwnTermOnly", 6},
-                                                                {"durableVote", 4},
-                                                                {"durableEntries", 5},
-                                                                {"ownDiskCounts", 5},
-                                                                {"countVotersOnce", 3},
-                                                                {"ignoreStaleReplies", 5},
-                                                                {"truncateOnConflictOnly", 4},
-                                                                {"answerWhatWasAsked", 6},
-                                                                {"voteByIndex", 5},
-                                                                {"voteByTerm", 4},
-                                                                {"voteByEither", 4},
-                                                                {"appendClearsVote", 2},
-                                                                {"matchIsLastIndex", 4},
-                                                                {"votes=2", 2},
-                                                                {"copies=2", 3},
-                                                                {"sessions oneVoteATerm", 2}})
+        for (const auto& [name, moves] : std::initializer_list<std::pair<const char*, int>>{
+                 {"oneVoteATerm", 2},       {"strictMajority", 2},       {"electionRestriction", 3},
+                 {"commitWithinMatch", 5},  {"logMatchingCheck", 6},     {"commitOwnTermOnly", 6},
+                 {"durableVote", 4},        {"durableEntries", 5},       {"ownDiskCounts", 5},
+                 {"countVotersOnce", 3},    {"ignoreStaleReplies", 5},   {"truncateOnConflictOnly", 4},
+                 {"answerWhatWasAsked", 6}, {"voteByIndex", 5},          {"voteByTerm", 4},
+                 {"voteByEither", 4},       {"appendClearsVote", 2},     {"matchIsLastIndex", 4},
+                 {"leaderStays", 2},        {"acceptOldTerm", 4},        {"votes=2", 2},
+                 {"copies=2", 3},           {"sessions oneVoteATerm", 2}})
             QTest::newRow(name) << moves;
     }
     void unsafeRunsAreConfirmedAndNeedTheDeviation()
@@ -207,6 +219,8 @@ private Q_SLOTS:
         QVERIFY(verdict.harm && harmsIn(run->report.violations).contains(*verdict.harm));
         QVERIFY(QString::fromStdString(run->report.moments.back().caption)
                     .contains(QRegularExpression(QStringLiteral("With the true rule, .* move [1-6]"))));
+
+        QCOMPARE(problemOfEnding(*run->lab), QString());
 
         cluster::Replay replay(run->lab->trace()->header());
         run->lab->trace()->forEach(1, run->lab->trace()->size(),
@@ -253,7 +267,7 @@ private Q_SLOTS:
                 const Verdict verdict = verdictFor(basicWith(QString::fromLatin1(name)), nodes);
                 if (std::string_view(name) == "ownDiskCounts" && nodes % 2 == 0) {
                     // The followers' copies alone are half of the cluster, so every majority has one.
-                    QVERIFY(verdict.kind != Verdict::Unsafe);
+                    QVERIFY(verdict.isUndecided);
                     continue;
                 }
                 const Result<scenario::Run> run = scenario::run(verdict.run.value_or(scenario::Scenario()));
@@ -264,11 +278,110 @@ private Q_SLOTS:
         }
     }
 
+    void aFurtherChangeHidesNoHarm()
+    {
+        for (const auto& [names, nodes] :
+             std::initializer_list<std::pair<const char*, std::size_t>>{{"commitOwnTermOnly copies=4", 5},
+                                                                        {"voteByIndex votes=4", 5},
+                                                                        {"durableEntries copies=3", 3},
+                                                                        {"countVotersOnce catchUpFirst", 7},
+                                                                        {"copies=3", 7},
+                                                                        {"truncateOnConflictOnly", 5}}) {
+            const Verdict verdict = verdictFor(basicWith(QString::fromLatin1(names)), nodes);
+            const Result<scenario::Run> run = scenario::run(verdict.run.value_or(scenario::Scenario()));
+            QVERIFY2(run && verdict.harm && harmsIn(run->report.violations).contains(*verdict.harm), names);
+            QCOMPARE(run->lab->options().nodes, nodes);
+            QVERIFY2(problemOfEnding(*run->lab).isEmpty(), names);
+        }
+    }
+
+    void withoutARunOrAnArgumentItIsUndecided()
+    {
+        const Verdict verdict =
+            verdictFor(basicWith(QStringLiteral("oneVoteATerm randomTimeouts catchUpFirst")), 2);
+        QVERIFY(verdict.isUndecided && verdict.title == Text("Undecided") && !verdict.harm);
+        const Result<scenario::Run> other = scenario::run(verdict.runToShow().value_or(scenario::Scenario()));
+        QVERIFY(other && harmsIn(other->report.violations).contains(check::RealHarm::TwoLeaders));
+        const QString words = verdict.summary + Text::join(verdict.notes, " ");
+        for (const Rule rule : {Rule::OneVoteATerm, Rule::RandomTimeouts, Rule::CatchUpFirst})
+            QVERIFY(words.contains(QString(ui::rules::title(rule))));
+        const Verdict alone = verdictFor(basicWith(QStringLiteral("oneVoteATerm randomTimeouts")), 1);
+        QVERIFY(alone.kind == Verdict::NoHarmFound && !alone.isUndecided);
+    }
+
+    void aDeletedCopyIsHarmOnlyIfTheEntryCanVanish()
+    {
+        const RuleBook rules = basicWith(QStringLiteral("truncateOnConflictOnly"));
+        const NodeId leader("S1"), follower("S2");
+        for (const std::size_t copies : {3U, 4U}) {
+            std::vector<NodeId> hearers = cluster::numberedNodes(copies);
+            std::erase(hearers, leader);
+            Game game(5, rules);
+            QVERIFY(game.play(Move{Kind::Election, leader, hearers}) && game.play(Move{Kind::Write, leader}));
+            const Move late = game.offersAt(1).back().move;
+            QVERIFY(late.node == follower && game.play(Move{Kind::Write, leader, hearers})
+                    && game.play(late));
+            const std::unique_ptr<Lab> lab = labFor(5, rules);
+            for (const Move& move : game.moves()) {
+                QVERIFY(lab->give(move));
+                finishMove(stageOf(*lab));
+            }
+            QCOMPARE(game.logAt(1).size(), 1U);
+            QCOMPARE(game.turns().back().incident.has_value(), copies == 3);
+            QCOMPARE(harmsIn(latestState(*lab).violations).size(), copies == 3 ? 1U : 0U);
+        }
+    }
+
+    void theJudgeLetsALeaderCommitOverAGuardedEntry()
+    {
+        const Result<scenario::Run> run = scenario::run(*scenario::find("11"), "anybody");
+        trace::History history(run->lab->trace());
+        std::set<bool> seen;
+        for (std::uint64_t n = 1; n <= run->lab->trace()->size(); ++n) {
+            const trace::ClusterState& state = history.stateAfter(n);
+            if (const trace::NodeState& node = *state.node(NodeId("S3")); node.role == Role::Leader)
+                QCOMPARE(*seen.insert(index::canCommit(state, node)).first, node.commitIndex < Index(2));
+        }
+        QCOMPARE(seen.size(), 2U);
+    }
+
+    void onlyCheckQuorumEndsALeadershipThatLacksCopies()
+    {
+        for (unsigned i = 0; i < 5 * 4 * 2 * 2; ++i) {
+            const unsigned copies = 1 + (i % 5), down = i / 5 % 4;
+            const bool checks = i / 20 % 2 != 0, hasCommitted = i / 40 != 0;
+            cluster::LabOptions options;
+            options.rules = basicWith(QStringLiteral("copies=%1").arg(copies));
+            options.rules.set(Rule::CheckQuorum, checks);
+            options.rules.set(Rule::NoOpAtTermStart, hasCommitted);
+            options.electionsByHand = true;
+            Lab lab(options);
+            lab.runUntil(1ms);
+            QVERIFY(lab.give(cluster::command::TimeOutNode{NodeId("S5")}));
+            lab.runUntil(200ms);
+            for (const NodeId& id : cluster::numberedNodes(down))
+                QVERIFY(lab.give(cluster::command::KillNode{id}));
+            lab.runUntil(1s);
+            QCOMPARE(latestState(lab).leader() == nullptr, checks && 5 - down < copies);
+        }
+    }
+
+    void runsOfRelease07StillReplay()
+    {
+        for (const char* name : {"moves", "three-copies"}) {
+            const auto old = trace::loadFile(
+                testclass::sourcePath("tests/raftcore/scenario/soak/release-0.7.0/").toStdString() + name
+                + ".raftlog.gz");
+            QCOMPARE(cluster::replayStore(*old->store).reason, "");
+        }
+    }
+
     void aStallIsPlayedWithoutACommit()
     {
         for (const char* name : {"voteOnlyIfBetter", "copies=3"}) {
             const Verdict verdict = verdictFor(basicWith(QString::fromLatin1(name)));
-            QVERIFY(verdict.kind == Verdict::Stalls);
+            QVERIFY(verdict.kind == Verdict::Stalls && !verdict.isUndecided);
+            QVERIFY(QString(Text::join(verdict.notes, " ")).contains(u"It tried the runs of up to"));
             const Result<scenario::Run> run = scenario::run(verdict.run.value_or(scenario::Scenario()));
             QVERIFY(run && run->report.passed() && !verdict.moves.empty());
             QCOMPARE(latestState(*run->lab).highestCommit, Index());
@@ -289,7 +402,7 @@ private Q_SLOTS:
     {
         int beyond = 0;
         for (const RuleInfo& info : allRules()) {
-            if (!rulesOf(RuleSet::Basic).isOn(info.rule) || movesThatReach(info.rule))
+            if (!info.onByDefault || movesThatReach(info.rule))
                 continue;
             RuleBook rules; // Production
             rules.set(info.rule, false);
@@ -298,7 +411,7 @@ private Q_SLOTS:
             QVERIFY(verdict.lesson == info.rule && scenario::lessonAbout(info.rule));
             ++beyond;
         }
-        QCOMPARE(beyond, 13);
+        QCOMPARE(beyond, 20);
     }
 
     void aLineHasOneFormAtATimeInEveryNode()
@@ -358,9 +471,17 @@ private Q_SLOTS:
                 HintFinder finder(
                     gameAfter(movesOfRun(*lab->trace(), lab->trace()->size()), assignment->options));
                 while (finder.advance()) { }
-                QVERIFY(lab->give(finder.hint().move.value_or(Move())));
+                QVERIFY(lab->give(finder.takeHint().move.value_or(Move())));
                 lab->runUntil(lab->now() + 200ms);
             }
+            playEnding(stageOf(*lab));
+            QVERIFY2(problemOfEnding(*lab).isEmpty(),
+                     qPrintable(QString::fromStdString(each.name) + problemOfEnding(*lab)));
+            const auto solution = course::replay(*assignment, *course::solve(*assignment))
+                                      .lab; // It ends in the midst of a move.
+            playEnding(stageOf(*solution));
+            QVERIFY2(problemOfEnding(*solution).isEmpty(),
+                     qPrintable(QString::fromStdString(each.name) + problemOfEnding(*solution)));
             const auto file = course::submissionFromJson(
                 toJson(submissionOf(*assignment, *lab->trace(), lab->trace()->size())));
             QVERIFY(file);

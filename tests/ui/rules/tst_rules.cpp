@@ -35,7 +35,7 @@ private Q_SLOTS:
         QCOMPARE(ui::rulesets::badges(state), QStringList{QStringLiteral("PreVote on")});
         state.rulesOff.emplace_back(toString(Rule::CommitOwnTermOnly));
         ui::RuleSetBox box;
-        box.setRuleSet(ui::rulesets::nearest(state.rules()), !ui::rulesets::inUse(state));
+        box.setRuleSet(raft::nearestRuleSet(state.rules()), !ui::rulesets::inUse(state));
         QCOMPARE(box.currentText(), QStringLiteral("Basic (changed)"));
     }
 

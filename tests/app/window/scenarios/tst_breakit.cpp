@@ -1,16 +1,20 @@
 // SPDX-License-Identifier: MIT
 #include <QtTest> // first: what moc of Qt 6.4 needs to read the standard headers behind it
 
+#include "app/window/document/comparison.h"
 #include "raftcore/analysis/why/questions.h"
 #include "raftcore/scenario/library.h"
 #include "tests/app/window/answers.h"
 #include "tests/app/window/scenarios/lessonroom.h"
 #include "tests/support/testclass.h"
 #include "ui/alight/pageview.h"
+#include "ui/cluster/clusterview.h"
+#include "ui/dialogs/changelinedialog.h"
 #include "ui/scenarios/exercisepanel.h"
 #include "ui/scenarios/movepad.h"
 #include "ui/session/session.h"
 
+#include <QComboBox>
 #include <QMessageBox>
 #include <QRadioButton>
 #include <QSettings>
@@ -52,7 +56,7 @@ bool begin(Room& room, const QString& challenge)
 
 bool play(Room& room, const QString& node, const QString& what, const QStringList& hearers)
 {
-    if (!eventually([&] { return isEnabled(room, "Play the move"); }))
+    if (!eventually([&] { return isEnabled(room, "Hint"); }))
         return false;
     room.button(node)->click();
     room.button(what)->click();
@@ -67,7 +71,11 @@ bool activate(ui::PageView& page, const QString& words)
 {
     for (int item = 0; item < page.itemCount(); ++item) {
         if (page.itemName(item).contains(words)) {
-            page.activate(item);
+            page.selectItem(item);
+            const QRect row = page.itemRect(item);
+            const int x =
+                words.endsWith(u'?') ? row.center().x() : row.left() - 12; // the circle of an alternative
+            QTest::mouseClick(page.viewport(), Qt::LeftButton, {}, {x, row.center().y()});
             return true;
         }
     }
@@ -103,6 +111,64 @@ private Q_SLOTS:
         QVERIFY(click(room, "Play the move"));
         QVERIFY(comesToShow(room, "would have denied S2 its vote in move 4"));
         QVERIFY(room.shows("Solved") && !room.button("Play the move"));
+        QVERIFY(comesToShow(room, "“set x 1” was accepted, and now a read from S2")
+                && room.shows("Moves: 4"));
+
+        QVERIFY(click(room, "Compare with the true rule"));
+        auto& comparison = *room.window.findChild<app::Comparison*>();
+        const raft::trace::ClusterState* real = nullptr;
+        QVERIFY(eventually([&] {
+            real = &comparison.otherSession().state();
+            return comparison.isOn() && real->answers.size() == 2;
+        }));
+        QVERIFY(real->violationCount == 0 && real->answers.back().response.result == "1");
+        QVERIFY(click(room, "Stop comparing") && !comparison.isOn());
+        settle();
+        QVERIFY(click(room, "Undo") && comesToShow(room, "Moves: 3 · Par: 3") && !room.shows("Solved"));
+    }
+
+    void aMoveIsComposedOnThePictureAndAlwaysEnds()
+    {
+        {
+            Room room;
+            QVERIFY(begin(room, "e14-vote-twice"));
+            room.window.session().setRate(0.001);
+            room.window.session().play();
+            auto* view = room.window.findChildren<ui::ClusterView*>().front();
+            for (const char* node : {"S1", "S1", "S2", "S3", "S1", "S3"}) {
+                view->repaint();
+                QTest::mouseClick(view, Qt::LeftButton, {},
+                                  view->shownPicture().node(raft::NodeId(node))->center.toPoint());
+            }
+            QVERIFY(room.shows("S2 stands for election and reaches S1.") && click(room, "Play the move"));
+        }
+        Room room; // The attempt was kept at the beginning of its move.
+        QVERIFY(room.open("e14-vote-twice"));
+        ui::Session& session = room.window.session();
+        session.setRate(1);
+        QVERIFY(comesToShow(room, "S2 has won term 1.") && session.state().faults.empty());
+
+        QVERIFY(room.window.actions().trigger("scenario.end"));
+        settle();
+        session.submit(raft::cluster::command::KillLeader{});
+        QVERIFY(eventually(
+            [&] { return session.state().leader() && session.state().leader()->id != raft::NodeId("S2"); }));
+    }
+
+    void aLineIsChangedFromTheMenu()
+    {
+        Room room;
+        QVERIFY(room.open("01-clean-election") && room.window.actions().trigger("scenario.end"));
+        ui::Session& session = room.window.session();
+        session.submit(raft::cluster::command::SetRule{raft::Rule::ElectionRestriction, false});
+        QVERIFY(eventually([&] { return !session.state().rules().isOn(raft::Rule::ElectionRestriction); }));
+        QVERIFY(room.window.actions().trigger("cluster.changeLine"));
+        auto* box = room.window.findChild<ui::ChangeLineDialog*>()->findChild<QComboBox*>();
+        QTest::keyClick(box, Qt::Key_Down);
+        QVERIFY(comesToShow(room, "Terms do not count")
+                && session.state().rules().isOn(raft::Rule::ElectionRestriction));
+        QTest::keyClick(box, Qt::Key_Up);
+        QVERIFY(eventually([&] { return !session.state().rules().hasChanges(); }));
     }
 
     void everyChallengeHasItsControlsInASmallWindow()
@@ -149,7 +215,7 @@ private Q_SLOTS:
         }});
         QVERIFY(click(room, "Show me") && comesToShow(room, "Can this go wrong? Unsafe"));
         QVERIFY(room.goTo(0) && room.shows("Move 1: S1 stands for election"));
-        QVERIFY(room.goTo(5) && room.shows("S2 would have denied S1 its vote in move 5"));
+        QVERIFY(room.goTo(6) && room.shows("S2 would have denied S1 its vote in move 5"));
         QVERIFY(room.window.session().state().violationCount > 0);
     }
 };

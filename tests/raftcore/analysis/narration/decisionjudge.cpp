@@ -298,7 +298,13 @@ const std::vector<Pattern>& outcomes()
         {"send heartbeats",
          [](C c) { return c.effect<trace::PacketSent>() != nullptr || c->before.configuration.members().size() == 1; }},
         {"reject", [](C c) { return c.effect<MessageIgnored>() != nullptr && c.keepsLog() && !c.sends(MessageKind::EntriesAccepted); }},
-        {"accept without a change, because committed entries always match", [](C c) { return c.accepts() && c.keepsLog(); }},
+        {"accept without a change, because the request begins among the committed entries",
+         [](C c) {
+             const auto& request = c.message<AppendEntries>();
+             return c.accepts() && c.keepsLog() && c.log().termAt(request.prevLogIndex).value_or(request.prevLogTerm) == request.prevLogTerm;
+         }},
+        {"keep the committed entry and accept, although they differ; a follower of Figure 2 would overwrite it",
+         [](C c) { return c.accepts() && c.keepsLog(); }},
         {"accept", [](C c) { return c.accepts() && c->after.commitIndex == c->before.commitIndex; }},
         {R"(set commitIndex to (\d+) and accept)", [](C c) { return c.accepts() && c->after.commitIndex == c.index(); }},
         {R"(delete the entries from index (\d+) on)",
@@ -339,7 +345,7 @@ QString orderOf(const Step& step)
                                                 {MessageKind::VoteRejected, "T(R[XW]?)?"},
                                                 {MessageKind::PreVoteAccepted, "R(T[XW]?)?"},
                                                 {MessageKind::PreVoteRejected, "T?(R[XW]?)?"},
-                                                {MessageKind::AppendEntries, "T(X|R?P([NP]EC)?)?"},
+                                                {MessageKind::AppendEntries, "T(X|R?(N|P([NP]EC)?))?"},
                                                 {MessageKind::Heartbeat, "T(X|R?P(EC)?)?"},
                                                 {MessageKind::EntriesAccepted, "T(R(X|M((XO)+|QO?)?)?)?"},
                                                 {MessageKind::EntriesRejected, "T(R[XB]?)?"},
@@ -492,7 +498,10 @@ QString Judge::objectionTo(const std::vector<ui::decision::Check>& checks, const
         if (isOff && !isTurnedOff(words.captured(3), step))
             return "the rule is on";
         const bool isAboutRole = kind == u'R' && check.mark == Mark::Acted;
-        if (passes && !isOff && !isAboutRole && *passes != (check.mark != Mark::Refused))
+        const bool admitsDeviation = outcome.contains(u"Figure 2 would");
+        if (admitsDeviation && passes == true)
+            return "the entries do not differ";
+        if (passes && !isOff && !isAboutRole && !admitsDeviation && *passes != (check.mark != Mark::Refused))
             return "Figure 2 does not " + outcome;
         const bool isLast = &check == &checks.back();
         if ((check.mark == Mark::Passed) != (outcome == u"go on")

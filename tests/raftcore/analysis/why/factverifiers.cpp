@@ -4,7 +4,7 @@
 #include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/why/start.h"
 #include "raftcore/cluster/faultlist.h"
-#include "raftcore/trace/leadership.h"
+#include "raftcore/consensus/quorumrule.h"
 #include "tests/raftcore/analysis/why/verifiers.h"
 
 #include <set>
@@ -193,12 +193,52 @@ struct Counting {
         isOwn = entry->term == leader.currentTerm;
         countsOwn = leader.log.termAt(quorum.index) == leader.currentTerm;
         isJoint = leader.configuration.isJoint();
-        isMajority = 2 * quorum.nodes.size() > leader.configuration.voters.size();
+        const std::size_t copies = s.stateAfter(at.n).rulesOf(id).copiesToCommit();
+        isMajority = quorum.nodes.size()
+            >= (copies != 0 ? fixedQuorum(copies) : majorityOf)(leader.configuration.voters.size());
     }
 
     why::QuorumReached quorum;
     bool isOwn = false, countsOwn = false, isJoint = false, isMajority = false;
 };
+
+// An answer that only tells an event implies that it belongs to what was asked about, and that its effect still stands.
+bool bearsOnQuestion(In s, const Event& event)
+{
+    const auto* asked = std::get_if<ui::EventRef>(&s.question.about);
+    const auto* entry = std::get_if<ui::EntryRef>(&s.question.about);
+    const auto* packet = std::get_if<ui::PacketRef>(&s.question.about);
+    const auto* request = asked ? s.as<Requested>(asked->n) : nullptr;
+    const auto isEvidence = [&](const Violated& each) {
+        return std::ranges::count(each.events, event.n) > 0;
+    };
+    if (const auto& [from, to] = s.question.span; s.question.ask == ui::why::Ask::Span)
+        return event.t <= to && (event.t >= from || std::holds_alternative<FaultBegan>(event.body));
+    if (std::ranges::any_of(s.state.violations, isEvidence))
+        return true;
+    if (const auto* sent = s.as<PacketSent>(event.n))
+        return packet && packet->packet.number == sent->id.number;
+    if (const auto* copied = s.as<PacketDuplicated>(event.n))
+        return packet && packet->packet == copied->copy;
+    if (const auto* reply = s.as<Responded>(event.n))
+        return request && reply->client == request->client && reply->serial == request->serial;
+    if (const auto* appended = s.as<EntryAppended>(event.n))
+        return request && appended->entry->client == request->client
+            && appended->entry->serial == request->serial;
+    if (const auto* cut = s.as<LogTruncated>(event.n))
+        return entry && entry->node == event.node && cut->from <= entry->index;
+    if (const auto* snapshot = s.as<SnapshotNoted>(event.n))
+        return entry && entry->node == event.node && snapshot->index >= entry->index;
+    if (const auto* rise = s.as<TermChanged>(event.n))
+        return rise->to == s.node(event.node).currentTerm;
+    if (const auto* vote = s.as<VoteDecided>(event.n); vote && asked && s.as<VoteDecided>(asked->n))
+        return vote->granted && event.n < asked->n && event.node == s.event(asked->n).node
+            && vote->term == s.as<VoteDecided>(asked->n)->term;
+    // These change who can lead, and so bear on any question.
+    return raft::index::EventClass{event.body.index()}
+        .is<RoleChanged, VoteDecided, Started, Resumed, DiskChanged, FaultBegan, FaultHealed, CommandGiven,
+            AdminGiven, RuleSwitched, ConfigurationTaken>();
+}
 
 const Requested& requestOf(In s)
 {
@@ -271,15 +311,15 @@ const NodeState& Scene::node(Id id) const
     return state.node(id) != nullptr ? *state.node(id) : neverStarted;
 }
 
-Needed neededBy(const ClusterState& state, Id node)
+Needed neededBy(const ClusterState& state, Id node, bool countsVotes)
 {
-    const Needed half = [](std::size_t voters) { return std::max<std::size_t>(voters / 2, 1); };
-    return state.rulesOf(node).isOn(Rule::StrictMajority) ? majorityOf : half;
+    return (countsVotes ? neededToWin : neededToCommit)(state.rulesOf(node));
 }
 
 bool isQuorum(const ClusterState& state, const NodeState& counter, const std::function<bool(Id)>& counts)
 {
-    return quorumState(counter.configuration, counts, neededBy(state, counter.id)) == QuorumState::Won;
+    return quorumState(counter.configuration, counts, neededBy(state, counter.id, !isLeader(counter)))
+        == QuorumState::Won;
 }
 
 bool isCountOf(const VoterCount& count, const Configuration& configuration,
@@ -444,7 +484,7 @@ void Verifiers::addElectionFacts()
             const Candidacy run(s, own.n);
             const ClusterState& then = s.stateAfter(own.n);
             const auto fits = [&](const Nodes& half) {
-                return needed == neededBy(then, id)(half.size())
+                return needed == neededBy(then, id, true)(half.size())
                     && std::cmp_equal(
                            have, std::ranges::count_if(half, [&](Id each) { return run.isCounted(each); }));
             };
@@ -520,7 +560,8 @@ void Verifiers::addElectionFacts()
                     return then.node(id)->up && !then.node(id)->paused;
                 })));
         }
-        return seen == most.have && seen < majorityOf(most.voters) && victories(s, from.n, to.n).empty();
+        return seen == most.have && seen < neededBy(s.stateAfter(from.n), {}, true)(most.voters)
+            && victories(s, from.n, to.n).empty();
     });
     add(says::termsWithoutWinner, [](In s, Term after, Term before) {
         return after.next() < before
@@ -620,7 +661,13 @@ void Verifiers::addLeaderFacts()
                        || s.node(voter).currentTerm <= s.node(id).currentTerm;
                });
     });
-    add(says::leaderless, [](In s) { return leaderInForce(s.state) == nullptr; });
+    add(says::leaderless, [](In s) {
+        return std::ranges::none_of(s.state.nodes, [&](const NodeState& node) {
+            return isLeader(node) && isQuorum(s.state, node, [&](Id voter) {
+                       return s.node(voter).currentTerm <= node.currentTerm;
+                   });
+        });
+    });
 }
 
 void Verifiers::addReplicationFacts()
@@ -881,8 +928,9 @@ void Verifiers::addEventFacts()
                 && s.event(arrivals.back()).t == s.event(told.n).t
                       : s.question.about == ui::Subject(ui::EventRef{told.n});
     });
-    add(says::happenedAt,
-        [](In s, At at, Narrated told) { return at.n == told.n && at.n >= 1 && at.n <= s.state.n; });
+    add(says::happenedAt, [](In s, At at, Narrated told) {
+        return at.n == told.n && at.n >= 1 && at.n <= s.state.n && bearsOnQuestion(s, s.event(at.n));
+    });
     add(says::trigger, [](In s, Narrated input, At at) {
         const NodeId& id = s.event(at.n).node;
         return input.n < at.n && s.event(input.n).node == id && s.event(input.n).t == s.event(at.n).t
@@ -895,6 +943,12 @@ void Verifiers::addEventFacts()
     });
     add(says::background, [](In s, const Text& words, At at) {
         return ui::reasons::of(s.event(at.n).body).background == words;
+    });
+    add(says::lineIsChanged, [](In s, Rule change, const Text& words) {
+        return isChange(change) && words == ui::rules::instead(change)
+            && std::ranges::any_of(s.state.nodes, [&](const NodeState& node) {
+                   return s.state.rulesOf(node.id).isOn(change);
+               });
     });
     add(says::ruleWasOff, [](In s, Rule rule, At at) {
         return !s.stateAfter(at.n).rulesOf(at.n != 0 ? s.event(at.n).node : NodeId()).isOn(rule);

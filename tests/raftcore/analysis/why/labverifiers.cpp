@@ -397,7 +397,14 @@ bool relieves(In s, const Change& change, const Symptom& symptom)
         return false;
     const std::int64_t before = badnessWith(s, symptom, {change.fork, change.last});
     const std::int64_t after = badnessWith(s, symptom, change);
-    return symptom.kind == Symptom::Kind::Unstable ? 2 * after <= before : after < before;
+    // Each kind must keep what its sentence promises (reliefWords()), and not just be a little better.
+    using enum Symptom::Kind;
+    if (symptom.kind == Unstable || symptom.kind == SlowCommit || symptom.kind == NoCommits)
+        return before > 0 && 2 * after <= before;
+    if (symptom.kind == Deposed || symptom.kind == TermAhead || symptom.kind == Stale
+        || symptom.kind == Violation)
+        return before > 0 && after == 0;
+    return after < before;
 }
 
 } // namespace

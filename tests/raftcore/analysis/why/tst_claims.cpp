@@ -2,6 +2,7 @@
 // Asks every offered question at moments of seeded runs, and verifies each claim of each answer.
 // RAFTARIUM_SEEDS=FIRST-LAST chooses other seeds, and RAFTARIUM_PRINT_ANSWERS=1 prints the answers.
 #include "raftcore/cluster/commands/commandcodec.h"
+#include "raftcore/consensus/changedlines.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/monitorobserver.h"
 #include "raftcore/scenario/runner.h"
@@ -35,6 +36,8 @@ constexpr Run rareRuns[] = {
     {SITES "--kill a@400ms", 600},
     {SITES "--link-delay 20ms@300ms --offset 5ms,to=S1@300ms", 600},
     {"--nodes 1 --data-center a=S1", 100},
+    {NETWORK "--change copies=4 --kill S1@300ms --kill S2@300ms", 1500},
+    {NETWORK "--rules basic --change copies=2 --partition S4,S1|others@300ms --write x@900ms,node=S4", 1000},
     {NETWORK "--nodes 3 --disk-rot S1@200ms --kill S1@300ms --restart S1@350ms --disk-full leader@390ms", 400},
     {NETWORK "--nodes 3 --wipe S1@300ms --wipe S2@300ms --heal-at 400ms", 800},
     {NETWORK "--nodes 3 --wipe S1@300ms --wipe S2@300ms --heal-at 400ms --force-recovery 800ms", 801},
@@ -141,6 +144,11 @@ class ClaimsTest : public QObject {
                 if ((!account.verdict && question.ask != ui::why::Ask::Fate)
                     || account.reasons.size() > Account::maxReasons)
                     m_wrong << "Not in form: " + where;
+                if (scene.state.rules().votesToWin() + scene.state.rules().copiesToCommit() > 0
+                    && scene.state.violationCount == 0 && !scene.state.members()->isJoint()
+                    && text.contains(
+                        QRegularExpression(QStringLiteral("(?<!toward )(a|no|Strict) majority(?! of both)"))))
+                    m_wrong << "Not the count that is needed: " + where;
                 for (const Claim& claim : claimsOf(account)) {
                     if (std::ranges::count(verified, claim) == 0
                         && (usesLab || claim.kind->sort == ClaimKind::Fact)
@@ -211,6 +219,39 @@ private Q_SLOTS:
               m_decided[0], m_decided[1], m_decided[2], m_decided[3], m_undecided[1]);
         QVERIFY(first[first.size() / 2] <= 90);
         QVERIFY(all.back() <= 150);
+    }
+
+    // Each change of five nodes comes once, and most of them lead to violations.
+    void changedLines()
+    {
+        for (std::uint64_t seed = 0; seed < allChanges().size() * (testclass::triesEverySeed() ? 8 : 1);
+             ++seed) {
+            const RuleInfo& change = allChanges().at(seed % allChanges().size());
+            test::Prng random(seed);
+            const QString options =
+                whyruns::generatedOptions(random) + " --change " + QString(Text(change.name));
+            if (isWorthOffering(change.rule, 5))
+                askEverything(sceneOf(options, 1400ms + Duration(random.below(900'000))), options);
+        }
+    }
+
+    void momentsAfterAViolation()
+    {
+        for (const char* broken : {"--off electionRestriction", "--change voteByTerm", "--change copies=1",
+                                   "--change leaderStays"}) {
+            const QString options =
+                QLatin1String(NETWORK "--nodes 3 --rules basic --write a@200ms --isolate S1,for=600ms@300ms "
+                                      "--write b@350ms,node=leader --isolate leader,for=640ms@860ms "
+                                      "--write c@870ms,node=S3 --append 4/s@880ms ")
+                + QLatin1String(broken);
+            const Scene whole = sceneOf(options, 2500ms);
+            const auto violations = whole.find<Violated>({});
+            QVERIFY2(!violations.empty(), broken);
+            for (const Duration later : {21ms, 400ms})
+                askEverything(
+                    sceneOf(options, std::max<Time>(whole.event(violations.front()).t, 880ms) + later),
+                    options);
+        }
     }
 
     void rareSituations()

@@ -110,7 +110,7 @@ private Q_SLOTS:
             "timed out");
         row("--kill all,for=2s@1s", ": 2 s until the restart of S1.*, \\d+ ms until S. timed out, ");
         row("--rules basic --isolate S1@1s --kill S2@2s --kill S3,for=1s@3s",
-            "^No commits for 1 s after the crash of S3: no leader had a working majority.$");
+            "^No commits for 1 s after the crash of S3: no leader had enough working voters.$");
         row("--append 30/s --isolate leader@1s", "timed out.* Since then, \\d+ requests have failed.$");
         row("--transfer S1@1s", "^No commits for \\d+ ms after the leadership transfer: S1 won after");
         row("--rules basic --isolate S1,for=2s@1s",

@@ -108,7 +108,7 @@ inline bool isLeader(const NodeState& node)
 }
 
 // These count as the core does, by the rules of the node that counts.
-Needed neededBy(const ClusterState& state, Id node);
+Needed neededBy(const ClusterState& state, Id node, bool countsVotes = false);
 bool isQuorum(const ClusterState& state, const NodeState& counter, const std::function<bool(Id)>& counts);
 bool isCountOf(const VoterCount& count, const Configuration& configuration,
                const std::function<bool(Id)>& counts);
