@@ -1777,6 +1777,10 @@
         <source>Stop comparing</source>
         <translation>Vergleich beenden</translation>
     </message>
+    <message>
+        <source>This move is paused. Space plays it to its end.</source>
+        <translation>Dieser Zug ist angehalten. Die Leertaste spielt ihn zu Ende.</translation>
+    </message>
 </context>
 <context>
     <name>app::ClusterKeeper</name>
@@ -12580,10 +12584,6 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>Kein Schaden gefunden</translation>
     </message>
     <message>
-        <source>The search found neither harm nor a stall. That alone is no proof.</source>
-        <translation>Die Suche hat weder Schaden noch ein Stocken gefunden. Das allein ist kein Beweis.</translation>
-    </message>
-    <message>
         <source>%1&apos;s heartbeat of term %2, after index %3</source>
         <translation>Heartbeat von %1 aus Term %2, nach Index %3</translation>
     </message>
@@ -12801,6 +12801,18 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>The read finds the write.</source>
         <translation>Der Lesezugriff findet den geschriebenen Wert.</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would have left its log as it was in move %2.</source>
+        <translation>Mit der echten Regel hätte %1 sein Log in Zug %2 unverändert gelassen.</translation>
+    </message>
+    <message>
+        <source>The search found neither harm nor a stall, and the argument below rules out harm.</source>
+        <translation>Die Suche fand weder Schaden noch Stillstand, und das Argument unten schließt Schaden aus.</translation>
+    </message>
+    <message>
+        <source>So far, the true rule makes no difference.</source>
+        <translation>Bisher macht die echte Regel keinen Unterschied.</translation>
     </message>
 </context>
 <context>
@@ -30055,6 +30067,10 @@ ab %2</translation>
     <message>
         <source>Changed line “%1”: %2</source>
         <translation>Geänderte Zeile „%1“: %2</translation>
+    </message>
+    <message>
+        <source>%1 committed entry %2 at %3 by counting %4, but not all of them had it on disk.</source>
+        <translation>%1 committete Eintrag %2 bei %3 und zählte dafür %4, doch nicht alle hatten ihn auf der Platte.</translation>
     </message>
 </context>
 </TS>

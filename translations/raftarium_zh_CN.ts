@@ -1774,6 +1774,10 @@
         <source>Stop comparing</source>
         <translation>停止对比</translation>
     </message>
+    <message>
+        <source>This move is paused. Space plays it to its end.</source>
+        <translation>这一步已暂停。按空格键将它播放完。</translation>
+    </message>
 </context>
 <context>
     <name>app::ClusterKeeper</name>
@@ -12552,10 +12556,6 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>未发现损害</translation>
     </message>
     <message>
-        <source>The search found neither harm nor a stall. That alone is no proof.</source>
-        <translation>搜索既没有发现损害，也没有发现停滞。但这本身并不是证明。</translation>
-    </message>
-    <message>
         <source>%1&apos;s heartbeat of term %2, after index %3</source>
         <translation>%1 在任期 %2 的心跳（索引 %3 之后）</translation>
     </message>
@@ -12771,6 +12771,18 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>The read finds the write.</source>
         <translation>读取找到了这次写入。</translation>
+    </message>
+    <message>
+        <source>With the true rule, %1 would have left its log as it was in move %2.</source>
+        <translation>按真正的规则，%1 在第 %2 步不会改动自己的日志。</translation>
+    </message>
+    <message>
+        <source>The search found neither harm nor a stall, and the argument below rules out harm.</source>
+        <translation>搜索既没有发现损害，也没有发现停滞，而且下面的论证排除了损害。</translation>
+    </message>
+    <message>
+        <source>So far, the true rule makes no difference.</source>
+        <translation>到目前为止，真正的规则没有带来任何不同。</translation>
     </message>
 </context>
 <context>
@@ -29952,6 +29964,10 @@ since %2</source>
     <message>
         <source>Changed line “%1”: %2</source>
         <translation>改动的一行“%1”：%2</translation>
+    </message>
+    <message>
+        <source>%1 committed entry %2 at %3 by counting %4, but not all of them had it on disk.</source>
+        <translation>%1 在 %3 把 %4 计入副本并提交了条目 %2，但它们并非都已将其写入磁盘。</translation>
     </message>
 </context>
 </TS>

@@ -111,12 +111,12 @@ class ChallengePanel extends ExercisePanel {
   }
 
   /**
-   * The first click chooses the node, and the next ones who hears it. That node again, or none, starts over.
-   * @param {string} [node]
+   * The first click chooses the node, and the next ones who hears it. That node again starts over.
+   * @param {string} node
    */
   pick(node) {
     const {move} = this;
-    if (!node || (this.hasNode && node === move.node)) return this.choose({...move, reaches: []}, false);
+    if (this.hasNode && node === move.node) return this.choose({...move, reaches: []}, false);
     if (!this.asksWhoHears) return this.choose({do: "move", what: "election", node});
     const names = this.standing.offers.map(([first]) => first.move.node);
     this.choose({...move, reaches: names.filter(each => (move.reaches || []).includes(each) !== (each === node))});

@@ -171,7 +171,7 @@ class Player {
     this.question = Math.min(this.question, 0);
     hideMenu();
     const challenge = this.challenge();
-    if (challenge && !challenge.pad.hidden && !subject.to && !subject.index && !subject.packet)
+    if (challenge && !challenge.pad.hidden && subject.node && !subject.to && !subject.index)
       return challenge.pick(subject.node);
     if (engine && opener) {
       const {node, to, index} = subject;

@@ -60,7 +60,6 @@ void ClusterView::mousePressEvent(QMouseEvent* event)
         });
         if (hit != m_picture.nodes.end())
             return pick(hit->id);
-        pick({});
     }
     if (const raft::NodeId owner = m_picture.ringButtonAt(m_pressedAt); !owner.isEmpty()) { // A passing packet must not take the click.
         m_gesture = Gesture::PressedRing;

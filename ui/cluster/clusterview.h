@@ -60,7 +60,7 @@ public:
     // For lessons: `edit` changes each picture before it is drawn, and `overlay` draws on top. Either may be empty.
     void setRetouch(std::function<void(picture::Picture&)> edit, std::function<void(QPainter&, const picture::Picture&)> overlay);
 
-    // While it is set, a click on a node calls it instead of selecting the node. A click beside the nodes passes no node.
+    // While it is set, a click on a node calls it instead of selecting the node.
     void setNodePicker(std::function<void(const raft::NodeId&)> picker) { m_picker = std::move(picker); }
 
     // For the keyboard: what else can be done with the pointer.

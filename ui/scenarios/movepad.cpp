@@ -140,7 +140,7 @@ void MovePad::choose(const Move& move)
 
 void MovePad::pick(const raft::NodeId& node)
 {
-    if (node.isEmpty() || node == m_move.node)
+    if (node == m_move.node)
         m_move = {};
     else if (!m_asksWhoHears)
         m_move = {MoveKind::Election, node};

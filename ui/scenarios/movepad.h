@@ -33,7 +33,7 @@ public:
     void setOffers(Offers offers, std::function<QString(const Move&)> sentenceOf);
     void setReady(bool isReady); // to play the next move
     void choose(const Move& move);
-    // A click in the picture. The first chooses the node, and the next ones who hears it. That node again, or none, starts over.
+    // A click in the picture. The first chooses the node, and the next ones who hears it. That node again starts over.
     void pick(const raft::NodeId& node);
     [[nodiscard]] const Move& composedMove() const { return m_move; } // It has no node until one is chosen.
 

@@ -394,8 +394,8 @@ void BranchController::compareWithTrueRule()
     make(madeOf({other.options, other.options.schedule}, lab->clock().now), Deed::RunAgain,
          [this, visit, words = QString(other.words)](Forked forked) {
              const BranchId branch = beginVisit(visit, std::move(forked), tr("With the true rule"));
-             m_session.seek(m_session.liveEdge()
-                            - raft::Duration(1)); // At the edge itself, it would arrive a frame later.
+             // At the edge itself, the playhead would arrive a frame later.
+             m_session.seek(m_session.liveEdge() - raft::Duration(1));
              m_comparison.demonstrate(branch, words);
          });
 }
@@ -463,6 +463,7 @@ void BranchController::endVisit()
     else
         m_session.pause();
     m_comparison.compareWith(visit->compared);
+    m_context.document.refresh();
     m_context.picture.setFocus();
     Q_EMIT demonstrationEnded(true);
 }

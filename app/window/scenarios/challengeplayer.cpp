@@ -52,6 +52,8 @@ ChallengePlayer::ChallengePlayer(const WindowContext& context, ExercisePanel& pa
                     stopClock();
             });
     connect(&session, &ui::Session::opened, this, [this] { m_playedOut = 0; });
+    connect(&session, &ui::Session::transportChanged, this, &ChallengePlayer::messageChanged,
+            Qt::QueuedConnection);
     connect(&context.comparison, &Comparison::changed, this, &ChallengePlayer::arrange);
     const auto endStaleComparison = [this] { // After Undo, the other side has other moves.
         if (isOn() && m_context.comparison.isDemonstration())
@@ -166,6 +168,9 @@ QString ChallengePlayer::message() const
         return {};
     const QString words =
         m_hint.isEmpty() ? QString(raft::harm::wordsOfLastMove(*m_game, m_context.session.state())) : m_hint;
+    if (m_phase == Phase::Open && !m_context.session.isRunning()
+        && !raft::harm::isBetweenMoves(m_context.session.state()))
+        return words + u'\n' + tr("This move is paused. Space plays it to its end.");
     return words.contains(u'\n') ? words
                                  : words + u'\n'; // With two lines at all times, the picture keeps its size.
 }
@@ -173,8 +178,8 @@ QString ChallengePlayer::message() const
 void ChallengePlayer::submit(const Move& move)
 {
     ui::Session& session = m_context.session;
-    if (session.state().n
-        == session.trace()->size()) // Only the rest of the previous move is skipped, so it needs no fork.
+    // Only the idle end of the previous move is skipped, so this needs no fork.
+    if (session.state().n == session.trace()->size())
         session.follow();
     session.submit(move);
 }

@@ -413,6 +413,10 @@ inline const Fact<NodeId, Index, At, Nodes> committedByFew{
         "ui::why",
         "%1 committed entry %2 at %3, although only %4 had acknowledged it, which is no majority."),
     Blocks, cite::paper("5.3"), Rule::StrictMajority};
+inline const Fact<NodeId, Index, At, Nodes> committedUnstored{
+    RAFT_TRANSLATE_NOOP("ui::why",
+                        "%1 committed entry %2 at %3 by counting %4, but not all of them had it on disk."),
+    Blocks, cite::paper("5.3")};
 inline const Fact<NodeId, Index, At> commitReached{
     RAFT_TRANSLATE_NOOP("ui::why", "%1's commit index reached entry %2 at %3.")};
 inline const Fact<NodeId, Index> commitIndexIs{

@@ -129,6 +129,12 @@ Claim commitClaim(const Draft& draft, const trace::Event& event, Index index)
         return says::committedByCounting(event.node, index, {event.n});
     if (quorum->have < majorityOf(members.voters.size()) && !rules::hasOwnQuorums(draft.state))
         return says::committedByFew(event.node, index, {event.n}, quorum->nodes);
+    const auto deniesCopies = [&](const Violated& each) {
+        return each.why.code == "not-on-majority" && each.index == index
+            && std::ranges::count(each.events, event.n) > 0;
+    };
+    if (!members.isJoint() && std::ranges::any_of(draft.state.violations, deniesCopies))
+        return says::committedUnstored(event.node, index, {event.n}, quorum->nodes);
     if (entry->term != leadership->term)
         return says::committedAlong(event.node, index, {event.n}, quorum->index);
     return members.isJoint() ? says::committedJointly(event.node, index, {event.n})

@@ -2,6 +2,7 @@
 #include "raftcore/analysis/why/draft.h"
 
 #include "raftcore/analysis/narration/rules.h"
+#include "raftcore/analysis/narration/scene.h"
 #include "raftcore/analysis/why/advice.h"
 #include "raftcore/consensus/changedlines.h"
 
@@ -97,9 +98,13 @@ void Draft::say(Claim claim, Faults restates)
         if (claim.kind->sort == ClaimKind::Prediction
             && std::ranges::count(m_account.limits, limitOfChangedLines()) == 0)
             limit(limitOfChangedLines());
-        say(says::lineIsChanged(*change, rules::instead(*change)));
+        if (m_isVerdictOpen || claim.kind->sort != ClaimKind::Prediction)
+            say(says::lineIsChanged(*change, rules::instead(*change)));
         return;
     }
+    // In Break it, each move decides who gets a heartbeat.
+    if (claim.kind == &says::heartbeatsArrive && !m_isVerdictOpen && scene::isPlayedByMoves(state))
+        return;
     if (const std::uint64_t stay = stayMistakenBy(claim, evidence); stay != 0)
         claim = says::happenedAt({stay}, {stay});
     if (isTextbookSentence(claim)

@@ -52,6 +52,8 @@ void answerViolation(Draft& draft, const Event& event, const Violated& violated)
     for (const std::uint64_t n :
          std::span(violated.events).last(isReplacement ? 0 : std::min(violated.events.size(), maxSteps)))
         draft.say(says::happenedAt({n}, {n}));
+    for (const Rule change : rules::ofAnyNode(draft.state).changes())
+        draft.say(says::lineIsChanged(change, rules::instead(change)));
     if (isOfSafety)
         draft.blame({{.kind = Symptom::Kind::Violation,
                       .event = event.n,

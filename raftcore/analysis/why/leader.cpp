@@ -82,7 +82,9 @@ void answerLeads(Draft& draft, const NodeState& leader)
                   ? says::won(leader.id, own->term, {own->elected}, votesOf(evidence, *campaign))
                   : says::happenedAt({own->elected}, {own->elected}));
     const bool hasStayed = evidence.as<RoleChanged>(own->elected).value_or(RoleChanged()).from == Role::Leader;
-if (!evidence.run.knows(Known::Rules) || hasStayed) return; if (campaign)
+    if (!evidence.run.knows(Known::Rules) || hasStayed)
+        return;
+    if (campaign)
         tellVoteForStaleLog(draft, *campaign);
     if (!draft.judge.canCommit(leader).isPossible()) // That matters more than how it came into office.
         return answerCannotCommit(draft, leader);

@@ -156,6 +156,9 @@ bool Game::play(const Move& move)
               (static_cast<int>(trips) * linkDelay) + (linkDelay / 2),
               *possible,
               m_world};
+    if (move.kind == Kind::LateMessage && turn.outcome.isEmpty()) // The reply may have had the effect.
+        turn.outcome =
+            outcomeOf({move.kind, static_cast<std::uint8_t>(m_model.packet(possible->packet).from)}, before);
     m_turns.push_back(std::move(turn));
     return true;
 }

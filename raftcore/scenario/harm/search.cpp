@@ -96,8 +96,12 @@ void Search::expand()
 
 void Search::noteHarm(const Visit& visit, const Incident& incident)
 {
+    const auto leadsByOwnVote = [&](std::size_t node) {
+        const Raft& raft = m_model.nodeAt(visit.world, node).raft;
+        return raft.role() == Role::Leader && raft.votedFor() == raft.id();
+    };
     m_isHarmInView = incident.harm != check::RealHarm::TwoLeaders
-        || (m_model.leads(visit.world, incident.firstLeader) && m_model.leads(visit.world, incident.node));
+        || (leadsByOwnVote(incident.firstLeader) && leadsByOwnVote(incident.node));
     if (m_harm && !m_isHarmInView)
         return;
     Path path = pathTo(visit.parent);

@@ -32,6 +32,10 @@ Text wordsOfLostElection(const Game& changed, const Game& real, std::size_t winn
 
 Text wordsOfOtherLog(const Game& real, std::size_t node)
 {
+    const std::size_t move = real.turns().size();
+    if (move > 1 && real.model().nodeAt(real.turns()[move - 2].after, node).log == real.logAt(node))
+        return HarmTr::tr("With the true rule, %1 would have left its log as it was in move %2.")
+            .arg(nameOf(node), move);
     TextList terms;
     for (const std::uint32_t term : real.logAt(node))
         terms.push_back(Text::number(term));
@@ -134,7 +138,9 @@ TrueRun withTrueRule(const trace::TraceStore& run, const cluster::LabOptions& op
             result.end = at + turn.duration;
         }
     }
-    result.words = twoSentences(whatRaftWouldDo(changed).words, wordsOfTrueRead(result));
+    const Parting parting = whatRaftWouldDo(changed);
+    result.words = parting.move == 0 ? HarmTr::tr("So far, the true rule makes no difference.")
+                                     : twoSentences(parting.words, wordsOfTrueRead(result));
     return result;
 }
 

@@ -191,8 +191,9 @@ Verdict verdictWithoutHarm(const Findings& findings, std::optional<Rule> beyond)
 {
     if (beyond && infoOf(*beyond).harm == Harm::Safety)
         return verdictOfLesson(*beyond);
-    Verdict verdict{Verdict::NoHarmFound, HarmTr::tr("No harm found"),
-                    HarmTr::tr("The search found neither harm nor a stall. That alone is no proof.")};
+    Verdict verdict{
+        Verdict::NoHarmFound, HarmTr::tr("No harm found"),
+        HarmTr::tr("The search found neither harm nor a stall, and the argument below rules out harm.")};
     if (!findings.run.moves.empty())
         verdict = verdictOnRun(findings.run, findings.stalled);
     else if (beyond)

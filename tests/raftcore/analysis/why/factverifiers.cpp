@@ -782,6 +782,13 @@ void Verifiers::addCommitFacts()
         const Counting commit(s, id, index, at);
         return commit.isOwn && commit.isMajority && !commit.isJoint && commit.quorum.nodes == all;
     });
+    add(says::committedUnstored, [](In s, Id id, Index index, At at, const Nodes& all) {
+        const EntryPtr entry = committedAt(s, at.n, index, id);
+        return Counting(s, id, index, at).quorum.nodes == all && !eachOf(all, [&](Id each) {
+                   const Log& disk = s.stateAfter(at.n).node(each)->disk.log;
+                   return disk.contains(index) && *disk.at(index) == *entry;
+               });
+    });
     add(says::committedJointly,
         [](In s, Id id, Index index, At at) { return Counting(s, id, index, at).isJoint; });
     add(says::committedAlong, [](In s, Id id, Index index, At at, Index along) {

@@ -36,6 +36,7 @@ constexpr Run rareRuns[] = {
     {SITES "--kill a@400ms", 600},
     {SITES "--link-delay 20ms@300ms --offset 5ms,to=S1@300ms", 600},
     {"--nodes 1 --data-center a=S1", 100},
+    {NETWORK "--nodes 3 --rules basic --off durableEntries --disk-stall followers@200ms --write x@210ms,node=leader", 260},
     {NETWORK "--change copies=4 --kill S1@300ms --kill S2@300ms", 1500},
     {NETWORK "--rules basic --change copies=2 --partition S4,S1|others@300ms --write x@900ms,node=S4", 1000},
     {NETWORK "--nodes 3 --disk-rot S1@200ms --kill S1@300ms --restart S1@350ms --disk-full leader@390ms", 400},
