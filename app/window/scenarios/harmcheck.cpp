@@ -6,6 +6,7 @@
 #include "ui/dialogs/changelinedialog.h"
 #include "ui/dialogs/harmdialog.h"
 #include "ui/session/session.h"
+#include "ui/theme/thememanager.h"
 
 #include <QMainWindow>
 
@@ -116,4 +117,3 @@ void HarmCheck::showVerdict(raft::harm::Verdict verdict)
 } // namespace app
 
 #include "moc_harmcheck.cpp" // NOLINT(bugprone-suspicious-include)
-#include "ui/theme/thememanager.h"

@@ -9,6 +9,7 @@
 #include "raftcore/analysis/why/ownquorums.h"
 
 #include <algorithm>
+#include <cassert>
 
 namespace ui::why {
 

@@ -21,6 +21,7 @@
 #include "raftcore/teaching/course/submission.h"
 #include "raftcore/trace/file.h"
 #include "raftcore/trace/history.h"
+#include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 
 #include <random>

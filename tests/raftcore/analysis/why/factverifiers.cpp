@@ -212,8 +212,8 @@ bool bearsOnQuestion(In s, const Event& event)
     const auto isEvidence = [&](const Violated& each) {
         return std::ranges::count(each.events, event.n) > 0;
     };
-    if (const auto& [from, to] = s.question.span; s.question.ask == ui::why::Ask::Span)
-        return event.t <= to && (event.t >= from || std::holds_alternative<FaultBegan>(event.body));
+    if (const auto& [from, to] = s.question.span; s.question.ask == ui::why::Ask::Span && event.t >= from)
+        return event.t <= to;
     if (std::ranges::any_of(s.state.violations, isEvidence))
         return true;
     if (const auto* sent = s.as<PacketSent>(event.n))
