@@ -22,8 +22,8 @@ struct WayLeg {
     bool isTold = false; // The rest is long enough to read the sentence of the step that ends here.
 };
 
-// The first steps are shown one by one, and the rest share a few seconds. With `tellsSteps`, the first step of each
-// kind is told. The last leg ends at `to`, which the index must cover.
+// The first steps are shown one by one, and the rest share a few seconds. With `tellsSteps`, the decisions that
+// lead to `to` are told. The last leg ends at `to`, which the index must cover.
 std::vector<WayLeg> wayBetween(RunPoint from, RunPoint to, const raft::trace::TraceStore& store,
                                const raft::index::RunIndex& run, bool tellsSteps);
 

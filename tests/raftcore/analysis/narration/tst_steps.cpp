@@ -162,6 +162,25 @@ private Q_SLOTS:
             1U);
     }
 
+    void theWayThroughFigure8TellsTheVotesThatWin()
+    {
+        const auto lesson = scenario::run(*scenario::find("09-figure-8"));
+        const scenario::Moment& from = lesson->report.moments.at(4);
+        const scenario::Moment& to = lesson->report.moments.at(5);
+        Walk walk(lesson->lab->trace());
+        QStringList told;
+        for (const ui::WayLeg& leg :
+             ui::wayBetween({from.n, from.at}, {to.n, to.at}, walk.history.store(), walk.run, true)) {
+            while (leg.isTold && walk.step.last < leg.to.event)
+                QVERIFY(walk.next());
+            told << (leg.isTold ? walk.words : QString());
+        }
+        for (const char* each :
+             {"S2 receives.*term 5.*votes for S5", "S3 receives.*term 5.*votes for S5", "deletes entry"})
+            QVERIFY2(!told.filter(QRegularExpression(each)).isEmpty(), qPrintable(told.join(u'\n')));
+        QCOMPARE(told.filter("loses"), QStringList());
+    }
+
     // In Figure 7, the log of S7 agrees with the leader's up to index 3.
     void theWayThroughFigure7ShowsEachRejection()
     {
