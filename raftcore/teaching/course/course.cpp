@@ -11,6 +11,7 @@
 #include <QDir>
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 namespace raft::course {
@@ -145,8 +146,8 @@ private:
         if (!version->IsInt() || version->GetInt() != 1)
             return lines.error(root, "course",
                                ErrorText::tr("should be 1, the only format version that this program reads"));
-        const auto chapters =
-            readPart(lines, root, {"course", "title", "about", "chapters"}, m_course.title, m_course.about);
+        const auto chapters = readPart(lines, root, {"course", "title", "about", "path", "chapters"},
+                                       m_course.title, m_course.about);
         if (!chapters)
             return chapters.error();
         for (const Json& json : (*chapters)->GetArray()) {
@@ -159,7 +160,49 @@ private:
                 if (!lesson.IsString())
                     return lines.error(json, "lessons",
                                        ErrorText::tr("should contain names of files or of built-in lessons"));
-                addNamed(folder, QString::fromStdString(std::string(trace::viewOf(lesson))));
+                const std::string name(trace::viewOf(lesson));
+                const std::size_t place = chapter.lessons.size();
+                addNamed(folder, QString::fromStdString(name));
+                if (auto& known = m_places[name]; !known && chapter.lessons.size() > place)
+                    known = {m_course.chapters.size() - 1, place};
+            }
+        }
+        return readPath(lines);
+    }
+
+    // A lesson that was left out of its chapter is left out of the path too.
+    Result<Ok> readPath(const JsonLines& lines)
+    {
+        constexpr int mostMinutes = 600;
+        const Json* path = trace::find(lines.root(), "path");
+        if (path == nullptr)
+            return Ok{};
+        if (!path->IsArray() || path->Size() > mostLessons)
+            return lines.error(lines.root(), "path",
+                               ErrorText::tr("should be a list of at most %1 items").arg(mostLessons));
+        int stops = 0;
+        for (const Json& stop : path->GetArray()) {
+            if (!stop.IsObject())
+                return lines.error(lines.root(), "path", ErrorText::tr("expected an object"));
+            if (const Result<Ok> clean = lines.only(stop, {"lesson", "minutes"}); !clean)
+                return clean.error();
+            const Json* name = trace::find(stop, "lesson");
+            const auto place = name != nullptr && name->IsString()
+                ? m_places.find(std::string(trace::viewOf(*name)))
+                : m_places.end();
+            if (place == m_places.end())
+                return lines.error(
+                    stop, "lesson",
+                    ErrorText::tr("should name a lesson of a chapter that is not yet on the path"));
+            const Json* minutes = trace::find(stop, "minutes");
+            if (minutes == nullptr || !minutes->IsInt() || minutes->GetInt() < 1
+                || minutes->GetInt() > mostMinutes)
+                return lines.error(stop, "minutes",
+                                   ErrorText::tr("should be a whole number from 1 to %1").arg(mostMinutes));
+            if (const auto at = m_places.extract(place).mapped()) {
+                Lesson& lesson = m_course.chapters[at->first].lessons[at->second];
+                lesson.stop = ++stops;
+                lesson.minutes = minutes->GetInt();
             }
         }
         return Ok{};
@@ -210,6 +253,8 @@ private:
     Course m_course;
     std::size_t m_lessons = 0;
     std::set<QString> m_folders;
+    std::map<std::string, std::optional<std::pair<std::size_t, std::size_t>>>
+        m_places; // in the chapters, by name
 };
 
 } // namespace

@@ -8,6 +8,8 @@ namespace raft::course {
 struct Lesson {
     std::string id; // for scenario::find(): a shipped name or an absolute path
     scenario::Scenario scenario;
+    int stop = 0;    // its place on the course's path, from 1; 0 if it is not on it
+    int minutes = 0; // that it takes there
 };
 
 struct Chapter {

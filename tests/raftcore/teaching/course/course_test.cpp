@@ -512,6 +512,20 @@ void TestCourse::folderIsACourse()
         "chapters": [{"title": "A", "lessons": ["more/1.json", "gone.json", "1", "nothing"]}]})"));
     QCOMPARE(outline(), "/more/1.json The first election | 2");
     QVERIFY(isCourse(path + "/Course.json") && !isCourse(path + "/10.json"));
+
+    const auto withPath = [&](const std::string& stops) {
+        must(files::writeFile(
+            path + "/Course.json",
+            R"({"course": 1, "title": "C", "path": [)" + stops
+                + R"(], "chapters": [{"title": "A", "lessons": ["gone.json", "9", "1"]}]})"));
+        return loadCourse(path);
+    };
+    const std::string stop = R"({"lesson": "1", "minutes": 4})";
+    const auto lessons =
+        must(withPath(R"({"lesson": "gone.json", "minutes": 1},)" + stop)).chapters[0].lessons;
+    QCOMPARE(std::tuple(lessons[0].stop, lessons[1].stop, lessons[1].minutes), std::tuple(0, 1, 4));
+    QVERIFY(!withPath(stop + "," + stop) && !withPath(R"({"lesson": "7", "minutes": 4})"));
+    QVERIFY(!withPath(R"({"lesson": "1", "minutes": 0})") && !withPath("1"));
 }
 
 void TestCourse::damagedFilesAreRefusedOrRead()
@@ -541,8 +555,8 @@ void TestCourse::damagedFilesAreRefusedOrRead()
         }
         if (seed % 4 == 0) {
             must(files::writeFile(
-                path,
-                damaged(R"({"course": 1, "title": "C", "chapters": [{"title": "A", "lessons": ["1"]}]})")));
+                path, damaged(R"({"course": 1, "title": "C", "path": [{"lesson": "1", "minutes": 2}],
+                    "chapters": [{"title": "A", "lessons": ["1"]}]})")));
             const auto course = loadCourse(path);
             QVERIFY(course ? !course->chapters.empty() : !course.error().message.empty());
         }
