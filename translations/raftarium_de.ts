@@ -2140,6 +2140,18 @@
         <comment>what harm was done</comment>
         <translation>Gelöst. %1</translation>
     </message>
+    <message>
+        <source>Your attempt cannot be saved in %1. To keep it, save the run or hand it in.</source>
+        <translation>Ihr Versuch lässt sich nicht in %1 speichern. Um ihn zu behalten, speichern Sie den Lauf oder geben Sie ihn ab.</translation>
+    </message>
+    <message>
+        <source>One line of Raft is changed. First predict what can go wrong.</source>
+        <translation>Eine Zeile von Raft ist geändert. Sagen Sie zuerst voraus, was schiefgehen kann.</translation>
+    </message>
+    <message>
+        <source>Not saved</source>
+        <translation>Nicht gespeichert</translation>
+    </message>
 </context>
 <context>
     <name>app::ExperimentController</name>
@@ -2740,6 +2752,34 @@
         <source>Compare with the true rule</source>
         <translation>Mit der echten Regel vergleichen</translation>
     </message>
+    <message>
+        <source>Start the course</source>
+        <translation>Kurs beginnen</translation>
+    </message>
+    <message>
+        <source>Continue the course</source>
+        <translation>Kurs fortsetzen</translation>
+    </message>
+    <message>
+        <source>Continue lesson %1</source>
+        <translation>Lektion %1 fortsetzen</translation>
+    </message>
+    <message>
+        <source>End the lesson first.</source>
+        <translation>Beenden Sie zuerst die Lektion.</translation>
+    </message>
+    <message>
+        <source>Again with Ask me</source>
+        <translation>Noch einmal mit „Frag mich“</translation>
+    </message>
+    <message>
+        <source>End of the path</source>
+        <translation>Ende des Pfads</translation>
+    </message>
+    <message>
+        <source>Repeat lesson %1</source>
+        <translation>Lektion %1 wiederholen</translation>
+    </message>
 </context>
 <context>
     <name>app::LessonEditor</name>
@@ -3334,6 +3374,10 @@
         <comment>kind of cluster</comment>
         <translation>Geändertes Raft · %1</translation>
     </message>
+    <message>
+        <source>Your settings cannot be saved in %1.</source>
+        <translation>Ihre Einstellungen lassen sich nicht in %1 speichern.</translation>
+    </message>
 </context>
 <context>
     <name>app::ModeBar</name>
@@ -3597,6 +3641,10 @@
         <source>Space-time</source>
         <translation>Raumzeit</translation>
     </message>
+    <message>
+        <source>Task</source>
+        <translation>Aufgabe</translation>
+    </message>
 </context>
 <context>
     <name>app::Presenter</name>
@@ -3756,6 +3804,30 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     </message>
 </context>
 <context>
+    <name>app::Syllabus</name>
+    <message>
+        <source>The path: %1 minutes</source>
+        <translation>Der Pfad: %1 Minuten</translation>
+    </message>
+    <message>
+        <source>Your progress cannot be saved in %1.</source>
+        <translation>Ihr Fortschritt lässt sich nicht in %1 speichern.</translation>
+    </message>
+    <message>
+        <source>Lesson %1 · %2 of %3 on the path · %4 min</source>
+        <translation>Lektion %1 · %2 von %3 im Pfad · %4 Min.</translation>
+    </message>
+    <message>
+        <source>Lesson %1 · %2</source>
+        <comment>its number, its chapter</comment>
+        <translation>Lektion %1 · %2</translation>
+    </message>
+    <message>
+        <source>You have reached the end of the path</source>
+        <translation>Sie sind am Ende des Pfads</translation>
+    </message>
+</context>
+<context>
     <name>app::TopBar</name>
     <message>
         <source>set x 3</source>
@@ -3784,10 +3856,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>● Live UDP</source>
         <translation>● Live-UDP</translation>
-    </message>
-    <message>
-        <source>– assumption broken</source>
-        <translation>– Annahme verletzt</translation>
     </message>
     <message>
         <source>◆ Lab · seed %1</source>
@@ -3822,16 +3890,8 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <translation>Der Safety-Monitor prüft diese Aufzeichnung.</translation>
     </message>
     <message>
-        <source>Lab · rewound</source>
-        <translation>Labor · Rückblick</translation>
-    </message>
-    <message>
         <source>◆ Lab · fork</source>
         <translation>◆ Labor · Zweig</translation>
-    </message>
-    <message>
-        <source>Live UDP · rewound</source>
-        <translation>Live-UDP · Rückblick</translation>
     </message>
     <message>
         <source>Start a cluster, play a lesson or open a recording.</source>
@@ -3856,10 +3916,6 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Imported log</source>
         <translation>Importiertes Log</translation>
-    </message>
-    <message>
-        <source>External · rewound</source>
-        <translation>Extern · zurückgespult</translation>
     </message>
     <message>
         <source>External</source>
@@ -3900,6 +3956,14 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Find any action by name (%1)</source>
         <translation>Aktionen nach Namen suchen (%1)</translation>
+    </message>
+    <message>
+        <source>Rewound</source>
+        <translation>Rückblick</translation>
+    </message>
+    <message>
+        <source>assumption broken</source>
+        <translation>Annahme verletzt</translation>
     </message>
 </context>
 <context>
@@ -5919,6 +5983,14 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>Replaces a line of Raft with another, such as how many votes win an election.</source>
         <translation>Ersetzt eine Zeile von Raft durch eine andere, etwa die Zahl der Stimmen für einen Wahlsieg.</translation>
     </message>
+    <message>
+        <source>Continue the course</source>
+        <translation>Kurs fortsetzen</translation>
+    </message>
+    <message>
+        <source>Opens the lesson where you stopped, or the first one of the path through the course.</source>
+        <translation>Öffnet die Lektion, bei der Sie aufgehört haben, oder die erste auf dem Pfad durch den Kurs.</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -7066,6 +7138,48 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
     <message>
         <source>Raft is an algorithm that keeps the same data on several servers, even if some fail.</source>
         <translation>Raft ist ein Algorithmus, der Server trotz Ausfällen auf demselben Stand hält.</translation>
+    </message>
+    <message>
+        <source>The path: %1 minutes</source>
+        <translation>Der Pfad: %1 Minuten</translation>
+    </message>
+    <message>
+        <source>Start here. Next leads you through these lessons in order.</source>
+        <translation>Beginnen Sie hier. „Weiter“ führt Sie der Reihe nach durch diese Lektionen.</translation>
+    </message>
+    <message>
+        <source>End of the path</source>
+        <translation>Ende des Pfads</translation>
+    </message>
+    <message>
+        <source>Lesson %1 · %2 of %3 on the path · %4 min</source>
+        <translation>Lektion %1 · %2 von %3 im Pfad · %4 Min.</translation>
+    </message>
+    <message>
+        <source>Lesson %1 · %2</source>
+        <comment>its number, its chapter</comment>
+        <translation>Lektion %1 · %2</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 Min.</translation>
+    </message>
+    <message>
+        <source>Repeat</source>
+        <comment>a lesson whose question was missed</comment>
+        <translation>Wiederholen</translation>
+    </message>
+    <message>
+        <source>Again with Ask me</source>
+        <translation>Noch einmal mit „Frag mich“</translation>
+    </message>
+    <message>
+        <source>This browser cannot keep your place in the course.</source>
+        <translation>Dieser Browser kann sich nicht merken, wo Sie im Kurs stehen.</translation>
+    </message>
+    <message>
+        <source>You have reached the end of the path. Repeat any marked lessons, or choose a chapter below.</source>
+        <translation>Sie sind am Ende des Pfads. Wiederholen Sie markierte Lektionen, oder wählen Sie unten ein Kapitel.</translation>
     </message>
 </context>
 <context>
@@ -12337,6 +12451,14 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <source>“%1” and “%2” change the same line; choose one</source>
         <translation>„%1“ und „%2“ ändern dieselbe Zeile; wählen Sie eines davon</translation>
     </message>
+    <message>
+        <source>should name a lesson of a chapter that is not yet on the path</source>
+        <translation>sollte eine Lektion aus einem Kapitel nennen, die noch nicht auf dem Pfad liegt</translation>
+    </message>
+    <message>
+        <source>should be a whole number from 1 to %1</source>
+        <translation>sollte eine ganze Zahl von 1 bis %1 sein</translation>
+    </message>
 </context>
 <context>
     <name>raft::harm</name>
@@ -15517,11 +15639,6 @@ bei %3 von %2 abgezweigt, endet bei %4</translation>
         <translation>kein Wert</translation>
     </message>
     <message>
-        <source>Earlier, at %1: %2</source>
-        <comment>a time, what happened</comment>
-        <translation>Zuvor, bei %1: %2</translation>
-    </message>
-    <message>
         <source>Elections are by hand. Click this node&apos;s ring to start its election.</source>
         <translation>Wahlen werden von Hand gestartet. Klicken Sie auf den Ring dieses Knotens, damit er eine Wahl beginnt.</translation>
     </message>
@@ -15677,6 +15794,11 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>accepted, not found</source>
         <translation>angenommen, nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Earlier, at %1</source>
+        <comment>a time</comment>
+        <translation>Früher, bei %1</translation>
     </message>
 </context>
 <context>
@@ -16615,10 +16737,6 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>%1%</source>
         <translation>%1 %</translation>
-    </message>
-    <message>
-        <source>Packets: %1 sent + %2 duplicated = %3 delivered + %4 lost + %5 in flight</source>
-        <translation>Pakete: %1 gesendet + %2 dupliziert = %3 zugestellt + %4 verloren + %5 unterwegs</translation>
     </message>
     <message>
         <source>INJECT A FAULT</source>
@@ -20437,6 +20555,10 @@ hat Index %1 und Term %2</translation>
         <source>The bytes of another program&apos;s messages are not recorded.</source>
         <translation>Die Bytes der Nachrichten fremder Programme werden nicht aufgezeichnet.</translation>
     </message>
+    <message>
+        <source>Packets: %1 sent + %2 duplicated = %3 delivered + %4 lost + %5 in flight</source>
+        <translation>Pakete: %1 gesendet + %2 dupliziert = %3 zugestellt + %4 verloren + %5 unterwegs</translation>
+    </message>
 </context>
 <context>
     <name>ui::PageView</name>
@@ -21252,6 +21374,10 @@ Ohne sie: %2
         <source>Open lesson file…</source>
         <translation>Lektionsdatei öffnen…</translation>
     </message>
+    <message>
+        <source>You missed a question, so play it again.</source>
+        <translation>Sie haben eine Frage verfehlt. Spielen Sie die Lektion noch einmal.</translation>
+    </message>
 </context>
 <context>
     <name>ui::Session</name>
@@ -21479,6 +21605,10 @@ Ohne sie: %2
     <message>
         <source>Legend</source>
         <translation>Legende</translation>
+    </message>
+    <message>
+        <source>Show what the lines and marks mean</source>
+        <translation>Zeigt, was die Linien und Zeichen bedeuten</translation>
     </message>
 </context>
 <context>
@@ -26056,6 +26186,10 @@ ab %2</translation>
         <comment>a group, a scenario, what it shows</comment>
         <translation>%1: %2, abgeschlossen. %3</translation>
     </message>
+    <message>
+        <source>%1 (%2 min)</source>
+        <translation>%1 (%2 Min.)</translation>
+    </message>
 </context>
 <context>
     <name>ui::scenarios::ExercisePanel</name>
@@ -26104,14 +26238,6 @@ ab %2</translation>
         <translation>1. Knoten</translation>
     </message>
     <message>
-        <source>2. What happens</source>
-        <translation>2. Was passiert</translation>
-    </message>
-    <message>
-        <source>3. Who hears of it</source>
-        <translation>3. Wer davon hört</translation>
-    </message>
-    <message>
         <source>%1 hears of it</source>
         <translation>%1 hört davon</translation>
     </message>
@@ -26127,6 +26253,14 @@ ab %2</translation>
         <source>Choose the node that acts.</source>
         <translation>Wählen Sie den Knoten, der handelt.</translation>
     </message>
+    <message>
+        <source>2. Event</source>
+        <translation>2. Ereignis</translation>
+    </message>
+    <message>
+        <source>3. Heard by</source>
+        <translation>3. Erreicht</translation>
+    </message>
 </context>
 <context>
     <name>ui::scenarios::ScenarioList</name>
@@ -26138,6 +26272,11 @@ ab %2</translation>
     <message>
         <source>Exercise</source>
         <translation>Übung</translation>
+    </message>
+    <message>
+        <source>Repeat</source>
+        <comment>a lesson whose question was missed</comment>
+        <translation>Wiederholen</translation>
     </message>
 </context>
 <context>
@@ -26257,6 +26396,10 @@ ab %2</translation>
     <message>
         <source>Stop asking</source>
         <translation>Nicht mehr fragen</translation>
+    </message>
+    <message>
+        <source>The cluster is starting.</source>
+        <translation>Der Cluster startet.</translation>
     </message>
 </context>
 <context>

@@ -2137,6 +2137,18 @@
         <comment>what harm was done</comment>
         <translation>已解决。%1</translation>
     </message>
+    <message>
+        <source>Your attempt cannot be saved in %1. To keep it, save the run or hand it in.</source>
+        <translation>无法将你的尝试保存到 %1。如需保留，请保存本次运行或提交作业。</translation>
+    </message>
+    <message>
+        <source>One line of Raft is changed. First predict what can go wrong.</source>
+        <translation>Raft 的一行被改动了。请先预测会出什么问题。</translation>
+    </message>
+    <message>
+        <source>Not saved</source>
+        <translation>未保存</translation>
+    </message>
 </context>
 <context>
     <name>app::ExperimentController</name>
@@ -2735,6 +2747,34 @@
         <source>Compare with the true rule</source>
         <translation>与真正的规则对比</translation>
     </message>
+    <message>
+        <source>Start the course</source>
+        <translation>开始课程</translation>
+    </message>
+    <message>
+        <source>Continue the course</source>
+        <translation>继续课程</translation>
+    </message>
+    <message>
+        <source>Continue lesson %1</source>
+        <translation>继续第 %1 课</translation>
+    </message>
+    <message>
+        <source>End the lesson first.</source>
+        <translation>请先结束课程。</translation>
+    </message>
+    <message>
+        <source>Again with Ask me</source>
+        <translation>用“考考我”再来一遍</translation>
+    </message>
+    <message>
+        <source>End of the path</source>
+        <translation>路线终点</translation>
+    </message>
+    <message>
+        <source>Repeat lesson %1</source>
+        <translation>复习第 %1 课</translation>
+    </message>
 </context>
 <context>
     <name>app::LessonEditor</name>
@@ -3327,6 +3367,10 @@
         <comment>kind of cluster</comment>
         <translation>修改过的 Raft · %1</translation>
     </message>
+    <message>
+        <source>Your settings cannot be saved in %1.</source>
+        <translation>无法将设置保存到 %1。</translation>
+    </message>
 </context>
 <context>
     <name>app::ModeBar</name>
@@ -3590,6 +3634,10 @@
         <source>Space-time</source>
         <translation>时空图</translation>
     </message>
+    <message>
+        <source>Task</source>
+        <translation>任务</translation>
+    </message>
 </context>
 <context>
     <name>app::Presenter</name>
@@ -3748,6 +3796,30 @@ The file may have been moved or changed since the import.</source>
     </message>
 </context>
 <context>
+    <name>app::Syllabus</name>
+    <message>
+        <source>The path: %1 minutes</source>
+        <translation>学习路线：%1 分钟</translation>
+    </message>
+    <message>
+        <source>Your progress cannot be saved in %1.</source>
+        <translation>无法将学习进度保存到 %1。</translation>
+    </message>
+    <message>
+        <source>Lesson %1 · %2 of %3 on the path · %4 min</source>
+        <translation>第 %1 课 · 路线 %2/%3 · %4 分钟</translation>
+    </message>
+    <message>
+        <source>Lesson %1 · %2</source>
+        <comment>its number, its chapter</comment>
+        <translation>第 %1 课 · %2</translation>
+    </message>
+    <message>
+        <source>You have reached the end of the path</source>
+        <translation>你已走完这条路线</translation>
+    </message>
+</context>
+<context>
     <name>app::TopBar</name>
     <message>
         <source>set x 3</source>
@@ -3776,10 +3848,6 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>● Live UDP</source>
         <translation>● 实时 UDP</translation>
-    </message>
-    <message>
-        <source>– assumption broken</source>
-        <translation>– 假设被打破</translation>
     </message>
     <message>
         <source>◆ Lab · seed %1</source>
@@ -3814,16 +3882,8 @@ The file may have been moved or changed since the import.</source>
         <translation>安全性监视器正在检查此运行记录。</translation>
     </message>
     <message>
-        <source>Lab · rewound</source>
-        <translation>实验室 · 回看</translation>
-    </message>
-    <message>
         <source>◆ Lab · fork</source>
         <translation>◆ 实验室 · 分叉</translation>
-    </message>
-    <message>
-        <source>Live UDP · rewound</source>
-        <translation>实时 UDP · 回看</translation>
     </message>
     <message>
         <source>Start a cluster, play a lesson or open a recording.</source>
@@ -3848,10 +3908,6 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Imported log</source>
         <translation>导入的日志</translation>
-    </message>
-    <message>
-        <source>External · rewound</source>
-        <translation>外部 · 回看</translation>
     </message>
     <message>
         <source>External</source>
@@ -3892,6 +3948,14 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Find any action by name (%1)</source>
         <translation>按名称查找任意操作（%1）</translation>
+    </message>
+    <message>
+        <source>Rewound</source>
+        <translation>已回退</translation>
+    </message>
+    <message>
+        <source>assumption broken</source>
+        <translation>假设被破坏</translation>
     </message>
 </context>
 <context>
@@ -5911,6 +5975,14 @@ The file may have been moved or changed since the import.</source>
         <source>Replaces a line of Raft with another, such as how many votes win an election.</source>
         <translation>替换 Raft 的某一行，例如赢得选举所需的票数。</translation>
     </message>
+    <message>
+        <source>Continue the course</source>
+        <translation>继续课程</translation>
+    </message>
+    <message>
+        <source>Opens the lesson where you stopped, or the first one of the path through the course.</source>
+        <translation>打开上次中断的课程，或学习路线的第一课。</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -7058,6 +7130,48 @@ The file may have been moved or changed since the import.</source>
     <message>
         <source>Raft is an algorithm that keeps the same data on several servers, even if some fail.</source>
         <translation>Raft 是一种算法：即使部分服务器发生故障，它也能让多台服务器保持相同的数据。</translation>
+    </message>
+    <message>
+        <source>The path: %1 minutes</source>
+        <translation>学习路线：%1 分钟</translation>
+    </message>
+    <message>
+        <source>Start here. Next leads you through these lessons in order.</source>
+        <translation>从这里开始。“下一步”会带你依次学完这些课程。</translation>
+    </message>
+    <message>
+        <source>End of the path</source>
+        <translation>路线终点</translation>
+    </message>
+    <message>
+        <source>Lesson %1 · %2 of %3 on the path · %4 min</source>
+        <translation>第 %1 课 · 路线 %2/%3 · %4 分钟</translation>
+    </message>
+    <message>
+        <source>Lesson %1 · %2</source>
+        <comment>its number, its chapter</comment>
+        <translation>第 %1 课 · %2</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 分钟</translation>
+    </message>
+    <message>
+        <source>Repeat</source>
+        <comment>a lesson whose question was missed</comment>
+        <translation>需复习</translation>
+    </message>
+    <message>
+        <source>Again with Ask me</source>
+        <translation>用“考考我”再来一遍</translation>
+    </message>
+    <message>
+        <source>This browser cannot keep your place in the course.</source>
+        <translation>此浏览器无法保存你的课程进度。</translation>
+    </message>
+    <message>
+        <source>You have reached the end of the path. Repeat any marked lessons, or choose a chapter below.</source>
+        <translation>你已走完这条路线。可以复习标出的课程，或在下面选择一章。</translation>
     </message>
 </context>
 <context>
@@ -12312,6 +12426,14 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <source>“%1” and “%2” change the same line; choose one</source>
         <translation>“%1”和“%2”改动的是同一行；请只选一个</translation>
     </message>
+    <message>
+        <source>should name a lesson of a chapter that is not yet on the path</source>
+        <translation>应为某一章中尚未列入路线的课程</translation>
+    </message>
+    <message>
+        <source>should be a whole number from 1 to %1</source>
+        <translation>应为 1 到 %1 之间的整数</translation>
+    </message>
 </context>
 <context>
     <name>raft::harm</name>
@@ -15482,11 +15604,6 @@ forked from %2 at %3, ends at %4</source>
         <translation>键不存在</translation>
     </message>
     <message>
-        <source>Earlier, at %1: %2</source>
-        <comment>a time, what happened</comment>
-        <translation>此前（%1）：%2</translation>
-    </message>
-    <message>
         <source>Elections are by hand. Click this node&apos;s ring to start its election.</source>
         <translation>当前为手动选举。点击这个节点的环，让它发起选举。</translation>
     </message>
@@ -15642,6 +15759,11 @@ index %1 and term %2</source>
     <message>
         <source>accepted, not found</source>
         <translation>已接受，却找不到</translation>
+    </message>
+    <message>
+        <source>Earlier, at %1</source>
+        <comment>a time</comment>
+        <translation>此前，%1</translation>
     </message>
 </context>
 <context>
@@ -16583,10 +16705,6 @@ index %1 and term %2</source>
     <message>
         <source>INJECT A FAULT</source>
         <translation>注入故障</translation>
-    </message>
-    <message>
-        <source>Packets: %1 sent + %2 duplicated = %3 delivered + %4 lost + %5 in flight</source>
-        <translation>数据包：发送 %1 + 重复 %2 = 送达 %3 + 丢失 %4 + 在途 %5</translation>
     </message>
 </context>
 <context>
@@ -20389,6 +20507,10 @@ index %1 and term %2</source>
         <source>The bytes of another program&apos;s messages are not recorded.</source>
         <translation>未记录其他程序消息的原始字节。</translation>
     </message>
+    <message>
+        <source>Packets: %1 sent + %2 duplicated = %3 delivered + %4 lost + %5 in flight</source>
+        <translation>数据包：发送 %1 + 重复 %2 = 送达 %3 + 丢失 %4 + 在途 %5</translation>
+    </message>
 </context>
 <context>
     <name>ui::PageView</name>
@@ -21200,6 +21322,10 @@ Without it: %2
         <source>Open lesson file…</source>
         <translation>打开课程文件…</translation>
     </message>
+    <message>
+        <source>You missed a question, so play it again.</source>
+        <translation>有一道题没有答对，请再学一遍。</translation>
+    </message>
 </context>
 <context>
     <name>ui::Session</name>
@@ -21426,6 +21552,10 @@ Without it: %2
     <message>
         <source>Legend</source>
         <translation>图例</translation>
+    </message>
+    <message>
+        <source>Show what the lines and marks mean</source>
+        <translation>显示线条和标记的含义</translation>
     </message>
 </context>
 <context>
@@ -25986,6 +26116,10 @@ since %2</source>
         <comment>a group, a scenario, what it shows</comment>
         <translation>%1：%2，已完成。%3</translation>
     </message>
+    <message>
+        <source>%1 (%2 min)</source>
+        <translation>%1（%2 分钟）</translation>
+    </message>
 </context>
 <context>
     <name>ui::scenarios::ExercisePanel</name>
@@ -26034,14 +26168,6 @@ since %2</source>
         <translation>1. 节点</translation>
     </message>
     <message>
-        <source>2. What happens</source>
-        <translation>2. 发生什么</translation>
-    </message>
-    <message>
-        <source>3. Who hears of it</source>
-        <translation>3. 谁能收到</translation>
-    </message>
-    <message>
         <source>%1 hears of it</source>
         <translation>%1 能收到</translation>
     </message>
@@ -26057,6 +26183,14 @@ since %2</source>
         <source>Choose the node that acts.</source>
         <translation>请选择要行动的节点。</translation>
     </message>
+    <message>
+        <source>2. Event</source>
+        <translation>2. 事件</translation>
+    </message>
+    <message>
+        <source>3. Heard by</source>
+        <translation>3. 谁收到</translation>
+    </message>
 </context>
 <context>
     <name>ui::scenarios::ScenarioList</name>
@@ -26068,6 +26202,11 @@ since %2</source>
     <message>
         <source>Exercise</source>
         <translation>练习</translation>
+    </message>
+    <message>
+        <source>Repeat</source>
+        <comment>a lesson whose question was missed</comment>
+        <translation>需复习</translation>
     </message>
 </context>
 <context>
@@ -26187,6 +26326,10 @@ since %2</source>
     <message>
         <source>Stop asking</source>
         <translation>停止提问</translation>
+    </message>
+    <message>
+        <source>The cluster is starting.</source>
+        <translation>集群正在启动。</translation>
     </message>
 </context>
 <context>

@@ -5,6 +5,7 @@
 #include "raftcore/teaching/course/course.h"
 #include "raftcore/teaching/page/labels.h"
 #include "raftcore/teaching/page/lesson.h"
+#include "raftcore/text/catalog.h"
 
 #include <QCoreApplication>
 #include <QCryptographicHash>
@@ -56,6 +57,12 @@ Value packed(const Value& value)
     return packed(QByteArray::fromStdString(value.json()));
 }
 
+QByteArray catalogOf(const std::string& code)
+{
+    const QByteArray qm = contentsOf(u":/i18n/raftarium_%1.qm"_s.arg(QString::fromStdString(code)));
+    return QByteArray::fromStdString(raft::Catalog::withoutIndex(qm.toStdString()));
+}
+
 std::string codeOf(const Options& options)
 {
     if (options.languages.empty())
@@ -70,10 +77,10 @@ std::string document(const std::string& title, Value::Members data, const Option
     const QString firstScript = text("start.js");
     QString script;
     for (const char* name :
-         {"film.js",     "engine.js",   "placing.js", "nodewords.js", "centers.js", "cards.js",
-          "picture.js",  "messages.js", "panels.js",  "logs.js",      "pacing.js",  "inspector.js",
-          "commands.js", "storage.js",  "sharing.js", "exercise.js",  "harm.js",    "challenge.js",
-          "position.js", "quiz.js",     "player.js",  "contents.js",  "pages.js"})
+         {"film.js",     "engine.js",   "placing.js", "nodewords.js", "centers.js",  "cards.js",
+          "picture.js",  "messages.js", "panels.js",  "logs.js",      "pacing.js",   "inspector.js",
+          "commands.js", "storage.js",  "sharing.js", "exercise.js",  "harm.js",     "challenge.js",
+          "position.js", "quiz.js",     "player.js",  "progress.js",  "contents.js", "pages.js"})
         script += text(name);
     const auto digest = [](const QString& code) {
         return QString::fromLatin1(
@@ -124,6 +131,7 @@ public:
     {
         for (const raft::course::Chapter& chapter : m_course.chapters)
             m_count += chapter.lessons.size();
+        std::map<int, Value> stops;
         Values chapters;
         for (const raft::course::Chapter& chapter : m_course.chapters) {
             Values lessons;
@@ -134,6 +142,10 @@ public:
                         (lesson.scenario.source.empty() ? lesson.scenario.title : lesson.scenario.source)
                         + ": " + written.error().message};
                 lessons.push_back(*written);
+                if (lesson.stop > 0)
+                    stops.emplace(
+                        lesson.stop,
+                        Value::object({{"id", m_ids.last().toStdString()}, {"minutes", lesson.minutes}}));
             }
             chapters.emplace_back(lessons);
         }
@@ -141,22 +153,25 @@ public:
         const Result<Value> opening = script ? lessonOf(*script) : script.error();
         if (!opening)
             return opening.error();
+        Values path;
+        for (const auto& [number, stop] : stops)
+            path.push_back(stop);
         Value::Members headings;
         Value::Members catalogs;
         for (const auto& [code, languages] : m_languages) {
             headings.emplace_back(code, headingsIn(languages));
             if (m_hasEngine)
-                catalogs.emplace_back(
-                    code, packed(contentsOf(u":/i18n/raftarium_%1.qm"_s.arg(QString::fromStdString(code)))));
+                catalogs.emplace_back(code, packed(catalogOf(code)));
         }
-        return document(
-            m_course.title.empty() ? m_firstTitle : m_course.title,
-            {{"course",
-              packed(Value::object(
-                  {{"chapters", chapters}, {"headings", Value::object(headings)}, {"opening", *opening}}))},
-             {"engine", m_hasEngine ? packed(contentsOf(enginePath())) : Value()},
-             {"catalogs", Value::object(catalogs)}},
-            m_options);
+        return document(m_course.title.empty() ? m_firstTitle : m_course.title,
+                        {{"course",
+                          packed(Value::object({{"chapters", chapters},
+                                                {"path", path},
+                                                {"headings", Value::object(headings)},
+                                                {"opening", *opening}}))},
+                         {"engine", m_hasEngine ? packed(contentsOf(enginePath())) : Value()},
+                         {"catalogs", Value::object(catalogs)}},
+                        m_options);
     }
 
 private:

@@ -6,6 +6,7 @@
 #include "app/window/bars/runstatus.h"
 #include "app/window/bars/topbar.h"
 #include "app/window/common/startoptions.h"
+#include "app/window/common/storesettings.h"
 #include "app/window/document/comparison.h"
 #include "app/window/layout/presenter.h"
 #include "app/window/layout/showpanel.h"
@@ -19,6 +20,7 @@
 #include "app/window/runs/runcontroller.h"
 #include "app/window/scenarios/exercisecommands.h"
 #include "app/window/scenarios/lessoncontroller.h"
+#include "app/window/scenarios/syllabus.h"
 #include "app/window/tour/tourbar.h"
 #include "app/window/tour/tourcontroller.h"
 #include "raftcore/analysis/narration/scene.h"
@@ -77,7 +79,7 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
       m_panels(*this, m_actions),
       m_status(new StatusLine(statusBar(), themes, this)), m_exporter(new Exporter(m_session, themes, this)), m_center(new QWidget),
       m_context{*this, m_session, themes, m_actions, m_document, m_keeper, m_undo, m_panels, *new ui::ClusterView(m_session, themes, m_actions, m_center),
-                *new QVBoxLayout, *new Comparison(m_session, themes, m_actions, m_keeper, m_center),
+                *new QVBoxLayout, *new QVBoxLayout, *new Comparison(m_session, themes, m_actions, m_keeper, m_center), *new ui::Headline(m_session, themes, m_center),
                 [this](const QString& words) { m_status->say(words, StatusLine::Message::Done); },
                 [this](const QString& words) { m_status->say(words, StatusLine::Message::Problem); }},
       m_undo(m_context),
@@ -112,34 +114,33 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
         why->setWithheld(m_lessons->hasOpenQuestion());
         page->setWithheld(m_lessons->hasOpenQuestion());
         m_logs->setPlain(m_lessons->isGuided());
-        m_logs->setWithheld(m_lessons->hasOpenQuestion() || (m_lessons->playing() && m_lessons->playing()->isPractice));
+        m_logs->setWithheld(m_lessons->withholdsAnswer() || (m_lessons->playing() && m_lessons->playing()->isPractice));
     });
     m_branches->setLessons(m_lessons.get());
     m_exporter->setLessons(m_lessons.get());
-    m_experiments = std::make_unique<ExperimentController>(m_context, *m_lessons, *m_headline);
+    m_experiments = std::make_unique<ExperimentController>(m_context, *m_lessons);
     connect(&findChild<ui::EventsView*>()->list(), &ui::EventList::repetitionsWanted, m_experiments.get(), &ExperimentController::askAbout);
     m_outside = std::make_unique<OutsideController>(m_context, *m_lessons);
     m_opener = std::make_unique<FileOpener>(m_context, *m_lessons, *m_branches);
     connect(m_opener.get(), &FileOpener::recordingShown, findChild<ui::InspectorView*>(), &ui::InspectorView::addSourceFolder);
     declareHelpActions(m_context, deeds);
     m_tour = std::make_unique<TourController>(m_context, *m_topBar);
-    m_workspaces = std::make_unique<Workspaces>(m_context, m_lessons->presenter(), *m_topBar->parentWidget()->parentWidget(), *m_timeline, *m_logs);
+    m_workspaces = std::make_unique<Workspaces>(m_context, m_lessons->presenter(),
+                                                Workspaces::Views{*m_topBar->parentWidget()->parentWidget(), m_lessons->bar(), *m_timeline, *m_branchStrip, *m_logs});
     connect(m_workspaces.get(), &Workspaces::shown, m_tour.get(), [this](Workspace workspace) { m_tour->setInLearn(workspace == Workspace::Learn); });
-    connect(m_branches.get(), &BranchController::demonstrationBegins, m_workspaces.get(), &Workspaces::beginDemonstration);
-    connect(m_branches.get(), &BranchController::demonstrationEnded, m_workspaces.get(), &Workspaces::endDemonstration);
     connect(m_lessons.get(), &LessonController::introductionClosed, m_runs.get(), &RunController::startUsual);
     connect(m_lessons.get(), &LessonController::toolbarChanged, this, [this] {
         ExerciseCommands* commands = m_lessons->exerciseCommands();
         m_topBar->setExerciseCommands(commands, commands && commands->allowsAppend());
-        m_topBar->status().setWithholdsCommit(m_lessons->hasOpenQuestion());
-        m_whyLink->setSuppressed(m_lessons->isGuided() || m_lessons->hasOpenQuestion());
+        m_topBar->status().setWithholdsCommit(m_lessons->withholdsAnswer());
+        m_workspaces->setAsking(m_lessons->isAsking());
+        m_whyLink->setSuppressed(m_lessons->isGuided() || m_lessons->withholdsAnswer());
     });
     connect(&m_document, &Document::changed, this, [this] {
         const raft::scenario::Scenario* playing = m_lessons->playing();
         const auto entry = playing && playing->exercise ? suggestedEntry(*playing) : raft::scenario::SuggestedEntry();
         m_topBar->suggestEntry(QString::fromStdString(entry.text), entry.isInGoal);
     });
-    connect(&m_tour->bar(), &TourBar::finished, m_workspaces.get(), &Workspaces::revealTimeline);
     makePalette(m_context, languages, *m_lessons);
     new ui::FocusPolicy(*this, m_context.picture);
     makeMenus(m_context, *m_opener);
@@ -147,7 +148,8 @@ MainWindow::MainWindow(ui::ThemeManager& themes, Languages& languages, QWidget* 
     connect(m_tour.get(), &TourController::changed, this, [this, modes] {
         modes->setWithheld(m_tour->isWelcoming());
         m_status->setControlsWithheld(m_tour->isWelcoming());
-        m_headline->setGivesHints(!m_tour->isShown());
+        m_workspaces->setTouring(m_tour->isShown() && m_tour->bar().isOn());
+        m_context.headline.setGivesHints(!m_tour->isShown() && !m_lessons->exerciseCommands());
         m_legend->setGrowing(m_tour->isFirstVisit());
     });
     m_actions.attachTo(this);
@@ -200,7 +202,7 @@ void MainWindow::start(const StartOptions& options)
         m_outside->start(*options.outside, options.exam);
     else
         m_runs->start(options, m_tour->bar());
-    if (m_tour->bar().offersStart() && !hasBeenHere())
+    if (m_tour->bar().offersStart() && !hasBeenHere() && Syllabus::keptPlace().lesson.isEmpty())
         m_tour->beginFirstVisit();
 }
 
@@ -273,14 +275,16 @@ void MainWindow::refreshStatus()
     const raft::trace::Header& header = m_session.header();
     const auto live = m_keeper.liveCluster();
     const bool isTemporary = live && live->isTemporary();
-    QStringList parts;
+    QStringList parts, timings;
     m_told = {m_session.state().nodes.size(), m_session.state().tuning};
     if (m_session.isOpen()) {
         const bool isTimed = !ui::scene::isPlayedByMoves(m_session.state());
-        parts << tr("%n nodes", nullptr, static_cast<int>(m_session.state().nodes.size())) << (isTimed ? timersText(m_session) : QString());
+        parts << tr("%n nodes", nullptr, static_cast<int>(m_session.state().nodes.size()));
+        if (isTimed)
+            timings << timersText(m_session);
         if (isTimed && header.knows(raft::trace::Known::Disks) && header.knows(raft::trace::Known::Faults))
-            parts << tr("link delay %1 ± %2").arg(ui::text::duration(header.delay), ui::text::duration(header.jitter))
-                  << tr("disk latency %1").arg(ui::text::duration(header.diskLatency));
+            timings << tr("link delay %1 ± %2").arg(ui::text::duration(header.delay), ui::text::duration(header.jitter))
+                    << tr("disk latency %1").arg(ui::text::duration(header.diskLatency));
         if (m_session.isLab() && !m_keeper.isProgramInLab())
             parts << tr("simulated disks");
         else if (m_keeper.isLive())
@@ -291,7 +295,7 @@ void MainWindow::refreshStatus()
             parts.prepend(tr("● recording to %1").arg(m_keeper.recordingPath()));
     }
     parts.removeAll(QString());
-    m_status->setTimings(parts.join(QStringLiteral(" · ")));
+    m_status->setSummary(parts.join(QStringLiteral(" · ")), timings.join(u'\n'));
     m_panels.refresh();
     refreshRefusals();
     showRulesOff();
@@ -382,6 +386,8 @@ void MainWindow::saveLayout()
     m_context.picture.save(settings);
     m_logs->save(settings);
     m_charts->save(settings);
+    if (!storeSettings(settings))
+        m_context.warn(tr("Your settings cannot be saved in %1.").arg(QDir::toNativeSeparators(settings.fileName())));
 }
 
 void MainWindow::closeEvent(QCloseEvent* event)

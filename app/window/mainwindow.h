@@ -15,8 +15,8 @@
 #include "ui/theme/thememanager.h"
 
 namespace ui {
+class BranchStrip;
 class ChartsView;
-class Headline;
 class Legend;
 class LogsView;
 class TimelineView;
@@ -107,7 +107,7 @@ private:
     ui::ChartsView* m_charts = nullptr;
     ui::LogsView* m_logs = nullptr;
     ui::Legend* m_legend = nullptr;
-    ui::Headline* m_headline = nullptr;
+    ui::BranchStrip* m_branchStrip = nullptr;
     ui::WhyLink* m_whyLink = nullptr;
     ui::RequestWatch m_requests;
     QTimer m_refusals; // now and then: strangers' datagrams are no events

@@ -78,7 +78,7 @@ void MainWindow::makeCenter()
     column->addWidget(comparison);
     column->addLayout(pictures, 1);
     column->addLayout(&m_context.belowPicture);
-    auto* headline = m_headline = new ui::Headline(m_session, m_themes, m_center);
+    ui::Headline* headline = &m_context.headline;
     column->addWidget(headline);
     const QString lingers = QStringLiteral("playback/linger");
     headline->setLingers(QSettings().value(lingers, true).toBool());
@@ -106,6 +106,10 @@ void MainWindow::makePanels()
     };
     auto* hand = new PacketHand(m_session, m_themes, m_actions, this);
     m_legend = new ui::Legend(m_session, m_context.picture, m_themes);
+    auto* task = new QWidget;
+    task->setLayout(&m_context.task);
+    m_context.task.setContentsMargins(0, 0, 0, 0);
+    task->setMinimumSize(200, 90); // What it holds must not resize the panels.
 
     // Tabs, the Panels menu and the keyboard follow the order of this table.
     const std::vector<PanelSpec> table{
@@ -118,6 +122,7 @@ void MainWindow::makePanels()
          unless(Known::Timers, QT_TR_NOOP("Another program's timers are unknown and cannot be changed here."))},
         {"logs", QT_TRANSLATE_NOOP("app::Panels", "Logs"), new ui::LogsView(m_session, m_themes), UpperRight, Scroll::Never, {Learn, Faults, Analyze}},
         {"legend", QT_TRANSLATE_NOOP("app::Panels", "Legend"), m_legend, LowerRight, Scroll::Column, {Learn}},
+        {"task", QT_TRANSLATE_NOOP("app::Panels", "Task"), task},
         {"events", QT_TRANSLATE_NOOP("app::Panels", "Events"), new ui::EventsView(m_session, m_themes), LowerRight, Scroll::Never, {Faults, Analyze}},
         {"why", QT_TRANSLATE_NOOP("app::Panels", "Why"), new ui::WhyView(m_session, m_themes), LowerRight, Scroll::Never, {Faults, Analyze}},
         {"outcomes", QT_TRANSLATE_NOOP("app::Panels", "Outcomes"), new OutcomesPanel(m_context, m_branches->comparison())},
@@ -143,6 +148,7 @@ void MainWindow::makePanels()
         if (!m_panels.dock(packets)->isHidden()) // nobody who has put it away wants it back for that
             m_panels.show(packets);
     });
+    m_panels.dock("task")->setFeatures(QDockWidget::NoDockWidgetFeatures); // It comes and goes with its activity.
     connectPanels();
 }
 
@@ -233,7 +239,7 @@ QWidget* MainWindow::makeTimeline()
     rows->setContentsMargins(0, 0, 0, 0);
     rows->setSpacing(0);
     m_timeline = new ui::TimelineView(m_session, m_themes, time);
-    auto* strip = new ui::BranchStrip(m_session, m_themes, m_keeper.branches(), time);
+    auto* strip = m_branchStrip = new ui::BranchStrip(m_session, m_themes, m_keeper.branches(), time);
     Comparison* comparison = &m_branches->comparison();
     auto* other = new ui::TimelineView(comparison->otherSession(), m_themes, time);
     other->mirror(*m_timeline);
@@ -241,6 +247,7 @@ QWidget* MainWindow::makeTimeline()
     auto* sides = new QHBoxLayout;
     for (ui::TimelineView* each : {m_timeline, other}) {
         each->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding); // equally wide, like the pictures above them
+        each->setMinimumHeight(1); // Faults and branches take their room from its rows, and not from the picture.
         sides->addWidget(each, 1);
     }
     rows->addLayout(sides, 1);

@@ -95,6 +95,20 @@ std::optional<Catalog> Catalog::fromQm(std::string_view bytes)
     return catalog;
 }
 
+std::string Catalog::withoutIndex(std::string_view qm)
+{
+    std::string kept(qm.substr(0, qmSignature.size()));
+    for (qm.remove_prefix(kept.size()); !qm.empty();) {
+        const std::string_view field = qm;
+        const std::uint32_t tag = takeNumber(qm, 1);
+        if (!takeContents(qm))
+            return {};
+        if (tag == Messages || tag == PluralRules)
+            kept += field.substr(0, field.size() - qm.size());
+    }
+    return kept;
+}
+
 bool Catalog::readMessages(std::string_view bytes)
 {
     Key key;

@@ -13,6 +13,8 @@ namespace raft {
 class Catalog final : public Language {
 public:
     static std::optional<Catalog> fromQm(std::string_view bytes); // Nothing if they are not a whole .qm file.
+    // Only the fields that fromQm() reads. Qt cannot use the result, because it lacks the table of hashes.
+    static std::string withoutIndex(std::string_view qm);
 
     std::string translation(const char* context, const char* source, const char* comment,
                             int count) const override;

@@ -38,8 +38,9 @@ class ChallengePanel extends ExercisePanel {
     const [handIn, again, next] = this.actions;
     handIn.className = again.className = "plain";
     next.classList.add("primary");
+    this.skip = html("span", "", " · ", button(next.textContent || "", () => next.click(), "plain"));
     this.more = html("p", "why", this.moves, " · ", button(labels.prediction, () => this.ask(true), "plain"), " · ",
-      again, " · ", handIn);
+      again, " · ", handIn, this.skip);
     this.parts = [linesPart(exercise.lines || []), this.prediction, this.task, this.pad, this.news, this.message,
       this.moral, this.more, this.notes];
     /** @type {(id: string, action: () => unknown, look?: string) => ReturnType<typeof button>} */
@@ -92,6 +93,7 @@ class ChallengePanel extends ExercisePanel {
     this.pad.hidden = this.task.hidden = buttons.hint.hidden = buttons.play.hidden = isAsking || isOver;
     this.message.hidden = isAsking || isSolved;
     this.next.hidden = isAsking || !isSolved;
+    this.skip.hidden = isSolved;
     buttons.breakIt.disabled = isAsking && !this.hasPrediction();
     buttons.undo.disabled = standing.moves === 0;
     buttons.play.disabled = standing.isBetweenMoves && !this.hasNode;

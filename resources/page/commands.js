@@ -266,12 +266,14 @@ const COMMANDS = {
 
 /**
  * A click selects. A line from one node to another cuts that link, and any other line partitions the cluster.
+ * A finger that moves up or down scrolls instead, and in a lesson or at a question it draws no line at all.
  * @param {Player} player
  * @param {PointerEvent} down
  */
 function followPointer(player, down) {
   if (down.button !== 0 && down.button !== 2) return;
   const [stage, line] = [byId("stage").getBoundingClientRect(), byId("line")];
+  const mayDraw = player.isChangeable() && (down.pointerType !== "touch" || !(player.lesson || player.quiz.question));
   // A message that passes over a ring must not take its click.
   const ring = down.button === 0 && player.isChangeable() && !player.challenge() &&
     document.elementsFromPoint(down.clientX, down.clientY).find(each => each.closest(".ring"));
@@ -281,7 +283,7 @@ function followPointer(player, down) {
   const isDrag = event => Math.hypot(event.clientX - down.clientX, event.clientY - down.clientY) > 24;
   /** @type {(event?: PointerEvent) => void} */
   const sketch = event => {
-    const end = event && isDrag(event) && player.isChangeable() ? event : down;
+    const end = event && isDrag(event) && mayDraw ? event : down;
     for (const [name, value] of Object.entries({x1: down.clientX - stage.left, y1: down.clientY - stage.top,
       x2: end.clientX - stage.left, y2: end.clientY - stage.top})) line.setAttribute(name, String(value));
   };
@@ -293,7 +295,7 @@ function followPointer(player, down) {
     isAfterTap = up.pointerType !== "mouse";
     if (!isDrag(up) && ring && target) return player.give({do: "time-out", node: target.getAttribute("data-node")});
     if (!isDrag(up)) return player.selectElement(target);
-    if (!player.isChangeable()) return;
+    if (!mayDraw) return;
     const nodes = [...document.querySelectorAll(".node")].map(node => {
       const {x, y, width} = (node.querySelector(".back") || node).getBoundingClientRect();
       return {name: node.getAttribute("data-node") || "", x: x + width / 2, y: y + width / 2, radius: width / 2};

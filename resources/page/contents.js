@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // The first screen: what Raft is, three ways in and a running cluster. The table of contents follows.
-/* global FIRST_LOGS, Notebook, Player, askForCluster, button, byId, countWhile, course, engine, filled, go, html, kept,
-   labels, language, player, remember, setLabel, speedBox, termClass, update, visit */
+/* global FIRST_LOGS, Player, askForCluster, button, byId, countWhile, course, engine, filled, go, html,
+   labels, language, player, progress, remember, setLabel, speedBox, termClass, update, visit */
 /* exported Opening, drawContents, playFreely */
 "use strict";
 
@@ -81,7 +81,7 @@ class Opening extends Player {
 }
 
 /**
- * @param {Record<string, string>} members of the address
+ * @param {Record<string, string> | URLSearchParams} members of the address
  * @param {(Node | string)[]} parts
  * @param {(target: URLSearchParams) => unknown} follow
  */
@@ -98,58 +98,44 @@ function linkTo(members, parts, follow = go) {
 }
 
 /**
- * @param {Lesson} lesson
- * @param {string} number
- * @param {boolean} isDone
+ * @param {Item} item
+ * @param {Set<Lesson>} completed
  */
-function card(lesson, number, isDone) {
+function card(item, completed) {
+  const {lesson, number, minutes} = item;
   const {title, about} = lesson.words[language];
-  const marks = html("small", "", number, lesson.isExercise ? html("span", "badge", labels.exercise) : "",
-    isDone ? html("span", "right", `✓ ${labels.done}`) : "");
-  return html("li", "", linkTo({lesson: lesson.id}, [marks, html("b", "", title), html("p", "", about)]));
-}
-
-/** @returns {Set<Lesson>} */
-function completedLessons() {
-  const all = course.chapters.flat();
-  const exercises = all.filter(lesson => lesson.isExercise);
-  const shelves = Notebook.shelves(exercises.map(lesson => lesson.file));
-  /** @type {(key: string) => boolean} */
-  const isMarked = key => Boolean(kept.get(key));
-  return new Set([
-    ...exercises.filter((lesson, i) => shelves[i] && Notebook.on(shelves[i], Notebook.readersId(lesson)).read().solved),
-    // Release 0.3.0 left out the title.
-    ...all.filter(({id, title, isExercise}) => !isExercise && [`done ${id} ${title}`, `done ${id}`].some(isMarked)),
-  ]);
+  const marks = html("small", "", number, minutes ? ` · ${filled(labels.minutes, minutes)}` : "",
+    lesson.isExercise ? html("span", "badge", labels.exercise) : "",
+    completed.has(lesson) ? html("span", "right", `✓ ${labels.done}`) : "",
+    progress.isToRepeat(lesson) ? html("span", "wrong", `↻ ${labels.repeat}`) : "");
+  const parts = [marks, html("b", "", title), minutes ? "" : html("p", "", about)];
+  return html("li", "", linkTo(progress.linkTo(item), parts));
 }
 
 /**
- * Learn and Break it lead to the first lesson or challenge that the reader has not completed.
+ * Break it leads to the first challenge that the reader has not completed.
  * @param {Set<Lesson>} completed
  */
 function waysIn(completed) {
-  const all = course.chapters.flatMap((lessons, i) =>
-    lessons.map((lesson, k) => ({lesson, place: `${i + 1}.${k + 1}`})));
-  const [next, challenge] = [false, true].map(isChallenge => {
-    const ofKind = all.filter(({lesson}) => Boolean(lesson.isChallenge) === isChallenge);
-    return ofKind.find(({lesson}) => !completed.has(lesson)) || ofKind[0];
-  });
-  /** @type {(id: string, members: Record<string, string>, title: string, about: string, follow?: () => unknown)
-      => HTMLElement} */
+  const {item, link, hasBegun, isRepetition} = progress.placeToContinue(completed);
+  const challenges = course.chapters.flat().filter(lesson => lesson.isChallenge);
+  const challenge = challenges.find(lesson => !completed.has(lesson)) || challenges[0];
+  /** @type {(id: string, members: Record<string, string> | URLSearchParams, title: string, about: string,
+      follow?: () => unknown) => HTMLElement} */
   const way = (id, members, title, about, follow) =>
     Object.assign(linkTo(members, [html("b", "", title), html("span", "", about)], follow), {id});
   return [
-    next ? way("learn", {lesson: next.lesson.id}, labels.learn,
-      filled(labels.learnAbout, next.place, next.lesson.words[language].title)) : "",
+    way("learn", link, isRepetition ? labels.repeat : hasBegun ? labels.continueWay : labels.learn,
+      filled(labels.learnAbout, item.number, item.lesson.words[language].title)),
     engine ? way("free", FREE_PLAY, labels.playWay, labels.freeAbout, playFreely) : "",
-    engine && challenge ? way("break", {lesson: challenge.lesson.id}, labels.breakWay, labels.breakAbout) : "",
+    engine && challenge ? way("break", {lesson: challenge.id}, labels.breakWay, labels.breakAbout) : "",
   ];
 }
 
 function drawContents() {
   const heading = course.headings[language];
   const known = engine;
-  const completed = completedLessons();
+  const completed = progress.completed();
   byId("ways").replaceChildren(...waysIn(completed));
   const tools = known ? html("p", "tools",
     button(labels.newCluster, () => askForCluster(known.call("words").ruleSets), "plain"),
@@ -157,8 +143,16 @@ function drawContents() {
     Object.assign(button(labels.open, () => byId("file").click(), "plain"), {title: labels.dropHelp}))
     : html("p", "", labels.noEngine);
   byId("chapters").replaceChildren(html("div", "lead", html("p", "about", heading.about), tools));
-  course.chapters.forEach((lessons, i) => {
-    const cards = lessons.map((lesson, k) => card(lesson, `${i + 1}.${k + 1}`, completed.has(lesson)));
+  if (course.path.length > 0) {
+    const minutes = course.path.reduce((sum, stop) => sum + stop.minutes, 0);
+    const stops = progress.items(true);
+    const isOver = completed.has(stops[stops.length - 1].lesson);
+    byId("chapters").append(html("section", "path", html("h2", "", filled(labels.path, minutes)),
+      html("p", isOver ? "right" : "", isOver ? labels.pathDone : labels.pathAbout),
+      html("ol", "", ...stops.map(item => card(item, completed)))));
+  }
+  course.chapters.forEach((_, i) => {
+    const cards = progress.items(false).filter(item => item.chapter === i).map(item => card(item, completed));
     byId("chapters").append(html("h2", "", heading.chapters[i].title), html("p", "", heading.chapters[i].about),
       html("ol", termClass(i + 1), ...cards));
   });

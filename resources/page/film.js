@@ -72,12 +72,14 @@
  *            words: Record<string, {title: string, about: string, texts: string}>}} Lesson An opened file has the copy,
  *     and a lesson about a position or a verdict has the link.
  * @typedef {{title: string, about: string}} Heading
- * @typedef {{chapters: Lesson[][], opening?: Lesson, headings: Record<string, Heading & {chapters: Heading[]}>}} Course
+ * @typedef {{chapters: Lesson[][], path: {id: string, minutes: number}[], opening?: Lesson,
+ *            headings: Record<string, Heading & {chapters: Heading[]}>}} Course
  *
  * @typedef {{node?: string, to?: string, index?: number, packet?: number}} Subject
  * @typedef {{film: Film, frame: number, time: number, highlight: string[], sender?: string, selected: Subject,
  *            shows: (part: string) => boolean, speed?: number, isAsking?: boolean, step?: number[],
- *            onlyLogs?: string[], fates?: Record<string, [number, string, string][]>}} View A still has no speed.
+ *            onlyLogs?: string[], isCrowded?: boolean, fates?: Record<string, [number, string, string][]>}} View
+ *     A still has no speed. It is crowded if a question and the logs share a phone's screen.
  *     While the lesson asks a question, nothing says who has a majority or can commit.
  */
 

@@ -51,36 +51,45 @@ function logRow(view, node, columns) {
 }
 
 /**
- * What lies above a node's cells: overwritten entries, an AppendEntries, or a leader's counts.
+ * Entries that were just deleted stand below the cells, in place of the marks of the indexes.
+ * @param {View} view
+ * @param {FilmNode} node
+ * @returns {Mark[]}
+ */
+function stripMarks(view, node) {
+  const {frame, shows} = view;
+  const ofIndexes = shows("everything") ? indexMarks(view, node) : [];
+  const gone = newsAt(view, node).overwritten.map(({index, term, words, about}) => ({
+    classes: `strip gone ${termClass(term)}`, from: index, title: about,
+    words: [shows("terms") && term, index < MAX_COLUMNS_WITH_COMMANDS && words].filter(Boolean).join(" · ")}));
+  if (gone.length === 0) return ofIndexes;
+  const words = gone[0].from <= rowAt(node.log, frame)[1] ? labels.justOverwritten : labels.justDeleted;
+  return [...ofIndexes.slice(0, 1), ...gone, {classes: "strip label wrong", from: gone[gone.length - 1].from, words}];
+}
+
+/**
+ * What lies above a node's cells: an AppendEntries, or a leader's counts.
  * @param {View} view
  * @param {FilmNode} node
  * @returns {Mark[]}
  */
 function laneMarks(view, node) {
   const {film, frame, shows} = view;
-  const {overwritten} = newsAt(view, node);
   /** @type {Mark[]} */
-  const marks = overwritten.map(({index, term, words, about}) => ({classes: `lane gone ${termClass(term)}`, from: index,
-    words: [shows("terms") && term, index < MAX_COLUMNS_WITH_COMMANDS && words].filter(Boolean).join(" · "),
-    title: about}));
-  if (overwritten.length > 0) {
-    const [from, to] = [marks[0].from, marks[marks.length - 1].from];
-    const words = from <= rowAt(node.log, frame)[1] ? labels.justOverwritten : labels.justDeleted;
-    marks.push({classes: "lane frame wrong", from, to}, {classes: "lane label solid wrong", from: to, words});
-  }
+  const marks = [];
   const overlay = shows("everything") && overlayAt(view, node);
   if (overlay) {
     const {words, verdict, previous, terms} = overlay;
     const look = ["waiting", "right", "wrong", "wrong"][verdict];
     terms.forEach((term, i) => {
       const from = previous + i;
-      if (from > 0 && (overwritten.length === 0 || from < overwritten[0].index))
+      if (from > 0)
         marks.push({classes: `lane carried ${termClass(term)} ${i > 0 ? look : ""}`, from, words: String(term)});
     });
     if (previous > 0) marks.push({classes: `lane frame ${look}`, from: previous});
     if (previous > 0 || terms.length > 1) {
       marks.unshift({classes: `lane label solid verdict ${look}`, from: previous, words: "?✓✕✕"[verdict]});
-      if (overwritten.length === 0) marks.push({classes: `lane label ${look}`, from: previous, words});
+      marks.push({classes: `lane label ${look}`, from: previous, words});
     }
   }
   const counts = shows("everything") && !view.isAsking ? rowAt(node.counts, frame) : [];
@@ -110,6 +119,9 @@ function indexMarks({film, frame}, node) {
   const [next, match] = progress.slice(at + 1);
   const names = [{classes: "strip label waiting", from: next, words: `nextIndex ${next}`, title: labels.aboutNextIndex},
     {classes: "strip label right", from: match, words: `matchIndex ${match}`, title: labels.aboutMatchIndex}];
+  // Of the followers that have all entries, only the first names its marks.
+  const isRepeated = progress.some((value, i) => i % 3 === 2 && i < at && value === match);
+  if (isRepeated && match === rowAt(leader.log, frame)[1]) names.length = 0;
   // The first name gets the place beside its mark. Near the start of a log, there is room only for that of nextIndex.
   return [...marks, {classes: "strip next waiting", from: next, title: labels.aboutNextIndex},
     {classes: "strip match right", from: match, title: labels.aboutMatchIndex}, ...match > 2 ? names.reverse() : names];
@@ -163,9 +175,9 @@ function drawMarksOn(table, columns, rows) {
         const [element, others] = [elements[row][i], taken[classes.includes("lane") ? "lane" : "strip"]];
         const [start, end] = [edgesOf(from)[0], edgesOf(to)[1]];
         const x = classes.startsWith("commit") ? end + 1 : (start + end) / 2;
-        const width = placesLabels || !classes.includes("lane") ? widths[row][i] : end - start;
+        const width = placesLabels || !/lane|gone/.test(classes) ? widths[row][i] : end - start;
         const makesRoom = classes.includes("count") && marks[i + 1] && marks[i + 1].classes.includes("count");
-        const side = makesRoom ? width / 2 - 8 : classes.includes("strip label waiting") ? 8 : -8;
+        const side = makesRoom ? width / 2 - 8 : /strip label (waiting|wrong)/.test(classes) ? 8 : -8;
         const left = placesLabels ? placeInLine(width, x + side, line, others)
           : columns.includes(from) ? x - width / 2 : undefined;
         if (left === undefined || (classes.includes("count") && (x < left || x > left + width)))
@@ -191,15 +203,15 @@ function drawLogs(view) {
     for (let index = Math.max(1, first - 1, last - tail); index <= last; ++index) indexes.add(index);
   }
   const hasEntries = nodes.some(node => rowAt(node.log, frame)[1] > 0);
-  const marks = nodes.map(node =>
-    hasEntries ? [...laneMarks(view, node), ...view.shows("everything") ? indexMarks(view, node) : []] : []);
+  const marks = nodes.map(node => hasEntries ? [...laneMarks(view, node), ...stripMarks(view, node)] : []);
   for (const {from} of marks.flat()) indexes.add(Math.max(from, 1));
   const columns = [...indexes].sort((a, b) => a - b);
   const heads = columns.map((index, i) => html("th", "", `${i > 0 && columns[i - 1] < index - 1 ? "…" : ""}${index}`));
   const table = html("table", "", html("tr", "", html("td", ""), ...heads),
     ...nodes.map(node => logRow(view, node, columns)));
   table.classList.toggle("short", columns.length <= MAX_COLUMNS_WITH_COMMANDS);
-  table.classList.toggle("laned", hasEntries && nodes.length <= MAX_LANED_ROWS);
+  table.classList.toggle("laned", hasEntries && nodes.length <= MAX_LANED_ROWS &&
+    !(view.isCrowded && marks.flat().every(mark => mark.classes.startsWith("commit"))));
   table.classList.toggle("named", view.shows("everything"));
   const wanted = JSON.stringify([marks, innerWidth]);
   if (table.isEqualNode(panel.firstChild) && wanted === drawnMarks) return;

@@ -136,8 +136,11 @@ function labelOf(view, node, {side, room}, {type, cells, hasOnlyNames}, areLogsI
       title: words, isViolated: index === violated, isStruck: isLost(view, node, index)}};
   });
   const hidesNotes = cells > 0 ? hasRow && newsAt(view, node).overwritten.length > 0 : strip.length > 0;
-  return {...label, status: shows("roles") || film.texts[look] === "down" ? film.texts[status] : "", pieces,
-    notes: hidesNotes ? [] : notes.slice(0, 2)};
+  // A follower's vote that has no line of its own takes the place of the role.
+  const ballot = hidesNotes && cells === 0 && film.texts[look].startsWith("follower") &&
+    notes.find(([name]) => name === "vote" || name === "denial");
+  const words = shows("roles") || film.texts[look] === "down" ? film.texts[status] : "";
+  return {...label, status: ballot ? ballot[1] : words, pieces, notes: hidesNotes ? [] : notes.slice(0, 2)};
 }
 
 /**

@@ -3,7 +3,7 @@
 /* global COMMANDS, ChallengePanel, Engine, ExercisePanel, Notebook, Opening, Player, addressOf,
    askAboutLogs, askForStudent, byId, closeDialog, copyLink, drawContents, drawLegend, dropClicksOfTaps,
    engine:writable, exerciseButtons, fileOfLink, followPointer, hideMenu, kept, labels, lessonOfHarm, lessonOfLogs,
-   notify, page, picture, playFreely, scrubber, setLabel, speedBox, legendOfRoles, switchTheme, unpack */
+   notify, page, picture, playFreely, progress, scrubber, setLabel, speedBox, legendOfRoles, switchTheme, unpack */
 /* exported courseVersionOf, linkToVariant, sequelOf */
 "use strict";
 
@@ -13,7 +13,7 @@ const languageBox = /** @type {HTMLSelectElement} */ (byId("language"));
 const scrollAreas = /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll("aside, #story"));
 
 /** @type {Course} */
-let course = {chapters: [], headings: {}};
+let course = {chapters: [], path: [], headings: {}};
 let language = page.language;
 /** @type {Player | undefined} */
 let player;
@@ -22,6 +22,7 @@ let opening;
 /** @type {Lesson | undefined} */
 let dropped; // the last file that was opened, unless it is part of the course
 let latestLink = new URLSearchParams();
+let shownAddress = location.href; // It differs from the browser's from Back until the page has followed.
 
 /**
  * @param {Lesson} lesson
@@ -46,9 +47,11 @@ function sequelOf(lesson, story) {
     return {label: labels.toQuestion, link: linkToVariant(lesson, story, {step: String(story.returnsTo)})};
   const lessons = course.chapters.flat();
   const variant = story.variants[story.variants.findIndex(each => each.id === story.variant) + 1];
-  const next = lessons.includes(lesson) && lessons[lessons.indexOf(lesson) + 1];
-  if (variant) return {label: labels.nextVariant, link: new URLSearchParams({lesson: lesson.id, variant: variant.id})};
-  if (next) return {label: labels.nextLesson, link: new URLSearchParams({lesson: next.id})};
+  const next = progress.item(1);
+  if (variant && !progress.isOnPath)
+    return {label: labels.nextVariant, link: new URLSearchParams({lesson: lesson.id, variant: variant.id})};
+  if (next) return {label: labels.nextLesson, link: progress.linkTo(next)};
+  if (progress.isOnPath) return {label: labels.pathEnd, link: new URLSearchParams({contents: "path"})};
   return lessons.length > 1 || engine ? {label: labels.contents, link: new URLSearchParams({contents: ""})}
     : {label: labels.again, link: new URLSearchParams()};
 }
@@ -58,11 +61,22 @@ function sequelOf(lesson, story) {
  * @param {boolean} isNewPage
  */
 function remember(link, isNewPage) {
+  if (isNewPage) keepPlace();
+  else if (location.href !== shownAddress) return;
   try {
-    history[isNewPage ? "pushState" : "replaceState"](null, "", addressOf(link));
+    history[isNewPage ? "pushState" : "replaceState"](opening && !isNewPage ? {scrollY} : null, "", addressOf(link));
+    shownAddress = location.href;
   } catch (error) {
     // A sandboxed frame may not change its address. The page works without it.
   }
+}
+
+/** Nothing tells a page in time that Back or Reload is coming, so this is also called while a run plays. */
+function keepPlace() {
+  if (document.body.hasAttribute("aria-busy")) return;
+  if (player && player.animation && !player.isTurning) player.keepPlace();
+  else if (opening && scrollY !== (history.state ? history.state.scrollY : 0))
+    remember(new URLSearchParams(location.hash.slice(1)), false);
 }
 
 /** @param {URLSearchParams} link */
@@ -92,9 +106,14 @@ function present(shown) {
   byId("contents").hidden = !player || (course.chapters.flat().length < 2 && !engine);
   variantBox.hidden = !player || shown.story.variants.length < 2 || Boolean(shown.story.returnsTo);
   byId("stage").classList.toggle("live", Boolean(engine && player));
+  progress.lesson = shown.lesson;
+  byId("place").textContent = progress.standing();
   if (opening) {
     drawContents();
     measureStage();
+    const path = document.querySelector("nav .path");
+    if (path && !history.state && latestLink.get("contents") === "path") path.scrollIntoView();
+    else scrollTo(0, history.state && history.state.scrollY || 0);
     return opening.begin();
   }
   const {story, film, lesson, exercise} = shown;
@@ -182,6 +201,7 @@ async function openLesson(lesson, link, attempt) {
     attempt === undefined ? solved || latest : attempt,
     Number(link.get("seed")) || 1 + Math.floor(Math.random() * 1e6));
   if (reply.error) return reply.error;
+  progress.enter(lesson, link);
   const shown = new Player(reply.piece, "", lesson);
   const {exercise} = shown.story;
   const Panel = exercise && exercise.lines && engine ? ChallengePanel : ExercisePanel;
@@ -311,6 +331,7 @@ async function openFile(file) {
 }
 
 function followAddress() {
+  shownAddress = location.href;
   const link = new URLSearchParams(location.hash.slice(1));
   if (!link.has("file") || page.recording) return visit(link);
   if (!openText(fileOfLink(link), link)) return;
@@ -347,7 +368,7 @@ const KEYS = {
 
 /** @param {KeyboardEvent} event */
 function pressKey(event) {
-  const needsKeyItself = event.key === " " ? "button:focus-visible, summary, input:not([type=radio])" :
+  const needsKeyItself = event.key === " " ? "button:focus-visible, summary, input" :
     /^Arrow/.test(event.key) ? "input, #logs, #menu *" : "#command";
   if (!player || !KEYS[event.key] || event.ctrlKey || event.altKey || event.metaKey) return;
   if (event.target instanceof Element && event.target.matches(`${needsKeyItself}, select, dialog *`)) return;
@@ -360,13 +381,17 @@ function connectControls() {
     byId(id).onclick = event => {
       event.preventDefault();
       if (event.detail > 0) byId(id).blur(); // After a click, Space plays.
-      if (player) action(player);
+      if (id === "next" && event.detail > 1 && player && player.hidesAnswer() && !player.isTurning) return;
+      if (player) action(player); // A double click on Next skips the way, but never a question.
     };
   }
   byId("elections").onpointerdown = event => event.stopPropagation(); // It lies on the picture.
   byId("by-hand").onchange = () => {
     if (!byId("by-hand").matches(":focus-visible")) byId("by-hand").blur(); // After a click, Space plays.
     if (player) player.switchElections();
+  };
+  byId("caption").onchange = ({target}) => {
+    if (target instanceof HTMLElement && !target.matches(":focus-visible")) target.blur(); // likewise for an answer
   };
   byId("summary").onclick = event => {
     if (!player || !(event.target instanceof HTMLButtonElement)) return;
@@ -458,6 +483,8 @@ async function startPage() {
   /** @type {Found | undefined} */
   const last = engine && engine.call("identify", {file: JSON.parse(kept.get("dropped") || "{}").file});
   if (last && !last.error) lessonFor(last);
+  history.scrollRestoration = "manual";
+  setInterval(keepPlace, 500); // Safari refuses more than three changes of the address per second.
   addEventListener("hashchange", followAddress);
   followAddress();
 }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 // The playhead of one run, and what is shown for it.
-/* global COMMANDS, ChallengePanel, Narration, Picture, Quiz, button, byId, countWhile, decisionParts, drawAnswer,
-   drawInspector, drawMarks, drawPanels, engine, extend, filled, go, hideMenu, html, kept, labels, linkToVariant,
-   notify, questionParts, remember, rowAt, seconds, sequelOf, showMenu, visit */
+/* global COMMANDS, ChallengePanel, Narration, Picture, Quiz, asksMe, button, byId, countWhile, decisionParts,
+   drawAnswer, drawInspector, drawMarks, drawPanels, engine, extend, filled, go, hideMenu, html, isPhone, labels,
+   linkToVariant, notify, progress, questionParts, remember, rowAt, seconds, sequelOf, showMenu, visit */
 /* exported Player */
 "use strict";
 
@@ -46,6 +46,7 @@ class Player {
     /** @type {{frame: number, time: number, step: number} | undefined} */
     this.steppedFrom = undefined; // It takes the place of its step's end, so that stepping back restores the picture.
     this.hasLongLogs = this.captions.length > 0 && this.film.nodes.some(node => node.log.some(row => row[2] >= 8));
+    this.repaired = ""; // Under a step, a phone has room only for the leader's log and that of this node.
     this.isTurning = false; // on the way to the next caption, after Next
     this.currentUntil = Infinity; // Later than this, the caption that is shown is dated.
     this.drawn = {frame: -1, step: -2, sentences: -1, toldFrame: -1, controlsAt: 0, isDated: false};
@@ -111,6 +112,7 @@ class Player {
     else if (wasAsking && !isStepping && !this.exercise) this.togglePlay();
     else this.pause();
     if (this.exercise) this.exercise.keep(true);
+    if (this.animation) this.keepPlace();
   }
 
   /** @param {string | undefined} problem */
@@ -145,7 +147,8 @@ class Player {
   drawElectionSwitch(view) {
     Object.assign(byHandBox, {checked: this.areElectionsByHand(), disabled: !this.allows("elections-by-hand")});
     Object.assign(byId("elections"),
-      {title: labels.aboutByHand, hidden: !byHandBox.checked && (byHandBox.disabled || !view.shows("timers"))});
+      {title: labels.aboutByHand, hidden: (isPhone() && !this.isLive && !this.exercise) ||
+        (!byHandBox.checked && (byHandBox.disabled || !view.shows("timers")))});
   }
 
   /** @param {number} time */
@@ -298,8 +301,17 @@ class Player {
   pause() {
     this.leave();
     this.draw(true);
+    this.keepPlace();
+  }
+
+  keepPlace() {
     if (this.exercise && this.exercise.keptUntil !== this.film.end) this.exercise.keep();
-    remember(this.exercise ? this.place() : this.link(), false);
+    const link = this.exercise ? this.place() : this.link();
+    if (asksMe) link.set("ask", "1");
+    remember(link, false);
+    if (this.exercise) progress.notePlace(link, this.exercise.isSolved);
+    else if (!this.isLive && !this.story.returnsTo)
+      progress.notePlace(link, this.isAtLastStep() && !this.hidesAnswer());
   }
 
   togglePlay() {
@@ -314,12 +326,20 @@ class Player {
 
   hidesAnswer() {
     const question = this.step >= 0 && this.captions[this.step].question;
+    if (question && this.told && this.frame > this.frameOf(this.captions[this.step].event)) return false; // It is past.
     return question && question.right >= 0 && !this.picks[this.step].some(pick => pick < 0 || pick === question.right);
+  }
+
+  approachesQuestion() {
+    const [caption, next] = [this.captions[this.step], this.captions[this.step + 1]];
+    return Boolean(next && next.question) && (!caption || this.frame > this.frameOf(caption.event));
   }
 
   /** @param {number} answer */
   pick(answer) {
     const {question} = this.captions[this.step];
+    if (question && question.right >= 0 && this.lesson && this.picks[this.step].length === 0)
+      progress.noteAnswer(this.lesson, answer === question.right);
     const variant = question && answer >= 0 && question.answers[answer].plays;
     if (variant && this.lesson) return go(linkToVariant(this.lesson, this.story, {variant, step: "1"}));
     this.picks[this.step].push(answer);
@@ -329,8 +349,7 @@ class Player {
   }
 
   markDone() {
-    if (this.lesson && !this.lesson.link && !this.story.returnsTo)
-      kept.set(`done ${this.lesson.id} ${this.lesson.title}`, "1");
+    if (this.lesson && !this.lesson.link && !this.story.returnsTo) progress.complete(this.lesson);
   }
 
   /** The link to the lesson and its variant, or to the attempt at an exercise. */
@@ -338,6 +357,7 @@ class Player {
     const {lesson, story: {variant, variants}} = this;
     const link = lesson ? linkToVariant(lesson, this.story, {}) : new URLSearchParams();
     if (variant && variant !== variants[0].id) link.set("variant", variant);
+    if (lesson && progress.isOnPath) link.set("path", "1");
     return this.exercise ? this.exercise.notebook.link(this.exercise.lesson, link) : link;
   }
 
@@ -384,11 +404,7 @@ class Player {
       const frame = Math.min(countWhile(this.film.times, each => each <= this.time) - 1, this.frameOf(event));
       if (this.quiz.stopsOnWayTo(frame)) return;
       this.frame = frame;
-      if (isTold && elapsed >= travel && this.told !== this.stepAt(this.frame)) {
-        this.told = this.stepAt(this.frame);
-        // On a phone, long logs reach below the screen, and an AppendEntries is shown in them.
-        if (this.told[4] && this.hasLongLogs) byId("logs").scrollIntoView({block: "nearest", behavior: "smooth"});
-      }
+      if (isTold && elapsed >= travel) this.told = this.stepAt(this.frame);
       this.animation = requestAnimationFrame(tick);
       this.draw();
     };
@@ -431,6 +447,7 @@ class Player {
     else if (event >= 0) this.seekFrame(this.frameOf(event));
     else if (this.isLive || this.exercise) this.seek(Infinity);
     else this.seekStep((step >= 0 ? step : this.story.opensAt || 0) - 1);
+    if (link.has("ask")) this.quiz.resume();
     if (link.has("tell")) return this.takeStep(0);
     this.pause();
   }
@@ -449,19 +466,20 @@ class Player {
   stepParts([frame, sentence, reasons]) {
     const {texts, times} = this.film;
     const time = seconds(times[frame]);
-    return [this.told === this.stepAt(this.frame) ? html("p", "text step", html("time", "", time), " ", texts[sentence])
-      : html("p", "text step why", filled(labels.dated, time, texts[sentence])),
-    html("p", "reasons step", texts[reasons])];
+    if (this.told !== this.stepAt(this.frame)) byId("date").textContent = filled(labels.dated, time);
+    return [html("p", "text step", html("time", "", time), " ", texts[sentence]),
+      html("p", "reasons step", texts[reasons])];
   }
 
   /**
-   * A caption is in the present tense, so an old one also says when it was true.
+   * A caption is in the present tense, so the line above an old one says when it was true.
    * @param {string} text
    * @param {number} time
    */
   dated(text, time) {
     this.currentUntil = this.endOfPresent(time);
-    return this.time > this.currentUntil ? filled(labels.dated, seconds(time), text) : text;
+    if (this.time > this.currentUntil) byId("date").textContent = filled(labels.dated, seconds(time));
+    return text;
   }
 
   /** @param {number} time of a sentence, which a later headline outdates too */
@@ -472,6 +490,7 @@ class Player {
   }
 
   drawStory() {
+    byId("date").textContent = "";
     if (this.quiz.draw()) return;
     const {story, step, captions, lesson, exercise} = this;
     const caption = captions[step];
@@ -490,10 +509,11 @@ class Player {
       if (story.moral) parts.push(html("p", "", html("b", "right", labels.takeaway), " · ", story.moral));
       const others = story.variants.filter(each => each !== variant && !story.returnsTo);
       if (story.seed && engine && !story.returnsTo) others.push({id: "standard", title: labels.otherLogs});
-      if (lesson && others.length > 0) {
-        parts.push(html("p", "endings", labels.otherEndings, ...others.map(({id, title}) =>
-          button(title, () => go(new URLSearchParams({lesson: lesson.id, variant: id})), "plain"))));
-      }
+      const endings = !lesson ? [] : others.map(({id, title}) =>
+        button(title, () => go(new URLSearchParams({lesson: lesson.id, variant: id})), "plain"));
+      if (engine && progress.isOnPath && !story.seed && !story.returnsTo && !captions.some(each => each.show))
+        endings.push(button(labels.againAsked, () => this.quiz.replayLesson(), "plain"));
+      if (endings.length > 0) parts.push(html("p", "endings", labels.otherEndings, ...endings));
     }
     if (parts[0].parentNode === null) byId("caption").replaceChildren(...parts);
     if (exercise) {
@@ -534,11 +554,11 @@ class Player {
 
   /**
    * The engine reads the whole run for them, so they appear only in a still.
-   * @param {View} view
+   * @param {boolean} isAsking
    */
-  checksOfMessage(view) {
+  checksOfMessage(isAsking) {
     if (!this.selected.packet || this.animation || !engine) return [];
-    if (view.isAsking) return [html("p", "why", labels.answerBeforeChecks)];
+    if (isAsking) return [html("p", "why", labels.answerBeforeChecks)];
     return decisionParts(this.ask("decision", this.selected), event => {
       this.seekFrame(this.frameOf(event));
       this.pause();
@@ -560,6 +580,15 @@ class Player {
       speed: this.isTurning ? film.style.fastestSlowMotion : this.animation ? Number(speedBox.value) : 0,
       isAsking: this.quiz.isOpen() || (!this.exercise && Boolean(this.hidesAnswer())),
       shows: part => show ? show.includes(part) : part !== "values" || this.isLive || Boolean(this.story.showsValues)};
+    const isOpen = Boolean(view.isAsking);
+    view.isAsking = isOpen || this.approachesQuestion();
+    const teller = this.told && film.nodes[this.told[3]];
+    const leader = film.nodes[rowAt(film.summary, frame)[0]];
+    if (this.isTurning && this.hasLongLogs && teller && leader && isPhone()) {
+      if (teller !== leader) this.repaired = teller.name;
+      view.onlyLogs = [leader.name, this.repaired];
+    }
+    view.isCrowded = isPhone() && Boolean(this.quiz.question || (caption && caption.question && !this.animation));
     const challenge = this.challenge();
     if (challenge) challenge.preview(view);
     this.quiz.focus(view);
@@ -580,10 +609,10 @@ class Player {
       byId("inspector-panel").hidden = !view.shows("everything");
       if (hasNews || this.selected.node) {
         drawInspector(view, Boolean(this.animation), (subject, opener) => this.select(subject, opener),
-          this.checksOfMessage(view));
+          this.checksOfMessage(isOpen));
       }
       byId("why-panel").hidden = this.question < 0 || Boolean(this.animation);
-      if (view.isAsking)
+      if (isOpen)
         byId("answer").replaceChildren(html("p", "why", labels.answerFirst));
       else if (!byId("why-panel").hidden)
         drawAnswer(this.ask("why", {...this.selected, question: this.question}), each => this.switchQuestion(each),

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 // Ask me: the run stops before a step, and the reader decides for the node. The engine chooses and judges the steps.
-/* global button, byId, html, labels, notify, questionParts */
-/* exported Quiz */
+/* global button, byId, engine, html, labels, notify, questionParts */
+/* exported Quiz, asksMe, isPhone */
 "use strict";
 
 /**
@@ -10,6 +10,8 @@
  */
 
 let asksMe = false;
+
+const isPhone = () => matchMedia("(max-width: 720px), (max-height: 440px)").matches;
 
 class Quiz {
   /** @param {Player} player */
@@ -30,6 +32,18 @@ class Quiz {
     return button(`${asksMe ? "✓ " : ""}${labels.askMe}`, () => this.toggle());
   }
 
+  replayLesson() {
+    for (const picks of this.player.picks) picks.length = 0;
+    this.player.follow(new URLSearchParams({step: "1", ask: "1"}));
+    scrollTo(0, 0);
+  }
+
+  /** It turns on without a notice, which would cover the picture. */
+  resume() {
+    if (!asksMe && engine) this.player.ask("beginQuiz");
+    asksMe = Boolean(engine);
+  }
+
   toggle() {
     const tally = this.player.ask("endQuiz");
     asksMe = !asksMe;
@@ -37,6 +51,7 @@ class Quiz {
     this.question = undefined;
     this.player.drawStory();
     this.player.draw(true);
+    this.player.keepPlace();
   }
 
   /**
@@ -74,7 +89,7 @@ class Quiz {
     const {node, sender, packet} = this.question;
     view.highlight = [node];
     if (Object.values(view.selected).every(each => !each)) view.selected = {packet};
-    if (matchMedia("(max-width: 720px), (max-height: 440px)").matches) view.onlyLogs = [node, sender];
+    if (isPhone()) view.onlyLogs = [node, sender];
   }
 
   /** Returns true if the playhead has left the question. */

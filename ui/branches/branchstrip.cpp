@@ -70,9 +70,16 @@ branches::Layout BranchStrip::layoutNow() const
     return layOut(m_tree, m_span, measures(), size(), m_scroll, [this](const Branch& branch) { return edgeOf(branch); });
 }
 
+void BranchStrip::setMostHeight(int height)
+{
+    const auto rows = static_cast<std::size_t>(std::clamp((height - 2 * measures().padding) / measures().pitch, 1.0, 5.0));
+    if (std::exchange(m_mostRows, rows) != rows && !isHidden())
+        refresh();
+}
+
 QSize BranchStrip::sizeHint() const
 {
-    return {400, static_cast<int>(std::ceil(heightFor(std::min(mostRows, m_tree.size()), measures())))};
+    return {400, static_cast<int>(std::ceil(heightFor(std::min(m_mostRows, m_tree.size()), measures())))};
 }
 
 QSize BranchStrip::minimumSizeHint() const
@@ -123,9 +130,10 @@ void BranchStrip::paintEvent(QPaintEvent*)
                 drawBranch(painter, shape);
         }
     }
+    QRegion names;
     for (const BranchShape& shape : layout.branches) // upon all lines: none runs through a name
-        drawName(painter, shape);
-    drawParting(painter);
+        names += drawName(painter, shape).toAlignedRect();
+    drawParting(painter, names);
     painter.setRenderHint(QPainter::Antialiasing);
     const double x = m_span.xOf(m_session.playhead());
     if (x >= m_span.left - 1 && x <= m_span.right + 1) {
@@ -172,7 +180,7 @@ void BranchStrip::drawBranch(QPainter& painter, const BranchShape& shape) const
         painter.drawEllipse(shape.end, m.dot, m.dot);
 }
 
-void BranchStrip::drawName(QPainter& painter, const BranchShape& shape) const
+QRectF BranchStrip::drawName(QPainter& painter, const BranchShape& shape) const
 {
     const Theme& theme = m_themes.theme();
     const branches::Measures m = measures();
@@ -190,10 +198,11 @@ void BranchStrip::drawName(QPainter& painter, const BranchShape& shape) const
     painter.setFont(font);
     painter.setPen(theme.color(shape.isCurrent ? ColorRole::Text : ColorRole::TextMuted));
     painter.drawText(chip, Qt::AlignCenter, name);
+    return chip;
 }
 
 // Where the two that are compared part: a line across, with a sign.
-void BranchStrip::drawParting(QPainter& painter) const
+void BranchStrip::drawParting(QPainter& painter, const QRegion& names) const
 {
     if (!m_compared || !m_parted)
         return;
@@ -206,6 +215,8 @@ void BranchStrip::drawParting(QPainter& painter) const
     QFont font = theme.font(FontRole::SmallStrong);
     const QString sign = QStringLiteral("≠");
     const QRectF box(x - theme.scaled(7), 1, theme.scaled(14), theme.scaled(14));
+    if (names.intersects(box.toAlignedRect()))
+        return;
     painter.setPen(Qt::NoPen);
     painter.setBrush(theme.color(ColorRole::Surface));
     painter.drawEllipse(box);

@@ -30,6 +30,7 @@ public:
     void refresh(); // the tree has changed
     branches::Layout layoutNow() const;
 
+    void setMostHeight(int height); // It keeps at least one row.
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
@@ -56,15 +57,15 @@ protected:
     bool event(QEvent* event) override;
 
 private:
-    static constexpr std::size_t mostRows = 5; // more of them scroll
+    std::size_t m_mostRows = 5; // more of them scroll
 
     branches::Measures measures() const;
     raft::Time edgeOf(const branches::Branch& branch) const;
     void retranslate();
     void step(int by);
     void drawBranch(QPainter& painter, const branches::BranchShape& shape) const;
-    void drawName(QPainter& painter, const branches::BranchShape& shape) const;
-    void drawParting(QPainter& painter) const;
+    QRectF drawName(QPainter& painter, const branches::BranchShape& shape) const; // returns its room
+    void drawParting(QPainter& painter, const QRegion& names) const;
     QString describe(const branches::Branch& branch) const;
 
     Session& m_session;

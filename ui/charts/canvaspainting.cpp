@@ -42,8 +42,10 @@ void ChartCanvas::drawValues(QPainter& painter) const
         if (top + line > free)
             return;
         free = top;
-        painter.drawText(QRectF(0, top, area.left() - 5, line),
-                         Qt::AlignRight | Qt::AlignVCenter | Qt::TextDontClip, label);
+        // The plot starts where the timeline does, so a long label may have to reach into it.
+        const double wide = std::max<double>(area.left() - 5, painter.fontMetrics().horizontalAdvance(label));
+        painter.drawText(QRectF(0, top, wide, line), Qt::AlignRight | Qt::AlignVCenter | Qt::TextDontClip,
+                         label);
     };
     if (m_decades) {
         for (int power = static_cast<int>(m_decades->first); power <= m_decades->second; ++power)

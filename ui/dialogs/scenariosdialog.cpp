@@ -233,23 +233,20 @@ void ScenariosDialog::makeDetails(QVBoxLayout* column)
 void ScenariosDialog::showOffers()
 {
     std::vector<scenarios::Offer> offers = m_offers();
-    const auto done = std::count_if(offers.begin(), offers.end(), [](const scenarios::Offer& offer) { return offer.isDone; });
-    m_progress->setText(tr("%1 of %2 completed").arg(done).arg(offers.size()));
+    const auto done = std::count_if(offers.begin(), offers.end(), [](const scenarios::Offer& offer) { return offer.isDone && offer.minutes == 0; });
+    m_progress->setText(tr("%1 of %2 completed").arg(done).arg(std::ranges::count(offers, 0, &scenarios::Offer::minutes)));
     m_list.setOffers(std::move(offers));
-    m_gallery->setCurrent(std::max(0, m_list.rowOf(m_shown)));
+    m_gallery->setCurrent(std::max(0, m_list.rowOf(m_shown, m_isOnPath)));
     showOffer();
 }
 
-void ScenariosDialog::showCourse(const QString& title, bool isBuiltIn, const QString& resumeAt)
+void ScenariosDialog::showCourse(const QString& title, bool isBuiltIn, const QString& resumeAt, bool isOnPath)
 {
     m_course->setText(title);
     m_builtIn->setVisible(!isBuiltIn);
     m_search->clear();
     showOffers();
-    int row = std::max(0, m_list.rowOf(resumeAt));
-    while (row + 1 < m_list.rowCount() && m_list.offerAt(row)->isDone)
-        ++row;
-    m_gallery->setCurrent(row);
+    m_gallery->setCurrent(std::max(0, m_list.rowOf(resumeAt, isOnPath)));
 }
 
 void ScenariosDialog::showOffer()
@@ -270,6 +267,8 @@ void ScenariosDialog::showOffer()
         facts.prepend(offer->place);
     if (offer->isDone)
         facts << tr("Completed");
+    if (offer->isToRepeat)
+        facts << tr("You missed a question, so play it again.");
     m_variantsTitle->setVisible(offer->variants.size() > 1);
     m_variants->setVisible(offer->variants.size() > 1);
     m_facts->setText(facts.join(QStringLiteral("  ·  ")));
@@ -301,6 +300,7 @@ void ScenariosDialog::showVariants(const scenarios::Offer& offer)
     if (m_shown != offer.id)
         m_variant = offer.variants.empty() ? QString() : offer.variants.front().id;
     m_shown = offer.id;
+    m_isOnPath = offer.minutes > 0;
     qDeleteAll(m_variants->findChildren<QWidget*>(QString(), Qt::FindDirectChildrenOnly));
     QWidget* before = m_gallery; // of the Tab key
     for (std::size_t i = 0; i < offer.variants.size(); ++i) {

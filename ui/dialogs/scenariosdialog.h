@@ -29,11 +29,12 @@ public:
     ScenariosDialog(Offers offers, scenarios::Previews previews, ThemeManager& themes, QWidget* parent = nullptr);
 
     void showPreviews();
-    // Reads the offers again, and selects the first one from `resumeAt` on that is not completed.
-    void showCourse(const QString& title, bool isBuiltIn, const QString& resumeAt);
+    // Reads the offers again, and selects `resumeAt`.
+    void showCourse(const QString& title, bool isBuiltIn, const QString& resumeAt, bool isOnPath = false);
 
     // After it was accepted.
     QString scenario() const;           // its id; empty: a file is wanted instead
+    bool isOnPath() const { return m_isOnPath; }
     QString variant() const { return m_variant; }
 
 Q_SIGNALS:
@@ -58,7 +59,7 @@ private:
     scenarios::Previews m_previews;
     scenarios::ScenarioList m_list;
     QString m_shown, m_variant;
-    bool m_wantsFile = false;
+    bool m_wantsFile = false, m_isOnPath = false;
     QLineEdit* m_search;
     scenarios::Gallery* m_gallery;
     Poster* m_poster;

@@ -27,8 +27,8 @@ EventsView::EventsView(Session& session, ThemeManager& themes, QWidget* parent)
     m_filters->setMenu(new QMenu(m_filters));
     connect(m_filters->menu(), &QMenu::aboutToShow, this, &EventsView::fillMenu);
     top->addWidget(m_search, 1);
-    top->addWidget(m_filters);
     top->addWidget(m_count);
+    top->addWidget(m_filters);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 6, 0, 0);
     layout->setSpacing(6);

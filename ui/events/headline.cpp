@@ -95,7 +95,7 @@ Headline::Headline(Session& session, ThemeManager& themes, QWidget* parent)
     first->addWidget(m_sentence, 1);
     first->addWidget(m_section);
     auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(18, 10, 18, 10);
+    m_date = new QLabel(this); // It stands in the margin, so that the sentence stays as it is.
     layout->setSpacing(3);
     layout->addLayout(first);
     layout->addWidget(m_background);
@@ -143,10 +143,14 @@ void Headline::dress()
     color(m_sentence, theme.color(ColorRole::Text));
     color(m_background, theme.color(ColorRole::TextMuted));
     color(m_section, theme.color(ColorRole::Hyperlink));
+    m_date->setFont(theme.font(FontRole::Caption));
+    color(m_date, theme.color(ColorRole::TextMuted));
+    const int date = m_date->fontMetrics().height();
+    layout()->setContentsMargins(18, date + 1, 18, 4);
     // Room for one long sentence and two lines behind it; for the sentence at least.
     const int sentence = QFontMetrics(m_sentence->font()).lineSpacing() * 2;
-    m_height = sentence + QFontMetrics(m_background->font()).lineSpacing() * 2 + 26;
-    m_leastHeight = sentence + 22;
+    m_height = sentence + QFontMetrics(m_background->font()).lineSpacing() * 2 + date + 11;
+    m_leastHeight = sentence + date + 7;
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
     updateGeometry();
     m_force = true;
@@ -256,7 +260,8 @@ bool Headline::tellStep()
     const StepStory story = m_session.tell(*step);
     m_shown = step->first;
     m_shownAt = m_session.index().events().timeOf(step->last);
-    m_words = isDated() ? scene::datedCaption().arg(text::clock(m_shownAt), story.sentence) : story.sentence;
+    m_isDated = isDated();
+    m_words = story.sentence;
     m_showsReasons = !story.reasons.isEmpty();
     Event headline;
     m_background->setText(!m_showsReasons && m_session.trace()->read(story.headline, headline) ? background(headline) : QString(story.reasons));
@@ -265,6 +270,46 @@ bool Headline::tellStep()
     m_force = true;
     fit();
     return true;
+}
+
+bool Headline::tellOwnWords()
+{
+    if (m_ownWords.isEmpty())
+        return false;
+    m_showsReasons = true;
+    if (std::exchange(m_force, false)) {
+        m_shown = 0;
+        m_words = m_ownWords.section(u'\n', 0, 0);
+        m_background->setText(m_ownWords.section(u'\n', 1));
+        m_section->clear();
+        fit();
+    }
+    return true;
+}
+
+void Headline::setOwnWords(const QString& words)
+{
+    if (std::exchange(m_ownWords, words) == words)
+        return;
+    m_force = true;
+    refresh();
+}
+
+void Headline::setHeight(int height)
+{
+    if (std::exchange(m_givenHeight, height) != height)
+        updateGeometry();
+}
+
+void Headline::setBrief(bool isBrief)
+{
+    if (std::exchange(m_isBrief, isBrief) != isBrief)
+        updateGeometry();
+}
+
+QString Headline::date() const
+{
+    return m_date->text();
 }
 
 // In slow motion, it is one sentence among others. At higher speeds, single events cannot be followed, so it comes at
@@ -380,7 +425,7 @@ QString Headline::explanation() const
 void Headline::refresh()
 {
     const std::uint64_t n = pacedEvent(chosenEvent());
-    if (tellStep() || tellAftermath(n))
+    if (tellStep() || tellOwnWords() || tellAftermath(n))
         return;
     m_force = std::exchange(m_aftermath, std::nullopt).has_value() || m_force;
     if (n == m_shown && !m_force && (n != 0 ? m_isDated == isDated() : m_words == present() && m_background->text() == hint()))
@@ -406,8 +451,6 @@ void Headline::refresh()
     m_words[0] = m_words[0].toUpper(); // "you …"
     m_shownAt = event.t;
     m_isDated = isDated();
-    if (m_isDated)
-        m_words = QString(scene::datedCaption()).arg(QString(text::clock(event.t)), m_words);
     m_background->setText(background(event));
     m_section->setText(text::fullCitation(story.citation));
     fit();
@@ -554,13 +597,13 @@ QString Headline::background(const Event& event) const
         event.body);
 }
 
-// The picture is what people look at: words take a fifth of the room at most. In a narrow one they need a line more.
+// The picture is what people look at: words take a fixed share of the window at most. In a narrow one they need a line more.
 QSize Headline::sizeHint() const
 {
     const bool isNarrow = width() < m_themes.theme().scaled(560);
     const int wanted = m_height + (isNarrow ? QFontMetrics(m_themes.theme().font(FontRole::Body)).lineSpacing() : 0);
-    const int most = parentWidget() ? parentWidget()->height() / 5 : wanted;
-    return {400, std::clamp(most, m_leastHeight, wanted)};
+    const int most = !parentWidget() ? wanted : m_isBrief ? parentWidget()->height() / 5 : window()->height() * 2 / 15;
+    return {400, m_givenHeight > 0 ? m_givenHeight : std::clamp(most, m_leastHeight, wanted)};
 }
 
 bool Headline::eventFilter(QObject* watched, QEvent* event)
@@ -570,12 +613,25 @@ bool Headline::eventFilter(QObject* watched, QEvent* event)
     return QWidget::eventFilter(watched, event);
 }
 
+// Showing a label can resize this widget, and Qt cannot hide a label that it is still showing.
+void Headline::fit()
+{
+    m_mustFit = true;
+    if (std::exchange(m_isFitting, true))
+        return;
+    for (int round = 0; round < 2 && std::exchange(m_mustFit, false); ++round)
+        fitOnce();
+    m_isFitting = false;
+}
+
 // Where there is no room for all of it, the background goes first, then the section, then the size of the sentence; the
 // tool tip has it all.
-void Headline::fit()
+void Headline::fitOnce()
 {
     const Theme& theme = m_themes.theme();
     QMargins margins = layout()->contentsMargins();
+    m_date->setText(m_shown != 0 && m_isDated ? QString(scene::datedCaption().arg(text::clock(m_shownAt))) : QString());
+    m_date->setGeometry(margins.left(), 1, width() - 2 * margins.left(), margins.top() - 1);
     m_button->setText(m_offer == Offer::Return ? tr("Back to results") : tr("Was that luck?"));
     m_button->adjustSize();
     m_button->move(width() - margins.left() - m_button->width(), margins.top());

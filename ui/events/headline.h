@@ -30,6 +30,10 @@ public:
     std::uint64_t shownEvent() const { return m_shown; }
     QString sentence() const;
     QString explanation() const; // the small print below it
+    QString date() const;        // above it; empty while the sentence is current
+    void setOwnWords(const QString& words); // of a challenge; they replace all but a step, and a second line is small print
+    void setHeight(int height);             // of the lesson's text whose place it takes; 0 for its own
+    void setBrief(bool isBrief);            // A diagram under the picture needs the height.
     void setLingers(bool lingers); // on key moments, at teaching speed
     bool lingers() const { return m_lingers; }
     void setAwaitsProgram(bool awaits); // whose cluster will be shown
@@ -40,7 +44,7 @@ public:
 
     // Always the same, whatever is told, so that the picture above does not jump; less only where there is no room.
     QSize sizeHint() const override;
-    QSize minimumSizeHint() const override { return {200, m_leastHeight}; }
+    QSize minimumSizeHint() const override { return {200, m_givenHeight > 0 ? 1 : m_leastHeight}; }
     bool hasHeightForWidth() const override { return false; } // though its labels wrap
 
 Q_SIGNALS:
@@ -64,11 +68,13 @@ private:
     void alert();
     void watchForKeyMoment();
     void fit(); // the background gives way where both do not fit
+    void fitOnce();
     void dress();
     std::uint64_t chosenEvent();
     std::uint64_t pacedEvent(std::uint64_t newest);
     bool plays() const;
     bool tellStep();
+    bool tellOwnWords();
     bool tellAftermath(std::uint64_t instead); // of that event
     void includeUntoldCommits(raft::trace::Event& commit);
     // What a reader should know to understand such an event; empty for events that explain themselves.
@@ -81,9 +87,13 @@ private:
     ThemeManager& m_themes;
     Narrator m_narrator;
     bool m_awaitsProgram = false;
-    bool m_givesHints = true;
+    bool m_givesHints = true, m_isBrief = false;
     int m_height = 100, m_leastHeight = 60;
     QString m_words; // of the sentence; the label may have no room for all
+    QString m_ownWords;
+    int m_givenHeight = 0;
+    bool m_isFitting = false, m_mustFit = false;
+    QLabel* m_date = nullptr;
     QLabel* m_sentence;
     QLabel* m_background;
     QLabel* m_section;

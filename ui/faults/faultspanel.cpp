@@ -108,10 +108,6 @@ FaultsPanel::FaultsPanel(Session& session, ThemeManager& themes, QWidget* parent
     m_addHeading = makeHeading();
     m_form->setHeading(m_addHeading);
     layout->addWidget(m_form);
-    layout->addSpacing(8);
-    m_sums = new QLabel(this);
-    m_sums->setWordWrap(true);
-    layout->addWidget(m_sums);
     layout->addStretch(1);
     connect(&m_session, &Session::refreshed, this, [this] {
         if (isVisible())
@@ -204,11 +200,6 @@ void FaultsPanel::refresh()
 {
     refreshKnobs();
     m_form->refresh();
-    const raft::trace::PacketCounts& sums = m_session.state().packets;
-    if (!m_session.header().knows(raft::trace::Known::Messages))
-        return m_sums->clear();
-    m_sums->setText(tr("Packets: %1 sent + %2 duplicated = %3 delivered + %4 lost + %5 in flight")
-                        .arg(text::of(sums.sent), text::of(sums.copies), text::of(sums.delivered), text::of(sums.lostTotal()), text::of(sums.inFlight())));
 }
 
 // The sliders show the world as it is, whoever changed it, unless the person holds one of them.
@@ -255,10 +246,6 @@ void FaultsPanel::dress()
         palette.setColor(QPalette::WindowText, theme.color(ColorRole::TextMuted));
         knob->value->setPalette(palette);
     }
-    m_sums->setFont(theme.font(FontRole::Caption));
-    QPalette faint = m_sums->palette();
-    faint.setColor(QPalette::WindowText, theme.color(ColorRole::TextMuted));
-    m_sums->setPalette(faint);
     refresh();
 }
 

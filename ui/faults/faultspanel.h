@@ -55,7 +55,6 @@ private:
     QLabel* m_networkHeading = nullptr;
     QLabel* m_linksHeading = nullptr;
     QLabel* m_addHeading = nullptr;
-    QLabel* m_sums = nullptr;
     Knob m_delay, m_jitter, m_loss, m_duplicates;
     LinkMatrix* m_matrix = nullptr;
     FaultForm* m_form = nullptr;

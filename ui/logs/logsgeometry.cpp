@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cmath>
 #include <tuple>
+#include <utility>
 
 namespace ui::logs {
 
@@ -23,28 +24,28 @@ double leftOf(Index index, const Measures& m, double scrollX)
 
 void addNews(RowShape& row, const scene::LogNews& news, const Layout& layout, const Measures& m, double scrollX)
 {
-    const auto inLane = [&](Index index, Term term, EntryPtr entry = {}) {
+    const auto inLane = [&](Index index, Term term) {
         constexpr double rim = 2; // for the frame around them
         const QRectF rect = m.lane > 0 ? QRectF(leftOf(index, m, scrollX), row.top + rim, m.cellWidth, m.lane - 2 * rim)
                                        : QRectF(leftOf(index, m, scrollX), m.cellTop(row.top), m.cellWidth, m.cell);
-        return CellShape{.index = index, .term = term, .rect = rect, .durable = true, .entry = std::move(entry)};
+        return CellShape{.index = index, .term = term, .rect = rect, .durable = true, .entry = {}};
     };
     const auto isVisible = [&](Index index) { return index >= layout.first && index <= layout.last; };
     if (const auto found = news.overwrites.find(row.node); found != news.overwrites.end()) {
         row.overwriteStrength = found->second.strength;
         for (const auto& [index, entry] : found->second.entries) {
+            const QRectF place(leftOf(index, m, scrollX), m.cellTop(row.top), m.cellWidth, m.cell);
+            const QRectF below(place.left(), place.bottom() + 1, m.cellWidth, m.strip - 1);
             if (isVisible(index) && index > row.foldedTo)
-                row.overwritten.push_back(inLane(index, entry->term, entry));
+                row.overwritten.push_back({.index = index, .term = entry->term, .rect = m.namesMarks ? below : place, .entry = entry});
         }
     }
     if (const auto found = news.overlays.find(row.node); found != news.overlays.end()) {
         const scene::Overlay& request = found->second;
-        // The entries that it has replaced keep their place. Its own are in the row by then.
-        const auto isFree = [&](Index index) { return isVisible(index) && std::ranges::count(row.overwritten, index, &CellShape::index) == 0; };
         OverlayShape overlay{request.verdict, {}, {}, scene::wordsOf(request)};
-        if (isFree(request.prevLogIndex))
+        if (isVisible(request.prevLogIndex))
             overlay.previous = inLane(request.prevLogIndex, request.prevLogTerm);
-        for (std::size_t i = 0; i < request.terms.size() && row.overwritten.empty(); ++i) {
+        for (std::size_t i = 0; i < request.terms.size(); ++i) {
             if (const Index index = request.prevLogIndex + (i + 1); isVisible(index))
                 overlay.entries.push_back(inLane(index, request.terms[i]));
         }
@@ -117,6 +118,7 @@ Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, dou
     const scene::LostWrites lost(state);
     const bool isLong = lastIndexOf(state).value() > longLog;
     double top = m.headerHeight - scrollY;
+    bool hasNamedQuiet = false;
     for (const NodeState* each : rowsOf(state)) {
         const NodeState& node = *each;
         RowShape row;
@@ -182,6 +184,7 @@ Layout layOut(const ClusterState& state, const Measures& m, QSizeF viewport, dou
                     continue;
                 row.next = markAt(std::max(progress.next, Index(1)));
                 row.match = markAt(progress.match);
+                row.namesProgress = progress.match != leader->log.lastIndex() || !std::exchange(hasNamedQuiet, true);
             }
         }
         layout.rows.push_back(std::move(row));

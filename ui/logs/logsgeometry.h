@@ -30,8 +30,8 @@ struct Measures {
     double type = 12;      // height of a term's number
     double emptyColumns = 3; // behind the last entry
     std::uint64_t skipped = 0; // indexes before the first column; see skippedFor()
-    // Where there is room, a row has a lane above its cells and a strip below them. The lane holds an AppendEntries,
-    // overwritten entries or a leader's count, and the strip holds the marks of the indexes.
+    // Where there is room, a row has a lane above its cells and a strip below them. The lane holds an AppendEntries
+    // or a leader's count, and the strip holds the marks of the indexes and the entries that were just deleted.
     double lane = 0, strip = 0;
     bool namesMarks = false; // in the strip
     double key = 0;          // the height of a line under the rows that names them otherwise
@@ -102,6 +102,7 @@ struct RowShape {
     std::optional<LagShape> lag;
     double durableFrom = 0, durableTo = 0; // the line under the cells, in pixels; equal = none visible
     std::optional<IndexMark> next, match;  // what the leader has noted for this follower
+    bool namesProgress = true;             // Of the followers that have all entries, only the first does.
     std::optional<IndexMark> commit;
     bool claimsToLead = false;             // also in an old term
     std::vector<CountShape> counts;
@@ -111,7 +112,7 @@ struct RowShape {
     raft::Index snapshotTo; // the newest snapshot reaches to here, which may be further; 0 = there is none …
     double snapshotEnd = 0; // … and ends at this x
     std::optional<ArrivingShape> arriving;
-    std::vector<CellShape> overwritten; // a moment ago, and placed like those of an overlay; each has its entry
+    std::vector<CellShape> overwritten; // a moment ago; each has its entry, and is in the strip if that names its marks
     QRectF justCommitted;               // around those cells; empty if there are none
     double overwriteStrength = 0, commitStrength = 0;
 };

@@ -429,7 +429,7 @@ void LogsPainter::drawWords(const CellShape& cell) const
     m_painter.setFont(m_theme.font(FontRole::Small));
     if (cell.configures)
         return drawWithSubscript(m_painter, room, scene::wordsOf(*cell.entry));
-    m_painter.drawText(room, static_cast<int>(Qt::AlignVCenter | (isBelow ? Qt::AlignHCenter : Qt::AlignLeft)), commandIn(scene::wordsOf(*cell.entry), QFontMetricsF(m_painter.font()), room.width()));
+    m_painter.drawText(room, static_cast<int>(Qt::AlignVCenter | (isBelow ? Qt::AlignHCenter : Qt::AlignLeft)) | Qt::TextDontClip, commandIn(scene::wordsOf(*cell.entry), QFontMetricsF(m_painter.font()), room.width()));
 }
 
 } // namespace ui::logs

@@ -66,7 +66,7 @@ private:
     void drawLane(const RowShape& row) const;
     void drawLaneCell(const CellShape& cell, const QColor& fill, const QColor& ink) const;
     QRectF drawOverlay(const RowShape& row) const;
-    QRectF drawOverwritten(const RowShape& row) const;
+    QRectF drawOverwritten(const RowShape& row) const; // returns the room that they take
     QRectF drawVerdict(const QRectF& compared, scene::Overlay::Verdict verdict) const;
     void drawMarks(const RowShape& row) const;
     void drawSign(Sign sign, const QRectF& box) const;

@@ -31,7 +31,12 @@ QRectF framed(const QRectF& rect)
     return rect.adjusted(-frameMargin, -frameMargin, frameMargin, frameMargin);
 }
 
-// Without a lane, the row shows only the new entries, so the words name the old terms.
+QRectF roomOfCells(const RowShape& row)
+{
+    return row.cells.empty() ? row.fold : row.cells.front().rect | row.cells.back().rect | row.fold;
+}
+
+// Without room below it, the row shows only the new entries, so the words name the old terms.
 QString overwrittenWords(const RowShape& row, bool namesTerms)
 {
     constexpr std::size_t maxNamed = 4;
@@ -63,10 +68,9 @@ void LogsPainter::drawLane(const RowShape& row) const
     m_painter.save();
     m_painter.setClipRect(QRectF(QPointF(m_measures.labelWidth - m_measures.type, 0), m_size),
                           Qt::IntersectClip);
-    const QRectF overwritten = drawOverwritten(row);
     const QRectF overlay = drawOverlay(row);
     m_painter.restore();
-    std::vector taken{overwritten, overlay};
+    std::vector taken{overlay};
     const auto place = [&](const QString& words, double x) {
         return placeLabel(useLabelFont(line.height(), words), x, line, taken);
     };
@@ -80,20 +84,11 @@ void LogsPainter::drawLane(const RowShape& row) const
         m_painter.setPen(m_theme.color(ink));
         m_painter.drawText(box, Qt::AlignCenter | Qt::TextDontClip, words);
     };
-    if (!overwritten.isEmpty()) {
-        QString words = overwrittenWords(row, !hasLane);
-        if (place(words, overwritten.right()).left() < overwritten.left())
-            words += QStringLiteral(" →");
-        m_painter.setOpacity(row.overwriteStrength);
-        write(place(words, overwritten.right()), words, ColorRole::FaultText,
-              m_theme.color(ColorRole::Fault));
-        m_painter.setOpacity(1);
-    } else if (row.overlay && hasLane) {
+    if (row.overlay && hasLane)
         write(place(row.overlay->words, overlay.left()), row.overlay->words, roleOf(row.overlay->verdict),
               {});
-    }
-    if (!hasLane && !row.cells.empty())
-        taken.push_back(row.cells.front().rect | row.cells.back().rect | row.fold);
+    if (!hasLane)
+        taken.push_back(roomOfCells(row));
     // If only one count fits, it is the one that can lead to a commit.
     for (auto each = row.counts.rbegin(); each != row.counts.rend(); ++each) {
         const double x = each->x;
@@ -188,31 +183,39 @@ QRectF LogsPainter::drawVerdict(const QRectF& compared, Verdict verdict) const
     return compared | disc;
 }
 
-// The old entries keep their size, above those that have replaced them. The stroke through each spares its term.
+// Entries arrive from above, and drop out below. The stroke through each spares its term.
 QRectF LogsPainter::drawOverwritten(const RowShape& row) const
 {
     if (row.overwritten.empty())
         return {};
     const QColor fault = m_theme.color(ColorRole::Fault);
-    const QRectF old = framed(row.overwritten.front().rect | row.overwritten.back().rect);
-    QRectF whole = old;
-    whole.setBottom(m_measures.cellTop(row.top) + m_measures.cell + 1);
+    const QRectF old = row.overwritten.front().rect | row.overwritten.back().rect;
+    const bool areBelow = m_measures.namesMarks;
+    m_painter.save();
+    m_painter.setClipRect(QRectF(QPointF(m_measures.labelWidth, 0), m_size), Qt::IntersectClip);
     m_painter.setOpacity(row.overwriteStrength);
     m_painter.setPen(QPen(fault, 2));
     m_painter.setBrush(Qt::NoBrush);
-    m_painter.drawRoundedRect(whole, 4, 4);
-    if (m_measures.lane > 0) {
-        m_painter.fillRect(old, fault);
+    if (areBelow) {
         for (const CellShape& cell : row.overwritten) {
-            drawLaneCell(cell, fault, m_theme.color(ColorRole::FaultText));
-            const QPointF stroke = QPointF(1, -1) * 0.27 * std::min(cell.rect.width(), cell.rect.height());
-            m_painter.setPen(QPen(m_theme.color(ColorRole::FaultText), 2));
-            m_painter.drawLine(cell.rect.bottomLeft(), cell.rect.bottomLeft() + stroke);
-            m_painter.drawLine(cell.rect.topRight(), cell.rect.topRight() - stroke);
+            drawLaneCell(cell, m_theme.color(ColorRole::FaultSoft), fault);
+            const QPointF stroke(std::min(6.0, cell.rect.width() / 4), 0);
+            const QPointF left(cell.rect.left(), cell.rect.center().y());
+            const QPointF right(cell.rect.right(), cell.rect.center().y());
+            m_painter.drawLines(QList<QLineF>{{left, left + stroke}, {right - stroke, right}});
         }
+    } else {
+        m_painter.drawRoundedRect(old, 4, 4);
     }
-    m_painter.setOpacity(1);
-    return whole;
+    const QRectF line(m_measures.labelWidth, old.top(), m_size.width() - m_measures.labelWidth - 2,
+                      old.height());
+    const QString words = overwrittenWords(row, !areBelow);
+    const QRectF label = placeLabel(useLabelFont(line.height(), words), old.right(), line,
+                                    {areBelow ? old : old | roomOfCells(row)});
+    if (!label.isEmpty())
+        m_painter.drawText(label, Qt::AlignCenter | Qt::TextDontClip, words);
+    m_painter.restore();
+    return areBelow ? old | label : QRectF();
 }
 
 QColor LogsPainter::colorOf(Sign sign) const
@@ -249,7 +252,8 @@ void LogsPainter::drawMarks(const RowShape& row) const
     const auto placeOf = [&](Sign sign, const IndexMark& mark) {
         return mark.x + (sign == Sign::Commit ? m_measures.pitch() / 2 : 0);
     };
-    std::vector<QRectF> taken;
+    const QRectF deleted = drawOverwritten(row);
+    std::vector taken{deleted};
     for (const auto& [sign, mark] : marks) {
         if (!mark || mark->x < m_measures.labelWidth || mark->x > m_size.width())
             continue;
@@ -260,16 +264,21 @@ void LogsPainter::drawMarks(const RowShape& row) const
             ? QRectF(x - 1, top - 1, 2, m_measures.cell + (reachesLine ? height : 2))
             : QRectF(x - 0.6 * side, line.center().y() - side / 2 - (m_measures.namesMarks ? 0 : 3),
                      1.2 * side, side);
+        if (!isBar && box.intersects(deleted))
+            continue;
         drawSign(sign, box);
         if (reachesLine)
             taken.push_back(box);
     }
+    const bool isPointedAt = m_marked.node == row.node || m_marked.hovered == Subject(NodeRef{row.node});
+    if (!m_measures.namesMarks || !deleted.isEmpty() || !(row.namesProgress || isPointedAt))
+        return;
     // The name of nextIndex belongs to the right of its mark. Without room there, it must not take the place of the other.
     if (row.next
         && row.next->x + side + useLabelFont(height, "nextIndex " + text::of(row.next->index)) > line.right())
         std::swap(marks[0], marks[1]);
     for (const auto& [sign, mark] : marks) {
-        if (!mark || !m_measures.namesMarks || (sign == Sign::Commit && !row.claimsToLead))
+        if (!mark || (sign == Sign::Commit && !row.claimsToLead))
             continue;
         const QString words =
             Text("%1 %2").arg(signNames.at(static_cast<std::size_t>(sign)), text::of(mark->index));

@@ -47,6 +47,7 @@ StatePanel::StatePanel(Session& session, ThemeManager& themes, QWidget* parent)
     m_table->setHorizontalScrollMode(QAbstractItemView::ScrollPerPixel);
     m_table->horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
     m_table->horizontalHeader()->setHighlightSections(false);
+    m_table->horizontalHeader()->setStyleSheet(QStringLiteral("QHeaderView::section { padding-right: 0; }"));
     m_table->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     m_table->verticalHeader()->setHighlightSections(false);
     m_table->setMinimumHeight(m_table->fontMetrics().lineSpacing() * 4);
@@ -96,6 +97,12 @@ void StatePanel::refresh(bool anew)
         m_table->horizontalHeader()->setSectionResizeMode(isMany ? QHeaderView::Interactive : QHeaderView::Stretch);
         m_table->horizontalHeader()->setDefaultSectionSize(static_cast<int>(m_themes.theme().scaled(80)));
     }
+    QHeaderView* header = m_table->horizontalHeader();
+    int widest = 0; // A narrow panel scrolls too, rather than cut a heading.
+    header->setMinimumSectionSize(0);
+    for (int column = 0; column < header->count(); ++column)
+        widest = std::max(widest, header->sectionSizeHint(column));
+    header->setMinimumSectionSize(widest);
     m_verdict->setText(m_session.isOpen() ? verdict.words : QString());
     setKind(m_verdict, verdict.isBroken ? "alarm" : verdict.isCompared ? "good" : "muted");
     showEmpty();

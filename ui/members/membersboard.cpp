@@ -6,6 +6,7 @@
 #include "ui/session/session.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/plaintext.h"
+#include "ui/theme/textlines.h"
 #include "ui/theme/thememanager.h"
 
 #include <QHelpEvent>
@@ -134,8 +135,8 @@ void MembersBoard::drawBox(QPainter& painter, const members::Box& box) const
     if (isEmpty && !target) {
         painter.setFont(theme.font(FontRole::Small));
         painter.setPen(theme.color(ColorRole::TextMuted));
-        painter.drawText(box.rect.adjusted(10, 0, -10, 0), Qt::AlignVCenter | Qt::AlignLeft,
-                         box.group == Group::Outside ? tr("All nodes are members.") : tr("Drag a node here."));
+        drawWithin(painter, box.rect.adjusted(10, 0, -10, 0), Qt::AlignVCenter | Qt::AlignLeft,
+                   box.group == Group::Outside ? tr("All nodes are members.") : tr("Drag a node here."));
     }
 }
 

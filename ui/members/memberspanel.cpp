@@ -41,19 +41,19 @@ MembersPanel::MembersPanel(Session& session, ThemeManager& themes, ActionRegistr
     below->setContentsMargins(12, 0, 12, 12);
     below->setSpacing(gap);
     below->addWidget(m_words);
-    below->addLayout(buttons);
     below->addWidget(m_progress);
+    below->addWidget(m_abort, 0, Qt::AlignLeft);
+    below->addStretch(1); // The buttons stay at the bottom, however much the board and the words grow.
+    below->addLayout(buttons);
     auto* others = new FlowLayout(nullptr, gap);
     others->addWidget(m_add);
     others->addWidget(m_discard);
     below->addLayout(others);
-    below->addWidget(m_abort, 0, Qt::AlignLeft);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 6, 0, 0);
     layout->setSpacing(6);
     layout->addWidget(m_board);
-    layout->addLayout(below);
-    layout->addStretch(1);
+    layout->addLayout(below, 1);
     connect(m_board, &MembersBoard::draftChanged, this, &MembersPanel::refresh);
     connect(&m_session, &Session::refreshed, this, &MembersPanel::refresh);
     connect(m_joint, &QPushButton::clicked, this, [this] { give(true); });

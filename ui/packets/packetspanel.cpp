@@ -301,6 +301,9 @@ void PacketsPanel::refresh()
         m_sums->setText(tr("No packets in flight. Slow down or pause to catch one."));
     else
         m_sums->setText(tr("%1 in flight, %2 of them held").arg(text::of(state.inFlight.size()), text::of(static_cast<std::uint64_t>(held))));
+    const raft::trace::PacketCounts& sums = state.packets;
+    m_sums->setToolTip(tr("Packets: %1 sent + %2 duplicated = %3 delivered + %4 lost + %5 in flight")
+                           .arg(text::of(sums.sent), text::of(sums.copies), text::of(sums.delivered), text::of(sums.lostTotal()), text::of(sums.inFlight())));
     m_releaseAll->setEnabled(m_session.hasCluster() && held > 0);
     onSelection();
     refreshBreakpoints();

@@ -65,10 +65,13 @@ ExercisePanel::ExercisePanel(ThemeManager& themes, QWidget* parent) : LessonBar(
     sheet->layout()->addWidget(m_questions);
     m_hints = addLine(sheet);
     setKind(m_hints, "link");
+    m_message = addLine(sheet);
+    qobject_cast<QBoxLayout*>(sheet->layout())->addStretch();
+    sheet->layout()->setSpacing(6);
     QWidget* body = newColumn(this);
     m_scroll = new FittingArea(sheet, body);
     body->layout()->addWidget(m_scroll);
-    m_message = addLine(body);
+    m_scroll->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Expanding);
     setBody(body);
     m_hint = addButton([] { return tr("Hint"); },
                        [this] {
@@ -76,7 +79,7 @@ ExercisePanel::ExercisePanel(ThemeManager& themes, QWidget* parent) : LessonBar(
                            showQuestions(false);
                        });
     connect(m_scroll->verticalScrollBar(), &QScrollBar::rangeChanged, this, [this](int, int end) {
-        if (m_hints->isVisible())
+        if (m_hints->isVisible() || (!areQuestionsShown() && qstrcmp(m_status.kind, "muted") != 0))
             m_scroll->verticalScrollBar()->setValue(end);
     });
     m_ask = addButton([] { return tr("Questions"); }, [this] { showQuestions(m_ask->isChecked()); });
@@ -163,11 +166,15 @@ bool ExercisePanel::areQuestionsShown() const
     return m_ask->isChecked();
 }
 
-void ExercisePanel::addAround(QWidget* above, QWidget* below)
+void ExercisePanel::addAround(QWidget* above, const QList<QWidget*>& below)
 {
-    auto* rows = qobject_cast<QBoxLayout*>(m_scroll->parentWidget()->layout());
-    rows->insertWidget(0, above);
-    rows->addWidget(below);
+    qobject_cast<QBoxLayout*>(m_scroll->widget()->layout())->insertWidget(0, above);
+    for (QWidget* each : below) {
+        if (QLayout* former = each->parentWidget()->layout())
+            former->removeWidget(each);
+        qobject_cast<QBoxLayout*>(m_scroll->parentWidget()->layout())
+            ->addWidget(each, 0, each->layout() != nullptr ? Qt::Alignment() : Qt::AlignRight);
+    }
 }
 
 void ExercisePanel::refresh()
@@ -193,12 +200,14 @@ void ExercisePanel::refresh()
     m_hint->setEnabled(m_hintsShown < m_sheet.hints.size());
     m_ask->setVisible(!m_sheet.questions.empty());
     m_message->setText(m_status.message);
+    m_message->setVisible(!m_status.message.isEmpty());
     setKind(m_message, m_status.kind);
 }
 
 void ExercisePanel::resizeEvent(QResizeEvent* event)
 {
-    m_scroll->setMaximumHeight(window()->height() / 5);
+    m_scroll->setMaximumHeight(parentWidget() == window() ? window()->height() / 4
+                                                          : QWIDGETSIZE_MAX); // in presenter mode
     LessonBar::resizeEvent(event);
 }
 

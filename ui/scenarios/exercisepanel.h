@@ -8,7 +8,7 @@ class QScrollArea;
 
 namespace ui::scenarios {
 
-// An exercise under the picture: the task, the parts of the goal, hints and questions.
+// An exercise beside the picture: the task, the parts of the goal, hints and questions.
 class ExercisePanel : public LessonBar {
     Q_OBJECT
 
@@ -34,7 +34,8 @@ public:
     const Answers& answers() const { return m_answers; }
     void showQuestions(bool areShown);
     [[nodiscard]] bool areQuestionsShown() const;
-    void addAround(QWidget* above, QWidget* below); // the task, and its message
+    void addAround(QWidget* above,
+                   const QList<QWidget*>& below); // the texts; one of those below is shown at a time
 
 Q_SIGNALS:
     void answered(); // The user has changed an answer.

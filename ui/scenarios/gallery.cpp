@@ -24,6 +24,11 @@ struct GalleryTr {
 constexpr int mostOfTitle = 3, mostOfSummary = 8, mostOfQuestion = 5; // lines: nothing of the usual scenarios is cut
 constexpr double aboveWords = 7, belowWords = 7, besideWords = 9;     // at scale 1
 
+QString titleOfCard(const Offer& offer)
+{
+    return offer.minutes == 0 ? offer.title : GalleryTr::tr("%1 (%2 min)").arg(offer.title, QString::number(offer.minutes));
+}
+
 // Returns where the next words may begin.
 double drawLines(QPainter& painter, const QRectF& room, const QString& words, int most)
 {
@@ -107,7 +112,7 @@ double Gallery::heightOfWords(int row, double width) const
         const QFont font = theme.font(role);
         return static_cast<double>(inLines(words, font, room, most).size()) * QFontMetricsF(font).lineSpacing() + 1;
     };
-    return theme.scaled(aboveWords + belowWords) + height(offer.title, FontRole::BodyStrong, mostOfTitle) + height(offer.about, FontRole::Small, mostOfSummary)
+    return theme.scaled(aboveWords + belowWords) + height(titleOfCard(offer), FontRole::BodyStrong, mostOfTitle) + height(offer.about, FontRole::Small, mostOfSummary)
            + height(offer.question, FontRole::Small, mostOfQuestion);
 }
 
@@ -191,7 +196,7 @@ QString Gallery::itemName(int item) const
         return {};
     const QString name = offer->isDone ? GalleryTr::tr("%1: %2, completed. %3", "a group, a scenario, what it shows")
                                        : GalleryTr::tr("%1: %2. %3", "a group, a scenario, what it shows");
-    return name.arg(headingOf(*offer), offer->title, offer->about);
+    return name.arg(headingOf(*offer), titleOfCard(*offer), offer->about) + (offer->isToRepeat ? u' ' + ScenarioList::repeatWord() : QString());
 }
 
 QRect Gallery::itemRect(int item) const
@@ -269,14 +274,14 @@ void Gallery::drawBadge(QPainter& painter, const QRectF& card, const Offer& offe
     painter.setFont(theme.font(FontRole::BodyStrong));
     painter.setPen(theme.color(offer.isDone ? ColorRole::Good : ColorRole::TextMuted));
     painter.drawText(card.adjusted(inset, inset / 2, 0, 0), offer.isDone ? offer.place + QStringLiteral(" ✓") : offer.place);
-    if (!offer.isExercise)
+    if (!offer.isExercise && !offer.isToRepeat)
         return;
     painter.setFont(theme.font(FontRole::Small));
-    const QString word = ScenarioList::exerciseWord();
+    const QString word = offer.isToRepeat ? ScenarioList::repeatWord() : ScenarioList::exerciseWord();
     QRectF badge(QPointF(), painter.fontMetrics().size(Qt::TextSingleLine, word) + QSizeF(inset, inset / 4));
     badge.moveTopRight(card.topRight() + QPointF(-inset / 2, inset / 2));
     painter.setPen(Qt::NoPen);
-    painter.setBrush(theme.color(ColorRole::Accent));
+    painter.setBrush(theme.color(offer.isToRepeat ? ColorRole::Fault : ColorRole::Accent));
     painter.drawRoundedRect(badge, badge.height() / 2, badge.height() / 2);
     painter.setPen(theme.color(ColorRole::AccentText));
     painter.drawText(badge, Qt::AlignCenter, word);
@@ -288,7 +293,7 @@ void Gallery::drawWords(QPainter& painter, const QRectF& room, const Offer& offe
     painter.setFont(theme.font(FontRole::BodyStrong));
     painter.setPen(theme.color(ColorRole::Text));
     QRectF left = room;
-    left.setTop(drawLines(painter, left, offer.title, mostOfTitle) + 1);
+    left.setTop(drawLines(painter, left, titleOfCard(offer), mostOfTitle) + 1);
     painter.setFont(theme.font(FontRole::Small));
     painter.setPen(theme.color(ColorRole::TextMuted));
     left.setTop(drawLines(painter, left, offer.about, mostOfSummary) + 1);

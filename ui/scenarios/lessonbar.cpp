@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "ui/scenarios/lessonbar.h"
 
+#include "ui/theme/elidedlabel.h"
 #include "ui/theme/flowlayout.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/kind.h"
@@ -36,8 +37,9 @@ LessonBar::LessonBar(ThemeManager& themes, QWidget* parent)
     : QWidget(parent)
     , m_themes(themes)
     , m_rows(new QVBoxLayout(this))
-    , m_title(new QLabel(this))
-    , m_note(new QLabel(this))
+    , m_head(new QHBoxLayout)
+    , m_title(new ElidedLabel(this))
+    , m_note(new ElidedLabel(this))
     , m_buttons(new QWidget(this))
 {
     auto* closer = new QToolButton(this);
@@ -45,18 +47,16 @@ LessonBar::LessonBar(ThemeManager& themes, QWidget* parent)
     closer->setFocusPolicy(Qt::TabFocus);
     connect(closer, &QToolButton::clicked, this, &LessonBar::closeWanted);
     m_close = closer;
-    m_title->setTextFormat(Qt::PlainText);
     m_title->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     setKind(m_title, "heading");
-    setKind(m_note, "muted");
-    auto* head = new QHBoxLayout;
-    head->addWidget(m_title, 1);
-    head->addWidget(m_note);
-    head->addWidget(m_close);
+    setKind(m_note, "caption");
+    m_head->addWidget(m_title, 1);
+    m_head->addWidget(m_close);
     (new FlowLayout(m_buttons, 6))->setContentsMargins(0, 0, 0, 0);
-    m_rows->setContentsMargins(18, 6, 10, 8);
+    m_rows->setContentsMargins(14, 4, 8, 6);
     m_rows->setSpacing(4);
-    m_rows->addLayout(head);
+    m_rows->addLayout(m_head);
+    m_rows->addWidget(m_note);
     m_rows->addWidget(m_buttons);
     retranslate();
     hide();
@@ -64,14 +64,13 @@ LessonBar::LessonBar(ThemeManager& themes, QWidget* parent)
 
 void LessonBar::setTitle(const QString& title, const QString& note)
 {
-    m_title->setText(title);
-    m_title->setToolTip(title);
-    m_note->setText(note);
+    m_title->setWords(title);
+    m_note->setWords(note);
 }
 
 void LessonBar::setBody(QWidget* body)
 {
-    m_rows->insertWidget(1, body, 1);
+    m_rows->insertWidget(2, body, 1);
 }
 
 QPushButton* LessonBar::addButton(std::function<QString()> text, std::function<void()> clicked)
@@ -82,6 +81,12 @@ QPushButton* LessonBar::addButton(std::function<QString()> text, std::function<v
     m_buttons->layout()->addWidget(button);
     m_texts.emplace_back(button, std::move(text));
     return button;
+}
+
+void LessonBar::moveToHead(QPushButton* button)
+{
+    m_buttons->layout()->removeWidget(button);
+    m_head->insertWidget(1, button);
 }
 
 void LessonBar::retranslate()

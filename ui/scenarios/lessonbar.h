@@ -6,11 +6,13 @@
 #include <functional>
 #include <vector>
 
+class QHBoxLayout;
 class QLabel;
 class QPushButton;
 class QVBoxLayout;
 
 namespace ui {
+class ElidedLabel;
 class Theme;
 class ThemeManager;
 } // namespace ui
@@ -20,7 +22,7 @@ namespace ui::scenarios {
 QLabel* lessonLabel(QWidget* parent); // wraps, and never interprets markup
 void paintLessonGround(QWidget& widget, const Theme& theme);
 
-// A panel under the picture, with a title, a body and buttons that wrap onto more lines.
+// A panel beside the picture, with a title, a body and buttons that wrap onto more lines.
 class LessonBar : public QWidget {
     Q_OBJECT
 
@@ -30,6 +32,7 @@ public:
     void setTitle(const QString& title, const QString& note);
     void setBody(QWidget* body);
     QPushButton* addButton(std::function<QString()> text, std::function<void()> clicked);
+    void moveToHead(QPushButton* button);
 
 Q_SIGNALS:
     void closeWanted();
@@ -43,7 +46,8 @@ private:
 
     ThemeManager& m_themes;
     QVBoxLayout* m_rows;
-    QLabel *m_title, *m_note;
+    QHBoxLayout* m_head;
+    ElidedLabel *m_title, *m_note;
     QWidget *m_close, *m_buttons;
     std::vector<std::pair<QPushButton*, std::function<QString()>>> m_texts;
 };

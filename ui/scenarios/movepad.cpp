@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "ui/scenarios/movepad.h"
 
-#include "ui/scenarios/lessonbar.h"
+#include "ui/theme/elidedlabel.h"
 #include "ui/theme/flowlayout.h"
 #include "ui/theme/kind.h"
 
 #include <QAbstractItemView>
 #include <QBoxLayout>
 #include <QComboBox>
+#include <QGridLayout>
 #include <QLabel>
 #include <QPushButton>
 
@@ -22,9 +23,7 @@ using MoveKind = MovePad::Move::Kind;
 QWidget* newChoiceRow(QWidget* parent)
 {
     auto* row = new QWidget(parent);
-    auto* line = new QHBoxLayout(row);
-    line->setContentsMargins(0, 0, 0, 0);
-    line->setSpacing(4);
+    (new FlowLayout(row, 4))->setContentsMargins(0, 0, 0, 0);
     return row;
 }
 
@@ -40,24 +39,22 @@ MovePad::MovePad(QWidget* parent)
     , m_nodeRow(newChoiceRow(this))
     , m_kindRow(newChoiceRow(this))
     , m_hearerRow(newChoiceRow(this))
-    , m_sentence(lessonLabel(this))
+    , m_sentence(new ElidedLabel(this))
     , m_play(new QPushButton(tr("Play the move"), this))
 {
-    auto* groups = new QWidget(this);
-    auto* flow = new FlowLayout(groups, 6);
-    flow->setContentsMargins(0, 0, 0, 0);
-    const std::array rows{m_nodeRow, m_kindRow, m_hearerRow};
-    for (std::size_t i = 0; i < rows.size(); ++i) {
-        auto* group = new QWidget(groups);
-        auto* column = new QVBoxLayout(group);
-        column->setContentsMargins(0, 0, 12, 0);
-        column->setSpacing(2);
-        m_headings.at(i) = new QLabel(group);
-        setKind(m_headings.at(i), "caption");
-        column->addWidget(m_headings.at(i));
-        column->addWidget(rows.at(i));
-        flow->addWidget(group);
+    auto* all = new QGridLayout(this);
+    all->setContentsMargins(0, 2, 0, 2);
+    all->setSpacing(4);
+    all->setColumnStretch(1, 1);
+    int line = 0;
+    for (QWidget* row : {m_nodeRow, m_kindRow, m_hearerRow}) {
+        QLabel* heading = m_headings.at(static_cast<std::size_t>(line)) = new QLabel(this);
+        setKind(heading, "caption");
+        all->addWidget(heading, line, 0);
+        all->addWidget(row, line++, 1);
     }
+    setKind(m_sentence, "caption");
+    m_sentence->setLines(3);
     m_play->setObjectName(QStringLiteral("playMove"));
     m_play->setFocusPolicy(Qt::TabFocus);
     setKind(m_play, "primary");
@@ -65,10 +62,8 @@ MovePad::MovePad(QWidget* parent)
     auto* last = new QHBoxLayout;
     last->addWidget(m_play);
     last->addWidget(m_sentence, 1);
-    auto* all = new QVBoxLayout(this);
-    all->setContentsMargins(0, 2, 0, 2);
-    all->addWidget(groups);
-    all->addLayout(last);
+    last->setSpacing(8);
+    all->addLayout(last, line, 0, 1, 2);
 }
 
 QPushButton* MovePad::addChoice(QWidget* row, std::function<void()> clicked)
@@ -106,8 +101,7 @@ void MovePad::makeButtons()
             }));
     }
     m_late = new QComboBox(m_kindRow);
-    m_late->setSizeAdjustPolicy(
-        QComboBox::AdjustToMinimumContentsLengthWithIcon); // The sentence names the message.
+    m_late->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_late->setMinimumContentsLength(12);
     m_kindRow->layout()->addWidget(m_late);
     connect(m_late, &QComboBox::activated, this, [this] {
@@ -115,7 +109,7 @@ void MovePad::makeButtons()
     });
 }
 
-void MovePad::setOffers(Offers offers, std::function<QString(const Move&)> sentenceOf)
+void MovePad::setOffers(Offers offers, bool hasLateMessages, std::function<QString(const Move&)> sentenceOf)
 {
     m_offers = std::move(offers);
     m_sentenceOf = std::move(sentenceOf);
@@ -123,6 +117,7 @@ void MovePad::setOffers(Offers offers, std::function<QString(const Move&)> sente
         static_cast<std::size_t>(std::ranges::count_if(m_offers.front(), std::not_fn(isLateMessage)));
     if (m_nodes.size() != m_offers.size() || m_kinds.size() != kinds)
         makeButtons();
+    m_late->setVisible(hasLateMessages);
     choose({});
 }
 
@@ -171,7 +166,7 @@ void MovePad::refresh()
     m_move = {chosen->move.kind, m_move.node,
               chosen->asksWhomItReaches ? m_move.reaches : std::vector<raft::NodeId>(), chosen->move.packet};
 
-    const std::array headings{tr("1. Node"), tr("2. What happens"), tr("3. Who hears of it")};
+    const std::array headings{tr("1. Node"), tr("2. Event"), tr("3. Heard by")};
     for (std::size_t i = 0; i < headings.size(); ++i)
         m_headings.at(i)->setText(headings.at(i));
     for (std::size_t i = 0; i < m_offers.size(); ++i) {
@@ -192,7 +187,7 @@ void MovePad::refresh()
     }
     refreshLateMessages();
     m_play->setText(tr("Play the move"));
-    m_sentence->setText(hasNode ? m_sentenceOf(m_move) : tr("Choose the node that acts."));
+    m_sentence->setWords(hasNode ? m_sentenceOf(m_move) : tr("Choose the node that acts."));
     setReady(m_isReady);
     Q_EMIT composed();
 }
@@ -206,11 +201,9 @@ void MovePad::refreshLateMessages()
         if (isLateMessage(offer))
             m_late->addItem(offer.title, static_cast<qulonglong>(offer.move.packet));
     }
-    m_late->setCurrentIndex(m_late->findData(static_cast<qulonglong>(m_move.packet)));
+    m_late->setCurrentIndex(-1); // The sentence names the message, which would not fit here.
     m_late->view()->setMinimumWidth(m_late->view()->sizeHintForColumn(0) + m_late->height());
     m_late->setEnabled(!m_move.node.isEmpty() && m_late->count() > 0);
-    m_late->setVisible(
-        std::ranges::any_of(m_offers, [](const auto& ofNode) { return isLateMessage(ofNode.back()); }));
 }
 
 } // namespace ui::scenarios

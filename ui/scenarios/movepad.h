@@ -11,6 +11,10 @@ class QComboBox;
 class QLabel;
 class QPushButton;
 
+namespace ui {
+class ElidedLabel;
+} // namespace ui
+
 namespace ui::scenarios {
 
 // The controls of a challenge: a node, what happens to it, and who hears of it.
@@ -30,7 +34,7 @@ public:
 
     explicit MovePad(QWidget* parent);
 
-    void setOffers(Offers offers, std::function<QString(const Move&)> sentenceOf);
+    void setOffers(Offers offers, bool hasLateMessages, std::function<QString(const Move&)> sentenceOf);
     void setReady(bool isReady); // to play the next move
     void choose(const Move& move);
     // A click in the picture. The first chooses the node, and the next ones who hears it. That node again starts over.
@@ -57,7 +61,7 @@ private:
     QWidget *m_nodeRow, *m_kindRow, *m_hearerRow;
     std::vector<QPushButton*> m_nodes, m_kinds, m_hearers;
     QComboBox* m_late = nullptr;
-    QLabel* m_sentence;
+    ElidedLabel* m_sentence;
     QPushButton* m_play;
 };
 

@@ -15,6 +15,8 @@ QString wordsOf(const Offer& offer)
     QStringList words{QString::number(offer.number), offer.place, offer.chapter, offer.id.section(QLatin1Char('/'), -1), offer.title, offer.about, offer.question, offer.moral, (offer.sections + offer.dissertation).join(QLatin1Char(' '))};
     if (offer.isExercise) // in English too, and in the plural
         words << ScenarioList::exerciseWord() << QStringLiteral("exercises");
+    if (offer.isToRepeat)
+        words << ScenarioList::repeatWord();
     for (const Variant& variant : offer.variants)
         words << variant.title << variant.about << variant.rulesOff.join(QLatin1Char(' '));
     return words.join(QLatin1Char('\n'));
@@ -74,6 +76,8 @@ void ScenarioList::search(const QString& words)
     beginResetModel();
     m_found.clear();
     for (std::size_t i = 0; i < m_offers.size(); ++i) {
+        if (m_offers[i].minutes > 0 && !wanted.isEmpty()) // It would be found twice.
+            continue;
         const QString all = wordsOf(m_offers[i]);
         if (std::all_of(wanted.begin(), wanted.end(), [&all](const QString& word) { return has(all, word); }) || has(m_offers[i].contents, words.simplified()))
             m_found.push_back(i);
@@ -86,9 +90,9 @@ const Offer* ScenarioList::offerAt(int row) const
     return row >= 0 && row < rowCount() ? &m_offers[m_found[static_cast<std::size_t>(row)]] : nullptr;
 }
 
-int ScenarioList::rowOf(const QString& id) const
+int ScenarioList::rowOf(const QString& id, bool isOnPath) const
 {
-    const auto found = std::find_if(m_found.begin(), m_found.end(), [&](std::size_t offer) { return m_offers[offer].id == id; });
+    const auto found = std::find_if(m_found.begin(), m_found.end(), [&](std::size_t offer) { return m_offers[offer].id == id && (m_offers[offer].minutes > 0) == isOnPath; });
     return found == m_found.end() ? -1 : static_cast<int>(found - m_found.begin());
 }
 

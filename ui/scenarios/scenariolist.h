@@ -15,13 +15,14 @@ class ScenarioList : public QAbstractListModel {
 public:
     explicit ScenarioList(std::vector<Offer> offers, QObject* parent = nullptr);
 
+    static QString repeatWord() { return tr("Repeat", "a lesson whose question was missed"); }
     static QString exerciseWord() { return tr("Exercise"); }
 
     void setOffers(std::vector<Offer> offers); // those that have the words that were searched for
 
     void search(const QString& words);
     const Offer* offerAt(int row) const;
-    int rowOf(const QString& id) const; // −1 = it is not shown
+    int rowOf(const QString& id, bool isOnPath = false) const; // −1 = it is not shown
     int best() const; // the row that is most likely meant by what is searched for; −1 = nothing was found
 
     int rowCount(const QModelIndex& parent = {}) const override;

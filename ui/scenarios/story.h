@@ -80,6 +80,8 @@ struct Offer {
     QString contents{}; // its topic and captions, which are searched for a whole phrase
     bool isExercise = false;
     bool isDone = false;
+    bool isToRepeat = false; // A question was missed.
+    int minutes = 0;         // only on the path, whose lessons come again in their chapters
 };
 
 // A scenario at its most telling moment. While that is being found out, both are empty.

@@ -3,6 +3,7 @@
 
 #include "raftcore/analysis/narration/scene.h"
 #include "ui/scenarios/lessonbar.h"
+#include "ui/theme/elidedlabel.h"
 #include "ui/theme/fittingarea.h"
 #include "ui/theme/flowlayout.h"
 #include "ui/theme/icons.h"
@@ -15,7 +16,6 @@
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QLocale>
-#include <QPainter>
 #include <QPushButton>
 #include <QScrollBar>
 #include <QTextDocument>
@@ -31,26 +31,8 @@ namespace ui::scenarios {
 
 namespace {
 
-constexpr int side = 18, gap = 4, answerGap = 6, aroundAnswer = 34, mostMeasured = 50;
+constexpr int side = 18, gap = 4, answerGap = 6, aroundAnswer = 52, mostMeasured = 50;
 constexpr double captionScale = 1.25; // of the heading: it is read from the last row
-
-// As many lines as fit beside the buttons; the last one ends in dots where there is no room for all.
-class Title : public QLabel {
-public:
-    using QLabel::QLabel;
-    QSize minimumSizeHint() const override { return {60, QLabel::minimumSizeHint().height()}; }
-
-protected:
-    void paintEvent(QPaintEvent*) override
-    {
-        QPainter painter(this);
-        painter.setPen(palette().color(QPalette::WindowText));
-        const auto room = static_cast<int>(std::max(1L, std::lround(1.0 * height() / fontMetrics().height())));
-        const QString shown = inLines(text(), font(), width(), room).join(QLatin1Char('\n'));
-        painter.drawText(rect(), Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, shown);
-        setToolTip(shown.size() >= text().size() ? QString() : text());
-    }
-};
 
 bool isSolutionShown(const Question& question, int chosen)
 {
@@ -86,11 +68,11 @@ private:
 };
 
 StoryPanel::StoryPanel(ThemeManager& themes, QWidget* parent)
-    : QWidget(parent), m_themes(themes), m_title(new Title(this)), m_count(new QLabel(this))
+    : QWidget(parent), m_themes(themes), m_title(new ElidedLabel(this)), m_place(new ElidedLabel(this)), m_count(new QLabel(this))
 {
     setObjectName(QStringLiteral("story"));
     auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(side, 8, 10, 10);
+    layout->setContentsMargins(side, 6, 10, 6);
     layout->setSpacing(gap);
     makeHead(layout);
     makeBody();
@@ -101,9 +83,6 @@ StoryPanel::StoryPanel(ThemeManager& themes, QWidget* parent)
     setKind(m_task, "primary");
     connect(m_task, &QPushButton::clicked, this, &StoryPanel::taskWanted);
     layout->addWidget(m_task, 0, Qt::AlignLeft);
-    m_endings = new QWidget(this);
-    (new FlowLayout(m_endings, answerGap))->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(m_endings);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
     connect(&m_themes, &ThemeManager::changed, this, &StoryPanel::dress);
     if (parent)
@@ -123,6 +102,7 @@ QToolButton* StoryPanel::button(const char* icon, void (StoryPanel::*wanted)())
 
 void StoryPanel::makeHead(QVBoxLayout* layout)
 {
+    m_back = new QPushButton(this);
     m_previous = button("player-skip-back", &StoryPanel::previousWanted);
     m_play = button("player-play", &StoryPanel::playWanted);
     m_stops = new QToolButton(this);
@@ -135,20 +115,27 @@ void StoryPanel::makeHead(QVBoxLayout* layout)
     m_next = new QPushButton(this);
     m_next->setFocusPolicy(Qt::TabFocus);
     setKind(m_next, "primary");
+    m_next->installEventFilter(this);
     connect(m_next, &QPushButton::clicked, this, &StoryPanel::nextWanted);
-    m_back = new QPushButton(this);
     m_back->setFocusPolicy(Qt::TabFocus);
     connect(m_back, &QPushButton::clicked, this, &StoryPanel::backToStoryWanted);
     m_title->setObjectName(QStringLiteral("storyTitle"));
-    m_title->setTextFormat(Qt::PlainText);
+    auto* titles = new QVBoxLayout;
+    titles->setSpacing(0);
+    for (QLabel* label : {m_title, m_place}) {
+        label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+        titles->addWidget(label);
+    }
+    setPlace({});
+    m_count->setAlignment(Qt::AlignRight | Qt::AlignTop);
     m_head = new QHBoxLayout;
     m_head->setSpacing(6);
-    m_head->addWidget(m_title, 1);
+    m_head->addLayout(titles, 1);
     m_head->addWidget(m_count);
     m_head->addStretch();
     m_head->addSpacing(6);
-    for (QWidget* each : {static_cast<QWidget*>(m_stops), static_cast<QWidget*>(m_previous), static_cast<QWidget*>(m_play),
-                          static_cast<QWidget*>(m_next), static_cast<QWidget*>(m_back), static_cast<QWidget*>(m_close)})
+    for (QWidget* each : {static_cast<QWidget*>(m_back), static_cast<QWidget*>(m_stops), static_cast<QWidget*>(m_previous), static_cast<QWidget*>(m_play),
+                          static_cast<QWidget*>(m_next), static_cast<QWidget*>(m_close)})
         m_head->addWidget(each);
     layout->addLayout(m_head);
 }
@@ -167,10 +154,12 @@ void StoryPanel::makeBody()
     answers->setContentsMargins(0, 0, 0, 0);
     m_verdict = lessonLabel(m_body);
     m_moral = lessonLabel(m_body);
+    m_endings = new QWidget(m_body);
+    (new FlowLayout(m_endings, answerGap))->setContentsMargins(0, 0, 0, 0);
     m_expected = lessonLabel(m_body);
     m_expected->setTextFormat(Qt::RichText);
     for (QWidget* each : {static_cast<QWidget*>(m_caption), static_cast<QWidget*>(m_why), static_cast<QWidget*>(m_question), m_answers,
-                          static_cast<QWidget*>(m_verdict), static_cast<QWidget*>(m_moral), static_cast<QWidget*>(m_expected)})
+                          static_cast<QWidget*>(m_verdict), static_cast<QWidget*>(m_moral), m_endings, static_cast<QWidget*>(m_expected)})
         rows->addWidget(each);
     rows->addStretch();
     m_scroll = new Body(m_body, this);
@@ -183,6 +172,7 @@ void StoryPanel::setStory(Story story)
     m_story = std::move(story);
     m_position = {};
     m_asked = m_chosen = -1;
+    m_scroll->verticalScrollBar()->setValue(0);
     tell();
 }
 
@@ -196,8 +186,8 @@ void StoryPanel::retell(Story story)
 void StoryPanel::showTitle()
 {
     if (m_position.place != Place::Story) // The narration takes the caption's place then.
-        return m_title->setText(captionWords());
-    m_title->setText(m_story.variant.isEmpty() ? m_story.title : tr("%1 · %2", "a scenario, its variant").arg(m_story.title, m_story.variant));
+        return m_title->setWords(captionWords());
+    m_title->setWords(m_story.variant.isEmpty() ? m_story.title : tr("%1 · %2", "a scenario, its variant").arg(m_story.title, m_story.variant));
 }
 
 void StoryPanel::setPosition(const Position& position)
@@ -213,14 +203,28 @@ void StoryPanel::setPosition(const Position& position)
     tell();
 }
 
-void StoryPanel::setStep(const QString& sentence, const QString& reasons, bool isAway)
+void StoryPanel::setStep(const QString& sentence, const QString& reasons, bool isAway, std::optional<raft::Time> passedAt)
 {
-    if (std::exchange(m_isAway, isAway) == isAway && sentence == m_step && reasons == m_stepReasons)
+    if (std::exchange(m_isAway, isAway) == isAway && passedAt == m_stepPassedAt && sentence == m_step && reasons == m_stepReasons)
         return;
     m_step = sentence;
+    m_stepPassedAt = passedAt;
     m_stepReasons = reasons;
     m_scroll->verticalScrollBar()->setValue(0);
     tell();
+}
+
+void StoryPanel::setPlace(const QString& place)
+{
+    m_place->setWords(place);
+    m_place->setVisible(!place.isEmpty());
+    m_title->setLines(place.isEmpty() ? 2 : 1);
+}
+
+void StoryPanel::setMostHeight(int height)
+{
+    if (std::exchange(m_mostHeight, height) != height)
+        fit();
 }
 
 void StoryPanel::setNeighbors(bool hasPrevious, const QString& onward)
@@ -272,6 +276,13 @@ bool StoryPanel::hasOpenQuestion() const
     return caption && caption->question && !m_isAway && !isSolutionShown(*caption->question, m_chosen);
 }
 
+bool StoryPanel::withholdsAnswer() const
+{
+    const auto next = static_cast<std::size_t>(m_position.caption + 1);
+    const bool approaches = m_position.hasLeftCaption && next < m_story.captions.size() && m_story.captions[next].question;
+    return hasOpenQuestion() || (m_position.place == Place::Story && approaches);
+}
+
 void StoryPanel::setPresenting(bool isPresenting)
 {
     m_isPresenting = isPresenting;
@@ -315,11 +326,11 @@ QString StoryPanel::captionWords() const
         return tr("You changed the run, so the captions no longer apply.");
     const Caption* caption = present();
     if (!caption)
-        return tr("The cluster is starting. Click Next to skip to the first caption.");
+        return isEnabled() ? tr("The cluster is starting. Click Next to skip to the first caption.") : tr("The cluster is starting.");
     if (caption->isEnd && caption->text.isEmpty() && !caption->question)
         return m_story.passed ? tr("The scenario is over. You can keep experimenting with the cluster.")
                               : tr("The scenario is over, but the run did not go as expected.");
-    return m_position.isDated && !caption->text.isEmpty() ? QString(scene::datedCaption()).arg(QString(text::clock(caption->at)), caption->text) : caption->text;
+    return caption->text;
 }
 
 QString StoryPanel::expectedWords(const Caption& caption) const
@@ -343,7 +354,9 @@ void StoryPanel::tell()
     const bool isLast = m_position.caption + 1 >= static_cast<int>(m_story.captions.size());
     showTitle();
     m_scroll->setVisible(isStory);
-    m_count->setText(countWords());
+    const bool isOld = m_position.isDated && present() && !present()->text.isEmpty();
+    const auto earlier = !m_step.isEmpty() ? m_stepPassedAt : isOld ? std::optional(present()->at) : std::nullopt;
+    m_count->setText(countWords() + (earlier ? QString("\n" + scene::datedCaption().arg(text::clock(*earlier))) : QString()));
     const bool isOpen = hasOpenQuestion();
     const bool leaves = isStory && isLast && !isOpen;
     m_previous->setEnabled(!isStory || m_hasPrevious || m_position.caption >= (m_story.isGuided ? 1 : 0));
@@ -352,14 +365,15 @@ void StoryPanel::tell()
     m_close->setToolTip(m_story.isOneQuestion ? tr("Stop asking") : tr("End the lesson"));
     m_close->setAccessibleName(m_close->toolTip());
     m_next->setText(leaves && !m_onward.isEmpty() ? m_onward : isOpen ? tr("Show answer") : tr("Next"));
-    m_next->setMinimumWidth(isStory ? std::max(m_onwardWidth, m_next->sizeHint().width()) : 0);
+    m_next->setMinimumWidth(std::max(m_onwardWidth, m_next->sizeHint().width()));
     m_next->setToolTip(leaves || isOpen ? QString() : m_position.isRunning ? tr("Skip to the next caption") : tr("Play to the next caption"));
     m_next->setEnabled(!leaves || !m_onward.isEmpty());
     m_play->setIcon(themedIcon(m_position.isRunning ? QStringLiteral("player-pause") : QStringLiteral("player-play"), m_themes));
     m_play->setToolTip(m_position.isRunning ? tr("Pause") : tr("Play"));
     m_play->setAccessibleName(m_play->toolTip());
     showBody();
-    if (std::exchange(m_wasOpen, hasOpenQuestion()) != hasOpenQuestion())
+    const bool wasWithheld = std::exchange(m_wasWithheld, withholdsAnswer());
+    if (std::exchange(m_wasOpen, hasOpenQuestion()) != hasOpenQuestion() || wasWithheld != m_wasWithheld)
         Q_EMIT questionChanged();
 }
 
@@ -426,6 +440,8 @@ void StoryPanel::showQuestion(const Caption* caption)
             choice->setCheckable(true);
             setKind(choice, "pill");
             connect(choice, &QPushButton::clicked, this, [this, i] {
+                if (m_chosen < 0)
+                    Q_EMIT judged(i == present()->question->right);
                 answer(i);
                 Q_EMIT answered(i);
             });
@@ -437,7 +453,6 @@ void StoryPanel::showQuestion(const Caption* caption)
     for (int i = 0; i < choices.size(); ++i) {
         choices[i]->setChecked(i == m_chosen);
         setKind(choices[i], hasOpenQuestion() && i != m_chosen ? "answer" : "pill");
-        choices[i]->setVisible(!m_story.isOneQuestion || hasOpenQuestion() || i == m_chosen || i == question.right); // The checks need the room.
         if (i == question.right && isSolutionShown(question, m_chosen))
             choices[i]->setIcon(themedIcon(QStringLiteral("check"), m_themes, ColorRole::Good));
         else
@@ -486,6 +501,9 @@ void StoryPanel::fitAnswers()
     for (int i = 0; i < choices.size(); ++i) {
         choices[i]->ensurePolished(); // it may have another font then
         choices[i]->setText(withoutMnemonic(inLines(caption->question->answers.value(i), choices[i]->font(), room).join(QLatin1Char('\n'))));
+        // It has room for its mark from the start, so that an answer moves no button.
+        const QSize words = choices[i]->fontMetrics().size(Qt::TextShowMnemonic, choices[i]->text());
+        choices[i]->setFixedSize(words.width() + m_answersWidth - room, words.height() + static_cast<int>(m_themes.theme().scaled(12)));
     }
 }
 
@@ -498,11 +516,7 @@ void StoryPanel::fitHead()
     m_back->setVisible(!isStory);
     m_close->setVisible(true);
     const QMargins margins = layout()->contentsMargins();
-    // A lesson's title is shown whole or not at all. It has two lines beside the buttons.
-    m_head->invalidate();
-    const int others = m_head->sizeHint().width() + (m_title->isHidden() ? m_head->spacing() : -m_title->sizeHint().width());
-    const int room = std::max(1, width() - margins.left() - margins.right() - others);
-    m_title->setVisible(width() >= m_themes.theme().scaled(440) && (!isStory || m_story.isOneQuestion || inLines(m_title->text(), m_title->font(), room).size() <= 2));
+    m_count->setFixedHeight(m_count->fontMetrics().height() + m_count->fontMetrics().lineSpacing());
     for (QWidget* each : {static_cast<QWidget*>(m_count), static_cast<QWidget*>(m_back), static_cast<QWidget*>(m_close)}) {
         m_head->invalidate();
         if (m_head->minimumSize().width() <= width() - margins.left() - margins.right())
@@ -519,21 +533,33 @@ void StoryPanel::fit()
     fitHead();
     m_answersWidth = wide - m_body->layout()->contentsMargins().right();
     fitAnswers();
-    const int room = parentWidget() ? parentWidget()->height() * 42 / 100 : QWIDGETSIZE_MAX;
-    const bool isTight = room < 10 * QFontMetrics(m_large).lineSpacing() && !m_isPresenting; // smaller, then, rather than line by line
-    m_caption->setFont(isTight ? m_themes.theme().font(FontRole::BodyStrong) : m_large);
-    const int line = QFontMetrics(m_caption->font()).lineSpacing();
-    // All captions of a story get the same height, so that Next stays under the pointer and the nodes stay in place.
-    const int task = m_task->sizeHint().height() + gap;
-    const int endings = m_endings->layout()->count() > 0 ? m_endings->layout()->heightForWidth(wide) + gap : 0;
-    int wanted = 2 * line + (m_story.isGuided ? 0 : 2 * (m_why->fontMetrics().lineSpacing() + gap)); // a step with its checks
-    for (const Caption& caption : m_story.captions | std::views::take(mostMeasured))
-        wanted = std::max(wanted, heightOf(caption, m_answersWidth) + (caption.task.isEmpty() ? 0 : task) + (caption.isEnd ? endings : 0));
-    const int below = (m_task->isHidden() ? 0 : task) + (m_endings->isHidden() ? 0 : endings);
-    m_scroll->setHeights(line, std::max(line, std::min(wanted, room) - below));
+    const int head = m_head->sizeHint().height() + margins.top() + margins.bottom() + gap;
+    const int share = m_story.isOneQuestion ? 34 : 42; // in percent
+    const int room = m_mostHeight > 0 ? m_mostHeight - head : parentWidget() ? parentWidget()->height() * share / 100 : QWIDGETSIZE_MAX;
+    const bool isBeside = m_story.isOneQuestion && !m_isPresenting; // It fills its panel.
+    m_caption->setFont(m_large);
+    if (isBeside || (!m_isPresenting && heightOfStory(wide) > room)) // smaller, then, rather than line by line
+        m_caption->setFont(m_themes.theme().font(FontRole::BodyStrong));
+    for (QWidget* each : std::initializer_list<QWidget*>{this, m_scroll})
+        each->setSizePolicy(QSizePolicy::Preferred, isBeside ? QSizePolicy::Expanding : QSizePolicy::Maximum);
+    // The length of an explanation would give the answer of Ask me away.
+    const int height = m_story.isOneQuestion ? room : std::min(heightOfStory(wide), room);
+    const int line = m_caption->fontMetrics().lineSpacing();
+    m_scroll->setHeights(line, std::max(line, height - (m_task->isHidden() ? 0 : m_task->sizeHint().height() + gap)));
+    Q_EMIT textHeightChanged(height + gap);
 }
 
-// An explanation fits together with its question. It may push the caption out of view, except in front of a class.
+// All captions of a story get the same height, so that Next stays under the pointer and the nodes stay in place.
+int StoryPanel::heightOfStory(int wide) const
+{
+    const int task = m_task->sizeHint().height() + gap;
+    const int endings = m_endings->layout()->count() > 0 ? m_endings->layout()->heightForWidth(wide) + gap : 0;
+    int wanted = 2 * m_caption->fontMetrics().lineSpacing() + (m_story.isGuided ? 0 : 2 * (m_why->fontMetrics().lineSpacing() + gap)); // a step with its checks
+    for (const Caption& caption : m_story.captions | std::views::take(mostMeasured))
+        wanted = std::max(wanted, heightOf(caption, m_answersWidth) + (caption.task.isEmpty() ? 0 : task) + (caption.isEnd ? endings : 0));
+    return wanted;
+}
+
 int StoryPanel::heightOf(const Caption& caption, int wide) const
 {
     const auto heightIn = [wide](const QLabel* label, const QString& text) {
@@ -565,9 +591,7 @@ int StoryPanel::heightOf(const Caption& caption, int wide) const
     }
     const int question = heightIn(m_question, caption.question->text);
     const int explanation = heightIn(m_verdict, revealedWords(*caption.question));
-    if (m_story.isOneQuestion) // Its caption holds the values that the explanation is about.
-        return words + question + std::max(answers, m_next->sizeHint().height() + answerGap + explanation);
-    return question + (m_isPresenting ? words + std::max(answers, explanation + takeaway) : answers + std::max(words, explanation));
+    return words + question + (m_isPresenting ? std::max(answers, explanation + takeaway) : answers + explanation);
 }
 
 void StoryPanel::dress()
@@ -580,6 +604,8 @@ void StoryPanel::dress()
         large.setPointSizeF(large.pointSizeF() * captionScale);
     m_large = m_isPresenting ? theme.font(FontRole::Heading) : large;
     m_title->setFont(theme.font(FontRole::SmallStrong));
+    m_place->setFont(theme.font(FontRole::Small));
+    color(m_place, theme.color(ColorRole::TextMuted));
     m_count->setFont(theme.font(FontRole::SmallStrong));
     m_why->setFont(theme.font(FontRole::Body));
     m_question->setFont(theme.font(FontRole::BodyStrong));
@@ -611,6 +637,8 @@ void StoryPanel::changeEvent(QEvent* event)
 {
     if (event->type() == QEvent::LanguageChange)
         retranslate();
+    if (event->type() == QEvent::EnabledChange)
+        tell();
     QWidget::changeEvent(event);
 }
 
@@ -624,6 +652,8 @@ bool StoryPanel::eventFilter(QObject* watched, QEvent* event)
 {
     if (watched == parentWidget() && event->type() == QEvent::Resize)
         fit();
+    if (watched == m_next && event->type() == QEvent::MouseButtonDblClick && hasOpenQuestion() && !m_position.isRunning)
+        return true; // A double click on Next skips the way, but never a question.
     return QWidget::eventFilter(watched, event);
 }
 

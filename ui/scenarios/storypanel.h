@@ -12,6 +12,7 @@ class QToolButton;
 class QVBoxLayout;
 
 namespace ui {
+class ElidedLabel;
 class ThemeManager;
 }
 
@@ -32,6 +33,7 @@ public:
         bool isRunning = false;
         Place place = Place::Story;
         bool isDated = false; // The playhead is well past the caption.
+        bool hasLeftCaption = false;
         friend bool operator==(const Position&, const Position&) = default;
     };
 
@@ -42,12 +44,15 @@ public:
     const Story& story() const { return m_story; }
     void setPosition(const Position& position);
     // It takes the caption's place, unless it is empty. Away from the caption's own moment, the question gives way too.
-    void setStep(const QString& sentence, const QString& reasons, bool isAway);
+    void setStep(const QString& sentence, const QString& reasons, bool isAway, std::optional<raft::Time> passedAt = {});
+    void setPlace(const QString& place); // in the course
+    void setMostHeight(int height);      // 0: a share of its parent
     // What the buttons do at the two ends. `onward` labels Next at the last caption; without it, Next is disabled there.
     void setNeighbors(bool hasPrevious, const QString& onward);
     void setEndings(std::vector<Variant> endings); // the lesson's other variants, which its last caption offers
     void setPresenting(bool isPresenting);
     bool hasOpenQuestion() const;
+    bool withholdsAnswer() const; // A question is open, or the run is on its way to one.
     bool revealAnswer(); // false if no question is open
 
     static QString revealedWords(const Question& question); // the right answer, and why
@@ -66,7 +71,9 @@ Q_SIGNALS:
     void closeWanted();
     void endingWanted(const QString& variant);
     void answered(int chosen); // by the user
-    void questionChanged(); // hasOpenQuestion()
+    void judged(bool isRight); // the first answer since the question was shown
+    void questionChanged(); // hasOpenQuestion() or withholdsAnswer()
+    void textHeightChanged(int height); // of all that hides while the user experiments
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -77,6 +84,7 @@ protected:
 private:
     class Body;
 
+    int heightOfStory(int wide) const;
     int heightOf(const Caption& caption, int wide) const;
     QToolButton* button(const char* icon, void (StoryPanel::*wanted)());
     void makeHead(QVBoxLayout* layout);
@@ -102,13 +110,15 @@ private:
     Position m_position;
     int m_asked = -1;  // the caption whose question is shown
     int m_chosen = -1; // its answer
-    bool m_isRevealed = false, m_isPresenting = false, m_hasPrevious = false, m_wasOpen = false, m_isAway = false;
+    bool m_isRevealed = false, m_isPresenting = false, m_hasPrevious = false, m_wasOpen = false, m_wasWithheld = false, m_isAway = false;
     QString m_onward, m_step, m_stepReasons;
-    int m_onwardWidth = 0;
+    std::optional<raft::Time> m_stepPassedAt;
+    int m_onwardWidth = 0, m_mostHeight = 0;
     int m_answersWidth = 600;
     QFont m_large; // of the captions, where there is room for it
     QHBoxLayout* m_head;
-    QLabel *m_title, *m_count, *m_caption, *m_why, *m_expected, *m_question, *m_verdict, *m_moral;
+    ElidedLabel *m_title, *m_place;
+    QLabel *m_count, *m_caption, *m_why, *m_expected, *m_question, *m_verdict, *m_moral;
     QToolButton *m_previous, *m_play, *m_stops, *m_close;
     QPushButton *m_next, *m_back, *m_task;
     Body* m_scroll;

@@ -4,6 +4,7 @@
 #include "raftcore/analysis/narration/text.h"
 #include "ui/session/session.h"
 #include "ui/spacetime/diagramlegend.h"
+#include "ui/theme/elidedlabel.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/plaintext.h"
@@ -38,7 +39,7 @@ SpaceTimePanel::SpaceTimePanel(Session& session, ThemeManager& themes, QWidget* 
     , m_bar(new QWidget(this))
     , m_chipRow(new QWidget(m_bar))
     , m_filters(new QToolButton(m_bar))
-    , m_what(new QLabel(m_bar))
+    , m_what(new ElidedLabel(m_bar))
     , m_legend(new DiagramLegend(themes, this))
 {
     auto* row = new QHBoxLayout(m_bar);
@@ -61,6 +62,9 @@ SpaceTimePanel::SpaceTimePanel(Session& session, ThemeManager& themes, QWidget* 
     m_whole = addTool("arrows-left-right", [this] { m_view->showWholeRun(); });
     m_follow = addTool("focus-centered", [this] { m_view->keepUp(); });
     m_follow->setCheckable(true);
+    m_key = addTool("help", [this] { fold(); });
+    m_key->setCheckable(true);
+    m_key->setObjectName(QStringLiteral("key"));
     m_save = addTool("camera", [this] { Q_EMIT pictureWanted(); });
     auto* all = new QVBoxLayout(this);
     all->setContentsMargins(0, 0, 0, 0);
@@ -156,13 +160,6 @@ void SpaceTimePanel::fillFilters()
     const std::size_t first = found.size() > mostTerms ? found.size() - mostTerms : 0;
     for (std::size_t i = first; i < found.size(); ++i)
         add(terms, tr("Term %1").arg(found[i]), now.term == found[i], [term = found[i]](Filter& filter) { filter.term = term; });
-    menu->addSeparator();
-    QAction* legend = menu->addAction(tr("Legend"), this, [this](bool on) {
-        m_wantsLegend = on;
-        fold();
-    });
-    legend->setCheckable(true);
-    legend->setChecked(m_wantsLegend);
 }
 
 void SpaceTimePanel::toggleDirection()
@@ -206,17 +203,21 @@ void SpaceTimePanel::takeTheme()
 // do as well has no button.
 void SpaceTimePanel::fold()
 {
-    m_chipRow->setVisible(m_chipRow->sizeHint().width() <= width() * 6 / 10);
+    int tools = 0;
+    for (const QToolButton* tool : m_bar->findChildren<QToolButton*>(Qt::FindDirectChildrenOnly))
+        tools += tool->sizeHint().width() + m_bar->layout()->spacing();
+    const int room = width() - tools - 4 * m_themes.theme().pixels(SizeRole::Gap); // less the margins
+    m_chipRow->setVisible(m_chipRow->sizeHint().width() <= std::min(width() * 6 / 10, room));
     m_what->setVisible(width() >= m_themes.theme().scaled(520));
     for (QToolButton* button : {m_less, m_more, m_whole})
         button->setVisible(width() >= m_themes.theme().scaled(400));
-    m_legend->setVisible(m_wantsLegend && m_legend->sizeHint().width() <= width() * 2 / 5);
+    m_legend->setVisible(m_key->isChecked());
 }
 
 QSize SpaceTimePanel::minimumSizeHint() const
 {
     const QSize view = m_view->minimumSizeHint();
-    const int tools = m_cone->sizeHint().width() * 4 + m_filters->sizeHint().width() + 40;
+    const int tools = m_cone->sizeHint().width() * 5 + m_filters->sizeHint().width() + 40;
     return {std::max(view.width(), tools), view.height() + m_filters->sizeHint().height() + 8};
 }
 
@@ -249,6 +250,7 @@ void SpaceTimePanel::retranslate()
     name(m_more, tr("Zoom in"), tr("Show a shorter time range, down to microseconds"));
     name(m_whole, tr("Zoom to fit"), tr("Show the whole run"));
     name(m_follow, tr("Follow the playhead"), tr("Scroll to keep the playhead in view"));
+    name(m_key, tr("Legend"), tr("Show what the lines and marks mean"));
     name(m_save, tr("Export picture…"), tr("PNG, SVG or PDF"));
     fold();
     showNow();

@@ -55,7 +55,7 @@ private:
     QToolButton* m_filters;
     QLabel* m_what;
     QWidget* m_legend;
-    bool m_wantsLegend = true;
+    QToolButton* m_key = nullptr;
     QToolButton* m_cone = nullptr;
     QToolButton* m_turn = nullptr;
     QToolButton* m_less = nullptr;

@@ -81,9 +81,9 @@ QPushButton[kind="link"] { background: transparent; border-color: transparent; c
 QPushButton[kind="link"]:hover { text-decoration: underline; }
 QPushButton[kind="link"]:focus { border: 2px solid @focus; padding: %2px %1px; }
 QPushButton[kind="pill"], QPushButton[kind="answer"] { border-radius: &5,16px; padding: $5px $14px; }
-QPushButton[kind="answer"] { background: @accent; color: @accentText; border-color: @accent; }
-QPushButton[kind="answer"]:hover { background: @accentHover; border-color: @accentHover; }
-QPushButton[kind="answer"]:focus { border: 2px solid @text; }
+QPushButton[kind="filled"], QPushButton[kind="answer"] { background: @accent; color: @accentText; border-color: @accent; }
+QPushButton[kind="filled"]:hover, QPushButton[kind="answer"]:hover { background: @accentHover; border-color: @accentHover; }
+QPushButton[kind="filled"]:focus, QPushButton[kind="answer"]:focus { border: 2px solid @text; }
 QPushButton[kind="pill"]:focus, QPushButton[kind="answer"]:focus { padding: %4px %13px; }
 QPushButton[kind="chip"], QToolButton[kind="chip"] { background: transparent; color: @textFaint; border: 1px solid @border;
     border-radius: &2,16px; padding: $2px $9px; min-height: $16px; font-size: $12px; }

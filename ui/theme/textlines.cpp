@@ -2,6 +2,7 @@
 #include "ui/theme/textlines.h"
 
 #include <QFontMetricsF>
+#include <QPainter>
 #include <QTextLayout>
 
 namespace ui {
@@ -24,6 +25,13 @@ QStringList inLines(const QString& words, const QFont& font, double width, int m
     }
     layout.endLayout();
     return lines;
+}
+
+void drawWithin(QPainter& painter, const QRectF& room, Qt::Alignment alignment, const QString& words)
+{
+    const QFontMetricsF metrics(painter.font());
+    const int lines = std::max(1, static_cast<int>((room.height() + 1) / metrics.lineSpacing()));
+    painter.drawText(room, static_cast<int>(alignment) | Qt::TextDontClip, inLines(words, painter.font(), room.width(), lines).join(u'\n'));
 }
 
 } // namespace ui

@@ -166,7 +166,7 @@ Frame frameOf(const Timeline& model, const Measures& measures, QSizeF size)
     frame.faults = QRectF(frame.left, measures.topMargin, width, lanes * frame.lane);
     frame.marks = QRectF(frame.left, frame.faults.bottom(), width, measures.markHeight);
     const double room = std::max(0.0, bottom - frame.marks.bottom());
-    frame.isNamed = (model.nodes().size() <= mostNamed && !measures.isCrowded) || room / count >= measures.smallestPitch;
+    frame.isNamed = room / count >= measures.smallestPitch;
     frame.pitch = std::clamp(std::floor(room / count), frame.isNamed ? measures.smallestPitch : measures.thinnestPitch, measures.largestPitch);
     frame.content = measures.hasRows ? frame.pitch * static_cast<double>(model.nodes().size()) : 0;
     const double height = std::min(room, frame.content);

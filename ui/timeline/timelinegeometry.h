@@ -33,12 +33,12 @@ struct Measures {
     double thinLane = 5;       // and where there is none: without words
     double markHeight = 9;     // of the strip with the marks of elections
     double comfortPitch = 15;  // from row to row; before rows get narrower than this, lanes get thin
-    double smallestPitch = 9;  // then rows shrink down to this, and then they scroll …
-    double thinnestPitch = 2;  // … but many nodes shrink down to this, without names: the whole run is in sight
+    double smallestPitch = 9;  // then rows shrink down to this …
+    double thinnestPitch = 2;  // … and without their names down to this, so that the whole run is in sight
     double largestPitch = 26;  // rows grow with the room up to here
     double commitHeight = 5;   // of the strip with the commits
     double axisHeight = 19;
-    bool isCrowded = false;    // with very large type: a few nodes, too, shrink without names rather than scroll
+    bool isCrowded = false;    // with very large type: the view asks for no room for the names
     bool hasRows = true;       // false: only faults, elections, commits and the axis
     double tickDistance = 90;  // between two labels of the axis, at least
 };
@@ -91,7 +91,7 @@ struct TickShape {
     raft::Time at{};
 };
 
-inline constexpr std::size_t mostNamed = 12; // so many rows keep their names, and scroll where they must
+inline constexpr std::size_t mostNamed = 12; // for so many rows, the view asks for room for their names
 
 struct Frame { // where the parts lie
     QRectF faults, marks, rows, commits, axis;

@@ -274,17 +274,23 @@ void TimelineView::movePlayhead()
         viewport()->update(static_cast<int>(at) - reach, 0, 2 * reach + 1, viewport()->height());
 }
 
+void TimelineView::drawOn(QPainter& painter) const
+{
+    const Layout layout = layoutNow();
+    TimelinePainter(painter, m_themes.theme(), m_model, layout).draw(QRectF(viewport()->rect()), m_session.selectedNode());
+    if (const Frame& frame = layout.frame; m_unreadTo > m_edge && m_edge < m_range.to)
+        paintUnread(painter, QRectF(QPointF(std::max(frame.left, xOf(m_edge, m_range, frame)), frame.faults.top()), frame.commits.bottomRight()), m_themes.theme());
+}
+
 void TimelineView::drawResting()
 {
     const double ratio = devicePixelRatioF();
     m_resting = QPixmap((QSizeF(viewport()->size()) * ratio).toSize());
     m_resting.setDevicePixelRatio(ratio);
     QPainter painter(&m_resting);
-    const Layout layout = layoutNow();
-    Q_EMIT spanChanged(m_range.from, m_range.to, layout.frame.left, layout.frame.right);
-    TimelinePainter(painter, m_themes.theme(), m_model, layout).draw(QRectF(viewport()->rect()), m_session.selectedNode());
-    if (const Frame& frame = layout.frame; m_unreadTo > m_edge && m_edge < m_range.to)
-        paintUnread(painter, QRectF(QPointF(std::max(frame.left, xOf(m_edge, m_range, frame)), frame.faults.top()), frame.commits.bottomRight()), m_themes.theme());
+    const Frame frame = frameOf(m_model, m_measures, viewport()->size());
+    Q_EMIT spanChanged(m_range.from, m_range.to, frame.left, frame.right);
+    drawOn(painter);
     m_sinceDrawn.start();
     ++m_drawings;
 }

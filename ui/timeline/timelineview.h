@@ -30,6 +30,7 @@ public:
 
     const timeline::Timeline& model() const { return m_model; }
     timeline::Range range() const { return m_range; }
+    void drawOn(QPainter& painter) const; // all that rests while the playhead moves
     QRectF timeArea() const; // between the ends of that range, in global coordinates
     bool showsWholeRun() const { return m_whole; }
     void showWholeRun();

@@ -43,7 +43,6 @@ void showPreferences(const WindowContext& context, Languages& languages, const W
     const auto motion = context.themes.motion();
     const double scale = context.themes.fontScale();
     dialog.exec();
-    deeds.saveLayout();
     // Only what was changed here: what the command line asked for holds for one run.
     QSettings settings;
     ui::ThemeManager kept;
@@ -55,6 +54,7 @@ void showPreferences(const WindowContext& context, Languages& languages, const W
     if (context.themes.fontScale() != scale)
         kept.setFontScale(context.themes.fontScale());
     kept.save(settings);
+    deeds.saveLayout();
 }
 
 void showShortcuts(const WindowContext& context, const WindowDeeds& deeds)

@@ -13,6 +13,7 @@
 #include <QLabel>
 #include <QMainWindow>
 #include <QMenuBar>
+#include <QPushButton>
 #include <QToolButton>
 
 #include <algorithm>
@@ -42,6 +43,7 @@ QWidget* makeHost(QMainWindow& window)
 ModeBar::ModeBar(ui::Session& session, ui::ActionRegistry& actions, QMainWindow& window)
     : QWidget(makeHost(window))
     , m_host(*parentWidget())
+    , m_course(new QPushButton(this))
     , m_elections(new QCheckBox(this))
     , m_caption(new QLabel(tr("Rules"), this))
     , m_rules(new ui::RuleSetBox(this))
@@ -49,6 +51,7 @@ ModeBar::ModeBar(ui::Session& session, ui::ActionRegistry& actions, QMainWindow&
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 1, 10, 1);
     row->setSpacing(4);
+    row->addWidget(m_course);
     for (const QString& id : actions.ids().filter(QStringLiteral("view.workspace."))) {
         auto* button = new QToolButton(this);
         button->setDefaultAction(actions.action(id));
@@ -77,6 +80,7 @@ ModeBar::ModeBar(ui::Session& session, ui::ActionRegistry& actions, QMainWindow&
     connect(&session, &ui::Session::refreshed, this, refresh);
     connect(m_rules, &ui::RuleSetBox::chosen, this,
             [&actions](raft::RuleSet set) { actions.trigger(actionFor(set)); });
+    connectCourse(actions);
     refresh();
     place();
     m_host.installEventFilter(this);
@@ -88,6 +92,28 @@ void ModeBar::place()
         menus->setCornerWidget(this); // The menu bar does not notice a new size by itself.
     else if (m_host.layout()->indexOf(this) < 0)
         m_host.layout()->addWidget(this);
+}
+
+void ModeBar::connectCourse(ui::ActionRegistry& actions)
+{
+    const QString id = QStringLiteral("lessons.continue");
+    const QAction* course = actions.action(id);
+    const QAction* learn = actions.action(QStringLiteral("view.workspace.learn"));
+    const auto follow = [this, &actions, id, course, learn] {
+        m_offersCourse = course->isEnabled() && learn->isChecked();
+        m_course->setText(actions.title(id));
+        m_course->setToolTip(course->toolTip());
+        fit();
+    };
+    m_course->setFocusPolicy(Qt::TabFocus);
+    m_course->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored);
+    ui::setKind(m_course, "primary");
+    m_course->setStyleSheet(
+        QStringLiteral("QPushButton { padding-top: 0; padding-bottom: 0; margin-right: 8px; }"));
+    connect(course, &QAction::changed, this, follow);
+    connect(learn, &QAction::changed, this, follow);
+    connect(m_course, &QPushButton::clicked, this, [&actions, id] { actions.trigger(id); });
+    follow();
 }
 
 // The box shows the state at the playhead, so a click changes it only if the cluster takes the command.
@@ -135,6 +161,7 @@ void ModeBar::fit()
     setVisible(std::ranges::all_of(findChildren<QToolButton*>(Qt::FindDirectChildrenOnly), fits)
                && !m_isWithheld);
     m_elections->setVisible(m_knowsRules && fits(m_elections));
+    m_course->setVisible(m_offersCourse && fits(m_course));
     m_rules->setVisible(m_knowsRules && fits(m_rules));
     m_caption->setVisible(m_knowsRules && fits(m_caption));
     if (!isHidden() && width() != sizeHint().width())

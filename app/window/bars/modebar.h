@@ -8,6 +8,7 @@
 class QCheckBox;
 class QLabel;
 class QMainWindow;
+class QPushButton;
 
 namespace ui {
 class ActionRegistry;
@@ -17,8 +18,9 @@ class Session;
 
 namespace app {
 
-// The workspace, the switch "Elections by hand" and the rule set, at the end of the menu bar. They hide when
-// the menus need the room. Where the desktop shows the menus, as macOS does, this bar has their row to itself.
+// The way into the course, the workspace, the switch "Elections by hand" and the rule set, at the end of the menu bar.
+// They hide when the menus need the room.
+// Where the desktop shows the menus, as macOS does, this bar has their row to itself.
 class ModeBar : public QWidget {
     Q_OBJECT
 
@@ -33,13 +35,16 @@ protected:
 
 private:
     void connectElections(ui::ActionRegistry& actions);
+    void connectCourse(ui::ActionRegistry& actions);
     void place();
     void fit();
 
     QWidget& m_host; // the menu bar, or a plain row if the menus are native
+    QPushButton* m_course;
     QCheckBox* m_elections;
     QLabel* m_caption;
     ui::RuleSetBox* m_rules;
+    bool m_offersCourse = false;
     bool m_knowsRules = false;
     bool m_isWithheld = false;
 };

@@ -55,6 +55,10 @@ void RunStatus::applyTheme()
             QStringLiteral("color: %1").arg(theme.color(ColorRole::TextFaint).name()));
         figure.value->setFont(theme.font(ui::FontRole::Value));
     }
+    // A short caption, as in Chinese, leaves it to the number how wide a figure is.
+    const QFontMetrics digits(theme.font(ui::FontRole::Value));
+    m_term.value->setMinimumWidth(digits.horizontalAdvance(QStringLiteral("44")) + 2);
+    m_committed.value->setMinimumWidth(digits.horizontalAdvance(QStringLiteral("444")) + 2);
     refresh();
 }
 
@@ -100,6 +104,13 @@ void RunStatus::refresh()
     setFigure(m_committed, tr("COMMITTED"), orUnknown(state.highestCommit), theme.color(ColorRole::Text));
     const ShownVerdict verdict = verdictOf(m_session);
     setFigure(m_safety, tr("SAFETY"), verdict.text, theme.color(verdict.color));
+    // Every verdict has the same room, so that none moves the toolbar. A long one gets a smaller type.
+    const QFontMetrics large(theme.font(ui::FontRole::Value));
+    const QFontMetrics small(theme.font(ui::FontRole::Caption));
+    const int room = roomForVerdicts(large, small);
+    m_safety.value->setFixedSize(room, large.height());
+    m_safety.value->setFont(theme.font(large.horizontalAdvance(verdict.text) < room ? ui::FontRole::Value
+                                                                                    : ui::FontRole::Caption));
     m_safety.box->setToolTip(verdict.hint);
     m_safety.box->setCursor(state.violations.empty() ? Qt::ArrowCursor : Qt::PointingHandCursor);
     refreshCommit();

@@ -3,12 +3,10 @@
 
 #include "app/support/refusaltext.h"
 #include "raftcore/analysis/narration/text.h"
-#include "ui/theme/textlines.h"
 #include "ui/theme/thememanager.h"
 
 #include <QCoreApplication>
 #include <QHBoxLayout>
-#include <QPainter>
 #include <QStatusBar>
 
 namespace app {
@@ -26,53 +24,20 @@ void paintWith(QLabel* label, const QColor& color)
 
 } // namespace
 
-void ElidedLabel::setWords(const QString& words)
-{
-    if (text() == words)
-        return;
-    setText(words);
-    setToolTip(words);
-}
-
-void ElidedLabel::setLines(int lines)
-{
-    m_lines = lines;
-    updateGeometry();
-}
-
-QSize ElidedLabel::sizeHint() const
-{
-    return {QLabel::sizeHint().width(), minimumSizeHint().height()};
-}
-
-QSize ElidedLabel::minimumSizeHint() const
-{
-    const int wide = text().isEmpty() ? 0 : fontMetrics().horizontalAdvance(QStringLiteral("mmmm"));
-    return {wide, QLabel::minimumSizeHint().height() + (m_lines - 1) * fontMetrics().lineSpacing()};
-}
-
-void ElidedLabel::paintEvent(QPaintEvent*)
-{
-    QPainter painter(this);
-    painter.setPen(palette().color(QPalette::WindowText));
-    painter.drawText(contentsRect(), static_cast<int>(alignment()), ui::inLines(text(), font(), contentsRect().width(), m_lines).join(u'\n'));
-}
-
 StatusLine::StatusLine(QStatusBar* bar, ui::ThemeManager& themes, QObject* parent)
-    : QObject(parent), m_themes(themes), m_row(new QHBoxLayout), m_message(new ElidedLabel(bar)), m_failures(new ElidedLabel(bar)), m_refusals(new ElidedLabel(bar)),
-      m_timings(new ElidedLabel(bar))
+    : QObject(parent), m_themes(themes), m_row(new QHBoxLayout), m_message(new ui::ElidedLabel(bar)), m_failures(new ui::ElidedLabel(bar)), m_refusals(new ui::ElidedLabel(bar)),
+      m_summary(new ui::ElidedLabel(bar))
 {
     auto* all = new QWidget(bar);
     all->setLayout(m_row);
     m_row->setContentsMargins(10, 0, 10, 0);
     m_row->setSpacing(14);
-    for (ElidedLabel* label : {m_message, m_timings, m_failures, m_refusals}) {
-        const bool isWide = label == m_message || label == m_timings; // one of them at a time
-        label->setTextFormat(Qt::PlainText);
+    for (ui::ElidedLabel* label : {m_message, m_summary, m_failures, m_refusals}) {
+        const bool isWide = label == m_message || label == m_summary; // one of them at a time
         label->setLines(2);
         label->setAlignment(Qt::AlignVCenter | (label == m_message ? Qt::AlignLeading : Qt::AlignTrailing));
         label->setSizePolicy(isWide ? QSizePolicy::Ignored : QSizePolicy::Preferred, QSizePolicy::Preferred);
-        label->setVisible(label == m_timings);
+        label->setVisible(label == m_summary);
         m_row->addWidget(label, isWide ? 1 : 0);
     }
     bar->setSizeGripEnabled(false);
@@ -106,9 +71,9 @@ void StatusLine::setControlsWithheld(bool withheld)
 void StatusLine::dress()
 {
     const ui::Theme& theme = m_themes.theme();
-    for (ElidedLabel* label : {m_message, m_timings, m_failures, m_refusals})
+    for (ui::ElidedLabel* label : {m_message, m_summary, m_failures, m_refusals})
         label->setFont(theme.font(ui::FontRole::Small));
-    paintWith(m_timings, theme.color(ui::ColorRole::TextFaint));
+    paintWith(m_summary, theme.color(ui::ColorRole::TextFaint));
     paintWith(m_message, theme.color(m_kind == Message::Done ? ui::ColorRole::Text : ui::ColorRole::Fault));
     paintWith(m_failures, theme.color(ui::ColorRole::Fault));
     paintWith(m_refusals, theme.color(ui::ColorRole::Fault));
@@ -152,7 +117,7 @@ void StatusLine::setWaiting(const QString& words)
 void StatusLine::show()
 {
     m_message->setWords(!m_tip.isEmpty() ? m_tip : m_said.isEmpty() ? m_waiting : m_said);
-    m_timings->setVisible(m_message->text().isEmpty() && !(m_controls && m_controls->isHidden()));
+    m_summary->setVisible(m_message->text().isEmpty() && !(m_controls && m_controls->isHidden()));
     m_message->setVisible(!m_message->text().isEmpty());
 }
 
@@ -170,9 +135,10 @@ void StatusLine::setFailures(const std::vector<ui::faults::Failure>& failures)
     m_failures->setAccessibleDescription(m_failures->toolTip());
 }
 
-void StatusLine::setTimings(const QString& words)
+void StatusLine::setSummary(const QString& words, const QString& timings)
 {
-    m_timings->setWords(words);
+    m_summary->setWords(words);
+    m_summary->setToolTip(QString(words + u'\n' + timings).trimmed());
 }
 
 void StatusLine::setRefusals(const raft::cluster::Refusals& refusals)

@@ -41,6 +41,7 @@ TopBar::TopBar(ui::Session& session, ui::ThemeManager& themes, ui::ActionRegistr
 {
     setObjectName(QStringLiteral("topBar"));
     ui::setKind(m_mode, "goodbadge");
+    m_mode->setAlignment(Qt::AlignCenter);
     m_line->setFont(themes.theme().font(ui::FontRole::Mono));
     m_line->setMaximumWidth(360);
     m_line->setMaxLength(4096);
@@ -71,11 +72,16 @@ TopBar::TopBar(ui::Session& session, ui::ThemeManager& themes, ui::ActionRegistr
     connect(&m_session, &ui::Session::refreshed, this, &TopBar::refresh);
     connect(&m_session, &ui::Session::transportChanged, this, &TopBar::refresh);
     connect(&m_session, &ui::Session::opened, this, [this] {
+        m_mode->clear();
         refreshNodes();
         refresh();
     });
     connect(&m_themes, &ui::ThemeManager::changed, this, &TopBar::dress);
-    connect(&m_themes, &ui::ThemeManager::changed, this, &TopBar::fit, Qt::QueuedConnection); // the widgets know their sizes then
+    const auto measure = [this] {
+        m_mode->clear();
+        refreshMode();
+    };
+    connect(&m_themes, &ui::ThemeManager::changed, this, measure, Qt::QueuedConnection); // the widgets know their sizes then
     dress();
     retranslate();
 }
@@ -91,6 +97,7 @@ void TopBar::dress()
 
 void TopBar::retranslate()
 {
+    m_mode->clear();
     m_line->setPlaceholderText(tr("set x 3"));
     m_line->setAccessibleName(tr("Entry to append"));
     m_target->setAccessibleName(tr("Target node"));
@@ -169,12 +176,13 @@ void TopBar::refreshMode()
     const QString seed = QString::number(m_session.header().seed);
     const auto& origin = m_session.header().origin;
     const bool fromLive = lab && origin && origin->mode == raft::trace::Mode::Live;
-    const QString mode = nothing     ? (m_awaitsProgram ? tr("Starting…") : tr("No cluster"))
+    const QString kind = nothing     ? (m_awaitsProgram ? tr("Starting…") : tr("No cluster"))
                          : recording ? (m_session.header().sources.empty() ? tr("Recording") : tr("Imported log"))
-                         : isForeign && !lab ? (past ? tr("External · rewound") : tr("External"))
-                         : fromLive  ? (past ? tr("Lab · rewound") : tr("◆ Lab · fork"))
-                         : lab       ? (past ? tr("Lab · rewound") : tr("◆ Lab · seed %1").arg(seed))
-                                     : (past ? tr("Live UDP · rewound") : tr("● Live UDP"));
+                         : isForeign && !lab ? tr("External")
+                         : fromLive  ? tr("◆ Lab · fork")
+                         : lab       ? tr("◆ Lab · seed %1").arg(seed)
+                                     : tr("● Live UDP");
+    const QString mode = past ? tr("Rewound") : kind;
     m_mode->setToolTip(nothing     ? (m_awaitsProgram ? tr("Your program is being built or started.") : tr("Start a cluster, play a lesson or open a recording."))
                        : isForeign && lab ? tr("Your Raft runs in the Lab, in virtual time from seed %1. Only what it reveals is shown.").arg(seed)
                        : isForeign ? tr("This run belongs to another program. Only what it revealed is shown.")
@@ -184,8 +192,15 @@ void TopBar::refreshMode()
                                    : tr("A live cluster uses real UDP sockets, real disks and the system clock."));
     if (m_mode->text() == mode)
         return;
-    m_mode->setText(mode);
     ui::setKind(m_mode, nothing || recording || (isForeign && !lab) ? "badge" : lab ? "labbadge" : past ? "badge" : "goodbadge");
+    // Rewinding and forking must not move the buttons.
+    m_mode->setMinimumWidth(0);
+    int widest = 0;
+    for (const QString& words : {kind, tr("● Live UDP"), tr("◆ Lab · fork"), tr("Rewound"), mode}) {
+        m_mode->setText(words);
+        widest = std::max(widest, m_mode->sizeHint().width());
+    }
+    m_mode->setMinimumWidth(widest);
     fit(); // it is wider or narrower now
 }
 

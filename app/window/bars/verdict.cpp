@@ -6,6 +6,8 @@
 
 #include <QCoreApplication>
 
+#include <algorithm>
+
 namespace app {
 
 namespace {
@@ -15,6 +17,15 @@ struct VerdictTr {
 };
 
 } // namespace
+
+int roomForVerdicts(const QFontMetrics& large, const QFontMetrics& small)
+{
+    return 2
+        + std::max({large.horizontalAdvance(VerdictTr::tr("✓ holds")),
+                    large.horizontalAdvance(VerdictTr::tr("✕ violated")),
+                    small.horizontalAdvance(VerdictTr::tr("assumption broken")),
+                    small.horizontalAdvance(VerdictTr::tr("partly checked"))});
+}
 
 ShownVerdict verdictOf(const ui::Session& session)
 {
@@ -31,7 +42,7 @@ ShownVerdict verdictOf(const ui::Session& session)
             VerdictTr::tr("Linearizability could not be decided for every key. All other properties hold.");
         break;
     case ui::Safety::AssumptionBroken:
-        return {VerdictTr::tr("– assumption broken"), ColorRole::Fault};
+        return {VerdictTr::tr("assumption broken"), ColorRole::Fault};
     case ui::Safety::Broken:
         return {VerdictTr::tr("✕ violated"), ColorRole::Alarm};
     case ui::Safety::Pending:

@@ -3,6 +3,8 @@
 
 #include "ui/theme/theme.h"
 
+#include <QFontMetrics>
+
 namespace ui {
 class Session;
 } // namespace ui
@@ -17,5 +19,6 @@ struct ShownVerdict {
 };
 
 ShownVerdict verdictOf(const ui::Session& session);
+int roomForVerdicts(const QFontMetrics& large, const QFontMetrics& small); // The usual ones are large.
 
 } // namespace app

@@ -11,6 +11,7 @@ class QMainWindow;
 namespace ui {
 class ActionRegistry;
 class ClusterView;
+class Headline;
 class Session;
 class ThemeManager;
 } // namespace ui
@@ -35,7 +36,9 @@ struct WindowContext {
     Panels& panels;
     ui::ClusterView& picture;
     QBoxLayout& belowPicture; // between the picture and the headline
+    QBoxLayout& task;         // of the panel Task, beside the picture
     Comparison& comparison;
+    ui::Headline& headline;
 
     std::function<void(const QString&)> say;  // in the status line
     std::function<void(const QString&)> warn; // likewise, as a problem

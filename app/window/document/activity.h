@@ -14,13 +14,14 @@ struct ResumedRun;
 
 // What an activity wants to see. Workspaces computes the layout from this and from the user's own.
 struct WantedLayout {
-    enum class Timeline : std::uint8_t { WhenNeeded, IfThereIsRoom, Always };
+    enum class Timeline : std::uint8_t { Always, IfThereIsRoom, Never };
 
     bool isTemporary = false;            // What the user arranges meanwhile ends with the activity.
     std::optional<QStringList> panels{}; // With these, it opens in Learn and shows them there.
     bool hidesTheRest = false;           // also the toolbar and the status line
-    Timeline timeline = Timeline::WhenNeeded;
+    Timeline timeline = Timeline::Always;
     bool hasLongLogs = false; // They get a wider panel, and the legend's room.
+    bool hasTask = false;     // Its controls are in the panel Task.
 };
 
 // What the user does with the run. This class itself is a free run. Its subclasses are a lesson, an exercise, the

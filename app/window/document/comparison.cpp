@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/document/comparison.h"
 
-#include "app/window/bars/statusline.h"
 #include "raftcore/analysis/narration/narrator.h"
 #include "raftcore/analysis/narration/text.h"
 #include "raftcore/analysis/narration/useraction.h"
@@ -9,6 +8,7 @@
 #include "ui/actions/actionregistry.h"
 #include "ui/branches/statedifference.h"
 #include "ui/cluster/clusterview.h"
+#include "ui/theme/elidedlabel.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"
@@ -49,7 +49,7 @@ QString sentence(const raft::trace::TraceStore& store, std::uint64_t n, raft::Ti
 Comparison::Comparison(ui::Session& session, ui::ThemeManager& themes, ui::ActionRegistry& actions, ClusterKeeper& keeper, QWidget* parent)
     : QWidget(parent), m_session(session), m_themes(themes), m_keeper(keeper), m_half(new QWidget(parent)),
       m_picture(new ui::ClusterView(m_second, themes, actions, m_half)), m_name(new QLabel(this)), m_otherName(new QLabel(this)),
-      m_words(new ElidedLabel(this)), m_caption(new QLabel(this)), m_go(new QToolButton(this)), m_outcomes(new QToolButton(this)), m_swap(new QToolButton(this)), m_close(new QToolButton(this)),
+      m_words(new ui::ElidedLabel(this)), m_caption(new QLabel(this)), m_go(new QToolButton(this)), m_outcomes(new QToolButton(this)), m_swap(new QToolButton(this)), m_close(new QToolButton(this)),
       m_both(new QCheckBox(this)), m_commands(new QListWidget(this)),
       m_status{new RunStatus(session, themes, this), new RunStatus(m_second, themes, this)}
 {
@@ -164,7 +164,7 @@ void Comparison::resizeEvent(QResizeEvent* event)
     QWidget::resizeEvent(event);
     const double side = width() / 2.0 / m_themes.theme().scale();
     for (RunStatus* status : m_status)
-        status->fold(side >= 600 ? 0 : side >= 420 ? 2 : RunStatus::mostFolded);
+        status->fold(side >= 600 ? 0 : side >= 480 ? 2 : RunStatus::mostFolded);
     tell();
 }
 

@@ -21,6 +21,7 @@ class QListWidget;
 class QToolButton;
 
 namespace ui {
+class ElidedLabel;
 class ActionRegistry;
 class ClusterView;
 class ThemeManager;
@@ -28,7 +29,6 @@ class ThemeManager;
 
 namespace app {
 
-class ElidedLabel;
 
 // Two branches side by side: the one that is shown, and beside it another one at the same instant. The bar tells where
 // they part, which nodes differ now and how each run stands; otherHalf() is the second picture. A Lab on the right
@@ -91,7 +91,7 @@ private:
     ui::ClusterView* m_picture;
     QLabel* m_name;       // of the branch shown
     QLabel* m_otherName;
-    ElidedLabel* m_words;
+    ui::ElidedLabel* m_words;
     QLabel* m_caption; // of a demonstration, instead of m_words
     QString m_sentence;
     raft::Time m_sentenceAt{}; // the instant that it describes

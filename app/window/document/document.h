@@ -70,7 +70,6 @@ public:
 Q_SIGNALS:
     void replacing(); // Other work that would lead to a new run or branch must stop.
     void changed();   // There is another run or activity, or the activity wants another layout.
-    void reopened();  // The new run comes from a file or a recovery copy, so it has a past.
     void edited();
 
 private:

@@ -209,7 +209,6 @@ void Document::adoptFile(const SavedRun& saved, const QString& problem, const QS
         m_recovery->adopt(copy);
         noteEdit();
     }
-    Q_EMIT reopened();
     if (!problem.isEmpty())
         m_context.warn(problem);
     else if (!m_context.session.isLab())

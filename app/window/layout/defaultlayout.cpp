@@ -2,11 +2,15 @@
 #include "app/window/layout/defaultlayout.h"
 
 #include "app/window/document/document.h"
+#include "ui/branches/branchstrip.h"
+#include "ui/cluster/clusterview.h"
 #include "ui/logs/logsview.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 
+#include <QBoxLayout>
 #include <QStatusBar>
+#include <QStyle>
 #include <QTabBar>
 
 #include <algorithm>
@@ -21,8 +25,12 @@ constexpr int narrowWindow = 900, lowWindow = 640;
 constexpr int listHeight = 480;   // ten events, or eight packets with their buttons
 constexpr int answerHeight = 410; // an answer of Why with six steps
 constexpr int legendHeight = 340, leastLegend = 90;
-constexpr int diagramHeight = 245; // the tabs, and five lanes with their marks or three charts
-constexpr int besideDiagram = 356; // the picture with its sentence, and the timeline
+constexpr int questionHeight = 340, exerciseHeight = 410; // of the task
+constexpr int thinTimeline = 64;
+constexpr int namedTimeline = 110;    // Its rows have their names.
+constexpr int branchedTimeline = 146; // It also has room for two branches.
+constexpr int diagramHeight = 245;    // the tabs, and five lanes with their marks or three charts
+constexpr int besideDiagram = 356;    // the picture with its sentence, and the timeline
 
 Qt::DockWidgetArea areaOf(PanelSpec::Place place)
 {
@@ -46,10 +54,12 @@ int widthOfTabs(const QMainWindow& window, const QDockWidget& dock)
 
 } // namespace
 
-DefaultLayout::DefaultLayout(const WindowContext& context, const ui::LogsView& logs)
+DefaultLayout::DefaultLayout(const WindowContext& context, const ui::LogsView& logs,
+                             ui::BranchStrip& branches)
     : m_context(context)
     , m_window(context.window)
     , m_logs(logs)
+    , m_branches(branches)
 { }
 
 int DefaultLayout::scaled(double length) const
@@ -59,13 +69,68 @@ int DefaultLayout::scaled(double length) const
 
 DefaultLayout::Shape DefaultLayout::shapeFor(Workspace workspace) const
 {
-    return {workspace, m_window.width() < scaled(narrowWindow), m_window.height() < scaled(lowWindow)};
+    const WantedLayout wanted = m_context.document.activity().wantedLayout();
+    return {workspace, m_window.width() < scaled(narrowWindow), m_window.height() < scaled(lowWindow),
+            workspace == Workspace::Learn && wanted.hasTask};
+}
+
+int DefaultLayout::columnHeight() const
+{
+    return m_window.height() - m_window.centralWidget()->y()
+        - (m_window.statusBar()->isHidden() ? 0 : m_window.statusBar()->height());
+}
+
+int DefaultLayout::roomBesideHalfPicture() const
+{
+    const int separator =
+        m_window.style()->pixelMetric(QStyle::PM_DockWidgetSeparatorExtent, nullptr, &m_window);
+    return columnHeight() - m_window.height() / 2 - separator - 2;
+}
+
+int DefaultLayout::roomForLesson() const
+{
+    const int above = m_context.picture.y();
+    return m_window.width() >= scaled(1280) && m_window.height() >= scaled(720)
+        ? roomBesideHalfPicture() - above
+        : 0;
+}
+
+int DefaultLayout::roomForTimeline() const
+{
+    const auto& column = *qobject_cast<QBoxLayout*>(m_window.centralWidget()->layout());
+    int room = roomBesideHalfPicture();
+    for (int row = 0; row < column.count(); ++row)
+        room -= column.stretch(row) == 0 ? column.itemAt(row)->sizeHint().height() : 0;
+    return room;
+}
+
+bool DefaultLayout::hasRoomForTimeline(bool mayBeThin) const
+{
+    return roomForTimeline() >= scaled(mayBeThin ? thinTimeline : branchedTimeline);
+}
+
+// Without a diagram above it, it depends on the window alone.
+int DefaultLayout::timelineHeight(Workspace workspace) const
+{
+    if (workspace == Workspace::Analyze || openAt(Place::Bottom, shapeFor(workspace)).size() > 1) {
+        m_branches.setMostHeight(columnHeight());
+        return m_context.panels.dock("time")->widget()->sizeHint().height();
+    }
+    const int growth =
+        std::clamp((columnHeight() - scaled(700)) / 6, 0, scaled(60)); // slower than the picture's
+    const int height =
+        std::clamp(roomForTimeline(), scaled(thinTimeline),
+                   scaled(workspace == Workspace::Learn ? namedTimeline : branchedTimeline) + growth);
+    m_branches.setMostHeight(height * 2 / 5);
+    return height;
 }
 
 DefaultLayout::Place DefaultLayout::placeOf(const PanelSpec& panel, const Shape& shape)
 {
     Place place = panel.place;
     if (shape.workspace == Workspace::Analyze && (place == Place::UpperRight || place == Place::RightOrLeft))
+        place = Place::Left;
+    if (shape.hasTask && place == Place::RightOrLeft)
         place = Place::Left;
     const bool isCrowdedOut =
         (place == Place::Left && shape.isNarrow) || (place == Place::UpperRight && shape.isLow);
@@ -210,8 +275,7 @@ void DefaultLayout::addWidths(const Shape& shape, QList<QDockWidget*>& docks, QL
 
 void DefaultLayout::addHeights(const Shape& shape, QList<QDockWidget*>& docks, QList<int>& heights) const
 {
-    const int column = m_window.height() - m_window.centralWidget()->y()
-        - (m_window.statusBar()->isHidden() ? 0 : m_window.statusBar()->height());
+    const int column = columnHeight();
     const QList<QDockWidget*> upper = openAt(Place::UpperRight, shape);
     const QList<QDockWidget*> lower = openAt(Place::LowerRight, shape);
     if (!upper.isEmpty()
@@ -222,31 +286,32 @@ void DefaultLayout::addHeights(const Shape& shape, QList<QDockWidget*>& docks, Q
         const bool hasDiagnosis =
             !m_context.session.header().knows(raft::trace::Known::Inputs); // It is a long answer.
         const int title = upper.first()->height() - m_logs.height();
-        // The legend can be scrolled, so it gives way to the names in the logs.
-        const int least = isOnlyLegend
+        // The legend and the state can be scrolled, so they give way to the names in the logs.
+        const int least =
+            isOnlyLegend || lower == QList{m_context.panels.dock("legend"), m_context.panels.dock("state")}
             ? std::max(m_logs.readableHeight(),
                        std::min(m_logs.namedHeight(), column - title - scaled(leastLegend)))
             : m_logs.readableHeight();
+        const int task =
+            m_context.document.activity().wantedLayout().hasTask ? exerciseHeight : questionHeight;
         const int spare = column
-            - scaled(isOnlyLegend                  ? legendHeight
-                         : hasList || hasDiagnosis ? listHeight
-                                                   : answerHeight)
+            - scaled(lower.contains(m_context.panels.dock("task")) ? task
+                         : isOnlyLegend                            ? legendHeight
+                         : hasList || hasDiagnosis                 ? listHeight
+                                                                   : answerHeight)
             - title;
         const int logs = title + std::clamp(spare, least, std::max(least, m_logs.sizeHint().height()));
         docks << upper.first() << lower.first();
         heights << logs << std::max(1, column - logs);
     }
     for (QDockWidget* dock : openAt(Place::Bottom, shape)) {
-        const QWidget* view = dock->widget();
-        const int least = view->minimumSizeHint().height();
-        const int spare =
-            std::max(0, column - scaled(700)) / 6; // The timeline's rows grow more slowly than the picture.
         const bool isDiagram = dock != m_context.panels.dock("time");
         docks << dock;
         heights << (isDiagram
                         ? std::max(column * 35 / 100,
                                    std::min(scaled(diagramHeight), column - scaled(besideDiagram)))
-                        : std::max(1, std::min(least + spare, std::max(least, view->sizeHint().height()))));
+                        : std::max(
+                              1, std::min(timelineHeight(shape.workspace), dock->widget()->maximumHeight())));
     }
 }
 

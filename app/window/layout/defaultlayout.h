@@ -7,6 +7,7 @@
 #include <optional>
 
 namespace ui {
+class BranchStrip;
 class LogsView;
 } // namespace ui
 
@@ -16,12 +17,15 @@ namespace app {
 // the panels that are open, and none of them shrinks when the window grows.
 class DefaultLayout {
 public:
-    DefaultLayout(const WindowContext& context, const ui::LogsView& logs);
+    DefaultLayout(const WindowContext& context, const ui::LogsView& logs, ui::BranchStrip& branches);
 
     // Also opens the workspace's panels and the extra ones, and closes the others.
     void apply(Workspace workspace, const QStringList& extras);
     // Renews the widths, the heights or both. It does nothing if the user has moved a panel elsewhere.
     void fit(Workspace workspace, Qt::Orientations sizes);
+    // The picture keeps half of the window's height. The words under it come next, and then the timeline.
+    [[nodiscard]] int roomForLesson() const; // 0 in a window that is too small for that rule
+    [[nodiscard]] bool hasRoomForTimeline(bool mayBeThin) const;
 
 private:
     using Place = PanelSpec::Place;
@@ -31,6 +35,7 @@ private:
         Workspace workspace = Workspace::Learn;
         bool isNarrow = false;
         bool isLow = false;
+        bool hasTask = false; // of an exercise, which must be seen together with the panels that it names
         friend bool operator==(const Shape&, const Shape&) = default;
     };
 
@@ -39,6 +44,10 @@ private:
     [[nodiscard]] QList<QDockWidget*> openAt(Place place, const Shape& shape) const;
     [[nodiscard]] bool hasShape(const Shape& shape) const;
     [[nodiscard]] int scaled(double length) const;
+    [[nodiscard]] int columnHeight() const;
+    [[nodiscard]] int roomBesideHalfPicture() const;
+    [[nodiscard]] int roomForTimeline() const;
+    [[nodiscard]] int timelineHeight(Workspace workspace) const;
     void place(const Shape& shape);
     void addWidths(const Shape& shape, QList<QDockWidget*>& docks, QList<int>& widths) const;
     void addHeights(const Shape& shape, QList<QDockWidget*>& docks, QList<int>& heights) const;
@@ -46,6 +55,7 @@ private:
     const WindowContext& m_context;
     QMainWindow& m_window;
     const ui::LogsView& m_logs;
+    ui::BranchStrip& m_branches;
     QList<int>
         m_lastRequest; // with the sizes before it, so that a request that Qt cannot meet is not repeated for ever
 };

@@ -79,7 +79,7 @@ QDockWidget* DockTabs::dockOf(const QTabBar& bar, int tab) const
 void DockTabs::showMenu(const QTabBar& bar, int tab, QPoint global)
 {
     QDockWidget* dock = dockOf(bar, tab);
-    if (!dock)
+    if (!dock || !dock->features().testFlag(QDockWidget::DockWidgetClosable))
         return;
     auto* menu = new QMenu(&m_window);
     menu->setAttribute(Qt::WA_DeleteOnClose);

@@ -127,9 +127,9 @@ void Presenter::leave()
     delete m_hint;
     setBlack(false);
     m_themes.setFontScale(m_fontScale);
-    for (QWidget* caption : m_stage.captions) {
+    for (auto home = m_stage.homes.begin(); QWidget* caption : m_stage.captions) {
         const bool isShown = !caption->isHidden();
-        m_stage.home->addWidget(caption);
+        (*home++)->addWidget(caption);
         caption->setVisible(isShown);
     }
     placeCaptions();
@@ -200,7 +200,7 @@ void Presenter::place()
         m_hint->adjustSize();
         const int gap = m_themes.theme().pixels(ui::SizeRole::Gap);
         const QPoint corner = m_stage.picture->mapTo(&m_window, m_stage.picture->rect().bottomRight()); // where nothing else stands
-        m_hint->move(corner - QPoint(m_hint->width() + gap, m_hint->height() + gap));
+        m_hint->move(corner.x() - m_hint->width() - gap, std::max(0, corner.y() - m_hint->height() - gap));
         m_hint->raise();
     }
     if (m_black) {

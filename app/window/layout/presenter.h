@@ -33,7 +33,7 @@ public:
         QWidget* picture = nullptr;   // in whose corner the keys are told for a moment
         std::function<void()> next, back; // a step, or a caption
         std::vector<QWidget*> captions{}; // the visible one spans the bottom of the screen
-        QBoxLayout* home = nullptr;       // where they are otherwise
+        std::vector<QBoxLayout*> homes{}; // where they are otherwise
         QDockWidget* logs = nullptr;
         std::function<QSize()> logsRoom{}; // what their rows and columns need
         std::function<void()> blanked{};

@@ -8,6 +8,8 @@
 #include "app/window/layout/presenter.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/cluster/clusterview.h"
+#include "ui/events/headline.h"
+#include "ui/scenarios/storypanel.h"
 #include "ui/session/session.h"
 #include "ui/theme/thememanager.h"
 #include "ui/timeline/timelineview.h"
@@ -52,14 +54,14 @@ void finishPendingLayouts()
 
 } // namespace
 
-Workspaces::Workspaces(const WindowContext& context, const Presenter& presenter, QWidget& toolbar,
-                       ui::TimelineView& timeline, const ui::LogsView& logs)
+Workspaces::Workspaces(const WindowContext& context, const Presenter& presenter, const Views& views)
     : m_context(context)
     , m_window(context.window)
     , m_presenter(presenter)
-    , m_toolbar(toolbar)
-    , m_timeline(timeline)
-    , m_default(context, logs)
+    , m_toolbar(views.toolbar)
+    , m_lesson(views.lesson)
+    , m_timeline(views.timeline)
+    , m_default(context, views.logs, views.branches)
 {
     declareWorkspaces();
     declareToggles();
@@ -71,16 +73,10 @@ Workspaces::Workspaces(const WindowContext& context, const Presenter& presenter,
             != m_context.session.state().nodes.size())
             m_fitSoon.start();
     });
-    connect(&context.keeper, &ClusterKeeper::branchesChanged, this, &Workspaces::updateTimeline);
-    connect(&context.session, &ui::Session::transportChanged, this, &Workspaces::updateTimeline);
     connect(&context.comparison, &Comparison::changed, this, &Workspaces::followMode);
     connect(&presenter, &Presenter::entering, this, &Workspaces::followMode);
     connect(&presenter, &Presenter::changed, this, &Workspaces::followMode);
     connect(&context.document, &Document::changed, this, &Workspaces::followActivity);
-    connect(&context.document, &Document::reopened, this, [this] {
-        if (!m_wanted.isTemporary)
-            revealTimeline();
-    });
     arrange();
 }
 
@@ -113,6 +109,8 @@ void Workspaces::declareToggles()
     const ActionMenu menu(m_context.actions, "view/docks", QT_TRANSLATE_NOOP("app::actions", "Panels"));
     for (const Panels::Panel& panel : m_context.panels.all()) {
         QDockWidget* dock = panel.dock;
+        if (!dock->features().testFlag(QDockWidget::DockWidgetClosable))
+            continue;
         const bool isTimeline = dock == m_context.panels.dock("time");
         const auto isShown = [this, isTimeline, dock] {
             return !dock->isHidden() && !DockTabs::isBehind(*dock) && !(isTimeline && m_timeline.isHidden());
@@ -126,18 +124,24 @@ void Workspaces::declareToggles()
                     dock->hide();
                     return;
                 }
-                if (isTimeline)
-                    revealTimeline();
+                m_needsTimeline |= isTimeline;
+                updateTimeline();
                 m_context.panels.show(dock->objectName());
                 Panels::focusFirstIn(*dock->widget());
             });
     }
 }
 
-void Workspaces::revealTimeline()
+void Workspaces::setTouring(bool isTouring)
 {
-    m_needsTimeline = true;
-    updateTimeline();
+    if (std::exchange(m_isTouring, isTouring) != isTouring)
+        m_fitSoon.start();
+}
+
+void Workspaces::setAsking(bool isAsking)
+{
+    if (std::exchange(m_isAsking, isAsking) != isAsking && m_mode != Mode::Presenting)
+        updateTask();
 }
 
 Workspace Workspaces::shownWorkspace() const
@@ -265,6 +269,8 @@ void Workspaces::arrange()
         // Of panels that share a place, the first ends up in front.
         for (auto id = wanted.rbegin(); m_mode == Mode::Usual && id != wanted.rend(); ++id)
             m_context.panels.show(*id);
+        m_behindTask = nullptr;
+        updateTask();
         if (m_window.size() == m_sizeAfterPresenting)
             m_sizeAfterPresenting = {};
     }
@@ -299,30 +305,40 @@ void Workspaces::apply(const Layout& layout)
     }
 }
 
-void Workspaces::beginDemonstration()
+// The task is a tab beside the legend, wherever the user has docked that.
+void Workspaces::updateTask()
 {
-    m_neededTimeline = m_needsTimeline;
+    QDockWidget* task = m_context.panels.dock("task");
+    if (!m_wanted.hasTask && !m_isAsking) {
+        const bool wasInFront = task->widget()->isVisible();
+        task->hide();
+        if (wasInFront && m_behindTask != nullptr)
+            m_behindTask->raise();
+        m_behindTask = nullptr;
+        return;
+    }
+    QDockWidget* legend = m_context.panels.dock("legend");
+    for (QDockWidget* tab : m_window.tabifiedDockWidgets(legend) + QList{legend}) {
+        if (tab != task && tab->widget()->isVisible())
+            m_behindTask = tab;
+    }
+    if (!legend->isFloating())
+        m_window.tabifyDockWidget(legend, task);
+    m_context.panels.show(task->objectName());
+    m_fitSoon.start();
 }
 
-void Workspaces::endDemonstration(bool hasReturned)
-{
-    if (hasReturned)
-        m_needsTimeline = m_neededTimeline;
-    updateTimeline();
-}
-
-// Learn shows no timeline until the user has a reason to move through time.
+// Nothing that happens in a run brings the timeline up, because that would move the nodes.
 void Workspaces::updateTimeline()
 {
-    const ui::Session& session = m_context.session;
-    m_needsTimeline |=
-        session.isOpen() && !m_wanted.isTemporary && (!session.hasCluster() || !session.isFollowing());
-    constexpr int tall = 760; // In a lower window, a lesson's picture needs the room.
-    const bool isWanted = m_wanted.timeline == WantedLayout::Timeline::IfThereIsRoom
-        ? m_window.height() >= tall
-        : m_wanted.timeline == WantedLayout::Timeline::Always || m_context.keeper.branches().size() > 1;
+    using enum WantedLayout::Timeline;
+    const bool isInLearn = shownWorkspace() == Workspace::Learn;
+    const bool isNamed = !isInLearn || m_wanted.panels.value_or(QStringList()).contains(u"time");
+    const bool isWanted = m_wanted.timeline == IfThereIsRoom
+        ? m_default.hasRoomForTimeline(isNamed)
+        : isNamed || (m_wanted.timeline == Always && !m_isTouring);
     const bool isShown =
-        shownWorkspace() != Workspace::Learn || m_needsTimeline || isWanted || m_mode != Mode::Usual;
+        isWanted || m_needsTimeline || shownWorkspace() == Workspace::Analyze || m_mode == Mode::Presenting;
     // The diagram and the charts show the leaders too, and need the height.
     const auto isAbove = [this](const char* id) {
         QDockWidget* dock = m_context.panels.dock(id);
@@ -330,7 +346,9 @@ void Workspaces::updateTimeline()
             && m_window.dockWidgetArea(dock) == Qt::BottomDockWidgetArea;
     };
     m_timeline.setVisible(isShown);
-    m_timeline.setRowsShown(m_mode == Mode::Comparing || !(isAbove("spacetime") || isAbove("charts")));
+    const bool hasDiagram = isAbove("spacetime") || isAbove("charts");
+    m_timeline.setRowsShown(m_mode == Mode::Comparing || !hasDiagram);
+    m_context.headline.setBrief(hasDiagram);
     m_timeline.parentWidget()->setMaximumHeight(isShown ? QWIDGETSIZE_MAX : 0);
 }
 
@@ -338,6 +356,8 @@ void Workspaces::fit()
 {
     if (m_mode != Mode::Presenting && m_window.size() == m_sizeAfterPresenting)
         return arrange();
+    const bool limitsLesson = m_mode != Mode::Presenting && shownWorkspace() != Workspace::Analyze;
+    m_lesson.setMostHeight(limitsLesson ? m_default.roomForLesson() : 0);
     updateTimeline();
     if (!m_presenter.isOn() && !m_beforeDrag)
         m_default.fit(shownWorkspace(), (Qt::Horizontal | Qt::Vertical) & ~m_resized);

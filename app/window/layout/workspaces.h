@@ -10,6 +10,9 @@
 namespace ui {
 class TimelineView;
 } // namespace ui
+namespace ui::scenarios {
+class StoryPanel;
+} // namespace ui::scenarios
 
 namespace app {
 
@@ -22,17 +25,22 @@ class Workspaces : public QObject {
     Q_OBJECT
 
 public:
+    struct Views {
+        QWidget& toolbar;
+        ui::scenarios::StoryPanel& lesson;
+        ui::TimelineView& timeline;
+        ui::BranchStrip& branches;
+        const ui::LogsView& logs;
+    };
+
     // All panels must have been added.
-    Workspaces(const WindowContext& context, const Presenter& presenter, QWidget& toolbar,
-               ui::TimelineView& timeline, const ui::LogsView& logs);
+    Workspaces(const WindowContext& context, const Presenter& presenter, const Views& views);
 
     void restore();
     void save();
     void reset();
-    void revealTimeline();
-    // Looking back reveals the timeline for good, unless it is only for a demonstration that is then closed.
-    void beginDemonstration();
-    void endDemonstration(bool hasReturned);
+    void setTouring(bool isTouring); // The tour has the room of the timeline.
+    void setAsking(bool isAsking);   // Ask me is on.
 
 Q_SIGNALS:
     void shown(app::Workspace workspace);
@@ -59,6 +67,7 @@ private:
     void arrange();
     void apply(const Layout& layout);
     void updateTimeline();
+    void updateTask();
     void fit();
     [[nodiscard]] QList<QSize> panelSizes() const;
 
@@ -66,6 +75,7 @@ private:
     QMainWindow& m_window;
     const Presenter& m_presenter;
     QWidget& m_toolbar;
+    ui::scenarios::StoryPanel& m_lesson;
     ui::TimelineView& m_timeline;
     DefaultLayout m_default;
     QTimer m_fitSoon;
@@ -78,8 +88,10 @@ private:
     QSize m_sizeAfterPresenting; // valid until the window system has made the window that small again
     Qt::Orientations m_resized;  // by the user
     std::optional<QList<QSize>> m_beforeDrag; // while a separator is dragged
-    bool m_needsTimeline = false;             // even in Learn
-    bool m_neededTimeline = false;            // before the demonstration
+    bool m_needsTimeline = false;             // The user has opened it during this activity.
+    bool m_isTouring = false;
+    bool m_isAsking = false;
+    QDockWidget* m_behindTask = nullptr; // the tab that was in front before
 };
 
 } // namespace app

@@ -362,7 +362,6 @@ void BranchController::endDemonstration()
 
 BranchId BranchController::beginVisit(Visit visit, Forked forked, const QString& name)
 {
-    Q_EMIT demonstrationBegins();
     m_keeper.withoutEdits([&] { // The user only looks at this branch, and it goes again.
         visit.experiment =
             m_keeper.addBeside(std::move(forked.lab), std::move(forked.history), m_session.rate(), name);
@@ -447,10 +446,8 @@ void BranchController::endVisit()
     if (!visit)
         return;
     if (m_comparison.isOn() || m_keeper.branches().current() != visit->from
-        || m_keeper.labOf(visit->experiment) != visit->lab.lock() || visit->lab.expired()) {
-        Q_EMIT demonstrationEnded(false);
+        || m_keeper.labOf(visit->experiment) != visit->lab.lock() || visit->lab.expired())
         return;
-    }
     if (visit->event != 0)
         m_session.seekEvent(visit->event);
     else if (visit->wasFollowing)
@@ -465,7 +462,6 @@ void BranchController::endVisit()
     m_comparison.compareWith(visit->compared);
     m_context.document.refresh();
     m_context.picture.setFocus();
-    Q_EMIT demonstrationEnded(true);
 }
 
 void BranchController::compareWithRecording()

@@ -44,10 +44,6 @@ public:
     void compareWithRecording();
     void compareWithFile(const QString& path);
 
-Q_SIGNALS:
-    void demonstrationBegins();
-    void demonstrationEnded(bool isUndone); // Then everything but the layout is as it was.
-
 private:
     struct Visit { // to an experiment's run
         BranchId from = 0, experiment = 0;

@@ -25,15 +25,13 @@ namespace app {
 
 namespace odds = raft::odds;
 
-ExperimentController::ExperimentController(const WindowContext& context, LessonController& lessons,
-                                           ui::Headline& headline)
+ExperimentController::ExperimentController(const WindowContext& context, LessonController& lessons)
     : m_context(context)
     , m_lessons(lessons)
-    , m_headline(headline)
     , m_forker(&context.window)
 {
     declareActions();
-    connect(&headline, &ui::Headline::offerTaken, this,
+    connect(&context.headline, &ui::Headline::offerTaken, this,
             [this] { m_context.actions.trigger(QStringLiteral("time.luck")); });
     connect(&context.session, &ui::Session::refreshed, this, &ExperimentController::refreshOffer);
     connect(&context.session, &ui::Session::opened, this, &ExperimentController::refreshOffer);
@@ -116,13 +114,13 @@ void ExperimentController::refreshOffer()
 {
     const ui::Session& session = m_context.session;
     if (isVisiting())
-        return m_headline.setOffer(ui::Headline::Offer::Return);
+        return m_context.headline.setOffer(ui::Headline::Offer::Return);
     const bool mayAsk = !whyNotAsk();
     const auto aftermath =
         mayAsk ? ui::why::aftermathAt(session.index(), session.state(), session.playhead()) : std::nullopt;
     const bool tellsOutage =
         (aftermath && aftermath->outage != nullptr) || (mayAsk && ui::chosenOutage(session) != nullptr);
-    m_headline.setOffer(tellsOutage ? ui::Headline::Offer::Repeat : ui::Headline::Offer::None);
+    m_context.headline.setOffer(tellsOutage ? ui::Headline::Offer::Repeat : ui::Headline::Offer::None);
 }
 
 void ExperimentController::askAbout(const raft::index::Outage& outage)

@@ -13,9 +13,6 @@ struct Incident;
 struct Trial;
 struct Value;
 } // namespace raft::odds
-namespace ui {
-class Headline;
-} // namespace ui
 
 namespace app {
 
@@ -27,7 +24,7 @@ class ExperimentController : public QObject {
     Q_OBJECT
 
 public:
-    ExperimentController(const WindowContext& context, LessonController& lessons, ui::Headline& headline);
+    ExperimentController(const WindowContext& context, LessonController& lessons);
 
     void askAbout(const raft::index::Outage& outage); // of the branch that is shown
 
@@ -54,7 +51,6 @@ private:
 
     const WindowContext& m_context;
     LessonController& m_lessons;
-    ui::Headline& m_headline;
     ExperimentsDialog* m_dialog = nullptr; // It is made when it is first needed, and keeps its results.
     Place m_own;                           // that the dialog's incident is from
     std::uint64_t m_outageEnded = 0;       // the last event of its outage, or 0

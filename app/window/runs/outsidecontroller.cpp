@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/runs/outsidecontroller.h"
 
-#include "app/window/bars/statusline.h"
 #include "app/window/bars/topbar.h"
 #include "app/window/document/document.h"
 #include "app/window/layout/panels.h"
@@ -12,6 +11,7 @@
 #include "ui/cluster/clusterview.h"
 #include "ui/events/headline.h"
 #include "ui/session/session.h"
+#include "ui/theme/elidedlabel.h"
 #include "ui/theme/kind.h"
 #include "ui/theme/thememanager.h"
 
@@ -72,7 +72,7 @@ OutsideController::OutsideController(const WindowContext& context, LessonControl
     , m_saving(&context.window)
     , m_bar(new QWidget)
     , m_choice(new QComboBox)
-    , m_news(new ElidedLabel)
+    , m_news(new ui::ElidedLabel)
     , m_showOutput(new QPushButton)
     , m_stop(new QPushButton)
     , m_output(new QPlainTextEdit)
@@ -432,8 +432,7 @@ void OutsideController::refresh()
     m_output->setMaximumHeight(9 * m_output->fontMetrics().lineSpacing());
     m_stop->setText(m_isRunning ? tr("Stop") : tr("Run again"));
     m_context.picture.setAwaitsProgram(m_isRunning);
-    if (auto* headline = m_context.window.findChild<ui::Headline*>())
-        headline->setAwaitsProgram(m_isRunning);
+    m_context.headline.setAwaitsProgram(m_isRunning);
     if (auto* bar = m_context.window.findChild<TopBar*>())
         bar->setAwaitsProgram(m_isRunning);
 }

@@ -10,9 +10,12 @@ class QComboBox;
 class QPlainTextEdit;
 class QPushButton;
 
+namespace ui {
+class ElidedLabel;
+} // namespace ui
+
 namespace app {
 
-class ElidedLabel;
 class LessonController;
 
 // Runs another program's Raft. A bar under the picture lists its runs and shows its output. The program ends when the
@@ -26,10 +29,6 @@ public:
     // With items, the program takes that exam.
     void start(const raft::outside::Options& options, std::vector<raft::exam::Item> items = {});
     void refresh();
-    [[nodiscard]] WantedLayout wantedLayout() const override
-    {
-        return {.timeline = WantedLayout::Timeline::Always};
-    }
 
 private:
     struct JudgedRun;
@@ -68,7 +67,7 @@ private:
     BackgroundWork m_saving;
     QWidget* m_bar;
     QComboBox* m_choice;
-    ElidedLabel* m_news;
+    ui::ElidedLabel* m_news;
     QPushButton* m_showOutput;
     QPushButton* m_stop;
     QPlainTextEdit* m_output;

@@ -35,7 +35,7 @@ ChallengePlayer::ChallengePlayer(const WindowContext& context, ExercisePanel& pa
           panel.addButton([] { return tr("Stop comparing"); }, [&context] { context.comparison.end(); }))
 {
     ui::Session& session = context.session;
-    panel.addAround(m_lines, m_pad);
+    panel.addAround(m_lines, {m_pad, m_start, m_compare, m_stopComparing});
     ui::setKind(m_start, "primary");
     ui::setKind(m_compare, "primary");
     connect(&panel, &ExercisePanel::answered, this, &ChallengePlayer::arrange);
@@ -120,7 +120,7 @@ void ChallengePlayer::offerMoves()
         for (const raft::harm::Game::Offer& each : m_game->offersAt(node))
             offers[node].push_back({each.move, each.title, each.obstacle, each.asksWhomItReaches});
     }
-    m_pad->setOffers(std::move(offers), [this](const Move& move) {
+    m_pad->setOffers(std::move(offers), m_game->hasLateMessages(), [this](const Move& move) {
         return m_game ? QString(m_game->sentenceOf(move)) : QString();
     });
 }
@@ -137,7 +137,7 @@ void ChallengePlayer::arrange()
     m_start->setEnabled(!m_panel.answers().empty() && m_panel.answers().front().has_value());
     m_pad->setVisible(plays);
     m_pad->setReady(isReady);
-    m_hintButton->setVisible(plays);
+    m_hintButton->setVisible(isOn());
     m_hintButton->setEnabled(isReady && !m_hintSearch.isBusy());
     m_stopComparing->setVisible(compares);
     m_compare->setVisible(isOn() && !asks && !compares && m_phase == Phase::Solved);
@@ -166,13 +166,12 @@ QString ChallengePlayer::message() const
 {
     if (!m_game || m_panel.areQuestionsShown())
         return {};
-    const QString words =
+    QString words =
         m_hint.isEmpty() ? QString(raft::harm::wordsOfLastMove(*m_game, m_context.session.state())) : m_hint;
     if (m_phase == Phase::Open && !m_context.session.isRunning()
         && !raft::harm::isBetweenMoves(m_context.session.state()))
         return words + u'\n' + tr("This move is paused. Space plays it to its end.");
-    return words.contains(u'\n') ? words
-                                 : words + u'\n'; // With two lines at all times, the picture keeps its size.
+    return words;
 }
 
 void ChallengePlayer::submit(const Move& move)

@@ -14,6 +14,7 @@
 #include "raftcore/files/output.h"
 #include "raftcore/scenario/moves.h"
 #include "ui/actions/actionregistry.h"
+#include "ui/events/headline.h"
 #include "ui/scenarios/exercisepanel.h"
 #include "ui/session/session.h"
 #include "ui/theme/kind.h"
@@ -41,12 +42,12 @@ constexpr QLatin1String studentSetting("lessons/student");
 ExercisePlayer::ExercisePlayer(const WindowContext& context, QObject* parent)
     : QObject(parent)
     , m_context(context)
-    , m_panel(new ExercisePanel(context.themes, context.belowPicture.parentWidget()))
+    , m_panel(new ExercisePanel(context.themes, context.task.parentWidget()))
     , m_commands(new ExerciseCommands(context))
     , m_challenge(new ChallengePlayer(context, *m_panel, this))
 {
     context.document.addKind(QStringLiteral("exercise"), *this);
-    context.belowPicture.addWidget(m_panel);
+    context.task.addWidget(m_panel);
     const auto trigger = [this](const char* id) {
         return [this, id] { m_context.actions.trigger(QLatin1String(id)); };
     };
@@ -55,6 +56,7 @@ ExercisePlayer::ExercisePlayer(const WindowContext& context, QObject* parent)
     m_handIn = m_panel->addButton([] { return tr("Hand in…"); }, trigger("lessons.handIn"));
     m_edit = m_panel->addButton([] { return tr("Back to the editor"); }, trigger("lessons.edit"));
     m_next = m_panel->addButton([] { return tr("Next lesson"); }, [this] { Q_EMIT nextWanted(); });
+    m_panel->moveToHead(m_next);
     ui::setKind(m_edit, "primary");
     connect(&context.session, &ui::Session::opened, this, [this] {
         forgetRun();
@@ -90,9 +92,11 @@ void ExercisePlayer::begin(raft::course::Assignment assignment, ui::branches::Br
 WantedLayout ExercisePlayer::wantedLayout() const
 {
     // The picture of a challenge needs the room, and its moves take the place of time.
-    return layoutOf(m_assignment->scenario,
-                    m_challenge->isOn() ? WantedLayout::Timeline::WhenNeeded
-                                        : WantedLayout::Timeline::Always);
+    WantedLayout wanted =
+        layoutOf(m_assignment->scenario,
+                 m_challenge->isOn() ? WantedLayout::Timeline::Never : WantedLayout::Timeline::Always);
+    wanted.hasTask = true;
+    return wanted;
 }
 
 // It has the students' copy, so that a saved run gives no solution away. The moves are in the run.
@@ -146,6 +150,13 @@ void ExercisePlayer::forgetRun()
     m_failsByWaiting.reset();
 }
 
+void ExercisePlayer::setPlace(const QString& place)
+{
+    m_place = place;
+    if (isOn())
+        evaluate();
+}
+
 void ExercisePlayer::setRejection(const std::string& reason)
 {
     m_rejection = QString::fromStdString(reason);
@@ -173,6 +184,8 @@ void ExercisePlayer::end()
     keepAttempt();
     forgetRun();
     m_challenge->end();
+    m_context.headline.setOwnWords({});
+    m_isUnstored = false;
     m_assignment.reset();
     m_attempts.clear();
     m_file = {};
@@ -185,8 +198,13 @@ void ExercisePlayer::keepAttempt()
     if (!isShown() || m_purpose != Purpose::Attempt || !run)
         return;
     const auto attempt = raft::course::submissionOf(*m_assignment, *run, run->size(), m_panel->answers());
-    if (keptattempts::keep(*m_assignment, attempt))
+    const keptattempts::Outcome outcome = keptattempts::keep(*m_assignment, attempt);
+    m_isUnstored = outcome == keptattempts::Outcome::Failed;
+    if (outcome == keptattempts::Outcome::Kept)
         noteKept(attempt);
+    if (m_isUnstored)
+        m_context.warn(tr("Your attempt cannot be saved in %1. To keep it, save the run or hand it in.")
+                           .arg(QSettings().fileName()));
 }
 
 bool ExercisePlayer::isShown() const
@@ -340,8 +358,7 @@ void ExercisePlayer::showStatus()
     } else if (!m_rejection.isEmpty()) {
         status.message = tr("This submission does not solve the exercise (%1).").arg(m_rejection);
     } else if (isSolved && m_challenge->isOn()) {
-        status.message = tr("Solved. %1", "what harm was done").arg(m_challenge->message().trimmed()) + u'\n'
-            + translated(scenario.moral);
+        status.message = tr("Solved. %1", "what harm was done").arg(m_challenge->message().trimmed());
         status.kind = "good";
     } else if (isSolved) {
         status.message = tr("Solved at %1. %2", "an instant, the takeaway")
@@ -353,8 +370,7 @@ void ExercisePlayer::showStatus()
     } else if (const auto end = deadEnd()) {
         status.message = raft::course::wordsOf(*end, m_goalWords, m_status.moves);
     } else if (m_challenge->isOn() && m_purpose != Purpose::Solution) {
-        status.message = m_challenge->message();
-        status.kind = "link";
+        status.kind = "muted"; // Its news are under the picture.
     } else {
         status.message = m_purpose == Purpose::Solution
             ? tr("This is the solution. Space plays and pauses it.")
@@ -362,20 +378,28 @@ void ExercisePlayer::showStatus()
         status.kind = "muted";
     }
     m_panel->setStatus(status);
+    if (m_challenge->isOn()) {
+        const QString news = isSolved ? translated(scenario.moral) : m_challenge->message();
+        m_context.headline.setOwnWords(
+            news.isEmpty() ? tr("One line of Raft is changed. First predict what can go wrong.") : news);
+    }
 
     QString title = translated(scenario.title);
     if (!m_assignment->student.empty())
         title =
             tr("%1 · %2", "an exercise, a student").arg(title, ui::text::plain(m_assignment->student, 60));
     const std::uint64_t left = exercise.moves - std::min(exercise.moves, m_status.moves);
-    m_panel->setTitle(title,
-                      exercise.moves == 0 || exercise.par != 0
-                          ? QString(raft::harm::wordsOfScore(m_status.moves, exercise.par))
-                          : tr("Moves left: %1 of %2").arg(left).arg(exercise.moves));
+    const QString moves = exercise.moves == 0 || exercise.par != 0
+        ? QString(raft::harm::wordsOfScore(m_status.moves, exercise.par))
+        : tr("Moves left: %1 of %2").arg(left).arg(exercise.moves);
+    const QString place = m_isUnstored ? tr("Not saved") : m_place;
+    m_panel->setTitle(title, place.isEmpty() ? moves : moves + QStringLiteral(" · ") + place);
     m_undo->setEnabled(m_status.moves > 0);
     m_edit->setVisible(m_purpose == Purpose::Preview);
     m_handIn->setVisible(m_purpose != Purpose::Preview);
-    m_next->setVisible(isSolved && m_purpose != Purpose::Preview && m_purpose != Purpose::Submission);
+    m_next->setVisible(m_purpose != Purpose::Preview && m_purpose != Purpose::Submission);
+    if (isSolved != (m_next->property("kind").toString() == u"filled"))
+        ui::setKind(m_next, isSolved ? "filled" : "");
 }
 
 // ------------------------------------------------------------ moves

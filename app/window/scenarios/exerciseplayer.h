@@ -47,6 +47,7 @@ public:
     void begin(raft::course::Assignment assignment, ui::branches::BranchId branch, Purpose purpose,
                raft::course::Answers answers);
     void setRejection(const std::string& reason); // why the submission that is shown does not count as solved
+    void setPlace(const QString& place);          // in the course
     bool isOn() const { return m_assignment.has_value(); }
     const raft::course::Assignment& assignment() const { return *m_assignment; }
     ui::scenarios::ExercisePanel& panel() { return *m_panel; }
@@ -94,7 +95,8 @@ private:
     raft::course::GoalStatus m_status; // at the playhead
     raft::scenario::Texts m_texts;
     raft::files::Reservation m_file;
-    QString m_rejection;
+    QString m_rejection, m_place;
+    bool m_isUnstored = false; // The settings cannot be written.
     std::vector<std::string> m_goalWords;
     Purpose m_purpose = Purpose::Attempt;
     std::optional<bool> m_failsByWaiting; // the branch that is shown, after the last move of its budget

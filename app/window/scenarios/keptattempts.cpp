@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/scenarios/keptattempts.h"
 
+#include "app/window/common/storesettings.h"
+
 #include <QCryptographicHash>
 #include <QSettings>
 
@@ -51,19 +53,20 @@ std::optional<raft::course::Submission> find(const raft::scenario::Scenario& exe
     return attemptIn(settingOf(exercise, student));
 }
 
-bool keep(const raft::course::Assignment& assignment, const raft::course::Submission& attempt)
+Outcome keep(const raft::course::Assignment& assignment, const raft::course::Submission& attempt)
 {
     const QString setting = settingOf(assignment.scenario, assignment.student);
     const auto solves = [&assignment](const raft::course::Submission& each) {
         return raft::course::grade(assignment.scenario, each).verdict == raft::course::Verdict::Solved;
     };
     if (const auto kept = attemptIn(setting); kept && solves(*kept) && !solves(attempt))
-        return false;
+        return Outcome::SolutionStays;
+    QSettings settings;
     if (attempt.moves.empty() && std::ranges::all_of(attempt.answers, std::logical_not()))
-        QSettings().remove(setting);
+        settings.remove(setting);
     else
-        QSettings().setValue(setting, QString::fromStdString(raft::course::toJson(attempt)));
-    return true;
+        settings.setValue(setting, QString::fromStdString(raft::course::toJson(attempt)));
+    return storeSettings(settings) ? Outcome::Kept : Outcome::Failed;
 }
 
 void remove(const raft::course::Assignment& assignment)

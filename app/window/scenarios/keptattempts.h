@@ -8,8 +8,12 @@ namespace app::keptattempts {
 
 std::optional<raft::course::Submission> find(const raft::scenario::Scenario& exercise,
                                              const std::string& student);
-// It returns false if the kept attempt solves the exercise and this one does not. Only remove() discards a solution.
-bool keep(const raft::course::Assignment& assignment, const raft::course::Submission& attempt);
+enum class Outcome : std::uint8_t {
+    Kept,
+    SolutionStays, // The kept attempt solves the exercise, and this one does not. Only remove() discards a solution.
+    Failed         // The settings cannot be written.
+};
+Outcome keep(const raft::course::Assignment& assignment, const raft::course::Submission& attempt);
 void remove(const raft::course::Assignment& assignment);
 void removeAll();
 

@@ -31,6 +31,12 @@
 
 namespace app {
 
+namespace {
+
+constexpr QLatin1String askMeEnding("\nask me"); // No variant has this name.
+
+} // namespace
+
 LessonController::LessonController(const WindowContext& context)
     : QObject(&context.window)
     , m_context(context)
@@ -42,14 +48,7 @@ LessonController::LessonController(const WindowContext& context)
     , m_exporting(&context.window)
     , m_preparing(&context.window)
 {
-    const auto complete = [this] {
-        if (isTellingAttempt() && !m_lesson->teller().story().passed)
-            m_context.panels.show(QStringLiteral("why"));
-        else if (isOfCourse() && !isRefuting())
-            m_syllabus->completeCurrent();
-    };
-    connect(m_lesson, &LessonPlayer::completed, this, complete);
-    connect(m_exercise, &ExercisePlayer::completed, this, complete);
+    connectProgress();
     connect(m_lesson, &LessonPlayer::nextLessonWanted, this, [this] { goToNeighbor(1); });
     connect(m_lesson, &LessonPlayer::previousLessonWanted, this, [this] { goToNeighbor(-1); });
     connect(m_exercise, &ExercisePlayer::nextWanted, this, [this] { goToNeighbor(1); });
@@ -59,15 +58,9 @@ LessonController::LessonController(const WindowContext& context)
     };
     connect(&m_lesson->teller(), &StoryTeller::ended, this, [this, followEnd] { followEnd(m_lesson); });
     connect(m_exercise, &ExercisePlayer::ended, this, [this, followEnd] { followEnd(m_exercise); });
-    connect(&m_lesson->teller(), &StoryTeller::begun, this, [this] {
-        if (isOfCourse())
-            m_syllabus->enter(*playing());
-    });
+    connect(&m_lesson->panel(), &ui::scenarios::StoryPanel::textHeightChanged, this,
+            [this](int height) { m_context.headline.setHeight(m_lesson->teller().isOn() ? height : 0); });
     connect(&m_lesson->teller(), &StoryTeller::moved, this, &LessonController::showBars);
-    connect(&context.session, &ui::Session::transportChanged, this, [this, wasStepping = false]() mutable {
-        if (std::exchange(wasStepping, m_context.session.isStepping()) != m_context.session.isStepping())
-            showBars();
-    });
     connect(&context.comparison, &Comparison::changed, this, &LessonController::showBars);
     connect(&context.document, &Document::changed, this, &LessonController::arrange);
     connect(&context.document, &Document::replacing, &m_preparing, &BackgroundWork::giveUp);
@@ -84,6 +77,10 @@ LessonController::LessonController(const WindowContext& context)
                 m_context.actions.trigger(QStringLiteral("cluster.trueRule"));
                 return;
             }
+            if (variant == askMeEnding) {
+                play(Scenario(*playing()), {}, Entry::AskingMe);
+                return;
+            }
             // No name stands for other logs to practice with.
             play(variant.isEmpty() ? freshly(*playing()) : Scenario(*playing()), variant, Entry::AtParting);
         });
@@ -95,6 +92,8 @@ LessonController::LessonController(const WindowContext& context)
     connect(m_quiz, &QuizPlayer::changed, this, &LessonController::toolbarChanged);
     connect(m_quiz, &QuizPlayer::continueWanted, this, [this] {
         StoryTeller& teller = m_lesson->teller();
+        if (m_context.session.isOnWay())
+            return;
         const bool hasNextCaption = teller.position().place == ui::scenarios::StoryPanel::Place::Story
             && teller.position().caption + 1 < std::ssize(teller.story().captions);
         hasNextCaption ? teller.playToNext() : m_context.session.play();
@@ -117,6 +116,32 @@ LessonController::~LessonController()
     delete m_presenter;
 }
 
+void LessonController::connectProgress()
+{
+    const auto complete = [this] {
+        if (isTellingAttempt() && !m_lesson->teller().story().passed)
+            m_context.panels.show(QStringLiteral("why"));
+        else if (isOfCourse() && !isRefuting())
+            m_syllabus->completeCurrent();
+    };
+    connect(m_lesson, &LessonPlayer::completed, this, complete);
+    connect(m_exercise, &ExercisePlayer::completed, this, complete);
+    connect(&m_lesson->teller(), &StoryTeller::begun, this, [this] {
+        if (isOfCourse())
+            m_syllabus->enter(*playing());
+    });
+    connect(m_lesson, &LessonPlayer::reached, this, [this](int caption) {
+        if (!isOfCourse() || isRefuting())
+            return;
+        m_syllabus->noteCaption(QString::fromStdString(m_lesson->teller().player()->variant()), caption);
+        m_lesson->panel().setPlace(m_syllabus->standing());
+    });
+    connect(m_lesson, &LessonPlayer::answered, this, [this](bool isRight) {
+        if (isOfCourse() && !isPresenting())
+            m_syllabus->noteAnswer(isRight);
+    });
+}
+
 void LessonController::makePresenter()
 {
     Presenter::Stage stage;
@@ -133,11 +158,12 @@ void LessonController::makePresenter()
             m_context.session.pause();
     };
     stage.captions = {&m_lesson->panel(), &m_exercise->panel(), &m_editor->panel(), &m_quiz->panel()};
-    stage.home = &m_context.belowPicture;
+    stage.homes = {&m_context.belowPicture, &m_context.task, &m_context.task, &m_context.task};
     m_presenter = new Presenter(m_context.window, m_context.themes, std::move(stage));
     connect(m_presenter, &Presenter::changed, this, [this] {
         m_lesson->panel().setPresenting(isPresenting());
         m_quiz->panel().setPresenting(isPresenting());
+        showBars();
         if (isPresenting()) {
             measureLogs();
             arrangePresenter();
@@ -171,10 +197,24 @@ void LessonController::declarePlayingActions()
                 "app::actions",
                 "Tells whether given logs can occur, who can win an election, and which entries are safe."))
         .does([this] { askAboutLogs(); });
+    menu.action("lessons.continue", "route")
+        .words(QT_TRANSLATE_NOOP("app::actions", "Continue the course"),
+               QT_TRANSLATE_NOOP(
+                   "app::actions",
+                   "Opens the lesson where you stopped, or the first one of the path through the course."))
+        .title([] {
+            const Syllabus::Place place = Syllabus::keptPlace();
+            return place.lesson.isEmpty()       ? tr("Start the course")
+                : place.number.isEmpty()        ? tr("Continue the course")
+                : Syllabus::isRepetition(place) ? tr("Repeat lesson %1").arg(place.number)
+                                                : tr("Continue lesson %1").arg(place.number);
+        })
+        .unless([this] { return isOn() ? std::optional(tr("End the lesson first.")) : std::nullopt; })
+        .does([this] { continueCourse(); });
     menu.action("lessons.introduction", "home")
         .words(QT_TRANSLATE_NOOP("app::actions", "Introduction to Raft"),
                QT_TRANSLATE_NOOP("app::actions", "Explains Raft from the beginning, in about ten minutes."))
-        .does([this] { openScenario(QStringLiteral("00-intro-1-one-server"), {}); });
+        .does([this] { openInCourse(QStringLiteral("00-intro-1-one-server"), {}, true); });
     menu.action("cluster.scenarios", "book")
         .words(
             QT_TRANSLATE_NOOP("app::actions", "Lessons…"),
@@ -198,6 +238,7 @@ void LessonController::declarePlayingActions()
                 return;
             Syllabus::forgetProgress();
             keptattempts::removeAll();
+            m_context.actions.retranslate();
         });
     menu.action("scenario.next", "player-skip-forward")
         .words(QT_TRANSLATE_NOOP("app::actions", "Next caption"),
@@ -290,6 +331,21 @@ bool LessonController::hasOpenQuestion() const
     return m_quiz->isShown() ? m_quiz->hasOpenQuestion() : m_lesson->panel().hasOpenQuestion();
 }
 
+bool LessonController::withholdsAnswer() const
+{
+    return hasOpenQuestion() || (m_lesson->teller().isOn() && m_lesson->panel().withholdsAnswer());
+}
+
+ui::scenarios::StoryPanel& LessonController::bar() const
+{
+    return m_lesson->panel();
+}
+
+bool LessonController::isAsking() const
+{
+    return m_quiz->isOn();
+}
+
 void LessonController::next()
 {
     m_quiz->isShown() ? m_quiz->next() : m_lesson->next();
@@ -323,18 +379,23 @@ void LessonController::showBars()
     // In a comparison, the headline would tell only of the left picture.
     const bool isExperimenting =
         m_lesson->teller().position().place != ui::scenarios::StoryPanel::Place::Story;
-    const bool tellsStep =
-        m_context.session.isStepping() && m_exercise->isOn(); // A lesson's bar tells it itself.
-    const bool narrates = (!isOn() || isExperimenting || tellsStep) && !m_context.comparison.isOn();
-    const std::array<std::pair<QWidget*, bool>, 5> bars{
-        {{m_context.window.findChild<ui::Headline*>(), narrates},
-         {&m_lesson->panel(), m_lesson->teller().isOn()},
-         {&m_exercise->panel(), m_exercise->isOn()},
-         {&m_editor->panel(), m_editor->isOn() && !playing()},
-         {&m_quiz->panel(), false}}};
+    const bool tellsLesson = m_lesson->teller().isOn();
+    const bool asksClass = isPresenting() && m_quiz->isShown(); // Presenter mode has room for one bar.
+    const bool narrates = (!tellsLesson || isExperimenting) && !m_context.comparison.isOn() && !asksClass;
+    const bool edits = m_editor->isOn() && !playing();
+    const bool asks =
+        m_quiz->isShown() || (m_quiz->isOn() && !isPresenting() && !m_exercise->isOn() && !edits);
+    if (!tellsLesson)
+        m_context.headline.setHeight(0);
+    m_lesson->panel().setEnabled(!m_quiz->isShown());
+    const std::array<std::pair<QWidget*, bool>, 5> bars{{{&m_context.headline, narrates},
+                                                         {&m_lesson->panel(), tellsLesson && !asksClass},
+                                                         {&m_exercise->panel(), m_exercise->isOn() && !asks},
+                                                         {&m_editor->panel(), edits && !asks},
+                                                         {&m_quiz->panel(), asks}}};
     for (const bool shows : {false, true}) { // Two at once would make a small window grow.
         for (const auto& [bar, isShown] : bars) {
-            if ((m_quiz->isShown() ? bar == &m_quiz->panel() : isShown) == shows)
+            if (isShown == shows)
                 bar->setVisible(shows);
         }
     }
@@ -352,6 +413,7 @@ void LessonController::arrange()
              return m_exercise->rejects(commands) || m_lesson->takeTurn(commands);
          }});
     arrangePresenter();
+    m_context.actions.retranslate();
     m_context.actions.refresh();
     Q_EMIT changed();
 }
@@ -368,10 +430,17 @@ void LessonController::labelNeighbors()
         std::erase_if(endings, [&shown](const auto& variant) { return variant.id == shown; });
         if (playing()->isPractice)
             endings.push_back({{}, tr("Other logs"), {}, {}});
+        else if (isOfCourse() && m_syllabus->isOnPath() && !isGuided())
+            endings.push_back({askMeEnding, tr("Again with Ask me"), {}, {}});
         if (raft::harm::isRunOfVerdict(*playing()))
             endings = {{{}, tr("Compare with the true rule"), {}, {}}};
     }
     m_lesson->panel().setEndings(std::move(endings));
+    const QString place = playing() != nullptr && isOfCourse() && m_syllabus->isCurrent(*playing())
+        ? m_syllabus->standing()
+        : QString();
+    m_lesson->panel().setPlace(place);
+    m_exercise->setPlace(place);
     if (isRefuting())
         m_lesson->panel().setNeighbors(false, tr("Back to the question"));
     else if (m_editor->isOn())
@@ -384,10 +453,12 @@ void LessonController::labelNeighbors()
                                            : raft::harm::isRunOfVerdict(*playing()) ? tr("All lessons")
                                                                                     : tr("Edit the logs"));
     else if (m_lesson->teller().isOn())
-        m_lesson->panel().setNeighbors(!m_syllabus->neighbor(-1).isEmpty(),
-                                       !neighborVariant(1).isEmpty()           ? tr("Next variant")
-                                           : m_syllabus->neighbor(1).isEmpty() ? tr("All lessons")
-                                                                               : tr("Next lesson"));
+        m_lesson->panel().setNeighbors(
+            !m_syllabus->neighbor(-1).isEmpty(),
+            !neighborVariant(1).isEmpty() ? tr("Next variant")
+                : m_syllabus->neighbor(1).isEmpty()
+                ? (m_syllabus->isOnPath() ? tr("End of the path") : tr("All lessons"))
+                : tr("Next lesson"));
 }
 
 // Logs that a lesson will fill have their room from its start, so that the nodes stay in place.

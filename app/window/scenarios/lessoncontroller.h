@@ -17,6 +17,9 @@
 namespace raft::scenario {
 struct Scenario;
 } // namespace raft::scenario
+namespace ui::scenarios {
+class StoryPanel;
+} // namespace ui::scenarios
 
 namespace app {
 
@@ -55,6 +58,8 @@ public:
     bool isPresenting() const;
     bool isGuided() const;                      // a part of the Introduction
     bool hasOpenQuestion() const;               // Nothing on the screen may answer it.
+    bool withholdsAnswer() const;               // also on the way to a question
+    bool isAsking() const;                      // Ask me is on.
     ExerciseCommands* exerciseCommands() const; // for the toolbar; null unless an attempt is shown
     Footage footage() const; // the run in the window, with what its lesson or exercise adds to a film
     bool dropsPlanOnFork() const;
@@ -62,10 +67,11 @@ public:
     void retranslate();
     bool isDraft(ui::branches::BranchId branch) const;
     Presenter& presenter() const { return *m_presenter; }
+    ui::scenarios::StoryPanel& bar() const; // of a lesson
 
 Q_SIGNALS:
     void changed();            // isOn() or isPresenting()
-    void toolbarChanged();     // hasOpenQuestion(), exerciseCommands() or isGuided()
+    void toolbarChanged();     // anything about questions, exerciseCommands() or isGuided()
     void introductionClosed(); // Another cluster should replace it, because its own is of no further use.
 
 private:
@@ -77,6 +83,7 @@ private:
         AtParting,  // where a variant begins to differ, or else at the first caption
         AtQuestion, // whose answer has played the variant that is on
         AtBookmark,
+        AskingMe, // at the start
         Preview
     };
     struct Bookmark {
@@ -87,6 +94,7 @@ private:
 
     void declarePlayingActions();
     void declareAuthoringActions();
+    void connectProgress();
     void makePresenter();
     bool isTellingAttempt() const;
     bool isOfCourse() const; // The lesson or exercise that is on counts for the progress, and has neighbors.
@@ -114,6 +122,8 @@ private:
     bool loadCourse(const QString& path, QWidget* parent);
     static void reportOmissions(QWidget* parent, const QString& heading,
                                 const std::vector<std::string>& omitted);
+    void continueCourse();
+    void openInCourse(const QString& nameOrPath, const QString& variant, bool isOnPath);
     void showGallery();
     void chooseFile();
 

@@ -26,15 +26,16 @@ namespace app {
 LessonEditor::LessonEditor(const WindowContext& context, QObject* parent)
     : QObject(parent)
     , m_context(context)
-    , m_panel(new ui::scenarios::LessonBar(context.themes, context.belowPicture.parentWidget()))
+    , m_panel(new ui::scenarios::LessonBar(context.themes, context.task.parentWidget()))
     , m_list(new QListWidget(m_panel))
     , m_checking(&context.window)
 {
     context.document.addKind(QStringLiteral("editor"), *this);
-    context.belowPicture.addWidget(m_panel);
+    context.task.addWidget(m_panel);
     m_panel->setObjectName(QStringLiteral("lessonEditor"));
     m_panel->setBody(m_list);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_list->setWordWrap(true);
     m_list->setFocusPolicy(Qt::TabFocus);
     m_panel->addButton([] { return tr("Add caption…"); }, [this] { addNote(false); });
     m_panel->addButton([] { return tr("Add question…"); }, [this] { addNote(true); });
@@ -87,9 +88,8 @@ void LessonEditor::end()
 
 WantedLayout LessonEditor::wantedLayout() const
 {
-    return m_preview != nullptr
-        ? m_preview->wantedLayout()
-        : WantedLayout{.isTemporary = true, .timeline = WantedLayout::Timeline::Always};
+    return m_preview != nullptr ? m_preview->wantedLayout()
+                                : WantedLayout{.isTemporary = true, .hasTask = true};
 }
 
 void LessonEditor::preview(Opening opening)
@@ -173,7 +173,6 @@ void LessonEditor::refresh()
     const QSignalBlocker blocker(m_list);
     m_list->clear();
     m_list->setAccessibleName(tr("Captions and questions"));
-    m_list->setFixedHeight(m_context.themes.theme().pixels(ui::SizeRole::Row) * 7 / 2);
     const auto insert = [this](int position, int row, const QString& text) {
         m_list->insertItem(position, text);
         m_list->item(position)->setData(Qt::UserRole, row);
@@ -210,7 +209,7 @@ void LessonEditor::refresh()
     m_list->scrollToBottom();
     m_edit->setEnabled(false);
     m_delete->setEnabled(false);
-    m_handOut->setVisible(m_draft.start.has_value());
+    m_handOut->setEnabled(m_draft.start.has_value());
     m_panel->setTitle(m_draft.lesson.title.empty()
                           ? tr("New lesson")
                           : QString::fromStdString(m_draft.lesson.title).simplified(),

@@ -8,6 +8,7 @@
 #include "app/window/scenarios/keptattempts.h"
 #include "app/window/scenarios/lessoneditor.h"
 #include "app/window/scenarios/lessonplayer.h"
+#include "app/window/scenarios/quizplayer.h"
 #include "app/window/scenarios/scenariocatalog.h"
 #include "app/window/scenarios/scenariopictures.h"
 #include "app/window/scenarios/syllabus.h"
@@ -83,9 +84,16 @@ void LessonController::chooseFile()
 
 void LessonController::openScenario(const QString& nameOrPath, const QString& variant)
 {
+    openInCourse(nameOrPath, variant, false);
+}
+
+void LessonController::openInCourse(const QString& nameOrPath, const QString& variant, bool isOnPath)
+{
     const std::string name = nameOrPath.toStdString();
     const bool isStandard = variant.isEmpty() || variant.toStdString() == raft::scenario::standard;
-    if (const auto scenario = raft::scenario::find(name))
+    const auto scenario = raft::scenario::find(name);
+    m_syllabus->begin({.lesson = scenario ? Syllabus::idOf(*scenario) : QString(), .isOnPath = isOnPath});
+    if (scenario)
         play(freshly(*scenario), variant, isStandard ? Entry::AtStart : Entry::AtParting);
     else if (raft::course::isSubmission(name))
         openSubmission(nameOrPath, {});
@@ -176,6 +184,8 @@ void LessonController::play(const Scenario& scenario, const QString& variant, En
                         m_lesson->teller().skipTo(captionsBefore(*m_lesson->teller().player(), question));
                     if (entry == Entry::AtBookmark && m_bookmark)
                         m_lesson->teller().skipTo(std::max(0, std::exchange(m_bookmark, {})->caption));
+                    if (entry == Entry::AskingMe)
+                        m_quiz->setOn(true);
                     if (entry == Entry::AtEnd)
                         m_lesson->teller().skipTo(m_lesson->teller().story().words - 1);
                     return m_lesson;
@@ -260,6 +270,25 @@ void LessonController::showSolution()
 
 // ------------------------------------------------------------ the course
 
+void LessonController::continueCourse()
+{
+    const Syllabus::Place place = m_syllabus->placeToContinue();
+    auto lesson = place.lesson.isEmpty() ? raft::Error{} : raft::scenario::find(place.lesson.toStdString());
+    if (!lesson) {
+        showGallery();
+        return;
+    }
+    m_syllabus->begin(place);
+    if (place.caption >= 0 && lesson->isPractice)
+        *lesson = raft::scenario::drawPractice(*lesson, place.seed);
+    if (place.caption < 0 || std::ranges::count(lesson->variantNames(), place.variant.toStdString()) == 0) {
+        play(freshly(*lesson), {}, Entry::AtStart);
+        return;
+    }
+    m_bookmark = {std::make_shared<Scenario>(*lesson), place.variant, place.caption};
+    play(*lesson, place.variant, Entry::AtBookmark);
+}
+
 QString LessonController::neighborVariant(int step) const
 {
     const raft::scenario::ScenarioPlayer* player = m_lesson->teller().player();
@@ -300,6 +329,7 @@ void LessonController::goToNeighbor(int step)
         const QString variant = step < 0 && isPresenting()
             ? QString::fromStdString(scenario->offeredVariants().back())
             : QString();
+        m_syllabus->begin({.lesson = id, .isOnPath = m_syllabus->isOnPath()});
         play(freshly(*scenario), variant, step > 0 ? Entry::AtStart : Entry::AtEnd);
     } else {
         complain(&m_context.window, Deed::OpenScenario, scenario.error());
@@ -342,8 +372,9 @@ void LessonController::showGallery()
                                std::bind_front(&ScenarioPictures::preview, m_pictures), m_context.themes,
                                &m_context.window);
     const auto showCourse = [&] {
+        const Syllabus::Place place = m_syllabus->placeToContinue();
         dialog.showCourse(QString::fromStdString(m_syllabus->course().title), m_syllabus->isBuiltIn(),
-                          Syllabus::lastEntered());
+                          place.lesson, place.isOnPath);
     };
     connect(m_pictures, &ScenarioPictures::arrived, &dialog, &ui::ScenariosDialog::showPreviews);
     connect(&dialog, &ui::ScenariosDialog::builtInWanted, this, [&] {
@@ -357,7 +388,8 @@ void LessonController::showGallery()
     });
     showCourse();
     if (dialog.exec() == QDialog::Accepted)
-        dialog.scenario().isEmpty() ? chooseFile() : openScenario(dialog.scenario(), dialog.variant());
+        dialog.scenario().isEmpty() ? chooseFile()
+                                    : openInCourse(dialog.scenario(), dialog.variant(), dialog.isOnPath());
 }
 
 } // namespace app

@@ -6,8 +6,8 @@
 #include "app/window/scenarios/lessonlogs.h"
 #include "app/window/scenarios/scenariocatalog.h"
 #include "app/window/scenarios/spotlight.h"
-#include "raftcore/analysis/narration/scene.h"
 #include "raftcore/analysis/narration/stepstory.h"
+#include "raftcore/analysis/narration/text.h"
 #include "raftcore/scenario/moves.h"
 #include "raftcore/scenario/practice.h"
 #include "ui/session/session.h"
@@ -33,6 +33,7 @@ LessonPlayer::LessonPlayer(const WindowContext& context, QObject* parent)
     context.belowPicture.addWidget(m_panel);
     connect(m_panel, &StoryPanel::nextWanted, this, &LessonPlayer::next);
     connect(m_panel, &StoryPanel::previousWanted, this, &LessonPlayer::previous);
+    connect(m_panel, &StoryPanel::judged, this, &LessonPlayer::answered);
     connect(m_panel, &StoryPanel::taskWanted, this, &LessonPlayer::turn);
     connect(&context.session, &ui::Session::refreshed, this, &LessonPlayer::showStep);
     connect(&context.session, &ui::Session::transportChanged, this, &LessonPlayer::showStep);
@@ -46,6 +47,7 @@ LessonPlayer::LessonPlayer(const WindowContext& context, QObject* parent)
         showSpotlight();
     });
     connect(m_panel, &StoryPanel::questionChanged, this, &LessonPlayer::showSpotlight);
+    connect(this, &LessonPlayer::answered, this, &LessonPlayer::showPosition, Qt::QueuedConnection);
     connect(&m_teller, &StoryTeller::retold, this, [this] { m_panel->retell(m_teller.story()); });
     connect(&context.keeper, &ClusterKeeper::branchesChanged, this, &LessonPlayer::followBranches);
     connect(&context.session, &ui::Session::submitted, this,
@@ -145,7 +147,7 @@ void LessonPlayer::showSpotlight()
     Spotlight spotlight = moment() ? Spotlight::of(*moment()) : Spotlight();
     if (position.place != StoryPanel::Place::Story || position.caption < 0 || position.isRunning)
         spotlight.highlight.clear();
-    spotlight.isAsking = m_panel->hasOpenQuestion();
+    spotlight.isAsking = m_panel->withholdsAnswer();
     spotlight.showIn(m_context);
 }
 
@@ -181,7 +183,10 @@ void LessonPlayer::showPosition()
     const bool isAtCaption = position.place == StoryPanel::Place::Story && position.caption >= 0;
     m_panel->setPosition(position);
     showSpotlight();
-    if (isAtCaption && m_teller.story().captions[static_cast<std::size_t>(position.caption)].isEnd)
+    if (isAtCaption)
+        Q_EMIT reached(position.caption);
+    if (isAtCaption && !m_panel->hasOpenQuestion()
+        && m_teller.story().captions[static_cast<std::size_t>(position.caption)].isEnd)
         Q_EMIT completed();
 }
 
@@ -208,8 +213,10 @@ void LessonPlayer::next()
     const StoryTeller::Position position = m_teller.position();
     if (position.place != StoryPanel::Place::Story)
         return resume(1);
-    if (!m_context.session.isOnWay() && m_panel->revealAnswer())
+    if (!m_context.session.isOnWay() && m_panel->revealAnswer()) {
+        Q_EMIT answered(false);
         return;
+    }
     if (position.caption + 1 == std::ssize(m_teller.story().captions))
         Q_EMIT nextLessonWanted();
     else
@@ -228,11 +235,11 @@ void LessonPlayer::showStep()
     if (!step)
         return m_panel->setStep({}, {}, false);
     const ui::StepStory story = session.tell(*step);
-    const ui::Text time = ui::text::clock(session.index().events().timeOf(step->last));
+    const raft::Time time = session.index().events().timeOf(step->last);
     const bool hasPassed = ui::RunSteps(session.index()).at(session.state().n) != step;
-    m_panel->setStep(hasPassed ? ui::scene::datedCaption().arg(time, story.sentence)
-                               : time + " · " + story.sentence,
-                     story.reasons, moment() == nullptr || moment()->n != session.state().n);
+    m_panel->setStep(ui::text::clock(time) + " · " + story.sentence, story.reasons,
+                     moment() == nullptr || moment()->n != session.state().n,
+                     hasPassed ? std::optional(time) : std::nullopt);
 }
 
 void LessonPlayer::previous()

@@ -38,7 +38,9 @@ public:
     bool takeTurn(const std::vector<raft::cluster::Command>& commands); // true if the caption asked for them
 
 Q_SIGNALS:
+    void reached(int caption);
     void completed();
+    void answered(bool isRight); // the first try at a question; Show answer is a wrong one
     void nextLessonWanted();
     void previousLessonWanted();
 

@@ -2,6 +2,7 @@
 #include "app/window/scenarios/quizplayer.h"
 
 #include "app/window/common/actionbuilder.h"
+#include "app/window/layout/panels.h"
 #include "app/window/scenarios/storyteller.h"
 #include "raftcore/analysis/narration/steps.h"
 #include "ui/actions/actionregistry.h"
@@ -17,11 +18,11 @@ QuizPlayer::QuizPlayer(const WindowContext& context, const StoryTeller& lesson, 
     : QObject(parent)
     , m_context(context)
     , m_lesson(lesson)
-    , m_panel(new StoryPanel(context.themes, context.belowPicture.parentWidget()))
+    , m_panel(new StoryPanel(context.themes, context.task.parentWidget()))
 {
     m_panel->setObjectName(QStringLiteral("quiz"));
     m_panel->hide();
-    context.belowPicture.addWidget(m_panel);
+    context.task.addWidget(m_panel);
     connect(m_panel, &StoryPanel::nextWanted, this, &QuizPlayer::next);
     connect(m_panel, &StoryPanel::closeWanted, this, [this] { setOn(false); });
     // The step puts up new buttons, so it waits until the click is over.
@@ -89,7 +90,20 @@ void QuizPlayer::setOn(bool isOn)
     m_history.reset();
     m_context.session.setStops(isOn ? std::bind_front(&QuizPlayer::findStop, this) : ui::Session::Stops());
     dismiss();
+    showWaiting();
     m_context.actions.refresh();
+    Q_EMIT changed();
+}
+
+// The panel stays between two questions, so that nothing moves when the next one comes.
+void QuizPlayer::showWaiting()
+{
+    if (!m_quiz)
+        return;
+    m_panel->setStory(
+        storyWith({0, {}, {}, ui::quiz::Quiz::hint(m_context.session.state().rules()), {}, {}}));
+    m_panel->setPosition({.caption = 0});
+    m_panel->setNeighbors(false, tr("Continue"));
 }
 
 std::uint64_t QuizPlayer::findStop(std::uint64_t from, std::uint64_t to)
@@ -116,10 +130,15 @@ ui::scenarios::Story QuizPlayer::story() const
         m_question->text, {}, static_cast<int>(m_question->right), m_question->checks};
     for (const ui::quiz::Answer& answer : m_question->answers)
         question.answers << answer.text;
+    return storyWith({0, {}, m_question->situation, m_question->facts, question, {}});
+}
+
+ui::scenarios::Story QuizPlayer::storyWith(ui::scenarios::Caption caption) const
+{
     ui::scenarios::Story story;
     story.title = ui::quiz::Quiz::title();
     story.variant = m_quiz->tally();
-    story.captions.push_back({0, {}, m_question->situation, m_question->facts, question, {}});
+    story.captions.push_back(std::move(caption));
     story.isOneQuestion = true;
     return story;
 }
@@ -130,6 +149,7 @@ void QuizPlayer::pose()
     m_panel->setPosition({.caption = 0});
     m_panel->setNeighbors(false, tr("Continue"));
     m_context.session.select(ui::PacketRef{m_question->packet});
+    m_context.panels.dock("task")->raise();
     Q_EMIT changed();
 }
 
@@ -159,6 +179,7 @@ void QuizPlayer::dismiss()
         return;
     if (m_context.session.selected() == ui::Subject(ui::PacketRef{question->packet}))
         m_context.session.select({});
+    showWaiting();
     Q_EMIT changed();
 }
 

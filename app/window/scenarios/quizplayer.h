@@ -11,7 +11,7 @@ namespace app {
 
 class StoryTeller;
 
-// Ask me in the window: stops the run before a step, asks about it in a lesson's bar, and then takes that step.
+// Ask me in the window: stops the run before a step, asks about it in the panel Task, and then takes that step.
 class QuizPlayer : public QObject {
     Q_OBJECT
 
@@ -19,6 +19,8 @@ public:
     QuizPlayer(const WindowContext& context, const StoryTeller& lesson, QObject* parent);
     ~QuizPlayer() override;
 
+    [[nodiscard]] bool isOn() const { return m_quiz.has_value(); }
+    void setOn(bool isOn);
     // A question is shown until the playhead leaves its step.
     [[nodiscard]] bool isShown() const { return m_question.has_value(); }
     [[nodiscard]] bool hasOpenQuestion() const { return isShown() && !m_isAnswered; }
@@ -26,16 +28,17 @@ public:
     void next(); // reveals the answer, or goes on
 
 Q_SIGNALS:
-    void changed(); // isShown() or hasOpenQuestion()
+    void changed(); // isOn(), isShown() or hasOpenQuestion()
     void continueWanted();
 
 private:
-    void setOn(bool isOn);
+    void showWaiting();
     std::uint64_t findStop(std::uint64_t from, std::uint64_t to);
     void pose();
     void takeStep();
     void dismiss();
     [[nodiscard]] ui::scenarios::Story story() const;
+    [[nodiscard]] ui::scenarios::Story storyWith(ui::scenarios::Caption caption) const;
 
     const WindowContext& m_context;
     const StoryTeller& m_lesson;

@@ -38,6 +38,16 @@ QString words(const std::string& text)
     return QString::fromStdString(text).simplified();
 }
 
+// Values and checks stand one to a line.
+QString linesOfWords(const std::string& text)
+{
+    QStringList lines = QString::fromStdString(text).split(u'\n');
+    for (QString& line : lines)
+        line = line.simplified();
+    lines.removeAll(QString());
+    return lines.join(u'\n');
+}
+
 QString words(const Texts& texts, const std::string& text)
 {
     return words(texts.of(text));
@@ -324,9 +334,10 @@ told::Story storyOf(const ScenarioPlayer& player)
     std::size_t step = 0; // those without words are judged on the way to the next caption
     for (const Moment& moment : player.moments()) {
         const auto say = [&](const std::string& text) { return words(filled(texts.of(text), moment.names)); };
-        told::Caption caption{moment.n, moment.at, say(moment.caption), say(moment.why), std::nullopt, {}, false, say(player.stepOf(moment).tryIt)};
+        const auto sayLines = [&](const std::string& text) { return linesOfWords(filled(texts.of(text), moment.names)); };
+        told::Caption caption{moment.n, moment.at, say(moment.caption), sayLines(moment.why), std::nullopt, {}, false, say(player.stepOf(moment).tryIt)};
         if (const Question* asked = questionOf(player.stepOf(moment), player.variant()))
-            caption.question = toldQuestion(*asked, say);
+            caption.question = toldQuestion(*asked, sayLines);
         story.isGuided = story.isGuided || moment.show.has_value();
         for (; step <= moment.step; ++step) {
             if (isIn(scenario.steps[step].in, player.variant()))

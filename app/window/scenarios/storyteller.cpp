@@ -146,6 +146,8 @@ StoryTeller::Position StoryTeller::position() const
     if (!m_player)
         return position;
     position.caption = captionNow();
+    position.hasLeftCaption = position.caption < 0 || m_session.isOnWay()
+                              || (position.caption < std::ssize(m_story.captions) && m_session.state().n > m_story.captions[static_cast<std::size_t>(position.caption)].n);
     if (!isShown())
         position.place = StoryPanel::Place::OtherBranch;
     else if (m_hasLeft && m_session.state().n > m_player->followedTo())

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/scenarios/syllabus.h"
 
+#include "app/window/common/storesettings.h"
 #include "app/window/scenarios/scenariocatalog.h"
 
 #include <QFileInfo>
 #include <QSettings>
+
+#include <algorithm>
+#include <utility>
 
 namespace app {
 
@@ -13,20 +17,33 @@ namespace {
 constexpr QLatin1String courseSetting("lessons/course");
 constexpr QLatin1String lastLessonSetting("lessons/last");
 constexpr QLatin1String completedSetting("lessons/completed");
+constexpr QLatin1String repeatSetting("lessons/repeat");
+constexpr QLatin1String placeSettings("lessons/place");
 
 bool isShippedLesson(const raft::scenario::Scenario& lesson)
 {
     return lesson.path.starts_with(':');
 }
 
-// The same for every spelling of its name or path.
-QString lessonId(const raft::scenario::Scenario& lesson)
+bool isListed(QLatin1String setting, const QString& id)
+{
+    return QSettings().value(setting).toStringList().contains(id);
+}
+
+void setListed(QLatin1String setting, const QString& id, bool isIn)
+{
+    QStringList ids = QSettings().value(setting).toStringList();
+    if ((ids.removeAll(id) > 0) != isIn)
+        QSettings().setValue(setting, isIn ? ids << id : ids);
+}
+
+} // namespace
+
+QString Syllabus::idOf(const raft::scenario::Scenario& lesson)
 {
     const QFileInfo file(QString::fromStdString(lesson.path));
     return isShippedLesson(lesson) ? file.completeBaseName() : file.canonicalFilePath();
 }
-
-} // namespace
 
 raft::Result<raft::Ok> Syllabus::open(const QString& path)
 {
@@ -47,65 +64,196 @@ const raft::course::Course& Syllabus::course()
     return *m_course;
 }
 
-std::vector<ui::scenarios::Offer> Syllabus::offers()
+std::vector<Syllabus::Item> Syllabus::items(bool ofPath)
 {
-    const QStringList completed = QSettings().value(completedSetting).toStringList();
-    std::vector<ui::scenarios::Offer> all;
+    std::vector<Item> all;
     int chapters = 0;
     for (const raft::course::Chapter& chapter : course().chapters) {
-        const QString number = QString::number(++chapters);
-        int lessons = 0;
-        for (const raft::course::Lesson& lesson : chapter.lessons) {
-            ui::scenarios::Offer& offer =
-                all.emplace_back(offerOf(lesson.scenario, lessonId(lesson.scenario)));
+        ++chapters;
+        for (int lessons = 0; const raft::course::Lesson& lesson : chapter.lessons)
+            all.push_back({idOf(lesson.scenario), QStringLiteral("%1.%2").arg(chapters).arg(++lessons),
+                           QString::fromStdString(chapter.title).simplified(), &lesson});
+    }
+    if (ofPath) {
+        std::erase_if(all, [](const Item& item) { return item.lesson->stop == 0; });
+        std::ranges::sort(all, {}, [](const Item& item) { return item.lesson->stop; });
+    }
+    return all;
+}
+
+QString Syllabus::numberOf(const QString& id)
+{
+    const std::vector<Item> all = items(false);
+    const auto found = std::ranges::find(all, id, &Item::id);
+    return found != all.end() ? found->number : QString();
+}
+
+std::vector<ui::scenarios::Offer> Syllabus::offers()
+{
+    int minutes = 0;
+    for (const Item& item : items(true))
+        minutes += item.lesson->minutes;
+    const std::vector<Item> path = items(true);
+    const QString pathHeading = !path.empty() && isListed(completedSetting, path.back().id)
+        ? tr("You have reached the end of the path")
+        : tr("The path: %1 minutes").arg(minutes);
+    std::vector<ui::scenarios::Offer> all;
+    for (const bool ofPath : {true, false}) {
+        for (const Item& item : items(ofPath)) {
+            ui::scenarios::Offer& offer = all.emplace_back(offerOf(item.lesson->scenario, item.id));
             offer.group = ui::scenarios::Group::Others;
-            offer.chapter = number + QLatin1String("  ") + QString::fromStdString(chapter.title).simplified();
-            offer.place = number + QLatin1Char('.') + QString::number(++lessons);
-            offer.isDone = completed.contains(offer.id);
+            offer.chapter = ofPath
+                ? pathHeading
+                : QString(item.number.section(u'.', 0, 0) + QLatin1String("  ") + item.chapter);
+            offer.place = item.number;
+            offer.isDone = isListed(completedSetting, item.id);
+            offer.isToRepeat = isListed(repeatSetting, item.id);
+            offer.minutes = ofPath ? item.lesson->minutes : 0;
         }
     }
     return all;
 }
 
-void Syllabus::enter(const raft::scenario::Scenario& lesson)
-{
-    m_current = lessonId(lesson);
-    QSettings().setValue(lastLessonSetting, m_current);
-    if (isShippedLesson(lesson) && neighbor(0).isEmpty())
-        (void)open({});
-}
-
-QString Syllabus::lastEntered()
-{
-    return QSettings().value(lastLessonSetting).toString();
-}
-
-void Syllabus::completeCurrent() const
+Syllabus::Place Syllabus::keptPlace()
 {
     QSettings settings;
-    QStringList completed = settings.value(completedSetting).toStringList();
-    if (!completed.contains(m_current))
-        settings.setValue(completedSetting, completed << m_current);
+    const QString lesson = settings.value(lastLessonSetting).toString();
+    settings.beginGroup(placeSettings);
+    if (settings.value("lesson") != lesson) // An earlier release keeps only the lesson.
+        return {lesson};
+    return {lesson,
+            settings.value("number").toString(),
+            settings.value("variant").toString(),
+            settings.value("caption").toInt(),
+            settings.value("seed").toULongLong(),
+            settings.value("onPath").toBool(),
+            settings.value("answered").toBool(),
+            settings.value("missed").toBool()};
+}
+
+// A lesson from outside of the course does not cost the user their place in it.
+void Syllabus::keep(const Place& place)
+{
+    QSettings settings;
+    if (!m_current.number.isEmpty()) {
+        settings.setValue(lastLessonSetting, place.lesson);
+        settings.beginGroup(placeSettings);
+        const std::initializer_list<std::pair<const char*, QVariant>> values{
+            {"lesson", place.lesson},        {"number", place.number},   {"variant", place.variant},
+            {"caption", place.caption},      {"seed", place.seed},       {"onPath", place.isOnPath},
+            {"answered", place.hasAnswered}, {"missed", place.hasMissed}};
+        for (const auto& [key, value] : values) {
+            if (!settings.contains(key) || settings.value(key).toString() != value.toString())
+                settings.setValue(key, value);
+        }
+    }
+    m_isStored = storeSettings(settings);
+}
+
+Syllabus::Place Syllabus::placeToContinue()
+{
+    Place kept = keptPlace();
+    return numberOf(kept.lesson).isEmpty() ? firstOpenPlace() : kept;
+}
+
+Syllabus::Place Syllabus::firstOpenPlace()
+{
+    for (const bool ofPath : {true, false}) {
+        for (const Item& item : items(ofPath)) {
+            if (!isListed(completedSetting, item.id) || isListed(repeatSetting, item.id))
+                return {.lesson = item.id, .number = item.number, .isOnPath = ofPath};
+        }
+    }
+    return {};
+}
+
+void Syllabus::begin(const Place& place)
+{
+    m_next = place;
+}
+
+// Another variant of the current lesson continues it.
+void Syllabus::enter(const raft::scenario::Scenario& lesson)
+{
+    const QString id = idOf(lesson);
+    if (const Place next = std::exchange(m_next, {}); next.lesson == id)
+        m_current = next;
+    else if (m_current.lesson != id)
+        m_current = {id};
+    if (isShippedLesson(lesson) && numberOf(id).isEmpty())
+        (void)open({});
+    m_current.number = numberOf(id);
+    m_current.seed = lesson.cluster.seed;
+    m_current.isOnPath = m_current.isOnPath && !neighbor(0).isEmpty();
+    keep(m_current);
+}
+
+void Syllabus::noteCaption(const QString& variant, int caption)
+{
+    if (m_current.variant == variant && m_current.caption == caption)
+        return;
+    m_current.variant = variant;
+    m_current.caption = caption;
+    keep(m_current);
+}
+
+void Syllabus::noteAnswer(bool isRight)
+{
+    m_current.hasAnswered = true;
+    m_current.hasMissed |= !isRight;
+    if (!isRight)
+        setListed(repeatSetting, m_current.lesson, true);
+    keep(m_current);
+}
+
+void Syllabus::completeCurrent()
+{
+    setListed(completedSetting, m_current.lesson, true);
+    if (m_current.hasAnswered && !m_current.hasMissed)
+        setListed(repeatSetting, m_current.lesson, false);
+    const QString next = neighbor(1);
+    keep(next.isEmpty() ? firstOpenPlace()
+                        : Place{.lesson = next, .number = numberOf(next), .isOnPath = m_current.isOnPath});
+}
+
+bool Syllabus::isRepetition(const Place& place)
+{
+    return place.caption < 0 && isListed(repeatSetting, place.lesson);
 }
 
 void Syllabus::forgetProgress()
 {
-    QSettings().remove(completedSetting);
-    QSettings().remove(lastLessonSetting);
+    QSettings settings;
+    for (const QLatin1String setting : {completedSetting, repeatSetting, lastLessonSetting, placeSettings})
+        settings.remove(setting);
 }
 
 QString Syllabus::neighbor(int step, bool skipsExercises)
 {
     QStringList ids;
-    for (const raft::course::Chapter& chapter : course().chapters) {
-        for (const raft::course::Lesson& lesson : chapter.lessons) {
-            if (const QString id = lessonId(lesson.scenario);
-                !skipsExercises || !lesson.scenario.exercise || id == m_current)
-                ids << id;
-        }
+    for (const Item& item : items(m_current.isOnPath)) {
+        if (!skipsExercises || !item.lesson->scenario.exercise || item.id == m_current.lesson)
+            ids << item.id;
     }
     ids.removeDuplicates();
-    return ids.contains(m_current) ? ids.value(ids.indexOf(m_current) + step) : QString();
+    return ids.contains(m_current.lesson) ? ids.value(ids.indexOf(m_current.lesson) + step) : QString();
+}
+
+QString Syllabus::standing()
+{
+    if (!m_isStored)
+        return tr("Your progress cannot be saved in %1.").arg(QSettings().fileName());
+    const std::vector<Item> all = items(m_current.isOnPath);
+    const auto item = std::ranges::find(all, m_current.lesson, &Item::id);
+    if (item == all.end())
+        return {};
+    return m_current.isOnPath
+        ? tr("Lesson %1 · %2 of %3 on the path · %4 min")
+              .arg(item->number)
+              .arg(item->lesson->stop)
+              .arg(all.size())
+              .arg(item->lesson->minutes)
+        : tr("Lesson %1 · %2", "its number, its chapter").arg(item->number, item->chapter);
 }
 
 } // namespace app

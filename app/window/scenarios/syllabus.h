@@ -4,10 +4,14 @@
 #include "raftcore/teaching/course/course.h"
 #include "ui/scenarios/story.h"
 
+#include <QCoreApplication>
+
 namespace app {
 
 // The course that is open, and the user's progress, which is kept in the settings.
 class Syllabus {
+    Q_DECLARE_TR_FUNCTIONS(app::Syllabus)
+
 public:
     raft::Result<raft::Ok> open(const QString& path); // empty: the built-in course
     void reload() { m_course.reset(); }               // its files or the language may have changed
@@ -15,14 +19,47 @@ public:
     bool isBuiltIn() const { return m_path.isEmpty(); }
     std::vector<ui::scenarios::Offer> offers();
 
+    // Where the user goes on, also after the program was restarted.
+    struct Place {
+        QString lesson{}, number{}, variant{};
+        int caption = -1;
+        quint64 seed = 0; // of a practice
+        bool isOnPath = false;
+        bool hasAnswered = false, hasMissed = false; // since the lesson was begun
+    };
+    static Place keptPlace(); // Its lesson is empty if there is none.
+    static bool isRepetition(const Place& place);
+    Place placeToContinue(); // the kept one, or else the first lesson that is still to be done
+
     void enter(const raft::scenario::Scenario& lesson); // makes it the current lesson
-    static QString lastEntered();                       // also before the program was restarted
-    void completeCurrent() const;
+    void begin(const Place& place);                     // how the next lesson is entered
+    void noteCaption(const QString& variant, int caption);
+    void noteAnswer(bool isRight);
+    void completeCurrent();
     static void forgetProgress();
     QString neighbor(int step, bool skipsExercises = false); // of the current lesson; empty if there is none
+    [[nodiscard]] bool isOnPath() const { return m_current.isOnPath; }
+    [[nodiscard]] bool isCurrent(const raft::scenario::Scenario& lesson) const
+    {
+        return idOf(lesson) == m_current.lesson;
+    }
+    QString standing(); // of the current lesson, in words
+    static QString idOf(
+        const raft::scenario::Scenario& lesson); // the same for every spelling of its name or path
 
 private:
-    QString m_path, m_current;
+    struct Item {
+        QString id, number, chapter;
+        const raft::course::Lesson* lesson = nullptr;
+    };
+    std::vector<Item> items(bool ofPath);
+    QString numberOf(const QString& id);
+    Place firstOpenPlace();
+    void keep(const Place& place);
+
+    QString m_path;
+    Place m_current, m_next;
+    bool m_isStored = true;
     std::optional<raft::course::Course> m_course;
 };
 

@@ -169,7 +169,6 @@ void TourBar::refresh()
     if (m_tour.step() == Tour::Step::Pause && !m_session.isRunning()) {
         m_showsEnding = true;
         setWanted(false);
-        Q_EMIT finished();
         return;
     }
     const Tour::Advice advice = currentAdvice();
@@ -189,6 +188,9 @@ void TourBar::retranslate()
     // There is always room for two lines, so that the picture does not move under the pointer when the advice changes.
     const QFontMetrics metrics(m_themes.theme().font(ui::FontRole::Body));
     m_text->setFixedHeight(2 * metrics.lineSpacing() + 4);
+    m_progress->ensurePolished();
+    m_progress->setMinimumWidth(m_progress->fontMetrics().horizontalAdvance(tr("%1 of %2").arg(0).arg(0))
+                                + 2);
     m_follow->setText(tr("Next step"));
     m_introduction->setText(tr("Introduction to Raft"));
     m_lessons->setText(withKey(tr("Lessons"), lessonsAction));

@@ -41,7 +41,6 @@ public:
 
 Q_SIGNALS:
     void changed(); // isOn() or offersStart() may have changed.
-    void finished();
 
 protected:
     void changeEvent(QEvent* event) override;

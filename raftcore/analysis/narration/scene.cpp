@@ -298,7 +298,7 @@ RequestLabel labelOf(const ClientRequestView& asked, const ClusterState& state)
 
 Text datedCaption()
 {
-    return SceneTr::tr("Earlier, at %1: %2", "a time, what happened");
+    return SceneTr::tr("Earlier, at %1", "a time");
 }
 
 Text titleOf(raft::RuleSet set)

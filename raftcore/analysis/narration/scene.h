@@ -75,7 +75,7 @@ Text aboutRingButton();
 
 // A caption is in the present tense. Once the playhead is further past it than this, it also says when that was.
 inline constexpr raft::Duration captionStaysCurrent{1'000'000};
-Text datedCaption(); // with %1 for the time and %2 for the caption
+Text datedCaption(); // stands above an old caption; %1 is its time
 
 // Heartbeats and their replies are many and alike, so they are drawn faintly.
 bool isRoutine(const raft::Message& message);

@@ -38,6 +38,7 @@ public:
         PackedMove packed{};
         World after{};
     };
+    [[nodiscard]] bool hasLateMessages() const { return m_more.lateMessages; }
     // What can happen at a node. For all but a late message, the player also chooses whom it reaches.
     struct Offer {
         Move move;

@@ -177,7 +177,7 @@ class Engine(CourseTest):
         self.assertIn("✓ Abgeschlossen", self.find("nav [href*=figure-8]").text)
 
     def test_the_first_screen_says_what_raft_is_and_offers_three_ways_in(self):
-        for size, parts in (((1280, 720), "#welcome h2, #ways a, #stage, nav ol:first-of-type li:first-child"),
+        for size, parts in (((1280, 720), "#welcome h2, #ways a, #stage, nav .path li:first-child"),
                             ((390, 664), "#welcome h2, #ways a, #stage")):
             self.resize(*size)
             self.open(self.course, ready="#learn")
@@ -231,7 +231,8 @@ class Engine(CourseTest):
         self.wait(lambda: self.with_role("leader"))
         self.assert_stays("#opening-play")
         self.assertEqual(self.browser.execute_script("return opening.animation"), 0)
-        badges = self.browser.execute_script("return [...document.querySelectorAll('a:has(.badge)')].map(a => a.hash)")
+        badges = self.browser.execute_script(
+            "return [...document.querySelectorAll('a:has(.badge):not(.path a)')].map(a => a.hash)")
         self.assertEqual(sorted(badges), sorted(f"#lesson={path.stem}" for path in RESOURCES.glob("exercises/*.json")))
         self.browser.execute_script("opening.seek(Infinity)")
         self.find("#opening-play").click()

@@ -116,7 +116,7 @@ class Page(BrowserTest):
         self.open(self.cli("scenario", "export", "partial-connectivity"))
         for link, is_dated in (("step=1", False), ("t=5", True), ("step=1", False)):
             self.follow(link)
-            self.assertEqual(self.find("#caption .text").text.startswith("Earlier, at 0."), is_dated)
+            self.assertEqual(self.find("#date").text.startswith("Earlier, at 0."), is_dated)
 
     def test_messages_move(self):
         self.open(self.cli("scenario", "export", "figure-8"), "t=0.005")

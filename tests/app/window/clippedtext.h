@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
-#include "app/window/bars/statusline.h"
+#include "ui/theme/elidedlabel.h"
 
 #include <QAbstractScrollArea>
 #include <QCheckBox>
@@ -44,12 +44,8 @@ inline QString nameOf(const QWidget& widget)
 
 inline bool fits(const QLabel& label)
 {
-    if (dynamic_cast<const app::ElidedLabel*>(&label) != nullptr)
+    if (dynamic_cast<const ui::ElidedLabel*>(&label) != nullptr)
         return true; // It ends with "…", and its tool tip has the rest.
-    if (label.objectName()
-        == u"storyTitle") // It wraps its text when it paints, and rounds its height to lines.
-        return label.fontMetrics().boundingRect(label.rect(), Qt::TextWordWrap, label.text()).height()
-            <= label.height() + label.fontMetrics().height() / 2;
     return label.wordWrap() ? label.heightForWidth(label.width()) <= label.height()
                             : label.sizeHint().width() <= label.width();
 }

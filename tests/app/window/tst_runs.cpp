@@ -567,7 +567,8 @@ private Q_SLOTS:
         };
         EVENTUALLY(goesOnToQuiz());
         QCOMPARE(left().state().n, quiz);
-        m_window->findChild<ui::scenarios::StoryPanel*>()->revealAnswer(); // Until then, Why says nothing.
+        m_window->findChild<ui::scenarios::StoryPanel*>("story")
+            ->revealAnswer(); // Until then, Why says nothing.
         m_window->findChild<QDockWidget*>(QStringLiteral("why"))->show();
         m_window->findChild<QDockWidget*>(QStringLiteral("why"))->raise();
         auto* why = m_window->findChild<ui::WhyView*>();

@@ -251,15 +251,15 @@ private Q_SLOTS:
         QCOMPARE(second.panels(), "legend logs time");
     }
 
-    void learnShowsTheTimelineOnceTheUserLooksBack()
+    void learnShowsTheTimelineAfterTheTour()
     {
         Program program(QStringLiteral("--lab --rate 1"));
         const auto* timeline = program.window.findChild<ui::TimelineView*>();
         QTRY_VERIFY_WITH_TIMEOUT(program.window.session().state().leader(), patience);
         QVERIFY(!timeline->isVisible());
-        QVERIFY(program.run("run.toStart"));
+        program.window.findChild<app::TourBar*>()->setWanted(false);
         QTRY_VERIFY(timeline->isVisible());
-        QTRY_COMPARE_GE(timeline->height(), timeline->readableHeight() - 2); // Docks round their sizes.
+        QTRY_VERIFY(timeline->layoutNow().frame.isNamed);
     }
 
     void aLayoutWithoutAWorkspaceStillOpens()

@@ -210,7 +210,7 @@ private Q_SLOTS:
         window.startLab(options, {1.0, true, raft::Time(2'000'000)});
         QTRY_VERIFY(window.session().state().leader() != nullptr);
         for (const QDockWidget* dock : window.findChildren<QDockWidget*>()) {
-            const QString action = QStringLiteral("view.dock.") + dock->objectName();
+            const QString action = dock->objectName() == u"task" ? QStringLiteral("view.askMe") : QStringLiteral("view.dock.") + dock->objectName();
             if (dock->isHidden() || app::DockTabs::isBehind(*dock))
                 QVERIFY2(window.actions().trigger(action), qPrintable(action));
             QVERIFY(!dock->isHidden());

@@ -103,7 +103,7 @@ private Q_SLOTS:
         for (const char* code : {"en", "de", "zh_CN"}) {
             QTranslator translator;
             QVERIFY(translator.load(qmOf(code)) && QCoreApplication::installTranslator(&translator));
-            const auto catalog = Catalog::fromQm(contentsOf(qmOf(code)));
+            const auto catalog = Catalog::fromQm(Catalog::withoutIndex(contentsOf(qmOf(code))));
             Language::use(&catalog.value());
             QLocale::setDefault(QLocale(QString::fromLatin1(code)));
             QXmlStreamReader xml(

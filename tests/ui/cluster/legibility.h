@@ -17,6 +17,7 @@ namespace legibility {
 struct Written {
     QString text;
     QRectF ink;
+    QRectF clip; // null if there is none
 };
 
 class Recorder : public QPaintDevice, private QPaintEngine {
@@ -48,10 +49,17 @@ private:
     void drawPolygon(const QPointF* /*points*/, int /*count*/, PolygonDrawMode /*mode*/) override { }
     void drawTextItem(const QPointF& baseline, const QTextItem& item) override
     {
-        const double size = item.font().pixelSize();
-        const QRectF ink(baseline.x(), baseline.y() - 0.7 * size, item.width(), 0.8 * size);
+        const double size = QFontInfo(item.font()).pixelSize();
+        const QFontMetricsF metrics(item.font());
+        const double blank = item.text().endsWith(u' ') ? metrics.horizontalAdvance(u' ')
+            : item.text().endsWith(u'）')               ? metrics.rightBearing(u'）')
+                                                        : 0;
+        const QRectF ink(baseline.x(), baseline.y() - 0.7 * size, item.width() - blank, 0.8 * size);
         if (!item.text().trimmed().isEmpty())
-            m_written.push_back({item.text(), painter()->transform().mapRect(ink).adjusted(0.8, 0, -0.8, 0)});
+            m_written.push_back({item.text(), painter()->transform().mapRect(ink).adjusted(0.8, 0, -0.8, 0),
+                                 painter()->hasClipping()
+                                     ? painter()->transform().mapRect(painter()->clipBoundingRect())
+                                     : QRectF()});
     }
 
     QPaintEngine& m_engine = *this;

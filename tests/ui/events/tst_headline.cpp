@@ -46,7 +46,7 @@ private Q_SLOTS:
         const auto appendBy = [](const char* client, const char* entry) { return command::AppendCommand{NodeId("leader"), client, {entry}, {}, {}}; };
         inOneFrame({appendBy("you", "set x 1"), appendBy("you", "set x 2"), appendBy("other", "set x 3")});
         const QString told = headline.sentence();
-        QVERIFY2(told.contains(QRegularExpression("^Earlier, at .*: S. commits entries 2 to 3:")), qPrintable(told));
+        QVERIFY2(told.contains(QRegularExpression("^S. commits entries 2 to 3:")), qPrintable(told));
         inOneFrame({command::KillLeader{}});
         QCOMPARE(headline.sentence(), told);
     }
@@ -168,7 +168,7 @@ private Q_SLOTS:
         const QString current = headline.sentence();
         QVERIFY(current.startsWith(u'S'));
         goOn(Time(3'000'000), true);
-        QTRY_VERIFY2(headline.sentence().startsWith(u"Earlier, at 0.") && headline.sentence().endsWith(current), qPrintable(headline.sentence()));
+        QTRY_VERIFY2(headline.date().startsWith(u"Earlier, at 0.") && headline.sentence() == current, qPrintable(headline.sentence()));
     }
 
     // At speed more happens between two looks than is looked at: then old news gives way to what is true now.

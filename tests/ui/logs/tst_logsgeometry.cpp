@@ -67,28 +67,27 @@ private Q_SLOTS:
         QCOMPARE(layout.rows[1].lag->entries, 170U);
     }
 
-    void anOverwrittenEntryLiesAboveItsSuccessor()
+    void anOverwrittenEntryLiesBelowItsSuccessor()
     {
         ClusterState state = cluster(1);
         for (const std::uint64_t term : {1U, 3U})
             state.nodes[0].log.append(entryOf(term));
         ui::scene::LogNews news;
         news.overwrites[state.nodes[0].id].entries = {{Index(2), entryOf(2)}, {Index(3), entryOf(2)}};
-        const Measures laned{.rowHeight = 72, .lane = 26, .strip = 18};
+        const Measures laned{.rowHeight = 72, .lane = 26, .strip = 18, .namesMarks = true};
         const QRectF place = layOut(state, laned, {440, 300}, 0, 0).rows[0].cells[1].rect;
         const RowShape row = layOut(state, laned, {440, 300}, 0, 0, news).rows[0];
         QCOMPARE(row.overwritten.size(), 2U);
         QCOMPARE(row.overwritten[0].term, Term(2));
         QCOMPARE(row.cells[1].rect, place);
         const QRectF old = row.overwritten[0].rect;
-        QVERIFY(old.left() == place.left() && old.top() >= row.top && old.bottom() <= place.top() && old.height() > 0.75 * place.height());
+        QVERIFY(old.left() == place.left() && old.top() >= place.bottom() && old.bottom() <= row.top + laned.rowHeight);
 
-        // So does a request, at its indexes.
-        news = {};
+        // A request stands above the row, at its indexes.
         news.overlays[state.nodes[0].id] = {.prevLogIndex = Index(2), .prevLogTerm = Term(2), .terms = {Term(4)}};
         const OverlayShape overlay = layOut(state, laned, {440, 300}, 0, 0, news).rows[0].overlay.value();
-        QCOMPARE(overlay.previous->rect, old);
-        QCOMPARE(overlay.entries.at(0).rect, row.overwritten[1].rect);
+        QVERIFY(overlay.previous->rect.left() == old.left() && overlay.previous->rect.bottom() <= place.top());
+        QCOMPARE(overlay.entries.at(0).rect.left(), row.overwritten[1].rect.left());
     }
 
     void aLabelTakesTheNearestFreePlaceOrNone()

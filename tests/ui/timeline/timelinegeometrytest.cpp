@@ -206,15 +206,17 @@ private Q_SLOTS:
         QVERIFY(!fifty.isNamed && fifty.pitch >= measures.thinnestPitch);
         QVERIFY(fifty.content <= fifty.rows.height()); // the whole run is in sight
         const Frame nine = frameFor(9, 100);
-        QCOMPARE(nine.pitch, measures.smallestPitch);
-        QVERIFY(nine.isNamed && nine.content > nine.rows.height());
+        QVERIFY(!nine.isNamed && nine.content <= nine.rows.height());
+        const Frame crowded = frameFor(50, 100);
+        QCOMPARE(crowded.pitch, measures.thinnestPitch);
+        QVERIFY(crowded.content > crowded.rows.height());
         QVERIFY(fifty.axis.bottom() <= 260.5);
     }
 
     void scrolledRowsAreLaidOutWhereTheyAreSeen()
     {
-        const Timeline model = read(ui::test::SampleRun(12).store());
-        const Layout layout = layOut(model, measures, {1000, 100}, {Time(0), Time(1'000'000)}, Time(1'000), 45);
+        const Timeline model = read(ui::test::SampleRun(50).store());
+        const Layout layout = layOut(model, measures, {1000, 100}, {Time(0), Time(1'000'000)}, Time(1'000), 5 * measures.thinnestPitch);
         QCOMPARE(layout.rows.front().node, NodeId("S6"));
         QVERIFY(layout.rows.back().area.top() < layout.frame.rows.bottom());
     }

@@ -51,7 +51,9 @@ struct LabWindow {
 
     QDockWidget* showPanel(const QString& name)
     {
-        const QString id = QStringLiteral("view.dock.") + name;
+        // The panel Task has no action of its own, because it comes with an activity.
+        const QString id =
+            name == u"task" ? QStringLiteral("view.askMe") : QStringLiteral("view.dock.") + name;
         if (!window.actions().spec(id)->checked())
             window.actions().trigger(id);
         QTest::qWait(0);

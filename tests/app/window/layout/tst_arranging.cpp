@@ -223,7 +223,7 @@ private Q_SLOTS:
         const auto says = [&](const char* words) {
             const auto labels = shown.window.statusBar()->findChildren<QLabel*>();
             return std::ranges::any_of(labels, [words](const QLabel* label) {
-                return label->text().contains(QLatin1String(words));
+                return label->toolTip().contains(QLatin1String(words));
             });
         };
         QTRY_VERIFY(says("heartbeat 20 ms"));

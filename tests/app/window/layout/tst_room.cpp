@@ -6,8 +6,8 @@
 #include "app/window/document/comparison.h"
 #include "raftcore/consensus/snapshot.h"
 #include "raftcore/trace/file.h"
-#include "tests/app/window/clippedtext.h"
 #include "tests/app/window/layout/shownwindow.h"
+#include "tests/app/window/wholewindow.h"
 #include "tests/support/paths.h"
 #include "tests/support/testclass.h"
 #include "ui/actions/actionbutton.h"
@@ -225,6 +225,8 @@ private Q_SLOTS:
     {
         QVERIFY(m_shown->run("view.workspace.analyze") && m_shown->startLab(troubledRun(), 3s));
         m_shown->dock("spacetime").raise();
+        QVERIFY(view<ui::DiagramLegend>().isHidden());
+        m_shown->dock("spacetime").findChild<QAbstractButton*>("key")->click();
         for (const QSize size : {QSize(1024, 700), QSize(1440, 900)}) {
             m_shown->resize(size);
             QVERIFY(isWhole(view<ui::ClientsPanel>()));
@@ -246,7 +248,7 @@ private Q_SLOTS:
                         continue;
                     dock->raise();
                     ShownWindow::settle();
-                    for (const QString& text : clippedtext::findIn(m_shown->window))
+                    for (const QString& text : wholewindow::problemsOf(m_shown->window))
                         clipped << QStringLiteral("%1 at %2: %3").arg(workspace).arg(size.width()).arg(text);
                 }
             }

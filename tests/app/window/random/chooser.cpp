@@ -4,6 +4,7 @@
 #include "raftcore/scenario/library.h"
 
 #include <QDir>
+#include <QDockWidget>
 #include <QRegularExpression>
 
 #include <atomic>
@@ -11,7 +12,7 @@
 
 namespace randomuser {
 
-Chooser::Chooser(uint seed) : m_random(seed), m_isUnderLoad(seed % 4 == 0)
+Chooser::Chooser(uint seed) : m_random(seed), m_isUnderLoad(seed % 4 == 0), m_seed(seed)
 {
     using enum Kind;
     const std::initializer_list<std::pair<Kind, int>> weights{
@@ -31,6 +32,11 @@ Step Chooser::next(User& user, const Oracle& oracle)
                     .arg(m_kinds.size())};
     if (m_isUnderLoad && m_steps == 2)
         return {u"type stream 50/s"_s};
+    if (m_steps == 5)
+        return {u"size 1366 768;size 1280 720;size 1024 700;size 1440 900;size 1920 1080"_s.split(u';').at(
+            m_seed % 5)};
+    if (m_steps == 14)
+        return {m_seed % 3 == 0 ? u"glance zh_CN"_s : u"glance de"_s};
     if (m_isUnderLoad && m_steps % 3 == 0)
         return {u"play %1 ms"_s.arg(m_random.bounded(100, 700))};
     if (m_isUnderLoad && m_steps % 6 == 4)
@@ -92,8 +98,12 @@ QString Chooser::draw(Kind kind, User& user, const Oracle& oracle)
             return u"next %1"_s.arg(m_random.bounded(1, 12));
         if (oracle.seen().isIn("editor") && oneIn(3))
             return oneIn(3) ? u"row %1"_s.arg(m_random.bounded(3)) : u"click Add caption…"_s;
-        return oneIn(4) ? action("scenario.*|lessons.(edit|handIn|solution)")
-                        : button(*user.window().centralWidget());
+        if (oneIn(4))
+            return action("scenario.*|lessons.(edit|handIn|solution)");
+        if (const auto* task = user.window().findChild<QDockWidget*>(u"task"_s);
+            task->isVisible() && !oneIn(4))
+            return button(*task);
+        return button(*user.window().centralWidget());
     case Kind::Save:
         return oneIn(2) ? action("file.save") : action("file.saveAs|lessons.(handIn|saveAs)|cluster.record");
     case Kind::Open:

@@ -5,7 +5,7 @@
 
 namespace randomuser {
 
-constexpr int stepsPerSeed = 20;
+constexpr int stepsPerSeed = 22;
 
 // Draws the steps of one seed. Among hundreds of actions, an even choice would rarely undo, save or reopen anything.
 // So it draws a kind of step first, and each seed has its own liking for each kind.
@@ -41,6 +41,7 @@ private:
     QRandomGenerator m_random;
     QList<Kind> m_kinds; // each as often as it is liked
     bool m_isUnderLoad;  // It begins with a stream of writes, and lets time pass at real time.
+    uint m_seed;
     int m_steps = 0;
 };
 

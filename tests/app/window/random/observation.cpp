@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: MIT
 #include "tests/app/window/random/observation.h"
 
+#include "app/window/document/comparison.h"
 #include "app/window/mainwindow.h"
 #include "raftcore/files/input.h"
-#include "tests/ui/cluster/legibility.h"
+#include "tests/app/window/random/virtualtime.h"
+#include "tests/app/window/wholewindow.h"
 #include "ui/cluster/clusterview.h"
 #include "ui/rules/rulesets.h"
 #include "ui/scenarios/exercisepanel.h"
@@ -84,10 +86,9 @@ QString layoutOf(app::MainWindow& window)
 }
 
 // The user may zoom in, move nodes onto each other, or give the picture less room than any workspace does.
-QStringList illegibleIn(app::MainWindow& window)
+QStringList illegibleInPicture(app::MainWindow& window)
 {
-    const auto& view =
-        *window.centralWidget()->findChild<ui::ClusterView*>(QString(), Qt::FindDirectChildrenOnly);
+    const auto& view = wholewindow::pictureOf(window);
     const ui::picture::Layout& layout = view.layoutOfNodes();
     const raft::trace::ClusterState& state = window.session().state();
     if (!layout.camera.isFit() || layout.arrangement == ui::picture::Arrangement::Free || view.width() < 400
@@ -104,10 +105,10 @@ QStringList illegibleIn(app::MainWindow& window)
 QStringList activitiesOf(app::MainWindow& window)
 {
     const ui::ActionRegistry& actions = window.actions();
-    const bool showsEditor = window.findChild<QWidget*>(u"lessonEditor"_s)->isVisible();
+    const bool showsEditor = !window.findChild<QWidget*>(u"lessonEditor"_s)->isHidden();
     return QMap<QString, bool>{
         {u"lesson"_s, window.findChild<QWidget*>(u"story"_s)->isVisible()},
-        {u"exercise"_s, window.findChild<ui::scenarios::ExercisePanel*>()->isVisible()},
+        {u"exercise"_s, !window.findChild<ui::scenarios::ExercisePanel*>()->isHidden()},
         {u"editor"_s, showsEditor},
         {u"preview"_s, !showsEditor && !actions.reason(u"lessons.saveAs"_s)},
         {u"comparison"_s, actions.spec(u"time.compare"_s)->checked()},
@@ -123,7 +124,7 @@ Observation::Observation(app::MainWindow& window)
     , tour(visibleText(*window.findChild<QWidget*>(u"firstSteps"_s)))
     , isModified(window.isWindowModified())
     , isRunning(window.session().isRunning())
-
+    , listsDifferences(window.findChild<app::Comparison*>()->findChild<QListWidget*>()->isVisible())
     , isFollowing(window.session().isFollowing())
     , isLive(window.keeper().isLive())
     , trace(window.session().trace())
@@ -175,11 +176,21 @@ QString textOf(const QString& path)
     return text ? QString::fromStdString(*text) : QString();
 }
 
+QStringList illegibleIn(app::MainWindow& window)
+{
+    const QScopedValueRollback paints(dynamic_cast<VirtualTimeApplication&>(*qApp).paints, true);
+    wholewindow::pictureOf(window).grab(); // This places the link to Why.
+    const QStringList problems = illegibleInPicture(window) + wholewindow::problemsOf(window);
+    if (!problems.isEmpty() && qEnvironmentVariableIsSet("RAFTARIUM_PICTURE"))
+        window.grab().save(qEnvironmentVariable("RAFTARIUM_PICTURE"));
+    return problems;
+}
+
 QString visibleText(const QWidget& widget)
 {
     QStringList lines;
     for (const QWidget* child : widget.findChildren<QWidget*>()) {
-        if (!child->isVisible())
+        if (widget.isHidden() || !child->isVisibleTo(&widget)) // It may be behind another tab.
             continue;
         lines << child->property("text").toString() << child->accessibleDescription();
         const auto* list = qobject_cast<const QListWidget*>(child);

@@ -25,6 +25,7 @@ struct Observation {
     QString tour;
     bool isModified = false;
     bool isRunning = false;
+    bool listsDifferences = false;
 
     bool isFollowing = false;
     bool isLive = false;
@@ -39,7 +40,7 @@ struct Observation {
     QSet<QString> work;     // those captions, and the commands of all branches as "microseconds JSON"
     QString violation;      // one that no rule and no fault excuses
     QString wrongDivergence;
-    QStringList illegible; // what is covered or clipped in the picture
+    QStringList illegible; // what is covered or clipped in the window
 
     QMap<QString, QByteArray> files; // saved runs, lessons, submissions and the settings
     QString recoveryCopies;
@@ -49,6 +50,7 @@ struct Observation {
 };
 
 QString stateAfter(const std::shared_ptr<const raft::trace::TraceStore>& trace, std::uint64_t event);
+QStringList illegibleIn(app::MainWindow& window);
 QString textOf(const QString& path); // also of a compressed file
 QString visibleText(const QWidget& widget);
 QMap<QString, QByteArray> readFiles(const QString& folder,

@@ -41,9 +41,11 @@ QString Oracle::judge(const Step& step, const Outcome& outcome, Observation now)
     checkUndo();
     checkReopening();
     checkLayout();
+    checkPlaces();
     checkWords();
     expect(outcome.wrongStep.isEmpty(), "Stepping is wrong", outcome.wrongStep);
-    expect(m_now.illegible.isEmpty(), "The picture cannot be read", m_now.illegible.join(u'\n'));
+    const QStringList illegible = m_now.illegible + outcome.illegible;
+    expect(illegible.isEmpty(), "The window cannot be read", illegible.join(u'\n'));
     expect(m_now.violation.isEmpty(), "Safety is violated with all rules on", m_now.violation);
     return std::exchange(m_failure, {});
 }
@@ -186,6 +188,20 @@ void Oracle::checkLayout()
     if (!m_ownLayout.isEmpty() && (!m_before.activities.isEmpty() || m_outcome.restarted))
         expectSame(m_ownLayout, m_now.layout, "The user's layout does not come back");
     m_ownLayout = m_now.layout;
+}
+
+// These steps change only the run, or the place in it.
+void Oracle::checkPlaces()
+{
+    static const QRegularExpression staysInActivity(
+        u"^(wait|play|steps|do (run[.]|edit.(un|re)do|time.fork|faults.healAll|cluster.(append|killLeader)|"
+        "node.(kill|start|timeOut|append|isolate)))"_s);
+    // A comparison of two separate runs lists their differing commands above the pictures.
+    const bool hasOwnLayout = m_now.isIn("presenter") || m_now.listsDifferences || m_before.listsDifferences;
+    if (m_step.action.contains(staysInActivity) && !hasOwnLayout && m_before.activities == m_now.activities
+        && m_before.layout == m_now.layout
+        && m_now.layout.contains(QRegularExpression(u"workspace.(learn|faults)"_s)))
+        expect(m_outcome.moved.isEmpty(), "Something has moved", m_outcome.moved.join(u'\n'));
 }
 
 void Oracle::checkWords()

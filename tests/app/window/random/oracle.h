@@ -34,6 +34,7 @@ private:
     void noteChange(const Moment& left);
     void checkReopening();
     void checkLayout();
+    void checkPlaces();
     void checkWords();
     void expect(bool holds, const char* failure, const QString& details = {});
     void expectSame(const QString& wanted, const QString& found, const char* failure);

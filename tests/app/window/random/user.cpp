@@ -8,6 +8,7 @@
 #include "raftcore/analysis/narration/stepstory.h"
 #include "raftcore/cluster/commands/commandcodec.h"
 #include "tests/app/window/random/observation.h"
+#include "tests/app/window/wholewindow.h"
 #include "ui/actions/commandpalette.h"
 #include "ui/cluster/clusterview.h"
 
@@ -90,6 +91,15 @@ void User::crash()
     }
 }
 
+// The window returns to English, because the other steps name its buttons.
+void User::glance(const QString& language)
+{
+    m_languages.use(language);
+    rest();
+    m_outcome.illegible = illegibleIn(*m_window);
+    m_languages.use(u"en"_s);
+}
+
 Outcome User::take(const Step& step, const Answerer& answerer)
 {
     m_outcome = {};
@@ -97,9 +107,13 @@ Outcome User::take(const Step& step, const Answerer& answerer)
         const Reply reply = giveAnswer(dialog, answerer(dialog));
         m_outcome.replies << reply;
     };
+    wholewindow::Places places;
+    places.movedIn(*m_window);
     m_outcome.wasPossible = perform(step.verb(), step.argument());
-    if (m_window)
+    if (m_window) {
         rest();
+        m_outcome.moved = places.movedIn(*m_window);
+    }
     if (!m_window || !m_window->isVisible()) {
         m_outcome.restarted = true;
         makeWindow();
@@ -129,6 +143,10 @@ bool User::perform(const QString& verb, const QString& argument)
             || Observation(*m_window).commands.values().join(u' ').contains(argument);
     if (verb == u"start") {
         start(first, second.toUInt());
+    } else if (verb == u"size") {
+        m_window->resize(first.toInt(), second.toInt());
+    } else if (verb == u"glance") {
+        glance(first);
     } else if (verb == u"lesson") {
         m_window->openScenario(first, second);
     } else if (verb == u"open" && QFile::exists(argument)) {

@@ -11,9 +11,11 @@ namespace randomuser {
 struct Outcome {
     bool wasPossible = true;
     QList<Reply> replies;
-    QStringList actions;  // the ids of those that ran
-    QStringList commands; // as JSON, without those of the clock
-    QString wrongStep;    // what was wrong with stepping there and back
+    QStringList actions;   // the ids of those that ran
+    QStringList commands;  // as JSON, without those of the clock
+    QString wrongStep;     // what was wrong with stepping there and back
+    QStringList illegible; // in another language
+    QStringList moved;     // of the picture and the buttons
     bool injectedFault = false;
     bool movedNodes = false;
     bool restarted = false;
@@ -40,6 +42,7 @@ private:
     void makeWindow();
     void start(const QString& kind, uint seed);
     void crash();
+    void glance(const QString& language);
     bool type(const QString& query);
     bool stepThereAndBack(int count);
     bool playAtRealTime(std::chrono::milliseconds time);

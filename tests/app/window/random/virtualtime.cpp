@@ -118,7 +118,7 @@ void VirtualTimeApplication::runUntilIdle()
 bool VirtualTimeApplication::notify(QObject* receiver, QEvent* event)
 {
     const QEvent::Type type = event->type();
-    if (type == QEvent::Paint || type == QEvent::UpdateRequest || type == QEvent::Expose)
+    if ((type == QEvent::Paint && !paints) || type == QEvent::UpdateRequest || type == QEvent::Expose)
         return true;
     if (QThread::currentThread() == thread())
         m_hadEvent = true;

@@ -273,7 +273,7 @@ private Q_SLOTS:
     void aSavedLessonReopensAtItsCaptionWithoutTheTour()
     {
         Fixture app;
-        const auto story = [&] { return app->findChild<ui::scenarios::StoryPanel*>(); };
+        const auto story = [&] { return app->findChild<ui::scenarios::StoryPanel*>("story"); };
         const auto isAt = [&](std::size_t caption) {
             return story()->isVisible() && story()->caption() == story()->story().captions[caption].text
                 && !app->session().isRunning();

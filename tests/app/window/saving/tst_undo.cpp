@@ -168,7 +168,7 @@ private Q_SLOTS:
     {
         const Fixture app;
         QVERIFY(app->openLesson(QStringLiteral("figure-8")));
-        const auto& story = *app->findChild<ui::scenarios::StoryPanel*>();
+        const auto& story = *app->findChild<ui::scenarios::StoryPanel*>("story");
         EVENTUALLY(story.caption() == story.story().captions.front().text && !app->session().isRunning());
         const QString caption = story.caption();
         QVERIFY(!app->canUndo() && app->run("node.kill", "S3"));

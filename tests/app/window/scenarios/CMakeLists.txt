@@ -5,3 +5,4 @@ raftarium_test(app_course_room SOURCES tst_lessonroom.cpp LINK app_window raftar
 set_property(TEST app_course_room APPEND PROPERTY ENVIRONMENT "QTEST_FUNCTION_TIMEOUT=900000") # ms
 raftarium_test(app_course_positions SOURCES tst_positiondialog.cpp LINK app_window raftarium_translations)
 raftarium_test(app_course_break SOURCES tst_breakit.cpp LINK app_window raftarium_translations)
+raftarium_test(app_course_path SOURCES tst_path.cpp LINK app_window raftarium_translations TIMEOUT 300)

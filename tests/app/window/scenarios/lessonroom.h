@@ -24,7 +24,7 @@ bool eventually(Condition condition)
 // Layouts ask for each other through the event loop.
 inline void settle()
 {
-    for (int turn = 0; turn < 6; ++turn)
+    for (int turn = 0; turn < 12; ++turn)
         QTest::qWait(0);
 }
 
@@ -94,7 +94,7 @@ struct Room {
     app::MainWindow window{themes, languages};
     app::LessonController& lessons = *window.findChild<app::LessonController*>();
     app::StoryTeller& teller = *window.findChild<app::StoryTeller*>();
-    ui::scenarios::StoryPanel& story = *window.findChild<ui::scenarios::StoryPanel*>();
+    ui::scenarios::StoryPanel& story = *window.findChild<ui::scenarios::StoryPanel*>("story");
     ui::ClusterView& picture =
         *window.centralWidget()->findChild<ui::ClusterView*>(QString(), Qt::FindDirectChildrenOnly);
 };

@@ -175,9 +175,10 @@ private Q_SLOTS:
             }
             PATIENTLY(room.teller.story().title != story.title);
         }
-        QCOMPARE(room.teller.story().title, "The first election");
+        QCOMPARE(room.teller.story().title, "Two candidates at once"); // the next one on the path
         QVERIFY(room.hasPanel("logs") && room.hasPanel("legend"));
-        QCOMPARE(std::ranges::count(app::Syllabus().offers(), true, &ui::scenarios::Offer::isDone), 6);
+        const auto isDoneInChapter = [](const auto& offer) { return offer.isDone && offer.minutes == 0; };
+        QCOMPARE(std::ranges::count_if(app::Syllabus().offers(), isDoneInChapter), 6);
     }
 
     void previousAndNextWorkWhateverTheLearnerDid()

@@ -2,13 +2,14 @@
 #include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
 
 #include "app/window/common/startoptions.h"
+#include "app/window/tour/tourbar.h"
 #include "raftcore/files/output.h"
 #include "raftcore/scenario/library.h"
 #include "raftcore/scenario/practice.h"
-#include "tests/app/window/clippedtext.h"
 #include "tests/app/window/scenarios/lessonroom.h"
+#include "tests/app/window/wholewindow.h"
 #include "tests/support/testclass.h"
-#include "tests/ui/cluster/legibility.h"
+#include "ui/scenarios/exercisepanel.h"
 
 #include <QScrollArea>
 
@@ -59,11 +60,14 @@ class LessonRoomTest : public QObject {
         return hidden;
     }
 
-    static QStringList problemsOf(Room& room, const ui::scenarios::Caption& caption)
+    static QStringList problemsOf(Room& room, const ui::scenarios::Caption& caption,
+                                  wholewindow::Places& places)
     {
+        Q_EMIT room.window.session().refreshed(); // The panels follow the playhead ten times a second.
+        settle();
         room.picture.repaint(); // This also places the link to Why.
-        QStringList problems =
-            clippedtext::findIn(room.window) + outOfView(room, [](const QWidget&) { return false; });
+        QStringList problems = wholewindow::problemsOf(room.window) + places.movedIn(room.window)
+            + outOfView(room, [](const QWidget&) { return false; });
         problems += legibility::problemsOf(room.picture.shownPicture(), room.themes.theme());
         if (!caption.question)
             return problems;
@@ -74,29 +78,29 @@ class LessonRoomTest : public QObject {
             return qobject_cast<const QLabel*>(&widget) != nullptr
                 && clippedtext::textOf(widget) != caption.question->text;
         };
-        return problems + clippedtext::findIn(room.window) + outOfView(room, isNotQuestion);
+        return problems + wholewindow::problemsOf(room.window) + places.movedIn(room.window)
+            + outOfView(room, isNotQuestion);
     }
 
-    // The sample takes every third lesson, from `first` on, so that each lesson is seen in one language.
+    // The sample sees each lesson in one language and at one size.
     void checkEveryCaption(const char* language, qsizetype first)
     {
         Room room(language);
         const QStringList names = lessons();
         QVERIFY(!names.contains(QString()));
         QStringList problems;
-        for (const QSize size : {QSize(1024, 700), QSize(1366, 768)}) {
-            if (size.width() > 1024 && !testclass::triesEverySeed())
-                continue;
+        for (const QSize size : {QSize(1024, 700), QSize(1280, 720), QSize(1366, 768)}) {
             room.window.resize(size);
-            const qsizetype stride = testclass::triesEverySeed() ? 1 : 3;
-            for (qsizetype k = first % stride; k < names.size(); k += stride) {
+            const qsizetype stride = testclass::triesEverySeed() ? 1 : 9;
+            for (qsizetype k = first++ % stride; k < names.size(); k += stride) {
                 const QString& name = names[k];
                 QVERIFY2(room.open(name), qPrintable(name));
                 room.window.session().pause(); // Otherwise, the lesson also plays to its first caption.
+                wholewindow::Places places;
                 const auto captions = room.teller.story().captions;
                 for (std::size_t i = 0; i < captions.size(); ++i) {
                     QVERIFY2(room.goTo(i), qPrintable(QStringLiteral("%1, caption %2").arg(name).arg(i + 1)));
-                    for (const QString& problem : problemsOf(room, captions[i]))
+                    for (const QString& problem : problemsOf(room, captions[i], places))
                         problems << QStringLiteral("%1, caption %2, at %3: %4")
                                         .arg(name, QString::number(i + 1), QString::number(size.width()),
                                              problem);
@@ -109,7 +113,130 @@ class LessonRoomTest : public QObject {
         QCOMPARE(problems.size(), 0);
     }
 
+    // Looks at the window after each step of one activity.
+    struct Watch {
+        Room& room;
+        QStringList& problems;
+        wholewindow::Places places{};
+
+        void after(const QString& step)
+        {
+            Q_EMIT room.window.session().refreshed();
+            settle();
+            for (const QString& problem : wholewindow::problemsOf(room.window) + places.movedIn(room.window))
+                problems << step + ": " + problem;
+        }
+        bool run(const QString& action)
+        {
+            const bool hasRun = room.window.actions().trigger(action);
+            after(action);
+            return hasRun;
+        }
+    };
+
+    static void addWindows()
+    {
+        QTest::addColumn<QSize>("size");
+        QTest::addColumn<QByteArray>("language");
+        QTest::addColumn<QString>("workspace");
+        int row = 0;
+        for (const char* language : {"en", "de", "zh_CN"}) {
+            for (const QSize size : {QSize(1366, 768), QSize(1280, 720), QSize(1024, 700)}) {
+                for (const char* workspace : {"learn", "faults"}) {
+                    if (testclass::triesEverySeed() || QList{0, 9, 16}.contains(row++))
+                        QTest::addRow("%s %d %s", language, size.width(), workspace)
+                            << size << QByteArray(language) << "view.workspace." + QString(workspace);
+                }
+            }
+        }
+    }
+
 private Q_SLOTS:
+    void theCheckFindsCoveredAndCutText()
+    {
+        QWidget window;
+        window.resize(300, 100);
+        (new QLabel("first words", &window))->setGeometry(0, 0, 200, 20);
+        auto* second = new QLabel("second words", &window);
+        second->setGeometry(0, 40, 200, 20);
+        window.show();
+        QCOMPARE(wholewindow::illegibleTextIn(window), QStringList());
+        second->move(20, 3);
+        QVERIFY(wholewindow::illegibleTextIn(window).value(0).contains("covers"));
+        second->move(280, 40);
+        QVERIFY(wholewindow::illegibleTextIn(window).value(0).contains("cut off"));
+    }
+
+    void askMeUndoAndRewindingMoveNothing_data() { addWindows(); }
+    void askMeUndoAndRewindingMoveNothing()
+    {
+        QFETCH(const QSize, size);
+        QFETCH(const QByteArray, language);
+        QFETCH(const QString, workspace);
+        Room room(language.constData());
+        room.window.resize(size);
+        room.window.findChild<app::TourBar*>()->setWanted(false);
+        ui::Session& session = room.window.session();
+        const std::chrono::seconds start(1);
+        QVERIFY(room.window.startLab({}, {1.0, true, start})
+                && eventually([&] { return session.playhead() == start; }));
+        QVERIFY(room.window.actions().trigger(workspace));
+        QStringList problems;
+        Watch watch{room, problems};
+        QVERIFY(watch.run("view.askMe") && watch.run("cluster.killLeader") && watch.run("edit.undo"));
+        QVERIFY(watch.run("time.fork")); // In a live cluster, Undo makes a second branch too.
+        QVERIFY(eventually([&] { return room.window.keeper().branches().size() == 2; }));
+        QVERIFY(watch.run("cluster.append") && watch.run("cluster.killLeader"));
+        session.play();
+        auto& quiz = *room.window.findChild<ui::scenarios::StoryPanel*>("quiz");
+        for (int question = 0; question < 2; ++question) {
+            QVERIFY(eventually([&] { return room.lessons.hasOpenQuestion(); }));
+            watch.after("a question");
+            quiz.findChild<QScrollArea*>()->findChild<QPushButton*>()->click();
+            watch.after("its answer");
+            Q_EMIT quiz.nextWanted();
+        }
+        session.seek(start);
+        watch.after("rewinding");
+        QVERIFY2(problems.isEmpty(), qPrintable(problems.join(u'\n')));
+    }
+
+    void exercisesAndExperimentsMoveNothing_data() { addWindows(); }
+    void exercisesAndExperimentsMoveNothing()
+    {
+        QFETCH(const QSize, size);
+        QFETCH(const QByteArray, language);
+        QFETCH(const QString, workspace);
+        QStringList problems;
+        Room room(language.constData());
+        room.window.resize(size);
+        ui::Session& session = room.window.session();
+        for (const QString name :
+             {"e02-back-in-service", "e16-vote-blindly", "e25-find-figure-8", "09-figure-8"}) {
+            QVERIFY(room.open(name) && room.window.actions().trigger(workspace));
+            const auto exercise = room.lessons.playing()->exercise;
+            Watch watch{room, problems};
+            watch.after(name);
+            if (!exercise) {
+                QVERIFY(room.goTo(0) && watch.run("cluster.killLeader"));
+                QVERIFY(eventually([&] { return room.window.keeper().branches().size() == 2; }));
+                watch.after("an experiment");
+                continue;
+            }
+            room.window.findChild<ui::scenarios::ExercisePanel*>()->showQuestions(false);
+            watch.after(name + ", its task");
+            const QSignalSpy changed(&room.lessons, &app::LessonController::changed);
+            QVERIFY(room.window.actions().trigger("lessons.solution")
+                    && eventually([&] { return !changed.isEmpty(); }));
+            QVERIFY(room.window.actions().trigger(workspace));
+            for (const std::uint64_t part : {1U, 2U, 3U}) {
+                session.seekEvent(session.trace()->size() * part / 3);
+                watch.after(name + ", its solution");
+            }
+        }
+        QVERIFY2(problems.isEmpty(), qPrintable(problems.join(u'\n')));
+    }
+
     void nextPlaysTheWayAndASecondPressSkipsIt()
     {
         Room room;
@@ -159,8 +286,8 @@ private Q_SLOTS:
     }
 
     void everyEnglishCaptionIsWhole() { checkEveryCaption("en", 0); }
-    void everyGermanCaptionIsWhole() { checkEveryCaption("de", 1); }
-    void everyChineseCaptionIsWhole() { checkEveryCaption("zh_CN", 2); }
+    void everyGermanCaptionIsWhole() { checkEveryCaption("de", 3); }
+    void everyChineseCaptionIsWhole() { checkEveryCaption("zh_CN", 6); }
 };
 
 RAFTARIUM_TEST(LessonRoomTest, QApplication)

@@ -3,6 +3,7 @@
 
 #include "raftcore/consensus/ruleset.h"
 #include "tests/app/window/answers.h"
+#include "tests/app/window/layout/shownwindow.h"
 #include "tests/app/window/scenarios/lessonroom.h"
 #include "tests/support/testclass.h"
 #include "ui/accessible/textview.h"
@@ -47,7 +48,11 @@ QString logsOn(Room& room)
 class PositionDialogTest : public QObject {
     Q_OBJECT
 
+    std::optional<OwnSettings> m_settings; // They keep the place in the course.
+
 private Q_SLOTS:
+    void init() { m_settings.emplace(); }
+
     void textAndGridEditTheSamePosition()
     {
         ui::ThemeManager themes;
@@ -144,7 +149,8 @@ private Q_SLOTS:
             QVERIFY(eventually([&] { return !room.lessons.hasOpenQuestion(); }));
         }
         QCOMPARE(logsOn(room), "4 6 6 6 / 4 6 6 6 / 4 6 6 6");
-        QVERIFY(!room.button("Yes: [4, 6, 6, 6]")->icon().isNull() && !room.button("No: the term"));
+        QVERIFY(!room.button("Yes: [4, 6, 6, 6]")->icon().isNull()
+                && room.button("No: the term")->icon().isNull());
         QVERIFY(room.shows(QStringLiteral("3 of 4 right. Mistakes: nextIndex (1)")));
         QVERIFY(room.shows(QStringLiteral("delete the entries from index 2 on")));
     }

@@ -1,0 +1,116 @@
+# SPDX-License-Identifier: MIT
+"""Follows the path on a phone, and loses no place on the way. usage: place_test.py RAFTARIUM_CLI"""
+import unittest
+
+from browser import CourseTest
+from selenium.webdriver import ActionChains
+
+FINISH = """const [misses] = arguments;
+while (!player.isAtLastStep() || player.hidesAnswer()) {
+  if (player.hidesAnswer() && !misses) player.pick(player.captions[player.step].question.right);
+  else player.next();
+}"""
+
+
+class Places(CourseTest):
+    def script(self, source, *arguments):
+        return self.browser.execute_script(source, *arguments)
+
+    def swipe(self, start, end):
+        for kind, share in [("touchStart", 0), *(("touchMove", i / 8) for i in range(1, 9)), ("touchEnd", None)]:
+            places = [] if share is None else [start + (end - start) * share]
+            self.browser.execute_cdp_cmd("Input.dispatchTouchEvent",
+                                         {"type": kind, "touchPoints": [{"x": p.real, "y": p.imag} for p in places]})
+
+    def test_the_path_is_followed_to_its_end_with_an_interruption(self):
+        self.resize(390, 664)
+        self.open(self.course)
+        self.find("#learn").click()
+        for stop in range(1, 17):
+            self.wait(lambda: f" {stop} of 16 on the path" in self.find("#place").text)
+            if self.script("return Boolean(player.exercise)"):
+                self.find("[name=question-0]").send_keys("  ")
+                self.assertEqual(self.script("return player.animation"), 0)
+                self.find("#challenge-breakIt").click()
+                self.choose("Next lesson", "#caption")
+                continue
+            if stop == 15:
+                self.script("player.next(); player.next()")
+                self.open(self.course)
+                self.assertRegex(self.find("#learn").text, r"^Continue\sLesson 3\.3")
+                self.find("#learn").click()
+                self.wait(lambda: self.find("#position").text == "2 of 6")
+            self.script(FINISH, stop == 12)
+            self.find("#next").click()
+        self.wait(lambda: self.find("#chapters").is_displayed())
+        self.assertIn("end of the path", self.find(".path p").text)
+        self.assertEqual(self.find(".path ol").text.count("Repeat"), 1)
+        self.find(".path a:has(.wrong)").click()
+        self.wait(lambda: "Lesson 3.5" in self.find("#place").text)
+        self.script(FINISH, False)
+        self.follow("contents=")
+        self.assertNotIn("Repeat", self.find(".path ol").text)
+
+    def test_a_double_click_on_next_shows_no_answer(self):
+        self.open(self.course, "lesson=09-figure-8&step=3")
+        ActionChains(self.browser).double_click(self.find("#next")).perform()
+        self.assertEqual((self.find("#position").text, self.find("#next").text), ("4 of 6", "Show answer"))
+
+    def test_ask_me_repeats_the_lesson_and_survives_a_reload(self):
+        self.open(self.course, "lesson=07-figure-7&path=1")
+        self.script(FINISH, False)
+        self.choose("Again with Ask me", "#caption")
+        self.assertEqual(self.find("#next").text, "Show answer")
+        self.script("player.next(); player.next(); player.quiz.pick(0)")
+        self.open(self.course, self.browser.current_url.split("#")[1])
+        self.assertNotIn("How many", self.find("#caption").text)
+        self.script("for (let i = 0; i < 3 && !player.quiz.question; ++i) player.next()")
+        self.assertTrue(self.find("#quiz-next").is_displayed())
+
+    def test_a_place_that_cannot_be_kept_is_reported(self):
+        self.open(self.course, "lesson=02-split-vote")
+        self.assertFalse(self.find("#notice").is_displayed())
+        self.script("Storage.prototype.setItem = () => { throw new DOMException('full') }; player.next()")
+        self.wait(lambda: "cannot keep your place" in self.find("#notice").text)
+
+    def test_the_address_follows_a_run_that_plays(self):
+        self.open(self.course, "nodes=3&seed=1&rules=basic")
+        self.script("speed.value = 0.5; player.togglePlay(); player.give({do: 'kill', node: 'S2'})")
+        first = self.browser.current_url
+        self.wait(lambda: self.browser.current_url != first)
+        self.open(self.course, self.browser.current_url.split("#")[1])
+        self.assertEqual(self.with_role("down"), ["S2"])
+        self.assertGreater(self.script("return player.time"), 0)
+
+    def test_back_returns_to_the_place_in_the_contents(self):
+        self.open(self.course)
+        top = self.script("""const card = document.querySelector("[href*=snapshots]");
+            card.scrollIntoView(); const top = scrollY; card.click(); return top""")
+        self.assertGreater(top, 1000)
+        self.wait(lambda: self.find("#next").is_displayed())
+        self.script("history.back()")
+        self.wait(lambda: self.script("return scrollY") == top)
+
+    def test_a_swipe_scrolls_and_changes_no_lesson(self):
+        self.resize(390, 664)
+        self.open(self.course, "lesson=09-figure-8&step=4")
+        self.swipe(330 + 235j, 40 + 235j)
+        self.swipe(170 + 310j, 150 + 100j)
+        self.wait(lambda: self.script("return scrollY") > 50)
+        self.assertFalse(self.script("return player.isLive"))
+
+    def test_a_phone_keeps_the_votes_and_the_caption_in_view(self):
+        self.resize(390, 664)
+        self.prefer_motion("no-preference")
+        self.open(self.course, "lesson=09-figure-8&step=2")
+        self.assertIn("voted for S5", self.find(".node[data-node=S3]").text)
+        self.follow("lesson=07-figure-7&step=1")
+        self.assertLess(self.find("#logs").size["height"], 300)  # All seven logs fit below the question.
+        self.follow("lesson=07-figure-7&step=2")
+        self.find("#next").click()
+        self.wait(lambda: self.script("return logs.querySelectorAll('tr').length") == 3)
+        self.assertEqual(self.script("return scrollY"), 0)
+
+
+if __name__ == "__main__":
+    unittest.main()
