@@ -2,25 +2,30 @@
 """The pictures of break-it.md."""
 import time
 
+NODE_X = {"S1": 955, "S2": 998, "S3": 1041}  # of their buttons in the panel Task
+
 
 def scene_challenge(studio):
+    def choose(node, hearer):
+        studio.click(NODE_X[node], 549)
+        studio.click(NODE_X[hearer], 612)
+
+    def play(seconds=3):
+        studio.click(928, 652)
+        time.sleep(seconds)
+
     studio.start("--scenario", "e16-vote-blindly")
-    studio.click(28, 643)  # the last answer
-    studio.click(170, 690)  # Now break it
+    studio.click(882, 519)  # the last answer
+    studio.click(1219, 661)  # Now break it
     for _ in range(2):
-        studio.click(36, 620)  # S1
-        studio.click(497, 620)  # S3 hears of it.
-        studio.click(75, 656)  # Play the move
-        time.sleep(3)
-    studio.click(78, 620)  # S2
-    studio.click(413, 620)  # S1 hears of it.
+        choose("S1", "S3")
+        play()
+    choose("S2", "S1")
     studio.take("break-challenge")
-    studio.click(75, 656)  # S1 has already voted in term 1, so it takes a second election.
-    time.sleep(3)
-    for x, y in (78, 620), (413, 620), (75, 656):
-        studio.click(x, y)
-    time.sleep(8)
-    studio.click(200, 690)  # Compare with the true rule
+    play()  # S1 has already voted in term 1, so it takes a second election.
+    choose("S2", "S1")
+    play(8)
+    studio.click(1200, 661)  # Compare with the true rule
     time.sleep(2)
     studio.take("break-loss")
 

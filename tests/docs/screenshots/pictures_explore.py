@@ -8,12 +8,12 @@ from studio import wait_for
 
 from first_steps import Recording  # studio has put its folder on the path
 
-ABOVE_TIMELINE = (0, 80, 858, 460)  # the picture and its caption, in the workspace Learn
+ABOVE_TIMELINE = (0, 80, 858, 520)  # the picture and its caption, in the workspace Learn
 LOGS = (860, 80, 420, 362)
 NODES = {"S1": (428, 150), "S5": (233, 306)}  # while the timeline is closed
 RING_RADIUS = 45
 CONTROLS = {"Elections by hand": (1040, 18), "Append": (390, 57), "Kill leader": (490, 57), "Heal all": (700, 57)}
-NODE_MENU = {"Append": 21, "Isolate": 163}  # from the top of a leader's menu
+NODE_MENU = {"Append": 21, "Isolate": 193}  # from the top of a leader's menu
 PAUSED_LAB = ("--lab", "--seed", 1, "--rules", "basic", "--paused")
 
 
@@ -46,7 +46,7 @@ def confirm(studio):
 def choose_lab(studio):
     area = open_dialog(studio, "ctrl+n", "^New cluster")
     studio.click(area[0] + 212, area[1] + 27)
-    studio.desktop.do("mousemove", 700, 15)
+    studio.desktop.do("mousemove", 500, 15)
     return area
 
 
@@ -87,17 +87,16 @@ def explore_partition(studio):
     run = watch(studio, "first.raftlog")
     run.leader()
     studio.key("space", "ctrl+r", "shift+e", *"mmmmm")
-    studio.take("explore-election", (0, 80, 858, 490))
+    studio.take("explore-election", ABOVE_TIMELINE)
     studio.key("shift+l")
     give(studio, "append s4")
     studio.key("c")
-    studio.take("explore-commit", (0, 80, 1280, 460))
-    take_marks(studio, accepted=(392, 358, 70, 46))
+    studio.take("explore-commit", (0, 80, 1280, 520))
     partition_leader(studio)
     give(studio, "append s4", "append s1")
     studio.key("c")
     studio.take("explore-partition", ABOVE_TIMELINE)
-    take_marks(studio, minority=(298, 290, 116, 30), majority=(363, 253, 116, 30))
+    take_marks(studio, minority=(303, 331, 116, 30), majority=(438, 275, 116, 30), accepted=(250, 368, 64, 30))
     studio.key("w")
     time.sleep(2)  # Why checks its causes in the background.
     studio.take("explore-why", (860, 306, 420, 390))
@@ -149,15 +148,15 @@ def build_figure_8(studio):
         run.expect(kind="vote", candidate=node, term=term, granted=False)
 
     def take_logs(name):
-        studio.desktop.do("mousemove", 700, 15)
+        studio.desktop.do("mousemove", 500, 15)
         time.sleep(4)  # A reader looks at the logs, while the last replies arrive.
         take_moving(studio, name, LOGS)
 
-    give(studio, "reset layout")
+    give(studio, "reset layout", "timeline off")
     open_dialog(studio, "ctrl+n", "^New cluster")
     left, top, width, height = open_dialog(studio, "Return", "^Unsaved work$")
     studio.click(left + width // 2, top + height - 26)  # Discard
-    studio.desktop.do("mousemove", 700, 15)
+    studio.desktop.do("mousemove", 500, 15)
     studio.desktop.focus("Raftarium$")
     run = watch(studio, "second.raftlog")
     run.expect(kind="role", node="S4", to="leader", term=1)
@@ -219,7 +218,7 @@ def turn_rule_off(studio):
     confirm(studio)
     time.sleep(2)
     studio.take("explore-comparison")
-    take_marks(studio, violated=(1142, 308, 56, 30))
+    take_marks(studio, violated=(1142, 341, 56, 30))
     studio.click(945, 94)  # Outcomes
     studio.take("panel-outcomes", (858, 80, 422, 400))
     studio.click(1256, 94)  # closes that panel
@@ -233,14 +232,15 @@ def turn_rule_off(studio):
 
 def scene_marks(studio):
     studio.start(*PAUSED_LAB)
-    studio.desktop.do("mousemove", 700, 15)
+    studio.desktop.do("mousemove", 500, 15)
+    give(studio, "timeline off")
     studio.key("shift+l", "a", "c", "a", "period", "period", "period")
     studio.desktop.do("mousemove", 624, 306)  # The ring of the step's node goes to the node that is pointed at.
     take_marks(studio, follower=(376, 96, 190, 106), leader=(140, 488, 225, 122), append_entries=(352, 552, 100, 56),
                heartbeat=(420, 454, 80, 36), request=(452, 364, 70, 48), just_committed=(140, 555, 118, 46))
     take_marks(studio, committed=(871, 573, 28, 24), uncommitted=(1070, 573, 28, 24),  # from the legend
                not_durable=(871, 601, 28, 20), overwritten=(1070, 601, 28, 20), hidden=(1070, 621, 28, 20))
-    studio.desktop.do("mousemove", 700, 15)
+    studio.desktop.do("mousemove", 500, 15)
     give(studio, "pause s2", "kill s3", "fsync s5 400ms", "cut s1 s3", "cut s2 -> s5", "hold from s1 to s5",
          "loss 30% s1 s2", "transfer s5")
     studio.key("period")
@@ -249,6 +249,7 @@ def scene_marks(studio):
                faulty_link=(490, 180, 70, 44), cut=(452, 335, 74, 36))
 
     studio.start(*PAUSED_LAB)
+    give(studio, "timeline off")
     studio.key("shift+l")
     give(studio, "kill s2", "kill s3", "append s4")
     studio.key("c")
@@ -270,7 +271,7 @@ def scene_marks_of_lessons(studio):
 
     def go_to(lesson, caption):
         studio.start("--scenario", lesson)
-        studio.desktop.do("mousemove", 700, 15)
+        studio.desktop.do("mousemove", 500, 15)
         for _ in range(caption - 1):
             studio.find_action("next caption")
             studio.settle()
@@ -285,11 +286,11 @@ def scene_panels(studio):
     def take_tabs(area, y, **tabs):
         for name, x in tabs.items():
             studio.click(x, y)
-            studio.desktop.do("mousemove", 700, 15)
+            studio.desktop.do("mousemove", 500, 15)
             studio.take(f"panel-{name}", area)
 
     studio.start(*PAUSED_LAB)
-    studio.desktop.do("mousemove", 700, 15)
+    studio.desktop.do("mousemove", 500, 15)
     studio.key("shift+l", "a", "c", "a", "c")
     give(studio, "set y 1")
     studio.key("c")
@@ -307,10 +308,10 @@ def scene_panels(studio):
     studio.take("workspace-faults")
     take_tabs((0, 80, 268, 630), 94, faults=28, members=92, rules=157, timers=210)
     take_tabs((858, 258, 422, 452), 272, events=890, packets=1002, clients=1066, why=946)
-    studio.take("panel-timeline", (270, 586, 586, 124))
+    studio.take("panel-timeline", (270, 568, 586, 144))
     studio.key("alt+3")
     studio.key("ctrl+t")
-    studio.take("panel-space-time", (0, 418, 1280, 292))
+    studio.take("panel-space-time", (0, 424, 1280, 288))
     take_tabs((0, 80, 332, 334), 94, state=140, inspector=205)
     studio.key("ctrl+k")
     studio.desktop.do("type", "cut s1 -> s2")

@@ -12,7 +12,7 @@ def scene_inject_faults(studio):
         time.sleep(then_wait)
 
     studio.start("--seed", 1, "--rate", 1, "--paused")
-    studio.desktop.do("mousemove", 700, 15)
+    studio.desktop.do("mousemove", 500, 15)
     studio.key("alt+2")
     give(studio, "stream 50/s")
     press("space", 4)
@@ -24,7 +24,7 @@ def scene_inject_faults(studio):
         time.sleep(3)
         press("h", 2)
     studio.key("space", "alt+3")
-    studio.take("panel-charts", (0, 418, 1280, 292))
+    studio.take("panel-charts", (0, 424, 1280, 288))
     studio.key("z")
     studio.take("faults-analyze")
 
@@ -44,7 +44,7 @@ def scene_lose_a_data_center(studio):
     delays = ("110ms", "40ms,between=america+europe", "80ms,between=america+asia")
     studio.start("--lab", "--rate", 1, "--paused", *(f"--data-center={each}" for each in places),
                  *(f"--data-center-delay={each}" for each in delays))
-    studio.desktop.do("mousemove", 700, 15)
+    studio.desktop.do("mousemove", 500, 15)
     studio.key("alt+2")
     give(studio, "election timeout 1-2s", "heartbeat 250ms", "stream 10/s", "play")
     time.sleep(4)

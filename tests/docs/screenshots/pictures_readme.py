@@ -25,7 +25,7 @@ def append_at(studio, node):
 
 def scene_animation(studio):
     studio.start(*PAUSED_LAB)
-    give(studio, "linger off")
+    give(studio, "linger off", "timeline off")
     run = watch(studio, "animation.raftlog")
     studio.key("shift+l", *"m" * 8)
     first = run.leader()
@@ -53,7 +53,8 @@ def scene_animation(studio):
 
 def scene_step(studio):
     studio.start(*PAUSED_LAB)
-    studio.desktop.do("mousemove", 700, 15)
+    studio.desktop.do("mousemove", 500, 15)
+    give(studio, "timeline off")
     studio.key("shift+l", "a", "c")
     studio.key(*"m" * 12)
     give(studio, "cut s4 s2", "append s4")

@@ -8,7 +8,7 @@ from studio import ROOT, wait_for
 
 # The guide's test cannot click, so it takes the files that these scenes save in the editor and on the page.
 HOMEWORK = ROOT / "tests/docs/homework"
-EDITOR = (0, 79, 857, 510)  # the cluster and the editor below it
+EDITOR = (0, 79, 1280, 634)  # the cluster and the editor beside it
 
 
 def scene_teach_lecture(studio):
@@ -24,9 +24,9 @@ def fill(studio, *texts):
     studio.desktop.do("type", "\t".join(texts))
 
 
-def open_dialog(studio, x, title):
+def open_dialog(studio, button, title):
     """Click a button of the editor, and return the area of its dialog."""
-    studio.click(x, 526)
+    studio.click(*button)
     studio.focus(title)
     lines = studio.desktop.do("getwindowgeometry", "--shell", studio.desktop.windows(title)[0]).split()
     geometry = dict(line.split("=") for line in lines)
@@ -43,18 +43,18 @@ def scene_teach_exercise(studio):
     studio.start("--rules", "basic", "--seed", "1")
     studio.find_action("New lesson")
     studio.key("shift+l")
-    studio.click(332, 560)  # Student starts here
+    studio.click(1186, 625)  # Student starts here
     studio.key("4", "t", "shift+l")
     studio.take("teach-solution", EDITOR)
 
-    area = open_dialog(studio, 443, "^Goal")
+    area = open_dialog(studio, (904, 659), "^Goal")
     studio.click(700, 498)
     studio.key("Up")  # The budget is one move.
     studio.click(431, 217)  # S4 is the leader.
     studio.take("teach-goal", area)
     accept(studio)
 
-    area = open_dialog(studio, 194, "^Question")
+    area = open_dialog(studio, (1052, 625), "^Question")
     fill(studio, "How many of the five nodes may crash without stopping the cluster?")
     for y, answer in ((252, "One"), (288, "Two"), (324, "Three")):
         studio.click(480, y)
@@ -63,10 +63,10 @@ def scene_teach_exercise(studio):
     studio.take("teach-answers", area)
     accept(studio)
 
-    open_dialog(studio, 660, "^Lesson details")
+    open_dialog(studio, (1120, 659), "^Lesson details")
     fill(studio, "Homework 1", "Make S4 the leader with one move.")
     accept(studio)
-    open_dialog(studio, 815, "^Save lesson")
+    open_dialog(studio, (900, 693), "^Save lesson")
     studio.key("ctrl+a")
     fill(studio, str(studio.folder / "course/week1.json"))
     accept(studio)
