@@ -95,7 +95,7 @@ Headline::Headline(Session& session, ThemeManager& themes, QWidget* parent)
     first->addWidget(m_sentence, 1);
     first->addWidget(m_section);
     auto* layout = new QVBoxLayout(this);
-    m_date = new QLabel(this); // It stands in the margin, so that the sentence stays as it is.
+    m_date = new QLabel(this); // The date is drawn in the top margin, so that it never reflows the sentence.
     layout->setSpacing(3);
     layout->addLayout(first);
     layout->addWidget(m_background);

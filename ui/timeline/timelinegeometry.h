@@ -91,7 +91,7 @@ struct TickShape {
     raft::Time at{};
 };
 
-inline constexpr std::size_t mostNamed = 12; // for so many rows, the view asks for room for their names
+inline constexpr std::size_t mostNamed = 12; // The view asks for room for the names of at most this many rows.
 
 struct Frame { // where the parts lie
     QRectF faults, marks, rows, commits, axis;

@@ -72,7 +72,6 @@ Comparison::Comparison(ui::Session& session, ui::ThemeManager& themes, ui::Actio
         ui::setKind(button, "quiet");
     m_words->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_words->setLines(2); // what happens here and there is worth reading to its end
-    m_words->setTextFormat(Qt::PlainText);
     ui::setKind(m_words, "muted");
     m_words->setContentsMargins(2, 0, 2, 0);
     m_caption->setTextFormat(Qt::PlainText);

@@ -90,24 +90,26 @@ QString Syllabus::numberOf(const QString& id)
 
 std::vector<ui::scenarios::Offer> Syllabus::offers()
 {
-    int minutes = 0;
-    for (const Item& item : items(true))
-        minutes += item.lesson->minutes;
+    const QStringList completed = QSettings().value(completedSetting).toStringList();
+    const QStringList toRepeat = QSettings().value(repeatSetting).toStringList();
     const std::vector<Item> path = items(true);
-    const QString pathHeading = !path.empty() && isListed(completedSetting, path.back().id)
+    int minutes = 0;
+    for (const Item& item : path)
+        minutes += item.lesson->minutes;
+    const QString pathHeading = !path.empty() && completed.contains(path.back().id)
         ? tr("You have reached the end of the path")
         : tr("The path: %1 minutes").arg(minutes);
     std::vector<ui::scenarios::Offer> all;
     for (const bool ofPath : {true, false}) {
-        for (const Item& item : items(ofPath)) {
+        for (const Item& item : ofPath ? path : items(false)) {
             ui::scenarios::Offer& offer = all.emplace_back(offerOf(item.lesson->scenario, item.id));
             offer.group = ui::scenarios::Group::Others;
             offer.chapter = ofPath
                 ? pathHeading
                 : QString(item.number.section(u'.', 0, 0) + QLatin1String("  ") + item.chapter);
             offer.place = item.number;
-            offer.isDone = isListed(completedSetting, item.id);
-            offer.isToRepeat = isListed(repeatSetting, item.id);
+            offer.isDone = completed.contains(item.id);
+            offer.isToRepeat = toRepeat.contains(item.id);
             offer.minutes = ofPath ? item.lesson->minutes : 0;
         }
     }
@@ -142,10 +144,8 @@ void Syllabus::keep(const Place& place)
             {"lesson", place.lesson},        {"number", place.number},   {"variant", place.variant},
             {"caption", place.caption},      {"seed", place.seed},       {"onPath", place.isOnPath},
             {"answered", place.hasAnswered}, {"missed", place.hasMissed}};
-        for (const auto& [key, value] : values) {
-            if (!settings.contains(key) || settings.value(key).toString() != value.toString())
-                settings.setValue(key, value);
-        }
+        for (const auto& [key, value] : values)
+            settings.setValue(key, value);
     }
     m_isStored = storeSettings(settings);
 }
