@@ -120,7 +120,7 @@ QString requestCounts(const Statistics& s)
     return s.extraReplies == 0 ? counts : StatsTr::tr("%1 (counted twice, because of a late reply: %2)").arg(counts, text::of(s.extraReplies));
 }
 
-QString electionCounts(const raft::index::Leadership& leadership)
+QString electionCounts(const raft::index::Leadership& leadership, bool knowsVotes)
 {
     std::vector<raft::Term> failed;
     for (const auto& [term, election] : leadership.elections()) {
@@ -130,7 +130,7 @@ QString electionCounts(const raft::index::Leadership& leadership)
     const std::size_t terms = leadership.elections().size();
     const QString counts = StatsTr::tr("%Ln terms: %1 won, %2 without a winner", nullptr, static_cast<int>(terms))
                                .arg(text::of(std::uint64_t{terms - failed.size()}), text::of(std::uint64_t{failed.size()}));
-    return failed.empty() ? counts : StatsTr::tr("%1 (%2)").arg(counts, QString(Text::list(failureWords(leadership, failed))));
+    return failed.empty() || !knowsVotes ? counts : StatsTr::tr("%1 (%2)").arg(counts, QString(Text::list(failureWords(leadership, failed))));
 }
 
 } // namespace
@@ -159,10 +159,10 @@ QString toText(const raft::index::RunIndex& run)
     add(StatsTr::tr("Events"), StatsTr::tr("%1 in %2 of cluster time").arg(text::of(s.events), text::duration(s.span())));
     add(StatsTr::tr("Outages"), run.knowsOutages() ? QString(ui::why::outageTotals(run.timeline().outages(), s.last)) : StatsTr::tr("unknown"));
     add(StatsTr::tr("Terms"), known(Known::Terms, text::of(s.highestTerm)));
-    add(StatsTr::tr("Elections"), known(Known::Roles, electionCounts(run.timeline().leadership())));
-    add(StatsTr::tr("Candidacies"), known(Known::Roles, StatsTr::tr("%1 (%2 by leadership transfer)").arg(text::of(s.elections.campaigns), text::of(s.elections.transferred))));
+    add(StatsTr::tr("Elections"), known(Known::Roles, electionCounts(run.timeline().leadership(), run.knows(Known::Votes))));
+    add(StatsTr::tr("Candidacies"), known(Known::Roles, !run.knows(Known::Reasons) ? QString(text::of(s.elections.campaigns)) : StatsTr::tr("%1 (%2 by leadership transfer)").arg(text::of(s.elections.campaigns), text::of(s.elections.transferred))));
     add(StatsTr::tr("Election durations"), known(Known::Roles, spread(s.elections.durations)));
-    add(StatsTr::tr("Without a leader"), known(Known::Roles, StatsTr::tr("%Ln times, %1 in total, longest %2", nullptr, static_cast<int>(s.leaderlessSpells))
+    add(run.knows(Known::Messages) ? StatsTr::tr("Without a leader") : StatsTr::tr("No known leader"), known(Known::Roles, StatsTr::tr("%Ln times, %1 in total, longest %2", nullptr, static_cast<int>(s.leaderlessSpells))
                                     .arg(text::duration(s.leaderless), text::duration(s.longestLeaderless))));
     add(StatsTr::tr("No leader with quorum"), s.unavailable ? StatsTr::tr("%Ln times, %1 in total, longest %2", nullptr, static_cast<int>(s.unavailable->times))
                                                              .arg(text::duration(s.unavailable->total), text::duration(s.unavailable->longest))

@@ -156,7 +156,8 @@ int check(const app::CommandLine& command)
     if (!found)
         return 3;
     const raft::check::Verdict* verdict = &found->verdict;
-    const QString summary = verdict->chosenIndex.value() <= INT_MAX // A restored cluster's indexes count no entries.
+    const QString summary = !found->header.knows(raft::trace::Known::Commits) ? TraceTr::tr("%1 events, %2 of cluster time")
+        : verdict->chosenIndex.value() <= INT_MAX // A restored cluster's indexes count no entries.
         ? TraceTr::tr("%1 events, %2 of cluster time, %Ln entries committed", nullptr, static_cast<int>(verdict->chosenIndex.value()))
         : TraceTr::tr("%1 events, %2 of cluster time, committed up to index %3").replace(QLatin1String("%3"), ui::text::of(verdict->chosenIndex));
     printLine(summary.arg(ui::text::of(verdict->events), ui::text::duration(verdict->last - verdict->first)));

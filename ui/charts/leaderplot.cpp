@@ -50,7 +50,7 @@ std::vector<LeaderSpan> outageSpans(const PlotInput& input)
 QString outagesUntil(const PlotInput& input, Time time)
 {
     return input.run.knowsOutages() ? QString(ui::why::outageTotals(input.run.timeline().outages(), time))
-                                    : OutagePlot::tr("%1 without a leader so far").arg(text::duration(downtimeOf(claimsOf(input), time).total));
+                                    : OutagePlot::tr("%1 without a known leader so far").arg(text::duration(downtimeOf(claimsOf(input), time).total));
 }
 
 } // namespace

@@ -473,7 +473,8 @@ void Headline::alert()
     } else if (leader && (before.leader != now.leader || before.term != now.term)) {
         accessible::alert(this, tr("%1 is the leader of term %2.").arg(text::of(leader->id), text::of(leader->currentTerm)));
     } else if (!leader && before.leader) {
-        accessible::alert(this, tr("%1 is no longer the leader. There is no leader now.").arg(text::of(*before.leader)));
+        accessible::alert(this, tr("%1 is no longer the leader.").arg(text::of(*before.leader)) + u' '
+                                    + (m_session.header().knows(raft::trace::Known::Reasons) ? tr("There is no leader now.") : tr("No leader is known.")));
     }
 }
 

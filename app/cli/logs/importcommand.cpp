@@ -229,12 +229,20 @@ private:
                     {text("file"), text(log.files[line.source.file])},
                     {text("line"), number(line.source.line)}};
             }
+            QJsonObject guessed;
+            for (const auto& [node, all] : each.guessedNames) {
+                QJsonArray words;
+                for (const std::string& word : all)
+                    words << text(word);
+                guessed.insert(text(node.view()), words);
+            }
             const QJsonValue passed = each.result == logs::TestResult::Unknown
                 ? QJsonValue()
                 : QJsonValue(each.result == logs::TestResult::Passed);
             runs << QJsonObject{{text("run"), number(each.number)}, {text("name"), text(each.name)},
                                 {text("passed"), passed},           {text("nodes"), nodes},
-                                {text("leaders"), leaders},         {text("warnings"), warnings}};
+                                {text("leaders"), leaders},         {text("warnings"), warnings},
+                                {text("guessed"), guessed}};
         }
         const QJsonObject all{{text("format"), text(log.format)},
                               {text("lines"), number(log.lines)},

@@ -76,7 +76,10 @@ std::vector<OutcomeRow> outcomeOf(const RunIndex& run, const SafetyResult& safet
          longest != nullptr ? longest->length(all.last) : Duration());
     count("campaigns", ErrorText::tr("Candidacies"), roles, all.elections.campaigns);
     count("electionsWon", ErrorText::tr("Elections won"), roles, all.elections.won);
-    time("leaderlessUs", ErrorText::tr("Time without a leader"), roles, all.leaderless);
+    time("leaderlessUs",
+         run.knows(Known::Messages) ? ErrorText::tr("Time without a leader")
+                                    : ErrorText::tr("Time without a known leader"),
+         roles, all.leaderless);
     time("unavailableUs", ErrorText::tr("No leader with quorum"), all.unavailable.has_value(),
          all.unavailable.value_or(Downtime()).total);
     count("ok", ErrorText::tr("Requests accepted"), clients, all.ok);

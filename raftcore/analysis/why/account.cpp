@@ -9,6 +9,7 @@
 #include "raftcore/analysis/why/leader.h"
 #include "raftcore/analysis/why/memberchange.h"
 #include "raftcore/analysis/why/predictions.h"
+#include "raftcore/analysis/why/programruns.h"
 #include "raftcore/analysis/why/requests.h"
 #include "raftcore/analysis/why/unseating.h"
 #include "raftcore/trace/leadership.h"
@@ -31,14 +32,18 @@ bool isAnsweredByEvents(Ask ask)
 }
 
 // Lists what is known without naming a cause, which could accuse another program falsely.
-void answerWithFacts(Draft& draft)
+void answerWithFacts(Draft& draft, Ask ask)
 {
     const Evidence::Events events = draft.evidence.all<RoleChanged, VoteDecided, Stopped>();
     const std::uint64_t count = events.countUpTo(draft.state.n);
     const std::span faults =
         std::span(draft.state.faults).last(std::min(draft.state.faults.size(), Account::maxReasons / 2));
     draft.withholdVerdict(
-        count == 0 && faults.empty()
+        ask == Ask::NoLeader && isOfLog(draft.evidence.store.header())
+                && leaderInForce(draft.state) == nullptr
+            ? Tr::tr("The lines that Raftarium understood show no leader at this time, but there may have "
+                     "been one.")
+            : count == 0 && faults.empty()
             ? Tr::tr("No election or fault has been recorded yet.")
             : Tr::tr("The cause is unknown, so these are the latest faults and election events."));
     for (const ActiveFault& active : faults)
@@ -83,10 +88,13 @@ bool tellLimit(Draft& draft, const Question& question, const NodeState* subject)
     if (ask == Ask::Winners || ask == Ask::Fate) // They say themselves what they do not judge.
         return false;
     if (!run.knows(Known::Timers) || !run.knows(Known::Rules)) {
-        draft.limit(Tr::tr("This run does not record its nodes' timers and rules."));
+        draft.limit(draft.evidence.store.header().importedFrom == "text"
+                        ? Tr::tr("This run comes from free text, so its nodes and roles may be wrong "
+                                 "guesses. It has no timers and rules.")
+                        : Tr::tr("This run does not record its nodes' timers and rules."));
         if (isAnsweredByEvents(ask) || (ask == Ask::Leads && run.knows(Known::Votes)))
             return false;
-        answerWithFacts(draft);
+        answerWithFacts(draft, ask);
         return true;
     }
     const auto isOfSafety = [](const Violated& each) { return each.property != Property::Liveness; };

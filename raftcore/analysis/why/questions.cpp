@@ -49,8 +49,10 @@ Question aboutCommit(const ClusterState& state, const NodeState& leader)
 }
 
 // An old leader may still wear its crown.
-Question aboutNoLeader(const ClusterState& state)
+Question aboutNoLeader(const ClusterState& state, bool isLog)
 {
+    if (isLog)
+        return make(Ask::NoLeader, {}, Tr::tr("Who is the leader?"));
     return make(Ask::NoLeader, {}, state.leader() ? Tr::tr("Why is there no new leader?") : Tr::tr("Why is there no leader?"));
 }
 
@@ -189,7 +191,7 @@ void askOfCluster(const Evidence& evidence, std::vector<Question>& list)
     if (isOurs && !repeatedStepDowns(evidence).empty())
         list.push_back(make(Ask::Unstable, {}, Tr::tr("Why does the leader keep changing?")));
     if (!leader) {
-        list.push_back(aboutNoLeader(state));
+        list.push_back(aboutNoLeader(state, isOfLog(store.header())));
         return;
     }
     if (const ClientRequestView* read = isOurs ? recentStaleRead(evidence) : nullptr)
@@ -253,7 +255,7 @@ void askOfNode(const NodeState& node, const Evidence& evidence, std::vector<Ques
     else if (node.paused)
         list.push_back(make(Ask::Paused, ref, Tr::tr("Why is %1 paused?").arg(who)));
     else if (!hearsLeader(state, node) && (!leader || header.knows(Known::Messages))) // A log may not say whom a node follows.
-        list.push_back(leader ? make(Ask::NoLeaderHere, ref, Tr::tr("Why is %1 not hearing from the leader?").arg(who)) : aboutNoLeader(state));
+        list.push_back(leader ? make(Ask::NoLeaderHere, ref, Tr::tr("Why is %1 not hearing from the leader?").arg(who)) : aboutNoLeader(state, isOfLog(header)));
     else if (leader && header.knows(Known::Rules) && node.role != Role::Leader && node.leader == leader->id && !raft::index::Judge(state).hears(node.id, *leader).counts())
         list.push_back(make(Ask::NoLeaderHere, ref, Tr::tr("How does %1 keep up without heartbeats?").arg(who)));
     const bool isOurs = header.knows(Known::Rules);
@@ -416,11 +418,11 @@ std::vector<Question> questionsFor(const Subject& subject, const Evidence& evide
     return list;
 }
 
-Question aboutCommitting(const ClusterState& state)
+Question aboutCommitting(const ClusterState& state, bool isLog)
 {
     const NodeState* leader = leaderInForce(state);
     if (!leader)
-        return aboutNoLeader(state);
+        return aboutNoLeader(state, isLog);
     const NodeRef ref{leader->id};
     const bool canCommit = raft::index::canCommit(state, *leader);
     if (canCommit && isTransferring(*leader))

@@ -8,7 +8,7 @@ namespace ui::why {
 // What can be asked about a thing at this instant, the most pressing first. Nothing selected: about the cluster.
 std::vector<Question> questionsFor(const Subject& subject, const Evidence& evidence);
 // The question behind the toolbar's "S3 can commit" or "Cannot commit".
-Question aboutCommitting(const raft::trace::ClusterState& state);
+Question aboutCommitting(const raft::trace::ClusterState& state, bool isLog = false);
 // The question behind the toolbar's "violated"; none while every property holds.
 std::optional<Question> aboutSafety(const raft::trace::ClusterState& state, const raft::trace::TraceStore& store);
 // What happened in a range of time: for charts and the timeline.

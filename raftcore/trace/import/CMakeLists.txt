@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: MIT
 raftarium_library(raftcore_import COLD
   SOURCES
-    addresses.cpp claims.cpp dialects.cpp events.cpp grammar.cpp layout.cpp log.cpp messages.cpp patterns.cpp preview.cpp
+    addresses.cpp claims.cpp dialects.cpp events.cpp grammar.cpp layout.cpp log.cpp messages.cpp names.cpp patterns.cpp preview.cpp
     runs.cpp sentences.cpp shape.cpp shiviz.cpp times.cpp
   LINK raftcore_observe raftcore_trace Qt6::Core)
 # Programs that link raftcore_trace can call the functions of importer.h.

@@ -55,8 +55,7 @@ NodeId Addresses::nodeNamedBy(const std::string& address)
                 return owner.node;
         }
     }
-    const NodeId node = m_names.of(
-        address, address.size() > NodeId::maxSize ? address.substr(0, address.rfind(':')) : address);
+    const NodeId node = m_names.of(address);
     m_named.emplace(node, address);
     addOwner(address, node);
     return node;

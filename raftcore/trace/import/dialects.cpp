@@ -141,7 +141,9 @@ void readEtcd(Lines& lines, HostNames& names)
     static const auto group =
         expression(R"re(\b(?:group|shard|region|range)(?:[-_]?[iI][dD])?"?[:= ] ?"?(\d+))re");
     const auto idOf = [&names](const QString& id) {
-        return id.isEmpty() ? NodeId() : names.of(id.toStdString(), id.left(6).toStdString());
+        return id.isEmpty()
+            ? NodeId()
+            : names.of(id.toStdString(), {id.left(6).toStdString(), id.left(12).toStdString()});
     };
     for (Line& line : lines) {
         if (line.isInterpreted)
@@ -194,7 +196,7 @@ std::map<std::string, Lines> splitByContainer(const Lines& lines)
     return containers;
 }
 
-void readHashicorp(Lines& lines, Addresses& addresses, const NodeId& unnamed)
+void readHashicorp(Lines& lines, Addresses& addresses, const std::function<NodeId()>& nodeOfFile)
 {
     const std::string term = R"((?:.*?[ "]term"?[ =:](?<term>\d+))?)";
     static const std::vector<Phrase> phrases{
@@ -215,8 +217,60 @@ void readHashicorp(Lines& lines, Addresses& addresses, const NodeId& unnamed)
     const auto first = std::ranges::find_if(
         lines, [](const Line& line) { return !line.isInterpreted && line.isUnderstood(); });
     if (first != lines.end() && writersOf(lines).empty())
-        first->node = unnamed;
+        first->node = nodeOfFile();
     giveToOnlyWriter(lines);
+}
+
+bool showsPreVotes(const Lines& lines)
+{
+    const Line* candidate = nullptr;
+    bool hasTimedOut = false;
+    for (const Line& line : lines) {
+        // After a real election has timed out, the next one has a higher term.
+        const bool isRepeated = hasTimedOut && candidate != nullptr && line.meaning == Meaning::Candidate
+            && line.node == candidate->node && line.term == candidate->term && !line.term.isZero();
+        if (isRepeated || mentions(line, "pre-vot"))
+            return true;
+        hasTimedOut = line.meaning == Meaning::None && (hasTimedOut || mentions(line, "restarting election"));
+        candidate = line.meaning == Meaning::Candidate ? &line : candidate;
+    }
+    return false;
+}
+
+// With pre-votes, hashicorp/raft prints "entering candidate state" and the next term before it asks for them. The
+// election begins only once they have come, or at once after a leadership transfer, which shows when the node wins.
+void readPreVotes(Lines& lines)
+{
+    static const auto elects = expression("pre-vote successful|(?<!pre-)voting for self");
+    static const auto denied = expression("pre-vote (?:denied|campaign failed)");
+    std::vector<Line*> asking; // the latest line of each node that is a pre-candidate
+    for (Line& line : lines) {
+        const QString text = line.isInterpreted || asking.empty() ? QString() : searchedPart(line.words);
+        const auto own = std::ranges::find_if(asking, [&](const Line* each) {
+            return line.node.isEmpty() ? each == asking.back() : each->node == line.node;
+        });
+        if (own != asking.end() && text.contains(denied)) {
+            line.node = (*own)->node;
+            line.meaning = Meaning::DeniedPreVote;
+        } else if (own != asking.end() && text.contains(elects)) {
+            line.node = (*own)->node;
+            line.meaning = Meaning::Candidate;
+            line.term = (*own)->mentionedTerm;
+            asking.erase(own);
+        } else if (own != asking.end() && line.meaning != Meaning::None && !line.node.isEmpty()) {
+            if (line.meaning == Meaning::Leader) {
+                (*own)->meaning = Meaning::Candidate;
+                (*own)->term = (*own)->mentionedTerm;
+            }
+            asking.erase(own);
+        }
+        if (line.meaning == Meaning::Candidate && !line.isInterpreted && mentions(line, "andidate state")) {
+            line.meaning = Meaning::PreCandidate;
+            line.mentionedTerm = line.term;
+            line.term = Term(line.term.isZero() ? 0 : line.term.value() - 1);
+            asking.push_back(&line);
+        }
+    }
 }
 
 std::string_view afterNode(const Line& line)

@@ -55,6 +55,7 @@ public:
                 return tooManyNodes(paths.front());
         }
         assess(paths.front());
+        std::ranges::for_each(m_log.runs, tellGuessedNames);
         std::stable_partition(m_log.runs.begin(), m_log.runs.end(),
                               [](const Run& run) { return run.result == TestResult::Failed; });
         return std::move(m_log);
@@ -145,14 +146,25 @@ private:
             if (format == "etcd")
                 readEtcd(lines, m_names);
             else if (format == "hashicorp")
-                readHashicorp(lines, m_addresses, NodeId::numbered(m_filesDone + 1));
+                readHashicorp(lines, m_addresses, [&] {
+                    const std::string& name = fileNames[m_filesDone];
+                    return name == "-" ? NodeId::numbered(1) : m_names.ofFile(name, fileNames);
+                });
             else
                 readFreeText(lines);
             ++m_filesDone;
         }
+        if (format == "hashicorp" && std::ranges::any_of(files, showsPreVotes))
+            std::ranges::for_each(files, readPreVotes);
         dropSharedNames(files);
         if (format.empty())
             format = hasTicks ? "dslogs" : "text";
+        for (Lines& lines : files) {
+            for (Line& line : lines) { // In dslogs, the node has a column of its own.
+                if (format == "dslogs" && afterNode(line).size() < line.words.size())
+                    line.nodeWords = line.peerWords = {};
+            }
+        }
         m_addresses.settle(files, fileNames);
         m_log.runs = splitRuns(std::move(files));
         for (Run& run : m_log.runs)
@@ -210,8 +222,12 @@ private:
     // A node that has a file of its own need not name itself.
     void readAsOwnFile(Lines& lines, Lines named, const NodeId& node)
     {
-        for (Line& line : named)
+        for (Line& line : named) {
+            if (line.node != node)
+                line.nodeWords =
+                    QFileInfo(QString::fromStdString(m_log.files[line.source.file])).fileName().toStdString();
             line.node = node;
+        }
         readSentences(named, m_addresses, m_options.progress);
         for (Line& line : named) // the numbers of its peers cannot be matched with file names
             line.peer = NodeId();
@@ -295,37 +311,6 @@ Result<Imported> importAs(const char* format, const std::string& path, const std
 }
 
 } // namespace
-
-NodeId HostNames::of(const std::string& host, const std::string& shorter)
-{
-    if (const auto known = m_ids.find(host); known != m_ids.end())
-        return known->second;
-    if (size() > limit::recordingNodes)
-        return {};
-    auto id = NodeId::parse(shorter.empty() ? host : shorter);
-    for (std::size_t number = 1; !id || m_taken.contains(*id); ++number)
-        id = NodeId::parse(std::string("host-").append(std::to_string(number)));
-    m_taken.insert(*id);
-    return m_ids[host] = *id;
-}
-
-NodeId HostNames::ofFile(const std::string& path, const std::vector<std::string>& paths)
-{
-    const auto fileOf = [](const std::string& each) { return QFileInfo(QString::fromStdString(each)); };
-    const QFileInfo file = fileOf(path);
-    const bool isShared = std::ranges::any_of(paths, [&](const std::string& other) {
-        return fileOf(other).path() != file.path() && fileOf(other).baseName() == file.baseName();
-    });
-    return of(path, (isShared ? file.dir().dirName() : file.baseName()).toStdString());
-}
-
-void HostNames::explainIn(Run& run) const
-{
-    for (const auto& [host, id] : m_ids) {
-        if (host != id.view() && std::find(run.nodes.begin(), run.nodes.end(), id) != run.nodes.end())
-            run.notes.push_back(id.toString() + " is “" + host + "”.");
-    }
-}
 
 QRegularExpression expression(const std::string& pattern)
 {

@@ -6,6 +6,7 @@
 #include "raftcore/trace/header.h"
 
 #include <functional>
+#include <map>
 
 // Reads other programs' logs (docs/logs.md). Each line is interpreted, the lines are split into runs, and the
 // claims within a run are checked against each other. Only then does a run become events.
@@ -24,7 +25,8 @@ enum class Meaning : std::uint8_t {
     Loss,
     Up,
     Down,
-    LogChange, // only in our own exports
+    LogChange,     // only in our own exports
+    DeniedPreVote, // `node` hears a no from a peer that the line does not identify
     RunStart,
     Passed,
     Failed,
@@ -59,6 +61,8 @@ struct Line {
     std::optional<std::uint64_t> group;
     std::size_t context = 0; // a hash of whatever else in the line might name a cluster
     NodeId otherReading{};   // who might have written the line instead of `node`, if the log leaves that open
+    // The words that were taken for `node` and `peer`. They are empty if a known format or a pattern has named them.
+    std::string nodeWords{}, peerWords{};
 
     bool isUnderstood() const { return meaning != Meaning::None || !term.isZero(); }
     bool isElection() const { return meaning == Meaning::Leader && evidence >= Evidence::Change; }
@@ -91,6 +95,8 @@ struct Run {
     std::vector<std::string> warnings;  // for the user, translated
     bool hasTimes = false;
     bool mayBeMixed = false; // its lines may come from more than one cluster
+    // For each node whose name is a guess, the words that were taken for it most often.
+    std::map<NodeId, std::vector<std::string>> guessedNames{};
 };
 
 struct Log {

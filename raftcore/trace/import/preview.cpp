@@ -36,6 +36,8 @@ std::string eventText(const Line& line)
         return files::ErrorText::tr("%1 stops").arg(node);
     case Meaning::LogChange:
         return files::ErrorText::tr("%1 changes its log").arg(node);
+    case Meaning::DeniedPreVote:
+        return files::ErrorText::tr("%1 is denied a pre-vote").arg(node);
     case Meaning::RunStart:
         return files::ErrorText::tr("A run begins");
     case Meaning::Passed:
@@ -60,7 +62,10 @@ std::string meaningText(const Line& line)
 
 std::string summaryText(const Log& log)
 {
-    return files::ErrorText::tr("Lines understood: %1 of %2. Format: %3.")
+    const bool isGuessed =
+        std::ranges::any_of(log.runs, [](const Run& run) { return !run.guessedNames.empty(); });
+    return (isGuessed ? files::ErrorText::tr("Lines understood: %1 of %2. Format: %3, read by guessing.")
+                      : files::ErrorText::tr("Lines understood: %1 of %2. Format: %3."))
         .arg(log.understood, log.lines, log.format);
 }
 

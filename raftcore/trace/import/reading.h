@@ -14,10 +14,11 @@ namespace raft::trace::logs {
 using Lines = std::vector<Line>;
 class Addresses;
 
-// Gives hosts ids that fit into a NodeId.
+// Gives hosts ids that fit into a NodeId, and that their operator can recognize.
 class HostNames {
 public:
-    NodeId of(const std::string& host, const std::string& shorter = {});
+    // The id is the first of `names` that fits and is free, or else the end of the last one. They default to parts of the host.
+    NodeId of(const std::string& host, std::vector<std::string> names = {});
     // The file's name, or its folder's if one of the other paths has that name too.
     NodeId ofFile(const std::string& path, const std::vector<std::string>& paths);
     std::size_t size() const { return m_ids.size(); }
@@ -38,6 +39,8 @@ std::set<NodeId> writersOf(const Lines& lines);
 bool overlapInTime(const Lines& one, const Lines& other);
 bool isNamedByPort(const NodeId& node);                  // such as S5001
 std::string firstOf(const std::set<std::string>& names); // "a, b, c, …"
+// The word around the number that begins at this byte, such as "raft-3", or the number with its label, such as "node 3".
+std::string wordsAround(std::string_view text, std::size_t number);
 
 bool isShiviz(const Lines& lines);
 Result<std::vector<Run>> readShiviz(const Lines& lines, Log& log);
@@ -53,7 +56,9 @@ bool isHashicorp(const Lines& lines);
 void readEtcd(Lines& lines, HostNames& names);
 // The lines of each container in the joint output of Docker Compose or kubectl, if several of them run Raft.
 std::map<std::string, Lines> splitByContainer(const Lines& lines);
-void readHashicorp(Lines& lines, Addresses& addresses, const NodeId& unnamed);
+void readHashicorp(Lines& lines, Addresses& addresses, const std::function<NodeId()>& nodeOfFile);
+bool showsPreVotes(const Lines& lines);
+void readPreVotes(Lines& lines);
 void readExportedLines(Lines& lines);
 // Returns whether most lines name their node as people do, and not like "[Thread-11]" or "RaftNode:212".
 bool readSentences(Lines& lines, Addresses& addresses, const Progress& progress);
@@ -62,6 +67,7 @@ std::vector<Run> splitRuns(std::vector<Lines> files);
 void settleTimes(Run& run, bool keepsOrigin);
 void settleClaims(Log& log);
 void warnOfDoubtfulNodes(Run& run);
+void tellGuessedNames(Run& run);
 void pairMessages(Run& run);
 Message messageOf(const Line& line);
 std::string_view afterNode(const Line& line); // the words, without the topic and node of a dslogs line

@@ -5,6 +5,7 @@
 #include "raftcore/trace/import/layout.h"
 #include "raftcore/trace/import/shape.h"
 
+#include <span>
 #include <unordered_map>
 
 namespace raft::trace::logs {
@@ -106,6 +107,30 @@ public:
         findLeaderState();
         for (const Occurrence& each : m_lines)
             interpret(each);
+    }
+
+    // Tells each line which of its words became its nodes. The lines of one form share them, so they are found once.
+    void quoteNames(const Layout& layout) const
+    {
+        std::map<std::tuple<std::size_t, int, std::int64_t>, std::string> known;
+        const auto wordsAt = [&](const Occurrence& each, int slot) {
+            const std::int64_t number = each.at(slot);
+            if (number < 0 || number >= firstAddress)
+                return number < 0 ? std::string() : addressOf(number);
+            const auto [words, isNew] = known.try_emplace({each.form, slot, number});
+            if (isNew) {
+                const std::string text = withTaggedTopic(layout.split(each.line->words).message);
+                words->second = wordsAround(text, shapeOf(text).offsets[static_cast<std::size_t>(slot)]);
+            }
+            return words->second;
+        };
+        for (const Occurrence& each : m_hosts.empty() ? std::span(m_lines) : std::span<const Occurrence>()) {
+            const Sentence& sentence = m_forms[each.form].sentence;
+            if (each.line->node.isEmpty())
+                continue;
+            each.line->nodeWords = wordsAt(each, sentence.node);
+            each.line->peerWords = wordsAt(each, sentence.peer);
+        }
     }
 
     std::vector<Naming> namings() const
@@ -711,6 +736,7 @@ bool readSentences(Lines& lines, Addresses& addresses, const Progress& progress)
         reader.add(lines[i], layout.split(lines[i].words));
     }
     reader.read(progress);
+    reader.quoteNames(layout);
     return layout.naming() >= Naming::Bare;
 }
 

@@ -209,6 +209,7 @@ private:
         m_shape.addresses.emplace_back(m_shape.numbers.size(),
                                        std::string(isBarePort ? ":" : "").append(m_text.substr(m_at, size)));
         m_shape.numbers.push_back(Shape::unusable);
+        m_shape.offsets.push_back(m_at);
         m_shape.hints += static_cast<char>(hint(size));
         return size;
     }
@@ -259,6 +260,7 @@ private:
         }
         add("#");
         m_shape.numbers.push_back(value);
+        m_shape.offsets.push_back(m_at);
         m_shape.hints += static_cast<char>(hint(size));
         return size;
     }

@@ -22,6 +22,7 @@ struct Shape {
     std::string words;
     std::string hints; // one for each number
     std::vector<std::int64_t> numbers;
+    std::vector<std::size_t> offsets;                           // of each number in the text
     std::vector<std::pair<std::size_t, std::string>> addresses; // with their places in `numbers`
     std::string quoted;                                         // what was left out between quotation marks
 };

@@ -189,6 +189,14 @@ class WhyTest(unittest.TestCase):
         self.assertIn("does not record the entries", self.ask("--entry 1")["verdict"])
         self.assertNotRegex(self.call("why run.raftlog --node S2"), "not hearing|starts an election")
 
+    def test_a_log_never_shows_that_there_was_no_leader(self):
+        (self.folder / "a.log").write_text("10:00:01 S1 becomes candidate in term 2\n10:00:09 S1 waits\n")
+        self.assertIn("guessing", self.call("trace import a.log -o a.raftlog"))
+        for node in "", "--node S1":
+            answer = self.call(f"why a.raftlog {node}")
+            self.assertRegex(answer, r"(?s)Who is the leader\?.*there may have been one.*wrong guesses")
+        self.assertNotIn("Without a leader", self.call("trace stats a.raftlog"))
+
 
 if __name__ == "__main__":
     unittest.main(argv=sys.argv[:1])

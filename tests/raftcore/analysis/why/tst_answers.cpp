@@ -355,7 +355,9 @@ private Q_SLOTS:
         t.startAll();
         t.campaign("S1");
         const Run now(storeOf(t));
-        SAYS(now.ask(Ask::NoLeader), "The cause is unknown");
+        SAYS(now.ask(Ask::NoLeader), "there may have been one");
+        t.header.known = KnownFacts{Known::Terms, Known::Roles, Known::Messages};
+        SAYS(Run(storeOf(t)).ask(Ask::NoLeader), "The cause is unknown");
         QVERIFY(!now.ask(Ask::NoLeader).reasons.empty());
     }
 };

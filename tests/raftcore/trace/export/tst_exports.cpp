@@ -437,7 +437,7 @@ private Q_SLOTS:
                                     "1524601210378453000 b {\"b\":1, \"shop.example.org:8080\":1}\nINFO hears {\"x\":1}\n");
         const trace::LoadedTrace back = importFrom(QStringLiteral("shiviz"), clocks);
         QVERIFY2(back.store, qPrintable(m_reason));
-        QCOMPARE(back.store->header().nodes, (std::vector<NodeId>{NodeId("host-1"), NodeId("b")}));
+        QCOMPARE(back.store->header().nodes, (std::vector<NodeId>{NodeId("shop"), NodeId("b")}));
         QString notes;
         std::size_t delivered = 0;
         back.store->forEach(1, back.store->size(), [&](const trace::Event& event) {
@@ -447,8 +447,8 @@ private Q_SLOTS:
             return true;
         });
         QCOMPARE(delivered, std::size_t(1));
-        QVERIFY2(notes.contains(QStringLiteral("host-1 is “shop.example.org:8080”")), qPrintable(notes));
-        QVERIFY2(notes.contains(QStringLiteral("host-1|INFO says hello")) && notes.contains(QStringLiteral("b|INFO hears")), qPrintable(notes));
+        QVERIFY2(notes.contains(QStringLiteral("shop is “shop.example.org:8080”")), qPrintable(notes));
+        QVERIFY2(notes.contains(QStringLiteral("shop|INFO says hello")) && notes.contains(QStringLiteral("b|INFO hears")), qPrintable(notes));
     }
 
     void anImportKnowsWhatWasOverwrittenWhoWasDownAndWhoOnlySpeaksOfALeader()

@@ -8,6 +8,8 @@
 #include "tests/raftcore/files/filefixture.h"
 #include "tests/support/testclass.h"
 
+#include <span>
+
 namespace tst_import {
 
 using namespace raft;
@@ -51,7 +53,7 @@ QString story(const QByteArray& text, const logs::Options& options = {})
     return runs.join(" | ");
 }
 
-// The first run's nodes and leaders, and then its warnings.
+// The first run's nodes and leaders, and then its warnings but the last one about guessed names.
 QString overview(const Result<logs::Log>& log)
 {
     if (!log || log->problem)
@@ -61,7 +63,8 @@ QString overview(const Result<logs::Log>& log)
     for (const NodeId& node : run.nodes)
         text.append(node.view()).append(" ");
     text.append("/ ").append(logs::leadersText(run, 9));
-    for (const std::string& warning : run.warnings)
+    for (const std::string& warning :
+         std::span(run.warnings).first(run.warnings.size() - (run.guessedNames.empty() ? 0 : 1)))
         text.append(" ! ").append(warning);
     return QString::fromStdString(text);
 }
@@ -445,6 +448,74 @@ private Q_SLOTS:
                  qPrintable(told));
     }
 
+    void aGuessIsShownWithItsWords()
+    {
+        const auto guesses = [](const QByteArray& text, const logs::Options& options = {}) {
+            const auto log = logOf(text, options);
+            const logs::Run& run = log->runs.front();
+            const bool isTold = logs::summaryText(*log).find("guess") != std::string::npos;
+            if (isTold == run.guessedNames.empty() || (isTold && run.guessedNames.size() != run.nodes.size()))
+                return QStringLiteral("not every guess is told");
+            return isTold ? QString::fromStdString(run.warnings.back()).section(": ", 1).section(". If", 0, 0)
+                          : QString();
+        };
+        for (const auto& [line, words] : std::initializer_list<std::pair<const char*, const char*>>{
+                 {"queue 'a': detected a new leader {'%2F_a',x@east} in term 3", "%2F_a"},
+                 {"RaftServer{raft-partition-2} - Transitioning to LEADER", "raft-partition-2"},
+                 {"S2: becomes leader in T3", "S2"},
+                 {"[term 3] server 2 won the election", "server 2"},
+                 {"[2] becomes leader in term 3", "[2]"},
+                 {"Node[2] becomes leader in term 3", "Node[2]"},
+                 {"节点2成为领导者，任期3", "节点2"},
+                 {R"({"msg":"became leader","node":2,"term":3})", R"("node":2)"}})
+            QCOMPARE(guesses(line), QStringLiteral("S2 = “%1”").arg(words));
+        QCOMPARE(guesses("S1 votes for peer 0 in T1\nS1 waits"), "S0 = “peer 0”; S1 = “S1”");
+        QCOMPARE(guesses("10:00:01 becomes leader in term 1\f10:00:02 becomes follower in term 1"),
+                 "n0 = “n0.log”; n1 = “n1.log”");
+        QCOMPARE(guesses("000100 LEAD S2 becomes leader in T3"), "");
+        QCOMPARE(guesses(hashicorpLog("a:1", 0, "F2")), "");
+        QCOMPARE(guesses("shard-2 rules 3", {{}, {"leader: {node} rules {term}"}}), "");
+    }
+
+    void aLongNameStaysRecognizable()
+    {
+        for (const auto& [one, other, names] : std::initializer_list<std::array<const char*, 3>>{
+                 {"safe-0.inner.prod.svc:8201", "safe-1.inner.prod.svc:8201", "safe-0 safe-1"},
+                 {"safe-0.dc1.example.org:8201", "safe-0.dc2.example.org:8201", "safe-0 safe-0.dc2"},
+                 {"vault-production-0.inner:82", "vault-production-1.inner:82", "production-0 production-1"},
+                 {"vault.eu-west-1a.prod.org:82", "vault.eu-west-1b.prod.org:82", "vault eu-west-1b"},
+                 {"box.rack.example.org:8300", "box.rack.example.org:8301", "box box:8301"},
+                 {"[2001:db8:85a3:1234::10]:83", "[2001:db8:85a3:1234::11]:83",
+                  "85a3:1234::10 85a3:1234::11"},
+                 {"192.168.100.101:8300", "192.168.100.101:8301", "100.101:8301 192.168.100.101"}})
+            QCOMPARE(
+                overview(logOf(hashicorpLog(one, 0, "F") + hashicorpLog(other, 1, "F"))).section(" /", 0, 0),
+                names);
+        QCOMPARE(story(R"({"@message":"entering candidate state","node":{},"term":2})"), "n0:candidate@2");
+    }
+
+    void aPreVoteIsNoElection()
+    {
+        const QByteArray asks =
+            "05:00:01.000 raft: entering candidate state: node=\"Node at a:1 [Candidate]\" term=13\n";
+        const QByteArray fails =
+            "05:00:01.100 raft: pre-vote campaign failed, waiting for election timeout: term=12\n";
+        const QByteArray passes =
+            "05:00:01.100 raft: pre-vote successful, starting election: term=13 tally=2\n";
+        const QByteArray wins = "05:00:01.200 raft: entering leader state: leader=\"Node at a:1 [Leader]\"\n";
+        QCOMPARE(story(asks + fails), "a:1:precandidate@12");
+        QCOMPARE(logs::meaningText(logOf(asks + fails)->runs.front().lines.back()),
+                 "a:1 is denied a pre-vote");
+        QCOMPARE(story(asks + passes + wins), "a:1:precandidate@12 a:1:candidate@13 a:1:leader@13");
+        // A leadership transfer skips the pre-vote.
+        QCOMPARE(story(asks + fails + asks + wins), "a:1:precandidate@12 a:1:candidate@13 a:1:leader@13");
+        QCOMPARE(story(asks), "a:1:candidate@13");
+        QCOMPARE(story(asks + "05:00:02.000 raft: Election timeout reached, restarting election\n" + asks),
+                 "a:1:precandidate@12");
+        QCOMPARE(story(asks + '\f' + QByteArray(asks + fails).replace("a:1", "b:1")),
+                 "a:1:precandidate@12 b:1:precandidate@12");
+    }
+
     void theWritersFieldOutranksTheOthers()
     {
         for (const char* own : {"id", "node_id", "me", "self", "server"}) {
@@ -503,7 +574,7 @@ private Q_SLOTS:
     {
         const auto warningFor = [](const QByteArray& text) {
             const auto log = logOf(text);
-            return log->runs.front().warnings.empty() ? std::string() : log->runs.front().warnings.front();
+            return overview(log).section(" ! ", 1, 1).toStdString();
         };
         const QByteArray guessed = "S1 becomes leader in term 4\nS2 waits in term 4\nS2 becomes leader\n";
         QCOMPARE(warningFor(guessed), "");

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: MIT
+// What the nodes of a log are called, and which words those names come from.
+#include "raftcore/files/errortext.h"
+#include "raftcore/files/limits.h"
+#include "raftcore/trace/import/reading.h"
+
+#include <QDir>
+
+namespace raft::trace::logs {
+
+namespace {
+
+// The last whole words of a name that have at most `size` bytes, since the hosts of a cluster differ at their end.
+std::string endOf(const std::string& name, std::size_t size)
+{
+    if (name.size() <= size)
+        return name;
+    const std::size_t joint = name.find_first_of("-_.:", name.size() - size - 1);
+    const bool leavesWord = joint != std::string::npos && name.size() - joint > size / 2;
+    return name.substr(leavesWord ? joint + 1 : name.size() - size);
+}
+
+std::string withoutPort(const std::string& address)
+{
+    return address.substr(0, address.rfind(':'));
+}
+
+// "vault-1.vault.svc:8201" becomes vault-1. A second server with that name gets its domain too, or its port if it is on
+// the same host.
+std::vector<std::string> namesOf(const std::string& address, bool sharesHost)
+{
+    static const auto hasDomain = expression(R"(^((?!\d+\.)[\w-]+)\.([\w-]+)[\w.-]*(:\d+)?$)");
+    const std::string host = withoutPort(address);
+    const auto parts = hasDomain.match(QString::fromStdString(address));
+    if (host.starts_with('[') && host.ends_with(']') && !sharesHost)
+        return {address, host, host.substr(1, host.size() - 2)};
+    if (!parts.hasMatch())
+        return {address, host, host.size() > NodeId::maxSize && !sharesHost ? host : address};
+    const std::string name = parts.captured(1).toStdString(), domain = parts.captured(2).toStdString();
+    if (sharesHost)
+        return {address, name + parts.captured(3).toStdString()};
+    if (name.size() > NodeId::maxSize)
+        return {name};
+    return {address, host, name, name + '.' + domain, domain, name};
+}
+
+} // namespace
+
+NodeId HostNames::of(const std::string& host, std::vector<std::string> names)
+{
+    if (const auto known = m_ids.find(host); known != m_ids.end())
+        return known->second;
+    if (size() > files::limit::recordingNodes)
+        return {};
+    if (names.empty())
+        names = namesOf(host, std::ranges::any_of(m_ids, [&](const auto& each) {
+                            return withoutPort(each.first) == withoutPort(host);
+                        }));
+    const std::string last = NodeId::parse(endOf(names.back(), NodeId::maxSize)) ? names.back() : "host";
+    names.push_back(endOf(last, NodeId::maxSize));
+    for (std::size_t i = 0, copy = 1;; ++i) {
+        if (i == names.size()) {
+            const std::string number = std::string("~").append(std::to_string(++copy));
+            names.push_back(endOf(last, NodeId::maxSize - number.size()) + number);
+        }
+        if (const auto id = NodeId::parse(names[i]); id && m_taken.insert(*id).second)
+            return m_ids[host] = *id;
+    }
+}
+
+NodeId HostNames::ofFile(const std::string& path, const std::vector<std::string>& paths)
+{
+    const auto fileOf = [](const std::string& each) { return QFileInfo(QString::fromStdString(each)); };
+    const QFileInfo file = fileOf(path);
+    const bool isShared = std::ranges::any_of(paths, [&](const std::string& other) {
+        return fileOf(other).path() != file.path() && fileOf(other).baseName() == file.baseName();
+    });
+    return of(path, {(isShared ? file.dir().dirName() : file.baseName()).toStdString()});
+}
+
+void HostNames::explainIn(Run& run) const
+{
+    for (const auto& [host, id] : m_ids) {
+        if (host != id.view() && std::find(run.nodes.begin(), run.nodes.end(), id) != run.nodes.end())
+            run.notes.push_back(id.toString() + " is “" + host + "”.");
+    }
+}
+
+std::string wordsAround(std::string_view text, std::size_t number)
+{
+    // A word ends at a blank, a quotation mark, a bracket or a comma, and its last character is no punctuation.
+    static const auto head = expression(R"([^\s'"(){}\[\]<>,;|]{0,30}$)");
+    static const auto tail = expression(R"(^\d+(?:[\w%@.:/-]{0,30}\w)?)");
+    // What tells a bare number from the others in its line: "node 2", "id": 2, Node[2] or [2].
+    static const auto label = expression(R"((?:"?\p{L}[\p{L}_]{0,20}"?:? ?)?["(\[{<]?$)");
+    constexpr std::size_t reach = 120; // bytes, for 30 characters of any script
+    const QString before =
+        QString::fromUtf8(QByteArrayView(text.substr(0, number).substr(number - std::min(number, reach))));
+    const QString rest = QString::fromUtf8(QByteArrayView(text.substr(number, reach)));
+    const QString word = tail.match(rest).captured();
+    QString start = head.match(before).captured();
+    if (start.isEmpty() || start == u":")
+        start = label.match(before).captured();
+    const qsizetype bracket = start.isEmpty() ? -1 : QStringView(u"\"([{<").indexOf(start.back());
+    const QString end = bracket < 0 ? QString() : QString(QStringView(u"\")]}>")[bracket]);
+    return QString(start + word + (rest.sliced(word.size()).startsWith(end) ? end : QString())).toStdString();
+}
+
+void tellGuessedNames(Run& run)
+{
+    constexpr std::size_t maxWords = 3; // for each node
+    std::map<NodeId, std::map<std::string, std::size_t>> counts, ofPeers;
+    for (const Line& line : run.lines) {
+        if (!line.node.isEmpty() && !line.nodeWords.empty())
+            ++counts[line.node][line.nodeWords];
+        if (!line.peer.isEmpty() && !line.peerWords.empty())
+            ++ofPeers[line.peer][line.peerWords];
+    }
+    counts.merge(ofPeers); // It adds only the nodes that wrote no line.
+    std::string all;
+    for (const auto& [node, seen] : counts) {
+        std::vector<std::pair<std::string, std::size_t>> sorted(seen.begin(), seen.end());
+        std::ranges::stable_sort(sorted, std::greater(), [](const auto& each) { return each.second; });
+        sorted.resize(std::min(sorted.size(), maxWords));
+        std::string quoted;
+        for (const auto& [words, count] : sorted) {
+            run.guessedNames[node].push_back(words);
+            quoted.append(quoted.empty() ? "“" : ", “").append(words).append("”");
+        }
+        run.notes.push_back(node.toString() + " is a guess, from " + quoted + ".");
+        all.append(all.empty() ? "" : "; ").append(node.view()).append(" = ").append(quoted);
+    }
+    if (!all.empty())
+        run.warnings.push_back(
+            files::ErrorText::tr(
+                "No known format or pattern fits, so Raftarium has guessed the nodes from these "
+                "words: %1. If that is wrong, add a pattern.")
+                .arg(all));
+}
+
+} // namespace raft::trace::logs
