@@ -8,6 +8,7 @@
 #include "app/support/console.h"
 #include "raftcore/analysis/position/notation.h"
 #include "raftcore/analysis/position/report.h"
+#include "raftcore/files/input.h"
 #include "raftcore/scenario/positionlesson.h"
 
 #include <QJsonArray>
@@ -66,6 +67,8 @@ QJsonArray repairsJson(const position::Report& report)
             }
             if (each.deletedFrom != 0)
                 exchange[u"deletedFrom"] = number(each.deletedFrom);
+            if (each.commitIndex != 0)
+                exchange[u"commitIndex"] = number(each.commitIndex);
             exchanges.append(exchange);
         }
         repairs.append(QJsonObject{{QStringLiteral("follower"), QString(position::nameOf(repair.follower))},
@@ -220,7 +223,11 @@ void printReport(const position::Report& report, const raft::TextList& notes)
 
 raft::Result<position::Reading> readLogs(const app::CommandLine& line)
 {
-    auto reading = position::readPosition(line.words().join(u' ').toStdString());
+    const std::string words = line.words().join(u' ').toStdString();
+    constexpr std::size_t maxBytes =
+        64 * raft::files::limit::KiB; // readPosition() has a lower limit of its own.
+    const auto text = words == "-" ? raft::files::readText(words, maxBytes) : words;
+    auto reading = text ? position::readPosition(*text) : text.error();
     if (!reading)
         return reading;
     const QString down = line.values(QStringLiteral("down")).join(u',');
@@ -246,7 +253,8 @@ app::Usage positionUsage()
         Tr::tr("Answer an exam's questions about given logs."),
         Tr::tr("Tells whether the logs can occur, who can win an election, and what becomes of each entry. "
                "Write the "
-               "terms of each log, with / between logs, - for an empty log and ? for an unknown one.\n"
+               "terms of each log, with / between logs, - for an empty log and ? for an unknown one. If LOGS "
+               "is a single -, they are read from standard input.\n"
                "A log may be followed by “term 3”, “vote S2”, “down”, “leader” and “nextIndex 4”. With a "
                "leader, a table shows how it repairs the other logs. A position can have 9 nodes, 20 entries "
                "in a log, and 15 different terms.\n"

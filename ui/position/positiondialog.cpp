@@ -104,7 +104,7 @@ PositionDialog::PositionDialog(const QString& text, const raft::Result<std::stri
     m_note->setWordWrap(true);
     m_note->setFont(themes.theme().font(FontRole::Small));
     auto* answers = new QHBoxLayout;
-    answers->addWidget(m_repair, 8);
+    answers->addWidget(m_repair, 12);
     answers->addWidget(m_occurrence, 3);
     answers->addWidget(m_election, 4);
     answers->addWidget(m_fate, 4);

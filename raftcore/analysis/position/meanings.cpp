@@ -128,6 +128,8 @@ private:
         const auto has = [&](std::initializer_list<TokenKind> kinds) {
             return at(end).is(Close) && std::ranges::equal(parts, kinds, {}, &Token::kind);
         };
+        if (!parts.empty() && !parts[0].command.empty()) // "[1:add, 2:mov]" has two entries.
+            return false;
         if (has({Number, Number}))
             takePair(end + 1, parts[0], parts[1]);
         else if (has({Word, Number, Word, Number})
@@ -145,7 +147,8 @@ private:
             return (at(ahead).is(Comma, Colon) || at(ahead).text == "/") && at(ahead + 1).is(Number)
                 && !at(ahead).followsSpace && !at(ahead + 1).followsSpace;
         };
-        if (at(0).is(Number) && joins(1) && (!joins(3) || at(3).text != at(1).text)) {
+        if (at(0).is(Number) && at(0).command.empty() && joins(1)
+            && (!joins(3) || at(3).text != at(1).text)) {
             takePair(3, at(0), at(2));
             return true;
         }

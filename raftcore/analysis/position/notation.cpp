@@ -80,6 +80,20 @@ void offerUnknownNodes(Reading& reading)
     }
 }
 
+Result<Reading> readTokens(const Tokens& tokens, bool hasListOfPairs)
+{
+    const Result<Tokens> plain = withMeanings(tokens, false);
+    Result<Reading> reading = readWithOrWithoutPairs(plain, withMeanings(tokens, true), hasListOfPairs);
+    if (!reading)
+        return reading;
+    for (const Flip flip : {Flip::Gaps, Flip::MissingLog, Flip::Header, Flip::Digits, Flip::RowNumbers}) {
+        if (reading->offers.empty())
+            offerReading(*reading, readWith(plain, flip));
+    }
+    offerUnknownNodes(*reading);
+    return reading;
+}
+
 } // namespace
 
 std::optional<std::size_t> Reading::find(std::string_view nameOrLabel) const
@@ -98,18 +112,16 @@ Result<Reading> readPosition(std::string_view text)
 {
     if (text.size() > maxTextBytes)
         return tooLarge(PositionTr::tr("the text has more than %1 bytes").arg(Text::grouped(maxTextBytes)));
-    const Tokens tokens = tokensOf(text);
-    const Result<Tokens> plain = withMeanings(tokens, false);
-    Result<Reading> reading =
-        readWithOrWithoutPairs(plain, withMeanings(tokens, true), text.find("[(") != std::string_view::npos);
-    if (!reading)
+    const bool hasListOfPairs = text.find("[(") != std::string_view::npos;
+    Result<Reading> reading = readTokens(tokensOf(text), hasListOfPairs);
+    if (reading)
         return reading;
-    for (const Flip flip : {Flip::Gaps, Flip::MissingLog, Flip::Header, Flip::Digits, Flip::RowNumbers}) {
-        if (reading->offers.empty())
-            offerReading(*reading, readWith(plain, flip));
-    }
-    offerUnknownNodes(*reading);
-    return reading;
+    // A single word after a term is more likely a stray one than the only command.
+    const Tokens tokens = tokensOf(text, true);
+    const auto commands =
+        std::ranges::count_if(tokens, [](const Token& token) { return !token.command.empty(); });
+    Result<Reading> withCommands = commands > 0 ? readTokens(tokens, hasListOfPairs) : reading;
+    return withCommands || commands > 1 ? withCommands : reading;
 }
 
 std::string toText(const Terms& log)

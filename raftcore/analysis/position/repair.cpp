@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <deque>
+#include <utility>
 
 namespace raft::position {
 
@@ -38,6 +39,10 @@ public:
             effects.clear();
             m_nodes[node].step({}, input, effects);
             carryOut(node, effects);
+            const auto* reply = std::get_if<Receive>(&input);
+            if (const std::uint64_t commit = m_nodes[m_leader].commitIndex().value();
+                std::exchange(m_commit, commit) < commit && reply != nullptr)
+                noteCommit(m_repairs[placeOf(reply->from)], commit);
         }
         for (Repair& repair : m_repairs) {
             const Log& log = m_nodes[repair.follower].log();
@@ -98,6 +103,12 @@ private:
             repair.exchanges.back().nextIndex = progress.next.value();
     }
 
+    static void noteCommit(Repair& repair, std::uint64_t commit)
+    {
+        std::ranges::find(repair.exchanges.rbegin(), repair.exchanges.rend(), true, &Exchange::success)
+            ->commitIndex = commit;
+    }
+
     void send(std::size_t from, std::size_t to, const RaftMessage& message)
     {
         if (m_position[to].isDown)
@@ -122,6 +133,7 @@ private:
     const Position& m_position;
     std::size_t m_leader;
     bool m_backtracksFast;
+    std::uint64_t m_commit = 0;
     std::vector<NodeId> m_ids;
     std::vector<Raft> m_nodes;
     std::vector<Repair> m_repairs;
@@ -155,7 +167,8 @@ void addToTable(Repairs& repairs, const Repair& repair, std::size_t oldLength)
                                  Text::number(previous), Text::number(each.previous.term),
                                  rangeOfIndexes(previous + 1, previous + each.entries), replyWords(each),
                                  rangeOfIndexes(each.deletedFrom, oldLength), Text::number(each.nextIndex),
-                                 Text::number(&each == &repair.exchanges.back() ? repair.matchIndex : 0)});
+                                 Text::number(&each == &repair.exchanges.back() ? repair.matchIndex : 0),
+                                 rangeOfIndexes(each.commitIndex, each.commitIndex)});
     }
 }
 
@@ -172,6 +185,38 @@ Text remarkOn(const Repair& repair, const Terms& leadersLog)
                    "%1 keeps its entries after index %2 until a leader sends it another entry for index %3.")
             .arg(name, leadersLog.size(), leadersLog.size() + 1);
     return {};
+}
+
+// The replies of a node whose log is unknown come at an unknown time, so they must not move the commit index.
+std::vector<Repair> playRepair(Position position, bool backtracksFast)
+{
+    for (Node& node : position)
+        node.isDown = node.isDown || (!node.log && node.term <= position[*leaderOf(position)].term);
+    return RepairRun(position, backtracksFast).play();
+}
+
+Text commitWords(const Position& position, const std::vector<Repair>& repairs)
+{
+    const Node& leader = position[*leaderOf(position)];
+    for (const Repair& repair : repairs) {
+        for (const Exchange& each : repair.exchanges) {
+            if (each.commitIndex != 0)
+                return PositionTr::tr("Its commitIndex moves to %1 when %2 accepts, because a majority then "
+                                      "has that entry from its own term.")
+                    .arg(each.commitIndex, nameOf(repair.follower));
+        }
+    }
+    if (leader.log->empty() || leader.log->back() != leader.term)
+        return PositionTr::tr(
+            "Its commitIndex does not move, because it has no entry from its own term (§5.4.2).");
+    const auto deposes = [](const Repair& each) {
+        return !each.exchanges.empty() && each.exchanges.back().higherTerm != 0;
+    };
+    if (std::ranges::any_of(repairs, deposes))
+        return PositionTr::tr(
+            "Its commitIndex does not move, because it steps down before a majority has replied.");
+    return PositionTr::tr(
+        "Its commitIndex does not move, because these replies give its entries no majority.");
 }
 
 std::ptrdiff_t countRejections(const std::vector<Repair>& repairs)
@@ -217,8 +262,8 @@ Repairs repairsOf(const Position& position, bool backtracksFast)
     const std::size_t leader = *leaderOf(position);
     if (const Text obstacle = obstacleToRepair(position, leader); !obstacle.isEmpty())
         return {{}, obstacle};
-    const std::vector<Repair> slow = RepairRun(position, false).play();
-    const std::vector<Repair> fast = RepairRun(position, true).play();
+    const std::vector<Repair> slow = playRepair(position, false);
+    const std::vector<Repair> fast = playRepair(position, true);
     Repairs repairs{
         backtracksFast ? fast : slow,
         PositionTr::tr("%1 leads term %2. Rejections: %3 as in Figure 2, and %4 with fast backtracking.")
@@ -230,7 +275,9 @@ Repairs repairsOf(const Position& position, bool backtracksFast)
                              PositionTr::tr("reply", "a heading"),
                              PositionTr::tr("deleted", "a heading"),
                              "nextIndex",
-                             "matchIndex"});
+                             "matchIndex",
+                             "commitIndex"});
+    repairs.summary += " " + commitWords(position, repairs.followers);
     for (const Repair& repair : repairs.followers) {
         addToTable(repairs, repair, position[repair.follower].log->size());
         if (const Text remark = remarkOn(repair, *position[leader].log); !remark.isEmpty())

@@ -16,6 +16,7 @@ struct Exchange {
     std::uint64_t higherTerm = 0;  // The follower is in this term, so the leader steps down.
     std::uint64_t deletedFrom = 0; // 0: nothing
     std::uint64_t nextIndex = 0;   // after the reply
+    std::uint64_t commitIndex = 0; // the leader's, if this reply moves it
 };
 
 struct Repair {

@@ -5,6 +5,7 @@
 #include "raftcore/text/ascii.h"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 namespace raft::position {
@@ -24,8 +25,9 @@ public:
                 PositionTr::tr("there are no logs; write the term of each entry, as in “1 1 2 / 1 1 / 1”")};
         m_flipsDigits = flipsDigits;
         for (const auto stage :
-             {&RowReader::checkNames, &RowReader::nameNodes, &RowReader::readPairs, &RowReader::readLogs,
-              &RowReader::addEarlierEntries, &RowReader::readFacts, &RowReader::checkLimits}) {
+             {&RowReader::checkNames, &RowReader::nameNodes, &RowReader::readPairs,
+              &RowReader::compareCommands, &RowReader::readLogs, &RowReader::addEarlierEntries,
+              &RowReader::readFacts, &RowReader::checkLimits}) {
             if (const Result<Ok> done = (this->*stage)(); !done)
                 return done.error();
         }
@@ -187,7 +189,7 @@ private:
         for (const Row& row : m_rows) {
             hasSeparateTerms = hasSeparateTerms || row.entries.size() > 1;
             for (const Token& entry : row.entries) {
-                const bool isPlain = row.entries.size() == 1 && entry.group == 0
+                const bool isPlain = row.entries.size() == 1 && entry.group == 0 && entry.command.empty()
                     && entry.text.find_first_not_of("123456789") == std::string::npos;
                 if (entry.value > 9 && !isPlain)
                     return false;
@@ -237,6 +239,48 @@ private:
                 return terms.error();
             m_reading.position.push_back({isUnknown ? std::nullopt : std::optional(*terms)});
         }
+        return Ok{};
+    }
+
+    // A position has only terms. So commands are left out, unless they decide the first question already.
+    Result<Ok> compareCommands()
+    {
+        const auto essence = [](const Token& entry) {
+            std::string command = entry.command;
+            if (const std::size_t arrow = command.find("<-"); arrow != std::string::npos)
+                command.replace(arrow, 2, "\u2190");
+            std::erase_if(command, [](char each) { return each == ' ' || each == '"' || each == '\''; });
+            return command;
+        };
+        std::map<std::pair<std::uint64_t, std::uint64_t>, std::pair<std::size_t, const Token*>>
+            firsts; // by index and term
+        const Token *with = nullptr, *without = nullptr;
+        for (std::size_t node = 0; node < m_rows.size(); ++node) {
+            for (std::uint64_t index = m_firstIndex - 1; const Token& entry : m_rows[node].entries) {
+                ++index;
+                const Token*& example = entry.command.empty() ? without : with;
+                example = example == nullptr && entry.is(Number, Pair) ? &entry : example;
+                if (entry.command.empty())
+                    continue;
+                const auto& [owner, first] =
+                    firsts.try_emplace({index, entry.value}, node, &entry).first->second;
+                if (essence(*first) != essence(entry))
+                    return Error{
+                        PositionTr::tr(
+                            "these logs cannot occur: at index %1, %2 has “%3” and %4 has “%5”, both from "
+                            "term %6, but a leader creates only one entry for each index (§5.3)")
+                            .arg(index, nameAsWritten(owner), ui::text::plain(first->command, 30),
+                                 nameAsWritten(node), ui::text::plain(entry.command, 30), entry.value)};
+            }
+        }
+        if (with != nullptr && without != nullptr)
+            return Error{PositionTr::tr("“%1” was read as a command, but the entry “%2” has none; give every "
+                                        "entry a command, or none")
+                             .arg(ui::text::plain(with->command, 30), ui::text::plain(without->text, 30))};
+        if (with != nullptr)
+            m_reading.notes.push_back(PositionTr::tr("Commands such as “%1” are left out. The number before "
+                                                     "each is its term, unless an index is given too.")
+                                          .arg(ui::text::plain(with->command, 30)));
         return Ok{};
     }
 

@@ -2,6 +2,7 @@
 #include "raftcore/analysis/position/tokens.h"
 
 #include "raftcore/analysis/narration/text.h"
+#include "raftcore/analysis/position/commands.h"
 #include "raftcore/analysis/position/position.h"
 #include "raftcore/text/ascii.h"
 #include "raftcore/text/utf8.h"
@@ -99,8 +100,9 @@ void classifyWord(Token& token)
 
 class Tokenizer {
 public:
-    explicit Tokenizer(std::string_view text)
+    Tokenizer(std::string_view text, bool readsCommands)
         : m_text(text)
+        , m_readsCommands(readsCommands)
         , m_hasBarCells(separatesCells('|', text))
         , m_hasSemicolonCells(separatesCells(';', text))
     { }
@@ -108,6 +110,8 @@ public:
     Tokens read()
     {
         while (!m_text.empty()) {
+            if (m_readsCommands && takeCommand())
+                continue;
             if (std::size_t length = punctuationLength(); length > 0)
                 for (m_text.remove_prefix(length); length > 0; --length)
                     add(' ');
@@ -150,6 +154,51 @@ private:
             return isPlainWord(word.substr(0, word.find_first_of(" ,"))) ? pointer.size() : 0;
         }
         return 0;
+    }
+
+    // The command goes into the token of its term. An entry's own brackets go with it, or they would begin a log.
+    bool takeCommand()
+    {
+        Token term = m_isInWord ? m_tokens.back() : Token{TokenKind::Break, {}};
+        if (term.is(TokenKind::Word))
+            classifyWord(term);
+        const bool isOfNode = m_tokens.size() > 1 && !m_isInBrackets // as in "Node 1 (leader)"
+            && m_tokens[m_tokens.size() - 2].isAnyOf({"node", "server", "peer", "replica", "term"});
+        if (!term.is(TokenKind::Number) || isOfNode)
+            return false;
+        const auto isBracket = [](const Token& token) { return token.is(TokenKind::Open); };
+        const auto open = m_isInBrackets
+            ? std::find_if(m_tokens.rbegin(), m_tokens.rend(), isBracket).base() - 1
+            : m_tokens.end() - 1;
+        const Tokens inside(open + 1, m_tokens.end());
+        const bool isFirst =
+            m_isInBrackets && std::ranges::all_of(inside, [](const Token& token) {
+                return token.command.empty()
+                    && (!token.is(TokenKind::Word) || beginsWithDigit(token.text) || token.hasTermPrefix());
+            });
+        const WrittenCommand command =
+            commandAfterTerm(m_text, m_isInBrackets ? std::string_view(open->text) : "", isFirst);
+        if (command.length == 0)
+            return false;
+        m_tokens.back().command = command.text;
+        std::string_view rest = m_text.substr(command.length);
+        rest.remove_prefix(std::min(rest.find_first_not_of(' '), rest.size()));
+        const bool isAlone =
+            inside.size() == 1 || (!inside.empty() && inside.front().isAnyOf({"term"}) && inside.size() <= 3);
+        const bool hasOwnBrackets =
+            isAlone && !rest.empty() && kindOfCharacter(takeCharacter(rest)) == TokenKind::Close;
+        if (hasOwnBrackets) {
+            open->kind = TokenKind::Word;
+            open->text = term.text;
+            open->command = command.text;
+            m_tokens.erase(open + 1, m_tokens.end());
+            m_isInBrackets = false;
+        }
+        for (const std::size_t left = hasOwnBrackets ? rest.size() : m_text.size() - command.length;
+             m_text.size() > left; ++m_next.column)
+            takeCharacter(m_text);
+        m_isInWord = m_isInQuotes = false;
+        return true;
     }
 
     // A table's rule, or the bullet or number of a list. A dash is no bullet yet, because it may be an empty log.
@@ -232,7 +281,7 @@ private:
     }
 
     std::string_view m_text;
-    bool m_hasBarCells, m_hasSemicolonCells;
+    bool m_readsCommands, m_hasBarCells, m_hasSemicolonCells;
     Tokens m_tokens;
     Token m_next;            // the place of the next token
     char32_t m_previous = 0; // the last character that is no space
@@ -267,9 +316,9 @@ std::optional<std::string> Token::stem() const
     return isNumbered ? std::optional(first) : std::nullopt;
 }
 
-Tokens tokensOf(std::string_view text)
+Tokens tokensOf(std::string_view text, bool readsCommands)
 {
-    return Tokenizer(text).read();
+    return Tokenizer(text, readsCommands).read();
 }
 
 Token merged(TokenKind kind, std::span<const Token> parts)
@@ -277,8 +326,10 @@ Token merged(TokenKind kind, std::span<const Token> parts)
     Token token = parts.front();
     token.kind = kind;
     token.value = parts.back().value;
-    for (const Token& part : parts.subspan(1))
+    for (const Token& part : parts.subspan(1)) {
         token.text.append(part.followsSpace ? " " : "").append(part.text);
+        token.command += part.command;
+    }
     return token;
 }
 

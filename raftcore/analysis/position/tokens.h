@@ -46,6 +46,7 @@ struct Token {
     // A pair's term and index. It has a second way to be read unless it says which number is which.
     std::vector<std::pair<std::uint64_t, std::uint64_t>> ways{};
     std::string candidate{}; // of a vote
+    std::string command{};   // of an entry
 
     bool followsSpace = false;
     char32_t separator = 0;           // the comma, bar or semicolon before it
@@ -69,7 +70,7 @@ struct Token {
 using Tokens = std::vector<Token>;
 using TokenKind = Token::Kind;
 
-Tokens tokensOf(std::string_view text);
+Tokens tokensOf(std::string_view text, bool readsCommands = false);
 Token merged(TokenKind kind,
              std::span<const Token> parts); // with the place of the first and the value of the last
 Error refusalOf(const Token& token);        // says that it has no meaning where it stands

@@ -15,7 +15,8 @@ class CommandCase(unittest.TestCase):
         self.addCleanup(folder.cleanup)
         self.folder = Path(folder.name)
 
-    def call(self, *words, code=0):
-        done = subprocess.run([PROGRAM, *words], cwd=self.folder, text=True, capture_output=True, check=False)
+    def call(self, *words, code=0, given=None):
+        done = subprocess.run([PROGRAM, *words], cwd=self.folder, input=given, text=True, capture_output=True,
+                              check=False)
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         return done

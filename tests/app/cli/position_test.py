@@ -35,7 +35,8 @@ class PositionTest(CommandCase):
             "follower": "S2", "matchIndex": 4, "exchanges": [
                 {"prevLogIndex": 3, "prevLogTerm": 6, "success": False, "nextIndex": 2, "conflictTerm": 5,
                  "conflictIndex": 2},
-                {"prevLogIndex": 1, "prevLogTerm": 4, "success": True, "nextIndex": 5, "deletedFrom": 2}]}])
+                {"prevLogIndex": 1, "prevLogTerm": 4, "success": True, "nextIndex": 5, "deletedFrom": 2,
+                 "commitIndex": 4}]}])
         self.call("scenario", "run", "repair.json")
         for change, cause in (({"leader": "S2"}, "vote for itself"), ({"nextIndex": [1, 6, 1]}, "up to 5")):
             lesson = json.loads((self.folder / "repair.json").read_text())
@@ -47,6 +48,12 @@ class PositionTest(CommandCase):
         for words in (["- / 1 1 / 1"], ["-/1 1/1"], "- / 1 1 / 1".split(), ["-\n1 1\n1"], ["--", "- / 1 1 / 1"]):
             self.assertEqual(self.ask(*words)["logs"], "- / 1 1 / 1")
         self.assertEqual(self.ask("(a) 1 (b) 1 (c) 1", "--down", "(a),c")["logs"], "1 down / 1 / 1 down")
+
+    def test_a_dash_alone_reads_standard_input(self):
+        saved = "\ufeffS1: [1:add] [2:mov]\r\nS2: [1:add]\r\nS3: -\r\n"
+        self.assertEqual(json.loads(self.call("position", "-", "--json", given=saved).stdout)["logs"], "1 2 / 1 / -")
+        for given, cause in (("", "no logs"), ("1 " * 6000, "more than"), ("1 " * 100000, "longer than")):
+            self.assertIn(cause, self.call("position", "-", given=given, code=2).stderr)
 
     def test_bad_input_is_refused(self):
         for words, cause in (([], "no logs"), (["1 / 1", "--down", "S3"], "S1 to S2"), (["1/" * 10], "at most 9 nodes"),

@@ -28,7 +28,7 @@ def scene_repair(studio):
     left, top = open_dialog(studio)
     studio.desktop.do("type", "4 6 6 6 leader nextIndex 4 / 4 5 5 / ?")
     studio.settle()
-    studio.click(left + 600, top + 294)  # Fast backtracking
+    studio.click(left + 670, top + 298)  # Fast backtracking
     studio.take("position-repair", (left, top, 1000, 640))
     studio.click(left + 850, top + 612)  # Play the repair
     studio.focus()

@@ -213,7 +213,11 @@ private Q_SLOTS:
         QTest::newRow("zero") << "0 1" << "terms begin at 1";
         for (const auto& [text, word] : std::initializer_list<std::pair<const char*, const char*>>{
                  {"S1: 1 x 2\nS2: 1", "x"},
-                 {"S1: 1 x←3 1 y=1\nS2: 1 x←3", "x←3"},
+                 {"[1:add] [2] / [1:add]", "add"},
+                 {"[1:put(k,a)] / [1:put(k,A)]", "put(k,A)"},
+                 {"[1: add (T1)] [2: mov (T1)] / [1: add (T1)]", "add"},
+                 {"[1:add@1] [2:mov@1] / [1:add@1]", "add@1"},
+                 {"[1:add] [2:mov] / [1:add] [2:jmp]", "jmp"},
                  {"1-1-2 / 1", "1-1-2"},
                  {"1x 2y / 1 1", "1x"},
                  {"1 1 ... 2 / 1", "..."},
@@ -316,10 +320,60 @@ private Q_SLOTS:
                     --at;
                 const QString spoiled = QString(text).insert(at, QStringLiteral(" %1 ").arg(word));
                 const auto refused = readPosition(spoiled.toStdString());
-                QVERIFY2(!refused && raft::Text(refused.error().message).contains(word),
+                // In "[1, 2, banana 6]", it is the command of the position's only entry.
+                const bool isCommand = refused && raft::Text::join(refused->notes, " ").contains(word)
+                    && std::ranges::all_of(refused->position,
+                                           [](const Node& node) { return node.log->size() <= 1; });
+                QVERIFY2(isCommand || (!refused && raft::Text(refused.error().message).contains(word)),
                          qPrintable(spoiled + u'\n' + (refused ? "" : refused.error().message.c_str())));
             }
         }
+    }
+
+    void entriesMayHaveCommands()
+    {
+        const QStringList forms{"[$:%]",
+                                "[$: %]",
+                                "($, %)",
+                                "{$ %}",
+                                "(#,$,%)",
+                                "[T$:%]",
+                                "$(%)",
+                                "$ (%)",
+                                "{term: $, cmd: %}",
+                                "{index: #, term: $, command: \"%\"}",
+                                "$:%",
+                                "#:$:%"};
+        const QStringList commands{"add", "x←3", "y<-1", "z=9", "put(x,1)", "no-op", "加", "set x 2"};
+        for (unsigned seed = 0; seed < model::seedsOr(900); ++seed) {
+            std::mt19937 random(seed);
+            const Position position = positionToWrite(random);
+            const QString& form = forms[seed % forms.size()];
+            const bool isList = random() % 2 == 0;
+            const auto choices =
+                static_cast<std::size_t>(commands.size() - (form.endsWith('%') && !isList ? 1 : 0));
+            QString text;
+            for (std::size_t i = 0; i < position.size(); ++i) {
+                QStringList entries;
+                for (std::size_t index = 0; const std::uint64_t term : *position[i].log) {
+                    entries << QString(form)
+                                   .replace('$', QString::number(term))
+                                   .replace('#', QString::number(++index));
+                    entries.last().replace(
+                        '%', commands[static_cast<qsizetype>((index + term + seed / 12) % choices)]);
+                }
+                text += QString(isList ? "S%1: [%2]\n" : "S%1: %2\n")
+                            .arg(i + 1)
+                            .arg(entries.join(seed % 5 < 2 ? ", " : " "));
+            }
+            const auto reading = readPosition(text.toStdString());
+            QVERIFY2(reading, qPrintable(text + (reading ? "" : reading.error().message.c_str())));
+            QVERIFY2(std::ranges::equal(reading->position, position, {}, &Node::log, &Node::log)
+                         && raft::Text::join(reading->notes, " ").contains("Commands such as"),
+                     qPrintable(text + toText(reading->position).c_str()));
+        }
+        QCOMPARE(toText(readPosition("1 x←3 2 y=1 leader / 1 x<-3 (down) / -")->position),
+                 "1 2 leader / 1 down / -");
     }
 
     void anEntryHasTheIndexAboveIt()

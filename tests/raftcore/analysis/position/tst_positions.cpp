@@ -204,12 +204,22 @@ private Q_SLOTS:
             return QString(raft::Text::join(rows, " "));
         };
         QCOMPARE(told("4 6 6 6 leader nextIndex 4 / 4 5 5 / ?", true),
-                 "S2|3|6|4|reject: term 5 begins at 2|–|2|0 |1|4|2–4|accept|2–3|5|4");
-        QCOMPARE(told("1 1 2 2 3 3 3 leader / 1 1 2 2 2 / ?", false),
-                 "S2|7|3|–|reject|–|7|0 |6|3|7|reject|–|6|0 |5|3|6–7|reject|–|5|0 |4|2|5–7|accept|5|8|7");
-        QVERIFY(told("1 1 2 4 4 leader / 1 1 2 2 3 3 / ?", false).endsWith("|3|2|4–5|accept|4–6|6|5"));
+                 "S2|3|6|4|reject: term 5 begins at 2|–|2|0|– |1|4|2–4|accept|2–3|5|4|4");
+        QCOMPARE(
+            told("1 1 2 2 3 3 3 leader / 1 1 2 2 2 / ?", false),
+            "S2|7|3|–|reject|–|7|0|– |6|3|7|reject|–|6|0|– |5|3|6–7|reject|–|5|0|– |4|2|5–7|accept|5|8|7|7");
+        QVERIFY(told("1 1 2 4 4 leader / 1 1 2 2 3 3 / ?", false).endsWith("|3|2|4–5|accept|4–6|6|5|5"));
+        // The first follower to accept moves it in a cluster of three, and the second in one of five.
+        QCOMPARE(told("1 2 leader / 1 / 1 2", false),
+                 "S2|2|2|–|reject|–|2|0|– |1|1|2|accept|–|3|2|– S3|2|2|–|accept|–|3|2|2");
+        QVERIFY(told("1 2 leader / 1 / 1 2 / ? / ?", false).endsWith("|3|2|2 S3|2|2|–|accept|–|3|2|–"));
+        for (const auto& [logs, reason] : {std::pair("1 term 2 leader / 1 / 1", "no entry from its own term"),
+                                           {"1 leader / 1 / ? / ? / ?", "no majority"}})
+            QVERIFY2(told(logs, false).endsWith("|–")
+                         && reportOn(model::read(logs)).repairs->summary.contains(reason),
+                     logs);
         QVERIFY(told("1 leader / 1 2 2 / 1 down", false)
-                    .startsWith("S2|1|1|–|accept|–|2|1 S2 keeps its entries after index 1"));
+                    .startsWith("S2|1|1|–|accept|–|2|1|– S2 keeps its entries after index 1"));
         QVERIFY(told("1 term 1 leader / 1 2 / 1", false).contains("makes the leader step down"));
         QVERIFY(!reportOn(model::read("2 1 leader / 1 / 1")).hasRepair());
     }

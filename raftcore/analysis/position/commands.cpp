@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: MIT
+#include "raftcore/analysis/position/commands.h"
+
+#include "raftcore/text/ascii.h"
+#include "raftcore/text/utf8.h"
+
+#include <algorithm>
+#include <array>
+
+namespace raft::position {
+
+namespace {
+
+bool isAmong(char character, std::string_view characters)
+{
+    return characters.find(character) != std::string_view::npos;
+}
+
+std::string_view without(std::string_view text, std::string_view leading)
+{
+    return text.substr(std::min(text.find_first_not_of(leading), text.size()));
+}
+
+// Latin, Greek, Cyrillic or Chinese; a dash or a bracket of another script is none.
+bool beginsWithLetter(std::string_view text)
+{
+    const char32_t first = text.empty() ? 0 : takeCharacter(text);
+    return (first >= 'a' && first <= 'z') || (first >= 'A' && first <= 'Z')
+        || (first >= U'\u00C0' && first < U'\u0500') || (first >= U'\u4E00' && first < U'\uA000');
+}
+
+// "2:" or "T2:"
+bool beginsEntry(std::string_view text)
+{
+    const std::string_view number = without(text, "Tt");
+    const std::string_view rest = without(number, "0123456789");
+    return rest.size() < number.size() && rest.starts_with(':');
+}
+
+// The length of "cmd:" or "command =", if the text begins with such a key.
+std::size_t keyLength(std::string_view text)
+{
+    const std::string_view word = without(text, "\"'");
+    for (const std::string_view key : {"command", "cmd", "op", "value", "data"}) {
+        const std::string_view rest = without(word.substr(std::min(key.size(), word.size())), "\"' ");
+        if (toAsciiLower(word.substr(0, key.size())) == key && !rest.empty() && isAmong(rest.front(), ":="))
+            return text.size() - without(rest.substr(1), " ").size();
+    }
+    return 0;
+}
+
+// "x←3", "x<-3" or "x=3", as in the figures of the paper.
+bool isAssignment(std::string_view text)
+{
+    constexpr std::array<std::string_view, 4> signs{"\u2190", "<-", "=", ":="};
+    return beginsWithLetter(text) && std::ranges::any_of(signs, [text](std::string_view sign) {
+               return text.substr(1).starts_with(sign);
+           });
+}
+
+// In "[2: add (T1)]", "[2: add term=1]" and "[2:add@1]", the first number is no term.
+bool mentionsTerm(std::string_view command)
+{
+    const std::string text = toAsciiLower(command);
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        const std::string_view rest = std::string_view(text).substr(i);
+        const bool beginsWord = i == 0 || isAmong(text[i - 1], " ([{");
+        const bool digitFollows = rest.size() > 1 && isAmong(rest[1], "0123456789");
+        if ((rest.front() == '@' && digitFollows)
+            || (beginsWord && (rest.starts_with("term") || (rest.front() == 't' && digitFollows))))
+            return true;
+    }
+    return false;
+}
+
+// A command ends with its bracket, its cell or its line, and at a comma. It has blanks only inside brackets or quotes.
+std::size_t endOfCommand(std::string_view text, std::string_view bracket)
+{
+    int depth = 0;
+    char quote = 0;
+    std::size_t end = 0;
+    for (; end < text.size() && !isAmong(text[end], "\n\r\t"); ++end) {
+        const char character = text[end];
+        if (quote != 0 || isAmong(character, "\"'")) {
+            quote = quote == 0 ? character : quote == character ? '\0' : quote;
+            continue;
+        }
+        depth += isAmong(character, "([{") ? 1 : isAmong(character, ")]}") ? -1 : 0;
+        const bool endsAtBlank = bracket.empty() || beginsEntry(without(text.substr(end), " "));
+        if (depth < 0 || (bracket == "<" && character == '>')
+            || (depth == 0
+                && (isAmong(character, bracket.empty() ? ",;|/" : ",;|")
+                    || (character == ' ' && endsAtBlank))))
+            break;
+    }
+    return text.substr(0, end).find_last_not_of(' ') + 1;
+}
+
+} // namespace
+
+WrittenCommand commandAfterTerm(std::string_view rest, std::string_view bracket, bool isFirst)
+{
+    std::string_view text = without(rest, " ");
+    const char joint = !text.empty() && isAmong(text.front(), ":,(") ? text.front() : ' ';
+    text = without(text.substr(joint == ' ' ? 0 : 1), " ");
+    const std::size_t key = keyLength(text);
+    const bool isJoined = joint == ':' && (!bracket.empty() || text.data() == rest.data() + 1);
+    const bool mayFollow =
+        key > 0 || isJoined || joint == '(' || isAssignment(text) || (isFirst && joint != ':');
+    text.remove_prefix(key);
+    const bool isText = beginsWithLetter(without(text, "\"'"));
+    if (!mayFollow || (key == 0 && !isText) || text.data() == rest.data())
+        return {};
+    const std::size_t end = endOfCommand(text, joint == '(' ? "(" : joint == ' ' && !isFirst ? "" : bracket);
+    if (end == 0 || mentionsTerm(text.substr(0, end))
+        || (joint == '(' && !without(text.substr(end), " ").starts_with(')')))
+        return {};
+    const std::string_view after = joint == '(' ? without(text.substr(end), " ").substr(1) : text.substr(end);
+    return {text.substr(0, end), rest.size() - after.size()};
+}
+
+} // namespace raft::position

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: MIT
+#pragma once
+
+#include <string_view>
+
+// Many exercises give each entry a command beside its term: "1:add", "[1: x←3]", "(1, set x 3)" or "1 (add)".
+namespace raft::position {
+
+struct WrittenCommand {
+    std::string_view text;
+    std::size_t length = 0; // from the end of the term; 0 if no command follows it
+};
+
+// `rest` follows a term. `bracket` is the one that is open there, or empty. `isFirst` says that the term's entry is the
+// first thing in that bracket.
+WrittenCommand commandAfterTerm(std::string_view rest, std::string_view bracket, bool isFirst);
+
+} // namespace raft::position
