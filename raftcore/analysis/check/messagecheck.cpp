@@ -7,6 +7,7 @@
 #include "raftcore/trace/observe/virtualtime.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace raft::check {
 
@@ -455,6 +456,20 @@ std::uint64_t MessageCheck::proofOfOlder(const Reign& reign, Term term, Index in
     return index <= last.value ? last.event : 0;
 }
 
+// Whether a leader's entry can be from an earlier term, in which it reached a majority. A leader that reads its commit
+// index from disk announces such an entry before any follower has replied in the new term.
+bool MessageCheck::isOldEntryOfMajority(const NodeId& leader, Term term, Index index)
+{
+    const auto& log = m_reigns[{term, leader}].log;
+    if (const auto own = log.find(term); own != log.end() && own->second.first.value <= index)
+        return false;
+    return std::ranges::any_of(m_nodes[leader].mayHold, [&](const auto& end) {
+        const auto holds = [&](const auto& node) { return mayHold(node.second, {end.first, index}); };
+        return end.first < term && end.second >= index
+            && std::cmp_greater_equal(std::ranges::count_if(m_nodes, holds), m_majority);
+    });
+}
+
 // A leader may have committed entries without telling anybody, and every reply that was sent may have arrived. So a
 // commit index is wrong only if the replies of the whole run gave no leader the right to reach it.
 void MessageCheck::commits(const NodeId& leader, Term term, Index commit)
@@ -476,7 +491,8 @@ void MessageCheck::commits(const NodeId& leader, Term term, Index commit)
     }
     if (have >= m_majority)
         events.push_back(proofOfOlder(reign, term, commit));
-    report(Property::CommitRule, have < m_majority ? "committed-without-majority" : "committed-earlier-term",
+    const bool hasMajority = have >= m_majority || isOldEntryOfMajority(leader, term, commit);
+    report(Property::CommitRule, hasMajority ? "committed-earlier-term" : "committed-without-majority",
            leader, {term, commit}, std::move(events), {{"have", have}, {"needed", m_majority}});
 }
 

@@ -120,6 +120,7 @@ private:
     void checkFloor(const NodeId& id, const Packet& request);
     void inherit(Position entry);
     bool mayHold(const Node& node, Position entry, bool orLaterTerm = false) const;
+    bool isOldEntryOfMajority(const NodeId& leader, Term term, Index index);
     static void absorb(Node& node, const Packet& request);
     static std::uint64_t proofOfOlder(const Reign& reign, Term term, Index index);
     void report(trace::Property property, std::string_view code, const NodeId& node, Position at,

@@ -14,13 +14,19 @@ struct DiagnosisText {
     RAFT_TR_CONTEXT(ui::DiagnosisText)
 };
 
-Text findingNumber(const raft::trace::Violated& violated, std::string_view name)
+std::optional<std::uint64_t> numberIn(const raft::trace::Violated& violated, std::string_view name)
 {
     for (const auto& [key, value] : violated.why.numbers) {
         if (key == name)
-            return Text::number(value);
+            return value;
     }
-    return Text("?");
+    return std::nullopt;
+}
+
+Text findingNumber(const raft::trace::Violated& violated, std::string_view name)
+{
+    const auto number = numberIn(violated, name);
+    return number ? Text::number(*number) : Text("?");
 }
 
 struct Requirement {
@@ -216,6 +222,12 @@ Text diagnosisText(const raft::trace::Violated& violated)
                    "committed entry %1 in term %2 without a majority (confirmed replicas: %3, needed: %4). "
                    "Figure 2, Leaders: commit N only if a majority has matchIndex ≥ N")
             .arg(index, term, have, needed);
+    if (code == "committed-earlier-term" && numberIn(violated, "have") < numberIn(violated, "needed"))
+        return DiagnosisText::
+            tr("announced entry %1 as committed in term %2, but the entry is from an earlier term, and no "
+               "leader had the right to commit it. Figure 2, Leaders: commit N only if log[N].term is the "
+               "current term")
+                .arg(index, term);
     if (code == "committed-earlier-term")
         return DiagnosisText::tr(
                    "committed entry %1 in term %2 by counting replicas, but the entry is from an earlier "

@@ -120,7 +120,10 @@ using StackTest = std::function<Detected(const Stacks&, const Sighting* holder)>
 auto inStacks(StackTest test)
 {
     return [test = std::move(test)](const Inquiry& inquiry) -> Detected {
-        for (const NodeId& node : inquiry.awaited) {
+        // If a call into one node is stuck, the others only wait for that one.
+        const bool isNamed =
+            inquiry.complaint.kind == Complaint::TimedOut && !inquiry.complaint.node.isEmpty();
+        for (const NodeId& node : isNamed ? Nodes{inquiry.complaint.node} : inquiry.awaited) {
             const Stacks stacks(inquiry, node);
             if (Detected detected = test(stacks, holderIn(stacks)))
                 return detected;

@@ -243,8 +243,12 @@ Suspected examineMoment(const Inquiry& inquiry, const Sighting& panic, std::int6
                    says::appliedAtMost({panic.at.n}, read->node, Index())}}}};
     if (position >= 0)
         return std::nullopt;
-    if (const Sighting* own = inquiry.snapshotOf(lastActor(inquiry), panic.at))
-        return {{"index-inside-snapshot", {own->node, {toldSnapshot(*own)}, Bearing::Weak}}};
+    // Nothing tells which of the nodes that have a snapshot has read below it.
+    if (std::ranges::any_of(inquiry.awaited, [&](const NodeId& node) {
+            return inquiry.snapshotOf(node, panic.at) != nullptr;
+        }))
+        return {{"index-inside-snapshot",
+                 {.node = {}, .evidence = {}, .bearing = Bearing::Weak, .events = {panic.at.n}}}};
     const Rpc* lowest = inquiry.lastRpc([&](const Rpc& rpc) {
         return rpc.kind == Rpc::Kind::Append && rpc.previous.index.isZero() && !rpc.isAccepted
             && inquiry.since(rpc.sent) < threshold::longestWait;

@@ -6,7 +6,6 @@
 #include "raftcore/outside/diagnosis/keyvalue.h"
 #include "raftcore/outside/diagnosis/progress.h"
 #include "raftcore/outside/diagnosis/stateplace.h"
-#include "raftcore/outside/diagnosis/suspicion.h"
 
 #include <algorithm>
 #include <ranges>
@@ -58,7 +57,7 @@ public:
 
     void addStandstill(const NodeId& node);
     void addNamedNode(const NodeId& node);
-    void addCrash();
+    void addCrash(const NodeId& node);
     void addDivergence();
     void addWrongResult();
 
@@ -161,7 +160,7 @@ Sightings FactList::stacksOnlyOf(const NodeId& node) const
     for (const NodeId& other : m_inquiry.evidence.store.header().nodes) {
         for (const Sighting* healthy : other == node ? Sightings() : lastStacksOf(other)) {
             std::erase_if(stacks, [&](const Sighting* seen) {
-                return seen->what == witness::waits && seen->text == healthy->text
+                return seen->what == witness::waits && seen->detail != "lock" && seen->text == healthy->text
                     && seen->detail == healthy->detail;
             });
         }
@@ -238,14 +237,14 @@ void FactList::addVariables(const NodeId& node)
 
 // ------------------------------------------------------------ a crash
 
-// Go does not say which node has crashed. It is most often the one that acted last, but a bad index may point to another.
-void FactList::addCrash()
+// Go does not say which node has crashed, so only a finding can single one out.
+void FactList::addCrash(const NodeId& node)
 {
-    const std::optional<raft::trace::Event> last = lastEventOfNode(m_inquiry);
-    if (!last)
+    if (node.isEmpty()) {
+        for (const NodeId& each : m_inquiry.awaited)
+            addVariables(each);
         return;
-    const Suspected bad = examineCrash(m_inquiry);
-    const NodeId node = bad ? bad->detection.node : last->node;
+    }
     const Mark started = m_inquiry.startOf(node, m_inquiry.end);
     if (started && m_inquiry.startOf(node, {started.n - 1, started.t}))
         claims.push_back(says::restarted({started.n}, node));
@@ -257,10 +256,7 @@ void FactList::addCrash()
         claims.push_back(toldRequest(*request));
     addLastWrites(node);
     addLastStep(node);
-    claims.push_back(says::actedLast({last->n, m_inquiry.end.n}, last->node));
     std::ranges::stable_sort(claims, {}, [](const Claim& claim) { return claim.events.front(); });
-    if (node != last->node)
-        addVariables(last->node);
     addVariables(node);
 }
 
@@ -457,7 +453,7 @@ std::vector<Claim> factsOf(const Inquiry& inquiry, const NodeId& node)
         Complaints{Complaint::NoVerdict, Complaint::Expectation, Complaint::Unknown}.has(kind);
     FactList facts(inquiry);
     if (kind == Complaint::Crash)
-        facts.addCrash();
+        facts.addCrash(node);
     else if (kind == Complaint::WrongResult
              || (kind == Complaint::Unknown && ClerkHistory(inquiry).firstWrongRead()))
         facts.addWrongResult();

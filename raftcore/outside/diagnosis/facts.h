@@ -8,7 +8,8 @@
 namespace ui::why::observed {
 
 // They are empty for any other kind of failure, and as far as the run did not record them. Of a standstill, they are
-// about the node that the tester names, or else about `node` first.
+// about the node that the tester names, or else about `node` first. Of a crash, they are about `node`, or about all
+// nodes alike if that is empty.
 std::vector<Claim> factsOf(const Inquiry& inquiry, const NodeId& node);
 
 // The comments name each claim's events.
@@ -34,9 +35,6 @@ inline constexpr ClaimKind<NodeId, NodeId, std::string, std::string> handledOn{
 // The state, and the end.
 inline constexpr ClaimKind<NodeId, std::string> hadVariables{
     RAFT_TRANSLATE_NOOP("ui::why", "At the end, %1 had %2.")};
-// Its last event, and the end.
-inline constexpr ClaimKind<NodeId> actedLast{
-    RAFT_TRANSLATE_NOOP("ui::why", "The last event before the crash was at %1.")};
 // The call, and the end.
 inline constexpr ClaimKind<std::string, Command, Duration> clerkWaits{
     RAFT_TRANSLATE_NOOP("ui::why", "A clerk has waited in its %1 of key %2 for %3.")};

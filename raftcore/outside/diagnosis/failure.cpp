@@ -65,7 +65,7 @@ void tellFinding(const Evidence& evidence, const Finding& finding, bool isFirst,
             answer.reasons.push_back(reasonFor(claim));
     }
     // The sentence of a crash or a race names its line.
-    const bool hasPlace = finding.place && finding.claims.empty();
+    const bool hasPlace = finding.place && finding.claims.empty() && finding.isProven;
     answer.reasons.push_back({labelOf(finding).arg(finding.text),
                               isFirst ? finding.citation : raft::Citation(),
                               finding.events.empty() ? 0 : finding.events.back(),
@@ -215,6 +215,8 @@ void answerFailure(const Evidence& evidence, Answer& answer)
     // Without a wrong step, the path is the answer.
     const Finding* first = isExplained ? answer.findings.data() : nullptr;
     const bool isUnexplained = !isExplained && !hasPassed;
+    if (inquiry.complaint.kind == observed::Complaint::Crash && (first == nullptr || first->node.isEmpty()))
+        answer.verdict += "\n" + Tr::tr("The run does not show which node crashed.");
     // The path is about Raft, and would only distract from the facts about a service's clerks.
     const bool isOfClerks = !diagnosis.facts.empty() && !observed::ClerkHistory(inquiry).calls().empty();
     // Likewise, the path of a standstill is about the whole cluster, and the facts are about the node that failed.

@@ -38,7 +38,7 @@ void Inquiry::readVerdict()
     complaint =
         all(witness::item).empty() ? parseComplaint(message) : Complaint{Complaint::Expectation, message};
     const bool isVague = complaint.kind == Complaint::Unknown || complaint.kind == Complaint::Expectation;
-    if (isVague)
+    if (isVague || complaint.kind == Complaint::TimedOut) // "a call into S1 has not returned"
         complaint.node = onlyNodeIn(message, evidence.store.header().nodes);
     if (isVague && panic != nullptr)
         complaint.kind = Complaint::Crash;

@@ -157,21 +157,6 @@ const Ledger::SentEntry* sentEntryOf(const Inquiry& inquiry, const Sighting& app
     return nullptr;
 }
 
-std::optional<raft::trace::Event> lastEventOfNode(const Inquiry& inquiry)
-{
-    for (std::uint64_t n = inquiry.end.n; n > 0; --n) {
-        auto event = inquiry.evidence.event(n);
-        if (event && !event->node.isEmpty() && !std::holds_alternative<raft::trace::PacketLost>(event->body))
-            return event;
-    }
-    return std::nullopt;
-}
-
-NodeId lastActor(const Inquiry& inquiry)
-{
-    return lastEventOfNode(inquiry).value_or(raft::trace::Event()).node;
-}
-
 namespace {
 
 // The group is that of the last event. A change of links just before a failure may be recorded after it.

@@ -29,9 +29,6 @@ Replicas replicasOf(const Inquiry& inquiry, const Rpc& leadership, Index index, 
 
 // The entry that was sent with an applied command's index and text; null if none was.
 const Ledger::SentEntry* sentEntryOf(const Inquiry& inquiry, const Sighting& applied);
-// The last thing that a node did before the end, and that node. Go does not say which one has crashed.
-std::optional<raft::trace::Event> lastEventOfNode(const Inquiry& inquiry);
-NodeId lastActor(const Inquiry& inquiry);
 
 // The first step that did not happen. It is empty if the tester did not wait.
 std::vector<Claim> missingStep(const Inquiry& inquiry);

@@ -192,17 +192,18 @@ void Trail::followEntry(Index index, Mark at)
         tellApplied(*applied);
 }
 
-// The node that has crashed is the one with a bad variable, or else the one that ran last.
+// The node that has crashed is the one with a bad variable. Without one, it can be any.
 void Trail::followCrash()
 {
     using enum Part;
     const Suspected bad = examineCrash(m_inquiry);
-    const NodeId node = bad ? bad->detection.node : lastActor(m_inquiry);
+    const NodeId node = bad ? bad->detection.node : NodeId();
+    const Nodes suspects = node.isEmpty() ? m_inquiry.awaited : Nodes{node};
     const Mark lately = shortlyBefore(m_inquiry, threshold::scheduling);
     const ProbedState* state = m_history.at(node, m_inquiry.end.n);
-    m_links.push_back({{Storage, Snapshot}, {node}, lately});
+    m_links.push_back({{Storage, Snapshot}, suspects, lately});
     if (!bad || bad->code == Code("commit-beyond-log") || bad->code == Code("nextindex-beyond-log"))
-        m_links.push_back({{Log, Commit}, {node}, state != nullptr ? lately : Mark()});
+        m_links.push_back({{Log, Commit}, suspects, m_history.states.empty() ? Mark() : lately});
     // A node whose log ends before its commit index has lost an entry, or was told to commit too much.
     if (bad && state != nullptr && state->commit > state->lastIndex())
         m_links.push_back({{Storage, Ballot, Vote, Role, Log, Progress, Commit},

@@ -108,12 +108,6 @@ void addFactVerifiers(Verifiers& verifiers)
         return hasVariables(run.seen(e[0], "state", node), values)
             && run.noneSeen(e[0], e[1], "state", node, [](const trace::Witnessed&) { return true; });
     });
-    verifiers.add(says::actedLast, [](Run run, E e, NodeId node) {
-        const std::span later = std::span(run.events).first(e[1] + 1).subspan(e[0] + 1);
-        return run.at(e[0]).node == node && std::ranges::all_of(later, [](const trace::Event& event) {
-                   return event.node.isEmpty() || std::holds_alternative<trace::PacketLost>(event.body);
-               });
-    });
 }
 
 } // namespace pinned

@@ -84,10 +84,11 @@ std::vector<std::vector<std::string_view>> owedFacts(const Replay& run)
             owed.push_back(std::move(kinds));
     };
     if (run.complaint == Complaint::Crash) {
-        oweIf(true, {says::actedLast.sentence});
+        const bool isOfNode = !run.answer.findings.empty() && !run.answer.findings.front().node.isEmpty();
         oweIf(has("state"), {says::hadVariables.sentence});
-        oweIf(has("state"), {says::lastRan.sentence});
-        oweIf(has("handled"), {reads::changedAt.sentence, reads::changed.sentence, says::restarted.sentence});
+        oweIf(isOfNode && has("state"), {says::lastRan.sentence});
+        oweIf(isOfNode && has("handled"),
+              {reads::changedAt.sentence, reads::changed.sentence, says::restarted.sentence});
     } else if (run.complaint == Complaint::DifferentCommands) {
         oweIf(true, {says::applied.sentence});
         oweIf(true, {says::sentPrevious.sentence, says::sentNoPrevious.sentence});
@@ -373,6 +374,43 @@ private Q_SLOTS:
                  qPrintable(text));
     }
 
+    void aStuckCallNamesItsNode()
+    {
+        int stuck = 0;
+        for (const Replay& run : m_replays) {
+            const QString node =
+                QRegularExpression(R"(a call into (\w+))").match(run.answer.verdict).captured(1);
+            if (node.isEmpty())
+                continue;
+            ++stuck;
+            QCOMPARE(run.named.toString(), node.toStdString());
+            QVERIFY(run.answer.findings.at(0).node == run.named);
+        }
+        QVERIFY(stuck > 0);
+    }
+
+    void aCrashIsAboutTheNodeOfItsCauseOrAboutNone()
+    {
+        std::set<bool> kinds;
+        for (const Replay& run : m_replays) {
+            if (run.complaint != observed::Complaint::Crash || run.answer.findings.empty())
+                continue;
+            const NodeId node = run.answer.findings.front().node;
+            kinds.insert(node.isEmpty());
+            QCOMPARE(run.answer.verdict.contains("does not show which node"), node.isEmpty());
+            std::set<NodeId> told;
+            for (const Claim& fact : run.facts) {
+                const bool isOfRequest =
+                    std::holds_alternative<trace::PacketSent>(run.recording.at(fact.events.front()).body);
+                if (!isOfRequest)
+                    told.insert(run.recording.at(fact.events.front()).node);
+            }
+            QVERIFY2(told.empty() || (node.isEmpty() ? told.size() > 1 : told == std::set{node}),
+                     qPrintable(run.name));
+        }
+        QCOMPARE(kinds.size(), 2U);
+    }
+
     void anApplierShowsThatItWokeAndSkippedTheEntry()
     {
         // Line 380 skips the entry, and line 381 would have put it into the batch.
@@ -398,8 +436,8 @@ private Q_SLOTS:
     void aCrashIsNotBlamedOnALogThatTheProbesMisread()
     {
         const QString text = textOf("panic.hidden-snapshot");
-        QVERIFY2(text.contains(" restarted.") && text.contains("lastApplied = 0")
-                     && !text.contains("its log ended") && !text.contains("lastLogIndex ="),
+        QVERIFY2(text.contains("lastApplied = 0") && !text.contains("its log ended")
+                     && !text.contains("lastLogIndex ="),
                  qPrintable(text));
     }
 

@@ -128,6 +128,21 @@ private Q_SLOTS:
         }
     }
 
+    void aCommitIndexFromDiskIsJudgedByTheEntrysReplicas()
+    {
+        for (const bool hasMajority : {false, true}) {
+            Wire w;
+            w.reply(w.vote(s0, s1, 1));
+            w.append(s0, s1, 1, {0, 0}, {});
+            w.reply(w.vote(s0, s1, 2, 1, 1));
+            if (hasMajority) // The leader counts an old entry, saves its commit index, and restarts.
+                w.reply(w.append(s0, s1, 2, {0, 0}, {1}));
+            w.reply(w.vote(s0, s1, 3, 1, 1));
+            w.append(s0, s1, 3, {1, 1}, {}, 1);
+            QCOMPARE(w.found(), hasMajority ? "committed-earlier-term" : "committed-without-majority");
+        }
+    }
+
     void unclearPositionsAreNotJudged()
     {
         Wire w;
