@@ -8,6 +8,7 @@
 #include "raftcore/outside/host/child.h"
 #include "raftcore/platform/process.h"
 #include "raftcore/platform/supervisor.h"
+#include "raftcore/storage/clusterdirectory.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/thememanager.h"
 #include "ui/theme/wheelguard.h"
@@ -190,6 +191,7 @@ int main(int argc, char** argv)
             window.resize(wanted);
         window.start(*options);
         window.document().startRecovery();
+        raft::storage::ClusterDirectory::removeAbandoned();
     });
     return QApplication::exec();
 }

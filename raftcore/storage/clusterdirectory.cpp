@@ -10,6 +10,7 @@
 
 #include <QDir>
 #include <QFileInfo>
+#include <QTemporaryFile>
 #include <QUrl>
 
 #include <algorithm>
@@ -55,6 +56,12 @@ bool contains(const std::vector<NodeId>& nodes, NodeId node)
     return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
 }
 
+// A user's own cluster may have a name like a temporary one, so only this file lets a directory be removed.
+QString temporaryMarkIn(const QString& path)
+{
+    return path + QStringLiteral("/temporary");
+}
+
 // Those that hold what a node has written.
 QStringList filesOf(const QString& database)
 {
@@ -78,6 +85,7 @@ ClusterDirectory::~ClusterDirectory()
 
 ClusterDirectory::Made ClusterDirectory::makeTemporary(std::vector<NodeId> nodes, QJsonObject settings)
 {
+    removeAbandoned();
     auto temporary = std::make_unique<QTemporaryDir>(QDir::tempPath() + QStringLiteral("/raftarium-XXXXXX"));
     if (!temporary->isValid())
         return whyNoDirectory(QDir::tempPath(), errno);
@@ -88,7 +96,28 @@ ClusterDirectory::Made ClusterDirectory::makeTemporary(std::vector<NodeId> nodes
     made->m_manifest = Manifest{newRandomId().toStdString(), std::move(nodes), std::move(settings)};
     if (const auto written = writeManifest(made->path(), made->m_manifest); !written)
         return written.error();
+    // It comes after the lock, so that another program cannot take a new directory for an abandoned one.
+    if (!QFile(temporaryMarkIn(path)).open(QIODevice::WriteOnly))
+        return whyNoDirectory(path, errno);
     return made;
+}
+
+void ClusterDirectory::removeAbandoned()
+{
+    QTemporaryFile own; // It tells this user's id.
+    const QStringList names{QStringLiteral("raftarium-??????")};
+    for (const QFileInfo& each : QDir::temp().entryInfoList(names, QDir::Dirs | QDir::NoSymLinks)) {
+        const QString path = each.filePath();
+        if (!QFile::exists(temporaryMarkIn(path)) || !own.open() || each.ownerId() != QFileInfo(own).ownerId())
+            continue;
+        // Without the mark and the manifest, no program opens the cluster once the lock is free again.
+        auto lock = FileLock::acquire(path + QStringLiteral("/cluster.lock"), path);
+        if (!lock || !QFile::remove(temporaryMarkIn(path)))
+            continue;
+        QFile::remove(manifestPath(path));
+        lock->reset();
+        QDir(path).removeRecursively();
+    }
 }
 
 ClusterDirectory::Made ClusterDirectory::make(const QString& path, std::vector<NodeId> nodes,
@@ -120,6 +149,7 @@ ClusterDirectory::Made ClusterDirectory::open(const QString& path)
     if (!manifest)
         return manifest.error();
     opened->m_manifest = std::move(*manifest);
+    QFile::remove(temporaryMarkIn(path)); // Whoever opens what a killed program has left wants to keep it.
     return opened;
 }
 

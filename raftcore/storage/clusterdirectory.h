@@ -39,6 +39,8 @@ public:
 
     // Removed, with all in it, when the object goes, unless the cluster was saved and went on elsewhere.
     static Made makeTemporary(std::vector<NodeId> nodes, QJsonObject settings);
+    // Removes the temporary directories that this user's killed programs have left behind.
+    static void removeAbandoned();
     // In a directory that does not exist yet or is empty.
     static Made make(const QString& path, std::vector<NodeId> nodes, QJsonObject settings);
     static Made open(const QString& path);

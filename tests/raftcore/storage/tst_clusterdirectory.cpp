@@ -5,6 +5,7 @@
 #include <QDir>
 #include <QLockFile>
 #include <QProcess>
+#include <QOperatingSystemVersion>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -68,6 +69,7 @@ private Q_SLOTS:
     void init() { m_directory = std::make_unique<QTemporaryDir>(); }
 
     void aTemporaryOneIsGoneAfterwards();
+    void theNextStartRemovesWhatAKilledProgramLeft();
     void aNamedOneIsMadeAndFoundAgain();
     void itsSettingsChangeAtomically();
     void twoCannotHoldOneDirectory();
@@ -92,6 +94,26 @@ private:
     const QJsonObject m_settings{{QStringLiteral("heartbeatMs"), 50},
                                  {QStringLiteral("name"), QStringLiteral("Übung")}};
 };
+
+void TestClusterDirectory::theNextStartRemovesWhatAKilledProgramLeft()
+{
+    const char* const variable = QOperatingSystemVersion::currentType() == QOperatingSystemVersion::Windows ? "TMP" : "TMPDIR";
+    const auto restore = qScopeGuard([variable, old = QDir::tempPath()] { qputenv(variable, QFile::encodeName(old)); });
+    qputenv(variable, QFile::encodeName(m_directory->path()));
+    const auto running = ClusterDirectory::makeTemporary(fiveNodes, m_settings);
+    QVERIFY(running && ClusterDirectory::make(QDir::temp().filePath("raftarium-mydata"), fiveNodes, m_settings));
+    // A killed program leaves the same files, but holds no lock.
+    for (const char* name : {"raftarium-killed", "raftarium-reopen"}) {
+        QVERIFY(QDir::temp().mkdir(name));
+        for (const QFileInfo& file : QDir((*running)->path()).entryInfoList(QDir::Files))
+            QVERIFY(put(QDir::temp().filePath(name) + u'/' + file.fileName(), file.suffix() == u"lock" ? QByteArray() : contentsOf(file.filePath())));
+    }
+    QVERIFY(ClusterDirectory::open(QDir::temp().filePath("raftarium-reopen")));
+    ClusterDirectory::removeAbandoned();
+    QVERIFY(!QDir::temp().exists("raftarium-killed"));
+    for (const QString& kept : {(*running)->path(), QDir::temp().filePath("raftarium-mydata"), QDir::temp().filePath("raftarium-reopen")})
+        QVERIFY2(ClusterDirectory::holdsCluster(kept), qPrintable(kept));
+}
 
 void TestClusterDirectory::aTemporaryOneIsGoneAfterwards()
 {
