@@ -7,6 +7,7 @@
 
 #include <QCryptographicHash>
 #include <QFileInfo>
+#include <QSettings>
 
 namespace app {
 
@@ -20,11 +21,19 @@ raft::Result<raft::scenario::Scenario> lessonAt(const QString& path)
     return raft::scenario::find((path.startsWith(u':') ? file.completeBaseName() : path).toStdString());
 }
 
+QString hashOf(const QByteArray& bytes)
+{
+    return QString::fromLatin1(QCryptographicHash::hash(bytes, QCryptographicHash::Sha256).toHex());
+}
+
 QString hashOfLesson(const raft::scenario::Scenario& lesson)
 {
-    return QString::fromLatin1(
-        QCryptographicHash::hash(QByteArray::fromStdString(toJson(lesson)), QCryptographicHash::Sha256)
-            .toHex());
+    return hashOf(QByteArray::fromStdString(toJson(lesson)));
+}
+
+QString settingOfFile(const QString& key)
+{
+    return QStringLiteral("lessonFiles/") + key;
 }
 
 } // namespace
@@ -41,14 +50,21 @@ QJsonObject referenceTo(const std::string& path)
 {
     const QString absolute = QFileInfo(QString::fromStdString(path)).absoluteFilePath();
     const auto lesson = lessonAt(absolute);
-    return lesson
-        ? QJsonObject{{QStringLiteral("path"), absolute}, {QStringLiteral("hash"), hashOfLesson(*lesson)}}
-        : QJsonObject();
+    if (!lesson)
+        return {};
+    if (absolute.startsWith(u':')) // A built-in lesson has the same path for everybody.
+        return {{QStringLiteral("path"), absolute}, {QStringLiteral("hash"), hashOfLesson(*lesson)}};
+    const QString key = hashOf(absolute.toUtf8());
+    if (QSettings settings; settings.value(settingOfFile(key)) != absolute)
+        settings.setValue(settingOfFile(key), absolute);
+    return {{QStringLiteral("key"), key}, {QStringLiteral("hash"), hashOfLesson(*lesson)}};
 }
 
 std::optional<raft::scenario::Scenario> fileReferredToBy(const QJsonValue& reference)
 {
-    auto lesson = lessonAt(reference[u"path"].toString());
+    const QString key = reference[u"key"].toString();
+    auto lesson = lessonAt(key.isEmpty() ? reference[u"path"].toString()
+                                         : QSettings().value(settingOfFile(key)).toString());
     return lesson && hashOfLesson(*lesson) == reference[u"hash"].toString()
         ? std::optional(std::move(*lesson))
         : std::nullopt;

@@ -2,6 +2,7 @@
 #include <QCheckBox>
 #include <QtTest> // First, because moc 6.4 cannot read the standard headers otherwise.
 
+#include "app/window/scenarios/lessonactivity.h"
 #include "app/window/scenarios/lessoncontroller.h"
 #include "app/window/scenarios/lessondraft.h"
 #include "app/window/scenarios/storyteller.h"
@@ -110,6 +111,21 @@ private Q_SLOTS:
                 }
             }
         }
+    }
+
+    void aSavedRunFindsItsLessonWithoutItsPath()
+    {
+        const QTemporaryDir folder;
+        const std::string path = folder.filePath("mine.json").toStdString();
+        QVERIFY(raft::scenario::save(path, *raft::scenario::find("1.1")));
+        QJsonObject reference = app::referenceTo(path);
+        QVERIFY(!QJsonDocument(reference).toJson().contains(QDir(folder.path()).dirName().toUtf8()));
+        QCOMPARE(app::fileReferredToBy(reference).value().path, path);
+        QSettings().clear(); // as on another computer
+        QVERIFY(!app::fileReferredToBy(reference));
+        reference.remove(u"key");
+        reference.insert(u"path", QString::fromStdString(path)); // as release 0.7.0 wrote it
+        QCOMPARE(app::fileReferredToBy(reference).value().path, path);
     }
 
     void anotherRunAsksForTheDraftAndEndsTheEditor()
