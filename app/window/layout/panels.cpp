@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: MIT
 #include "app/window/layout/panels.h"
 
+#include "app/window/common/tr.h"
 #include "ui/actions/actionregistry.h"
 #include "ui/theme/kind.h"
 
 #include <QEvent>
 #include <QLabel>
+#include <QPushButton>
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QVBoxLayout>
@@ -103,7 +105,10 @@ QWidget* stacked(QWidget* view, QWidget* footer)
 class PanelDock : public QDockWidget {
 public:
     // `actions` tells, as a filter of events, which keys belong to the widget with the focus and which to the program.
-    PanelDock(QObject& actions, QWidget* parent) : QDockWidget(parent), m_actions(actions) { }
+    PanelDock(QObject& actions, QWidget* parent) : QDockWidget(parent), m_actions(actions)
+    {
+        connect(this, &QDockWidget::topLevelChanged, this, &PanelDock::offerToAttach);
+    }
 
 protected:
     bool event(QEvent* event) override
@@ -112,13 +117,37 @@ protected:
         if (event->type() == QEvent::LayoutRequest
             && std::exchange(m_minimum, minimumSize()) != minimumSize())
             QMetaObject::invokeMethod(this, &QWidget::updateGeometry, Qt::QueuedConnection);
+        if (event->type() == QEvent::Resize || event->type() == QEvent::LanguageChange
+            || event->type() == QEvent::Show)
+            offerToAttach();
         const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
         return (isFloating() && isKey && m_actions.eventFilter(this, event)) || QDockWidget::event(event);
     }
 
 private:
+    // On Wayland, Qt 6.4 can neither drag a panel back (QTBUG-87332) nor show its own button in the title bar.
+    void offerToAttach()
+    {
+        if (isFloating() && m_attach == nullptr) {
+            m_attach = new QPushButton(this);
+            m_attach->setObjectName(QStringLiteral("attach"));
+            connect(m_attach, &QPushButton::clicked, this, [this] {
+                setFloating(false);
+                raise();
+            });
+        }
+        if (m_attach == nullptr)
+            return;
+        m_attach->setText(Tr::tr("Attach to the window"));
+        m_attach->setVisible(isFloating());
+        const int room = isFloating() ? 2 * fontMetrics().height() : 0;
+        setContentsMargins(0, 0, 0, room);
+        m_attach->setGeometry(0, height() - room, width(), room);
+    }
+
     QObject& m_actions;
     QSize m_minimum;
+    QPushButton* m_attach = nullptr;
 };
 
 } // namespace

@@ -239,6 +239,17 @@ private Q_SLOTS:
             QCOMPARE(control->visibleRegion().boundingRect(), control->rect());
     }
 
+    void aButtonAttachesAFloatingPanel()
+    {
+        QDockWidget* dock = m_lab->showPanel(QStringLiteral("events"));
+        dock->setFloating(true);
+        auto* attach = dock->findChild<QPushButton*>(QStringLiteral("attach"));
+        QTRY_VERIFY(attach->isVisible() && dock->rect().contains(attach->geometry())
+                    && !attach->geometry().intersects(dock->widget()->geometry()));
+        attach->click();
+        QTRY_VERIFY(!dock->isFloating() && dock->widget()->isVisible() && !attach->isVisible());
+    }
+
     void escapeLeavesAFloatingPanel()
     {
         QDockWidget* dock = m_lab->showPanel(QStringLiteral("events"));
