@@ -5991,6 +5991,10 @@ Die Datei wurde seit dem Import womöglich verschoben oder geändert.</translati
         <source>Opens the lesson where you stopped, or the first one of the path through the course.</source>
         <translation>Öffnet die Lektion, bei der Sie aufgehört haben, oder die erste auf dem Pfad durch den Kurs.</translation>
     </message>
+    <message>
+        <source>Attach to the window</source>
+        <translation>Wieder ins Fenster einfügen</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -9802,14 +9806,6 @@ Exit-Code: 0 = nichts ist fehlgeschlagen, 1 = ein Prüffall ist fehlgeschlagen, 
         <translation>--fast-backtracking braucht einen Leader; schreiben Sie „leader“ hinter sein Log</translation>
     </message>
     <message>
-        <source>Tells whether the logs can occur, who can win an election, and what becomes of each entry. Write the terms of each log, with / between logs, - for an empty log and ? for an unknown one.
-A log may be followed by “term 3”, “vote S2”, “down”, “leader” and “nextIndex 4”. With a leader, a table shows how it repairs the other logs. A position can have 9 nodes, 20 entries in a log, and 15 different terms.
-Exit code: 0 = answered, 1 = --scenario has no run to write, 2 = invalid arguments, 3 = the file cannot be written.</source>
-        <translation>Sagt, ob die Logs vorkommen können, wer eine Wahl gewinnen kann und was aus jedem Eintrag wird. Schreiben Sie die Terms jedes Logs, mit / zwischen den Logs, - für ein leeres Log und ? für ein unbekanntes.
-Auf ein Log können „term 3“, „vote S2“, „down“, „leader“ und „nextIndex 4“ folgen. Gibt es einen Leader, zeigt eine Tabelle, wie er die anderen Logs repariert. Eine Stellung kann 9 Knoten, 20 Einträge je Log und 15 verschiedene Terms haben.
-Exit-Code: 0 = beantwortet, 1 = --scenario hat keinen Lauf zu schreiben, 2 = ungültige Argumente, 3 = die Datei kann nicht geschrieben werden.</translation>
-    </message>
-    <message>
         <source>Let the leader skip a term with each rejection.</source>
         <translation>Den Leader bei jeder Ablehnung einen Term überspringen lassen.</translation>
     </message>
@@ -9935,6 +9931,14 @@ Außerdem gibt es vier Beispiele.</translation>
     <message>
         <source>This shows the unsafe run:</source>
         <translation>So sehen Sie den unsicheren Lauf:</translation>
+    </message>
+    <message>
+        <source>Tells whether the logs can occur, who can win an election, and what becomes of each entry. Write the terms of each log, with / between logs, - for an empty log and ? for an unknown one. If LOGS is a single -, they are read from standard input.
+A log may be followed by “term 3”, “vote S2”, “down”, “leader” and “nextIndex 4”. With a leader, a table shows how it repairs the other logs. A position can have 9 nodes, 20 entries in a log, and 15 different terms.
+Exit code: 0 = answered, 1 = --scenario has no run to write, 2 = invalid arguments, 3 = the file cannot be written.</source>
+        <translation>Sagt, ob die Logs vorkommen können, wer eine Wahl gewinnen kann und was aus jedem Eintrag wird. Schreiben Sie die Terms jedes Logs, mit / zwischen den Logs, - für ein leeres Log und ? für ein unbekanntes. Ist LOGS ein einzelnes -, werden sie von der Standardeingabe gelesen.
+Auf ein Log können „term 3“, „vote S2“, „down“, „leader“ und „nextIndex 4“ folgen. Gibt es einen Leader, zeigt eine Tabelle, wie er die anderen Logs repariert. Eine Stellung kann 9 Knoten, 20 Einträge je Log und 15 verschiedene Terms haben.
+Exit-Code: 0 = beantwortet, 1 = --scenario hat keinen Lauf zu schreiben, 2 = ungültige Argumente, 3 = die Datei kann nicht geschrieben werden.</translation>
     </message>
 </context>
 <context>
@@ -10442,6 +10446,10 @@ Exit-Code: 0 = geschrieben, 2 = ungültige Argumente oder Dateien, 3 = Seite nic
         <source>No leader with quorum</source>
         <translation>Kein Leader mit Quorum</translation>
     </message>
+    <message>
+        <source>No known leader</source>
+        <translation>Kein Leader bekannt</translation>
+    </message>
 </context>
 <context>
     <name>cli::trace</name>
@@ -10615,6 +10623,10 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
             <numerusform>%Ln Linearisierbarkeitsprüfung</numerusform>
             <numerusform>%Ln Linearisierbarkeitsprüfungen</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1 events, %2 of cluster time</source>
+        <translation>Ereignisse: %1, Clusterzeit: %2</translation>
     </message>
 </context>
 <context>
@@ -12458,6 +12470,22 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>should be a whole number from 1 to %1</source>
         <translation>sollte eine ganze Zahl von 1 bis %1 sein</translation>
+    </message>
+    <message>
+        <source>Time without a known leader</source>
+        <translation>Zeit ohne bekannten Leader</translation>
+    </message>
+    <message>
+        <source>No known format or pattern fits, so Raftarium has guessed the nodes from these words: %1. If that is wrong, add a pattern.</source>
+        <translation>Kein bekanntes Format und kein Muster passt, daher hat Raftarium die Knoten aus diesen Wörtern erraten: %1. Falls das falsch ist, fügen Sie ein Muster hinzu.</translation>
+    </message>
+    <message>
+        <source>%1 is denied a pre-vote</source>
+        <translation>%1 wird ein Pre-Vote verweigert</translation>
+    </message>
+    <message>
+        <source>Lines understood: %1 of %2. Format: %3, read by guessing.</source>
+        <translation>Verstandene Zeilen: %1 von %2. Format: %3, die Bedeutung ist geraten.</translation>
     </message>
 </context>
 <context>
@@ -14384,6 +14412,34 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
     <message>
         <source>With Ask me, you predict each step yourself.</source>
         <translation>Mit „Frag mich“ sagen Sie jeden Schritt selbst voraus.</translation>
+    </message>
+    <message>
+        <source>Its commitIndex moves to %1 when %2 accepts, because a majority then has that entry from its own term.</source>
+        <translation>Sein commitIndex steigt auf %1, sobald %2 annimmt, denn dann hat eine Mehrheit diesen Eintrag aus seinem eigenen Term.</translation>
+    </message>
+    <message>
+        <source>Its commitIndex does not move, because it has no entry from its own term (§5.4.2).</source>
+        <translation>Sein commitIndex steigt nicht, weil er keinen Eintrag aus seinem eigenen Term hat (§5.4.2).</translation>
+    </message>
+    <message>
+        <source>Its commitIndex does not move, because these replies give its entries no majority.</source>
+        <translation>Sein commitIndex steigt nicht, weil diese Antworten seinen Einträgen keine Mehrheit geben.</translation>
+    </message>
+    <message>
+        <source>these logs cannot occur: at index %1, %2 has “%3” and %4 has “%5”, both from term %6, but a leader creates only one entry for each index (§5.3)</source>
+        <translation>diese Logs können nicht vorkommen: Bei Index %1 hat %2 „%3“ und %4 „%5“, beide aus Term %6, doch ein Leader erzeugt je Index nur einen Eintrag (§5.3)</translation>
+    </message>
+    <message>
+        <source>“%1” was read as a command, but the entry “%2” has none; give every entry a command, or none</source>
+        <translation>„%1“ wurde als Befehl gelesen, doch der Eintrag „%2“ hat keinen; geben Sie jedem Eintrag einen Befehl oder keinem</translation>
+    </message>
+    <message>
+        <source>Its commitIndex does not move, because it steps down before a majority has replied.</source>
+        <translation>Sein commitIndex steigt nicht, weil er zurücktritt, bevor eine Mehrheit geantwortet hat.</translation>
+    </message>
+    <message>
+        <source>Commands such as “%1” are left out. The number before each is its term, unless an index is given too.</source>
+        <translation>Befehle wie „%1“ entfallen. Die Zahl vor jedem ist sein Term, sofern nicht auch ein Index angegeben ist.</translation>
     </message>
 </context>
 <context>
@@ -16437,6 +16493,10 @@ hat Index %1 und Term %2</translation>
         <source>every election includes a node that has each committed entry</source>
         <translation>an jeder Wahl ist für jeden committeten Eintrag ein Knoten beteiligt, der ihn hat</translation>
     </message>
+    <message>
+        <source>announced entry %1 as committed in term %2, but the entry is from an earlier term, and no leader had the right to commit it. Figure 2, Leaders: commit N only if log[N].term is the current term</source>
+        <translation>hat Eintrag %1 in Term %2 als committet gemeldet, doch der Eintrag stammt aus einem früheren Term, und kein Leader durfte ihn committen. Abbildung 2, Leader: N nur committen, wenn log[N].term der aktuelle Term ist</translation>
+    </message>
 </context>
 <context>
     <name>ui::DiagramLegend</name>
@@ -16845,10 +16905,6 @@ hat Index %1 und Term %2</translation>
         <translation>Eigenschaft verletzt: %1</translation>
     </message>
     <message>
-        <source>%1 is no longer the leader. There is no leader now.</source>
-        <translation>%1 ist nicht mehr Leader. Zurzeit gibt es keinen.</translation>
-    </message>
-    <message>
         <source>With ReadIndex, a majority first confirms the leader. This prevents stale reads without writing to the log.</source>
         <translation>Bei ReadIndex bestätigt zuerst eine Mehrheit den Leader. Das verhindert veraltete Lesewerte, ohne ins Log zu schreiben.</translation>
     </message>
@@ -16991,6 +17047,14 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>Was that luck?</source>
         <translation>War das Zufall?</translation>
+    </message>
+    <message>
+        <source>%1 is no longer the leader.</source>
+        <translation>%1 ist nicht mehr Leader.</translation>
+    </message>
+    <message>
+        <source>There is no leader now.</source>
+        <translation>Zurzeit gibt es keinen Leader.</translation>
     </message>
 </context>
 <context>
@@ -20326,10 +20390,6 @@ hat Index %1 und Term %2</translation>
 <context>
     <name>ui::OutagePlot</name>
     <message>
-        <source>%1 without a leader so far</source>
-        <translation>bisher %1 ohne Leader</translation>
-    </message>
-    <message>
         <source>Total outage time (s)</source>
         <translation>Gesamte Ausfallzeit (s)</translation>
     </message>
@@ -20340,6 +20400,10 @@ hat Index %1 und Term %2</translation>
     <message>
         <source>in outages</source>
         <translation>Ausfälle</translation>
+    </message>
+    <message>
+        <source>%1 without a known leader so far</source>
+        <translation>bisher %1 ohne bekannten Leader</translation>
     </message>
 </context>
 <context>
@@ -28631,10 +28695,6 @@ ab %2</translation>
         <translation>Am Ende hatte %1 diese Werte: %2.</translation>
     </message>
     <message>
-        <source>The last event before the crash was at %1.</source>
-        <translation>Das letzte Ereignis vor dem Absturz geschah auf %1.</translation>
-    </message>
-    <message>
         <source>A clerk&apos;s Get(%1) returned %2.</source>
         <translation>Das Get(%1) eines Clerks hat %2 zurückgegeben.</translation>
     </message>
@@ -30214,6 +30274,22 @@ ab %2</translation>
     <message>
         <source>%1 committed entry %2 at %3 by counting %4, but not all of them had it on disk.</source>
         <translation>%1 committete Eintrag %2 bei %3 und zählte dafür %4, doch nicht alle hatten ihn auf der Platte.</translation>
+    </message>
+    <message>
+        <source>The lines that Raftarium understood show no leader at this time, but there may have been one.</source>
+        <translation>Die Zeilen, die Raftarium verstanden hat, zeigen zu dieser Zeit keinen Leader. Es kann aber einen gegeben haben.</translation>
+    </message>
+    <message>
+        <source>This run comes from free text, so its nodes and roles may be wrong guesses. It has no timers and rules.</source>
+        <translation>Dieser Lauf stammt aus freiem Text, daher können seine Knoten und Rollen falsch geraten sein. Timer und Regeln enthält er nicht.</translation>
+    </message>
+    <message>
+        <source>Who is the leader?</source>
+        <translation>Wer ist der Leader?</translation>
+    </message>
+    <message>
+        <source>The run does not show which node crashed.</source>
+        <translation>Der Lauf zeigt nicht, welcher Knoten abgestürzt ist.</translation>
     </message>
 </context>
 </TS>

@@ -5983,6 +5983,10 @@ The file may have been moved or changed since the import.</source>
         <source>Opens the lesson where you stopped, or the first one of the path through the course.</source>
         <translation>打开上次中断的课程，或学习路线的第一课。</translation>
     </message>
+    <message>
+        <source>Attach to the window</source>
+        <translation>放回窗口</translation>
+    </message>
 </context>
 <context>
     <name>app::complaints</name>
@@ -9788,14 +9792,6 @@ Exit code: 0 = nothing failed, 1 = an item failed, 2 = invalid arguments, 3 = no
         <translation>--fast-backtracking 需要一个领导者；请在其日志后写上“leader”</translation>
     </message>
     <message>
-        <source>Tells whether the logs can occur, who can win an election, and what becomes of each entry. Write the terms of each log, with / between logs, - for an empty log and ? for an unknown one.
-A log may be followed by “term 3”, “vote S2”, “down”, “leader” and “nextIndex 4”. With a leader, a table shows how it repairs the other logs. A position can have 9 nodes, 20 entries in a log, and 15 different terms.
-Exit code: 0 = answered, 1 = --scenario has no run to write, 2 = invalid arguments, 3 = the file cannot be written.</source>
-        <translation>判断这些日志能否出现、谁能赢得选举，以及每个条目的命运。请写出每份日志的任期：日志之间用 / 分隔，- 表示空日志，? 表示未知日志。
-日志后面可以跟“term 3”、“vote S2”、“down”、“leader”和“nextIndex 4”。有领导者时，会用表格显示它如何修复其他日志。一个局面最多有 9 个节点、15 个不同的任期，每份日志最多 20 个条目。
-退出码：0 = 已回答，1 = --scenario 没有可写的运行，2 = 参数无效，3 = 无法写入文件。</translation>
-    </message>
-    <message>
         <source>Let the leader skip a term with each rejection.</source>
         <translation>让领导者每次被拒绝时跳过一个任期。</translation>
     </message>
@@ -9921,6 +9917,14 @@ There are also four examples.</source>
     <message>
         <source>This shows the unsafe run:</source>
         <translation>以下命令显示那次不安全的运行：</translation>
+    </message>
+    <message>
+        <source>Tells whether the logs can occur, who can win an election, and what becomes of each entry. Write the terms of each log, with / between logs, - for an empty log and ? for an unknown one. If LOGS is a single -, they are read from standard input.
+A log may be followed by “term 3”, “vote S2”, “down”, “leader” and “nextIndex 4”. With a leader, a table shows how it repairs the other logs. A position can have 9 nodes, 20 entries in a log, and 15 different terms.
+Exit code: 0 = answered, 1 = --scenario has no run to write, 2 = invalid arguments, 3 = the file cannot be written.</source>
+        <translation>判断这些日志能否出现、谁能赢得选举，以及每个条目的命运。请写出每份日志的任期：日志之间用 / 分隔，- 表示空日志，? 表示未知日志。如果 LOGS 只是一个 -，则从标准输入读取。
+日志后面可以跟“term 3”、“vote S2”、“down”、“leader”和“nextIndex 4”。有领导者时，会用表格显示它如何修复其他日志。一个局面最多有 9 个节点、15 个不同的任期，每份日志最多 20 个条目。
+退出码：0 = 已回答，1 = --scenario 没有可写的运行，2 = 参数无效，3 = 无法写入文件。</translation>
     </message>
 </context>
 <context>
@@ -10422,6 +10426,10 @@ Exit code: 0 = written, 2 = invalid arguments or files, 3 = the page could not b
         <source>No leader with quorum</source>
         <translation>没有拥有多数的领导者</translation>
     </message>
+    <message>
+        <source>No known leader</source>
+        <translation>无已知领导者</translation>
+    </message>
 </context>
 <context>
     <name>cli::trace</name>
@@ -10590,6 +10598,10 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>
             <numerusform>线性一致性检查 %Ln 次</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1 events, %2 of cluster time</source>
+        <translation>%1 个事件，集群时间 %2</translation>
     </message>
 </context>
 <context>
@@ -12433,6 +12445,22 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>should be a whole number from 1 to %1</source>
         <translation>应为 1 到 %1 之间的整数</translation>
+    </message>
+    <message>
+        <source>Time without a known leader</source>
+        <translation>无已知领导者的时间</translation>
+    </message>
+    <message>
+        <source>No known format or pattern fits, so Raftarium has guessed the nodes from these words: %1. If that is wrong, add a pattern.</source>
+        <translation>没有匹配的已知格式或模式，因此 Raftarium 根据这些词猜测了节点：%1。如果不对，请添加模式。</translation>
+    </message>
+    <message>
+        <source>%1 is denied a pre-vote</source>
+        <translation>%1 的预投票请求被拒绝</translation>
+    </message>
+    <message>
+        <source>Lines understood: %1 of %2. Format: %3, read by guessing.</source>
+        <translation>已理解的行：%1 / %2。格式：%3，含义系猜测。</translation>
     </message>
 </context>
 <context>
@@ -14352,6 +14380,34 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
     <message>
         <source>With Ask me, you predict each step yourself.</source>
         <translation>使用“考考我”，可以自己预测每一步。</translation>
+    </message>
+    <message>
+        <source>Its commitIndex moves to %1 when %2 accepts, because a majority then has that entry from its own term.</source>
+        <translation>%2 接受后，它的 commitIndex 升至 %1，因为此时多数节点已有这个属于其本任期的条目。</translation>
+    </message>
+    <message>
+        <source>Its commitIndex does not move, because it has no entry from its own term (§5.4.2).</source>
+        <translation>它的 commitIndex 不变，因为它没有本任期的条目（§5.4.2）。</translation>
+    </message>
+    <message>
+        <source>Its commitIndex does not move, because these replies give its entries no majority.</source>
+        <translation>它的 commitIndex 不变，因为这些回复不足以让它的条目达到多数。</translation>
+    </message>
+    <message>
+        <source>these logs cannot occur: at index %1, %2 has “%3” and %4 has “%5”, both from term %6, but a leader creates only one entry for each index (§5.3)</source>
+        <translation>这些日志不可能出现：在索引 %1 处，%2 是“%3”，%4 是“%5”，二者都来自任期 %6，但领导者在每个索引处只创建一个条目（§5.3）</translation>
+    </message>
+    <message>
+        <source>“%1” was read as a command, but the entry “%2” has none; give every entry a command, or none</source>
+        <translation>“%1”被读作命令，但条目“%2”没有命令；请为每个条目都写上命令，或者都不写</translation>
+    </message>
+    <message>
+        <source>Its commitIndex does not move, because it steps down before a majority has replied.</source>
+        <translation>它的 commitIndex 不变，因为它在多数节点回复之前就退位了。</translation>
+    </message>
+    <message>
+        <source>Commands such as “%1” are left out. The number before each is its term, unless an index is given too.</source>
+        <translation>“%1”之类的命令已略去。除非同时给出索引，否则每个命令前的数字就是它的任期。</translation>
     </message>
 </context>
 <context>
@@ -16402,6 +16458,10 @@ index %1 and term %2</source>
         <source>every election includes a node that has each committed entry</source>
         <translation>对每个已提交的条目，每次选举都有存有它的节点参与</translation>
     </message>
+    <message>
+        <source>announced entry %1 as committed in term %2, but the entry is from an earlier term, and no leader had the right to commit it. Figure 2, Leaders: commit N only if log[N].term is the current term</source>
+        <translation>在任期 %2 宣布条目 %1 已提交，但该条目来自更早的任期，且没有任何领导者有权提交它。图 2，领导者：仅当 log[N].term 为当前任期时才提交 N</translation>
+    </message>
 </context>
 <context>
     <name>ui::DiagramLegend</name>
@@ -16808,10 +16868,6 @@ index %1 and term %2</source>
         <translation>违反性质：%1</translation>
     </message>
     <message>
-        <source>%1 is no longer the leader. There is no leader now.</source>
-        <translation>%1 不再是领导者。当前没有领导者。</translation>
-    </message>
-    <message>
         <source>With ReadIndex, a majority first confirms the leader. This prevents stale reads without writing to the log.</source>
         <translation>使用 ReadIndex 时，先由多数派确认领导者，无需写日志即可避免过期读。</translation>
     </message>
@@ -16954,6 +17010,14 @@ index %1 and term %2</source>
     <message>
         <source>Was that luck?</source>
         <translation>这是运气吗？</translation>
+    </message>
+    <message>
+        <source>%1 is no longer the leader.</source>
+        <translation>%1 不再是领导者。</translation>
+    </message>
+    <message>
+        <source>There is no leader now.</source>
+        <translation>当前没有领导者。</translation>
     </message>
 </context>
 <context>
@@ -20278,10 +20342,6 @@ index %1 and term %2</source>
 <context>
     <name>ui::OutagePlot</name>
     <message>
-        <source>%1 without a leader so far</source>
-        <translation>至今共 %1 没有领导者</translation>
-    </message>
-    <message>
         <source>Total outage time (s)</source>
         <translation>累计不可用时间（s）</translation>
     </message>
@@ -20292,6 +20352,10 @@ index %1 and term %2</source>
     <message>
         <source>in outages</source>
         <translation>服务中断</translation>
+    </message>
+    <message>
+        <source>%1 without a known leader so far</source>
+        <translation>至今共 %1 没有已知的领导者</translation>
     </message>
 </context>
 <context>
@@ -28557,10 +28621,6 @@ since %2</source>
         <translation>结束时，%1 的变量为：%2。</translation>
     </message>
     <message>
-        <source>The last event before the crash was at %1.</source>
-        <translation>崩溃前的最后一个事件发生在 %1。</translation>
-    </message>
-    <message>
         <source>A clerk&apos;s Get(%1) returned %2.</source>
         <translation>一个 Clerk 的 Get(%1) 返回了 %2。</translation>
     </message>
@@ -30111,6 +30171,22 @@ since %2</source>
     <message>
         <source>%1 committed entry %2 at %3 by counting %4, but not all of them had it on disk.</source>
         <translation>%1 在 %3 把 %4 计入副本并提交了条目 %2，但它们并非都已将其写入磁盘。</translation>
+    </message>
+    <message>
+        <source>The lines that Raftarium understood show no leader at this time, but there may have been one.</source>
+        <translation>Raftarium 理解的各行没有显示此时的领导者，但当时可能有领导者。</translation>
+    </message>
+    <message>
+        <source>This run comes from free text, so its nodes and roles may be wrong guesses. It has no timers and rules.</source>
+        <translation>这次运行来自自由文本，其节点和角色可能猜错。它不含定时器和规则。</translation>
+    </message>
+    <message>
+        <source>Who is the leader?</source>
+        <translation>谁是领导者？</translation>
+    </message>
+    <message>
+        <source>The run does not show which node crashed.</source>
+        <translation>这次运行没有显示是哪个节点崩溃了。</translation>
     </message>
 </context>
 </TS>
