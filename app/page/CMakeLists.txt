@@ -14,7 +14,7 @@ if(RAFTARIUM_WEB AND NOT RAFTARIUM_CLANG)
     "for wasm32. resources/page/debian-packages.txt names Debian's packages. If your compiler is not called "
     "clang++-VERSION, set RAFTARIUM_CLANG to its path.")
 endif()
-if(RAFTARIUM_WEB OR (RAFTARIUM_TESTS AND RAFTARIUM_CLANG)) # Without Clang, the tests that need the engine fail.
+if(RAFTARIUM_WEB)
   include(ExternalProject)
   set(cross_build ${PROJECT_BINARY_DIR}/webassembly)
   ExternalProject_Add(webassembly SOURCE_DIR ${PROJECT_SOURCE_DIR} BINARY_DIR ${cross_build}

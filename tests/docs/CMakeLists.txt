@@ -16,6 +16,8 @@ foreach(guide ${guides})
   set_tests_properties(docs-${name} PROPERTIES TIMEOUT 600)
   test_needs(docs-${name} raftarium-cli)
 endforeach()
+set_tests_properties(docs-guide-debug PROPERTIES LABELS go)
+set_tests_properties(docs-guide-teach PROPERTIES LABELS page) # It exports a page with the engine.
 
 # "Embed a node" compiles its programs against this build's library, which is installed for it as symbolic links.
 if(TEST docs-guide-embed)

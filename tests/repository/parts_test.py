@@ -31,7 +31,7 @@ class Parts(unittest.TestCase):
             with self.subTest(preset):
                 parts = labels_of_parts(preset)
                 tests = {name: own & parts for name, own in labels.items()
-                         if ("long" in own) == (preset == "release-long") and not own & ONLY_IN_CI}
+                         if ("long" in own) == (preset == "release-long") and ("long" in own or not own & ONLY_IN_CI)}
                 self.assertEqual([name for name, own in tests.items() if len(own) != 1], [])
                 self.assertEqual(set().union(*tests.values()), parts)
 

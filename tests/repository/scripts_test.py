@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 """./run and ./test on machines of all kinds: what they install, what they ask for, and when they are silent.
 dpkg-query, apt-get, pacman, sudo and id are played by small scripts; nothing is installed."""
+import json
 import os
 import re
 import shutil
@@ -279,11 +280,12 @@ class ScriptsTest(unittest.TestCase):
 
     def test_only_the_tests_install_their_tools_and_no_script_changes_the_flags(self):
         (self.top / "tests").mkdir()
-        (self.top / "tests/debian-packages.txt").write_text("tshark\n")
+        (self.top / "tests/debian-packages.txt").write_text("python3\n")
+        (self.bin / "python3").symlink_to(sys.executable)
         self.installed("cmake", "ninja-build")
         self.play("id", "echo 0")
         self.play("cmake", f'echo "cmake $*" >> {self.top}/calls; exit 1')
-        for script, packages, options in (("run", "", " -DRAFTARIUM_TESTS=OFF"), ("test", " tshark", "")):
+        for script, packages, options in (("run", "", " -DRAFTARIUM_TESTS=OFF"), ("test", " python3", "")):
             shutil.copy(TOP / script, self.top / script)
             subprocess.run([str(self.bin / "bash"), str(self.top / script)], env={"PATH": str(self.bin)},
                            capture_output=True, check=False)
@@ -292,28 +294,28 @@ class ScriptsTest(unittest.TestCase):
     def prepare_test(self):
         shutil.copy(TOP / "test", self.top / "test")
         (self.top / "build").mkdir()
-        for folder, package in (("tests", "product"), (".ci", "linter"), ("tests/packaging", "lintian"),
-                                ("resources/packaging", "cpack"), ("tests/support", "sanitizer"),
-                                ("tests/windows", "wine")):
-            (self.top / folder).mkdir(exist_ok=True)
-            (self.top / folder / "debian-packages.txt").write_text(package + "\n")
-        self.play("dpkg-query", "for name in cmake ninja-build zlib1g-dev; do echo $name ii; done")
+        for path in [*TOP.glob("tests/**/debian-packages.txt"), *TOP.glob("resources/*/debian-packages.txt")]:
+            (self.top / path.relative_to(TOP)).parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy(path, self.top / path.relative_to(TOP))
+        self.play("dpkg-query", "for name in cmake ninja-build zlib1g-dev python3; do echo $name ii; done")
+        self.play("apt-cache", 'case $2 in *-19-*) echo "Package: $2";; esac')
         self.play("id", "echo 0")
         self.play("nproc", "echo 1")
-        for name in ("cmake", "locale"):
-            self.play(name, "true")
+        self.play("locale", "true")
+        self.play("cmake", f'case "$*" in *_WEB=*) echo engine >> {self.top}/calls;; esac')
         for name in ("tee", "sort"):
             (self.bin / name).symlink_to(shutil.which(name))
         shutil.copy(TOP / ".ci/needed.py", self.top / ".ci")
         (self.bin / "python3").symlink_to(sys.executable)
         self.play_ctest("echo '100% tests passed, 0 tests failed out of 1'")
 
-    def play_ctest(self, script):
+    def play_ctest(self, script, labels=()):
+        listing = json.dumps({"tests": [{"properties": [{"name": "LABELS", "value": labels}]}]})
         self.play("ctest", f'''case "$*" in
                 --help) exec {shutil.which("ctest")} --help;;
                 *"-R *"*) echo "RegularExpression::compile(): Error in compile."; echo '{{"tests": []}}'; exit;;
                 *--print-labels*) echo "All Labels:"; exit;;
-                *--show-only*) echo '{{"tests": [{{}}]}}'; exit;;
+                *--show-only*) echo '{listing}'; exit;;
             esac; echo "ctest $*" >> {self.top}/calls\n{script}''')
 
     def call_test(self, *command, status=0):
@@ -323,17 +325,41 @@ class ScriptsTest(unittest.TestCase):
         self.assertEqual(done.returncode, status, done.stderr)
         return done
 
-    def test_each_kind_of_test_installs_only_its_own_packages_and_ci_installs_all(self):
+    def test_the_chosen_tests_install_only_what_they_need(self):
         self.prepare_test()
-        for command, packages, preset in (
-                (["test"], "product", "release"), (["test", "--lint"], "linter", "release-lint"),
-                (["test", "--packaging"], "lintian cpack", "release-packaging"),
-                (["test", "--windows"], "wine", "release-windows"),
-                ([".ci/run"], "product linter lintian cpack wine", "release-ci"),
-                (["test", "--all"], "product linter lintian cpack wine sanitizer", "tsan -L ^core$")):
-            self.call_test(*command)
-            self.assertIn(f"--no-install-recommends {packages}\n", self.calls())
-            self.assertIn(f"ctest --preset {preset}\n", self.calls())
+        for command, labels, packages, preset in (
+                ("test", ["core", "utilities"], "sqlite3 zsh groff-base", "release"),
+                ("test -R rules", ["core"], "", "release-ci"),
+                ("test -R outside_tap", ["tools", "go"], "golang-go", "release-ci"),
+                ("test -L page", ["page"], "chromium .* clang-19 .*", "release-ci"),
+                ("test --lint", ["lint"], "flake8 .* clang-22 .*", "release-lint"),
+                ("test --packaging", ["packaging"], "lintian .* patchelf .* clang-19 .*", "release-packaging"),
+                ("test --windows", ["windows"], "clang-22 .* wine64", "release-windows"),
+                (".ci/run", ["etcd", "tshark", "page", "lint"], "etcd-server .* tshark .* lld-22 .*", "release-ci"),
+                ("test --part asan-core", ["core"], "clang-22 .*", "asan-ubsan")):
+            self.play_ctest("true", labels)
+            self.call_test(*command.split())
+            self.assertRegex("".join(re.findall("--no-install-recommends (.*)", self.calls())), f"^{packages}$")
+            self.assertIn(f"ctest --preset {preset} -j ", self.calls())
+            self.assertEqual("engine" in self.calls(), bool({"page", "packaging"} & set(labels)))
+
+    def test_the_plain_command_names_exactly_the_groups_that_it_leaves_out(self):
+        self.prepare_test()
+        presets = {each["name"]: each for each in json.loads((TOP / "CMakePresets.json").read_text())["testPresets"]}
+        large = set(re.findall(r"\w+", presets["light"]["filter"]["exclude"]["label"])) - {"long"}
+        self.assertEqual(set(re.findall(r"test -L (\w+)", self.call_test("test").stdout)), large)
+        self.assertNotIn("left out", self.call_test("test", "--ci").stdout)
+        (self.bin / "apt-get").unlink()
+        for name in ("sqlite3", "zsh", "groff"):
+            self.play(name, "true")
+        self.assertEqual(set(re.findall(r"test -L (\w+)", self.call_test("test").stdout)), large | {"xvfb"})
+        self.assertRegex(self.calls(), r"release-long -j 2 -LE \^\(long\|go\|.*\|xvfb\)")
+
+    def test_the_jobs_follow_the_cores(self):
+        self.prepare_test()
+        self.play("nproc", "echo 12")
+        self.call_test("test")
+        self.assertIn(" -j 13", self.calls())
 
     def test_all_is_the_parts_that_the_help_names_and_each_runs_alone(self):
         self.prepare_test()
@@ -356,7 +382,7 @@ class ScriptsTest(unittest.TestCase):
     def test_its_own_options_may_follow_those_of_ctest(self):
         self.prepare_test()
         self.call_test("test", "-R", "name", "-j4", "--no-tests=ignore", "-V", "--part", "seeds-core", "--", "--lint")
-        self.assertIn("ctest --preset release-seeds -L ^core$ -R name -j4 --no-tests=ignore -V --lint\n", self.calls())
+        self.assertIn("ctest --preset release-seeds -j 2 -L ^core$ -R name -j4 --no-tests=ignore -V --lint\n", self.calls())
 
     def test_an_option_of_ctest_that_lists_no_tests_works(self):
         self.prepare_test()
@@ -387,8 +413,9 @@ class ScriptsTest(unittest.TestCase):
         self.play_ctest("".join(f"echo '{line}'\n" for line in [*lines, count, "Total Test time = 9999.00 sec"]) + "exit 8")
         ending = self.call_test("test", status=1).stdout.split("Stages:")[1]
         self.assertRegex(" ".join(ending.split()),
-                         r"^\d+ s installing packages \d+ s configuring \d+ s building \d+ s testing Slowest tests: "
-                         f"1030 s name_4 120 s name_2 10 s name_5 9 s name_1 4 s name_7 {count}$")
+                         r"^\d+ s installing packages \d+ s configuring \d+ s installing the tests' programs "
+                         r"\d+ s building \d+ s testing Slowest tests: "
+                         f"1030 s name_4 120 s name_2 10 s name_5 9 s name_1 4 s name_7 These groups .* {count}$")
 
     def test_run_shows_the_window_or_the_terminal(self):
         shutil.copy(TOP / "run", self.top / "run")

@@ -23,7 +23,7 @@ RELEASE = {
 RELEASE_FILES = sum(RELEASE.values(), [])
 
 
-class Workflows(unittest.TestCase):
+class ScriptCase(unittest.TestCase):
     def setUp(self):
         self.place = Path(self.enterContext(tempfile.TemporaryDirectory()))
         for name in ("brew", "gh"):
@@ -37,6 +37,23 @@ class Workflows(unittest.TestCase):
         self.assertEqual(done.returncode, code, done.stdout[-4000:] + done.stderr[-4000:])
         return done
 
+
+class Site(ScriptCase):
+    def test_the_site_has_the_course_and_needs_the_engine(self):
+        self.script("site", BIN, "my site", GITHUB_REPOSITORY="")
+        page = (self.place / "my site/index.html").read_text(encoding="utf-8")
+        self.assertIn("<html", page)
+        self.assertIn('"manual":""', page)
+        self.assertIn("./run --web", self.script("site", "elsewhere", "my site", code=1).stderr)
+
+    def test_the_published_site_links_to_the_docs_of_its_commit(self):
+        self.script("site", BIN, "site", GITHUB_SERVER_URL="https://example.org", GITHUB_REPOSITORY="a/b",
+                    GITHUB_SHA="c0ffee")
+        self.assertIn('"manual":"https://example.org/a/b/blob/c0ffee/docs/README.md"',
+                      (self.place / "site/index.html").read_text(encoding="utf-8"))
+
+
+class Workflows(ScriptCase):
     def test_steps_call_only_our_scripts(self):
         text = "".join(file.read_text() for file in (SOURCE / ".github/workflows").iterdir())
         commands = re.findall(r"^[ -]*run: (.*)", text, re.M)
@@ -55,19 +72,6 @@ class Workflows(unittest.TestCase):
     def test_the_short_run(self):
         self.assertIn("The short run passed.", self.script("smoke", BIN).stderr)
         self.script("smoke", self.place, code=127)
-
-    def test_the_site_has_the_course_and_needs_the_engine(self):
-        self.script("site", BIN, "my site", GITHUB_REPOSITORY="")
-        page = (self.place / "my site/index.html").read_text(encoding="utf-8")
-        self.assertIn("<html", page)
-        self.assertIn('"manual":""', page)
-        self.assertIn("./run --web", self.script("site", "elsewhere", "my site", code=1).stderr)
-
-    def test_the_published_site_links_to_the_docs_of_its_commit(self):
-        self.script("site", BIN, "site", GITHUB_SERVER_URL="https://example.org", GITHUB_REPOSITORY="a/b",
-                    GITHUB_SHA="c0ffee")
-        self.assertIn('"manual":"https://example.org/a/b/blob/c0ffee/docs/README.md"',
-                      (self.place / "site/index.html").read_text(encoding="utf-8"))
 
     def test_homebrew_installs_the_libraries(self):
         words = set(self.script("homebrew", "librsvg").stdout.split())

@@ -3,6 +3,8 @@
 
 #include "raftcore/platform/supervisor.h"
 
+#include <QMetaMethod>
+
 #include <iostream>
 #include <map>
 #include <string>
@@ -21,6 +23,19 @@ bool testclass::add(const char* name, Main main)
 {
     classes().emplace(name, main);
     return true;
+}
+
+QStringList testclass::chosenFunctions(const QMetaObject& test)
+{
+    const QStringList apart = qEnvironmentVariable("RAFTARIUM_APART").split(u',', Qt::SkipEmptyParts);
+    const QStringList fixtures{"initTestCase", "cleanupTestCase", "init", "cleanup"};
+    QStringList functions;
+    for (int i = test.methodOffset(); i < test.methodCount() && !apart.isEmpty(); ++i) {
+        const QString name = QString::fromLatin1(test.method(i).name());
+        if (!apart.contains(name) && !fixtures.contains(name) && !name.endsWith(u"_data"))
+            functions << name;
+    }
+    return functions;
 }
 
 int main(int count, char** arguments)

@@ -11,10 +11,25 @@ using Main = int (*)(int count, char** arguments);
 
 bool add(const char* name, Main main);
 
+// Empty, which means all, unless RAFTARIUM_APART names functions that ctest runs as a test of their own (test_apart).
+QStringList chosenFunctions(const QMetaObject& test);
+
 // A test of many seeds takes a sample of them, unless this holds. ./test --all sets the variable.
 inline bool triesEverySeed()
 {
     return qEnvironmentVariableIsSet("RAFTARIUM_EVERY_SEED");
+}
+
+// Plain ./test takes a smaller sample than ./test --ci in its slowest tests, too small to have every kind of case.
+inline bool triesFewSeeds()
+{
+    return qEnvironmentVariableIsSet("RAFTARIUM_FEW_SEEDS") && !triesEverySeed();
+}
+
+template <class Size>
+Size sample(Size few, Size usual, Size every)
+{
+    return triesEverySeed() ? every : triesFewSeeds() ? few : usual;
 }
 
 template <class Test, class Application>
@@ -23,7 +38,7 @@ int run(int count, char** arguments)
     const Application application(count, arguments);
     Application::setAttribute(Qt::AA_Use96Dpi);
     Test test;
-    return QTest::qExec(&test, count, arguments);
+    return QTest::qExec(&test, Application::arguments() + chosenFunctions(Test::staticMetaObject));
 }
 
 } // namespace testclass

@@ -12,4 +12,5 @@ test_helper(native_transcript SOURCES transcript.cpp nativemain.cpp LINK raftari
 set(cross_build ${PROJECT_BINARY_DIR}/webassembly)
 add_test(NAME webassembly_lessons COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/lessons_test.py
   $<TARGET_FILE:native_transcript> ${cross_build}/bin/transcript.wasm ${PROJECT_BINARY_DIR}/translations)
-set_tests_properties(webassembly_lessons PROPERTIES TIMEOUT 300)
+set_tests_properties(webassembly_lessons PROPERTIES LABELS page TIMEOUT 300)
+test_needs(webassembly_lessons native_transcript raftarium-cli)

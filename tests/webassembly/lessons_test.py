@@ -24,7 +24,7 @@ def lines_of(*command):
 
 class LessonsTest(unittest.TestCase):
     def test_the_transcripts_are_equal(self):
-        self.assertTrue(Path(MODULE).exists(), "the module was not built: see tests/debian-packages.txt")
+        self.assertTrue(Path(MODULE).exists(), "the module was not built: configure with -DRAFTARIUM_WEB=ON")
         exercises = sorted(RESOURCES.glob("exercises/*.json"))
         files = sorted(RESOURCES.glob("scenarios/[0-9]*.json")) + exercises
         native = lines_of(NATIVE, TRANSLATIONS, *files)

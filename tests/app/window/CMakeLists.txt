@@ -3,6 +3,7 @@ foreach(name scenarios forks experiments whatif names complaints start runs)
   raftarium_test(app_window_${name} SOURCES tst_${name}.cpp LINK app_window)
 endforeach()
 set_tests_properties(app_window_runs PROPERTIES TIMEOUT 600) # Go compiles its library for virtual time.
+test_apart(app_window_runs go aLabsRaftIsSteppedUndoneAndExplained aFailedTestIsDiagnosedWhileOthersStillRun)
 
 raftarium_test(app_window_window SOURCES tst_window.cpp LINK app_window raftarium_translations)
 
@@ -18,8 +19,8 @@ raftarium_test(app_window_tour_steps SOURCES tst_tour.cpp LINK app_window)
 set(first_steps Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/first_steps.py $<TARGET_FILE:raftarium>)
 add_test(NAME app_window_first_steps COMMAND ${first_steps})
 add_test(NAME app_window_first_steps_long COMMAND ${first_steps} --hesitate 30)
-set_tests_properties(app_window_first_steps PROPERTIES TIMEOUT 600 COST 70) # It mostly waits, so it starts early.
-set_tests_properties(app_window_first_steps_long PROPERTIES LABELS "long;systems" TIMEOUT 1200)
+set_tests_properties(app_window_first_steps PROPERTIES LABELS xvfb TIMEOUT 600 COST 70) # It mostly waits, so it starts early.
+set_tests_properties(app_window_first_steps_long PROPERTIES LABELS "long;systems;xvfb" TIMEOUT 1200)
 test_needs(app_window_languages raftarium)
 test_needs(app_window_first_steps raftarium)
 

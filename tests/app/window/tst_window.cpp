@@ -139,6 +139,8 @@ private Q_SLOTS:
         QTest::addColumn<QString>("workspace");
         for (const auto& [theme, name] : {std::pair(ui::ThemePreference::Light, "light"), {ui::ThemePreference::Dark, "dark"}}) {
             for (const QSize size : {QSize(1024, 700), QSize(1440, 900), QSize(1920, 1080)}) {
+                if (testclass::triesFewSeeds() && size.width() > 1024)
+                    continue;
                 for (const char* workspace : {"learn", "faults", "analyze"})
                     QTest::addRow("%s-%s-%dx%d", workspace, name, size.width(), size.height()) << theme << size << QString::fromLatin1(workspace);
             }

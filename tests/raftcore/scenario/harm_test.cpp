@@ -184,7 +184,7 @@ class HarmTest : public QObject {
 private Q_SLOTS:
     void modelAndLabAgreeAfterEveryMove()
     {
-        const std::uint32_t games = testclass::triesEverySeed() ? 20'000 : 1'000;
+        const std::uint32_t games = testclass::sample(300U, 1'000U, 20'000U);
         for (std::uint32_t seed = 1; seed <= games; ++seed)
             QCOMPARE(differenceInGame(seed), QString());
         qInfo("%d moves, %d games with harm", m_moves, m_harms);

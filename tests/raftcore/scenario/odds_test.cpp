@@ -17,6 +17,7 @@
 #include <QFile>
 
 #include <cmath>
+#include <span>
 
 namespace odds_test {
 
@@ -219,8 +220,8 @@ private Q_SLOTS:
     // If the repetition is fair, the true outage is as likely to have any rank among three repeated ones.
     void theTrueOutageFallsIntoEachQuarter()
     {
-        const auto seeds =
-            static_cast<std::uint64_t>(std::max(600, qEnvironmentVariableIntValue("RAFTARIUM_ODDS_SEEDS")));
+        const auto seeds = static_cast<std::uint64_t>(std::max(
+            testclass::triesFewSeeds() ? 150 : 600, qEnvironmentVariableIntValue("RAFTARIUM_ODDS_SEEDS")));
         std::array<std::array<int, 4>, kindsOfIncident + 1> quarters{}; // The last row has the sums.
         for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
             const auto [run, at] = randomIncident(seed);
@@ -241,7 +242,7 @@ private Q_SLOTS:
         }
         for (const auto& row : quarters)
             qInfo("%d %d %d %d", row[0], row[1], row[2], row[3]);
-        for (const auto& row : quarters) {
+        for (const auto& row : std::span(quarters).last(testclass::triesFewSeeds() ? 1 : quarters.size())) {
             const double expected = (row[0] + row[1] + row[2] + row[3]) / 4.0;
             double chiSquare = 0;
             for (const int count : row)

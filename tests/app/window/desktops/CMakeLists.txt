@@ -4,7 +4,7 @@ raftarium_test(app_window_desktop SOURCES tst_desktop.cpp LINK app_window)
 
 add_test(NAME app_window_like_a_mac COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/like_a_mac.py
   $<TARGET_FILE_DIR:raftarium> $<TARGET_FILE:test_window>)
-set_tests_properties(app_window_like_a_mac PROPERTIES TIMEOUT 600)
+set_tests_properties(app_window_like_a_mac PROPERTIES LABELS xvfb TIMEOUT 600)
 test_needs(app_window_like_a_mac raftarium raftarium-cli test_window)
 
 add_test(NAME app_window_newest_qt COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/newest_qt.py

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: MIT
-// Plays random seeds, or the scripts in the files and folders that it is given. See docs/building.md.
+// Plays random seeds, or the scripts in the files and folders that it is given. See docs/developing.md.
 #include "raftcore/platform/supervisor.h"
 #include "raftcore/scenario/library.h"
 #include "tests/app/window/random/chooser.h"
@@ -122,7 +122,7 @@ void print(const QString& source, Report report)
 bool playSeeds(User& user)
 {
     const QString range =
-        qEnvironmentVariable("RAFTARIUM_SEEDS", testclass::triesEverySeed() ? u"1-120"_s : u"1-12"_s);
+        qEnvironmentVariable("RAFTARIUM_SEEDS", testclass::sample(u"1-4"_s, u"1-12"_s, u"1-120"_s));
     const uint first = range.section(u'-', 0, 0).toUInt(), last = range.section(u'-', -1).toUInt();
     if (first == 0 || last < first) {
         print(u"RAFTARIUM_SEEDS must be a seed such as 17, or a range such as 1-2000."_s);

@@ -82,7 +82,7 @@ class LessonRoomTest : public QObject {
             + outOfView(room, isNotQuestion);
     }
 
-    // The sample sees each lesson in one language and at one size.
+    // The usual sample sees each lesson in one language and at one size.
     void checkEveryCaption(const char* language, qsizetype first)
     {
         Room room(language);
@@ -91,7 +91,7 @@ class LessonRoomTest : public QObject {
         QStringList problems;
         for (const QSize size : {QSize(1024, 700), QSize(1280, 720), QSize(1366, 768)}) {
             room.window.resize(size);
-            const qsizetype stride = testclass::triesEverySeed() ? 1 : 9;
+            const qsizetype stride = testclass::sample(45, 9, 1);
             for (qsizetype k = first++ % stride; k < names.size(); k += stride) {
                 const QString& name = names[k];
                 QVERIFY2(room.open(name), qPrintable(name));
@@ -143,7 +143,8 @@ class LessonRoomTest : public QObject {
         for (const char* language : {"en", "de", "zh_CN"}) {
             for (const QSize size : {QSize(1366, 768), QSize(1280, 720), QSize(1024, 700)}) {
                 for (const char* workspace : {"learn", "faults"}) {
-                    if (testclass::triesEverySeed() || QList{0, 9, 16}.contains(row++))
+                    if (testclass::triesEverySeed()
+                        || (testclass::triesFewSeeds() ? QList{9} : QList{0, 9, 16}).contains(row++))
                         QTest::addRow("%s %d %s", language, size.width(), workspace)
                             << size << QByteArray(language) << "view.workspace." + QString(workspace);
                 }

@@ -137,7 +137,7 @@ private Q_SLOTS:
 
     void theToolbarHasEveryCommandOfAnExercise()
     {
-        for (const char* language : {"en", "de", "zh_CN"}) {
+        for (const char* language : testclass::triesFewSeeds() ? QList{"de"} : QList{"en", "de", "zh_CN"}) {
             Room room(language);
             for (const raft::scenario::Shipped& each : raft::scenario::shippedExercises()) {
                 if (!testclass::triesEverySeed() && each.name < "e09")

@@ -101,7 +101,7 @@ private Q_SLOTS:
             }
         }
         const std::uint64_t seeds = books.size() * (testclass::triesEverySeed() ? 4 : 1);
-        for (std::uint64_t seed = 0; seed < seeds; ++seed) {
+        for (std::uint64_t seed = 0; seed < seeds; seed += testclass::triesFewSeeds() ? 7U : 1U) {
             const auto& [name, rules] = books[seed % books.size()];
             const QString problem = judge(test::chaosRun(seed, rules));
             QVERIFY2(problem.isEmpty(),
@@ -117,7 +117,8 @@ private Q_SLOTS:
                          qPrintable(QString::fromStdString(each.name + ' ' + variant + ", ") + problem));
             }
         }
-        QVERIFY2(m_judge.unmetCases().isEmpty(), qPrintable(m_judge.unmetCases().join(u'\n')));
+        QVERIFY2(testclass::triesFewSeeds() || m_judge.unmetCases().isEmpty(),
+                 qPrintable(m_judge.unmetCases().join(u'\n')));
         // Only a crash within the step and a reply from a node that is leaving go without checks.
         QVERIFY2(m_silences * 100 < m_messages,
                  qPrintable(QStringLiteral("%1 of %2").arg(m_silences).arg(m_messages)));

@@ -175,7 +175,7 @@ private Q_SLOTS:
         const auto facts = ui::indexOf(*store);
         const ui::Subject selected =
             *run.selected ? ui::Subject(ui::NodeRef{NodeId(run.selected)}) : ui::Subject();
-        for (Time at = from; at <= to; at += (to - from) / (testclass::triesEverySeed() ? 7 : 1)) {
+        for (Time at = from; at <= to; at += testclass::sample(2 * (to - from), to - from, (to - from) / 7)) {
             ui::why::Evidence evidence(history.stateAt(at), at, *store, facts);
             evidence.prover = [&](const ui::why::Hypothesis& hypothesis) { // Advice is not the subject.
                 return hypothesis.suspects.front().remedy.empty() ? *ui::why::prove(hypothesis, *store)

@@ -201,8 +201,7 @@ private Q_SLOTS:
     void seededRuns()
     {
         const QStringList range =
-            qEnvironmentVariable("RAFTARIUM_SEEDS",
-                                 QLatin1String(testclass::triesEverySeed() ? "1-200" : "1-24"))
+            qEnvironmentVariable("RAFTARIUM_SEEDS", QLatin1String(testclass::sample("1-6", "1-24", "1-200")))
                 .split(u'-');
         std::vector<qsizetype> first;
         std::vector<qsizetype> all;
@@ -226,7 +225,7 @@ private Q_SLOTS:
     void changedLines()
     {
         for (std::uint64_t seed = 0; seed < allChanges().size() * (testclass::triesEverySeed() ? 8 : 1);
-             ++seed) {
+             seed += testclass::triesFewSeeds() ? 4U : 1U) {
             const RuleInfo& change = allChanges().at(seed % allChanges().size());
             test::Prng random(seed);
             const QString options =
@@ -271,7 +270,9 @@ private Q_SLOTS:
     // A caption may stop in the midst of a step, where no fork can begin. So only the facts are verified.
     void lessons()
     {
-        for (const scenario::Shipped& shipped : scenario::shipped()) {
+        for (std::size_t count = 0; const scenario::Shipped& shipped : scenario::shipped()) {
+            if (testclass::triesFewSeeds() && count++ % 5 != 0)
+                continue;
             const auto lesson = scenario::find(shipped.name);
             std::vector<std::string> variants{std::string(scenario::standard)};
             std::ranges::transform(lesson->variants, std::back_inserter(variants),
@@ -457,6 +458,8 @@ private Q_SLOTS:
     // This needs the functions above.
     void everyKindWasConfirmed()
     {
+        if (testclass::triesFewSeeds())
+            QSKIP("This needs the seeds of ./test --ci.");
         for (const ClaimKind* kind : ui::why::allClaimKinds()) {
             if (!m_confirmed.contains(kind))
                 m_wrong << "Never confirmed: " + QString::fromUtf8(kind->sentence.one);

@@ -3,6 +3,7 @@
 // its story. With RAFTARIUM_FIRST_FAILURE=1, the first seed that fails is the last.
 #include "tests/raftcore/node/simulation/operator.h"
 #include "tests/support/paths.h"
+#include "tests/support/testclass.h"
 
 #include <QFile>
 #include <QTest>
@@ -32,7 +33,8 @@ class SimulationTest : public QObject {
 private Q_SLOTS:
     void noSlipLosesAWriteOrStopsTheMajority()
     {
-        const QStringList range = qEnvironmentVariable("RAFTARIUM_SEEDS", "1-300").split('-');
+        const QStringList range =
+            qEnvironmentVariable("RAFTARIUM_SEEDS", testclass::triesFewSeeds() ? "1-50" : "1-300").split('-');
         const std::uint64_t first = range.first().toULongLong(), last = range.last().toULongLong();
         const std::string only = qgetenv("RAFTARIUM_SLIP").toStdString();
         const std::vector<std::string_view> slips = Operator::slipNames();
