@@ -11,7 +11,6 @@
 
 #include <QLineEdit>
 #include <QPointer>
-#include <QToolButton>
 
 // Checks the rules for the whole window: its text can be read, the picture has half of its height, and nothing moves.
 namespace wholewindow {
@@ -54,8 +53,6 @@ inline bool scrolls(const QWidget* widget, Qt::Orientation way)
             return true;
         if (way == Qt::Horizontal && qobject_cast<const QLineEdit*>(widget) != nullptr)
             return true;
-        if (way == Qt::Horizontal && widget->inherits("QTabBar")) // It shows arrows if its tabs do not fit.
-            return std::ranges::any_of(widget->findChildren<QToolButton*>(), &QWidget::isVisible);
     }
     return false;
 }

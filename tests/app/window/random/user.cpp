@@ -29,10 +29,13 @@ User::User(VirtualTimeApplication& application) : m_application(application)
 
 void User::makeWindow()
 {
+    const QSize size = m_window ? m_window->size() : QSize();
     m_window.reset();
     m_themes.setFontScale(1); // Presenter mode may have been on.
     m_window = std::make_unique<app::MainWindow>(m_themes, m_languages);
     m_window->restoreLayout();
+    if (size.isValid()) // Qt has shrunk it to the offscreen platform's screen, which is 800 pixels wide.
+        m_window->resize(size);
     m_window->show();
     QObject::connect(&m_window->session(), &ui::Session::submitted,
                      [this](const std::vector<raft::cluster::Command>& commands) {
