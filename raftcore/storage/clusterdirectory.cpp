@@ -149,7 +149,7 @@ ClusterDirectory::Made ClusterDirectory::open(const QString& path)
     if (!manifest)
         return manifest.error();
     opened->m_manifest = std::move(*manifest);
-    QFile::remove(temporaryMarkIn(path)); // Whoever opens what a killed program has left wants to keep it.
+    QFile::remove(temporaryMarkIn(path)); // A user who opens a killed program's directory wants to keep it.
     return opened;
 }
 

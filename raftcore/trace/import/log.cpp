@@ -159,10 +159,12 @@ private:
         dropSharedNames(files);
         if (format.empty())
             format = hasTicks ? "dslogs" : "text";
-        for (Lines& lines : files) {
-            for (Line& line : lines) { // In dslogs, the node has a column of its own.
-                if (format == "dslogs" && afterNode(line).size() < line.words.size())
-                    line.nodeWords = line.peerWords = {};
+        if (format == "dslogs") { // The node has a column of its own.
+            for (Lines& lines : files) {
+                for (Line& line : lines) {
+                    if (afterNode(line).size() < line.words.size())
+                        line.nodeWords = line.peerWords = {};
+                }
             }
         }
         m_addresses.settle(files, fileNames);

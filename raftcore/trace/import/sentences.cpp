@@ -5,7 +5,6 @@
 #include "raftcore/trace/import/layout.h"
 #include "raftcore/trace/import/shape.h"
 
-#include <span>
 #include <unordered_map>
 
 namespace raft::trace::logs {
@@ -112,6 +111,8 @@ public:
     // Tells each line which of its words became its nodes. The lines of one form share them, so they are found once.
     void quoteNames(const Layout& layout) const
     {
+        if (!m_hosts.empty())
+            return;
         std::map<std::tuple<std::size_t, int, std::int64_t>, std::string> known;
         const auto wordsAt = [&](const Occurrence& each, int slot) {
             const std::int64_t number = each.at(slot);
@@ -124,7 +125,7 @@ public:
             }
             return words->second;
         };
-        for (const Occurrence& each : m_hosts.empty() ? std::span(m_lines) : std::span<const Occurrence>()) {
+        for (const Occurrence& each : m_lines) {
             const Sentence& sentence = m_forms[each.form].sentence;
             if (each.line->node.isEmpty())
                 continue;

@@ -455,7 +455,7 @@ private Q_SLOTS:
             const logs::Run& run = log->runs.front();
             const bool isTold = logs::summaryText(*log).find("guess") != std::string::npos;
             if (isTold == run.guessedNames.empty() || (isTold && run.guessedNames.size() != run.nodes.size()))
-                return QStringLiteral("not every guess is told");
+                return QStringLiteral("a guess is not shown");
             return isTold ? QString::fromStdString(run.warnings.back()).section(": ", 1).section(". If", 0, 0)
                           : QString();
         };
