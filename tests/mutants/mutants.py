@@ -348,11 +348,12 @@ class Workshop:
 
     def passes(self, folder, changed, target, arguments, seconds):
         program = os.path.join(self.work, target)
-        archive = "lib" + folder.replace("/", "_") + ".a"
         command = list(self.link_command(target))
         command[command.index("-o") + 1] = program
-        first = next(k for k, word in enumerate(command) if word.endswith(archive))
-        command[first:] = self.library(folder, changed) + [word for word in command[first:] if not word.endswith(archive)]
+        # A program names a library by its archive, and may also name its objects (link_libraries_first).
+        original = re.compile(rf"^{folder}/(lib\w+\.a$|CMakeFiles/)")
+        first = next(k for k, word in enumerate(command) if original.search(word))
+        command[first:] = self.library(folder, changed) + [word for word in command[first:] if not original.search(word)]
         subprocess.run(command, cwd=self.build, check=True)
         settings = [word for word in arguments if word.startswith("RAFTARIUM_")]
         environment = ["env", "QTEST_FUNCTION_TIMEOUT=900000", "RAFTARIUM_FIRST_FAILURE=1", *settings]
