@@ -10,7 +10,7 @@ namespace {
 
 std::string hostOf(const std::string& address)
 {
-    const std::string host = address.substr(0, address.rfind(':'));
+    const std::string host = withoutPort(address);
     return host == "127.0.0.1" || host == "[::1]" ? "localhost" : host;
 }
 

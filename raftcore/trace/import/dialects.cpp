@@ -45,6 +45,31 @@ void giveToOnlyWriter(Lines& lines)
     }
 }
 
+// At each start, etcd prints "ID became follower at term 5", and then "newRaft ID [peers: …".
+void markStartsOfEtcd(Lines& lines, const std::function<NodeId(const QString&)>& idOf)
+{
+    static const auto start = expression(R"(\bnewRaft ([\da-f]{1,16}) \[peers)");
+    std::map<NodeId, Line*> latest;
+    for (Line& line : lines) {
+        if (line.isInterpreted)
+            continue;
+        if (!line.node.isEmpty() && !line.isHearsay)
+            latest[line.node] = &line;
+        if (!mentions(line, "newRaft "))
+            continue;
+        const auto before = latest.find(idOf(start.match(searchedPart(line.words)).captured(1)));
+        if (before != latest.end() && before->second->meaning == Meaning::Follower)
+            before->second->meaning = Meaning::Up;
+    }
+}
+
+// hashicorp/raft calls itself "Node at 10.0.0.1:8300 [Follower]".
+std::string ownAddressIn(const Line& line)
+{
+    static const auto address = expression(R"(Node at (\S+) \[)");
+    return mentions(line, "Node") ? address.match(searchedPart(line.text)).captured(1).toStdString() : "";
+}
+
 } // namespace
 
 // Panics, timeouts and the race detector print stacks, whose frames name functions such as becomeLeader.
@@ -170,6 +195,7 @@ void readEtcd(Lines& lines, HostNames& names)
             line.meaning = Meaning::Vote;
         }
     }
+    markStartsOfEtcd(lines, idOf);
     giveToOnlyWriter(lines);
 }
 
@@ -196,6 +222,14 @@ std::map<std::string, Lines> splitByContainer(const Lines& lines)
     return containers;
 }
 
+void expectServers(const Lines& lines, HostNames& names)
+{
+    for (const Line& line : lines) {
+        if (const std::string address = ownAddressIn(line); !address.empty())
+            names.expect(address);
+    }
+}
+
 void readHashicorp(Lines& lines, Addresses& addresses, const std::function<NodeId()>& nodeOfFile)
 {
     const std::string term = R"((?:.*?[ "]term"?[ =:](?<term>\d+))?)";
@@ -203,15 +237,15 @@ void readHashicorp(Lines& lines, Addresses& addresses, const std::function<NodeI
         {Meaning::None, expression(R"((?i)entering (?<role>follower|candidate|leader) state)" + term)},
         {Meaning::Leader, expression("(?i)election won" + term)},
         {Meaning::None, expression("(?i)(?<!pre-)(?:vote granted|voting for self)" + term)},
+        // Each start prints "initial configuration: index=7 servers=…".
+        {Meaning::Up, expression(R"((?i)initial configuration\b.*\bindex"?[=:])")},
     };
-    static const auto address = expression(R"(Node at (\S+) \[)");
     for (Line& line : lines) {
         const QString text = searchedPart(line.words);
         if (line.isInterpreted || !matchPhrase(phrases, text, line).hasMatch())
             continue;
-        const std::string host = address.match(text).captured(1).toStdString();
-        if (!host.empty())
-            line.node = addresses.nodeNamedBy(host);
+        if (const std::string address = ownAddressIn(line); !address.empty())
+            line.node = addresses.nodeNamedBy(address);
     }
     // The JSON form leaves out the address.
     const auto first = std::ranges::find_if(

@@ -85,6 +85,11 @@ private:
         const NodeId& id = line.node;
         const Meaning meaning = line.meaning;
         const bool isActive = meaning >= Meaning::Leader && meaning <= Meaning::Vote && !line.isExported;
+        // A killed process writes no last line, so only its next start shows that it had stopped.
+        if (meaning == Meaning::Up && m_haveActed.erase(id) > 0)
+            m_facts.stop(id);
+        if (isActive)
+            m_haveActed.insert(id);
         if (!m_facts.node(id).isUp && (meaning == Meaning::Up || isActive))
             m_facts.start(id, line.isExported ? std::optional(indexIn(line)) : std::nullopt);
         if (meaning == Meaning::Leader) {
@@ -172,6 +177,7 @@ private:
     Deriver m_facts;
     std::multimap<std::size_t, std::size_t> m_sends, m_ends; // line → message
     std::map<std::size_t, PacketId> m_packets;               // by message
+    std::set<NodeId> m_haveActed;                            // since they last started
     NodeId m_termlessLeader;
 };
 

@@ -134,8 +134,11 @@ private:
         if (format.empty() && std::any_of(files.begin(), files.end(), isHashicorp))
             format = "hashicorp";
         std::vector<std::string> fileNames = m_log.files;
-        if (format == "hashicorp")
+        if (format == "hashicorp") {
             splitContainers(files, fileNames);
+            for (const Lines& lines : files)
+                expectServers(lines, m_names);
+        }
         bool hasTicks = false;
         for (Lines& lines : files) {
             readStackTraces(lines);

@@ -20,13 +20,8 @@ std::string endOf(const std::string& name, std::size_t size)
     return name.substr(leavesWord ? joint + 1 : name.size() - size);
 }
 
-std::string withoutPort(const std::string& address)
-{
-    return address.substr(0, address.rfind(':'));
-}
-
-// "vault-1.vault.svc:8201" becomes vault-1. A second server with that name gets its domain too, or its port if it is on
-// the same host.
+// "vault-1.vault.svc:8201" becomes vault-1. Servers that share that name get their domains too, or their ports if they
+// are on the same host.
 std::vector<std::string> namesOf(const std::string& address, bool sharesHost)
 {
     static const auto hasDomain = expression(R"(^((?!\d+\.)[\w-]+)\.([\w-]+)[\w.-]*(:\d+)?$)");
@@ -46,16 +41,42 @@ std::vector<std::string> namesOf(const std::string& address, bool sharesHost)
 
 } // namespace
 
+std::string withoutPort(const std::string& address)
+{
+    return address.substr(0, address.rfind(':'));
+}
+
+void HostNames::expect(const std::string& address)
+{
+    if (m_addresses.size() > files::limit::recordingNodes || !m_addresses.insert(address).second)
+        return;
+    m_addressesByName[withoutPort(address)].insert(address);
+    for (const std::string& name : namesOf(address, false))
+        m_addressesByName[name].insert(address);
+}
+
+// The last name always stays, because of() numbers it if nothing else tells two servers apart.
+std::vector<std::string> HostNames::ownNamesOf(const std::string& address) const
+{
+    const auto isShared = [this](const std::string& name) {
+        const auto found = m_addressesByName.find(name);
+        return found != m_addressesByName.end() && found->second.size() > 1;
+    };
+    std::vector<std::string> names = namesOf(address, isShared(withoutPort(address)));
+    names.erase(std::remove_if(names.begin(), names.end() - 1, isShared), names.end() - 1);
+    return names;
+}
+
 NodeId HostNames::of(const std::string& host, std::vector<std::string> names)
 {
     if (const auto known = m_ids.find(host); known != m_ids.end())
         return known->second;
     if (size() > files::limit::recordingNodes)
         return {};
-    if (names.empty())
-        names = namesOf(host, std::ranges::any_of(m_ids, [&](const auto& each) {
-                            return withoutPort(each.first) == withoutPort(host);
-                        }));
+    if (names.empty()) {
+        expect(host);
+        names = ownNamesOf(host);
+    }
     const std::string last = NodeId::parse(endOf(names.back(), NodeId::maxSize)) ? names.back() : "host";
     names.push_back(endOf(last, NodeId::maxSize));
     for (std::size_t i = 0, copy = 1;; ++i) {

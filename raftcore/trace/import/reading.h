@@ -17,6 +17,8 @@ class Addresses;
 // Gives hosts ids that fit into a NodeId, and that their operator can recognize.
 class HostNames {
 public:
+    // An address that is announced before the first id is given gets no name that would fit another one too.
+    void expect(const std::string& address);
     // The id is the first of `names` that fits and is free, or else the end of the last one. They default to parts of the host.
     NodeId of(const std::string& host, std::vector<std::string> names = {});
     // The file's name, or its folder's if one of the other paths has that name too.
@@ -25,6 +27,10 @@ public:
     void explainIn(Run& run) const;
 
 private:
+    std::vector<std::string> ownNamesOf(const std::string& address) const;
+
+    std::set<std::string> m_addresses;
+    std::map<std::string, std::set<std::string>> m_addressesByName; // all that the name would fit
     std::map<std::string, NodeId> m_ids;
     std::set<NodeId> m_taken;
 };
@@ -32,6 +38,7 @@ private:
 QRegularExpression expression(const std::string& pattern);
 QString searchedPart(std::string_view text);
 QString withPlainSpaces(QString text); // no-break spaces and other wide or narrow ones become blanks
+std::string withoutPort(const std::string& address);
 Term termFrom(const QString& digits);
 Meaning roleNamed(const QString& word);
 Error tooManyNodes(const std::string& path);
@@ -56,6 +63,7 @@ bool isHashicorp(const Lines& lines);
 void readEtcd(Lines& lines, HostNames& names);
 // The lines of each container in the joint output of Docker Compose or kubectl, if several of them run Raft.
 std::map<std::string, Lines> splitByContainer(const Lines& lines);
+void expectServers(const Lines& lines, HostNames& names);
 void readHashicorp(Lines& lines, Addresses& addresses, const std::function<NodeId()>& nodeOfFile);
 bool showsPreVotes(const Lines& lines);
 void readPreVotes(Lines& lines);

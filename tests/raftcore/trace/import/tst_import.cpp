@@ -481,17 +481,43 @@ private Q_SLOTS:
     {
         for (const auto& [one, other, names] : std::initializer_list<std::array<const char*, 3>>{
                  {"safe-0.inner.prod.svc:8201", "safe-1.inner.prod.svc:8201", "safe-0 safe-1"},
-                 {"safe-0.dc1.example.org:8201", "safe-0.dc2.example.org:8201", "safe-0 safe-0.dc2"},
+                 {"safe-0.dc1.example.org:8201", "safe-0.dc2.example.org:8201", "safe-0.dc1 safe-0.dc2"},
                  {"vault-production-0.inner:82", "vault-production-1.inner:82", "production-0 production-1"},
-                 {"vault.eu-west-1a.prod.org:82", "vault.eu-west-1b.prod.org:82", "vault eu-west-1b"},
-                 {"box.rack.example.org:8300", "box.rack.example.org:8301", "box box:8301"},
+                 {"vault.eu-west-1a.prod.org:82", "vault.eu-west-1b.prod.org:82", "eu-west-1a eu-west-1b"},
+                 {"box.rack.example.org:8300", "box.rack.example.org:8301", "box:8300 box:8301"},
                  {"[2001:db8:85a3:1234::10]:83", "[2001:db8:85a3:1234::11]:83",
                   "85a3:1234::10 85a3:1234::11"},
-                 {"192.168.100.101:8300", "192.168.100.101:8301", "100.101:8301 192.168.100.101"}})
+                 {"192.168.100.101:8300", "192.168.100.101:8301", "100.101:8300 100.101:8301"}})
             QCOMPARE(
                 overview(logOf(hashicorpLog(one, 0, "F") + hashicorpLog(other, 1, "F"))).section(" /", 0, 0),
                 names);
         QCOMPARE(story(R"({"@message":"entering candidate state","node":{},"term":2})"), "n0:candidate@2");
+    }
+
+    void aRestartIsNoStepDown()
+    {
+        for (const char* words :
+             {"initial configuration: index=7 servers=[]", "Initial configuration (index=7): []"}) {
+            const auto start = [words](int second) {
+                return QString("2024-03-05T10:00:%1.000Z [INFO]  raft: %2\n")
+                    .arg(10 + second)
+                    .arg(words)
+                    .toUtf8();
+            };
+            const QByteArray text =
+                start(0) + start(0) + hashicorpLog("a:1", 0, "F2") + start(5) + hashicorpLog("a:1", 5, "F");
+            QCOMPARE(story(text), "a:1:candidate@2 a:1:leader@2");
+            QList<qint64> stops;
+            logs::forEachEvent(logOf(text)->runs.front(), [&stops](const Event& event) {
+                if (std::holds_alternative<Stopped>(event.body))
+                    stops << event.t.count();
+            });
+            QCOMPARE(stops, QList<qint64>{5'000'000});
+        }
+        const QByteArray etcd = etcdLine("10:00:01.000Z", "a1 became leader at term 5")
+            + etcdLine("10:00:09.000Z", "a1 became follower at term 5");
+        QCOMPARE(story(etcd), "a1:leader@5 a1:follower@5");
+        QCOMPARE(story(etcd + etcdLine("10:00:09.000Z", "newRaft a1 [peers: [a1], term: 5]")), "a1:leader@5");
     }
 
     void aPreVoteIsNoElection()
