@@ -62,7 +62,7 @@ private:
 
     struct Node {
         std::optional<Term> transferredIn;              // the term of an election that the leader asked for
-        std::deque<std::pair<Index, Time>> uncommitted; // while it leads
+        std::deque<ServiceWatch::Appended> uncommitted; // while it leads
         std::deque<std::pair<WriteToken, Time>> writes;
         Index commit; // its highest so far, because a restart forgets the index but keeps the entries
         std::uint32_t lastArrived = unlisted;
@@ -129,7 +129,7 @@ private:
                 },
                 [this](const NodeId& id) {
                     const auto& open = m_nodes[rowOf(id)].uncommitted;
-                    return open.empty() ? std::nullopt : std::optional(open.front().second);
+                    return open.empty() ? std::nullopt : std::optional(open.front());
                 }};
     }
     void startPacketRule(Time time)
@@ -369,7 +369,7 @@ private:
     {
         ++stats().appended;
         if (leads())
-            node().uncommitted.emplace_back(append.index, m_now);
+            node().uncommitted.push_back({append.index, m_now});
     }
     void atNode(const LogTruncated& truncate)
     {
@@ -388,9 +388,9 @@ private:
         if (auto& marks = m_timeline.m_committed; fresh > 0)
             marks.push_back({m_counted.events, fresh + (marks.empty() ? 0 : marks.back().total)});
         m_committed = std::max(m_committed, commit.to);
-        for (auto& open = node().uncommitted; !open.empty() && open.front().first <= commit.to;
+        for (auto& open = node().uncommitted; !open.empty() && open.front().index <= commit.to;
              open.pop_front())
-            m_samples.commits.add(m_now, m_now - open.front().second);
+            m_samples.commits.add(m_now, m_now - open.front().at);
     }
     void noteCommit(Index commit)
     {

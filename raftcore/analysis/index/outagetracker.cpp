@@ -82,7 +82,8 @@ void OutageTracker::elected(const NodeId& node, Term term)
 
 void OutageTracker::committed(Duration took)
 {
-    m_lastCommitTook = took;
+    if (took <= m_service.limit) // A write that sat out an outage does not show how long writes usually take.
+        m_lastCommitTook = took;
     end(true);
     std::erase_if(m_failures, [this](const auto& each) { return each.second.at < m_now; });
     m_ended.reset();

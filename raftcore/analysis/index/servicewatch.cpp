@@ -39,11 +39,11 @@ void ServiceWatch::update(std::uint64_t unanswered)
     if (m_timeline->leadership().reigns().empty() || m_isClosing)
         return;
     OutageTracker::Service service{.limit = m_limit, .unanswered = unanswered};
-    m_uncommittedSince.reset();
+    m_oldestUncommitted.reset();
     if (const std::optional<NodeId>& leader = m_timeline->committers().back().leader) {
-        m_uncommittedSince = m_cluster.uncommittedSince(*leader);
+        m_oldestUncommitted = m_cluster.oldestUncommitted(*leader);
         service.canCommit = true;
-        service.hasWaitingWrite = m_seesWrites && (m_uncommittedSince || hasRequestFor(*leader));
+        service.hasWaitingWrite = m_seesWrites && (m_oldestUncommitted || hasRequestFor(*leader));
         if (const auto own = m_ownLimits.find(*leader); own != m_ownLimits.end())
             service.limit = own->second;
     }
@@ -116,12 +116,14 @@ void ServiceWatch::takeWrite(const Event& event, Milestone milestone)
             requests.erase({response->client, response->serial});
     } else if (EventClass{event.body.index()}.is<Started, Stopped>()) {
         m_requests.erase(event.node);
-    } else if (std::holds_alternative<CommitAdvanced>(event.body)) {
-        // After a loss of data, a leader commits new entries below the highest commit index.
-        const bool isOfLeader = m_uncommittedSince && m_timeline->committers().back().leader == event.node;
+    } else if (const auto* commit = std::get_if<CommitAdvanced>(&event.body)) {
+        // After a loss of data, a leader commits new entries below the highest commit index. But it serves no
+        // write by committing again what an earlier leader has committed.
+        const bool isOfLeader = m_oldestUncommitted && commit->to >= m_oldestUncommitted->index
+            && m_timeline->committers().back().leader == event.node;
         if (milestone == Milestone::Commit || isOfLeader) {
             m_requests.clear();
-            m_tracker.committed(event.t - m_uncommittedSince.value_or(event.t));
+            m_tracker.committed(m_oldestUncommitted ? event.t - m_oldestUncommitted->at : Duration());
         }
     }
 }

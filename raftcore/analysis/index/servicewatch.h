@@ -14,11 +14,15 @@ namespace raft::index {
 // that the leader reaches. A write at a node that is cut off says nothing about the cluster.
 class ServiceWatch {
 public:
+    struct Appended {
+        Index index;
+        Time at;
+    };
     struct Cluster { // as it is after the current event
         std::function<Judge()> judge;
         std::function<const Configuration&(const NodeId&)> configurationOf;
-        // When a leader appended its oldest uncommitted entry, if it has one.
-        std::function<std::optional<Time>(const NodeId&)> uncommittedSince;
+        // The oldest entry that a leader has appended itself and not yet committed.
+        std::function<std::optional<Appended>(const NodeId&)> oldestUncommitted;
     };
 
     ServiceWatch(const trace::Header& header, const Timeline& timeline, Outages& outages, Cluster cluster);
@@ -45,7 +49,7 @@ private:
     bool m_isClosing = false; // The nodes are shut down at the end of a run, which is no outage.
     Duration m_limit;
     std::map<NodeId, Duration> m_ownLimits;
-    std::optional<Time> m_uncommittedSince;
+    std::optional<Appended> m_oldestUncommitted;
     std::map<NodeId, std::set<std::pair<std::string, std::uint64_t>>> m_requests; // clients and serials
 
     // These cache the judge's rulings.

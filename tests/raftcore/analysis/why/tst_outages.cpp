@@ -96,6 +96,27 @@ private Q_SLOTS:
         QVERIFY(stalls >= 5 && elections >= 5 && harmless >= 5);
     }
 
+    // Without the rule, the new leader first commits again what its predecessor has committed.
+    void aRepeatedCommitEndsNoOutage()
+    {
+        const Recorded each(
+            "--seed 615049 --rules figure-2 --tune heartbeat=130ms@200ms --loss 25%@200ms "
+            "--rule commitOwnTermOnly=off@100ms --slow-node S5=100ms@1008ms --time-out S3@1121ms "
+            "--append 15/s@1ms",
+            2s);
+        QCOMPARE(differenceIn(*each.store, each.run), "");
+    }
+
+    void aRepairDoesNotRestartALongWait()
+    {
+        const QString options =
+            "--rules basic --link-delay 600ms,to=leader@500ms --write a@600ms,node=leader "
+            "--write b@1500ms,node=leader --duplicate 1%,for=1650ms@100ms";
+        const Recorded each(options, 2500ms);
+        QCOMPARE(each.run.timeline().outages().size(), 2U);
+        QCOMPARE(each.run.timeline().outages().back().from.count(), 1'500'000);
+    }
+
     void eachFaultGetsItsSentence_data()
     {
         QTest::addColumn<QString>("options");
