@@ -39,6 +39,12 @@ NodeObstacle obstacleOfTerm(const NodeId& id, const Judge::Node& node, Term term
                     obstacleIf(node.term < term && keepsRole, id, Obstacle::IgnoresTerms)});
 }
 
+NodeObstacle obstacleOfOffice(const NodeId& id, const Judge::Node& node, const NodeId& leader, Term term)
+{
+    const bool keepsOffice = node.term == term || node.rules.isOn(Rule::LeaderStays);
+    return obstacleIf(id != leader && node.role == Role::Leader && keepsOffice, id, Obstacle::AlsoLeads);
+}
+
 NodeObstacle obstacleOfLink(const LinkEffect& link, const NodeId& node, Obstacle ifStopped)
 {
     if (link.stoppedBy != nullptr)
@@ -187,6 +193,7 @@ NodeObstacle Judge::hears(const NodeId& node, const NodeState& leader) const
     return worstOf({obstacleIf(leader.paused, leader.id, Obstacle::Paused),
                     obstacleIf(!isAddressed, node, Obstacle::NotMember),
                     exchange(leader.id, node, MessageKind::Heartbeat, std::nullopt),
+                    obstacleOfOffice(node, m_nodes(node), leader.id, leader.currentTerm),
                     obstacleOfTerm(node, m_nodes(node), leader.currentTerm)});
 }
 
@@ -200,6 +207,7 @@ NodeObstacle Judge::acknowledges(const NodeId& node, const NodeId& leader) const
          needsSnapshot(node, asker.asLeader) && voter.endOfLog.second < asker.asLeader->log.baseIndex()
              ? exchange(leader, node, MessageKind::InstallSnapshot, std::nullopt)
              : NodeObstacle{node},
+         obstacleOfOffice(node, voter, leader, asker.term),
          obstacleOfTerm(node, voter, asker.term),
          {node, obstacleOfCommits(voter.afterViolation, asker.afterViolation)}});
 }

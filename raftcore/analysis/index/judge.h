@@ -18,6 +18,7 @@ enum class Obstacle : std::uint8_t {
     // From here on, the node does not count.
     BetterLog,
     OtherCommits, // It has committed what the leader lacks, so a property is violated.
+    AlsoLeads,    // It leads the same term, or will once it hears of it, so it ignores the leader.
     IgnoresTerms, // It leads or campaigns, and the rule that would make it step down is off.
     LaterTerm,
     FailingDisk, // It stops at its next write.

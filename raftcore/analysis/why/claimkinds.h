@@ -108,6 +108,11 @@ inline const Fact<Nodes, NodeId> committedOthers{
      RAFT_TRANSLATE_NOOP("ui::why", "%1 have committed entries that the leader %2 lacks.")},
     Blocks,
     cite::paper("5.4")};
+inline const Fact<Nodes, NodeId> alsoLeads{
+    {RAFT_TRANSLATE_NOOP("ui::why", "%1 is a leader too, and ignores the entries of %2."),
+     RAFT_TRANSLATE_NOOP("ui::why", "%1 are leaders too, and ignore the entries of %2.")},
+    Blocks,
+    cite::paper("5.2")};
 inline const Fact<Nodes> ignoresTerms{
     {RAFT_TRANSLATE_NOOP("ui::why", "%1 ignores messages from later terms."),
      RAFT_TRANSLATE_NOOP("ui::why", "%1 ignore messages from later terms.")},

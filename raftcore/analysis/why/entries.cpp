@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #include "raftcore/analysis/why/entries.h"
 
+#include "raftcore/analysis/narration/rules.h"
 #include "raftcore/analysis/why/answers.h"
 #include "raftcore/analysis/why/commits.h"
 #include "raftcore/analysis/why/fates.h"
@@ -143,9 +144,11 @@ void answerNotCommitted(Draft& draft, const NodeState& node, Index index)
         draft.say(says::fromEarlierTerm(index, term, leader->id, leader->currentTerm));
         // Where the other logs do make the entry safe, the warning of Figure 8 would read like a contradiction.
         const bool isSafe = RunFates(draft.evidence).fateOf(node, index) == position::Fate::Safe;
+        // With changed quorums, the sentence names the leader's own number instead of a majority.
+        const NodeId counter = rules::hasOwnQuorums(state) ? leader->id : NodeId();
         if (!isSafe
             && draft.judge
-                   .count({}, leader->configuration,
+                   .count(counter, leader->configuration,
                           [&](const NodeId& id) { return draft.judge.hasAcknowledged(id, *leader, index); })
                    .isEnough())
             draft.say(says::majorityIsNotEnough(index, leader->id));

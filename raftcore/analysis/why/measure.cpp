@@ -39,6 +39,10 @@ bool showsInState(const Symptom& symptom, const ClusterState& state)
     using enum Symptom::Kind;
     const raft::index::Judge judge(state);
     const NodeState* leader = leaderInForce(state);
+    // Where a term has two leaders, the one that was asked about counts.
+    if (const NodeState* peer = state.node(symptom.peer);
+        leader != nullptr && leads(peer) && peer->currentTerm == leader->currentTerm)
+        leader = peer;
     const NodeState* node = symptom.node.isEmpty() ? leader : state.node(symptom.node);
     if (node == nullptr)
         return true;
@@ -90,7 +94,8 @@ Duration waitFor(const Evidence::Test& ends, const Symptom& symptom, const Trace
 }
 
 // The median time of a few writes in a row, if no timer takes the leader's office. One would be left to chance.
-Duration timeToCommit(cluster::Lab& lab, const Symptom& symptom)
+// Under loss, the median jumps by a whole retry with one lucky write, so a cure must hold for two thirds of the writes.
+Duration timeToCommit(cluster::Lab& lab, const Symptom& symptom, bool triesCure)
 {
     const cluster::ServerNode* node = lab.core().node(symptom.node);
     const Duration patience = symptom.until - symptom.from;
@@ -111,7 +116,7 @@ Duration timeToCommit(cluster::Lab& lab, const Symptom& symptom)
         times[i] = lab.now() - start;
     }
     std::ranges::sort(times);
-    return times[writes / 2];
+    return times[triesCure ? 2 * writes / 3 : writes / 2];
 }
 
 // The changed run up to `until`, or up to the beginning of the period if there are commands, which are given there.
@@ -199,7 +204,7 @@ Result<Duration> measure(const Symptom& symptom, const TraceStore& run, const cl
         return made.error();
     cluster::Lab& lab = **made;
     if (symptom.kind == SlowCommit)
-        return timeToCommit(lab, symptom);
+        return timeToCommit(lab, symptom, !change.without.empty() || !commands.empty());
     lab.runUntil(std::max(lab.now(), symptom.until));
 
     if (symptom.kind == NoCommits)

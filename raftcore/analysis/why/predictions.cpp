@@ -97,6 +97,9 @@ void tellObstacles(Draft& draft, const NodeId& leader, const std::vector<NodeObs
         case Obstacle::LaterTerm:
             draft.say(says::inLaterTerm(who, leader));
             break;
+        case Obstacle::AlsoLeads:
+            draft.say(says::alsoLeads(who, leader));
+            break;
         case Obstacle::IgnoresTerms:
             draft.say(says::ignoresTerms(who));
             break;

@@ -372,6 +372,13 @@ void Verifiers::addNodeFacts()
     add(says::ignoresTerms, ofEach([](In s, Id id) {
             return s.node(id).role != Role::Follower && !s.state.rulesOf(id).isOn(Rule::StepDownOnHigherTerm);
         }));
+    add(says::alsoLeads, [](In s, const Nodes& all, Id leader) {
+        return eachOf(all, [&](Id id) {
+            return id != leader && isLeader(s.node(id))
+                && (s.node(id).currentTerm == s.node(leader).currentTerm
+                    || s.state.rulesOf(id).isOn(Rule::LeaderStays));
+        });
+    });
     add(says::diskHolds, [](In s, Id id, Term term, Index last) {
         return s.node(id).currentTerm == term && s.node(id).disk.log.lastIndex() == last;
     });

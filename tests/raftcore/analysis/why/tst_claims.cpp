@@ -146,7 +146,8 @@ class ClaimsTest : public QObject {
                     || account.reasons.size() > Account::maxReasons)
                     m_wrong << "Not in form: " + where;
                 if (scene.state.rules().votesToWin() + scene.state.rules().copiesToCommit() > 0
-                    && scene.state.violationCount == 0 && !scene.state.members()->isJoint()
+                    && scene.state.rules().isOn(Rule::StrictMajority) && scene.state.violationCount == 0
+                    && !scene.state.members()->isJoint()
                     && text.contains(
                         QRegularExpression(QStringLiteral("(?<!toward )(a|no|Strict) majority(?! of both)"))))
                     m_wrong << "Not the count that is needed: " + where;
@@ -168,6 +169,16 @@ class ClaimsTest : public QObject {
         const QString options = whyruns::generatedOptions(random);
         const Time at = 1400ms + Duration(random.below(900'000));
         return askEverything(sceneOf(options, at), QStringLiteral("seed %1: %2").arg(seed).arg(options));
+    }
+
+    void askAboutChangedLine(std::uint64_t seed)
+    {
+        const RuleInfo& change = allChanges().at(seed % allChanges().size());
+        test::Prng random(seed);
+        const QString options = whyruns::generatedOptions(random) + " --change " + QString(Text(change.name));
+        if (isWorthOffering(change.rule, 5))
+            askEverything(sceneOf(options, 1400ms + Duration(random.below(900'000))),
+                          QStringLiteral("seed %1: %2").arg(seed).arg(options));
     }
 
     Truth verify(In scene, const Claim& claim)
@@ -225,14 +236,8 @@ private Q_SLOTS:
     void changedLines()
     {
         for (std::uint64_t seed = 0; seed < allChanges().size() * (testclass::triesEverySeed() ? 8 : 1);
-             seed += testclass::triesFewSeeds() ? 4U : 1U) {
-            const RuleInfo& change = allChanges().at(seed % allChanges().size());
-            test::Prng random(seed);
-            const QString options =
-                whyruns::generatedOptions(random) + " --change " + QString(Text(change.name));
-            if (isWorthOffering(change.rule, 5))
-                askEverything(sceneOf(options, 1400ms + Duration(random.below(900'000))), options);
-        }
+             seed += testclass::triesFewSeeds() ? 4U : 1U)
+            askAboutChangedLine(seed);
     }
 
     void momentsAfterAViolation()
@@ -447,12 +452,15 @@ private Q_SLOTS:
         QVERIFY(QString(ui::why::inWords(account.reasons.back(), evidence).sentence).contains(elected));
     }
 
-    // A pre-vote of an earlier round, a leader that half the voters follow, heartbeats behind a long delay, and a
-    // follower whose leader was elected again.
+    // A pre-vote of an earlier round, a leader that half the voters follow, heartbeats behind a long delay, a
+    // follower whose leader was elected again, and lucky writes under loss.
     void rareSeeds()
     {
-        for (const std::uint64_t seed : {1044U, 1060U, 1043U, 1196U})
+        for (const std::uint64_t seed : {1044U, 1060U, 1043U, 1196U, 113U})
             askAboutSeed(seed);
+        // Several leaders of one term, and an old entry that a majority has, but fewer nodes than a commit needs.
+        for (const std::uint64_t seed : {34U, 117U, 199U, 211U})
+            askAboutChangedLine(seed);
     }
 
     // This needs the functions above.
