@@ -101,7 +101,8 @@ std::size_t endOfCommand(std::string_view text, std::string_view bracket)
 WrittenCommand commandAfterTerm(std::string_view rest, std::string_view bracket, bool isFirst)
 {
     std::string_view text = without(rest, " ");
-    const char joint = !text.empty() && isAmong(text.front(), ":,(") ? text.front() : ' ';
+    // Outside an entry's brackets, a bar separates cells or logs.
+    const char joint = !text.empty() && isAmong(text.front(), isFirst ? ":,(|" : ":,(") ? text.front() : ' ';
     text = without(text.substr(joint == ' ' ? 0 : 1), " ");
     const std::size_t key = keyLength(text);
     const bool isJoined = joint == ':' && (!bracket.empty() || text.data() == rest.data() + 1);
@@ -117,6 +118,24 @@ WrittenCommand commandAfterTerm(std::string_view rest, std::string_view bracket,
         return {};
     const std::string_view after = joint == '(' ? without(text.substr(end), " ").substr(1) : text.substr(end);
     return {text.substr(0, end), rest.size() - after.size()};
+}
+
+std::string normalizedCommand(std::string command)
+{
+    if (const std::size_t arrow = command.find("<-"); arrow != std::string::npos)
+        command.replace(arrow, 2, "\u2190");
+    std::erase_if(command, [](char each) { return isAmong(each, "\"'"); });
+    const auto isOfWord = [](char each) {
+        return isAmong(toAsciiLower(each), "0123456789abcdefghijklmnopqrstuvwxyz");
+    };
+    std::string normalized;
+    for (std::size_t i = 0; i < command.size(); ++i) {
+        const bool isBetweenWords = !normalized.empty() && isOfWord(normalized.back())
+            && i + 1 < command.size() && isOfWord(command[i + 1]);
+        if (command[i] != ' ' || isBetweenWords)
+            normalized += command[i];
+    }
+    return normalized;
 }
 
 } // namespace raft::position

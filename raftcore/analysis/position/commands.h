@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 #pragma once
 
+#include <string>
 #include <string_view>
 
 // Many exercises give each entry a command beside its term: "1:add", "[1: x←3]", "(1, set x 3)" or "1 (add)".
@@ -14,5 +15,8 @@ struct WrittenCommand {
 // `rest` follows a term. `bracket` is the one that is open there, or empty. `isFirst` says that the term's entry is the
 // first thing in that bracket.
 WrittenCommand commandAfterTerm(std::string_view rest, std::string_view bracket, bool isFirst);
+
+// "x <- 3" and "x←3" are one command, but "set 1 2" and "set 12" are two.
+std::string normalizedCommand(std::string command);
 
 } // namespace raft::position

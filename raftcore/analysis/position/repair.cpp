@@ -214,7 +214,7 @@ Text commitWords(const Position& position, const std::vector<Repair>& repairs)
     };
     if (std::ranges::any_of(repairs, deposes))
         return PositionTr::tr(
-            "Its commitIndex does not move, because it steps down before a majority has replied.");
+            "Its commitIndex does not move, because it steps down before a majority has accepted.");
     return PositionTr::tr(
         "Its commitIndex does not move, because these replies give its entries no majority.");
 }

@@ -2,6 +2,7 @@
 #include "raftcore/analysis/position/rowreader.h"
 
 #include "raftcore/analysis/narration/text.h"
+#include "raftcore/analysis/position/commands.h"
 #include "raftcore/text/ascii.h"
 
 #include <algorithm>
@@ -245,13 +246,6 @@ private:
     // A position has only terms. So commands are left out, unless they decide the first question already.
     Result<Ok> compareCommands()
     {
-        const auto essence = [](const Token& entry) {
-            std::string command = entry.command;
-            if (const std::size_t arrow = command.find("<-"); arrow != std::string::npos)
-                command.replace(arrow, 2, "\u2190");
-            std::erase_if(command, [](char each) { return each == ' ' || each == '"' || each == '\''; });
-            return command;
-        };
         std::map<std::pair<std::uint64_t, std::uint64_t>, std::pair<std::size_t, const Token*>>
             firsts; // by index and term
         const Token *with = nullptr, *without = nullptr;
@@ -264,7 +258,7 @@ private:
                     continue;
                 const auto& [owner, first] =
                     firsts.try_emplace({index, entry.value}, node, &entry).first->second;
-                if (essence(*first) != essence(entry))
+                if (normalizedCommand(first->command) != normalizedCommand(entry.command))
                     return Error{
                         PositionTr::tr(
                             "these logs cannot occur: at index %1, %2 has “%3” and %4 has “%5”, both from "

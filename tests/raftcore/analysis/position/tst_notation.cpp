@@ -215,6 +215,7 @@ private Q_SLOTS:
                  {"S1: 1 x 2\nS2: 1", "x"},
                  {"[1:add] [2] / [1:add]", "add"},
                  {"[1:put(k,a)] / [1:put(k,A)]", "put(k,A)"},
+                 {"(1, set x 1 2) / (1, set x 12)", "set x 12"},
                  {"[1: add (T1)] [2: mov (T1)] / [1: add (T1)]", "add"},
                  {"[1:add@1] [2:mov@1] / [1:add@1]", "add@1"},
                  {"[1:add] [2:mov] / [1:add] [2:jmp]", "jmp"},
@@ -335,6 +336,7 @@ private Q_SLOTS:
         const QStringList forms{"[$:%]",
                                 "[$: %]",
                                 "($, %)",
+                                "[$|%]",
                                 "{$ %}",
                                 "(#,$,%)",
                                 "[T$:%]",
@@ -360,7 +362,7 @@ private Q_SLOTS:
                                    .replace('$', QString::number(term))
                                    .replace('#', QString::number(++index));
                     entries.last().replace(
-                        '%', commands[static_cast<qsizetype>((index + term + seed / 12) % choices)]);
+                        '%', commands[static_cast<qsizetype>((index + term + seed / 13) % choices)]);
                 }
                 text += QString(isList ? "S%1: [%2]\n" : "S%1: %2\n")
                             .arg(i + 1)
