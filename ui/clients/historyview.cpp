@@ -154,7 +154,7 @@ void HistoryView::lay()
         }
         y += m_lanes[lane].rows * row + theme.scaled(6);
     }
-    y += small.height() + theme.scaled(8); // the ends of the axis
+    y += small.height(); // the ends of the axis
     if (m_current >= itemCount())
         m_current = -1;
     verticalScrollBar()->setSingleStep(static_cast<int>(row));

@@ -39,6 +39,12 @@ bool isSolutionShown(const Question& question, int chosen)
     return chosen == question.right || (chosen >= 0 && question.explanations.value(chosen).isEmpty());
 }
 
+// A projector has width to spare, but the checks behind an answer need all of the height.
+QString detailsOf(const Caption& caption, bool isPresenting)
+{
+    return isPresenting && caption.question ? QString(caption.why).replace(u'\n', QStringLiteral("  ·  ")) : caption.why;
+}
+
 void color(QLabel* label, const QColor& value)
 {
     QPalette palette = label->palette();
@@ -387,7 +393,7 @@ void StoryPanel::showBody()
     };
     put(m_caption, tellsStep ? m_step : captionWords());
     m_caption->setAccessibleName(m_caption->text());
-    put(m_why, tellsStep ? m_stepReasons : caption ? caption->why : QString());
+    put(m_why, tellsStep ? m_stepReasons : caption ? detailsOf(*caption, m_isPresenting) : QString());
     showQuestion(caption);
     // What came would give the answer away.
     const bool isOpen = hasOpenQuestion();
@@ -565,7 +571,7 @@ int StoryPanel::heightOf(const Caption& caption, int wide) const
     const auto heightIn = [wide](const QLabel* label, const QString& text) {
         return text.isEmpty() ? 0 : label->fontMetrics().boundingRect(0, 0, wide, 0, Qt::TextWordWrap, text).height() + gap;
     };
-    const int words = heightIn(m_caption, caption.text) + heightIn(m_why, caption.why);
+    const int words = heightIn(m_caption, caption.text) + heightIn(m_why, detailsOf(caption, m_isPresenting));
     int checks = 0;
     if (!m_isPresenting && !m_story.isGuided && !caption.expected.empty()) {
         QTextDocument list;
