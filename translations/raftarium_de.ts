@@ -10349,6 +10349,10 @@ Exit-Code: 0 = geschrieben, 2 = ungültige Argumente oder Dateien, 3 = Seite nic
         <translation>p50 %1, p95 %2, p99 %3, max %4</translation>
     </message>
     <message>
+        <source>%1 logged as sent, %2 of them also as received</source>
+        <translation>%1 laut Log gesendet, %2 davon auch empfangen</translation>
+    </message>
+    <message>
         <source>%1 sent + %2 duplicated = %3 delivered + %4 lost + %5 in flight</source>
         <translation>%1 gesendet + %2 dupliziert = %3 zugestellt + %4 verloren + %5 unterwegs</translation>
     </message>
@@ -14434,8 +14438,8 @@ In JSON heißen die Läufe „a“ und „b“, Zeiten stehen in Mikrosekunden, 
         <translation>„%1“ wurde als Befehl gelesen, doch der Eintrag „%2“ hat keinen; geben Sie jedem Eintrag einen Befehl oder keinem</translation>
     </message>
     <message>
-        <source>Its commitIndex does not move, because it steps down before a majority has replied.</source>
-        <translation>Sein commitIndex steigt nicht, weil er zurücktritt, bevor eine Mehrheit geantwortet hat.</translation>
+        <source>Its commitIndex does not move, because it steps down before a majority has accepted.</source>
+        <translation>Sein commitIndex steigt nicht, weil er zurücktritt, bevor eine Mehrheit die Einträge angenommen hat.</translation>
     </message>
     <message>
         <source>Commands such as “%1” are left out. The number before each is its term, unless an index is given too.</source>
@@ -26861,6 +26865,10 @@ ab %2</translation>
         <translation>Warum ist Eintrag %1 nicht mehr im Log von %2?</translation>
     </message>
     <message>
+        <source>Does %1 have entry %2?</source>
+        <translation>Hat %1 den Eintrag %2?</translation>
+    </message>
+    <message>
         <source>Why is %1 missing entry %2?</source>
         <translation>Warum fehlt Eintrag %2 auf %1?</translation>
     </message>
@@ -29139,6 +29147,14 @@ ab %2</translation>
     <message>
         <source>%1 are in a later term, and reject the requests of %2.</source>
         <translation>%1 sind in einem späteren Term und weisen die Anfragen von %2 ab.</translation>
+    </message>
+    <message>
+        <source>%1 is a leader too, and ignores the entries of %2.</source>
+        <translation>%1 ist ebenfalls Leader und ignoriert die Einträge von %2.</translation>
+    </message>
+    <message>
+        <source>%1 are leaders too, and ignore the entries of %2.</source>
+        <translation>%1 sind ebenfalls Leader und ignorieren die Einträge von %2.</translation>
     </message>
     <message>
         <source>%1 ignores messages from later terms.</source>

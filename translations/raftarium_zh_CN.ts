@@ -10333,6 +10333,10 @@ Exit code: 0 = written, 2 = invalid arguments or files, 3 = the page could not b
         <translation>p50 %1，p95 %2，p99 %3，最大 %4</translation>
     </message>
     <message>
+        <source>%1 logged as sent, %2 of them also as received</source>
+        <translation>日志记录发送 %1，其中 %2 也有接收记录</translation>
+    </message>
+    <message>
         <source>%1 sent + %2 duplicated = %3 delivered + %4 lost + %5 in flight</source>
         <translation>发送 %1 + 重复 %2 = 送达 %3 + 丢失 %4 + 在途 %5</translation>
     </message>
@@ -14402,8 +14406,8 @@ In JSON, the runs are “a” and “b”, times are in microseconds, and a figu
         <translation>“%1”被读作命令，但条目“%2”没有命令；请为每个条目都写上命令，或者都不写</translation>
     </message>
     <message>
-        <source>Its commitIndex does not move, because it steps down before a majority has replied.</source>
-        <translation>它的 commitIndex 不变，因为它在多数节点回复之前就退位了。</translation>
+        <source>Its commitIndex does not move, because it steps down before a majority has accepted.</source>
+        <translation>它的 commitIndex 不变，因为它在多数节点接受之前就退位了。</translation>
     </message>
     <message>
         <source>Commands such as “%1” are left out. The number before each is its term, unless an index is given too.</source>
@@ -26790,6 +26794,10 @@ since %2</source>
         <translation>为什么条目 %1 已不在 %2 的日志中？</translation>
     </message>
     <message>
+        <source>Does %1 have entry %2?</source>
+        <translation>%1 有条目 %2 吗？</translation>
+    </message>
+    <message>
         <source>Why is %1 missing entry %2?</source>
         <translation>为什么 %1 缺少条目 %2？</translation>
     </message>
@@ -29060,6 +29068,14 @@ since %2</source>
     <message>
         <source>%1 are in a later term, and reject the requests of %2.</source>
         <translation>%1 处于更高的任期，会拒绝 %2 的请求。</translation>
+    </message>
+    <message>
+        <source>%1 is a leader too, and ignores the entries of %2.</source>
+        <translation>%1 也是领导者，会忽略 %2 发来的条目。</translation>
+    </message>
+    <message>
+        <source>%1 are leaders too, and ignore the entries of %2.</source>
+        <translation>%1 也是领导者，会忽略 %2 发来的条目。</translation>
     </message>
     <message>
         <source>%1 ignores messages from later terms.</source>

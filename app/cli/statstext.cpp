@@ -156,9 +156,13 @@ QString toText(const raft::index::RunIndex& run)
     QStringList lines = rulesWereOffBanner(s.rulesOff);
     const auto add = [&lines](const QString& label, const QString& value) { lines << QStringLiteral("%1  %2").arg(label.leftJustified(22), value); };
     const auto known = [&run](Known fact, const QString& value) { return run.reveals(fact) ? value : StatsTr::tr("unknown"); };
+    // In a log, a zero only means that no line has told of a term or a stop.
+    const bool isOfLog = !run.knows(Known::Messages) && !run.knows(Known::Timers);
+    const auto termOf = [isOfLog](raft::Term term) { return isOfLog && term.isZero() ? StatsTr::tr("unknown") : QString(text::of(term)); };
+    const auto downtime = [&](raft::Duration time) { return isOfLog && time == raft::Duration::zero() ? StatsTr::tr("unknown") : known(Known::Faults, text::duration(time)); };
     add(StatsTr::tr("Events"), StatsTr::tr("%1 in %2 of cluster time").arg(text::of(s.events), text::duration(s.span())));
     add(StatsTr::tr("Outages"), run.knowsOutages() ? QString(ui::why::outageTotals(run.timeline().outages(), s.last)) : StatsTr::tr("unknown"));
-    add(StatsTr::tr("Terms"), known(Known::Terms, text::of(s.highestTerm)));
+    add(StatsTr::tr("Terms"), known(Known::Terms, termOf(s.highestTerm)));
     add(StatsTr::tr("Elections"), known(Known::Roles, electionCounts(run.timeline().leadership(), run.knows(Known::Votes))));
     add(StatsTr::tr("Candidacies"), known(Known::Roles, !run.knows(Known::Reasons) ? QString(text::of(s.elections.campaigns)) : StatsTr::tr("%1 (%2 by leadership transfer)").arg(text::of(s.elections.campaigns), text::of(s.elections.transferred))));
     add(StatsTr::tr("Election durations"), known(Known::Roles, spread(s.elections.durations)));
@@ -188,23 +192,26 @@ QString toText(const raft::index::RunIndex& run)
                              .arg(text::of(s.snapshots.taken), text::of(s.snapshots.bytesTaken), text::of(s.snapshots.installed),
                                   text::of(s.snapshots.bytesInstalled), text::of(s.snapshots.compactions))));
     add(StatsTr::tr("Disk writes"), known(Known::Disks, StatsTr::tr("%1; %2").arg(text::of(s.writes), spread(s.writeDurations))));
-    add(StatsTr::tr("Packets"), known(Known::Messages, fates(s.packets)));
+    const auto fatesOf = [isOfLog](const PacketFates& packets) {
+        return isOfLog && packets.lost.empty() ? StatsTr::tr("%1 logged as sent, %2 of them also as received").arg(text::of(packets.sent), text::of(packets.delivered)) : fates(packets);
+    };
+    add(StatsTr::tr("Packets"), known(Known::Messages, fatesOf(s.packets)));
     for (const auto& [kind, packets] : s.packetsByKind)
-        add(QStringLiteral("  ") + Narrator::messageName(kind), fates(packets));
-    add(StatsTr::tr("Faults"), known(Known::Faults, text::of(s.faults)));
+        add(QStringLiteral("  ") + Narrator::messageName(kind), fatesOf(packets));
+    add(StatsTr::tr("Faults"), isOfLog ? StatsTr::tr("unknown") : known(Known::Faults, text::of(s.faults)));
     add(StatsTr::tr("Violations"), text::of(s.violations));
     if (!run.timeline().outages().empty())
         lines << QString() << StatsTr::tr("Outages") << outageLines(run, s.last, SIZE_MAX);
     lines << QString() << StatsTr::tr("Leaders");
     for (const raft::index::Reign& reign : s.reigns)
         lines << StatsTr::tr("  term %1: %2 from %3 %4")
-                     .arg(text::of(reign.term), text::of(reign.leader), text::clock(reign.from),
+                     .arg(termOf(reign.term), text::of(reign.leader), text::clock(reign.from),
                           reign.to ? StatsTr::tr("to %1").arg(text::clock(*reign.to)) : StatsTr::tr("until the end"));
     lines << QString() << StatsTr::tr("Nodes");
     for (const raft::index::NodeStatistics& node : s.nodes) {
         lines << StatsTr::tr("  %1: term %2, commit index %3, leader for %4, down for %5, paused for %6, elections %7, starts %8")
-                     .arg(text::of(node.node), text::of(node.term), known(Known::Commits, text::of(node.commitIndex)), text::duration(node.leading), known(Known::Faults, text::duration(node.down)),
-                          known(Known::Faults, text::duration(node.paused)), text::of(node.campaigns), text::of(node.starts));
+                     .arg(text::of(node.node), termOf(node.term), known(Known::Commits, text::of(node.commitIndex)), text::duration(node.leading), downtime(node.down),
+                          downtime(node.paused), text::of(node.campaigns), text::of(node.starts));
     }
     return lines.join(QLatin1Char('\n'));
 }

@@ -38,19 +38,26 @@ void answerWithFacts(Draft& draft, Ask ask)
     const std::uint64_t count = events.countUpTo(draft.state.n);
     const std::span faults =
         std::span(draft.state.faults).last(std::min(draft.state.faults.size(), Account::maxReasons / 2));
-    draft.withholdVerdict(
-        ask == Ask::NoLeader && isOfLog(draft.evidence.store.header())
-                && leaderInForce(draft.state) == nullptr
-            ? Tr::tr("The lines that Raftarium understood show no leader at this time, but there may have "
-                     "been one.")
-            : count == 0 && faults.empty()
-            ? Tr::tr("No election or fault has been recorded yet.")
-            : Tr::tr("The cause is unknown, so these are the latest faults and election events."));
+    if (ask == Ask::NoLeader && isOfLog(draft.evidence.store.header())
+        && leaderInForce(draft.state) == nullptr)
+        draft.withholdVerdict(Tr::tr(
+            "The lines that Raftarium understood show no leader at this time, but there may have been one."));
+    else if (count == 0 && faults.empty())
+        draft.withholdVerdict(Tr::tr("No election or fault has been recorded yet."));
+    else
+        draft.withholdVerdict(
+            Tr::tr("The cause is unknown, so these are the latest faults and election events."));
     for (const ActiveFault& active : faults)
         tellFault(draft, active.fault);
     for (std::uint64_t i = count - std::min<std::uint64_t>(count, Account::maxReasons - faults.size());
-         i < count; ++i)
-        draft.say(says::happenedAt({events.at(i)}, {events.at(i)}));
+         i < count; ++i) {
+        // Where a log shows a stop only by the next start, the start is the fact.
+        const std::uint64_t n = events.at(i);
+        const bool isRestart = n < draft.state.n && isOfLog(draft.evidence.store.header())
+            && draft.evidence.as<Stopped>(n) && draft.evidence.as<Started>(n + 1);
+        const std::uint64_t told = isRestart ? n + 1 : n;
+        draft.say(says::happenedAt({told}, {told}));
+    }
 }
 
 // The recording of an embedded node shows nothing of the other members, not even whether they were up.

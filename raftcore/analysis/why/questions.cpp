@@ -284,7 +284,7 @@ void askOfNode(const NodeState& node, const Evidence& evidence, std::vector<Ques
         list.push_back(make(Ask::Term, ref, Tr::tr("Why is %1 in term %2?").arg(who, text::of(node.currentTerm))));
 }
 
-void askOfEntry(const EntryRef& ref, const ClusterState& state, std::vector<Question>& list)
+void askOfEntry(const EntryRef& ref, const ClusterState& state, bool knowsLogs, std::vector<Question>& list)
 {
     const NodeState* node = state.node(ref.node);
     if (!node || ref.index.isZero())
@@ -293,7 +293,7 @@ void askOfEntry(const EntryRef& ref, const ClusterState& state, std::vector<Ques
     if (ref.index <= node->log.baseIndex()) {
         list.push_back(make(Ask::Compacted, ref, Tr::tr("Why is entry %1 no longer in %2's log?").arg(entry, who)));
     } else if (!node->log.contains(ref.index)) {
-        list.push_back(make(Ask::Missing, ref, Tr::tr("Why is %1 missing entry %2?").arg(who, entry)));
+        list.push_back(make(Ask::Missing, ref, (knowsLogs ? Tr::tr("Why is %1 missing entry %2?") : Tr::tr("Does %1 have entry %2?")).arg(who, entry)));
         list.push_back(make(Ask::Removed, ref, Tr::tr("Was entry %1 removed from %2's log?").arg(entry, who)));
     } else if (ref.index > node->commitIndex) {
         list.push_back(make(Ask::NotCommitted, ref, commitWords(state, *node, ref.index)));
@@ -376,7 +376,7 @@ std::vector<Question> questionsFor(const Subject& subject, const Evidence& evide
                    [](const std::monostate&) {},
                    [&](const NodeRef& ref) { ofNode(ref.node); },
                    [&](const EntryRef& ref) {
-                       askOfEntry(ref, state, list);
+                       askOfEntry(ref, state, store.header().knows(Known::Logs), list);
                        ofNode(ref.node);
                    },
                    [&](const PacketRef& ref) { list.push_back(make(Ask::Packet, ref, Tr::tr("What happened to this packet?"))); },

@@ -197,6 +197,20 @@ class WhyTest(unittest.TestCase):
             self.assertRegex(answer, r"(?s)Who is the leader\?.*there may have been one.*wrong guesses")
         self.assertNotIn("Without a leader", self.call("trace stats a.raftlog"))
 
+    def test_a_log_shows_no_more_than_its_lines(self):
+        (self.folder / "a.log").write_text("10:00:01 S1 becomes leader in term 2\n"
+                                           "10:00:02 S1 -> S2 sends a heartbeat\n10:00:09 S1+boots\n")
+        self.call("trace import a.log -o a.raftlog --pattern up:{node}+boots")
+        self.assertIn("8.000 s: S1 ", answer := self.call("why a.raftlog"))
+        self.assertNotRegex(answer, "stops|steps down")
+        self.assertNotIn("missing", self.call("why a.raftlog --entry 5"))
+        self.assertRegex(self.call("trace stats a.raftlog"), r"(?s)1 logged as sent.*down for unknown.*starts 2")
+
+    def test_a_log_without_terms_has_no_term_0(self):
+        (self.folder / "a.log").write_text("10:00:01 S1 becomes candidate\n10:00:02 S1 becomes leader\n")
+        self.call("trace import a.log -o a.raftlog")
+        self.assertRegex(self.call("trace stats a.raftlog"), r"(?s)Terms +unknown.*term unknown: S1.*S1: term unknown")
+
 
 if __name__ == "__main__":
     unittest.main(argv=sys.argv[:1])
