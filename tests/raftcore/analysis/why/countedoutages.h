@@ -74,7 +74,7 @@ inline std::vector<Moment> momentsOf(const TraceStore& run)
             endInstant();
         if (const auto* commit = std::get_if<CommitAdvanced>(&event.body); commit != nullptr
             && (commit->to > state.highestCommit
-                || (state.leader() == state.node(event.node)
+                || (state.violationCount > 0 && state.leader() == state.node(event.node)
                     && state.leader()->log.termAt(commit->to) == state.leader()->currentTerm))) {
             hasCommit = true;
             lastCommit = event.n;
