@@ -157,7 +157,7 @@ QString toText(const raft::index::RunIndex& run)
     const auto add = [&lines](const QString& label, const QString& value) { lines << QStringLiteral("%1  %2").arg(label.leftJustified(22), value); };
     const auto known = [&run](Known fact, const QString& value) { return run.reveals(fact) ? value : StatsTr::tr("unknown"); };
     // In a log, a zero only means that no line has told of a term or a stop.
-    const bool isOfLog = !run.knows(Known::Messages) && !run.knows(Known::Timers);
+    const bool isOfLog = run.isOfLog();
     const auto termOf = [isOfLog](raft::Term term) { return isOfLog && term.isZero() ? StatsTr::tr("unknown") : QString(text::of(term)); };
     const auto downtime = [&](raft::Duration time) { return isOfLog && time == raft::Duration::zero() ? StatsTr::tr("unknown") : known(Known::Faults, text::duration(time)); };
     add(StatsTr::tr("Events"), StatsTr::tr("%1 in %2 of cluster time").arg(text::of(s.events), text::duration(s.span())));

@@ -14,7 +14,6 @@
 #include "app/window/runs/outcomespanel.h"
 #include "app/window/runs/packethand.h"
 #include "app/window/scenarios/lessoncontroller.h"
-#include "raftcore/analysis/why/programruns.h"
 #include "ui/alight/pageview.h"
 #include "ui/branches/branchstrip.h"
 #include "ui/charts/chartsview.h"
@@ -184,7 +183,7 @@ void MainWindow::connectPanels()
     connect(m_whyLink, &ui::WhyLink::asked, this, ask);
     const auto askAboutStatus = [this, ask](RunStatus::Topic topic) {
         if (topic == RunStatus::Topic::Committing)
-            ask(ui::why::aboutCommitting(m_session.state(), ui::why::isOfLog(m_session.header())));
+            ask(ui::why::aboutCommitting(m_session.state(), m_session.header().isOfLog()));
         else if (const auto question = ui::why::aboutSafety(m_session.state(), *m_session.trace()))
             ask(*question);
     };

@@ -64,6 +64,8 @@ struct Header : RaftTuning {
     {
         return known ? known->has(fact) : mode != Mode::Imported || fact == Known::Terms || fact == Known::Roles;
     }
+    // A log may lack a node or a line, so it never shows that something did not happen, or that there was no leader.
+    bool isOfLog() const { return mode == Mode::Imported && !knows(Known::Timers) && !knows(Known::Messages); }
     bool hasStrictPreVotesAt(std::uint64_t n) const { return strictPreVotesFrom != 0 && n >= strictPreVotesFrom; }
     const RaftTuning& tuning() const { return *this; }
     friend bool operator==(const Header&, const Header&) = default;

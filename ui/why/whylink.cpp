@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 #include "ui/why/whylink.h"
 
-#include "raftcore/analysis/why/programruns.h"
 #include "raftcore/analysis/why/questions.h"
 #include "ui/session/session.h"
 #include "ui/theme/kind.h"
@@ -36,7 +35,7 @@ void WhyLink::setSuppressed(bool isSuppressed)
 
 void WhyLink::refresh()
 {
-    m_question = m_session.isOpen() && !m_isSuppressed && !why::isOfLog(m_session.header()) ? why::pressing(m_session.selected(), m_session.state()) : std::nullopt;
+    m_question = m_session.isOpen() && !m_isSuppressed && !m_session.header().isOfLog() ? why::pressing(m_session.selected(), m_session.state()) : std::nullopt;
     // Some questions are answered only for our own nodes, and the link must name the one that it opens.
     if (m_question && !m_session.header().knows(raft::trace::Known::Rules)) {
         const std::vector<why::Question> offered = why::questionsFor(m_question->about, {m_session.state(), m_session.playhead(), *m_session.trace(), m_session.index()});

@@ -17,6 +17,7 @@ public:
     // If the trace does not know a kind of fact, an empty list or a zero means "unknown".
     bool knows(trace::Known fact) const { return m_header && m_header->knows(fact); }
     bool reveals(trace::Known fact) const; // it knows them, or at least has some, as a log may
+    bool isOfLog() const { return m_header && m_header->isOfLog(); }
     bool knowsOutages() const { return knows(trace::Known::Roles) && knows(trace::Known::Faults); }
 
     const Timeline& timeline() const { return m_timeline; }

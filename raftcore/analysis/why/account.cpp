@@ -9,7 +9,6 @@
 #include "raftcore/analysis/why/leader.h"
 #include "raftcore/analysis/why/memberchange.h"
 #include "raftcore/analysis/why/predictions.h"
-#include "raftcore/analysis/why/programruns.h"
 #include "raftcore/analysis/why/requests.h"
 #include "raftcore/analysis/why/unseating.h"
 #include "raftcore/trace/leadership.h"
@@ -38,7 +37,7 @@ void answerWithFacts(Draft& draft, Ask ask)
     const std::uint64_t count = events.countUpTo(draft.state.n);
     const std::span faults =
         std::span(draft.state.faults).last(std::min(draft.state.faults.size(), Account::maxReasons / 2));
-    if (ask == Ask::NoLeader && isOfLog(draft.evidence.store.header())
+    if (ask == Ask::NoLeader && draft.evidence.store.header().isOfLog()
         && leaderInForce(draft.state) == nullptr)
         draft.withholdVerdict(Tr::tr(
             "The lines that Raftarium understood show no leader at this time, but there may have been one."));
@@ -53,7 +52,7 @@ void answerWithFacts(Draft& draft, Ask ask)
          i < count; ++i) {
         // Where a log shows a stop only by the next start, the start is the fact.
         const std::uint64_t n = events.at(i);
-        const bool isRestart = n < draft.state.n && isOfLog(draft.evidence.store.header())
+        const bool isRestart = n < draft.state.n && draft.evidence.store.header().isOfLog()
             && draft.evidence.as<Stopped>(n) && draft.evidence.as<Started>(n + 1);
         const std::uint64_t told = isRestart ? n + 1 : n;
         draft.say(says::happenedAt({told}, {told}));

@@ -68,11 +68,6 @@ bool isDiagnosable(const raft::trace::Header& header)
     return header.mode == raft::trace::Mode::Imported && !header.knows(Known::Timers);
 }
 
-bool isOfLog(const raft::trace::Header& header)
-{
-    return isDiagnosable(header) && !header.knows(Known::Messages);
-}
-
 bool hasFailedBy(std::uint64_t last, const raft::trace::TraceStore& store)
 {
     // Only what the program printed at its end follows the tester's verdict.

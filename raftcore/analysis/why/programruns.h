@@ -8,8 +8,6 @@
 namespace ui::why {
 
 bool isDiagnosable(const raft::trace::Header& header);
-// A log may lack a node or a line, so it never shows that there was no leader.
-bool isOfLog(const raft::trace::Header& header);
 // Whether the program's tester has reported a failure by event `last`.
 bool hasFailedBy(std::uint64_t last, const raft::trace::TraceStore& store);
 // The question about such a run as a whole: "Why did TestRejoin3B fail?"

@@ -191,7 +191,7 @@ void askOfCluster(const Evidence& evidence, std::vector<Question>& list)
     if (isOurs && !repeatedStepDowns(evidence).empty())
         list.push_back(make(Ask::Unstable, {}, Tr::tr("Why does the leader keep changing?")));
     if (!leader) {
-        list.push_back(aboutNoLeader(state, isOfLog(store.header())));
+        list.push_back(aboutNoLeader(state, store.header().isOfLog()));
         return;
     }
     if (const ClientRequestView* read = isOurs ? recentStaleRead(evidence) : nullptr)
@@ -255,7 +255,7 @@ void askOfNode(const NodeState& node, const Evidence& evidence, std::vector<Ques
     else if (node.paused)
         list.push_back(make(Ask::Paused, ref, Tr::tr("Why is %1 paused?").arg(who)));
     else if (!hearsLeader(state, node) && (!leader || header.knows(Known::Messages))) // A log may not say whom a node follows.
-        list.push_back(leader ? make(Ask::NoLeaderHere, ref, Tr::tr("Why is %1 not hearing from the leader?").arg(who)) : aboutNoLeader(state, isOfLog(header)));
+        list.push_back(leader ? make(Ask::NoLeaderHere, ref, Tr::tr("Why is %1 not hearing from the leader?").arg(who)) : aboutNoLeader(state, header.isOfLog()));
     else if (leader && header.knows(Known::Rules) && node.role != Role::Leader && node.leader == leader->id && !raft::index::Judge(state).hears(node.id, *leader).counts())
         list.push_back(make(Ask::NoLeaderHere, ref, Tr::tr("How does %1 keep up without heartbeats?").arg(who)));
     const bool isOurs = header.knows(Known::Rules);
