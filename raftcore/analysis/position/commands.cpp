@@ -29,12 +29,14 @@ bool beginsWithLetter(std::string_view text)
         || (first >= U'\u00C0' && first < U'\u0500') || (first >= U'\u4E00' && first < U'\uA000');
 }
 
-// "2:" or "T2:"
-bool beginsEntry(std::string_view text)
+// "2:" or "T2:"; also "2 mov", if only a blank has joined the previous command to its term
+bool beginsEntry(std::string_view text, char joint)
 {
     const std::string_view number = without(text, "Tt");
     const std::string_view rest = without(number, "0123456789");
-    return rest.size() < number.size() && rest.starts_with(':');
+    return rest.size() < number.size()
+        && (rest.starts_with(':')
+            || (joint == ' ' && rest.starts_with(' ') && beginsWithLetter(without(rest, " "))));
 }
 
 // The length of "cmd:" or "command =", if the text begins with such a key.
@@ -49,13 +51,21 @@ std::size_t keyLength(std::string_view text)
     return 0;
 }
 
-// "x←3", "x<-3" or "x=3", as in the figures of the paper.
-bool isAssignment(std::string_view text)
+constexpr std::array<std::string_view, 4> assignmentSigns{"\u2190", "<-", ":=", "="};
+
+// Where the value begins in "x←3", "x<-y" or "x = 3", as in the figures of the paper; 0 in any other text.
+std::size_t assignedValueAt(std::string_view text)
 {
-    constexpr std::array<std::string_view, 4> signs{"\u2190", "<-", "=", ":="};
-    return beginsWithLetter(text) && std::ranges::any_of(signs, [text](std::string_view sign) {
-               return text.substr(1).starts_with(sign);
-           });
+    const std::string_view rest = beginsWithLetter(text) ? without(text.substr(1), " ") : "";
+    for (const std::string_view sign : assignmentSigns) {
+        if (!rest.starts_with(sign))
+            continue;
+        const std::string_view value = without(rest.substr(sign.size()), " ");
+        if (!value.empty() && isAmong(value.front(), "0123456789"))
+            return text.size() - value.size();
+        return rest.size() + 1 == text.size() ? 1 + sign.size() : 0; // "a <- leader" points to a word.
+    }
+    return 0;
 }
 
 // In "[2: add (T1)]", "[2: add term=1]" and "[2:add@1]", the first number is no term.
@@ -73,12 +83,13 @@ bool mentionsTerm(std::string_view command)
     return false;
 }
 
-// A command ends with its bracket, its cell or its line, and at a comma. It has blanks only inside brackets or quotes.
-std::size_t endOfCommand(std::string_view text, std::string_view bracket)
+// A command ends with its bracket, its cell or its line, and at a comma. It has blanks only inside brackets or
+// quotes, and around the sign of an assignment.
+std::size_t endOfCommand(std::string_view text, std::string_view bracket, char joint)
 {
     int depth = 0;
     char quote = 0;
-    std::size_t end = 0;
+    std::size_t end = assignedValueAt(text);
     for (; end < text.size() && !isAmong(text[end], "\n\r\t"); ++end) {
         const char character = text[end];
         if (quote != 0 || isAmong(character, "\"'")) {
@@ -86,8 +97,8 @@ std::size_t endOfCommand(std::string_view text, std::string_view bracket)
             continue;
         }
         depth += isAmong(character, "([{") ? 1 : isAmong(character, ")]}") ? -1 : 0;
-        const bool endsAtBlank = bracket.empty() || beginsEntry(without(text.substr(end), " "));
-        if (depth < 0 || (bracket == "<" && character == '>')
+        const bool endsAtBlank = bracket.empty() || beginsEntry(without(text.substr(end), " "), joint);
+        if (depth < 0 || (bracket == "<" && character == '>') || text.substr(end).starts_with("\u27E9")
             || (depth == 0
                 && (isAmong(character, bracket.empty() ? ",;|/" : ",;|")
                     || (character == ' ' && endsAtBlank))))
@@ -98,7 +109,8 @@ std::size_t endOfCommand(std::string_view text, std::string_view bracket)
 
 } // namespace
 
-WrittenCommand commandAfterTerm(std::string_view rest, std::string_view bracket, bool isFirst)
+WrittenCommand commandAfterTerm(std::string_view rest, std::string_view bracket, bool isFirst,
+                                bool takesAnyWord)
 {
     std::string_view text = without(rest, " ");
     // Outside an entry's brackets, a bar separates cells or logs.
@@ -106,24 +118,31 @@ WrittenCommand commandAfterTerm(std::string_view rest, std::string_view bracket,
     text = without(text.substr(joint == ' ' ? 0 : 1), " ");
     const std::size_t key = keyLength(text);
     const bool isJoined = joint == ':' && (!bracket.empty() || text.data() == rest.data() + 1);
+    const bool isMarked = key > 0 || isJoined || assignedValueAt(text) > 0;
     const bool mayFollow =
-        key > 0 || isJoined || joint == '(' || isAssignment(text) || (isFirst && joint != ':');
+        isMarked || joint == '(' || (isFirst && joint != ':') || (takesAnyWord && joint == ' ');
     text.remove_prefix(key);
     const bool isText = beginsWithLetter(without(text, "\"'"));
     if (!mayFollow || (key == 0 && !isText) || text.data() == rest.data())
         return {};
-    const std::size_t end = endOfCommand(text, joint == '(' ? "(" : joint == ' ' && !isFirst ? "" : bracket);
+    const std::size_t end = endOfCommand(text,
+                                         joint == '('                   ? "("
+                                             : joint == ' ' && !isFirst ? ""
+                                                                        : bracket,
+                                         joint);
     if (end == 0 || mentionsTerm(text.substr(0, end))
         || (joint == '(' && !without(text.substr(end), " ").starts_with(')')))
         return {};
     const std::string_view after = joint == '(' ? without(text.substr(end), " ").substr(1) : text.substr(end);
-    return {text.substr(0, end), rest.size() - after.size()};
+    return {text.substr(0, end), rest.size() - after.size(), !isMarked && isAmong(joint, " (")};
 }
 
 std::string normalizedCommand(std::string command)
 {
-    if (const std::size_t arrow = command.find("<-"); arrow != std::string::npos)
-        command.replace(arrow, 2, "\u2190");
+    for (const std::string_view sign : assignmentSigns) {
+        if (const std::size_t at = command.find(sign); at != std::string::npos)
+            command.replace(at, sign.size(), "=");
+    }
     std::erase_if(command, [](char each) { return isAmong(each, "\"'"); });
     const auto isOfWord = [](char each) {
         return isAmong(toAsciiLower(each), "0123456789abcdefghijklmnopqrstuvwxyz");

@@ -270,12 +270,8 @@ private:
             return takeNumber(NextIndex, length);
         if (const std::size_t length = keywordLength({"vote", "voted", "votefor", "votedfor"}))
             return takeVote(length);
-        if (at(0).isAnyOf({"leader", "l", "follower"}))
-            return take(at(0).isAnyOf({"follower"}) ? Follower : Leader);
-        if (at(0).isAnyOf({"down", "crashed", "dead", "failed", "offline", "stopped"}))
-            return take(Down);
-        if (at(0).isAnyOf({"up", "alive", "running", "online"}))
-            return take(Up);
+        if (const std::optional<TokenKind> state = at(0).state())
+            return take(*state);
         if (at(0).isAnyOf({"node", "nodes", "server", "servers", "log", "logs", "terms", "entries"}))
             return take(Heading);
         const bool hasFacts = at(1).is(Open) && at(2).is(Word) && nameLength(2) == 0

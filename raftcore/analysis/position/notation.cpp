@@ -94,6 +94,18 @@ Result<Reading> readTokens(const Tokens& tokens, bool hasListOfPairs)
     return reading;
 }
 
+bool hasCommand(const Token& token)
+{
+    return !token.command.empty();
+}
+
+bool hasTwoCommandsInLine(Tokens tokens)
+{
+    std::erase_if(tokens,
+                  [](const Token& token) { return !hasCommand(token) && !token.is(TokenKind::Break); });
+    return std::ranges::adjacent_find(tokens, std::logical_and(), hasCommand) != tokens.end();
+}
+
 } // namespace
 
 std::optional<std::size_t> Reading::find(std::string_view nameOrLabel) const
@@ -116,12 +128,16 @@ Result<Reading> readPosition(std::string_view text)
     Result<Reading> reading = readTokens(tokensOf(text), hasListOfPairs);
     if (reading)
         return reading;
-    // A single word after a term is more likely a stray one than the only command.
-    const Tokens tokens = tokensOf(text, true);
-    const auto commands =
-        std::ranges::count_if(tokens, [](const Token& token) { return !token.command.empty(); });
-    Result<Reading> withCommands = commands > 0 ? readTokens(tokens, hasListOfPairs) : reading;
-    return withCommands || commands > 1 ? withCommands : reading;
+    const Tokens marked = tokensOf(text, Commands::Marked);
+    const auto commands = std::ranges::count_if(marked, hasCommand);
+    Result<Reading> withCommands = commands > 0 ? readTokens(marked, hasListOfPairs) : reading;
+    if (withCommands)
+        return withCommands;
+    // A single word after a term is more likely a stray one than the only command. So is one word after each log.
+    if (const Tokens any = tokensOf(text, Commands::AnyWord);
+        std::ranges::count_if(any, hasCommand) > commands && hasTwoCommandsInLine(any))
+        return readTokens(any, hasListOfPairs);
+    return commands > 1 ? withCommands : reading;
 }
 
 std::string toText(const Terms& log)

@@ -250,6 +250,10 @@ private:
             firsts; // by index and term
         const Token *with = nullptr, *without = nullptr;
         for (std::size_t node = 0; node < m_rows.size(); ++node) {
+            for (const Token& fact : m_rows[node].facts) {
+                if (!fact.command.empty()) // as in "nextIndex 3 banana"
+                    return refusalOf({Word, fact.command});
+            }
             for (std::uint64_t index = m_firstIndex - 1; const Token& entry : m_rows[node].entries) {
                 ++index;
                 const Token*& example = entry.command.empty() ? without : with;

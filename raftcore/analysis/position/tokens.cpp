@@ -98,11 +98,18 @@ void classifyWord(Token& token)
     }
 }
 
+bool isAboutNode(std::string_view words)
+{
+    const Token first{TokenKind::Word, std::string(words.substr(0, words.find_first_of(" :=")))};
+    return first.state()
+        || first.isAnyOf({"vote", "voted", "votefor", "votedfor", "nextindex", "currentterm"});
+}
+
 class Tokenizer {
 public:
-    Tokenizer(std::string_view text, bool readsCommands)
+    Tokenizer(std::string_view text, Commands commands)
         : m_text(text)
-        , m_readsCommands(readsCommands)
+        , m_commands(commands)
         , m_hasBarCells(separatesCells('|', text))
         , m_hasSemicolonCells(separatesCells(';', text))
     { }
@@ -110,7 +117,7 @@ public:
     Tokens read()
     {
         while (!m_text.empty()) {
-            if (m_readsCommands && takeCommand())
+            if (m_commands != Commands::None && takeCommand())
                 continue;
             if (std::size_t length = punctuationLength(); length > 0)
                 for (m_text.remove_prefix(length); length > 0; --length)
@@ -177,8 +184,9 @@ private:
                     && (!token.is(TokenKind::Word) || beginsWithDigit(token.text) || token.hasTermPrefix());
             });
         const WrittenCommand command =
-            commandAfterTerm(m_text, m_isInBrackets ? std::string_view(open->text) : "", isFirst);
-        if (command.length == 0)
+            commandAfterTerm(m_text, m_isInBrackets ? std::string_view(open->text) : "", isFirst,
+                             m_commands == Commands::AnyWord);
+        if (command.length == 0 || (command.isApart && isAboutNode(command.text)))
             return false;
         m_tokens.back().command = command.text;
         std::string_view rest = m_text.substr(command.length);
@@ -281,7 +289,8 @@ private:
     }
 
     std::string_view m_text;
-    bool m_readsCommands, m_hasBarCells, m_hasSemicolonCells;
+    Commands m_commands;
+    bool m_hasBarCells, m_hasSemicolonCells;
     Tokens m_tokens;
     Token m_next;            // the place of the next token
     char32_t m_previous = 0; // the last character that is no space
@@ -302,6 +311,17 @@ bool Token::hasTermPrefix() const
     return toAsciiLower(text).starts_with('t') && beginsWithDigit(std::string_view(text).substr(1));
 }
 
+std::optional<TokenKind> Token::state() const
+{
+    if (isAnyOf({"leader", "l"}))
+        return Kind::Leader;
+    if (isAnyOf({"follower"}))
+        return Kind::Follower;
+    if (isAnyOf({"down", "crashed", "dead", "failed", "offline", "stopped"}))
+        return Kind::Down;
+    return isAnyOf({"up", "alive", "running", "online"}) ? std::optional(Kind::Up) : std::nullopt;
+}
+
 std::optional<std::string> Token::stem() const
 {
     const std::string name = toAsciiLower(text);
@@ -316,9 +336,9 @@ std::optional<std::string> Token::stem() const
     return isNumbered ? std::optional(first) : std::nullopt;
 }
 
-Tokens tokensOf(std::string_view text, bool readsCommands)
+Tokens tokensOf(std::string_view text, Commands commands)
 {
-    return Tokenizer(text, readsCommands).read();
+    return Tokenizer(text, commands).read();
 }
 
 Token merged(TokenKind kind, std::span<const Token> parts)

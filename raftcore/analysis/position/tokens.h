@@ -64,13 +64,16 @@ struct Token {
     [[nodiscard]] bool isAnyOf(
         std::initializer_list<std::string_view> words) const; // in any case, and with - or _
     [[nodiscard]] bool hasTermPrefix() const;                 // "T1"
+    [[nodiscard]] std::optional<Kind> state() const; // Leader, Follower, Down or Up, if the word says so
     // What the names of one series share: "s" for "S1", "node" for "Node 2", and "" for "a". None for any other word.
     [[nodiscard]] std::optional<std::string> stem() const;
 };
 using Tokens = std::vector<Token>;
 using TokenKind = Token::Kind;
 
-Tokens tokensOf(std::string_view text, bool readsCommands = false);
+// Which words after a term are read as its command: none, those as in "1:add" or "1 (add)", or also "1 add".
+enum class Commands : std::uint8_t { None, Marked, AnyWord };
+Tokens tokensOf(std::string_view text, Commands commands = Commands::None);
 Token merged(TokenKind kind,
              std::span<const Token> parts); // with the place of the first and the value of the last
 Error refusalOf(const Token& token);        // says that it has no meaning where it stands

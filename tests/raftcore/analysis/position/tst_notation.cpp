@@ -338,6 +338,7 @@ private Q_SLOTS:
                                 "($, %)",
                                 "[$|%]",
                                 "{$ %}",
+                                "⟨$, %⟩",
                                 "(#,$,%)",
                                 "[T$:%]",
                                 "$(%)",
@@ -345,15 +346,21 @@ private Q_SLOTS:
                                 "{term: $, cmd: %}",
                                 "{index: #, term: $, command: \"%\"}",
                                 "$:%",
+                                "$ %",
                                 "#:$:%"};
-        const QStringList commands{"add", "x←3", "y<-1", "z=9", "put(x,1)", "no-op", "加", "set x 2"};
+        const QStringList commands{"add",      "x←3",   "y<-1", "z=9",    "w ← 4",
+                                   "put(x,1)", "no-op", "加",   "set x 2"};
         for (unsigned seed = 0; seed < model::seedsOr(900); ++seed) {
             std::mt19937 random(seed);
             const Position position = positionToWrite(random);
             const QString& form = forms[seed % forms.size()];
             const bool isList = random() % 2 == 0;
-            const auto choices =
-                static_cast<std::size_t>(commands.size() - (form.endsWith('%') && !isList ? 1 : 0));
+            const bool isBare = form == "$ %";
+            if (isBare
+                && std::ranges::all_of(position, [](const Node& node) { return node.log->size() < 2; }))
+                continue;
+            const auto choices = static_cast<std::size_t>(
+                commands.size() - (isBare || (form.endsWith('%') && !isList) ? 1 : 0));
             QString text;
             for (std::size_t i = 0; i < position.size(); ++i) {
                 QStringList entries;
@@ -376,6 +383,19 @@ private Q_SLOTS:
         }
         QCOMPARE(toText(readPosition("1 x←3 2 y=1 leader / 1 x<-3 (down) / -")->position),
                  "1 2 leader / 1 down / -");
+        QCOMPARE(toText(readPosition("1 add 2 x=1 term: 2 vote S1 leader / 1 add 2 x←1 / -")->position),
+                 "1 2 term 2 vote S1 leader / 1 2 / -");
+    }
+
+    void aRemarkOnANodeIsNoCommand()
+    {
+        for (const char* text :
+             {"2 (leader) / 1 (partitioned) / 2 (down)", "2 (leader) / 1 (partitioned) / -",
+              "1 1 2 (leader) / 1 (offline) / 1 (partitioned)", "1 partitioned / 1 isolated / -",
+              "1 add 1 mov leader / 1 add nextIndex 2 partitioned"}) {
+            const auto refused = readPosition(text);
+            QVERIFY2(!refused && refused.error().message.starts_with("“partitioned” is not a term"), text);
+        }
     }
 
     void anEntryHasTheIndexAboveIt()
