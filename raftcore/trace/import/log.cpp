@@ -172,8 +172,10 @@ private:
         }
         m_addresses.settle(files, fileNames);
         m_log.runs = splitRuns(std::move(files));
-        for (Run& run : m_log.runs)
+        for (Run& run : m_log.runs) {
             settleTimes(run, hasTicks && &run == &m_log.runs.front());
+            adoptNamesOfPatterns(run);
+        }
         return Ok{};
     }
 

@@ -39,6 +39,20 @@ std::vector<std::string> namesOf(const std::string& address, bool sharesHost)
     return {address, host, name, name + '.' + domain, domain, name};
 }
 
+// Of "db.eu.example.org" and "db.us.example.org", this leaves "db.eu" and "db.us".
+std::string withoutCommonEnd(const std::string& address, const std::set<std::string>& all)
+{
+    const std::string host = withoutPort(address);
+    for (std::size_t joint = 0; (joint = host.find_first_of("-_.", joint + 1)) != std::string::npos;) {
+        const auto endsAlike = [end = host.substr(joint)](const std::string& other) {
+            return withoutPort(other).ends_with(end);
+        };
+        if (std::ranges::all_of(all, endsAlike))
+            return host.substr(0, joint);
+    }
+    return host;
+}
+
 } // namespace
 
 std::string withoutPort(const std::string& address)
@@ -51,8 +65,10 @@ void HostNames::expect(const std::string& address)
     if (m_addresses.size() > files::limit::recordingNodes || !m_addresses.insert(address).second)
         return;
     m_addressesByName[withoutPort(address)].insert(address);
-    for (const std::string& name : namesOf(address, false))
+    const std::vector<std::string> names = namesOf(address, false);
+    for (const std::string& name : names)
         m_addressesByName[name].insert(address);
+    m_addressesByName[endOf(names.back(), NodeId::maxSize)].insert(address);
 }
 
 // The last name always stays, because of() numbers it if nothing else tells two servers apart.
@@ -62,8 +78,11 @@ std::vector<std::string> HostNames::ownNamesOf(const std::string& address) const
         const auto found = m_addressesByName.find(name);
         return found != m_addressesByName.end() && found->second.size() > 1;
     };
-    std::vector<std::string> names = namesOf(address, isShared(withoutPort(address)));
+    const bool sharesHost = isShared(withoutPort(address));
+    std::vector<std::string> names = namesOf(address, sharesHost);
     names.erase(std::remove_if(names.begin(), names.end() - 1, isShared), names.end() - 1);
+    if (const std::string last = endOf(names.back(), NodeId::maxSize); !sharesHost && isShared(last))
+        names.back() = withoutCommonEnd(address, m_addressesByName.at(last));
     return names;
 }
 
@@ -125,6 +144,32 @@ std::string wordsAround(std::string_view text, std::size_t number)
     const qsizetype bracket = start.isEmpty() ? -1 : QStringView(u"\"([{<").indexOf(start.back());
     const QString end = bracket < 0 ? QString() : QString(QStringView(u"\")]}>")[bracket]);
     return QString(start + word + (rest.sliced(word.size()).startsWith(end) ? end : QString())).toStdString();
+}
+
+void adoptNamesOfPatterns(Run& run)
+{
+    std::set<NodeId> named, guessed;
+    for (const Line& line : run.lines) {
+        if (!line.node.isEmpty() && (line.isInterpreted || !line.nodeWords.empty()))
+            (line.nodeWords.empty() ? named : guessed).insert(line.node);
+    }
+    std::erase_if(named, [&guessed](const NodeId& node) { return guessed.contains(node); });
+    if (named.empty())
+        return;
+    static const auto firstWord = expression(R"([\w-]+)");
+    std::map<NodeId, NodeId> adopted;
+    for (const Line& line : run.lines) {
+        const auto name =
+            NodeId::parse(firstWord.match(searchedPart(line.nodeWords)).captured().toStdString());
+        if (name && named.contains(*name))
+            adopted.try_emplace(line.node, *name);
+    }
+    for (Line& line : run.lines) {
+        for (NodeId* node : {&line.node, &line.peer, &line.mentionedNode}) {
+            if (const auto name = adopted.find(*node); name != adopted.end())
+                *node = name->second;
+        }
+    }
 }
 
 void tellGuessedNames(Run& run)

@@ -75,6 +75,8 @@ std::vector<Run> splitRuns(std::vector<Lines> files);
 void settleTimes(Run& run, bool keepsOrigin);
 void settleClaims(Log& log);
 void warnOfDoubtfulNodes(Run& run);
+// If a pattern has named a node om1, then the S1 that was guessed from "om1@group" in other lines is that node.
+void adoptNamesOfPatterns(Run& run);
 void tellGuessedNames(Run& run);
 void pairMessages(Run& run);
 Message messageOf(const Line& line);

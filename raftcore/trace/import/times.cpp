@@ -84,8 +84,11 @@ bool readTimes(Lines& lines)
     std::array<std::size_t, ClockKinds> counts{};
     for (Line& line : lines) {
         line.words = line.text;
-        // The frames of a lab's stack trace begin with "6.5840/", which is no time.
-        ++counts[stamps.emplace_back(line.isInterpreted ? Stamp() : takeStamp(line.words)).kind];
+        // The frames of a lab's stack trace begin with "6.5840/", which is no time. A date in a comment, such as the
+        // journal's "-- Logs begin at …", is not the time of a line.
+        const bool hasNoTime = line.isInterpreted || line.text.starts_with("# ")
+            || (line.text.starts_with("-- ") && line.text.ends_with(" --"));
+        ++counts[stamps.emplace_back(hasNoTime ? Stamp() : takeStamp(line.words)).kind];
         line.words.erase(0, line.words.find_first_not_of(' ', line.words.starts_with("[]") ? 2 : 0));
     }
     // Different clocks cannot be compared, so only the most common one counts.

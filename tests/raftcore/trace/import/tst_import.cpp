@@ -484,6 +484,10 @@ private Q_SLOTS:
                  {"safe-0.dc1.example.org:8201", "safe-0.dc2.example.org:8201", "safe-0.dc1 safe-0.dc2"},
                  {"vault-production-0.inner:82", "vault-production-1.inner:82", "production-0 production-1"},
                  {"vault.eu-west-1a.prod.org:82", "vault.eu-west-1b.prod.org:82", "eu-west-1a eu-west-1b"},
+                 {"consul.server.dc1.example.com:83", "consul.server.dc2.example.com:83",
+                  "server.dc1 server.dc2"},
+                 {"eu-west-1a-prod-vault-server.corp:82", "eu-west-1b-prod-vault-server.corp:82",
+                  "eu-west-1a eu-west-1b"},
                  {"box.rack.example.org:8300", "box.rack.example.org:8301", "box:8300 box:8301"},
                  {"[2001:db8:85a3:1234::10]:83", "[2001:db8:85a3:1234::11]:83",
                   "85a3:1234::10 85a3:1234::11"},
@@ -570,6 +574,24 @@ private Q_SLOTS:
             "INFO [node-a] became leader term=1\nINFO [nodeB] has 2 votes, became leader term=2";
         const QString pattern = story(text).section(u'“', -1).section(u'”', 0, 0);
         QCOMPARE(story(text, {{}, {pattern.toStdString()}}), "node-a:leader@1 nodeB:leader@2");
+    }
+
+    void aNodeHasOneNameInPatternsAndGuesses()
+    {
+        const QByteArray text = "om1@ring becomes candidate in term 1\nom2@ring becomes follower in term 1\n"
+                                "om1@ring takes the crown in round 1";
+        QCOMPARE(story(text, {{}, {"leader: {node}@ring takes * round {term}"}}),
+                 "om1:candidate@1 om1:leader@1");
+    }
+
+    void aDateInACommentIsNotTheBeginning()
+    {
+        for (const QByteArray comment :
+             {"-- Logs begin at Fri 2024-03-01 08:00:00 UTC. --\n", "# saved 2024-03-09 08:00:00\n"}) {
+            const QByteArray text = hashicorpLog("a:1", 0, "F") + hashicorpLog("a:1", 5, "2");
+            QCOMPARE(logOf(comment + text)->runs.front().lines.back().time->count(),
+                     logOf(text)->runs.front().lines.back().time->count());
+        }
     }
 
     void anIndexIsNotTheNodeWithItsNumber()
