@@ -9940,6 +9940,10 @@ Exit code: 0 = answered, 1 = --scenario has no run to write, 2 = invalid argumen
 Auf ein Log können „term 3“, „vote S2“, „down“, „leader“ und „nextIndex 4“ folgen. Gibt es einen Leader, zeigt eine Tabelle, wie er die anderen Logs repariert. Eine Stellung kann 9 Knoten, 20 Einträge je Log und 15 verschiedene Terms haben.
 Exit-Code: 0 = beantwortet, 1 = --scenario hat keinen Lauf zu schreiben, 2 = ungültige Argumente, 3 = die Datei kann nicht geschrieben werden.</translation>
     </message>
+    <message>
+        <source>to read the logs from a file, write: position - &lt; FILE</source>
+        <translation>um die Logs aus einer Datei zu lesen, schreiben Sie: position - &lt; DATEI</translation>
+    </message>
 </context>
 <context>
     <name>cli::scenario</name>
@@ -10453,6 +10457,17 @@ Exit-Code: 0 = geschrieben, 2 = ungültige Argumente oder Dateien, 3 = Seite nic
     <message>
         <source>No known leader</source>
         <translation>Kein Leader bekannt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln terms: %1 won, %2 with no known winner</source>
+        <translation>
+            <numerusform>%Ln Term: %1 gewonnen, %2 ohne bekannten Sieger</numerusform>
+            <numerusform>%Ln Terms: %1 gewonnen, %2 ohne bekannten Sieger</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>to an unknown time</source>
+        <translation>bis zu einem unbekannten Zeitpunkt</translation>
     </message>
 </context>
 <context>

@@ -170,6 +170,13 @@
             <numerusform>  and %Ln shorter ones</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln terms: %1 won, %2 with no known winner</source>
+        <translation>
+            <numerusform>%Ln term: %1 won, %2 with no known winner</numerusform>
+            <numerusform>%Ln terms: %1 won, %2 with no known winner</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>cli::trace</name>

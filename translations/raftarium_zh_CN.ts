@@ -9926,6 +9926,10 @@ Exit code: 0 = answered, 1 = --scenario has no run to write, 2 = invalid argumen
 日志后面可以跟“term 3”、“vote S2”、“down”、“leader”和“nextIndex 4”。有领导者时，会用表格显示它如何修复其他日志。一个局面最多有 9 个节点、15 个不同的任期，每份日志最多 20 个条目。
 退出码：0 = 已回答，1 = --scenario 没有可写的运行，2 = 参数无效，3 = 无法写入文件。</translation>
     </message>
+    <message>
+        <source>to read the logs from a file, write: position - &lt; FILE</source>
+        <translation>要从文件读取日志，请使用：position - &lt; 文件</translation>
+    </message>
 </context>
 <context>
     <name>cli::scenario</name>
@@ -10433,6 +10437,16 @@ Exit code: 0 = written, 2 = invalid arguments or files, 3 = the page could not b
     <message>
         <source>No known leader</source>
         <translation>无已知领导者</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln terms: %1 won, %2 with no known winner</source>
+        <translation>
+            <numerusform>%Ln 个任期：%1 个有胜者，%2 个胜者未知</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>to an unknown time</source>
+        <translation>起，结束时间未知</translation>
     </message>
 </context>
 <context>

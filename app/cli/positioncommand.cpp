@@ -11,6 +11,7 @@
 #include "raftcore/files/input.h"
 #include "raftcore/scenario/positionlesson.h"
 
+#include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -228,6 +229,8 @@ raft::Result<position::Reading> readLogs(const app::CommandLine& line)
         64 * raft::files::limit::KiB; // readPosition() has a lower limit of its own.
     const auto text = words == "-" ? raft::files::readText(words, maxBytes) : words;
     auto reading = text ? position::readPosition(*text) : text.error();
+    if (!reading && QFileInfo(QString::fromStdString(words)).isFile())
+        return raft::Error{Tr::tr("to read the logs from a file, write: position - < FILE").toStdString()};
     if (!reading)
         return reading;
     const QString down = line.values(QStringLiteral("down")).join(u',');

@@ -16,6 +16,8 @@
 #include <QLocale>
 #include <QStringList>
 
+#include <set>
+
 namespace cli {
 
 using raft::index::Durations;
@@ -120,17 +122,19 @@ QString requestCounts(const Statistics& s)
     return s.extraReplies == 0 ? counts : StatsTr::tr("%1 (counted twice, because of a late reply: %2)").arg(counts, text::of(s.extraReplies));
 }
 
-QString electionCounts(const raft::index::Leadership& leadership, bool knowsVotes)
+QString electionCounts(const raft::index::RunIndex& run)
 {
+    const raft::index::Leadership& leadership = run.timeline().leadership();
     std::vector<raft::Term> failed;
     for (const auto& [term, election] : leadership.elections()) {
         if (!election.hasLeader)
             failed.push_back(term);
     }
     const std::size_t terms = leadership.elections().size();
-    const QString counts = StatsTr::tr("%Ln terms: %1 won, %2 without a winner", nullptr, static_cast<int>(terms))
+    const QString counts = (run.isOfLog() ? StatsTr::tr("%Ln terms: %1 won, %2 with no known winner", nullptr, static_cast<int>(terms))
+                                          : StatsTr::tr("%Ln terms: %1 won, %2 without a winner", nullptr, static_cast<int>(terms)))
                                .arg(text::of(std::uint64_t{terms - failed.size()}), text::of(std::uint64_t{failed.size()}));
-    return failed.empty() || !knowsVotes ? counts : StatsTr::tr("%1 (%2)").arg(counts, QString(Text::list(failureWords(leadership, failed))));
+    return failed.empty() || !run.knows(raft::trace::Known::Votes) ? counts : StatsTr::tr("%1 (%2)").arg(counts, QString(Text::list(failureWords(leadership, failed))));
 }
 
 } // namespace
@@ -163,7 +167,7 @@ QString toText(const raft::index::RunIndex& run)
     add(StatsTr::tr("Events"), StatsTr::tr("%1 in %2 of cluster time").arg(text::of(s.events), text::duration(s.span())));
     add(StatsTr::tr("Outages"), run.knowsOutages() ? QString(ui::why::outageTotals(run.timeline().outages(), s.last)) : StatsTr::tr("unknown"));
     add(StatsTr::tr("Terms"), known(Known::Terms, termOf(s.highestTerm)));
-    add(StatsTr::tr("Elections"), known(Known::Roles, electionCounts(run.timeline().leadership(), run.knows(Known::Votes))));
+    add(StatsTr::tr("Elections"), known(Known::Roles, electionCounts(run)));
     add(StatsTr::tr("Candidacies"), known(Known::Roles, !run.knows(Known::Reasons) ? QString(text::of(s.elections.campaigns)) : StatsTr::tr("%1 (%2 by leadership transfer)").arg(text::of(s.elections.campaigns), text::of(s.elections.transferred))));
     add(StatsTr::tr("Election durations"), known(Known::Roles, spread(s.elections.durations)));
     add(run.knows(Known::Messages) ? StatsTr::tr("Without a leader") : StatsTr::tr("No known leader"), known(Known::Roles, StatsTr::tr("%Ln times, %1 in total, longest %2", nullptr, static_cast<int>(s.leaderlessSpells))
@@ -203,15 +207,21 @@ QString toText(const raft::index::RunIndex& run)
     if (!run.timeline().outages().empty())
         lines << QString() << StatsTr::tr("Outages") << outageLines(run, s.last, SIZE_MAX);
     lines << QString() << StatsTr::tr("Leaders");
-    for (const raft::index::Reign& reign : s.reigns)
-        lines << StatsTr::tr("  term %1: %2 from %3 %4")
-                     .arg(termOf(reign.term), text::of(reign.leader), text::clock(reign.from),
-                          reign.to ? StatsTr::tr("to %1").arg(text::clock(*reign.to)) : StatsTr::tr("until the end"));
+    std::set<raft::NodeId> lostSightOf; // The log shows a later leader, but not what became of these.
+    for (const raft::index::Reign& reign : s.reigns) {
+        QString end = reign.to ? StatsTr::tr("to %1").arg(text::clock(*reign.to)) : StatsTr::tr("until the end");
+        if (isOfLog && !reign.to && &reign != &s.reigns.back()) {
+            end = StatsTr::tr("to an unknown time");
+            lostSightOf.insert(reign.leader);
+        }
+        lines << StatsTr::tr("  term %1: %2 from %3 %4").arg(termOf(reign.term), text::of(reign.leader), text::clock(reign.from), end);
+    }
     lines << QString() << StatsTr::tr("Nodes");
     for (const raft::index::NodeStatistics& node : s.nodes) {
         lines << StatsTr::tr("  %1: term %2, commit index %3, leader for %4, down for %5, paused for %6, elections %7, starts %8")
-                     .arg(text::of(node.node), termOf(node.term), known(Known::Commits, text::of(node.commitIndex)), text::duration(node.leading), downtime(node.down),
-                          downtime(node.paused), text::of(node.campaigns), text::of(node.starts));
+                     .arg(text::of(node.node), termOf(node.term), known(Known::Commits, text::of(node.commitIndex)),
+                          lostSightOf.contains(node.node) ? StatsTr::tr("unknown") : QString(text::duration(node.leading)),
+                          downtime(node.down), downtime(node.paused), text::of(node.campaigns), isOfLog && node.starts == 1 ? StatsTr::tr("unknown") : QString(text::of(node.starts)));
     }
     return lines.join(QLatin1Char('\n'));
 }

@@ -57,7 +57,7 @@ class PositionTest(CommandCase):
 
     def test_bad_input_is_refused(self):
         for words, cause in (([], "no logs"), (["1 / 1", "--down", "S3"], "S1 to S2"), (["1/" * 10], "at most 9 nodes"),
-                             (["1 / 1 \x1b[31mx"], "is not a term")):
+                             (["1 / 1 \x1b[31mx"], "is not a term"), ([sys.executable], "- < FILE")):
             error = self.call("position", *words, code=2).stderr
             self.assertIn(cause, error)
             self.assertNotIn("\x1b", error)

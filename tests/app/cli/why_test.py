@@ -206,6 +206,15 @@ class WhyTest(unittest.TestCase):
         self.assertNotIn("missing", self.call("why a.raftlog --entry 5"))
         self.assertRegex(self.call("trace stats a.raftlog"), r"(?s)1 logged as sent.*down for unknown.*starts 2")
 
+    def test_a_log_does_not_show_what_became_of_a_silent_node(self):
+        (self.folder / "a.log").write_text("10:00:01 S1 becomes leader in term 2\n"
+                                           "10:00:05 S2 becomes candidate in term 3\n"
+                                           "10:00:09 S3 becomes leader in term 4\n")
+        self.call("trace import a.log -o a.raftlog")
+        self.assertRegex(self.call("trace stats a.raftlog"),
+                         r"(?s)1 with no known winner.*S1 from 0.000 s to an unknown time.*S3 from 8.000 s until the"
+                         r".*S1: [^\n]*leader for unknown[^\n]*starts unknown")
+
     def test_a_log_without_terms_has_no_term_0(self):
         (self.folder / "a.log").write_text("10:00:01 S1 becomes candidate\n10:00:02 S1 becomes leader\n")
         self.call("trace import a.log -o a.raftlog")
