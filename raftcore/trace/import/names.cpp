@@ -42,7 +42,7 @@ std::vector<std::string> namesOf(const std::string& address, bool sharesHost)
 // Of "db.eu.example.org" and "db.us.example.org", this leaves "db.eu" and "db.us".
 std::string withoutCommonEnd(const std::string& address, const std::set<std::string>& all)
 {
-    const std::string host = withoutPort(address);
+    std::string host = withoutPort(address);
     for (std::size_t joint = 0; (joint = host.find_first_of("-_.", joint + 1)) != std::string::npos;) {
         const auto endsAlike = [end = host.substr(joint)](const std::string& other) {
             return withoutPort(other).ends_with(end);
