@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: MIT
 cmake_minimum_required(VERSION 3.25)
-project(Raftarium VERSION 0.8.0 DESCRIPTION "A desktop program in which a real Raft cluster lives" LANGUAGES CXX)
+project(Raftarium VERSION 0.9.0 DESCRIPTION "A desktop program in which a real Raft cluster lives" LANGUAGES CXX)
 
 set(RAFTARIUM_WERROR OFF CACHE STRING "Treat compiler warnings as errors: ON, OFF, or AUTO (only with GCC 12)")
 option(RAFTARIUM_PROGRAMS "Build the window and the command line, and not only the libraries" ${PROJECT_IS_TOP_LEVEL})

@@ -3,7 +3,7 @@ cmake_minimum_required(VERSION 3.25)
 project(RaftariumExamples LANGUAGES CXX)
 
 if(NOT TARGET Raftarium::node)
-  find_package(Raftarium 0.8 REQUIRED)
+  find_package(Raftarium 0.9 REQUIRED)
 endif()
 foreach(example counter first kvserver)
   add_executable(${example} ${example}.cpp)
